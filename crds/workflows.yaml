@@ -169,7 +169,7 @@ spec:
                       message: must be a duration or a timestamp, like 90s, 1h30m or 2027-01-31T08:00:00Z
                   nullable: true
                 retry:
-                  description: Retries the task if it fails. If unset, the task runs again only if it was lost with its worker.
+                  description: Runs the task or element again if it fails. An element starts again from its first step, with the same input. If unset, a task runs again only if it was lost with its worker.
                   type: object
                   properties:
                     maxRetries:
@@ -280,6 +280,43 @@ spec:
                   nullable: true
                 binary:
                   description: If true, the result may hold bytes and arrays. They are stored as raw bytes, not JSON, so NumPy and typed arrays keep their types in the next task. The connection Secret must name a store in its key `values`.
+                  type: boolean
+                  nullable: true
+                wait:
+                  description: The name of a signal to wait for. The value of the signal is the result of this element. After `waitLimit`, it fails with WaitLimitExceeded.
+                  type: string
+                  maxLength: 253
+                  pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                  nullable: true
+                type:
+                  description: 'With wait: the type of the value. If unset, any JSON is accepted, including null.'
+                  type: string
+                  enum:
+                    - string
+                    - integer
+                    - number
+                    - boolean
+                    - array
+                    - object
+                enum:
+                  description: 'With wait: the allowed values. Needs `type`.'
+                  minItems: 1
+                  maxItems: 100
+                  type: array
+                  items:
+                    x-kubernetes-preserve-unknown-fields: true
+                  nullable: true
+                groups:
+                  description: 'With wait: who may signal. The sender must be verified, and in one of these Kubernetes groups.'
+                  minItems: 1
+                  maxItems: 32
+                  type: array
+                  items:
+                    type: string
+                    maxLength: 253
+                  nullable: true
+                verifiedOnly:
+                  description: 'With wait: refuse unverified senders. A signal that comes through the broker is unverified.'
                   type: boolean
                   nullable: true
                 maxFailures:
@@ -403,7 +440,7 @@ spec:
                               - Retry
                               - Fail
                         nullable: true
-                        description: Retries the task if it fails. See kubectl explain workflow.spec.retry.
+                        description: Retries the task if it fails. If unset, the task runs again only if it was lost with its worker. For its fields see kubectl explain workflow.spec.retry.
                       timeLimit:
                         type: string
                         maxLength: 32
@@ -659,6 +696,168 @@ spec:
                           - map
                   nullable: true
                   description: Errbacks, as Celery link_error. These tasks get (request, exc, traceback) when this element has failed. For its fields see kubectl explain workflow.spec.link.
+                repeat:
+                  description: Runs an element again until a condition is true. It returns the result of the last pass.
+                  type: object
+                  properties:
+                    body:
+                      type: object
+                      description: The element to repeat. Each pass gets the result of the one before, and the first gets the input.
+                      x-kubernetes-preserve-unknown-fields: true
+                    until:
+                      description: A condition in CEL that ends the loop. It is evaluated after each pass, with the result of that pass as `result`. If unset, the body runs maxTimes times.
+                      type: string
+                      maxLength: 2048
+                      minLength: 1
+                      nullable: true
+                    maxTimes:
+                      type: integer
+                      minimum: 1
+                      maximum: 10000
+                      description: The maximum number of passes. If `until` is false after the last one, the element fails with TooManyRepeats.
+                    pause:
+                      description: The wait between two passes. The default is none.
+                      type: string
+                      maxLength: 32
+                      x-kubernetes-validations:
+                        - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
+                          message: must be a duration like 90s, 1h30m or 7d
+                      nullable: true
+                  required:
+                    - body
+                    - maxTimes
+                  nullable: true
+                finally:
+                  maxItems: 64
+                  type: array
+                  items:
+                    type: object
+                    properties:
+                      task:
+                        type: string
+                        maxLength: 255
+                        x-kubernetes-validations:
+                          - rule: self.matches(r"^[^\s*?[\]]+( +[^\s*?[\]]+)*$")
+                            message: must be a task name without * ? [ ] or leading or trailing spaces
+                      args:
+                        maxItems: 1000
+                        type: array
+                        items:
+                          x-kubernetes-preserve-unknown-fields: true
+                        nullable: true
+                      kwargs:
+                        type: object
+                        x-kubernetes-preserve-unknown-fields: true
+                        nullable: true
+                      immutable:
+                        type: boolean
+                        nullable: true
+                      queue:
+                        type: string
+                        maxLength: 253
+                        pattern: ^[a-z0-9]+((-+|\.)[a-z0-9]+)*$
+                        nullable: true
+                      priority:
+                        type: integer
+                        minimum: 0
+                        maximum: 9
+                        nullable: true
+                      countdown:
+                        type: string
+                        maxLength: 32
+                        x-kubernetes-validations:
+                          - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
+                            message: must be a duration like 90s, 1h30m or 7d
+                        nullable: true
+                      eta:
+                        type: string
+                        maxLength: 64
+                        x-kubernetes-validations:
+                          - rule: self.matches(r"^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d)$")
+                            message: must be a timestamp like 2027-01-31T08:00:00Z or 2027-01-31T09:00:00+01:00
+                        nullable: true
+                      expires:
+                        type: string
+                        maxLength: 64
+                        x-kubernetes-validations:
+                          - rule: self.matches(r"^((\d{1,9}(\.\d{1,9})?(ms|[smhd]))+|\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d))$")
+                            message: must be a duration or a timestamp, like 90s, 1h30m or 2027-01-31T08:00:00Z
+                        nullable: true
+                      retry:
+                        type: object
+                        properties:
+                          maxRetries:
+                            type: integer
+                            minimum: 0
+                            maximum: 1000
+                            nullable: true
+                          backoff:
+                            type: string
+                            maxLength: 32
+                            x-kubernetes-validations:
+                              - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
+                                message: must be a duration like 90s, 1h30m or 7d
+                            nullable: true
+                          maxBackoff:
+                            type: string
+                            maxLength: 32
+                            x-kubernetes-validations:
+                              - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
+                                message: must be a duration like 90s, 1h30m or 7d
+                            nullable: true
+                          jitter:
+                            type: boolean
+                            nullable: true
+                          for:
+                            minItems: 1
+                            maxItems: 64
+                            type: array
+                            items:
+                              type: string
+                              maxLength: 255
+                              pattern: ^[A-Za-z_][A-Za-z0-9_.]*$
+                            nullable: true
+                          when:
+                            type: string
+                            maxLength: 2048
+                            minLength: 1
+                            nullable: true
+                          escalateTo:
+                            type: string
+                            maxLength: 253
+                            pattern: ^[a-z0-9]+((-+|\.)[a-z0-9]+)*$
+                            nullable: true
+                          onLost:
+                            type: string
+                            enum:
+                              - Retry
+                              - Fail
+                        nullable: true
+                      timeLimit:
+                        type: string
+                        maxLength: 32
+                        x-kubernetes-validations:
+                          - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
+                            message: must be a duration like 90s, 1h30m or 7d
+                        nullable: true
+                      softTimeLimit:
+                        type: string
+                        maxLength: 32
+                        x-kubernetes-validations:
+                          - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
+                            message: must be a duration like 90s, 1h30m or 7d
+                        nullable: true
+                      waitLimit:
+                        type: string
+                        maxLength: 32
+                        x-kubernetes-validations:
+                          - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
+                            message: must be a duration like 90s, 1h30m or 7d
+                        nullable: true
+                    required:
+                      - task
+                  nullable: true
+                  description: Tasks that run once at the very end, whatever the outcome. Each gets that outcome as its first argument, {state, reason, failed}, unless `immutable` is true. For its fields see kubectl explain workflow.spec.link.
                 chain:
                   description: 'Elements that run one after the other. Each gets the result of the one before, and the chain returns the last result. A group followed by another element is a chord: that element gets the list of results. A failure skips the rest.'
                   maxItems: 10000
@@ -804,7 +1003,7 @@ spec:
                               - Retry
                               - Fail
                         nullable: true
-                        description: Retries the task if it fails. See kubectl explain workflow.spec.retry.
+                        description: Runs the task or element again if it fails. See kubectl explain workflow.spec.retry.
                       timeLimit:
                         type: string
                         maxLength: 32
@@ -857,6 +1056,43 @@ spec:
                         type: boolean
                         nullable: true
                         description: If true, the result may hold bytes and arrays. See kubectl explain workflow.spec.binary.
+                      wait:
+                        type: string
+                        maxLength: 253
+                        pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                        nullable: true
+                        description: The name of a signal to wait for. See kubectl explain workflow.spec.wait.
+                      type:
+                        type: string
+                        enum:
+                          - string
+                          - integer
+                          - number
+                          - boolean
+                          - array
+                          - object
+                        description: 'With wait: the type of the value. See kubectl explain workflow.spec.type.'
+                      enum:
+                        minItems: 1
+                        maxItems: 100
+                        type: array
+                        items:
+                          x-kubernetes-preserve-unknown-fields: true
+                        nullable: true
+                        description: 'With wait: the allowed values. See kubectl explain workflow.spec.enum.'
+                      groups:
+                        minItems: 1
+                        maxItems: 32
+                        type: array
+                        items:
+                          type: string
+                          maxLength: 253
+                        nullable: true
+                        description: 'With wait: who may signal. See kubectl explain workflow.spec.groups.'
+                      verifiedOnly:
+                        type: boolean
+                        nullable: true
+                        description: 'With wait: refuse unverified senders. See kubectl explain workflow.spec.verifiedOnly.'
                       maxFailures:
                         x-kubernetes-int-or-string: true
                         pattern: ^(100|\d\d?(\.\d{1,3})?)%$
@@ -1094,6 +1330,41 @@ spec:
                                 - map
                         nullable: true
                         description: Errbacks, as Celery link_error. See kubectl explain workflow.spec.linkError.
+                      repeat:
+                        type: object
+                        properties:
+                          body:
+                            type: object
+                            x-kubernetes-preserve-unknown-fields: true
+                          until:
+                            type: string
+                            maxLength: 2048
+                            minLength: 1
+                            nullable: true
+                          maxTimes:
+                            type: integer
+                            minimum: 1
+                            maximum: 10000
+                          pause:
+                            type: string
+                            maxLength: 32
+                            x-kubernetes-validations:
+                              - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
+                                message: must be a duration like 90s, 1h30m or 7d
+                            nullable: true
+                        required:
+                          - body
+                          - maxTimes
+                        nullable: true
+                        description: Runs an element again until a condition is true. See kubectl explain workflow.spec.repeat.
+                      finally:
+                        description: Tasks that run after each attempt of this element. They run whatever the outcome, also after a cancel. The steps after the element wait for them.
+                        maxItems: 64
+                        type: array
+                        items:
+                          type: object
+                          x-kubernetes-preserve-unknown-fields: true
+                        nullable: true
                       chain:
                         maxItems: 10000
                         type: array
@@ -1193,6 +1464,26 @@ spec:
                             binary:
                               type: boolean
                               nullable: true
+                            wait:
+                              type: string
+                              maxLength: 253
+                              pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                            type:
+                              type: string
+                              enum:
+                                - string
+                                - integer
+                                - number
+                                - boolean
+                                - array
+                                - object
+                            enum:
+                              x-kubernetes-preserve-unknown-fields: true
+                            groups:
+                              x-kubernetes-preserve-unknown-fields: true
+                            verifiedOnly:
+                              type: boolean
+                              nullable: true
                             maxFailures:
                               x-kubernetes-int-or-string: true
                               pattern: ^(100|\d\d?(\.\d{1,3})?)%$
@@ -1211,6 +1502,11 @@ spec:
                                 type: object
                                 x-kubernetes-preserve-unknown-fields: true
                               nullable: true
+                            repeat:
+                              type: object
+                              x-kubernetes-preserve-unknown-fields: true
+                            finally:
+                              x-kubernetes-preserve-unknown-fields: true
                             chain:
                               maxItems: 10000
                               type: array
@@ -1256,6 +1552,10 @@ spec:
                                 - chord
                             - required:
                                 - map
+                            - required:
+                                - repeat
+                            - required:
+                                - wait
                         nullable: true
                         description: Elements that run one after the other. See kubectl explain workflow.spec.chain.
                       group:
@@ -1358,6 +1658,26 @@ spec:
                             binary:
                               type: boolean
                               nullable: true
+                            wait:
+                              type: string
+                              maxLength: 253
+                              pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                            type:
+                              type: string
+                              enum:
+                                - string
+                                - integer
+                                - number
+                                - boolean
+                                - array
+                                - object
+                            enum:
+                              x-kubernetes-preserve-unknown-fields: true
+                            groups:
+                              x-kubernetes-preserve-unknown-fields: true
+                            verifiedOnly:
+                              type: boolean
+                              nullable: true
                             maxFailures:
                               x-kubernetes-int-or-string: true
                               pattern: ^(100|\d\d?(\.\d{1,3})?)%$
@@ -1376,6 +1696,11 @@ spec:
                                 type: object
                                 x-kubernetes-preserve-unknown-fields: true
                               nullable: true
+                            repeat:
+                              type: object
+                              x-kubernetes-preserve-unknown-fields: true
+                            finally:
+                              x-kubernetes-preserve-unknown-fields: true
                             chain:
                               maxItems: 10000
                               type: array
@@ -1421,6 +1746,10 @@ spec:
                                 - chord
                             - required:
                                 - map
+                            - required:
+                                - repeat
+                            - required:
+                                - wait
                         nullable: true
                         description: Elements that run in parallel. See kubectl explain workflow.spec.group.
                       chord:
@@ -1525,6 +1854,26 @@ spec:
                                 binary:
                                   type: boolean
                                   nullable: true
+                                wait:
+                                  type: string
+                                  maxLength: 253
+                                  pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                                type:
+                                  type: string
+                                  enum:
+                                    - string
+                                    - integer
+                                    - number
+                                    - boolean
+                                    - array
+                                    - object
+                                enum:
+                                  x-kubernetes-preserve-unknown-fields: true
+                                groups:
+                                  x-kubernetes-preserve-unknown-fields: true
+                                verifiedOnly:
+                                  type: boolean
+                                  nullable: true
                                 maxFailures:
                                   x-kubernetes-int-or-string: true
                                   pattern: ^(100|\d\d?(\.\d{1,3})?)%$
@@ -1543,6 +1892,11 @@ spec:
                                     type: object
                                     x-kubernetes-preserve-unknown-fields: true
                                   nullable: true
+                                repeat:
+                                  type: object
+                                  x-kubernetes-preserve-unknown-fields: true
+                                finally:
+                                  x-kubernetes-preserve-unknown-fields: true
                                 chain:
                                   maxItems: 10000
                                   type: array
@@ -1588,6 +1942,10 @@ spec:
                                     - chord
                                 - required:
                                     - map
+                                - required:
+                                    - repeat
+                                - required:
+                                    - wait
                           body:
                             type: object
                             properties:
@@ -1684,6 +2042,26 @@ spec:
                               binary:
                                 type: boolean
                                 nullable: true
+                              wait:
+                                type: string
+                                maxLength: 253
+                                pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                              type:
+                                type: string
+                                enum:
+                                  - string
+                                  - integer
+                                  - number
+                                  - boolean
+                                  - array
+                                  - object
+                              enum:
+                                x-kubernetes-preserve-unknown-fields: true
+                              groups:
+                                x-kubernetes-preserve-unknown-fields: true
+                              verifiedOnly:
+                                type: boolean
+                                nullable: true
                               maxFailures:
                                 x-kubernetes-int-or-string: true
                                 pattern: ^(100|\d\d?(\.\d{1,3})?)%$
@@ -1702,6 +2080,11 @@ spec:
                                   type: object
                                   x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
+                              repeat:
+                                type: object
+                                x-kubernetes-preserve-unknown-fields: true
+                              finally:
+                                x-kubernetes-preserve-unknown-fields: true
                               chain:
                                 maxItems: 10000
                                 type: array
@@ -1747,6 +2130,10 @@ spec:
                                   - chord
                               - required:
                                   - map
+                              - required:
+                                  - repeat
+                              - required:
+                                  - wait
                           maxFailures:
                             x-kubernetes-int-or-string: true
                             pattern: ^(100|\d\d?(\.\d{1,3})?)%$
@@ -2031,6 +2418,26 @@ spec:
                               binary:
                                 type: boolean
                                 nullable: true
+                              wait:
+                                type: string
+                                maxLength: 253
+                                pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                              type:
+                                type: string
+                                enum:
+                                  - string
+                                  - integer
+                                  - number
+                                  - boolean
+                                  - array
+                                  - object
+                              enum:
+                                x-kubernetes-preserve-unknown-fields: true
+                              groups:
+                                x-kubernetes-preserve-unknown-fields: true
+                              verifiedOnly:
+                                type: boolean
+                                nullable: true
                               maxFailures:
                                 x-kubernetes-int-or-string: true
                                 pattern: ^(100|\d\d?(\.\d{1,3})?)%$
@@ -2049,6 +2456,11 @@ spec:
                                   type: object
                                   x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
+                              repeat:
+                                type: object
+                                x-kubernetes-preserve-unknown-fields: true
+                              finally:
+                                x-kubernetes-preserve-unknown-fields: true
                               chain:
                                 maxItems: 10000
                                 type: array
@@ -2094,13 +2506,17 @@ spec:
                                   - chord
                               - required:
                                   - map
+                              - required:
+                                  - repeat
+                              - required:
+                                  - wait
                             nullable: true
                         nullable: true
                         description: Runs a task or an element for every item of a list. See kubectl explain workflow.spec.map.
-                    description: 'An element: exactly one of task, chain, group, chord and map. Elements can be nested.'
+                    description: 'An element: exactly one of task, chain, group, chord, map, repeat and wait. Elements can be nested.'
                     x-kubernetes-validations:
-                      - rule: '(has(self.task) ? 1 : 0) + (has(self.chain) ? 1 : 0) + (has(self.group) ? 1 : 0) + (has(self.chord) ? 1 : 0) + (has(self.map) ? 1 : 0) == 1'
-                        message: give exactly one of task, chain, group, chord, map
+                      - rule: '(has(self.task) ? 1 : 0) + (has(self.chain) ? 1 : 0) + (has(self.group) ? 1 : 0) + (has(self.chord) ? 1 : 0) + (has(self.map) ? 1 : 0) + (has(self.repeat) ? 1 : 0) + (has(self.wait) ? 1 : 0) == 1'
+                        message: give exactly one of task, chain, group, chord, map, repeat, wait
                   nullable: true
                 group:
                   description: Elements that run in parallel. Each gets the same input, unless it waits for others with dependsOn. The group returns the list of their results, in the order written here. An empty group returns an empty list.
@@ -2232,7 +2648,7 @@ spec:
                               - Retry
                               - Fail
                         nullable: true
-                        description: Retries the task if it fails. See kubectl explain workflow.spec.retry.
+                        description: Runs the task or element again if it fails. See kubectl explain workflow.spec.retry.
                       timeLimit:
                         type: string
                         maxLength: 32
@@ -2277,6 +2693,42 @@ spec:
                         type: boolean
                         nullable: true
                         description: If true, the result may hold bytes and arrays. See kubectl explain workflow.spec.binary.
+                      wait:
+                        type: string
+                        maxLength: 253
+                        pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                        description: The name of a signal to wait for. See kubectl explain workflow.spec.wait.
+                      type:
+                        type: string
+                        enum:
+                          - string
+                          - integer
+                          - number
+                          - boolean
+                          - array
+                          - object
+                        description: 'With wait: the type of the value. See kubectl explain workflow.spec.type.'
+                      enum:
+                        minItems: 1
+                        maxItems: 100
+                        type: array
+                        items:
+                          x-kubernetes-preserve-unknown-fields: true
+                        nullable: true
+                        description: 'With wait: the allowed values. See kubectl explain workflow.spec.enum.'
+                      groups:
+                        minItems: 1
+                        maxItems: 32
+                        type: array
+                        items:
+                          type: string
+                          maxLength: 253
+                        nullable: true
+                        description: 'With wait: who may signal. See kubectl explain workflow.spec.groups.'
+                      verifiedOnly:
+                        type: boolean
+                        nullable: true
+                        description: 'With wait: refuse unverified senders. See kubectl explain workflow.spec.verifiedOnly.'
                       maxFailures:
                         x-kubernetes-int-or-string: true
                         pattern: ^(100|\d\d?(\.\d{1,3})?)%$
@@ -2514,6 +2966,38 @@ spec:
                                 - map
                         nullable: true
                         description: Errbacks, as Celery link_error. See kubectl explain workflow.spec.linkError.
+                      repeat:
+                        type: object
+                        properties:
+                          body:
+                            type: object
+                            x-kubernetes-preserve-unknown-fields: true
+                          until:
+                            type: string
+                            maxLength: 2048
+                            minLength: 1
+                            nullable: true
+                          maxTimes:
+                            type: integer
+                            minimum: 1
+                            maximum: 10000
+                          pause:
+                            type: string
+                            maxLength: 32
+                            pattern: ^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$
+                            nullable: true
+                        required:
+                          - body
+                          - maxTimes
+                        description: Runs an element again until a condition is true. See kubectl explain workflow.spec.repeat.
+                      finally:
+                        maxItems: 64
+                        type: array
+                        items:
+                          type: object
+                          x-kubernetes-preserve-unknown-fields: true
+                        nullable: true
+                        description: Tasks that run after each attempt of this element. See kubectl explain workflow.spec.chain.finally.
                       chain:
                         maxItems: 10000
                         type: array
@@ -2613,6 +3097,26 @@ spec:
                             binary:
                               type: boolean
                               nullable: true
+                            wait:
+                              type: string
+                              maxLength: 253
+                              pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                            type:
+                              type: string
+                              enum:
+                                - string
+                                - integer
+                                - number
+                                - boolean
+                                - array
+                                - object
+                            enum:
+                              x-kubernetes-preserve-unknown-fields: true
+                            groups:
+                              x-kubernetes-preserve-unknown-fields: true
+                            verifiedOnly:
+                              type: boolean
+                              nullable: true
                             maxFailures:
                               x-kubernetes-int-or-string: true
                               pattern: ^(100|\d\d?(\.\d{1,3})?)%$
@@ -2631,6 +3135,11 @@ spec:
                                 type: object
                                 x-kubernetes-preserve-unknown-fields: true
                               nullable: true
+                            repeat:
+                              type: object
+                              x-kubernetes-preserve-unknown-fields: true
+                            finally:
+                              x-kubernetes-preserve-unknown-fields: true
                             chain:
                               maxItems: 10000
                               type: array
@@ -2676,6 +3185,10 @@ spec:
                                 - chord
                             - required:
                                 - map
+                            - required:
+                                - repeat
+                            - required:
+                                - wait
                         description: Elements that run one after the other. See kubectl explain workflow.spec.chain.
                       group:
                         maxItems: 250000
@@ -2776,6 +3289,26 @@ spec:
                             binary:
                               type: boolean
                               nullable: true
+                            wait:
+                              type: string
+                              maxLength: 253
+                              pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                            type:
+                              type: string
+                              enum:
+                                - string
+                                - integer
+                                - number
+                                - boolean
+                                - array
+                                - object
+                            enum:
+                              x-kubernetes-preserve-unknown-fields: true
+                            groups:
+                              x-kubernetes-preserve-unknown-fields: true
+                            verifiedOnly:
+                              type: boolean
+                              nullable: true
                             maxFailures:
                               x-kubernetes-int-or-string: true
                               pattern: ^(100|\d\d?(\.\d{1,3})?)%$
@@ -2794,6 +3327,11 @@ spec:
                                 type: object
                                 x-kubernetes-preserve-unknown-fields: true
                               nullable: true
+                            repeat:
+                              type: object
+                              x-kubernetes-preserve-unknown-fields: true
+                            finally:
+                              x-kubernetes-preserve-unknown-fields: true
                             chain:
                               maxItems: 10000
                               type: array
@@ -2839,6 +3377,10 @@ spec:
                                 - chord
                             - required:
                                 - map
+                            - required:
+                                - repeat
+                            - required:
+                                - wait
                         description: Elements that run in parallel. See kubectl explain workflow.spec.group.
                       chord:
                         type: object
@@ -2942,6 +3484,26 @@ spec:
                                 binary:
                                   type: boolean
                                   nullable: true
+                                wait:
+                                  type: string
+                                  maxLength: 253
+                                  pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                                type:
+                                  type: string
+                                  enum:
+                                    - string
+                                    - integer
+                                    - number
+                                    - boolean
+                                    - array
+                                    - object
+                                enum:
+                                  x-kubernetes-preserve-unknown-fields: true
+                                groups:
+                                  x-kubernetes-preserve-unknown-fields: true
+                                verifiedOnly:
+                                  type: boolean
+                                  nullable: true
                                 maxFailures:
                                   x-kubernetes-int-or-string: true
                                   pattern: ^(100|\d\d?(\.\d{1,3})?)%$
@@ -2960,6 +3522,11 @@ spec:
                                     type: object
                                     x-kubernetes-preserve-unknown-fields: true
                                   nullable: true
+                                repeat:
+                                  type: object
+                                  x-kubernetes-preserve-unknown-fields: true
+                                finally:
+                                  x-kubernetes-preserve-unknown-fields: true
                                 chain:
                                   maxItems: 10000
                                   type: array
@@ -3005,6 +3572,10 @@ spec:
                                     - chord
                                 - required:
                                     - map
+                                - required:
+                                    - repeat
+                                - required:
+                                    - wait
                           body:
                             type: object
                             properties:
@@ -3101,6 +3672,26 @@ spec:
                               binary:
                                 type: boolean
                                 nullable: true
+                              wait:
+                                type: string
+                                maxLength: 253
+                                pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                              type:
+                                type: string
+                                enum:
+                                  - string
+                                  - integer
+                                  - number
+                                  - boolean
+                                  - array
+                                  - object
+                              enum:
+                                x-kubernetes-preserve-unknown-fields: true
+                              groups:
+                                x-kubernetes-preserve-unknown-fields: true
+                              verifiedOnly:
+                                type: boolean
+                                nullable: true
                               maxFailures:
                                 x-kubernetes-int-or-string: true
                                 pattern: ^(100|\d\d?(\.\d{1,3})?)%$
@@ -3119,6 +3710,11 @@ spec:
                                   type: object
                                   x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
+                              repeat:
+                                type: object
+                                x-kubernetes-preserve-unknown-fields: true
+                              finally:
+                                x-kubernetes-preserve-unknown-fields: true
                               chain:
                                 maxItems: 10000
                                 type: array
@@ -3164,6 +3760,10 @@ spec:
                                   - chord
                               - required:
                                   - map
+                              - required:
+                                  - repeat
+                              - required:
+                                  - wait
                           maxFailures:
                             x-kubernetes-int-or-string: true
                             pattern: ^(100|\d\d?(\.\d{1,3})?)%$
@@ -3422,6 +4022,26 @@ spec:
                               binary:
                                 type: boolean
                                 nullable: true
+                              wait:
+                                type: string
+                                maxLength: 253
+                                pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                              type:
+                                type: string
+                                enum:
+                                  - string
+                                  - integer
+                                  - number
+                                  - boolean
+                                  - array
+                                  - object
+                              enum:
+                                x-kubernetes-preserve-unknown-fields: true
+                              groups:
+                                x-kubernetes-preserve-unknown-fields: true
+                              verifiedOnly:
+                                type: boolean
+                                nullable: true
                               maxFailures:
                                 x-kubernetes-int-or-string: true
                                 pattern: ^(100|\d\d?(\.\d{1,3})?)%$
@@ -3440,6 +4060,11 @@ spec:
                                   type: object
                                   x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
+                              repeat:
+                                type: object
+                                x-kubernetes-preserve-unknown-fields: true
+                              finally:
+                                x-kubernetes-preserve-unknown-fields: true
                               chain:
                                 maxItems: 10000
                                 type: array
@@ -3485,9 +4110,13 @@ spec:
                                   - chord
                               - required:
                                   - map
+                              - required:
+                                  - repeat
+                              - required:
+                                  - wait
                             nullable: true
                         description: Runs a task or an element for every item of a list. See kubectl explain workflow.spec.map.
-                    description: 'An element: exactly one of task, chain, group, chord and map. Elements can be nested.'
+                    description: 'An element: exactly one of task, chain, group, chord, map, repeat and wait. Elements can be nested.'
                     oneOf:
                       - required:
                           - task
@@ -3499,6 +4128,10 @@ spec:
                           - chord
                       - required:
                           - map
+                      - required:
+                          - repeat
+                      - required:
+                          - wait
                   nullable: true
                 chord:
                   description: A group followed by a body. The body runs when the whole header has succeeded, and the chord returns the result of the body.
@@ -3657,6 +4290,37 @@ spec:
                             type: boolean
                             nullable: true
                           binary:
+                            type: boolean
+                            nullable: true
+                          wait:
+                            type: string
+                            maxLength: 253
+                            pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                          type:
+                            type: string
+                            enum:
+                              - string
+                              - integer
+                              - number
+                              - boolean
+                              - array
+                              - object
+                          enum:
+                            minItems: 1
+                            maxItems: 100
+                            type: array
+                            items:
+                              x-kubernetes-preserve-unknown-fields: true
+                            nullable: true
+                          groups:
+                            minItems: 1
+                            maxItems: 32
+                            type: array
+                            items:
+                              type: string
+                              maxLength: 253
+                            nullable: true
+                          verifiedOnly:
                             type: boolean
                             nullable: true
                           maxFailures:
@@ -3893,6 +4557,36 @@ spec:
                                 - required:
                                     - map
                             nullable: true
+                          repeat:
+                            type: object
+                            properties:
+                              body:
+                                type: object
+                                x-kubernetes-preserve-unknown-fields: true
+                              until:
+                                type: string
+                                maxLength: 2048
+                                minLength: 1
+                                nullable: true
+                              maxTimes:
+                                type: integer
+                                minimum: 1
+                                maximum: 10000
+                              pause:
+                                type: string
+                                maxLength: 32
+                                pattern: ^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$
+                                nullable: true
+                            required:
+                              - body
+                              - maxTimes
+                          finally:
+                            maxItems: 64
+                            type: array
+                            items:
+                              type: object
+                              x-kubernetes-preserve-unknown-fields: true
+                            nullable: true
                           chain:
                             maxItems: 10000
                             type: array
@@ -3992,6 +4686,26 @@ spec:
                                 binary:
                                   type: boolean
                                   nullable: true
+                                wait:
+                                  type: string
+                                  maxLength: 253
+                                  pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                                type:
+                                  type: string
+                                  enum:
+                                    - string
+                                    - integer
+                                    - number
+                                    - boolean
+                                    - array
+                                    - object
+                                enum:
+                                  x-kubernetes-preserve-unknown-fields: true
+                                groups:
+                                  x-kubernetes-preserve-unknown-fields: true
+                                verifiedOnly:
+                                  type: boolean
+                                  nullable: true
                                 maxFailures:
                                   x-kubernetes-int-or-string: true
                                   pattern: ^(100|\d\d?(\.\d{1,3})?)%$
@@ -4010,6 +4724,11 @@ spec:
                                     type: object
                                     x-kubernetes-preserve-unknown-fields: true
                                   nullable: true
+                                repeat:
+                                  type: object
+                                  x-kubernetes-preserve-unknown-fields: true
+                                finally:
+                                  x-kubernetes-preserve-unknown-fields: true
                                 chain:
                                   maxItems: 10000
                                   type: array
@@ -4055,6 +4774,10 @@ spec:
                                     - chord
                                 - required:
                                     - map
+                                - required:
+                                    - repeat
+                                - required:
+                                    - wait
                           group:
                             maxItems: 250000
                             type: array
@@ -4154,6 +4877,26 @@ spec:
                                 binary:
                                   type: boolean
                                   nullable: true
+                                wait:
+                                  type: string
+                                  maxLength: 253
+                                  pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                                type:
+                                  type: string
+                                  enum:
+                                    - string
+                                    - integer
+                                    - number
+                                    - boolean
+                                    - array
+                                    - object
+                                enum:
+                                  x-kubernetes-preserve-unknown-fields: true
+                                groups:
+                                  x-kubernetes-preserve-unknown-fields: true
+                                verifiedOnly:
+                                  type: boolean
+                                  nullable: true
                                 maxFailures:
                                   x-kubernetes-int-or-string: true
                                   pattern: ^(100|\d\d?(\.\d{1,3})?)%$
@@ -4172,6 +4915,11 @@ spec:
                                     type: object
                                     x-kubernetes-preserve-unknown-fields: true
                                   nullable: true
+                                repeat:
+                                  type: object
+                                  x-kubernetes-preserve-unknown-fields: true
+                                finally:
+                                  x-kubernetes-preserve-unknown-fields: true
                                 chain:
                                   maxItems: 10000
                                   type: array
@@ -4217,6 +4965,10 @@ spec:
                                     - chord
                                 - required:
                                     - map
+                                - required:
+                                    - repeat
+                                - required:
+                                    - wait
                           chord:
                             type: object
                             properties:
@@ -4319,6 +5071,26 @@ spec:
                                     binary:
                                       type: boolean
                                       nullable: true
+                                    wait:
+                                      type: string
+                                      maxLength: 253
+                                      pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                                    type:
+                                      type: string
+                                      enum:
+                                        - string
+                                        - integer
+                                        - number
+                                        - boolean
+                                        - array
+                                        - object
+                                    enum:
+                                      x-kubernetes-preserve-unknown-fields: true
+                                    groups:
+                                      x-kubernetes-preserve-unknown-fields: true
+                                    verifiedOnly:
+                                      type: boolean
+                                      nullable: true
                                     maxFailures:
                                       x-kubernetes-int-or-string: true
                                       pattern: ^(100|\d\d?(\.\d{1,3})?)%$
@@ -4337,6 +5109,11 @@ spec:
                                         type: object
                                         x-kubernetes-preserve-unknown-fields: true
                                       nullable: true
+                                    repeat:
+                                      type: object
+                                      x-kubernetes-preserve-unknown-fields: true
+                                    finally:
+                                      x-kubernetes-preserve-unknown-fields: true
                                     chain:
                                       maxItems: 10000
                                       type: array
@@ -4382,6 +5159,10 @@ spec:
                                         - chord
                                     - required:
                                         - map
+                                    - required:
+                                        - repeat
+                                    - required:
+                                        - wait
                               body:
                                 type: object
                                 properties:
@@ -4478,6 +5259,26 @@ spec:
                                   binary:
                                     type: boolean
                                     nullable: true
+                                  wait:
+                                    type: string
+                                    maxLength: 253
+                                    pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                                  type:
+                                    type: string
+                                    enum:
+                                      - string
+                                      - integer
+                                      - number
+                                      - boolean
+                                      - array
+                                      - object
+                                  enum:
+                                    x-kubernetes-preserve-unknown-fields: true
+                                  groups:
+                                    x-kubernetes-preserve-unknown-fields: true
+                                  verifiedOnly:
+                                    type: boolean
+                                    nullable: true
                                   maxFailures:
                                     x-kubernetes-int-or-string: true
                                     pattern: ^(100|\d\d?(\.\d{1,3})?)%$
@@ -4496,6 +5297,11 @@ spec:
                                       type: object
                                       x-kubernetes-preserve-unknown-fields: true
                                     nullable: true
+                                  repeat:
+                                    type: object
+                                    x-kubernetes-preserve-unknown-fields: true
+                                  finally:
+                                    x-kubernetes-preserve-unknown-fields: true
                                   chain:
                                     maxItems: 10000
                                     type: array
@@ -4541,6 +5347,10 @@ spec:
                                       - chord
                                   - required:
                                       - map
+                                  - required:
+                                      - repeat
+                                  - required:
+                                      - wait
                               maxFailures:
                                 x-kubernetes-int-or-string: true
                                 pattern: ^(100|\d\d?(\.\d{1,3})?)%$
@@ -4798,6 +5608,26 @@ spec:
                                   binary:
                                     type: boolean
                                     nullable: true
+                                  wait:
+                                    type: string
+                                    maxLength: 253
+                                    pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                                  type:
+                                    type: string
+                                    enum:
+                                      - string
+                                      - integer
+                                      - number
+                                      - boolean
+                                      - array
+                                      - object
+                                  enum:
+                                    x-kubernetes-preserve-unknown-fields: true
+                                  groups:
+                                    x-kubernetes-preserve-unknown-fields: true
+                                  verifiedOnly:
+                                    type: boolean
+                                    nullable: true
                                   maxFailures:
                                     x-kubernetes-int-or-string: true
                                     pattern: ^(100|\d\d?(\.\d{1,3})?)%$
@@ -4816,6 +5646,11 @@ spec:
                                       type: object
                                       x-kubernetes-preserve-unknown-fields: true
                                     nullable: true
+                                  repeat:
+                                    type: object
+                                    x-kubernetes-preserve-unknown-fields: true
+                                  finally:
+                                    x-kubernetes-preserve-unknown-fields: true
                                   chain:
                                     maxItems: 10000
                                     type: array
@@ -4861,6 +5696,10 @@ spec:
                                       - chord
                                   - required:
                                       - map
+                                  - required:
+                                      - repeat
+                                  - required:
+                                      - wait
                                 nullable: true
                         oneOf:
                           - required:
@@ -4873,6 +5712,10 @@ spec:
                               - chord
                           - required:
                               - map
+                          - required:
+                              - repeat
+                          - required:
+                              - wait
                       description: Elements that run in parallel, as in a group. For its fields see kubectl explain workflow.spec.chain.
                     body:
                       type: object
@@ -5046,6 +5889,38 @@ spec:
                           type: boolean
                           nullable: true
                         binary:
+                          type: boolean
+                          nullable: true
+                        wait:
+                          type: string
+                          maxLength: 253
+                          pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                          nullable: true
+                        type:
+                          type: string
+                          enum:
+                            - string
+                            - integer
+                            - number
+                            - boolean
+                            - array
+                            - object
+                        enum:
+                          minItems: 1
+                          maxItems: 100
+                          type: array
+                          items:
+                            x-kubernetes-preserve-unknown-fields: true
+                          nullable: true
+                        groups:
+                          minItems: 1
+                          maxItems: 32
+                          type: array
+                          items:
+                            type: string
+                            maxLength: 253
+                          nullable: true
+                        verifiedOnly:
                           type: boolean
                           nullable: true
                         maxFailures:
@@ -5282,6 +6157,39 @@ spec:
                               - required:
                                   - map
                           nullable: true
+                        repeat:
+                          type: object
+                          properties:
+                            body:
+                              type: object
+                              x-kubernetes-preserve-unknown-fields: true
+                            until:
+                              type: string
+                              maxLength: 2048
+                              minLength: 1
+                              nullable: true
+                            maxTimes:
+                              type: integer
+                              minimum: 1
+                              maximum: 10000
+                            pause:
+                              type: string
+                              maxLength: 32
+                              x-kubernetes-validations:
+                                - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
+                                  message: must be a duration like 90s, 1h30m or 7d
+                              nullable: true
+                          required:
+                            - body
+                            - maxTimes
+                          nullable: true
+                        finally:
+                          maxItems: 64
+                          type: array
+                          items:
+                            type: object
+                            x-kubernetes-preserve-unknown-fields: true
+                          nullable: true
                         chain:
                           maxItems: 10000
                           type: array
@@ -5381,6 +6289,26 @@ spec:
                               binary:
                                 type: boolean
                                 nullable: true
+                              wait:
+                                type: string
+                                maxLength: 253
+                                pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                              type:
+                                type: string
+                                enum:
+                                  - string
+                                  - integer
+                                  - number
+                                  - boolean
+                                  - array
+                                  - object
+                              enum:
+                                x-kubernetes-preserve-unknown-fields: true
+                              groups:
+                                x-kubernetes-preserve-unknown-fields: true
+                              verifiedOnly:
+                                type: boolean
+                                nullable: true
                               maxFailures:
                                 x-kubernetes-int-or-string: true
                                 pattern: ^(100|\d\d?(\.\d{1,3})?)%$
@@ -5399,6 +6327,11 @@ spec:
                                   type: object
                                   x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
+                              repeat:
+                                type: object
+                                x-kubernetes-preserve-unknown-fields: true
+                              finally:
+                                x-kubernetes-preserve-unknown-fields: true
                               chain:
                                 maxItems: 10000
                                 type: array
@@ -5444,6 +6377,10 @@ spec:
                                   - chord
                               - required:
                                   - map
+                              - required:
+                                  - repeat
+                              - required:
+                                  - wait
                           nullable: true
                         group:
                           maxItems: 250000
@@ -5544,6 +6481,26 @@ spec:
                               binary:
                                 type: boolean
                                 nullable: true
+                              wait:
+                                type: string
+                                maxLength: 253
+                                pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                              type:
+                                type: string
+                                enum:
+                                  - string
+                                  - integer
+                                  - number
+                                  - boolean
+                                  - array
+                                  - object
+                              enum:
+                                x-kubernetes-preserve-unknown-fields: true
+                              groups:
+                                x-kubernetes-preserve-unknown-fields: true
+                              verifiedOnly:
+                                type: boolean
+                                nullable: true
                               maxFailures:
                                 x-kubernetes-int-or-string: true
                                 pattern: ^(100|\d\d?(\.\d{1,3})?)%$
@@ -5562,6 +6519,11 @@ spec:
                                   type: object
                                   x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
+                              repeat:
+                                type: object
+                                x-kubernetes-preserve-unknown-fields: true
+                              finally:
+                                x-kubernetes-preserve-unknown-fields: true
                               chain:
                                 maxItems: 10000
                                 type: array
@@ -5607,6 +6569,10 @@ spec:
                                   - chord
                               - required:
                                   - map
+                              - required:
+                                  - repeat
+                              - required:
+                                  - wait
                           nullable: true
                         chord:
                           type: object
@@ -5710,6 +6676,26 @@ spec:
                                   binary:
                                     type: boolean
                                     nullable: true
+                                  wait:
+                                    type: string
+                                    maxLength: 253
+                                    pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                                  type:
+                                    type: string
+                                    enum:
+                                      - string
+                                      - integer
+                                      - number
+                                      - boolean
+                                      - array
+                                      - object
+                                  enum:
+                                    x-kubernetes-preserve-unknown-fields: true
+                                  groups:
+                                    x-kubernetes-preserve-unknown-fields: true
+                                  verifiedOnly:
+                                    type: boolean
+                                    nullable: true
                                   maxFailures:
                                     x-kubernetes-int-or-string: true
                                     pattern: ^(100|\d\d?(\.\d{1,3})?)%$
@@ -5728,6 +6714,11 @@ spec:
                                       type: object
                                       x-kubernetes-preserve-unknown-fields: true
                                     nullable: true
+                                  repeat:
+                                    type: object
+                                    x-kubernetes-preserve-unknown-fields: true
+                                  finally:
+                                    x-kubernetes-preserve-unknown-fields: true
                                   chain:
                                     maxItems: 10000
                                     type: array
@@ -5773,6 +6764,10 @@ spec:
                                       - chord
                                   - required:
                                       - map
+                                  - required:
+                                      - repeat
+                                  - required:
+                                      - wait
                             body:
                               type: object
                               properties:
@@ -5869,6 +6864,26 @@ spec:
                                 binary:
                                   type: boolean
                                   nullable: true
+                                wait:
+                                  type: string
+                                  maxLength: 253
+                                  pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                                type:
+                                  type: string
+                                  enum:
+                                    - string
+                                    - integer
+                                    - number
+                                    - boolean
+                                    - array
+                                    - object
+                                enum:
+                                  x-kubernetes-preserve-unknown-fields: true
+                                groups:
+                                  x-kubernetes-preserve-unknown-fields: true
+                                verifiedOnly:
+                                  type: boolean
+                                  nullable: true
                                 maxFailures:
                                   x-kubernetes-int-or-string: true
                                   pattern: ^(100|\d\d?(\.\d{1,3})?)%$
@@ -5887,6 +6902,11 @@ spec:
                                     type: object
                                     x-kubernetes-preserve-unknown-fields: true
                                   nullable: true
+                                repeat:
+                                  type: object
+                                  x-kubernetes-preserve-unknown-fields: true
+                                finally:
+                                  x-kubernetes-preserve-unknown-fields: true
                                 chain:
                                   maxItems: 10000
                                   type: array
@@ -5932,6 +6952,10 @@ spec:
                                     - chord
                                 - required:
                                     - map
+                                - required:
+                                    - repeat
+                                - required:
+                                    - wait
                             maxFailures:
                               x-kubernetes-int-or-string: true
                               pattern: ^(100|\d\d?(\.\d{1,3})?)%$
@@ -6210,6 +7234,26 @@ spec:
                                 binary:
                                   type: boolean
                                   nullable: true
+                                wait:
+                                  type: string
+                                  maxLength: 253
+                                  pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                                type:
+                                  type: string
+                                  enum:
+                                    - string
+                                    - integer
+                                    - number
+                                    - boolean
+                                    - array
+                                    - object
+                                enum:
+                                  x-kubernetes-preserve-unknown-fields: true
+                                groups:
+                                  x-kubernetes-preserve-unknown-fields: true
+                                verifiedOnly:
+                                  type: boolean
+                                  nullable: true
                                 maxFailures:
                                   x-kubernetes-int-or-string: true
                                   pattern: ^(100|\d\d?(\.\d{1,3})?)%$
@@ -6228,6 +7272,11 @@ spec:
                                     type: object
                                     x-kubernetes-preserve-unknown-fields: true
                                   nullable: true
+                                repeat:
+                                  type: object
+                                  x-kubernetes-preserve-unknown-fields: true
+                                finally:
+                                  x-kubernetes-preserve-unknown-fields: true
                                 chain:
                                   maxItems: 10000
                                   type: array
@@ -6273,11 +7322,15 @@ spec:
                                     - chord
                                 - required:
                                     - map
+                                - required:
+                                    - repeat
+                                - required:
+                                    - wait
                               nullable: true
                           nullable: true
                       x-kubernetes-validations:
-                        - rule: '(has(self.task) ? 1 : 0) + (has(self.chain) ? 1 : 0) + (has(self.group) ? 1 : 0) + (has(self.chord) ? 1 : 0) + (has(self.map) ? 1 : 0) == 1'
-                          message: give exactly one of task, chain, group, chord, map
+                        - rule: '(has(self.task) ? 1 : 0) + (has(self.chain) ? 1 : 0) + (has(self.group) ? 1 : 0) + (has(self.chord) ? 1 : 0) + (has(self.map) ? 1 : 0) + (has(self.repeat) ? 1 : 0) + (has(self.wait) ? 1 : 0) == 1'
+                          message: give exactly one of task, chain, group, chord, map, repeat, wait
                       description: The element that runs when all header elements have succeeded. It gets the list of their results, in header order. For its fields see kubectl explain workflow.spec.chain.
                     maxFailures:
                       description: How many header elements may fail. Write a count, or a percentage like 2%. Failed ones return null. If more fail, no further tasks are sent, running ones are stopped, and the chord fails with TooManyFailures. If unset, all run, and one failure fails the chord.
@@ -6398,7 +7451,7 @@ spec:
                             - Retry
                             - Fail
                       nullable: true
-                      description: Retries the task if it fails. See kubectl explain workflow.spec.retry.
+                      description: Retries the task if it fails. See kubectl explain workflow.spec.link.retry.
                     timeLimit:
                       type: string
                       maxLength: 32
@@ -6659,6 +7712,38 @@ spec:
                         binary:
                           type: boolean
                           nullable: true
+                        wait:
+                          type: string
+                          maxLength: 253
+                          pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                          nullable: true
+                        type:
+                          type: string
+                          enum:
+                            - string
+                            - integer
+                            - number
+                            - boolean
+                            - array
+                            - object
+                        enum:
+                          minItems: 1
+                          maxItems: 100
+                          type: array
+                          items:
+                            x-kubernetes-preserve-unknown-fields: true
+                          nullable: true
+                        groups:
+                          minItems: 1
+                          maxItems: 32
+                          type: array
+                          items:
+                            type: string
+                            maxLength: 253
+                          nullable: true
+                        verifiedOnly:
+                          type: boolean
+                          nullable: true
                         maxFailures:
                           x-kubernetes-int-or-string: true
                           pattern: ^(100|\d\d?(\.\d{1,3})?)%$
@@ -6893,6 +7978,39 @@ spec:
                               - required:
                                   - map
                           nullable: true
+                        repeat:
+                          type: object
+                          properties:
+                            body:
+                              type: object
+                              x-kubernetes-preserve-unknown-fields: true
+                            until:
+                              type: string
+                              maxLength: 2048
+                              minLength: 1
+                              nullable: true
+                            maxTimes:
+                              type: integer
+                              minimum: 1
+                              maximum: 10000
+                            pause:
+                              type: string
+                              maxLength: 32
+                              x-kubernetes-validations:
+                                - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
+                                  message: must be a duration like 90s, 1h30m or 7d
+                              nullable: true
+                          required:
+                            - body
+                            - maxTimes
+                          nullable: true
+                        finally:
+                          maxItems: 64
+                          type: array
+                          items:
+                            type: object
+                            x-kubernetes-preserve-unknown-fields: true
+                          nullable: true
                         chain:
                           maxItems: 10000
                           type: array
@@ -6992,6 +8110,26 @@ spec:
                               binary:
                                 type: boolean
                                 nullable: true
+                              wait:
+                                type: string
+                                maxLength: 253
+                                pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                              type:
+                                type: string
+                                enum:
+                                  - string
+                                  - integer
+                                  - number
+                                  - boolean
+                                  - array
+                                  - object
+                              enum:
+                                x-kubernetes-preserve-unknown-fields: true
+                              groups:
+                                x-kubernetes-preserve-unknown-fields: true
+                              verifiedOnly:
+                                type: boolean
+                                nullable: true
                               maxFailures:
                                 x-kubernetes-int-or-string: true
                                 pattern: ^(100|\d\d?(\.\d{1,3})?)%$
@@ -7010,6 +8148,11 @@ spec:
                                   type: object
                                   x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
+                              repeat:
+                                type: object
+                                x-kubernetes-preserve-unknown-fields: true
+                              finally:
+                                x-kubernetes-preserve-unknown-fields: true
                               chain:
                                 maxItems: 10000
                                 type: array
@@ -7055,6 +8198,10 @@ spec:
                                   - chord
                               - required:
                                   - map
+                              - required:
+                                  - repeat
+                              - required:
+                                  - wait
                           nullable: true
                         group:
                           maxItems: 250000
@@ -7155,6 +8302,26 @@ spec:
                               binary:
                                 type: boolean
                                 nullable: true
+                              wait:
+                                type: string
+                                maxLength: 253
+                                pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                              type:
+                                type: string
+                                enum:
+                                  - string
+                                  - integer
+                                  - number
+                                  - boolean
+                                  - array
+                                  - object
+                              enum:
+                                x-kubernetes-preserve-unknown-fields: true
+                              groups:
+                                x-kubernetes-preserve-unknown-fields: true
+                              verifiedOnly:
+                                type: boolean
+                                nullable: true
                               maxFailures:
                                 x-kubernetes-int-or-string: true
                                 pattern: ^(100|\d\d?(\.\d{1,3})?)%$
@@ -7173,6 +8340,11 @@ spec:
                                   type: object
                                   x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
+                              repeat:
+                                type: object
+                                x-kubernetes-preserve-unknown-fields: true
+                              finally:
+                                x-kubernetes-preserve-unknown-fields: true
                               chain:
                                 maxItems: 10000
                                 type: array
@@ -7218,6 +8390,10 @@ spec:
                                   - chord
                               - required:
                                   - map
+                              - required:
+                                  - repeat
+                              - required:
+                                  - wait
                           nullable: true
                         chord:
                           type: object
@@ -7321,6 +8497,26 @@ spec:
                                   binary:
                                     type: boolean
                                     nullable: true
+                                  wait:
+                                    type: string
+                                    maxLength: 253
+                                    pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                                  type:
+                                    type: string
+                                    enum:
+                                      - string
+                                      - integer
+                                      - number
+                                      - boolean
+                                      - array
+                                      - object
+                                  enum:
+                                    x-kubernetes-preserve-unknown-fields: true
+                                  groups:
+                                    x-kubernetes-preserve-unknown-fields: true
+                                  verifiedOnly:
+                                    type: boolean
+                                    nullable: true
                                   maxFailures:
                                     x-kubernetes-int-or-string: true
                                     pattern: ^(100|\d\d?(\.\d{1,3})?)%$
@@ -7339,6 +8535,11 @@ spec:
                                       type: object
                                       x-kubernetes-preserve-unknown-fields: true
                                     nullable: true
+                                  repeat:
+                                    type: object
+                                    x-kubernetes-preserve-unknown-fields: true
+                                  finally:
+                                    x-kubernetes-preserve-unknown-fields: true
                                   chain:
                                     maxItems: 10000
                                     type: array
@@ -7384,6 +8585,10 @@ spec:
                                       - chord
                                   - required:
                                       - map
+                                  - required:
+                                      - repeat
+                                  - required:
+                                      - wait
                             body:
                               type: object
                               properties:
@@ -7480,6 +8685,26 @@ spec:
                                 binary:
                                   type: boolean
                                   nullable: true
+                                wait:
+                                  type: string
+                                  maxLength: 253
+                                  pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                                type:
+                                  type: string
+                                  enum:
+                                    - string
+                                    - integer
+                                    - number
+                                    - boolean
+                                    - array
+                                    - object
+                                enum:
+                                  x-kubernetes-preserve-unknown-fields: true
+                                groups:
+                                  x-kubernetes-preserve-unknown-fields: true
+                                verifiedOnly:
+                                  type: boolean
+                                  nullable: true
                                 maxFailures:
                                   x-kubernetes-int-or-string: true
                                   pattern: ^(100|\d\d?(\.\d{1,3})?)%$
@@ -7498,6 +8723,11 @@ spec:
                                     type: object
                                     x-kubernetes-preserve-unknown-fields: true
                                   nullable: true
+                                repeat:
+                                  type: object
+                                  x-kubernetes-preserve-unknown-fields: true
+                                finally:
+                                  x-kubernetes-preserve-unknown-fields: true
                                 chain:
                                   maxItems: 10000
                                   type: array
@@ -7543,6 +8773,10 @@ spec:
                                     - chord
                                 - required:
                                     - map
+                                - required:
+                                    - repeat
+                                - required:
+                                    - wait
                             maxFailures:
                               x-kubernetes-int-or-string: true
                               pattern: ^(100|\d\d?(\.\d{1,3})?)%$
@@ -7557,8 +8791,8 @@ spec:
                           nullable: true
                           description: Runs a task or an element for every item of a list. See kubectl explain workflow.spec.map.
                       x-kubernetes-validations:
-                        - rule: '(has(self.task) ? 1 : 0) + (has(self.chain) ? 1 : 0) + (has(self.group) ? 1 : 0) + (has(self.chord) ? 1 : 0) + (has(self.map) ? 1 : 0) == 1'
-                          message: give exactly one of task, chain, group, chord, map
+                        - rule: '(has(self.task) ? 1 : 0) + (has(self.chain) ? 1 : 0) + (has(self.group) ? 1 : 0) + (has(self.chord) ? 1 : 0) + (has(self.map) ? 1 : 0) + (has(self.repeat) ? 1 : 0) + (has(self.wait) ? 1 : 0) == 1'
+                          message: give exactly one of task, chain, group, chord, map, repeat, wait
                       nullable: true
                       description: An element to run for every item, such as a chain or another map. It gets the item as its input. Set either this or map.task. For its fields see kubectl explain workflow.spec.chain.
                   x-kubernetes-validations:
@@ -7569,137 +8803,6 @@ spec:
                     - rule: '!(has(self.countdown) && has(self.eta))'
                       message: give either countdown or eta
                   nullable: true
-                finally:
-                  maxItems: 64
-                  type: array
-                  items:
-                    type: object
-                    properties:
-                      task:
-                        type: string
-                        maxLength: 255
-                        x-kubernetes-validations:
-                          - rule: self.matches(r"^[^\s*?[\]]+( +[^\s*?[\]]+)*$")
-                            message: must be a task name without * ? [ ] or leading or trailing spaces
-                      args:
-                        maxItems: 1000
-                        type: array
-                        items:
-                          x-kubernetes-preserve-unknown-fields: true
-                        nullable: true
-                      kwargs:
-                        type: object
-                        x-kubernetes-preserve-unknown-fields: true
-                        nullable: true
-                      immutable:
-                        type: boolean
-                        nullable: true
-                      queue:
-                        type: string
-                        maxLength: 253
-                        pattern: ^[a-z0-9]+((-+|\.)[a-z0-9]+)*$
-                        nullable: true
-                      priority:
-                        type: integer
-                        minimum: 0
-                        maximum: 9
-                        nullable: true
-                      countdown:
-                        type: string
-                        maxLength: 32
-                        x-kubernetes-validations:
-                          - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
-                            message: must be a duration like 90s, 1h30m or 7d
-                        nullable: true
-                      eta:
-                        type: string
-                        maxLength: 64
-                        x-kubernetes-validations:
-                          - rule: self.matches(r"^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d)$")
-                            message: must be a timestamp like 2027-01-31T08:00:00Z or 2027-01-31T09:00:00+01:00
-                        nullable: true
-                      expires:
-                        type: string
-                        maxLength: 64
-                        x-kubernetes-validations:
-                          - rule: self.matches(r"^((\d{1,9}(\.\d{1,9})?(ms|[smhd]))+|\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d))$")
-                            message: must be a duration or a timestamp, like 90s, 1h30m or 2027-01-31T08:00:00Z
-                        nullable: true
-                      retry:
-                        type: object
-                        properties:
-                          maxRetries:
-                            type: integer
-                            minimum: 0
-                            maximum: 1000
-                            nullable: true
-                          backoff:
-                            type: string
-                            maxLength: 32
-                            x-kubernetes-validations:
-                              - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
-                                message: must be a duration like 90s, 1h30m or 7d
-                            nullable: true
-                          maxBackoff:
-                            type: string
-                            maxLength: 32
-                            x-kubernetes-validations:
-                              - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
-                                message: must be a duration like 90s, 1h30m or 7d
-                            nullable: true
-                          jitter:
-                            type: boolean
-                            nullable: true
-                          for:
-                            minItems: 1
-                            maxItems: 64
-                            type: array
-                            items:
-                              type: string
-                              maxLength: 255
-                              pattern: ^[A-Za-z_][A-Za-z0-9_.]*$
-                            nullable: true
-                          when:
-                            type: string
-                            maxLength: 2048
-                            minLength: 1
-                            nullable: true
-                          escalateTo:
-                            type: string
-                            maxLength: 253
-                            pattern: ^[a-z0-9]+((-+|\.)[a-z0-9]+)*$
-                            nullable: true
-                          onLost:
-                            type: string
-                            enum:
-                              - Retry
-                              - Fail
-                        nullable: true
-                      timeLimit:
-                        type: string
-                        maxLength: 32
-                        x-kubernetes-validations:
-                          - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
-                            message: must be a duration like 90s, 1h30m or 7d
-                        nullable: true
-                      softTimeLimit:
-                        type: string
-                        maxLength: 32
-                        x-kubernetes-validations:
-                          - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
-                            message: must be a duration like 90s, 1h30m or 7d
-                        nullable: true
-                      waitLimit:
-                        type: string
-                        maxLength: 32
-                        x-kubernetes-validations:
-                          - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
-                            message: must be a duration like 90s, 1h30m or 7d
-                        nullable: true
-                    required:
-                      - task
-                  nullable: true
-                  description: Tasks that run once at the very end, whatever the outcome. Each gets that outcome as its first argument, {state, reason, failed}, unless `immutable` is true. For its fields see kubectl explain workflow.spec.link.
                 defaultQueue:
                   description: The TaskQueue for tasks that name no queue and match no route. It must be in this namespace. If unset, the TaskQueue named `default` is used.
                   type: string
@@ -7801,14 +8904,14 @@ spec:
                   required:
                     - name
                   nullable: true
-              description: 'The work to run: exactly one of task, chain, group, chord and map, or a template, and the fields for the whole run. Only suspend, cancel, retryFailed, retryItems, deadline and ttlAfterFinished can be changed once the Workflow exists. The API server checks two levels of nested elements. The operator checks deeper levels and reports mistakes in the condition Succeeded.'
+              description: 'The work to run: exactly one of task, chain, group, chord, map, repeat and wait, or a template, and the fields for the whole run. Only suspend, cancel, retryFailed, retryItems, deadline and ttlAfterFinished can be changed once the Workflow exists. The API server checks two levels of nested elements. The operator checks deeper levels and reports mistakes in the condition Succeeded.'
               x-kubernetes-validations:
-                - rule: '(has(self.template) && !has(self.template.resolved)) || (has(self.task) ? 1 : 0) + (has(self.chain) ? 1 : 0) + (has(self.group) ? 1 : 0) + (has(self.chord) ? 1 : 0) + (has(self.map) ? 1 : 0) == 1'
-                  message: give exactly one of task, chain, group, chord, map, or a template
-                - rule: '!(has(self.template) && !has(self.template.resolved)) || !(has(self.task) || has(self.chain) || has(self.group) || has(self.chord) || has(self.map))'
+                - rule: '(has(self.template) && !has(self.template.resolved)) || (has(self.task) ? 1 : 0) + (has(self.chain) ? 1 : 0) + (has(self.group) ? 1 : 0) + (has(self.chord) ? 1 : 0) + (has(self.map) ? 1 : 0) + (has(self.repeat) ? 1 : 0) + (has(self.wait) ? 1 : 0) == 1'
+                  message: give exactly one of task, chain, group, chord, map, repeat, wait, or a template
+                - rule: '!(has(self.template) && !has(self.template.resolved)) || !(has(self.task) || has(self.chain) || has(self.group) || has(self.chord) || has(self.map) || has(self.repeat) || has(self.wait))'
                   message: give either a template or an element
-                - rule: has(self.task) || !(has(self.kwargs) || has(self.immutable) || has(self.queue) || has(self.priority) || has(self.countdown) || has(self.eta) || has(self.expires) || has(self.retry) || has(self.timeLimit) || has(self.softTimeLimit) || has(self.waitLimit) || has(self.cache) || has(self.stream) || has(self.binary))
-                  message: args, kwargs, queue, retry and the other task fields are valid only on a task; set them on the nested tasks
+                - rule: has(self.task) || !(has(self.kwargs) || has(self.immutable) || has(self.queue) || has(self.priority) || has(self.countdown) || has(self.eta) || has(self.expires) || has(self.timeLimit) || has(self.softTimeLimit) || has(self.cache) || has(self.stream) || has(self.binary))
+                  message: args, kwargs, queue and the other task fields are valid only on a task; set them on the nested tasks
                 - rule: '!(has(self.countdown) && has(self.eta))'
                   message: give either countdown or eta
                 - rule: '(has(self.retryFailed) ? self.retryFailed : 0) >= (has(oldSelf.retryFailed) ? oldSelf.retryFailed : 0)'
@@ -8167,6 +9270,22 @@ spec:
                         description: The task's name. Absent if the element is not a task.
                         type: string
                         maxLength: 255
+                      signal:
+                        description: 'For a wait: the name of its signal. Its state is WaitingForSignal while it is due.'
+                        type: string
+                        maxLength: 253
+                      pass:
+                        description: 'For a repeat or a retried element: its latest pass, from 1. The steps in it show that pass.'
+                        type: integer
+                        minimum: 0
+                        maximum: 2147483647
+                        format: int64
+                      maxPasses:
+                        description: 'For a repeat or a retried element: how many passes it may have.'
+                        type: integer
+                        minimum: 0
+                        maximum: 2147483647
+                        format: int64
                       state:
                         type: string
                         maxLength: 64
@@ -8319,6 +9438,12 @@ spec:
                         minimum: 0
                         maximum: 2147483647
                         format: int64
+                      pass:
+                        description: 'Inside a repeat or a retried element: the pass of the innermost one, from 1.'
+                        type: integer
+                        minimum: 0
+                        maximum: 2147483647
+                        format: int64
                       itemPath:
                         description: 'Inside a map within a map: the index of the item in each of these maps, the outermost first.'
                         maxItems: 16
@@ -8408,6 +9533,117 @@ spec:
                       - path
                       - task
                       - taskId
+                waitingFor:
+                  description: The wait steps that are due. A long list is truncated.
+                  maxItems: 32
+                  type: array
+                  items:
+                    type: object
+                    properties:
+                      signal:
+                        type: string
+                        maxLength: 253
+                        description: The name of the signal.
+                      step:
+                        type: integer
+                        minimum: 0
+                        maximum: 2147483647
+                        description: The step's number, as in status.steps[].id.
+                        format: int64
+                      path:
+                        type: string
+                        maxLength: 512
+                        description: The path of the element in spec.
+                      since:
+                        type: string
+                        maxLength: 64
+                        format: date-time
+                        description: When the step began to wait.
+                      expiresAt:
+                        description: When its waitLimit ends.
+                        type: string
+                        maxLength: 64
+                        format: date-time
+                      type:
+                        description: The type that the value must have.
+                        type: string
+                        maxLength: 16
+                      item:
+                        description: 'Inside maps: the index of the item in each, the outermost first.'
+                        maxItems: 16
+                        type: array
+                        items:
+                          type: integer
+                          minimum: 0
+                          maximum: 2147483647
+                          format: int64
+                      pass:
+                        description: 'Inside a repeat or a retried element: the pass of the innermost one, from 1.'
+                        type: integer
+                        minimum: 0
+                        maximum: 2147483647
+                        format: int64
+                    required:
+                      - signal
+                      - step
+                      - path
+                      - since
+                signals:
+                  description: The latest 32 signals that the run accepted, oldest first, without their values.
+                  maxItems: 32
+                  type: array
+                  items:
+                    type: object
+                    properties:
+                      signal:
+                        type: string
+                        maxLength: 253
+                        description: The name of the signal.
+                      sender:
+                        type: string
+                        maxLength: 253
+                        description: Who sent it.
+                      verified:
+                        type: boolean
+                        description: Whether Kubernetes authenticated the sender. False for a signal through the broker.
+                      at:
+                        type: string
+                        maxLength: 64
+                        format: date-time
+                        description: When it was accepted.
+                      note:
+                        description: The sender's note.
+                        type: string
+                        maxLength: 1024
+                      rejected:
+                        description: True if the sender made the step fail.
+                        type: boolean
+                      item:
+                        description: 'Inside maps: the index of the item in each, the outermost first.'
+                        maxItems: 16
+                        type: array
+                        items:
+                          type: integer
+                          minimum: 0
+                          maximum: 2147483647
+                          format: int64
+                      pass:
+                        description: 'Inside a repeat or a retried element: the pass of the innermost one, from 1.'
+                        type: integer
+                        minimum: 0
+                        maximum: 2147483647
+                        format: int64
+                      round:
+                        description: The value of status.round at that time. Absent if 0.
+                        type: integer
+                        minimum: 0
+                        maximum: 2147483647
+                        format: int64
+                    required:
+                      - signal
+                      - sender
+                      - verified
+                      - at
                 lost:
                   description: The work that was repeated because Redis lost data. Absent if no data was lost.
                   type: object

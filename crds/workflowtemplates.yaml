@@ -147,7 +147,7 @@ spec:
                   description: The latest time the task may start. Write a timestamp, or a duration that counts from when the task becomes due. If no worker has started the task by then, it fails with Expired.
                   x-kubernetes-preserve-unknown-fields: true
                 retry:
-                  description: Retries the task if it fails. If unset, the task runs again only if it was lost with its worker.
+                  description: Runs the task or element again if it fails. An element starts again from its first step, with the same input. If unset, a task runs again only if it was lost with its worker.
                   type: object
                   properties:
                     maxRetries:
@@ -217,6 +217,43 @@ spec:
                   nullable: true
                 binary:
                   description: If true, the result may hold bytes and arrays. They are stored as raw bytes, not JSON, so NumPy and typed arrays keep their types in the next task. The connection Secret must name a store in its key `values`.
+                  type: boolean
+                  nullable: true
+                wait:
+                  description: The name of a signal to wait for. The value of the signal is the result of this element. After `waitLimit`, it fails with WaitLimitExceeded.
+                  type: string
+                  maxLength: 253
+                  pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                  nullable: true
+                type:
+                  description: 'With wait: the type of the value. If unset, any JSON is accepted, including null.'
+                  type: string
+                  enum:
+                    - string
+                    - integer
+                    - number
+                    - boolean
+                    - array
+                    - object
+                enum:
+                  description: 'With wait: the allowed values. Needs `type`.'
+                  minItems: 1
+                  maxItems: 100
+                  type: array
+                  items:
+                    x-kubernetes-preserve-unknown-fields: true
+                  nullable: true
+                groups:
+                  description: 'With wait: who may signal. The sender must be verified, and in one of these Kubernetes groups.'
+                  minItems: 1
+                  maxItems: 32
+                  type: array
+                  items:
+                    type: string
+                    maxLength: 253
+                  nullable: true
+                verifiedOnly:
+                  description: 'With wait: refuse unverified senders. A signal that comes through the broker is unverified.'
                   type: boolean
                   nullable: true
                 maxFailures:
@@ -291,7 +328,7 @@ spec:
                               - Retry
                               - Fail
                         nullable: true
-                        description: Retries the task if it fails. See kubectl explain workflowtemplate.spec.retry.
+                        description: Retries the task if it fails. If unset, the task runs again only if it was lost with its worker. For its fields see kubectl explain workflowtemplate.spec.retry.
                       timeLimit:
                         x-kubernetes-preserve-unknown-fields: true
                         description: Celery's time_limit. See kubectl explain workflowtemplate.spec.timeLimit.
@@ -466,6 +503,99 @@ spec:
                           - map
                   nullable: true
                   description: Errbacks, as Celery link_error. These tasks get (request, exc, traceback) when this element has failed. For its fields see kubectl explain workflowtemplate.spec.link.
+                repeat:
+                  description: Runs an element again until a condition is true. It returns the result of the last pass.
+                  type: object
+                  properties:
+                    body:
+                      type: object
+                      description: The element to repeat. Each pass gets the result of the one before, and the first gets the input.
+                      x-kubernetes-preserve-unknown-fields: true
+                    until:
+                      description: A condition in CEL that ends the loop. It is evaluated after each pass, with the result of that pass as `result`. If unset, the body runs maxTimes times.
+                      type: string
+                      maxLength: 2048
+                      minLength: 1
+                      nullable: true
+                    maxTimes:
+                      description: The maximum number of passes. If `until` is false after the last one, the element fails with TooManyRepeats.
+                      x-kubernetes-preserve-unknown-fields: true
+                    pause:
+                      description: The wait between two passes. The default is none.
+                      x-kubernetes-preserve-unknown-fields: true
+                  required:
+                    - body
+                    - maxTimes
+                  nullable: true
+                finally:
+                  maxItems: 64
+                  type: array
+                  items:
+                    type: object
+                    properties:
+                      task:
+                        type: string
+                        maxLength: 255
+                        x-kubernetes-validations:
+                          - rule: self.matches(r"^[^\s*?[\]]+( +[^\s*?[\]]+)*$")
+                            message: must be a task name without * ? [ ] or leading or trailing spaces
+                      args:
+                        x-kubernetes-preserve-unknown-fields: true
+                      kwargs:
+                        x-kubernetes-preserve-unknown-fields: true
+                      immutable:
+                        type: boolean
+                        nullable: true
+                      queue:
+                        x-kubernetes-preserve-unknown-fields: true
+                      priority:
+                        x-kubernetes-preserve-unknown-fields: true
+                      countdown:
+                        x-kubernetes-preserve-unknown-fields: true
+                      eta:
+                        x-kubernetes-preserve-unknown-fields: true
+                      expires:
+                        x-kubernetes-preserve-unknown-fields: true
+                      retry:
+                        type: object
+                        properties:
+                          maxRetries:
+                            x-kubernetes-preserve-unknown-fields: true
+                          backoff:
+                            x-kubernetes-preserve-unknown-fields: true
+                          maxBackoff:
+                            x-kubernetes-preserve-unknown-fields: true
+                          jitter:
+                            x-kubernetes-preserve-unknown-fields: true
+                          for:
+                            minItems: 1
+                            maxItems: 64
+                            type: array
+                            items:
+                              type: string
+                              maxLength: 255
+                              pattern: ^[A-Za-z_][A-Za-z0-9_.]*$
+                            nullable: true
+                          when:
+                            x-kubernetes-preserve-unknown-fields: true
+                          escalateTo:
+                            x-kubernetes-preserve-unknown-fields: true
+                          onLost:
+                            type: string
+                            enum:
+                              - Retry
+                              - Fail
+                        nullable: true
+                      timeLimit:
+                        x-kubernetes-preserve-unknown-fields: true
+                      softTimeLimit:
+                        x-kubernetes-preserve-unknown-fields: true
+                      waitLimit:
+                        x-kubernetes-preserve-unknown-fields: true
+                    required:
+                      - task
+                  nullable: true
+                  description: Tasks that run once at the very end, whatever the outcome. Each gets that outcome as its first argument, {state, reason, failed}, unless `immutable` is true. For its fields see kubectl explain workflowtemplate.spec.link.
                 chain:
                   description: 'Elements that run one after the other. Each gets the result of the one before, and the chain returns the last result. A group followed by another element is a chord: that element gets the list of results. A failure skips the rest.'
                   maxItems: 10000
@@ -561,7 +691,7 @@ spec:
                               - Retry
                               - Fail
                         nullable: true
-                        description: Retries the task if it fails. See kubectl explain workflowtemplate.spec.retry.
+                        description: Runs the task or element again if it fails. See kubectl explain workflowtemplate.spec.retry.
                       timeLimit:
                         x-kubernetes-preserve-unknown-fields: true
                         description: Celery's time_limit. See kubectl explain workflowtemplate.spec.timeLimit.
@@ -593,6 +723,43 @@ spec:
                         type: boolean
                         nullable: true
                         description: If true, the result may hold bytes and arrays. See kubectl explain workflowtemplate.spec.binary.
+                      wait:
+                        type: string
+                        maxLength: 253
+                        pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                        nullable: true
+                        description: The name of a signal to wait for. See kubectl explain workflowtemplate.spec.wait.
+                      type:
+                        type: string
+                        enum:
+                          - string
+                          - integer
+                          - number
+                          - boolean
+                          - array
+                          - object
+                        description: 'With wait: the type of the value. See kubectl explain workflowtemplate.spec.type.'
+                      enum:
+                        minItems: 1
+                        maxItems: 100
+                        type: array
+                        items:
+                          x-kubernetes-preserve-unknown-fields: true
+                        nullable: true
+                        description: 'With wait: the allowed values. See kubectl explain workflowtemplate.spec.enum.'
+                      groups:
+                        minItems: 1
+                        maxItems: 32
+                        type: array
+                        items:
+                          type: string
+                          maxLength: 253
+                        nullable: true
+                        description: 'With wait: who may signal. See kubectl explain workflowtemplate.spec.groups.'
+                      verifiedOnly:
+                        type: boolean
+                        nullable: true
+                        description: 'With wait: refuse unverified senders. See kubectl explain workflowtemplate.spec.verifiedOnly.'
                       maxFailures:
                         x-kubernetes-preserve-unknown-fields: true
                         description: How many group elements may fail. See kubectl explain workflowtemplate.spec.maxFailures.
@@ -764,6 +931,34 @@ spec:
                                 - map
                         nullable: true
                         description: Errbacks, as Celery link_error. See kubectl explain workflowtemplate.spec.linkError.
+                      repeat:
+                        type: object
+                        properties:
+                          body:
+                            type: object
+                            x-kubernetes-preserve-unknown-fields: true
+                          until:
+                            type: string
+                            maxLength: 2048
+                            minLength: 1
+                            nullable: true
+                          maxTimes:
+                            x-kubernetes-preserve-unknown-fields: true
+                          pause:
+                            x-kubernetes-preserve-unknown-fields: true
+                        required:
+                          - body
+                          - maxTimes
+                        nullable: true
+                        description: Runs an element again until a condition is true. See kubectl explain workflowtemplate.spec.repeat.
+                      finally:
+                        description: Tasks that run after each attempt of this element. They run whatever the outcome, also after a cancel. The steps after the element wait for them.
+                        maxItems: 64
+                        type: array
+                        items:
+                          type: object
+                          x-kubernetes-preserve-unknown-fields: true
+                        nullable: true
                       chain:
                         maxItems: 10000
                         type: array
@@ -830,6 +1025,26 @@ spec:
                             binary:
                               type: boolean
                               nullable: true
+                            wait:
+                              type: string
+                              maxLength: 253
+                              pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                            type:
+                              type: string
+                              enum:
+                                - string
+                                - integer
+                                - number
+                                - boolean
+                                - array
+                                - object
+                            enum:
+                              x-kubernetes-preserve-unknown-fields: true
+                            groups:
+                              x-kubernetes-preserve-unknown-fields: true
+                            verifiedOnly:
+                              type: boolean
+                              nullable: true
                             maxFailures:
                               x-kubernetes-preserve-unknown-fields: true
                             link:
@@ -846,6 +1061,11 @@ spec:
                                 type: object
                                 x-kubernetes-preserve-unknown-fields: true
                               nullable: true
+                            repeat:
+                              type: object
+                              x-kubernetes-preserve-unknown-fields: true
+                            finally:
+                              x-kubernetes-preserve-unknown-fields: true
                             chain:
                               maxItems: 10000
                               type: array
@@ -889,6 +1109,10 @@ spec:
                                 - chord
                             - required:
                                 - map
+                            - required:
+                                - repeat
+                            - required:
+                                - wait
                         nullable: true
                         description: Elements that run one after the other. See kubectl explain workflowtemplate.spec.chain.
                       group:
@@ -958,6 +1182,26 @@ spec:
                             binary:
                               type: boolean
                               nullable: true
+                            wait:
+                              type: string
+                              maxLength: 253
+                              pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                            type:
+                              type: string
+                              enum:
+                                - string
+                                - integer
+                                - number
+                                - boolean
+                                - array
+                                - object
+                            enum:
+                              x-kubernetes-preserve-unknown-fields: true
+                            groups:
+                              x-kubernetes-preserve-unknown-fields: true
+                            verifiedOnly:
+                              type: boolean
+                              nullable: true
                             maxFailures:
                               x-kubernetes-preserve-unknown-fields: true
                             link:
@@ -974,6 +1218,11 @@ spec:
                                 type: object
                                 x-kubernetes-preserve-unknown-fields: true
                               nullable: true
+                            repeat:
+                              type: object
+                              x-kubernetes-preserve-unknown-fields: true
+                            finally:
+                              x-kubernetes-preserve-unknown-fields: true
                             chain:
                               maxItems: 10000
                               type: array
@@ -1017,6 +1266,10 @@ spec:
                                 - chord
                             - required:
                                 - map
+                            - required:
+                                - repeat
+                            - required:
+                                - wait
                         nullable: true
                         description: Elements that run in parallel. See kubectl explain workflowtemplate.spec.group.
                       chord:
@@ -1088,6 +1341,26 @@ spec:
                                 binary:
                                   type: boolean
                                   nullable: true
+                                wait:
+                                  type: string
+                                  maxLength: 253
+                                  pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                                type:
+                                  type: string
+                                  enum:
+                                    - string
+                                    - integer
+                                    - number
+                                    - boolean
+                                    - array
+                                    - object
+                                enum:
+                                  x-kubernetes-preserve-unknown-fields: true
+                                groups:
+                                  x-kubernetes-preserve-unknown-fields: true
+                                verifiedOnly:
+                                  type: boolean
+                                  nullable: true
                                 maxFailures:
                                   x-kubernetes-preserve-unknown-fields: true
                                 link:
@@ -1104,6 +1377,11 @@ spec:
                                     type: object
                                     x-kubernetes-preserve-unknown-fields: true
                                   nullable: true
+                                repeat:
+                                  type: object
+                                  x-kubernetes-preserve-unknown-fields: true
+                                finally:
+                                  x-kubernetes-preserve-unknown-fields: true
                                 chain:
                                   maxItems: 10000
                                   type: array
@@ -1147,6 +1425,10 @@ spec:
                                     - chord
                                 - required:
                                     - map
+                                - required:
+                                    - repeat
+                                - required:
+                                    - wait
                           body:
                             type: object
                             properties:
@@ -1210,6 +1492,26 @@ spec:
                               binary:
                                 type: boolean
                                 nullable: true
+                              wait:
+                                type: string
+                                maxLength: 253
+                                pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                              type:
+                                type: string
+                                enum:
+                                  - string
+                                  - integer
+                                  - number
+                                  - boolean
+                                  - array
+                                  - object
+                              enum:
+                                x-kubernetes-preserve-unknown-fields: true
+                              groups:
+                                x-kubernetes-preserve-unknown-fields: true
+                              verifiedOnly:
+                                type: boolean
+                                nullable: true
                               maxFailures:
                                 x-kubernetes-preserve-unknown-fields: true
                               link:
@@ -1226,6 +1528,11 @@ spec:
                                   type: object
                                   x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
+                              repeat:
+                                type: object
+                                x-kubernetes-preserve-unknown-fields: true
+                              finally:
+                                x-kubernetes-preserve-unknown-fields: true
                               chain:
                                 maxItems: 10000
                                 type: array
@@ -1269,6 +1576,10 @@ spec:
                                   - chord
                               - required:
                                   - map
+                              - required:
+                                  - repeat
+                              - required:
+                                  - wait
                           maxFailures:
                             x-kubernetes-preserve-unknown-fields: true
                             description: How many header elements may fail. See kubectl explain workflowtemplate.spec.chord.maxFailures.
@@ -1438,6 +1749,26 @@ spec:
                               binary:
                                 type: boolean
                                 nullable: true
+                              wait:
+                                type: string
+                                maxLength: 253
+                                pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                              type:
+                                type: string
+                                enum:
+                                  - string
+                                  - integer
+                                  - number
+                                  - boolean
+                                  - array
+                                  - object
+                              enum:
+                                x-kubernetes-preserve-unknown-fields: true
+                              groups:
+                                x-kubernetes-preserve-unknown-fields: true
+                              verifiedOnly:
+                                type: boolean
+                                nullable: true
                               maxFailures:
                                 x-kubernetes-preserve-unknown-fields: true
                               link:
@@ -1454,6 +1785,11 @@ spec:
                                   type: object
                                   x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
+                              repeat:
+                                type: object
+                                x-kubernetes-preserve-unknown-fields: true
+                              finally:
+                                x-kubernetes-preserve-unknown-fields: true
                               chain:
                                 maxItems: 10000
                                 type: array
@@ -1497,13 +1833,17 @@ spec:
                                   - chord
                               - required:
                                   - map
+                              - required:
+                                  - repeat
+                              - required:
+                                  - wait
                             nullable: true
                         nullable: true
                         description: Runs a task or an element for every item of a list. See kubectl explain workflowtemplate.spec.map.
-                    description: 'An element: exactly one of task, chain, group, chord and map. Elements can be nested.'
+                    description: 'An element: exactly one of task, chain, group, chord, map, repeat and wait. Elements can be nested.'
                     x-kubernetes-validations:
-                      - rule: '(has(self.task) ? 1 : 0) + (has(self.chain) ? 1 : 0) + (has(self.group) ? 1 : 0) + (has(self.chord) ? 1 : 0) + (has(self.map) ? 1 : 0) == 1'
-                        message: give exactly one of task, chain, group, chord, map
+                      - rule: '(has(self.task) ? 1 : 0) + (has(self.chain) ? 1 : 0) + (has(self.group) ? 1 : 0) + (has(self.chord) ? 1 : 0) + (has(self.map) ? 1 : 0) + (has(self.repeat) ? 1 : 0) + (has(self.wait) ? 1 : 0) == 1'
+                        message: give exactly one of task, chain, group, chord, map, repeat, wait
                   nullable: true
                 group:
                   description: Elements that run in parallel. Each gets the same input, unless it waits for others with dependsOn. The group returns the list of their results, in the order written here. An empty group returns an empty list.
@@ -1595,7 +1935,7 @@ spec:
                               - Retry
                               - Fail
                         nullable: true
-                        description: Retries the task if it fails. See kubectl explain workflowtemplate.spec.retry.
+                        description: Runs the task or element again if it fails. See kubectl explain workflowtemplate.spec.retry.
                       timeLimit:
                         x-kubernetes-preserve-unknown-fields: true
                         description: Celery's time_limit. See kubectl explain workflowtemplate.spec.timeLimit.
@@ -1627,6 +1967,42 @@ spec:
                         type: boolean
                         nullable: true
                         description: If true, the result may hold bytes and arrays. See kubectl explain workflowtemplate.spec.binary.
+                      wait:
+                        type: string
+                        maxLength: 253
+                        pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                        description: The name of a signal to wait for. See kubectl explain workflowtemplate.spec.wait.
+                      type:
+                        type: string
+                        enum:
+                          - string
+                          - integer
+                          - number
+                          - boolean
+                          - array
+                          - object
+                        description: 'With wait: the type of the value. See kubectl explain workflowtemplate.spec.type.'
+                      enum:
+                        minItems: 1
+                        maxItems: 100
+                        type: array
+                        items:
+                          x-kubernetes-preserve-unknown-fields: true
+                        nullable: true
+                        description: 'With wait: the allowed values. See kubectl explain workflowtemplate.spec.enum.'
+                      groups:
+                        minItems: 1
+                        maxItems: 32
+                        type: array
+                        items:
+                          type: string
+                          maxLength: 253
+                        nullable: true
+                        description: 'With wait: who may signal. See kubectl explain workflowtemplate.spec.groups.'
+                      verifiedOnly:
+                        type: boolean
+                        nullable: true
+                        description: 'With wait: refuse unverified senders. See kubectl explain workflowtemplate.spec.verifiedOnly.'
                       maxFailures:
                         x-kubernetes-preserve-unknown-fields: true
                         description: How many group elements may fail. See kubectl explain workflowtemplate.spec.maxFailures.
@@ -1798,6 +2174,33 @@ spec:
                                 - map
                         nullable: true
                         description: Errbacks, as Celery link_error. See kubectl explain workflowtemplate.spec.linkError.
+                      repeat:
+                        type: object
+                        properties:
+                          body:
+                            type: object
+                            x-kubernetes-preserve-unknown-fields: true
+                          until:
+                            type: string
+                            maxLength: 2048
+                            minLength: 1
+                            nullable: true
+                          maxTimes:
+                            x-kubernetes-preserve-unknown-fields: true
+                          pause:
+                            x-kubernetes-preserve-unknown-fields: true
+                        required:
+                          - body
+                          - maxTimes
+                        description: Runs an element again until a condition is true. See kubectl explain workflowtemplate.spec.repeat.
+                      finally:
+                        maxItems: 64
+                        type: array
+                        items:
+                          type: object
+                          x-kubernetes-preserve-unknown-fields: true
+                        nullable: true
+                        description: Tasks that run after each attempt of this element. See kubectl explain workflowtemplate.spec.chain.finally.
                       chain:
                         maxItems: 10000
                         type: array
@@ -1864,6 +2267,26 @@ spec:
                             binary:
                               type: boolean
                               nullable: true
+                            wait:
+                              type: string
+                              maxLength: 253
+                              pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                            type:
+                              type: string
+                              enum:
+                                - string
+                                - integer
+                                - number
+                                - boolean
+                                - array
+                                - object
+                            enum:
+                              x-kubernetes-preserve-unknown-fields: true
+                            groups:
+                              x-kubernetes-preserve-unknown-fields: true
+                            verifiedOnly:
+                              type: boolean
+                              nullable: true
                             maxFailures:
                               x-kubernetes-preserve-unknown-fields: true
                             link:
@@ -1880,6 +2303,11 @@ spec:
                                 type: object
                                 x-kubernetes-preserve-unknown-fields: true
                               nullable: true
+                            repeat:
+                              type: object
+                              x-kubernetes-preserve-unknown-fields: true
+                            finally:
+                              x-kubernetes-preserve-unknown-fields: true
                             chain:
                               maxItems: 10000
                               type: array
@@ -1923,6 +2351,10 @@ spec:
                                 - chord
                             - required:
                                 - map
+                            - required:
+                                - repeat
+                            - required:
+                                - wait
                         description: Elements that run one after the other. See kubectl explain workflowtemplate.spec.chain.
                       group:
                         maxItems: 250000
@@ -1990,6 +2422,26 @@ spec:
                             binary:
                               type: boolean
                               nullable: true
+                            wait:
+                              type: string
+                              maxLength: 253
+                              pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                            type:
+                              type: string
+                              enum:
+                                - string
+                                - integer
+                                - number
+                                - boolean
+                                - array
+                                - object
+                            enum:
+                              x-kubernetes-preserve-unknown-fields: true
+                            groups:
+                              x-kubernetes-preserve-unknown-fields: true
+                            verifiedOnly:
+                              type: boolean
+                              nullable: true
                             maxFailures:
                               x-kubernetes-preserve-unknown-fields: true
                             link:
@@ -2006,6 +2458,11 @@ spec:
                                 type: object
                                 x-kubernetes-preserve-unknown-fields: true
                               nullable: true
+                            repeat:
+                              type: object
+                              x-kubernetes-preserve-unknown-fields: true
+                            finally:
+                              x-kubernetes-preserve-unknown-fields: true
                             chain:
                               maxItems: 10000
                               type: array
@@ -2049,6 +2506,10 @@ spec:
                                 - chord
                             - required:
                                 - map
+                            - required:
+                                - repeat
+                            - required:
+                                - wait
                         description: Elements that run in parallel. See kubectl explain workflowtemplate.spec.group.
                       chord:
                         type: object
@@ -2119,6 +2580,26 @@ spec:
                                 binary:
                                   type: boolean
                                   nullable: true
+                                wait:
+                                  type: string
+                                  maxLength: 253
+                                  pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                                type:
+                                  type: string
+                                  enum:
+                                    - string
+                                    - integer
+                                    - number
+                                    - boolean
+                                    - array
+                                    - object
+                                enum:
+                                  x-kubernetes-preserve-unknown-fields: true
+                                groups:
+                                  x-kubernetes-preserve-unknown-fields: true
+                                verifiedOnly:
+                                  type: boolean
+                                  nullable: true
                                 maxFailures:
                                   x-kubernetes-preserve-unknown-fields: true
                                 link:
@@ -2135,6 +2616,11 @@ spec:
                                     type: object
                                     x-kubernetes-preserve-unknown-fields: true
                                   nullable: true
+                                repeat:
+                                  type: object
+                                  x-kubernetes-preserve-unknown-fields: true
+                                finally:
+                                  x-kubernetes-preserve-unknown-fields: true
                                 chain:
                                   maxItems: 10000
                                   type: array
@@ -2178,6 +2664,10 @@ spec:
                                     - chord
                                 - required:
                                     - map
+                                - required:
+                                    - repeat
+                                - required:
+                                    - wait
                           body:
                             type: object
                             properties:
@@ -2241,6 +2731,26 @@ spec:
                               binary:
                                 type: boolean
                                 nullable: true
+                              wait:
+                                type: string
+                                maxLength: 253
+                                pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                              type:
+                                type: string
+                                enum:
+                                  - string
+                                  - integer
+                                  - number
+                                  - boolean
+                                  - array
+                                  - object
+                              enum:
+                                x-kubernetes-preserve-unknown-fields: true
+                              groups:
+                                x-kubernetes-preserve-unknown-fields: true
+                              verifiedOnly:
+                                type: boolean
+                                nullable: true
                               maxFailures:
                                 x-kubernetes-preserve-unknown-fields: true
                               link:
@@ -2257,6 +2767,11 @@ spec:
                                   type: object
                                   x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
+                              repeat:
+                                type: object
+                                x-kubernetes-preserve-unknown-fields: true
+                              finally:
+                                x-kubernetes-preserve-unknown-fields: true
                               chain:
                                 maxItems: 10000
                                 type: array
@@ -2300,6 +2815,10 @@ spec:
                                   - chord
                               - required:
                                   - map
+                              - required:
+                                  - repeat
+                              - required:
+                                  - wait
                           maxFailures:
                             x-kubernetes-preserve-unknown-fields: true
                         required:
@@ -2461,6 +2980,26 @@ spec:
                               binary:
                                 type: boolean
                                 nullable: true
+                              wait:
+                                type: string
+                                maxLength: 253
+                                pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                              type:
+                                type: string
+                                enum:
+                                  - string
+                                  - integer
+                                  - number
+                                  - boolean
+                                  - array
+                                  - object
+                              enum:
+                                x-kubernetes-preserve-unknown-fields: true
+                              groups:
+                                x-kubernetes-preserve-unknown-fields: true
+                              verifiedOnly:
+                                type: boolean
+                                nullable: true
                               maxFailures:
                                 x-kubernetes-preserve-unknown-fields: true
                               link:
@@ -2477,6 +3016,11 @@ spec:
                                   type: object
                                   x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
+                              repeat:
+                                type: object
+                                x-kubernetes-preserve-unknown-fields: true
+                              finally:
+                                x-kubernetes-preserve-unknown-fields: true
                               chain:
                                 maxItems: 10000
                                 type: array
@@ -2520,9 +3064,13 @@ spec:
                                   - chord
                               - required:
                                   - map
+                              - required:
+                                  - repeat
+                              - required:
+                                  - wait
                             nullable: true
                         description: Runs a task or an element for every item of a list. See kubectl explain workflowtemplate.spec.map.
-                    description: 'An element: exactly one of task, chain, group, chord and map. Elements can be nested.'
+                    description: 'An element: exactly one of task, chain, group, chord, map, repeat and wait. Elements can be nested.'
                     oneOf:
                       - required:
                           - task
@@ -2534,6 +3082,10 @@ spec:
                           - chord
                       - required:
                           - map
+                      - required:
+                          - repeat
+                      - required:
+                          - wait
                   nullable: true
                 chord:
                   description: A group followed by a body. The body runs when the whole header has succeeded, and the chord returns the result of the body.
@@ -2639,6 +3191,37 @@ spec:
                             type: boolean
                             nullable: true
                           binary:
+                            type: boolean
+                            nullable: true
+                          wait:
+                            type: string
+                            maxLength: 253
+                            pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                          type:
+                            type: string
+                            enum:
+                              - string
+                              - integer
+                              - number
+                              - boolean
+                              - array
+                              - object
+                          enum:
+                            minItems: 1
+                            maxItems: 100
+                            type: array
+                            items:
+                              x-kubernetes-preserve-unknown-fields: true
+                            nullable: true
+                          groups:
+                            minItems: 1
+                            maxItems: 32
+                            type: array
+                            items:
+                              type: string
+                              maxLength: 253
+                            nullable: true
+                          verifiedOnly:
                             type: boolean
                             nullable: true
                           maxFailures:
@@ -2809,6 +3392,31 @@ spec:
                                 - required:
                                     - map
                             nullable: true
+                          repeat:
+                            type: object
+                            properties:
+                              body:
+                                type: object
+                                x-kubernetes-preserve-unknown-fields: true
+                              until:
+                                type: string
+                                maxLength: 2048
+                                minLength: 1
+                                nullable: true
+                              maxTimes:
+                                x-kubernetes-preserve-unknown-fields: true
+                              pause:
+                                x-kubernetes-preserve-unknown-fields: true
+                            required:
+                              - body
+                              - maxTimes
+                          finally:
+                            maxItems: 64
+                            type: array
+                            items:
+                              type: object
+                              x-kubernetes-preserve-unknown-fields: true
+                            nullable: true
                           chain:
                             maxItems: 10000
                             type: array
@@ -2875,6 +3483,26 @@ spec:
                                 binary:
                                   type: boolean
                                   nullable: true
+                                wait:
+                                  type: string
+                                  maxLength: 253
+                                  pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                                type:
+                                  type: string
+                                  enum:
+                                    - string
+                                    - integer
+                                    - number
+                                    - boolean
+                                    - array
+                                    - object
+                                enum:
+                                  x-kubernetes-preserve-unknown-fields: true
+                                groups:
+                                  x-kubernetes-preserve-unknown-fields: true
+                                verifiedOnly:
+                                  type: boolean
+                                  nullable: true
                                 maxFailures:
                                   x-kubernetes-preserve-unknown-fields: true
                                 link:
@@ -2891,6 +3519,11 @@ spec:
                                     type: object
                                     x-kubernetes-preserve-unknown-fields: true
                                   nullable: true
+                                repeat:
+                                  type: object
+                                  x-kubernetes-preserve-unknown-fields: true
+                                finally:
+                                  x-kubernetes-preserve-unknown-fields: true
                                 chain:
                                   maxItems: 10000
                                   type: array
@@ -2934,6 +3567,10 @@ spec:
                                     - chord
                                 - required:
                                     - map
+                                - required:
+                                    - repeat
+                                - required:
+                                    - wait
                           group:
                             maxItems: 250000
                             type: array
@@ -3000,6 +3637,26 @@ spec:
                                 binary:
                                   type: boolean
                                   nullable: true
+                                wait:
+                                  type: string
+                                  maxLength: 253
+                                  pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                                type:
+                                  type: string
+                                  enum:
+                                    - string
+                                    - integer
+                                    - number
+                                    - boolean
+                                    - array
+                                    - object
+                                enum:
+                                  x-kubernetes-preserve-unknown-fields: true
+                                groups:
+                                  x-kubernetes-preserve-unknown-fields: true
+                                verifiedOnly:
+                                  type: boolean
+                                  nullable: true
                                 maxFailures:
                                   x-kubernetes-preserve-unknown-fields: true
                                 link:
@@ -3016,6 +3673,11 @@ spec:
                                     type: object
                                     x-kubernetes-preserve-unknown-fields: true
                                   nullable: true
+                                repeat:
+                                  type: object
+                                  x-kubernetes-preserve-unknown-fields: true
+                                finally:
+                                  x-kubernetes-preserve-unknown-fields: true
                                 chain:
                                   maxItems: 10000
                                   type: array
@@ -3059,6 +3721,10 @@ spec:
                                     - chord
                                 - required:
                                     - map
+                                - required:
+                                    - repeat
+                                - required:
+                                    - wait
                           chord:
                             type: object
                             properties:
@@ -3128,6 +3794,26 @@ spec:
                                     binary:
                                       type: boolean
                                       nullable: true
+                                    wait:
+                                      type: string
+                                      maxLength: 253
+                                      pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                                    type:
+                                      type: string
+                                      enum:
+                                        - string
+                                        - integer
+                                        - number
+                                        - boolean
+                                        - array
+                                        - object
+                                    enum:
+                                      x-kubernetes-preserve-unknown-fields: true
+                                    groups:
+                                      x-kubernetes-preserve-unknown-fields: true
+                                    verifiedOnly:
+                                      type: boolean
+                                      nullable: true
                                     maxFailures:
                                       x-kubernetes-preserve-unknown-fields: true
                                     link:
@@ -3144,6 +3830,11 @@ spec:
                                         type: object
                                         x-kubernetes-preserve-unknown-fields: true
                                       nullable: true
+                                    repeat:
+                                      type: object
+                                      x-kubernetes-preserve-unknown-fields: true
+                                    finally:
+                                      x-kubernetes-preserve-unknown-fields: true
                                     chain:
                                       maxItems: 10000
                                       type: array
@@ -3187,6 +3878,10 @@ spec:
                                         - chord
                                     - required:
                                         - map
+                                    - required:
+                                        - repeat
+                                    - required:
+                                        - wait
                               body:
                                 type: object
                                 properties:
@@ -3250,6 +3945,26 @@ spec:
                                   binary:
                                     type: boolean
                                     nullable: true
+                                  wait:
+                                    type: string
+                                    maxLength: 253
+                                    pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                                  type:
+                                    type: string
+                                    enum:
+                                      - string
+                                      - integer
+                                      - number
+                                      - boolean
+                                      - array
+                                      - object
+                                  enum:
+                                    x-kubernetes-preserve-unknown-fields: true
+                                  groups:
+                                    x-kubernetes-preserve-unknown-fields: true
+                                  verifiedOnly:
+                                    type: boolean
+                                    nullable: true
                                   maxFailures:
                                     x-kubernetes-preserve-unknown-fields: true
                                   link:
@@ -3266,6 +3981,11 @@ spec:
                                       type: object
                                       x-kubernetes-preserve-unknown-fields: true
                                     nullable: true
+                                  repeat:
+                                    type: object
+                                    x-kubernetes-preserve-unknown-fields: true
+                                  finally:
+                                    x-kubernetes-preserve-unknown-fields: true
                                   chain:
                                     maxItems: 10000
                                     type: array
@@ -3309,6 +4029,10 @@ spec:
                                       - chord
                                   - required:
                                       - map
+                                  - required:
+                                      - repeat
+                                  - required:
+                                      - wait
                               maxFailures:
                                 x-kubernetes-preserve-unknown-fields: true
                             required:
@@ -3469,6 +4193,26 @@ spec:
                                   binary:
                                     type: boolean
                                     nullable: true
+                                  wait:
+                                    type: string
+                                    maxLength: 253
+                                    pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                                  type:
+                                    type: string
+                                    enum:
+                                      - string
+                                      - integer
+                                      - number
+                                      - boolean
+                                      - array
+                                      - object
+                                  enum:
+                                    x-kubernetes-preserve-unknown-fields: true
+                                  groups:
+                                    x-kubernetes-preserve-unknown-fields: true
+                                  verifiedOnly:
+                                    type: boolean
+                                    nullable: true
                                   maxFailures:
                                     x-kubernetes-preserve-unknown-fields: true
                                   link:
@@ -3485,6 +4229,11 @@ spec:
                                       type: object
                                       x-kubernetes-preserve-unknown-fields: true
                                     nullable: true
+                                  repeat:
+                                    type: object
+                                    x-kubernetes-preserve-unknown-fields: true
+                                  finally:
+                                    x-kubernetes-preserve-unknown-fields: true
                                   chain:
                                     maxItems: 10000
                                     type: array
@@ -3528,6 +4277,10 @@ spec:
                                       - chord
                                   - required:
                                       - map
+                                  - required:
+                                      - repeat
+                                  - required:
+                                      - wait
                                 nullable: true
                         oneOf:
                           - required:
@@ -3540,6 +4293,10 @@ spec:
                               - chord
                           - required:
                               - map
+                          - required:
+                              - repeat
+                          - required:
+                              - wait
                       description: Elements that run in parallel, as in a group. For its fields see kubectl explain workflowtemplate.spec.chain.
                     body:
                       type: object
@@ -3642,6 +4399,38 @@ spec:
                           type: boolean
                           nullable: true
                         binary:
+                          type: boolean
+                          nullable: true
+                        wait:
+                          type: string
+                          maxLength: 253
+                          pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                          nullable: true
+                        type:
+                          type: string
+                          enum:
+                            - string
+                            - integer
+                            - number
+                            - boolean
+                            - array
+                            - object
+                        enum:
+                          minItems: 1
+                          maxItems: 100
+                          type: array
+                          items:
+                            x-kubernetes-preserve-unknown-fields: true
+                          nullable: true
+                        groups:
+                          minItems: 1
+                          maxItems: 32
+                          type: array
+                          items:
+                            type: string
+                            maxLength: 253
+                          nullable: true
+                        verifiedOnly:
                           type: boolean
                           nullable: true
                         maxFailures:
@@ -3812,6 +4601,32 @@ spec:
                               - required:
                                   - map
                           nullable: true
+                        repeat:
+                          type: object
+                          properties:
+                            body:
+                              type: object
+                              x-kubernetes-preserve-unknown-fields: true
+                            until:
+                              type: string
+                              maxLength: 2048
+                              minLength: 1
+                              nullable: true
+                            maxTimes:
+                              x-kubernetes-preserve-unknown-fields: true
+                            pause:
+                              x-kubernetes-preserve-unknown-fields: true
+                          required:
+                            - body
+                            - maxTimes
+                          nullable: true
+                        finally:
+                          maxItems: 64
+                          type: array
+                          items:
+                            type: object
+                            x-kubernetes-preserve-unknown-fields: true
+                          nullable: true
                         chain:
                           maxItems: 10000
                           type: array
@@ -3878,6 +4693,26 @@ spec:
                               binary:
                                 type: boolean
                                 nullable: true
+                              wait:
+                                type: string
+                                maxLength: 253
+                                pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                              type:
+                                type: string
+                                enum:
+                                  - string
+                                  - integer
+                                  - number
+                                  - boolean
+                                  - array
+                                  - object
+                              enum:
+                                x-kubernetes-preserve-unknown-fields: true
+                              groups:
+                                x-kubernetes-preserve-unknown-fields: true
+                              verifiedOnly:
+                                type: boolean
+                                nullable: true
                               maxFailures:
                                 x-kubernetes-preserve-unknown-fields: true
                               link:
@@ -3894,6 +4729,11 @@ spec:
                                   type: object
                                   x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
+                              repeat:
+                                type: object
+                                x-kubernetes-preserve-unknown-fields: true
+                              finally:
+                                x-kubernetes-preserve-unknown-fields: true
                               chain:
                                 maxItems: 10000
                                 type: array
@@ -3937,6 +4777,10 @@ spec:
                                   - chord
                               - required:
                                   - map
+                              - required:
+                                  - repeat
+                              - required:
+                                  - wait
                           nullable: true
                         group:
                           maxItems: 250000
@@ -4004,6 +4848,26 @@ spec:
                               binary:
                                 type: boolean
                                 nullable: true
+                              wait:
+                                type: string
+                                maxLength: 253
+                                pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                              type:
+                                type: string
+                                enum:
+                                  - string
+                                  - integer
+                                  - number
+                                  - boolean
+                                  - array
+                                  - object
+                              enum:
+                                x-kubernetes-preserve-unknown-fields: true
+                              groups:
+                                x-kubernetes-preserve-unknown-fields: true
+                              verifiedOnly:
+                                type: boolean
+                                nullable: true
                               maxFailures:
                                 x-kubernetes-preserve-unknown-fields: true
                               link:
@@ -4020,6 +4884,11 @@ spec:
                                   type: object
                                   x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
+                              repeat:
+                                type: object
+                                x-kubernetes-preserve-unknown-fields: true
+                              finally:
+                                x-kubernetes-preserve-unknown-fields: true
                               chain:
                                 maxItems: 10000
                                 type: array
@@ -4063,6 +4932,10 @@ spec:
                                   - chord
                               - required:
                                   - map
+                              - required:
+                                  - repeat
+                              - required:
+                                  - wait
                           nullable: true
                         chord:
                           type: object
@@ -4133,6 +5006,26 @@ spec:
                                   binary:
                                     type: boolean
                                     nullable: true
+                                  wait:
+                                    type: string
+                                    maxLength: 253
+                                    pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                                  type:
+                                    type: string
+                                    enum:
+                                      - string
+                                      - integer
+                                      - number
+                                      - boolean
+                                      - array
+                                      - object
+                                  enum:
+                                    x-kubernetes-preserve-unknown-fields: true
+                                  groups:
+                                    x-kubernetes-preserve-unknown-fields: true
+                                  verifiedOnly:
+                                    type: boolean
+                                    nullable: true
                                   maxFailures:
                                     x-kubernetes-preserve-unknown-fields: true
                                   link:
@@ -4149,6 +5042,11 @@ spec:
                                       type: object
                                       x-kubernetes-preserve-unknown-fields: true
                                     nullable: true
+                                  repeat:
+                                    type: object
+                                    x-kubernetes-preserve-unknown-fields: true
+                                  finally:
+                                    x-kubernetes-preserve-unknown-fields: true
                                   chain:
                                     maxItems: 10000
                                     type: array
@@ -4192,6 +5090,10 @@ spec:
                                       - chord
                                   - required:
                                       - map
+                                  - required:
+                                      - repeat
+                                  - required:
+                                      - wait
                             body:
                               type: object
                               properties:
@@ -4255,6 +5157,26 @@ spec:
                                 binary:
                                   type: boolean
                                   nullable: true
+                                wait:
+                                  type: string
+                                  maxLength: 253
+                                  pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                                type:
+                                  type: string
+                                  enum:
+                                    - string
+                                    - integer
+                                    - number
+                                    - boolean
+                                    - array
+                                    - object
+                                enum:
+                                  x-kubernetes-preserve-unknown-fields: true
+                                groups:
+                                  x-kubernetes-preserve-unknown-fields: true
+                                verifiedOnly:
+                                  type: boolean
+                                  nullable: true
                                 maxFailures:
                                   x-kubernetes-preserve-unknown-fields: true
                                 link:
@@ -4271,6 +5193,11 @@ spec:
                                     type: object
                                     x-kubernetes-preserve-unknown-fields: true
                                   nullable: true
+                                repeat:
+                                  type: object
+                                  x-kubernetes-preserve-unknown-fields: true
+                                finally:
+                                  x-kubernetes-preserve-unknown-fields: true
                                 chain:
                                   maxItems: 10000
                                   type: array
@@ -4314,6 +5241,10 @@ spec:
                                     - chord
                                 - required:
                                     - map
+                                - required:
+                                    - repeat
+                                - required:
+                                    - wait
                             maxFailures:
                               x-kubernetes-preserve-unknown-fields: true
                           required:
@@ -4477,6 +5408,26 @@ spec:
                                 binary:
                                   type: boolean
                                   nullable: true
+                                wait:
+                                  type: string
+                                  maxLength: 253
+                                  pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                                type:
+                                  type: string
+                                  enum:
+                                    - string
+                                    - integer
+                                    - number
+                                    - boolean
+                                    - array
+                                    - object
+                                enum:
+                                  x-kubernetes-preserve-unknown-fields: true
+                                groups:
+                                  x-kubernetes-preserve-unknown-fields: true
+                                verifiedOnly:
+                                  type: boolean
+                                  nullable: true
                                 maxFailures:
                                   x-kubernetes-preserve-unknown-fields: true
                                 link:
@@ -4493,6 +5444,11 @@ spec:
                                     type: object
                                     x-kubernetes-preserve-unknown-fields: true
                                   nullable: true
+                                repeat:
+                                  type: object
+                                  x-kubernetes-preserve-unknown-fields: true
+                                finally:
+                                  x-kubernetes-preserve-unknown-fields: true
                                 chain:
                                   maxItems: 10000
                                   type: array
@@ -4536,11 +5492,15 @@ spec:
                                     - chord
                                 - required:
                                     - map
+                                - required:
+                                    - repeat
+                                - required:
+                                    - wait
                               nullable: true
                           nullable: true
                       x-kubernetes-validations:
-                        - rule: '(has(self.task) ? 1 : 0) + (has(self.chain) ? 1 : 0) + (has(self.group) ? 1 : 0) + (has(self.chord) ? 1 : 0) + (has(self.map) ? 1 : 0) == 1'
-                          message: give exactly one of task, chain, group, chord, map
+                        - rule: '(has(self.task) ? 1 : 0) + (has(self.chain) ? 1 : 0) + (has(self.group) ? 1 : 0) + (has(self.chord) ? 1 : 0) + (has(self.map) ? 1 : 0) + (has(self.repeat) ? 1 : 0) + (has(self.wait) ? 1 : 0) == 1'
+                          message: give exactly one of task, chain, group, chord, map, repeat, wait
                       description: The element that runs when all header elements have succeeded. It gets the list of their results, in header order. For its fields see kubectl explain workflowtemplate.spec.chain.
                     maxFailures:
                       description: How many header elements may fail. Write a count, or a percentage like 2%. Failed ones return null. If more fail, no further tasks are sent, running ones are stopped, and the chord fails with TooManyFailures. If unset, all run, and one failure fails the chord.
@@ -4612,7 +5572,7 @@ spec:
                             - Retry
                             - Fail
                       nullable: true
-                      description: Retries the task if it fails. See kubectl explain workflowtemplate.spec.retry.
+                      description: Retries the task if it fails. See kubectl explain workflowtemplate.spec.link.retry.
                     timeLimit:
                       x-kubernetes-preserve-unknown-fields: true
                       description: Celery's time_limit. See kubectl explain workflowtemplate.spec.timeLimit.
@@ -4767,6 +5727,38 @@ spec:
                           type: boolean
                           nullable: true
                         binary:
+                          type: boolean
+                          nullable: true
+                        wait:
+                          type: string
+                          maxLength: 253
+                          pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                          nullable: true
+                        type:
+                          type: string
+                          enum:
+                            - string
+                            - integer
+                            - number
+                            - boolean
+                            - array
+                            - object
+                        enum:
+                          minItems: 1
+                          maxItems: 100
+                          type: array
+                          items:
+                            x-kubernetes-preserve-unknown-fields: true
+                          nullable: true
+                        groups:
+                          minItems: 1
+                          maxItems: 32
+                          type: array
+                          items:
+                            type: string
+                            maxLength: 253
+                          nullable: true
+                        verifiedOnly:
                           type: boolean
                           nullable: true
                         maxFailures:
@@ -4937,6 +5929,32 @@ spec:
                               - required:
                                   - map
                           nullable: true
+                        repeat:
+                          type: object
+                          properties:
+                            body:
+                              type: object
+                              x-kubernetes-preserve-unknown-fields: true
+                            until:
+                              type: string
+                              maxLength: 2048
+                              minLength: 1
+                              nullable: true
+                            maxTimes:
+                              x-kubernetes-preserve-unknown-fields: true
+                            pause:
+                              x-kubernetes-preserve-unknown-fields: true
+                          required:
+                            - body
+                            - maxTimes
+                          nullable: true
+                        finally:
+                          maxItems: 64
+                          type: array
+                          items:
+                            type: object
+                            x-kubernetes-preserve-unknown-fields: true
+                          nullable: true
                         chain:
                           maxItems: 10000
                           type: array
@@ -5003,6 +6021,26 @@ spec:
                               binary:
                                 type: boolean
                                 nullable: true
+                              wait:
+                                type: string
+                                maxLength: 253
+                                pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                              type:
+                                type: string
+                                enum:
+                                  - string
+                                  - integer
+                                  - number
+                                  - boolean
+                                  - array
+                                  - object
+                              enum:
+                                x-kubernetes-preserve-unknown-fields: true
+                              groups:
+                                x-kubernetes-preserve-unknown-fields: true
+                              verifiedOnly:
+                                type: boolean
+                                nullable: true
                               maxFailures:
                                 x-kubernetes-preserve-unknown-fields: true
                               link:
@@ -5019,6 +6057,11 @@ spec:
                                   type: object
                                   x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
+                              repeat:
+                                type: object
+                                x-kubernetes-preserve-unknown-fields: true
+                              finally:
+                                x-kubernetes-preserve-unknown-fields: true
                               chain:
                                 maxItems: 10000
                                 type: array
@@ -5062,6 +6105,10 @@ spec:
                                   - chord
                               - required:
                                   - map
+                              - required:
+                                  - repeat
+                              - required:
+                                  - wait
                           nullable: true
                         group:
                           maxItems: 250000
@@ -5129,6 +6176,26 @@ spec:
                               binary:
                                 type: boolean
                                 nullable: true
+                              wait:
+                                type: string
+                                maxLength: 253
+                                pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                              type:
+                                type: string
+                                enum:
+                                  - string
+                                  - integer
+                                  - number
+                                  - boolean
+                                  - array
+                                  - object
+                              enum:
+                                x-kubernetes-preserve-unknown-fields: true
+                              groups:
+                                x-kubernetes-preserve-unknown-fields: true
+                              verifiedOnly:
+                                type: boolean
+                                nullable: true
                               maxFailures:
                                 x-kubernetes-preserve-unknown-fields: true
                               link:
@@ -5145,6 +6212,11 @@ spec:
                                   type: object
                                   x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
+                              repeat:
+                                type: object
+                                x-kubernetes-preserve-unknown-fields: true
+                              finally:
+                                x-kubernetes-preserve-unknown-fields: true
                               chain:
                                 maxItems: 10000
                                 type: array
@@ -5188,6 +6260,10 @@ spec:
                                   - chord
                               - required:
                                   - map
+                              - required:
+                                  - repeat
+                              - required:
+                                  - wait
                           nullable: true
                         chord:
                           type: object
@@ -5258,6 +6334,26 @@ spec:
                                   binary:
                                     type: boolean
                                     nullable: true
+                                  wait:
+                                    type: string
+                                    maxLength: 253
+                                    pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                                  type:
+                                    type: string
+                                    enum:
+                                      - string
+                                      - integer
+                                      - number
+                                      - boolean
+                                      - array
+                                      - object
+                                  enum:
+                                    x-kubernetes-preserve-unknown-fields: true
+                                  groups:
+                                    x-kubernetes-preserve-unknown-fields: true
+                                  verifiedOnly:
+                                    type: boolean
+                                    nullable: true
                                   maxFailures:
                                     x-kubernetes-preserve-unknown-fields: true
                                   link:
@@ -5274,6 +6370,11 @@ spec:
                                       type: object
                                       x-kubernetes-preserve-unknown-fields: true
                                     nullable: true
+                                  repeat:
+                                    type: object
+                                    x-kubernetes-preserve-unknown-fields: true
+                                  finally:
+                                    x-kubernetes-preserve-unknown-fields: true
                                   chain:
                                     maxItems: 10000
                                     type: array
@@ -5317,6 +6418,10 @@ spec:
                                       - chord
                                   - required:
                                       - map
+                                  - required:
+                                      - repeat
+                                  - required:
+                                      - wait
                             body:
                               type: object
                               properties:
@@ -5380,6 +6485,26 @@ spec:
                                 binary:
                                   type: boolean
                                   nullable: true
+                                wait:
+                                  type: string
+                                  maxLength: 253
+                                  pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                                type:
+                                  type: string
+                                  enum:
+                                    - string
+                                    - integer
+                                    - number
+                                    - boolean
+                                    - array
+                                    - object
+                                enum:
+                                  x-kubernetes-preserve-unknown-fields: true
+                                groups:
+                                  x-kubernetes-preserve-unknown-fields: true
+                                verifiedOnly:
+                                  type: boolean
+                                  nullable: true
                                 maxFailures:
                                   x-kubernetes-preserve-unknown-fields: true
                                 link:
@@ -5396,6 +6521,11 @@ spec:
                                     type: object
                                     x-kubernetes-preserve-unknown-fields: true
                                   nullable: true
+                                repeat:
+                                  type: object
+                                  x-kubernetes-preserve-unknown-fields: true
+                                finally:
+                                  x-kubernetes-preserve-unknown-fields: true
                                 chain:
                                   maxItems: 10000
                                   type: array
@@ -5439,6 +6569,10 @@ spec:
                                     - chord
                                 - required:
                                     - map
+                                - required:
+                                    - repeat
+                                - required:
+                                    - wait
                             maxFailures:
                               x-kubernetes-preserve-unknown-fields: true
                           required:
@@ -5451,83 +6585,14 @@ spec:
                           nullable: true
                           description: Runs a task or an element for every item of a list. See kubectl explain workflowtemplate.spec.map.
                       x-kubernetes-validations:
-                        - rule: '(has(self.task) ? 1 : 0) + (has(self.chain) ? 1 : 0) + (has(self.group) ? 1 : 0) + (has(self.chord) ? 1 : 0) + (has(self.map) ? 1 : 0) == 1'
-                          message: give exactly one of task, chain, group, chord, map
+                        - rule: '(has(self.task) ? 1 : 0) + (has(self.chain) ? 1 : 0) + (has(self.group) ? 1 : 0) + (has(self.chord) ? 1 : 0) + (has(self.map) ? 1 : 0) + (has(self.repeat) ? 1 : 0) + (has(self.wait) ? 1 : 0) == 1'
+                          message: give exactly one of task, chain, group, chord, map, repeat, wait
                       nullable: true
                       description: An element to run for every item, such as a chain or another map. It gets the item as its input. Set either this or map.task. For its fields see kubectl explain workflowtemplate.spec.chain.
                   x-kubernetes-validations:
                     - rule: '(has(self.task) ? 1 : 0) + (has(self.each) ? 1 : 0) == 1'
                       message: give exactly one of task, each
                   nullable: true
-                finally:
-                  maxItems: 64
-                  type: array
-                  items:
-                    type: object
-                    properties:
-                      task:
-                        type: string
-                        maxLength: 255
-                        x-kubernetes-validations:
-                          - rule: self.matches(r"^[^\s*?[\]]+( +[^\s*?[\]]+)*$")
-                            message: must be a task name without * ? [ ] or leading or trailing spaces
-                      args:
-                        x-kubernetes-preserve-unknown-fields: true
-                      kwargs:
-                        x-kubernetes-preserve-unknown-fields: true
-                      immutable:
-                        type: boolean
-                        nullable: true
-                      queue:
-                        x-kubernetes-preserve-unknown-fields: true
-                      priority:
-                        x-kubernetes-preserve-unknown-fields: true
-                      countdown:
-                        x-kubernetes-preserve-unknown-fields: true
-                      eta:
-                        x-kubernetes-preserve-unknown-fields: true
-                      expires:
-                        x-kubernetes-preserve-unknown-fields: true
-                      retry:
-                        type: object
-                        properties:
-                          maxRetries:
-                            x-kubernetes-preserve-unknown-fields: true
-                          backoff:
-                            x-kubernetes-preserve-unknown-fields: true
-                          maxBackoff:
-                            x-kubernetes-preserve-unknown-fields: true
-                          jitter:
-                            x-kubernetes-preserve-unknown-fields: true
-                          for:
-                            minItems: 1
-                            maxItems: 64
-                            type: array
-                            items:
-                              type: string
-                              maxLength: 255
-                              pattern: ^[A-Za-z_][A-Za-z0-9_.]*$
-                            nullable: true
-                          when:
-                            x-kubernetes-preserve-unknown-fields: true
-                          escalateTo:
-                            x-kubernetes-preserve-unknown-fields: true
-                          onLost:
-                            type: string
-                            enum:
-                              - Retry
-                              - Fail
-                        nullable: true
-                      timeLimit:
-                        x-kubernetes-preserve-unknown-fields: true
-                      softTimeLimit:
-                        x-kubernetes-preserve-unknown-fields: true
-                      waitLimit:
-                        x-kubernetes-preserve-unknown-fields: true
-                    required:
-                      - task
-                  nullable: true
-                  description: Tasks that run once at the very end, whatever the outcome. Each gets that outcome as its first argument, {state, reason, failed}, unless `immutable` is true. For its fields see kubectl explain workflowtemplate.spec.link.
                 defaultQueue:
                   description: The TaskQueue for tasks that name no queue and match no route. It must be in this namespace. If unset, the TaskQueue named `default` is used.
                   x-kubernetes-preserve-unknown-fields: true
@@ -5548,8 +6613,8 @@ spec:
                   x-kubernetes-preserve-unknown-fields: true
               description: 'The spec of a Workflow, and its parameters. Each run replaces the placeholder {$parameter: name} with the value of that parameter. A placeholder is allowed inside `args`, `kwargs` and `map.over`, and as the value of options such as `queue`, `timeLimit` and `maxParallel`. These fields have no type in the schema, so that they accept it. The API server validates only the first two levels of nested elements. The operator validates the rest, and reports mistakes in the template''s Ready condition.'
               x-kubernetes-validations:
-                - rule: '(has(self.task) ? 1 : 0) + (has(self.chain) ? 1 : 0) + (has(self.group) ? 1 : 0) + (has(self.chord) ? 1 : 0) + (has(self.map) ? 1 : 0) == 1'
-                  message: give exactly one of task, chain, group, chord, map
+                - rule: '(has(self.task) ? 1 : 0) + (has(self.chain) ? 1 : 0) + (has(self.group) ? 1 : 0) + (has(self.chord) ? 1 : 0) + (has(self.map) ? 1 : 0) + (has(self.repeat) ? 1 : 0) + (has(self.wait) ? 1 : 0) == 1'
+                  message: give exactly one of task, chain, group, chord, map, repeat, wait
             status:
               type: object
               properties:

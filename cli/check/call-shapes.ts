@@ -27,8 +27,15 @@ export interface CallShape {
   readonly isOpen: boolean;
 }
 
-/** Returns several shapes only for a map that unpacks items of different lengths. */
-export function callShapesOf({ plan, step, open }: ManifestStep): readonly CallShape[] {
+/** Returns several shapes for the first task of a `repeat`, and for a map that unpacks items of different lengths. */
+export function callShapesOf(found: ManifestStep): readonly CallShape[] {
+  const { plan, step } = found;
+  if (step.input.from !== 'Pass' || step.immutable) return shapesOfInput(found);
+  const first = { ...step, input: mapAt(plan, step.input.loop).input };
+  return [...callShapesOf({ ...found, step: first }).filter(({ front }) => front === 'Nothing' || front === 'Unpacked'), ...shapesOfInput(found)];
+}
+
+function shapesOfInput({ plan, step, open }: ManifestStep): readonly CallShape[] {
   const map = step.input.from === 'Item' ? mapAt(plan, step.input.map) : undefined;
   const front = prependedArgumentOf(step, map);
   const base = {
@@ -61,7 +68,8 @@ const prependedByInput = {
   Steps: 'Results',
   Header: 'Results',
   Item: 'Item',
-  Failure: 'Failure',
+Pass: 'Result',
+Failure: 'Failure',
 } as const satisfies Record<TaskStep['input']['from'], PrependedArgument>;
 
 function keywordsOf(kwargs: Argument): readonly string[] {

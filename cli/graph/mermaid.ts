@@ -36,7 +36,8 @@ class Drawing {
   #body(element: GraphElement, members: readonly GraphElement[]): Endpoints {
     switch (element.kind) {
       case 'task':
-        return this.#single(titleOf(element), ['[', ']']);
+case 'wait':
+return this.#single(titleOf(element), ['[', ']']);
       case 'chain':
         return this.#sequence(members.map((member) => () => this.draw(member)));
       case 'group':
@@ -47,7 +48,8 @@ class Drawing {
           ...members.filter(({ role }) => role === 'body').map((body) => () => this.draw(body)),
         ]);
       case 'map':
-        return this.#map(element, members);
+case 'repeat':
+return this.#map(element, members);
     }
   }
 

@@ -1,7 +1,9 @@
+import { itemMapOf } from '#core/canvas/plan.ts';
 import { failureAt } from '#core/workflow/evaluate/failed-member.ts';
 import type { RunView } from '#core/workflow/evaluate/run-view.ts';
 import { readFailure } from '#core/workflow/state/failure.ts';
 import { forEachSlot } from '#core/workflow/state/layout.ts';
+import { distanceFromCurrentPass } from '#core/workflow/state/passes.ts';
 import { hasEnded, slotStateAt } from '#core/workflow/state/slots.ts';
 import { itemPathOf } from '#core/workflow/status/item-path.ts';
 import { itemsWithoutValues, itemsWithValues, type InMap } from '#core/workflow/status/member-items.ts';
@@ -20,6 +22,7 @@ export function localFailures(view: RunView): readonly FailureRow[] {
     const [elementState, slotState] = [evaluation.states[at], slotStateAt(state.slots, at)];
     if ((elementState !== 'Failed' && elementState !== 'Continued') || !hasEnded(slotState)) return;
     const position = { step: step.index, member };
+    if (distanceFromCurrentPass(plan, state, position) !== 0) return;
     const { type: errorType, message: errorMessage } = readFailure(failureAt(view, position));
     rows.push(
       failureRows({
@@ -28,7 +31,9 @@ export function localFailures(view: RunView): readonly FailureRow[] {
         errorType,
         errorMessage,
         ...(step.kind === 'Task' ? { task: step.task } : {}),
-        ...(step.map === -1 ? {} : { failedItems: itemsOf(view, { step, member }), ...itemPathOf(view, position) }),
+        ...(itemMapOf(plan, step) === undefined
+          ? {}
+          : { failedItems: itemsOf(view, { step, member }), ...itemPathOf(view, position) }),
       }),
     );
   });

@@ -1,10 +1,11 @@
 // Adds result cache information to the status of a Workflow: the hits of each step, where they came from, and which
 // steps are waiting for an equal call in another Workflow.
 import { defined } from '#core/base/defined.ts';
-import { stepAt, type Plan } from '#core/canvas/plan.ts';
+import { stepAt, type Plan, itemMapOf } from '#core/canvas/plan.ts';
 import type { StepStatus, WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
 import type { RunView } from '#core/workflow/evaluate/run-view.ts';
 import { forEachTaskSlot } from '#core/workflow/state/layout.ts';
+import { distanceFromCurrentPass } from '#core/workflow/state/passes.ts';
 import { TextsLeft } from '#core/workflow/state/unfetched-texts.ts';
 import { isCachedAt, isOfOtherImageAt } from '#core/workflow/state/slots.ts';
 import { failureOfValue } from '#core/workflow/values/value-failure.ts';
@@ -37,8 +38,8 @@ function hitsOf(view: RunView): ReadonlyMap<number, Hits> {
   const { plan, state } = view;
   const hits = new Map<number, Hits>();
   forEachTaskSlot(plan, state.maps, (step, member, at) => {
-    if (!isCachedAt(state.slots, at)) return;
-    for (const row of rowsOf(plan, step.index)) {
+    if (!isCachedAt(state.slots, at) || distanceFromCurrentPass(plan, state, { step: step.index, member }) !== 0) return;
+for (const row of rowsOf(plan, step.index)) {
       const known = hits.get(row) ?? { tasks: 0, ofOtherImage: 0, items: 0 };
       hits.set(row, known);
       known.tasks += 1;
@@ -114,7 +115,7 @@ export function withCacheStatus(
 type Totals = Pick<WorkflowStatus, 'cached' | 'cachedByOtherImage'>;
 
 function totalsOf(plan: Plan, hits: ReadonlyMap<number, Hits>): Totals {
-  const outermost = [...hits].flatMap(([row, each]) => (stepAt(plan, row).map === -1 ? [each] : []));
+  const outermost = [...hits].flatMap(([row, each]) => (itemMapOf(plan, stepAt(plan, row)) === undefined ? [each] : []));
   const sumOf = (field: keyof Hits): number | undefined =>
     outermost.reduce((sum, each) => sum + each[field], 0) || undefined;
   return defined({ cached: sumOf('tasks'), cachedByOtherImage: sumOf('ofOtherImage') });
@@ -147,7 +148,8 @@ function formatCacheSuffix({ cached, cachedByOtherImage }: Totals, steps: readon
 
 /** The status rows that count a step. A task inside a map is counted in the row of every enclosing map. */
 function rowsOf(plan: Plan, step: number): readonly number[] {
-  const { kind, map } = stepAt(plan, step);
-  if (map === -1) return [step];
-  return kind === 'Map' ? [step, ...rowsOf(plan, map)] : rowsOf(plan, map);
+  const own = stepAt(plan, step);
+const map = itemMapOf(plan, own);
+if (map === undefined) return [step];
+return own.kind === 'Map' ? [step, ...rowsOf(plan, map.index)] : rowsOf(plan, map.index);
 }

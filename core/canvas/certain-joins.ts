@@ -1,7 +1,7 @@
 // Finds the joins (lists of results that a later step consumes) whose exceeding the size limit is certain to fail the
 // run. The engine can abort such a list early, instead of running its remaining tasks, without changing the outcome.
 import { membersOf } from './members.ts';
-import { namedValuesOf, stepAt, type Plan, type PlanStep } from './plan.ts';
+import { namedValuesOf, stepAt, type Plan, type PlanStep, isLoop } from './plan.ts';
 import { takesInput, type PlannedJoin } from './joins.ts';
 
 const memo = new WeakMap<Plan, ReadonlyMap<number, PlannedJoin>>();
@@ -45,6 +45,7 @@ function listsConsumedBy(plan: Plan, taker: PlanStep): readonly PlanStep[] {
 
 /** The group or map whose list is the value of a step, if there is one. */
 function listAtEnd(plan: Plan, step: PlanStep): readonly PlanStep[] {
+  if (isLoop(step)) return [];
   if (step.kind === 'Group' || step.kind === 'Map') return [step];
   return lastOf(plan, step).flatMap((last) => listAtEnd(plan, last));
 }
@@ -82,6 +83,8 @@ function tasksIn(plan: Plan, list: PlanStep): readonly number[] {
  */
 function certainTasks(plan: Plan, step: PlanStep, isCertain: boolean): readonly number[] {
   if (step.kind === 'Task') return [step.index];
+  // Only the last pass of a loop is in its value, and which one that is shows later.
+  if (isLoop(step)) return [];
   const staysCertain = isCertain && step.onFailure === 'Fail';
   if (step.kind === 'Group' || step.kind === 'Map') return staysCertain ? tasksIn(plan, step) : [];
   return lastOf(plan, step).flatMap((last) => certainTasks(plan, last, staysCertain));

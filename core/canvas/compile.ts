@@ -5,7 +5,7 @@ import { parseCondition } from '#core/expressions/condition.ts';
 import type { ResultReference } from '#core/resources/workflow/named-result.ts';
 import { inputFrom, memberGraphOf } from './depends-on.ts';
 import { withCountedMembers } from './counted-members.ts';
-import type { ArgumentText, Canvas, Element, MapSource, TaskElement } from './element.ts';
+import type { ArgumentText, Canvas, Element, MapSource, TaskElement, MapElement } from './element.ts';
 import { referredNames } from './referred-names.ts';
 import { isOverInput } from './plan.ts';
 import type {
@@ -38,6 +38,7 @@ interface Draft {
   readonly names: Map<string, number>;
   /** The names of the steps whose values are used by arguments or conditions. */
   readonly referred: ReadonlySet<string>;
+  readonly features: { hasLoops?: true; hasWaits?: true };
 }
 
 /**
@@ -45,14 +46,20 @@ interface Draft {
  * rejected other references, and here they throw RangeError.
  */
 export function planOf(canvas: Canvas): Plan {
-  const draft: Draft = { steps: [], names: new Map(), referred: referredNames(canvas) };
+  const draft: Draft = { steps: [], names: new Map(), referred: referredNames(canvas), features: {} };
   const root: StepContext = { path: 'spec', role: 'Member', parent: -1, map: -1, input: nothing, isValueNeeded: true };
   addElement(draft, canvas.root, root);
   const last = canvas.finally.map((task, ordinal) =>
     addElement(draft, task, { ...root, path: `spec.finally[${ordinal}]`, role: 'Finally', isValueNeeded: false }),
   );
   const steps = draft.steps as PlanStep[];
-  return withCountedMembers({ steps, finally: last, names: draft.names, ...defined({ sent: canvas.sent }) });
+  return withCountedMembers({
+    steps,
+    finally: last,
+    names: draft.names,
+    ...draft.features,
+    ...defined({ sent: canvas.sent }),
+  });
 }
 
 function addElement(draft: Draft, element: Element, context: StepContext, dependsOn?: readonly number[]): number {
@@ -63,6 +70,7 @@ function addElement(draft: Draft, element: Element, context: StepContext, depend
   const isReferred = element.name !== undefined && draft.referred.has(element.name);
   const isValueUsed = context.isValueNeeded || isReferred || element.link.some(takesInput);
   const inner = addMembers(draft, element, { ...context, isValueNeeded: isValueUsed }, index);
+  const last = addFinally(draft, element, context, index);
   const links = addHandlers(draft, element.link, { ...context, role: 'Link' }, index);
   const linkErrors = addHandlers(draft, element.linkError, { ...context, role: 'LinkError' }, index);
   const { path, role, parent, map, input } = context;
@@ -73,9 +81,23 @@ function addElement(draft: Draft, element: Element, context: StepContext, depend
     ...(element.name === undefined ? {} : { name: element.name }),
     ...(when === undefined ? {} : { when }),
     ...(dependsOn === undefined ? {} : { dependsOn }),
+    ...last,
     ...inner,
   };
   return index;
+}
+
+function addFinally(
+  draft: Draft,
+  element: Element,
+  { path, map }: StepContext,
+  parent: number,
+): Pick<PlanStep, 'finally'> | undefined {
+  if (element.finally === undefined) return undefined;
+  const context = { role: 'Finally', parent, map, input: nothing, isValueNeeded: false } as const;
+  return {
+    finally: element.finally.map((task, i) => addElement(draft, task, { ...context, path: `${path}.finally[${i}]` })),
+  };
 }
 
 function conditionOf(draft: Draft, text: string, path: string): StepCondition {
@@ -93,7 +115,9 @@ function referredStep(draft: Draft, name: string, path: string): number {
 }
 
 type CommonKeys = 'index' | 'path' | 'role' | 'parent' | 'map' | 'input' | 'links' | 'linkErrors' | 'isValueNeeded';
-type InnerOf<S> = S extends PlanStep ? Omit<S, CommonKeys | 'onFailure' | 'name' | 'when' | 'dependsOn'> : never;
+type InnerOf<S> = S extends PlanStep
+  ? Omit<S, CommonKeys | 'onFailure' | 'name' | 'when' | 'dependsOn' | 'finally'>
+  : never;
 type Inner = InnerOf<PlanStep>;
 
 function addMembers(draft: Draft, element: Element, context: StepContext, index: number): Inner {
@@ -111,8 +135,52 @@ function addMembers(draft: Draft, element: Element, context: StepContext, index:
     case 'Chord':
       return addChord(draft, element, context, index);
     case 'Map':
-      return addMap(draft, element, context, index);
+      return element.loop === undefined
+        ? addMap(draft, element, context, index)
+        : addLoop(draft, element, element.loop, { ...context, parent: index, map: index });
+    case 'Wait': {
+      draft.features.hasWaits = true;
+      const { signal, type, enum: choices, groups, verifiedOnly, waitLimitMs } = element;
+      return { kind: 'Wait', signal, ...defined({ type, enum: choices, groups, verifiedOnly, waitLimitMs }) };
+    }
+    case 'LoopTest':
+      return { kind: 'LoopTest' };
   }
+}
+
+/** `within` is the context of the loop, with the loop itself as the parent. */
+function addLoop(
+  draft: Draft,
+  element: MapElement,
+  { test, ...loop }: NonNullable<MapElement['loop']>,
+  within: StepContext,
+): Inner {
+  draft.features.hasLoops = true;
+  const { path, parent: index } = within;
+  const isRepeat = loop.kind === 'Repeat';
+  const passesValueOn = isRepeat && takesInput(element.each);
+  const body: Partial<StepContext> = {
+    path: `${path}.repeat.body`,
+    input: { from: 'Pass', loop: index },
+    isValueNeeded: within.isValueNeeded || passesValueOn || test.when !== undefined,
+  };
+  const each = addElement(draft, element.each, isRepeat ? { ...within, ...body } : within);
+  addElement(draft, test, {
+    ...within,
+    path: isRepeat ? `${path}.repeat.until` : `${path}.retry`,
+    input: { from: 'Step', step: each },
+    isValueNeeded: passesValueOn,
+  });
+  const over = sourceOf(draft, element.over, path);
+  return {
+    kind: 'Map',
+    each,
+    width: draft.steps.length - each,
+    over,
+    unpack: false,
+    maxParallel: 1,
+    loop: { ...loop, takesInput: takesInput(element.each) },
+  };
 }
 
 /** Adds the members of a group or chord header. `context.path` is the path of their list. */
@@ -149,6 +217,7 @@ function taskOf(draft: Draft, element: TaskElement, path: string): Inner {
     onFailure: _onFailure,
     link: _link,
     linkError: _linkError,
+    finally: _finally,
     ...rest
   } = element;
   return {
@@ -242,8 +311,14 @@ function takesInput(element: Element): boolean {
     case 'Chord':
       return element.header.some(takesSharedInput);
     case 'Map':
-      return element.isFolded === true ? takesInput(element.each) : isOverInput(element.over);
+      return mapTakesInput(element);
+    default:
+      return false;
   }
+}
+
+function mapTakesInput({ isFolded, loop, each, over }: MapElement): boolean {
+  return isFolded === true || loop !== undefined ? takesInput(each) : isOverInput(over);
 }
 
 /** A member with `dependsOn` does not get the input of its group. */

@@ -47,7 +47,7 @@ function isJoined(plan: Plan, parallel: PlanStep): boolean {
   // With `dependsOn`, entries that a member added to the chord would also reach the members that wait for it.
   if ('order' in parallel) return false;
   if (parallel.kind === 'Chord') return true;
-  if (parallel.kind === 'Map' && parallel.chunk !== undefined) return false;
+  if (parallel.kind === 'Map' && (parallel.chunk ?? parallel.loop) !== undefined) return false;
   const { rest, isInChord } = continuationOf(plan, parallel);
   return rest.length > 0 || isInChord;
 }

@@ -5,7 +5,7 @@ import { parallelMembersOf } from './members.ts';
 import type { Plan, PlanStep } from './plan.ts';
 
 export function maxFailuresOf(step: PlanStep): MaxFailures | undefined {
-  return step.kind === 'Task' || step.kind === 'Chain' ? undefined : step.maxFailures;
+  return 'maxFailures' in step ? step.maxFailures : undefined;
 }
 
 /**

@@ -3,6 +3,7 @@
 import type { JsonText } from '#core/base/json-text.ts';
 import type { MaxFailures } from '#core/resources/workflow/max-failures.ts';
 import type { ResultReference } from '#core/resources/workflow/named-result.ts';
+import type { WaitSpec } from '#core/resources/workflow/wait.ts';
 import type { ByMember, SentMessage, SentRun } from './sent-options.ts';
 
 /**
@@ -78,6 +79,8 @@ interface ElementBase {
   readonly dependsOn?: readonly string[];
   readonly link: readonly Element[];
   readonly linkError: readonly Element[];
+  /** Tasks that run after the element, whatever its outcome. Never empty. */
+  readonly finally?: readonly TaskElement[];
 }
 
 /** A signature: a call described but not made. Arguments are JSON text, each as its author wrote it. */
@@ -139,10 +142,39 @@ export interface MapElement extends ElementBase, FailureLimit {
    * Each gets the input of the map, as in a group, and its own arguments from `byMember`.
    */
   readonly isFolded?: true;
+  /** Set if the map is a loop. Its members are then the passes, which run one after the other and end with `test`. */
+  readonly loop?: Loop & { readonly test: LoopTestElement };
+}
+
+/** When another pass of a loop follows: until a condition is true (`repeat`), or after a failure (`retry`). */
+export type Loop =
+  | { readonly kind: 'Repeat'; readonly pauseMs: number }
+  | { readonly kind: 'Retry'; readonly policy: RetryPolicy };
+
+/** The last step of each pass of a loop. Its `when` is the `until` of a `repeat`. */
+export interface LoopTestElement extends ElementBase {
+  readonly kind: 'LoopTest';
+}
+
+/** What a wait accepts, from whom, and for how long. */
+export interface WaitOptions extends Omit<WaitSpec, 'wait'> {
+  readonly signal: string;
+  readonly waitLimitMs?: number;
+}
+
+export interface WaitElement extends ElementBase, WaitOptions {
+  readonly kind: 'Wait';
 }
 
 /** A node of the canvas tree. */
-export type Element = TaskElement | ChainElement | GroupElement | ChordElement | MapElement;
+export type Element =
+  | TaskElement
+  | ChainElement
+  | GroupElement
+  | ChordElement
+  | MapElement
+  | WaitElement
+  | LoopTestElement;
 
 /** A whole run: its root element, and the tasks that run once after everything else has ended. */
 export interface Canvas {

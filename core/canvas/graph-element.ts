@@ -1,7 +1,7 @@
 // Converts a Workflow's spec into a tree for display, with a label and details for each element. The CLI and the
 // dashboard draw it, with or without the states of a run.
 import type { ScalarOption } from '../resources/workflow/task-fields.ts';
-import type { Element, MapSpec } from '#core/resources/workflow/element.ts';
+import type { Element, MapSpec, RepeatSpec } from '#core/resources/workflow/element.ts';
 import { isNamedResult } from '#core/resources/workflow/named-result.ts';
 import { retryDefaults } from '#core/resources/workflow/retry-defaults.ts';
 import type { StepSignature, Signature } from '#core/resources/workflow/signature.ts';
@@ -20,7 +20,9 @@ export interface GraphElement {
   /** Its path in the Workflow, such as `spec.chain[1].group[0]`. */
   readonly path: string;
   readonly role: GraphRole;
-  readonly kind: 'task' | 'chain' | 'group' | 'chord' | 'map';
+  readonly kind: 'task' | 'chain' | 'group' | 'chord' | 'map' | 'repeat' | 'wait';
+  /** Set if it is not a task and has `retry`. */
+  readonly isRetried?: true;
   /** The task's name, else the kind. */
   readonly label: string;
   /** The element's own name, if its author gave one. */
@@ -43,23 +45,44 @@ interface TreePosition {
 
 /** Builds the tree for a spec that `parseWorkflowSpec` has accepted. */
 export function graphOf(spec: WorkflowSpec): GraphElement {
-  const root = toGraphElement(spec, { path: 'spec', role: 'member' });
-  const last = (spec.finally ?? []).map((task, index) =>
-    taskGraphElement(task, { path: `spec.finally[${index}]`, role: 'finally' }),
-  );
-  return { ...root, children: [...root.children, ...last] };
+  const { finally: _, ...element } = spec;
+  const root = toGraphElement(element, { path: 'spec', role: 'member' });
+  return { ...root, children: [...root.children, ...finallyOf(spec, 'spec')] };
 }
 
-/** Lists the elements by step index. A map with `task` appears twice, the second time for that task. */
+function finallyOf({ finally: last = [] }: Element, path: string): readonly GraphElement[] {
+  return last.map((task, index) => taskGraphElement(task, { path: `${path}.finally[${index}]`, role: 'finally' }));
+}
+
+/**
+ * Lists the elements by step index. A map with `task` appears twice, the second time for that task. A `repeat`
+ * appears again after its body, for its test. `retry` adds one entry before the element and one after its contents.
+ */
 export function numberedElements(element: GraphElement): readonly GraphElement[] {
   const hasOwnTask = element.kind === 'map' && element.children[0]?.role !== 'each';
-  return [element, ...(hasOwnTask ? [element] : []), ...element.children.flatMap(numberedElements)];
+  const again = (is: boolean | undefined): readonly GraphElement[] => (is === true ? [element] : []);
+  const isAfter = ({ role }: GraphElement): boolean =>
+    role === 'link' || role === 'linkError' || (role === 'finally' && element.path === 'spec');
+  const within = element.children.filter((child) => !isAfter(child));
+  return [
+    ...again(element.isRetried),
+    element,
+    ...again(hasOwnTask),
+    ...within.filter(({ role }) => role !== 'finally').flatMap(numberedElements),
+    ...again(element.kind === 'repeat'),
+    ...within.filter(({ role }) => role === 'finally'),
+    ...again(element.isRetried),
+    ...element.children.filter(isAfter).flatMap(numberedElements),
+  ];
 }
 
 function toGraphElement(element: Element, position: TreePosition): GraphElement {
   const { path } = position;
   const { dependsOn = [] } = element;
-  const body = { ...bodyOf(element, position), ...(element.name === undefined ? {} : { name: element.name }) };
+  const body = {
+    ...withRetry(bodyOf(element, position), element),
+    ...(element.name === undefined ? {} : { name: element.name }),
+  };
   const bounds = limitsOf(element);
   const details = [
     ...body.details,
@@ -75,9 +98,19 @@ function toGraphElement(element: Element, position: TreePosition): GraphElement 
     details,
     children: [
       ...body.children,
+      ...finallyOf(element, path),
       ...members(element.link ?? [], `${path}.link`, 'link'),
       ...members(element.linkError ?? [], `${path}.linkError`, 'linkError'),
     ],
+  };
+}
+
+function withRetry(body: GraphElement, { retry }: Element): GraphElement {
+  if (retry === undefined || body.kind === 'task') return body;
+  return {
+    ...body,
+    isRetried: true,
+    details: [...body.details, `retry=${retry.maxRetries ?? retryDefaults.maxRetries}`],
   };
 }
 
@@ -111,7 +144,20 @@ function bodyOf(element: Element, position: TreePosition): GraphElement {
     return { ...bare, kind: 'chord', label: 'chord', children };
   }
   if (element.map !== undefined) return mapGraphElement(element.map, position);
-  return taskGraphElement(element as Signature, position);
+  if (element.repeat !== undefined) return repeatGraphElement(element.repeat, position);
+  if (element.wait === undefined) return taskGraphElement(element as Signature, position);
+  const details = optionDetails({ type: element.type, waitLimit: element.waitLimit, groups: element.groups?.join() });
+  return { ...position, kind: 'wait', label: `wait ${element.wait}`, details, children: [] };
+}
+
+function repeatGraphElement({ body, until, maxTimes, pause }: RepeatSpec, position: TreePosition): GraphElement {
+  const details = [...(until === undefined ? [] : [`until ${until}`]), ...optionDetails({ maxTimes, pause })];
+  const children = [toGraphElement(body, { path: `${position.path}.repeat.body`, role: 'body' })];
+  return { ...position, kind: 'repeat', label: 'repeat', details, children };
+}
+
+function optionDetails(options: Readonly<Record<string, string | number | undefined>>): readonly string[] {
+  return Object.entries(options).flatMap(([key, value]) => (value === undefined ? [] : [`${key}=${value}`]));
 }
 
 function mapGraphElement(map: MapSpec, position: TreePosition): GraphElement {

@@ -2,7 +2,7 @@
 // results into one list for a later step, such as the body of a chord. Used to check such lists against their size
 // limit.
 import { limits } from '#core/base/limits.ts';
-import { inputSteps, valueSourcesOf } from './read-values.ts';
+import { inputSteps, valueSourcesOf, isList } from './read-values.ts';
 import { isOverInput, namedValuesOf, stepAt, type Plan, type PlanStep } from './plan.ts';
 
 /** A list that the engine builds from several results, for a later step. */
@@ -72,8 +72,8 @@ function isNew(seen: Set<number>, key: number): boolean {
   return seen.size < seen.add(key).size;
 }
 
-function listOf({ kind, index }: PlanStep): number | undefined {
-  return kind === 'Group' || kind === 'Map' ? index : undefined;
+function listOf(step: PlanStep): number | undefined {
+  return isList(step) ? step.index : undefined;
 }
 
 function consumedBy(plan: Plan, step: PlanStep, seen: Set<number>): readonly Reached[] {

@@ -6,6 +6,8 @@ import { stepAt, type Plan, type PlanStep, type TaskStep } from './plan.ts';
 export function membersOf(step: PlanStep): readonly number[] {
   switch (step.kind) {
     case 'Task':
+    case 'Wait':
+    case 'LoopTest':
       return [];
     case 'Chord':
       return [...step.header, step.body];
@@ -21,9 +23,15 @@ export function parallelMembersOf(step: PlanStep): readonly number[] {
   return step.kind === 'Chord' ? step.header : membersOf(step);
 }
 
-/** Whether a step is a callback or errback of its parent. False for the members of such a handler. */
+/** The callbacks, errbacks and `finally` tasks of an element. */
+export function handlersOf({ links, linkErrors, finally: last = [] }: PlanStep): readonly number[] {
+  return [...last, ...links, ...linkErrors];
+}
+
+/** Whether a step is a callback, errback or `finally` task of its parent. False for the members of such a handler. */
 export function isHandler(plan: Plan, { index, role, parent }: PlanStep): boolean {
-  if (role === 'Member' || role === 'Finally') return false;
+  if (role === 'Member') return false;
+  if (role === 'Finally') return parent !== -1;
   const { links, linkErrors } = stepAt(plan, parent);
   // Handlers are numbered after the members.
   return index >= (links[0] ?? linkErrors[0] ?? Infinity);

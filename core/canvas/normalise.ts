@@ -4,7 +4,7 @@ import { defined } from '#core/base/defined.ts';
 import { parseDurationMs } from '#core/base/duration.ts';
 import { msOf } from '#core/base/iso-date.ts';
 import { isRawNumber, plainNumber, stringifyJson, type JsonText } from '#core/base/json-text.ts';
-import type { Element as SpecElement, MapSpec } from '#core/resources/workflow/element.ts';
+import type { Element as SpecElement, MapSpec, RepeatSpec } from '#core/resources/workflow/element.ts';
 import { isNamedResult, resultReferenceOf } from '#core/resources/workflow/named-result.ts';
 import { retryDefaults } from '#core/resources/workflow/retry-defaults.ts';
 import type { StepSignature, Signature } from '#core/resources/workflow/signature.ts';
@@ -20,13 +20,15 @@ import type {
   RetryPolicy,
   TaskElement,
   TaskOptions,
+  Loop,
 } from './element.ts';
 
 const noKwargs = '{}' as JsonText;
 
 /** Gives each element an explicit `kind`, parses durations and times, and applies defaults. */
 export function normalise(spec: WorkflowSpec): Canvas {
-  return { root: elementOf(spec), finally: (spec.finally ?? []).map(taskOf) };
+  const { finally: last = [], ...root } = spec;
+  return { root: elementOf(root), finally: last.map(taskOf) };
 }
 
 function elementOf(spec: SpecElement): Element {
@@ -36,6 +38,39 @@ function elementOf(spec: SpecElement): Element {
     link: (spec.link ?? []).map(elementOf),
     linkError: (spec.linkError ?? []).map(elementOf),
   };
+  if (spec.retry === undefined || spec.task !== undefined) return attemptOf(spec, common);
+  const policy = retryOf(spec.retry);
+  return { ...loopOf(attemptOf(spec, plain), policy.maxRetries + 1, { kind: 'Retry', policy }), ...common };
+}
+
+type StepFields = Pick<Element, 'name' | 'when' | 'dependsOn' | 'onFailure' | 'link' | 'linkError'>;
+
+const plain: StepFields = { onFailure: 'Fail', link: [], linkError: [] };
+
+/** What runs for each attempt of an element. With `retry`, the fields of the step belong to the loop around it. */
+function attemptOf(spec: SpecElement, fields: StepFields): Element {
+  const { finally: last = [], repeat, wait } = spec;
+  const common = last.length === 0 ? fields : { ...fields, finally: last.map(taskOf) };
+  if (repeat !== undefined) return { ...repeatOf(repeat), ...common };
+  return wait === undefined ? celeryElementOf(spec, common) : { ...waitOf(wait, spec), ...common };
+}
+
+function repeatOf({ body, until, maxTimes, pause }: RepeatSpec) {
+  return loopOf(elementOf(body), plainNumber(maxTimes), { kind: 'Repeat', pauseMs: msOfDuration(pause) ?? 0 }, until);
+}
+
+function loopOf(each: Element, passes: number, loop: Loop, until?: string) {
+  const test = { kind: 'LoopTest' as const, ...plain, ...defined({ when: until }) };
+  const over = { from: 'Range' as const, start: 0, stop: passes, step: 1 };
+  return { kind: 'Map' as const, each, over, unpack: false, maxParallel: 1, loop: { ...loop, test } };
+}
+
+function waitOf(signal: string, { type, enum: choices, groups, verifiedOnly, waitLimit }: SpecElement) {
+  const options = { type, enum: choices, groups, verifiedOnly, waitLimitMs: msOfDuration(waitLimit) };
+  return { kind: 'Wait' as const, signal, ...defined(options) };
+}
+
+function celeryElementOf(spec: SpecElement, common: StepFields): Element {
   if (spec.chain !== undefined) return { kind: 'Chain', members: spec.chain.map(elementOf), ...common };
   if (spec.group !== undefined)
     return { kind: 'Group', members: spec.group.map(elementOf), ...failureLimitOf(spec), ...common };

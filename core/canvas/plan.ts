@@ -5,7 +5,7 @@ import type { JsonText } from '#core/base/json-text.ts';
 import type { ResultExpiry } from '#core/celery/results/result-expiry.ts';
 import type { Condition } from '#core/expressions/condition.ts';
 import type { ResultReference } from '#core/resources/workflow/named-result.ts';
-import type { FailureLimit, MapSource, TaskOptions } from './element.ts';
+import type { FailureLimit, MapSource, TaskOptions, Loop, WaitOptions } from './element.ts';
 import { memberMessage, type SentMessage, type SentRun, type TemplateCaller } from './sent-options.ts';
 
 /**
@@ -32,7 +32,9 @@ export type StepInput =
   | { readonly from: 'Steps'; readonly steps: readonly number[] }
   | { readonly from: 'Failure'; readonly step: number }
   | { readonly from: 'Header'; readonly chord: number }
-  | { readonly from: 'Item'; readonly map: number };
+  | { readonly from: 'Item'; readonly map: number }
+  /** The input of a `repeat` in its first pass, and later the value of the pass before. */
+  | { readonly from: 'Pass'; readonly loop: number };
 
 /** The value of a step, or a field of it. */
 export interface NamedValue extends Pick<ResultReference, 'field'> {
@@ -49,18 +51,20 @@ export interface StepCondition {
 }
 
 interface StepBase {
-  /** Pre-order index in the canvas as its author wrote it: element, children, link, linkError; `finally` last. */
+  /** Pre-order index in the canvas as its author wrote it: element, children, its `finally`, link, linkError. */
   readonly index: number;
   /** The path in the spec, such as `spec.chain[1].group[0]`. */
   readonly path: string;
   readonly role: StepRole;
-  /** The composite it is a member of, or the element it is a handler of; -1 for the root and for `finally`. */
+  /** The composite it is a member of, or the element it is a handler of; -1 for the root and the run's `finally`. */
   readonly parent: number;
-  /** The innermost map that runs the step for each of its items. -1 for a step that runs once. */
+  /** The innermost map or loop that runs the step for each of its members. -1 for a step that runs once. */
   readonly map: number;
   readonly input: StepInput;
   readonly links: readonly number[];
   readonly linkErrors: readonly number[];
+  /** The tasks of the element's own `finally`. Never empty. */
+  readonly finally?: readonly number[];
   /**
    * Whether anything uses this step's value: a mutable successor, a list, a callback, a reference by name, or the final
    * result.
@@ -107,6 +111,9 @@ export interface ChordStep extends StepBase, ParallelMembers {
   readonly body: number;
 }
 
+/** `takesInput`: whether the body uses the input of the loop. */
+export type PlannedLoop = Loop & { readonly takesInput: boolean };
+
 /** A map has the same steps for every item: `each` to `each + width - 1`. */
 export interface MapStep extends StepBase, FailureLimit {
   readonly kind: 'Map';
@@ -118,9 +125,24 @@ export interface MapStep extends StepBase, FailureLimit {
   /** The number of items per member, from `chunk` or `batch`. A member's result is then a list. Absent: one. */
   readonly chunk?: number;
   readonly maxParallel?: number;
+  readonly loop?: PlannedLoop;
 }
 
-export type PlanStep = TaskStep | ChainStep | GroupStep | ChordStep | MapStep;
+/** A map whose members are the passes of a `repeat` or `retry`. `core/workflow/state/passes.ts` has the layout. */
+export interface LoopStep extends MapStep {
+  readonly loop: PlannedLoop;
+}
+
+/** The last step of a pass. Its input is the value of the pass, and its `when` is the `until` of a `repeat`. */
+export interface LoopTestStep extends StepBase {
+  readonly kind: 'LoopTest';
+}
+
+export interface WaitStep extends StepBase, WaitOptions {
+  readonly kind: 'Wait';
+}
+
+export type PlanStep = TaskStep | ChainStep | GroupStep | ChordStep | MapStep | WaitStep | LoopTestStep;
 
 /** A compiled canvas: `steps[i].index === i`, and the root is step 0. */
 export interface Plan {
@@ -130,6 +152,8 @@ export interface Plan {
   readonly names: ReadonlyMap<string, number>;
   /** Set if any step has `maxFailures`. Otherwise failed members need not be counted. */
   readonly hasFailureLimits?: true;
+  readonly hasLoops?: true;
+  readonly hasWaits?: true;
   /** Only for a sent canvas. Absent for a Workflow that a user applied. */
   readonly sent?: SentRun;
   /** Present instead of `sent` if a client called the Workflow's template. */
@@ -144,6 +168,28 @@ export function stepAt(plan: Plan, index: number): PlanStep {
   if (step === undefined)
     throw new RangeError(`step index ${index} is out of range: the plan has ${plan.steps.length} steps`);
   return step;
+}
+
+export function isLoop(step: PlanStep): step is LoopStep {
+  return step.kind === 'Map' && step.loop !== undefined;
+}
+
+/** The index of the step that ends each pass of a loop. */
+export function testOf({ index, width }: MapStep): number {
+  return index + width;
+}
+
+/** The maps and loops around a step, the outermost first. */
+export function enclosingMapsOf(plan: Plan, { map }: PlanStep): readonly MapStep[] {
+  const outer = plan.steps[map];
+  return outer?.kind === 'Map' ? [...enclosingMapsOf(plan, outer), outer] : [];
+}
+
+/** The innermost map that runs a step for each of its items. Loops have no items. */
+export function itemMapOf(plan: Plan, step: PlanStep): MapStep | undefined {
+  if (step.map === -1) return undefined;
+  const outer = stepAt(plan, step.map);
+  return outer.kind === 'Map' && outer.loop === undefined ? outer : itemMapOf(plan, outer);
 }
 
 /** Whether a map iterates over its incoming value. */

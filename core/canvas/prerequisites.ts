@@ -28,3 +28,13 @@ function prerequisitesOfMembers({ steps }: Plan): ReadonlyMap<number, readonly n
 export function outermostOf(plan: Plan, step: PlanStep): PlanStep {
   return step.map === -1 ? step : outermostOf(plan, stepAt(plan, step.map));
 }
+
+/** The elements that end before a step begins: the prerequisites of it and of the elements around it, transitively. */
+export function earlierElementsOf(plan: Plan, step: PlanStep): ReadonlySet<number> {
+  const found = new Set<number>();
+  for (let outer: PlanStep | undefined = step; outer !== undefined; outer = plan.steps[outer.parent])
+    for (const each of prerequisitesOf(plan, outer)) found.add(each);
+  // A set's iterator also visits the entries that are added meanwhile.
+  for (const index of found) for (const each of prerequisitesOf(plan, stepAt(plan, index))) found.add(each);
+  return found;
+}

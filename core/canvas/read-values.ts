@@ -54,7 +54,9 @@ function findFinal(plan: Plan): FinalTasks {
   const tasks = reachableSteps(plan, [0], (step) => valueSourcesOf(plan, step)).filter(({ kind }) => kind === 'Task');
   const timesOf = ({ map }: PlanStep): number => {
     const step = plan.steps[map];
-    return step?.kind === 'Map' ? (step.over.from === 'Range' ? step.over.stop : 1) * timesOf(step) : 1;
+    return step?.kind === 'Map'
+      ? (step.over.from === 'Range' && step.loop === undefined ? step.over.stop : 1) * timesOf(step)
+      : 1;
   };
   return {
     steps: new Set(tasks.map(({ index }) => index)),
@@ -136,6 +138,8 @@ function splitFor(plan: Plan, map: MapStep): readonly number[] {
 
 function splitInput(plan: Plan, input: StepInput, levels: number): readonly Split[] {
   if (input.from === 'Step') return [[input.step, levels]];
+  if (input.from === 'Pass')
+    return [[input.loop + 1, levels], ...splitInput(plan, stepAt(plan, input.loop).input, levels)];
   if (input.from !== 'Item') return splitItems(inputSteps(plan, input), levels);
   const map = stepAt(plan, input.map);
   const isOverInput = map.kind === 'Map' && map.over.from === 'Input';
@@ -150,8 +154,9 @@ function splitItems(steps: readonly number[], levels: number): readonly Split[] 
   return levels > 1 ? steps.map((step) => [step, levels - 1]) : [];
 }
 
-function isList({ kind }: PlanStep): boolean {
-  return kind === 'Group' || kind === 'Map';
+/** Whether the value of an element is the list of the values of its members. */
+export function isList(step: PlanStep): boolean {
+  return step.kind === 'Group' || (step.kind === 'Map' && step.loop === undefined);
 }
 
 /** The steps whose values make up the value of this one. */
@@ -179,6 +184,8 @@ export function inputSteps(plan: Plan, input: StepInput): readonly number[] {
       const chord = stepAt(plan, input.chord);
       return chord.kind === 'Chord' ? chord.header : [];
     }
+    case 'Pass':
+      return [input.loop + 1, ...inputSteps(plan, stepAt(plan, input.loop).input)];
     case 'Item': {
       const map = stepAt(plan, input.map);
       return inputSteps(plan, map.kind === 'Map' ? listInputOf(map) : map.input);

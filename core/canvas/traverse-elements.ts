@@ -12,6 +12,8 @@ export function withChildren(element: Element, change: (inner: Element) => Eleme
 export function withMembers(element: Element, change: (inner: Element) => Element): Element {
   switch (element.kind) {
     case 'Task':
+    case 'Wait':
+    case 'LoopTest':
       return element;
     case 'Chord':
       return { ...element, header: element.header.map(change), body: change(element.body) };
@@ -31,6 +33,7 @@ export function withTasks(element: Element, change: (task: TaskElement) => TaskE
 export function elementsIn(element: Element, found: Element[] = []): readonly Element[] {
   found.push(element);
   for (const inner of membersOf(element)) elementsIn(inner, found);
+  if (element.finally !== undefined) found.push(...element.finally);
   for (const handler of element.link) elementsIn(handler, found);
   for (const handler of element.linkError) elementsIn(handler, found);
   return found;
@@ -39,11 +42,13 @@ export function elementsIn(element: Element, found: Element[] = []): readonly El
 function membersOf(element: Element): readonly Element[] {
   switch (element.kind) {
     case 'Task':
+    case 'Wait':
+    case 'LoopTest':
       return [];
     case 'Chord':
       return [...element.header, element.body];
     case 'Map':
-      return [element.each];
+      return element.loop === undefined ? [element.each] : [element.each, element.loop.test];
     default:
       return element.members;
   }

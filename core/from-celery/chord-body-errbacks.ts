@@ -92,7 +92,7 @@ function withFirstTasks(element: Element, change: (task: TaskElement) => Element
       return withMembers(element, inner);
     case 'Chord':
       return { ...element, header: element.header.map(inner) };
-    case 'Map':
-      return element;
-  }
+    default:
+return element;
+}
 }

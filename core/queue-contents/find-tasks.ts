@@ -1,5 +1,6 @@
 // Finds one page of the tasks of a run that match a selector, for the data API's list of WorkflowTasks. Can list failed
 // tasks first.
+import { distanceFromCurrentPass } from '#core/workflow/state/passes.ts';
 import type { TaskStep } from '../canvas/plan.ts';
 import { displayState, type TaskSlot } from '../workflow/status/step-rows.ts';
 import type { RunIdentity } from '../workflow/publish/message.ts';
@@ -121,7 +122,11 @@ function* membersAfter({ plan, state }: RunView, step: TaskStep, last: number): 
   const from = all.findIndex(({ slot }) => slot === ofLast?.slot);
   for (const begun of all.slice(Math.max(0, from))) {
     const first = begun.slot === ofLast?.slot ? Math.floor(last / begun.stride) + 1 : 0;
-    for (let nth = first; nth < begun.count; nth += 1)
-      yield { step, member: memberAt(begun, nth), at: step.index + memberOffset(step.map, begun, nth) };
+    for (let nth = first; nth < begun.count; nth += 1) {
+      const member = memberAt(begun, nth);
+      // The later passes of a loop have state slots, but may never run.
+      if (distanceFromCurrentPass(plan, state, { step: step.index, member }) > 0) break;
+      yield { step, member, at: step.index + memberOffset(step.map, begun, nth) };
+    }
   }
 }

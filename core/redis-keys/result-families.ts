@@ -79,6 +79,15 @@ export const runFamilies: readonly KeyFamily[] = [
     lingerSeconds: days,
   },
   {
+    keys: ['arp:signalled'],
+    holds: 'The runs with a signal that the operator has not noticed yet',
+    owner: 'a run',
+    lifetime: 'until the operator reads it, and at most a day after the last signal',
+    cap: 'one entry for each live run',
+    deletedBy: 'the operator',
+    lingerSeconds: days,
+  },
+  {
     keys: ['arp:runs:<shard>', 'arp:q:<shard>:<queue>'],
     holds: 'The unfinished runs, and how many of their tasks the operator has not sent yet (backpressure)',
     owner: 'a run',

@@ -14,6 +14,7 @@ export const workflowReasons = {
   Cancelling:
     'The workflow was cancelled or its deadline passed. Waiting tasks were withdrawn, and running tasks were ' +
     'asked to stop and have up to 30 s to do so.',
+  WaitingForSignal: 'No task can run until a `wait` step gets its signal. status.waitingFor lists these steps.',
   Finalizing:
     'The outcome is final, and the callbacks (link), errbacks (linkError) and clean-up tasks (finally) are ' +
     'running.',
@@ -87,6 +88,8 @@ export const failureTypes = {
   TooManyFailures:
     'More items of a map, or elements of a group or chord, failed than its maxFailures allows. The others were ' +
     'stopped or never sent.',
+  TooManyRepeats: 'The condition `until` of a `repeat` element was still false after maxTimes passes.',
+  SignalRejected: 'The sender of the signal made the `wait` step fail. The message has the reason that they gave.',
   TooManyMembers:
     'Expanding nested maps would exceed the maximum total number of map items and group elements in a workflow.',
   ConditionFailed:

@@ -72,8 +72,8 @@ function partsOf(element: Element, outer: readonly TaskElement[]): readonly Part
     case 'Group':
       // Celery has no callback that gets the list of a group's results.
       return callbacks.length > 0 ? undefined : groupOf(element.members);
-    case 'Map':
-      return undefined;
+    default:
+return undefined;
   }
 }
 
@@ -95,7 +95,7 @@ function isBareTask(element: Element): element is TaskElement {
 function hasNoEngineOnlyOptions(element: Element): boolean {
   if (element.kind === 'Map' || (element.when ?? element.dependsOn) !== undefined) return false;
   if (element.kind === 'Task') return (element.cache ?? element.retry) === undefined;
-  return element.kind === 'Chain' || element.maxFailures === undefined;
+  return (element.kind !== 'Group' && element.kind !== 'Chord') || element.maxFailures === undefined;
 }
 
 /** The tasks that workers send, without errbacks. */

@@ -47,6 +47,11 @@ export class RunKeys {
     return `${this.#prefix}arp:canvas:${run48}`;
   }
 
+  /** The runs with signals that the operator has not noticed yet. */
+  signalled(): string {
+    return `${this.#prefix}arp:signalled`;
+  }
+
   registry(shard: number): string {
     return `${this.#prefix}arp:runs:${shard}`;
   }

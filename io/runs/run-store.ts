@@ -1,6 +1,7 @@
 // The interface through which the engine stores the state of Workflow runs. Each change is atomic, and is checked
 // against the run's revision and the fencing token of its shard (one of 256 groups of runs), so a former leader cannot
 // write. It is implemented in Redis and in memory.
+import type { SignalWrite } from '#core/workflow/signals/store-signal.ts';
 import type { AdvanceResponse, AdvanceRequest, StoredRun } from '#core/workflow/state/advance.ts';
 import type { JsonText } from '#core/base/json-text.ts';
 import type { RestoreResponse, RestoreRequest } from '#core/workflow/recovery/restore.ts';
@@ -57,6 +58,10 @@ export interface RunStore {
   advance(run: RunKey, request: AdvanceRequest): Promise<AdvanceResponse>;
   /** Writes a whole run back atomically, with its registry entry and backlog counts. Its keys no longer expire. */
   restore(run: RunKey, request: RestoreRequest): Promise<RestoreResponse>;
+  /** Stores a signal, unless the run has changed since it was decided. Returns whether it did. See `deliverSignal`. */
+  storeSignal(run: RunKey, write: SignalWrite): Promise<boolean>;
+  /** The UIDs of the runs that got a signal since the last call. Each is returned once, and at most 1,000 at a time. */
+  takeSignalled(): Promise<readonly string[]>;
   /** Reads a consistent snapshot of the whole run. */
   read(run: RunKey): Promise<StoredRun | undefined>;
   /**

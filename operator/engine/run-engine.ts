@@ -3,7 +3,7 @@
 // subscription, backpressure and the cache.
 import { run48Of, shardOf } from '#core/base/task-id.ts';
 import type { Plan } from '#core/canvas/plan.ts';
-import type { StoredRun } from '#core/workflow/state/advance.ts';
+import type { StoredRun, RunHead } from '#core/workflow/state/advance.ts';
 import type { RunKey } from '#io/runs/run-store.ts';
 import { findOrCreateRun } from './recovery/find-or-create-run.ts';
 import { ClientRevokes } from './client-ids/client-revokes.ts';
@@ -26,6 +26,7 @@ import type { RunSettings } from './ports/run-settings.ts';
 import { Shards, shardCount } from './ports/shards.ts';
 import { stopReasonOf } from './driver/stop-reason.ts';
 import { Backpressure } from './backpressure/backpressure.ts';
+import { SignalWatcher, type WatchedRun } from './signal-watcher.ts';
 import { stopAll, stopStored } from './stopping/withdraw.ts';
 import { SharedCalls } from './cache/shared-calls.ts';
 
@@ -76,6 +77,9 @@ export class RunEngine {
   readonly #clientIds = new ClientIdRegistry();
   readonly #revokes: ClientRevokes;
   readonly #sharedCalls: SharedCalls;
+  readonly #signals: SignalWatcher;
+  /** The UIDs of the runs that `unload` has dropped from memory, and that nothing has woken since. */
+  readonly #unloaded = new Set<string>();
   /**
    * The UIDs of runs that were registered before this engine opened, and that it has not resumed yet. Undefined until
    * it is open.
@@ -90,6 +94,7 @@ export class RunEngine {
       [...this.#byUid.values()].filter(({ stopped }) => stopped === undefined),
     );
     this.#shards = new Shards(ports.store);
+    this.#signals = new SignalWatcher(ports);
     this.#storeClock = new StoreClock(ports.store, ports.clock);
     this.#backpressure = new Backpressure({
       clock: ports.clock,
@@ -170,6 +175,8 @@ export class RunEngine {
     this.#backpressure.close();
     this.#revokes.close();
     this.#sharedCalls.close();
+    this.#signals.close();
+    this.#unloaded.clear();
     for (const driver of this.#byRun48.values())
       driver.stop({ reason: 'Deleted', message: 'the operator is stopping' });
     this.#byRun48.clear();
@@ -221,11 +228,49 @@ export class RunEngine {
     };
     const what = { run, shards: this.#shards, ports, onChange, stopped, losses, recordsRoundsInStatus };
     const driver = new RunDriver(what);
-    this.#byRun48.set(key.run48, driver);
-    this.#byUid.set(order.uid, driver);
-    this.#notResumed?.delete(order.uid);
-    this.#scheduledTasks.markChanged(driver);
+    this.#register(driver);
     return driver;
+  }
+
+  #register(driver: RunDriver): void {
+    const { run } = driver;
+    const { key } = run;
+    this.#byRun48.set(key.run48, driver);
+    this.#byUid.set(key.uid, driver);
+    this.#notResumed?.delete(key.uid);
+    this.#unloaded.delete(key.uid);
+    this.#scheduledTasks.markChanged(driver);
+    if (run.plan.hasWaits !== true) return;
+    const wake = (): void => {
+      run.markSignalled();
+      driver.schedule();
+    };
+    this.#signals.watch({ key, head: () => run.head, wake });
+    // The notice of a signal that came while the run was being loaded may already be gone.
+    wake();
+  }
+
+  /**
+   * Drops an idle run from memory, and leaves it in the store. `onWake` is called when it gets a signal, or Redis loses
+   * it. `begin` resumes it. The caller must also do so for its timers.
+   */
+  unload(driver: RunDriver, onWake: () => void): void {
+    const { key, head } = driver.run;
+    this.forget(driver);
+    this.#unloaded.add(key.uid);
+    this.#signals.watch(this.#watchedWhileUnloaded(key, head, onWake));
+  }
+
+  /** A method of its own, so that the closures cannot retain the driver. */
+  #watchedWhileUnloaded(key: RunKey, head: RunHead, onWake: () => void): WatchedRun {
+    const wake = (): void => {
+      if (this.#unloaded.delete(key.uid)) onWake();
+    };
+    return { key, head: () => head, wake };
+  }
+
+  isUnloaded(uid: string): boolean {
+    return this.#unloaded.has(uid);
   }
 
   drivers(): Iterable<RunDriver> {
@@ -316,6 +361,8 @@ export class RunEngine {
     if (isDone) await this.ports.store.end(key);
     this.#notResumed?.delete(key.uid);
     this.#sentTimes.delete(key.uid);
+    this.#unloaded.delete(key.uid);
+    this.#signals.forget(key.uid);
   }
 
   /** Stops driving a run and leaves it in the store as it is. `begin` resumes it. */
@@ -323,6 +370,7 @@ export class RunEngine {
     driver.close();
     this.#clientIds.release(driver.run);
     this.#scheduledTasks.forget(driver);
+    this.#signals.forget(driver.run.key.uid);
     this.#byRun48.delete(driver.run.key.run48);
     this.#byUid.delete(driver.run.key.uid);
   }

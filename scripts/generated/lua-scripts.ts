@@ -120,6 +120,7 @@ const ofTypeScript: Readonly<Record<string, string>> = {
   peekCacheEntries: 'io/cache/redis/peek.lua',
   putCacheEntries: 'io/cache/redis/put.lua',
   readCacheUsers: 'io/cache/redis/read-users.lua',
+  storeSignal: 'io/runs/redis/store-signal.lua',
   readCanvasRuns: 'io/canvas-runs/redis/read.lua',
   requestCanvasRunChange: 'io/canvas-runs/redis/submit-request.lua',
   trimCanvasRuns: 'io/canvas-runs/redis/trim.lua',

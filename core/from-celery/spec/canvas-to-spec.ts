@@ -22,7 +22,7 @@ export const notShown = '(not shown)';
 export type ShowValue = ((text: JsonText, task: string) => unknown) | undefined;
 
 /** The part of a spec that lists the steps of a sent canvas. */
-export function stepsToSpec({ root, finally: last }: Steps, show: ShowValue): SpecElement & { finally?: Signature[] } {
+export function stepsToSpec({ root, finally: last }: Steps, show: ShowValue): SpecElement {
   return {
     ...elementToSpec(root, show),
     ...(last.length === 0 ? {} : { finally: last.map((task) => taskToSpec(task, show)) }),
@@ -55,7 +55,9 @@ function kindToSpec(element: Element, show: ShowValue): SpecElement {
       };
     case 'Map':
       return { map: { ...mapToSpec(element, show), ...limitsToSpec(element) } };
-  }
+default:
+throw new RangeError(`a sent canvas cannot contain an element of the kind ${element.kind}`);
+}
 }
 
 type CompositeLimits = Pick<MapElement, 'batch' | 'maxParallel' | 'maxFailures'>;

@@ -1,5 +1,6 @@
 // Builds the CRD schema of a Workflow's spec. CRDs cannot be recursive, so nested elements are unrolled to a fixed
 // depth, within the API server's limits on CRD size and CEL cost. The operator validates the deeper levels.
+import { handlerKinds } from '#core/resources/workflow/element.ts';
 import { elementKinds, elementSchema, stepFields } from '../workflow/element.ts';
 import { exactlyOneRule, mapRules, rootRules } from '../workflow/element-rules.ts';
 import { runRules } from '../workflow/run-rules.ts';
@@ -98,7 +99,7 @@ function finishHandlers(list: OpenApiSchema, { levels }: UnrollContext): OpenApi
   const uncheckRetry = (field: OpenApiSchema, key: string) =>
     key === 'retry' ? uncheckedObject(field.description ?? '') : field;
   const items = levels === unrolledLevels ? list.items : mapProperties(list.items, uncheckRetry);
-  return { ...list, items: { ...items, ...oneOf(elementKinds) } };
+  return { ...list, items: { ...items, ...oneOf(handlerKinds) } };
 }
 
 function unrollReference(
@@ -122,11 +123,13 @@ function oneOf(kinds: readonly string[]): OpenApiSchema {
 }
 
 /**
- * Leaves the contents of `retry`, `cache`, `map` and handlers on the last level to the operator, to keep the CRD small.
+ * Leaves the contents of `retry`, `cache`, `map`, `repeat` and handlers on the last level to the operator, to keep the CRD small.
  */
 function withUncheckedContents(element: OpenApiSchema): OpenApiSchema {
   return mapProperties(element, (field, key) => {
-    if (key === 'retry' || key === 'cache' || key === 'map') return uncheckedObject(field.description ?? '');
+    if (['retry', 'cache', 'map', 'repeat'].includes(key)) return uncheckedObject(field.description ?? '');
+    if (['enum', 'groups', 'finally'].includes(key))
+      return { description: field.description ?? '', 'x-kubernetes-preserve-unknown-fields': true };
     return isHandlers(key) ? { ...field, items: uncheckedObject('A task, or another element.') } : field;
   });
 }

@@ -58,5 +58,7 @@ export const parameterFields: ReadonlyMap<string, ParameterField> = new Map(
     ttl: longest,
     version: text('1'),
     noCache: boolean,
+    maxTimes: integer,
+    pause: shortest,
   } satisfies Record<string, ParameterField> & Record<ScalarOption, ParameterField>),
 );

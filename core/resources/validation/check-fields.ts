@@ -5,6 +5,7 @@ import { parseDurationMs } from '#core/base/duration.ts';
 import { isRawNumber } from '#core/base/json-text.ts';
 import { limits } from '#core/base/limits.ts';
 import { parseRetryCondition } from '#core/expressions/retry-condition.ts';
+import { repeatSchema } from '#core/resources/workflow/repeat.ts';
 import { withoutEmptyKeys } from './empty-keys.ts';
 import { elementLeaves } from '../workflow/element.ts';
 import { mapLeaves } from '../workflow/map.ts';
@@ -19,7 +20,12 @@ import { runFields } from '../workflow/workflow.ts';
 import { cacheSchema } from '../workflow/cache.ts';
 
 /** The schemas of the leaf fields, by name. A field name has the same meaning everywhere in a spec. */
-const leafSchemas: Readonly<Record<string, z.ZodType>> = { ...mapLeaves, ...runFields, ...elementLeaves };
+const leafSchemas: Readonly<Record<string, z.ZodType>> = {
+  ...repeatSchema.shape,
+  ...mapLeaves,
+  ...runFields,
+  ...elementLeaves,
+};
 
 /** The nested fields of those leaf fields that are objects. */
 const nestedFields: Readonly<Record<string, object>> = {
@@ -114,10 +120,15 @@ function checkTimes(fields: Fields, path: string, walk: SpecWalk): void {
       `${path}.softTimeLimit`,
       'must be less than timeLimit; otherwise the task is killed before its soft time limit is reached',
     );
-  checkEmptyKeys(retry, `${path}.retry`, walk);
+  checkRetry(retry, `${path}.retry`, walk);
+}
+
+/** Checks what the schema of a retry policy cannot. */
+export function checkRetry(retry: unknown, path: string, walk: SpecWalk): void {
+  checkEmptyKeys(retry, path, walk);
   const policy = withoutEmptyKeys(retry ?? {}) as Fields;
-  checkBackoff(policy, `${path}.retry.backoff`, walk);
-  checkRetryWhen(policy, `${path}.retry.when`, walk);
+  checkBackoff(policy, `${path}.backoff`, walk);
+  checkRetryWhen(policy, `${path}.when`, walk);
 }
 
 /** Rejects unknown keys whose value is null, which are removed before the schema sees them. */

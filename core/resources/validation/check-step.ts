@@ -8,7 +8,7 @@ import { dataFields } from '../workflow/task-fields.ts';
 
 const stepKeys = Object.keys(stepFields);
 
-const elementOnlyKeys = [...stepKeys, 'link', 'linkError'];
+const elementOnlyKeys = [...stepKeys, 'link', 'linkError', 'finally'];
 
 /** Rejects fields inside a `map` or `chord` that belong on the enclosing element. Returns the other fields. */
 export function refuseStepFields(fields: Fields, path: string, walk: SpecWalk): Fields {
@@ -45,7 +45,7 @@ export function checkStep(fields: Fields, path: string, at: StepContext, isSibli
   const { name, when, dependsOn } = fields;
   if (dependsOn !== undefined && !isSibling) addProblem(walk, `${path}.dependsOn`, misplacedDependsOn);
   if (typeof name === 'string') registerName(name, path, at);
-  if (typeof when === 'string') checkWhen(when, `${path}.when`, at);
+  if (typeof when === 'string') checkCondition(when, `${path}.when`, at);
 }
 
 function registerName(name: string, path: string, { walk, spot }: CheckContext): void {
@@ -59,7 +59,11 @@ function registerName(name: string, path: string, { walk, spot }: CheckContext):
     );
 }
 
-function checkWhen(text: string, path: string, { walk, spot, hasInput }: StepContext): void {
+export function checkCondition(
+  text: string,
+  path: string,
+  { walk, spot, hasInput }: Omit<StepContext, 'isInHandler'>,
+): void {
   const parsed = parseCondition(text);
   if (!parsed.ok) {
     addProblem(walk, path, parsed.error);

@@ -2,9 +2,11 @@
 // levels of nesting, so a spec must pass here before it is compiled into a plan.
 import { limits } from '#core/base/limits.ts';
 import { fail, ok, type Result } from '#core/base/result.ts';
+import { handlerKinds } from '#core/resources/workflow/element.ts';
 import { checkBinaryResults } from './check-binary.ts';
 import { checkLeaves, checkTask, memberFieldNames, taskFieldNames } from './check-fields.ts';
 import { checkDependsOn, hasParents, type Sibling } from './check-depends-on.ts';
+import { checkElementRetry, checkRepeat } from './check-loop.ts';
 import { checkMap } from './check-map.ts';
 import { checkMaxFailures } from './check-max-failures.ts';
 import { isNamedResult } from '../workflow/named-result.ts';
@@ -22,6 +24,7 @@ import {
 } from '../workflow/element.ts';
 import { checkTemplateCopy } from '../templates/check-template-copy.ts';
 import { signatureSchema } from '../workflow/signature.ts';
+import { checkWait, refuseWaitFields } from './check-wait.ts';
 import { withoutEmptyKeys } from './empty-keys.ts';
 import type { SpecProblem } from './spec-problem.ts';
 import {
@@ -34,12 +37,15 @@ import {
   type Fields,
   type SpecWalk,
 } from './spec-walk.ts';
-import { handlerOrder, runPosition, childPosition, type TreePosition } from './tree-position.ts';
+import { finallyOrder, handlerOrder, runPosition, childPosition, type TreePosition } from './tree-position.ts';
 import { runFields, type WorkflowSpec } from '../workflow/workflow.ts';
 
 const elementKeys = Object.keys(elementSchema.shape);
 const runKeys = Object.keys(runFields);
-const rootKeys = [...elementKeys.filter((key) => !Object.hasOwn(stepFields, key)), ...runKeys];
+const rootKeys = [
+  ...elementKeys.filter((key) => !Object.hasOwn(stepFields, key) && !runKeys.includes(key)),
+  ...runKeys,
+];
 const runLeafKeys = runKeys.filter((key) => key !== 'finally');
 // `memberFieldNames` count as known here, because `refuseMemberFields` has a better message for them than "unknown
 // field".
@@ -103,14 +109,44 @@ function checkElement(fields: Fields, path: string, context: ElementContext, isS
     checkStep(fields, path, context, isSibling);
   }
   for (const key of ['link', 'linkError']) checkHandlers(fields[key], `${path}.${key}`, context);
-  const kind = kindOf(fields, path, walk);
+  const kind = kindOf(fields, path, context);
   checkMaxFailures(fields, path, kind, walk);
   if (context.isInHandler) refuseMemberFields(fields, path, walk);
+  if (context.isInHandler && spot.order !== handlerOrder) refuseInHandler(fields, path, walk);
+  if (kind !== undefined) checkAttempts(fields, path, context, kind);
+}
+
+/** Checks what runs for each attempt of an element: its contents, and then its `finally`. */
+function checkAttempts(fields: Fields, path: string, context: ElementContext, kind: ElementKind): void {
+  const { walk, spot } = context;
+  const membersBefore = walk.members;
   if (kind === 'task') checkTask(fields, path, context);
-  else if (kind !== undefined) {
-    checkTaskFieldsAbsent(fields, path, { kind, walk });
-    checkComposite[kind](fields[kind], `${path}.${kind}`, context);
-  }
+  else checkTaskFieldsAbsent(fields, path, { kind, walk });
+  if (kind === 'wait') checkWait(fields, path, walk);
+  else if (spot.order !== handlerOrder) refuseWaitFields(fields, path, walk);
+  if (kind !== 'task' && kind !== 'wait') checkComposite[kind](fields[kind], `${path}.${kind}`, context);
+  if (fields['finally'] !== undefined && spot.parent !== runPosition)
+    checkSignatures(fields['finally'], `${path}.finally`, { walk, spot: childPosition(spot, finallyOrder) });
+  if (kind !== 'task') checkRetryOfElement(fields, path, context, walk.members - membersBefore);
+}
+
+/** Each attempt has the element itself, its `members`, and the test whether another attempt follows. */
+function checkRetryOfElement(
+  fields: Fields,
+  path: string,
+  { walk, isInHandler }: ElementContext,
+  members: number,
+): void {
+  if (fields['retry'] === undefined) return;
+  if (isInHandler)
+    addProblem(walk, `${path}.retry`, 'is valid only on a task within link and linkError; move it to the tasks inside');
+  else countMembers(checkElementRetry(fields, path, walk) * (members + 2) - members, path, walk);
+}
+
+function refuseInHandler(fields: Fields, path: string, walk: SpecWalk): void {
+  for (const key of ['repeat', 'wait', 'finally'])
+    if (fields[key] !== undefined)
+      addProblem(walk, `${path}.${key}`, 'is not supported within link and linkError; make it a step instead');
 }
 
 /** Counts the element and checks the limits. Returns false when the walk must not go deeper. */
@@ -134,10 +170,10 @@ function countMembers(count: number, path: string, walk: SpecWalk): void {
     addProblem(walk, path, `the workflow has more than ${limits.canvasMembers} members; split it into several`);
 }
 
-function kindOf(fields: Fields, path: string, walk: SpecWalk): ElementKind | undefined {
+function kindOf(fields: Fields, path: string, { walk, isInHandler }: ElementContext): ElementKind | undefined {
   const found = elementKinds.filter((kind) => fields[kind] !== undefined);
   if (found.length === 1) return found[0];
-  const choice = elementKinds.join(', ');
+  const choice = (isInHandler ? handlerKinds : elementKinds).join(', ');
   addProblem(
     walk,
     path,
@@ -155,23 +191,33 @@ function checkTaskFieldsAbsent(
   { kind, walk }: { readonly kind: ElementKind; readonly walk: SpecWalk },
 ): void {
   const target = kind === 'map' ? 'into the map, next to its task' : 'to the tasks inside it';
+  const remedy = kind === 'wait' ? 'remove the field' : `move the field ${target}`;
   for (const key of taskFieldNames)
-    if (fields[key] !== undefined)
-      addProblem(
-        walk,
-        `${path}.${key}`,
-        `is valid only on a task; this element is a ${kind}, so move the field ${target}`,
-      );
+    if (fields[key] !== undefined && key !== 'retry' && !(kind === 'wait' && key === 'waitLimit'))
+      addProblem(walk, `${path}.${key}`, `is valid only on a task; this element is a ${kind}, so ${remedy}`);
 }
 
 type CheckComposite = (value: unknown, path: string, context: ElementContext) => void;
 
-const checkComposite: Readonly<Record<Exclude<ElementKind, 'task'>, CheckComposite>> = {
+const checkComposite: Readonly<Record<Exclude<ElementKind, 'task' | 'wait'>, CheckComposite>> = {
   chain: (value, path, context) => checkElements(value, path, { ...context, max: maxChainLength, inOrder: true }),
   group: (value, path, context) => checkElements(value, path, { ...context, max: maxGroupSize, inOrder: false }),
   chord: checkChord,
   map: checkMapElement,
+  repeat: checkRepeatElement,
 };
+
+function checkRepeatElement(value: unknown, path: string, context: ElementContext): void {
+  const { walk, spot } = context;
+  const fields = asFields(value, path, walk);
+  if (fields === undefined) return;
+  const passes = checkRepeat(fields, path, { walk, spot: childPosition(spot, 1) });
+  const membersBefore = walk.members;
+  const body = fields['body'] === undefined ? undefined : asFields(fields['body'], `${path}.body`, walk);
+  if (body !== undefined) checkElement(body, `${path}.body`, { ...context, spot: childPosition(spot, 0) });
+  const members = walk.members - membersBefore;
+  countMembers(passes * (members + 1) - members, path, walk);
+}
 
 function checkChord(value: unknown, path: string, context: ElementContext): void {
   const { walk, spot } = context;

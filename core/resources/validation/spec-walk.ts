@@ -18,13 +18,15 @@ export interface SpecWalk {
   members: number;
   hasBinary: boolean;
   readonly names: Map<string, { readonly path: string; readonly spot: TreePosition }>;
+  /** The path of each wait, by the name of its signal. */
+  readonly signals: Map<string, string>;
   readonly references: Reference[];
 }
 
 export type Fields = Readonly<Record<string, unknown>>;
 
 export function startSpecWalk(): SpecWalk {
-  return { problems: [], members: 0, hasBinary: false, names: new Map(), references: [] };
+  return { problems: [], members: 0, hasBinary: false, names: new Map(), signals: new Map(), references: [] };
 }
 
 export function addProblem(walk: SpecWalk, path: string, message: string): void {

@@ -31,6 +31,9 @@ export const runPosition: TreePosition = { depth: 0, order: 0, isEach: false };
 /** Handlers begin after everything else in their element has ended. */
 export const handlerOrder = Number.POSITIVE_INFINITY;
 
+/** The `finally` tasks of an element begin after its members, but before the element itself has ended. */
+export const finallyOrder = Number.MAX_SAFE_INTEGER;
+
 export function childPosition(parent: TreePosition, order: number, isEach = false): TreePosition {
   return { parent, depth: parent.depth + 1, order, isEach };
 }

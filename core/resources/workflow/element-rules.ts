@@ -19,12 +19,13 @@ const oneStartRule: ValidationRule = {
   message: 'give either countdown or eta',
 };
 
+/** Every element may have `retry`, and a wait may have `waitLimit`. The operator checks the latter. */
+const onlyOfTasks = visibleTaskFields.filter((key) => key !== 'retry' && key !== 'waitLimit');
+
 const taskFieldRules: readonly ValidationRule[] = [
   {
-    rule: `has(self.task) || !(${any(visibleTaskFields)})`,
-    message:
-      'args, kwargs, queue, retry and the other task fields are valid only on a task; set them on the nested ' +
-      'tasks',
+    rule: `has(self.task) || !(${any(onlyOfTasks)})`,
+    message: 'args, kwargs, queue and the other task fields are valid only on a task; set them on the nested tasks',
   },
   oneStartRule,
 ];

@@ -1,19 +1,25 @@
-// The types and the recursive zod schema of a canvas element (task, chain, group, chord or map) as it is written in a
+// The types and the recursive zod schema of a canvas element (such as a task, chain or group) as it is written in a
 // Workflow's spec. The CRD and the operator's validation are both derived from them.
 import { z } from 'zod';
 import { limits } from '#core/base/limits.ts';
 import { elementName, taskName } from '../scalar-schemas.ts';
 import { mapLeaves, type MapRange } from './map.ts';
 import { maxFailuresSchema, describeMaxFailures, type MaxFailures } from './max-failures.ts';
-import type { StepSignature } from './signature.ts';
+import { repeatSchema } from './repeat.ts';
+import { retrySchema } from './retry.ts';
+import type { StepSignature, Signature } from './signature.ts';
 import { cacheField, dataFields, taskFields } from './task-fields.ts';
+import { type WaitSpec, waitFields } from './wait.ts';
+
+/** The kinds of a callback or errback. */
+export const handlerKinds = ['task', 'chain', 'group', 'chord', 'map'] as const;
 
 /** The keys for the kind of an element. Every element has exactly one of them. */
-export const elementKinds = ['task', 'chain', 'group', 'chord', 'map'] as const;
+export const elementKinds = [...handlerKinds, 'repeat', 'wait'] as const;
 export type ElementKind = (typeof elementKinds)[number];
 
-/** One part of a canvas: exactly one of `task`, `chain`, `group`, `chord`, `map`. Elements nest. */
-export interface Element extends Partial<StepSignature> {
+/** One part of a canvas: exactly one of `elementKinds`. Elements nest. */
+export interface Element extends Partial<StepSignature>, WaitSpec {
   /** Unique in the run; never at the root. */
   readonly name?: string;
   /** A CEL expression for `parseCondition` in core/expressions; never at the root. */
@@ -28,8 +34,18 @@ export interface Element extends Partial<StepSignature> {
   readonly maxFailures?: MaxFailures;
   readonly chord?: Chord;
   readonly map?: MapSpec;
+  readonly repeat?: RepeatSpec;
+  /** At the root, these are the `finally` tasks of the run. */
+  readonly finally?: readonly Signature[];
   readonly link?: readonly Element[];
   readonly linkError?: readonly Element[];
+}
+
+export interface RepeatSpec {
+  readonly body: Element;
+  readonly until?: string;
+  readonly maxTimes: number;
+  readonly pause?: string;
 }
 
 export interface Chord {
@@ -139,8 +155,15 @@ export const elementLeaves = {
         '`queue` go next to this field.',
     ),
   ...taskFields,
+  retry: retrySchema
+    .exactOptional()
+    .describe(
+      'Runs the task or element again if it fails. An element starts again from its first step, with the same ' +
+        'input. If unset, a task runs again only if it was lost with its worker.',
+    ),
   cache: cacheField,
   ...dataFields,
+  ...waitFields,
   maxFailures: maxFailuresOfGroup,
   link: handlers().describe(
     'Callbacks, as Celery link. These tasks get the result when this element has succeeded. They do not change that result.',
@@ -155,6 +178,14 @@ type ElementList = z.ZodExactOptional<z.ZodType<readonly Element[]>>;
 /** The recursive schema of an element, and the only definition of what a canvas can contain. */
 export const elementSchema = z.strictObject({
   ...elementLeaves,
+  repeat: repeatSchema
+    .exactOptional()
+    .describe('Runs an element again until a condition is true. It returns the result of the last pass.'),
+  finally: uncheckedList(
+    maxHandlers,
+    'Tasks that run after each attempt of this element. They run whatever the outcome, also after a cancel. ' +
+      'The steps after the element wait for them.',
+  ) as unknown as z.ZodExactOptional<z.ZodType<readonly Signature[]>>,
   get chain(): ElementList {
     return z
       .array(elementSchema)

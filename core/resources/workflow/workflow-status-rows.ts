@@ -22,11 +22,54 @@ export const itemPath = () =>
 const taskNameField = () => z.string().max(255);
 const elementNameField = () => z.string().max(63).exactOptional().describe("The element's `name` in spec.");
 
+const pass = () =>
+  count().exactOptional().describe('Inside a repeat or a retried element: the pass of the innermost one, from 1.');
+const signalName = () => z.string().max(253);
+const signalItem = () =>
+  z
+    .array(count())
+    .max(limits.canvasDepth)
+    .exactOptional()
+    .describe('Inside maps: the index of the item in each, the outermost first.');
+
+/** The maximum length of `status.waitingFor` and of `status.signals`. */
+export const maxWaitRows = 32;
+
+export const waitingForSchema = z.strictObject({
+  signal: signalName().describe('The name of the signal.'),
+  step: count().describe("The step's number, as in status.steps[].id."),
+  path: path().describe('The path of the element in spec.'),
+  since: timestamp().describe('When the step began to wait.'),
+  expiresAt: timestamp().exactOptional().describe('When its waitLimit ends.'),
+  type: z.string().max(16).exactOptional().describe('The type that the value must have.'),
+  item: signalItem(),
+  pass: pass(),
+});
+
+export const signalStatusSchema = z.strictObject({
+  signal: signalName().describe('The name of the signal.'),
+  sender: z.string().max(253).describe('Who sent it.'),
+  verified: z.boolean().describe('Whether Kubernetes authenticated the sender. False for a signal through the broker.'),
+  at: timestamp().describe('When it was accepted.'),
+  note: z.string().max(1024).exactOptional().describe("The sender's note."),
+  rejected: z.boolean().exactOptional().describe('True if the sender made the step fail.'),
+  item: signalItem(),
+  pass: pass(),
+  round: count().exactOptional().describe('The value of status.round at that time. Absent if 0.'),
+});
+
 export const stepStatusSchema = z.strictObject({
   id: count().describe("The step's number: the position of its element in the tree as written, counted from the root."),
   path: path().describe('The path of the element in spec, such as spec.chain[2].group[0].'),
   name: elementNameField(),
   task: taskNameField().exactOptional().describe("The task's name. Absent if the element is not a task."),
+  signal: signalName()
+    .exactOptional()
+    .describe('For a wait: the name of its signal. Its state is WaitingForSignal while it is due.'),
+  pass: count()
+    .exactOptional()
+    .describe('For a repeat or a retried element: its latest pass, from 1. The steps in it show that pass.'),
+  maxPasses: count().exactOptional().describe('For a repeat or a retried element: how many passes it may have.'),
   state: stateNameSchema().describe(
     'The state of the step. Waiting: it waits for earlier steps. Scheduled: it is not due yet. Held: it is ' +
       'due, but the operator has not sent it yet. Queued: it was sent and not seen to start. Running: a worker ' +
@@ -115,6 +158,7 @@ export const stepFailureSchema = z.strictObject({
       "The index of the map's item that failed, counted from 0. For a chunk or a batch, it is the index of its first item.",
     ),
   items: count().exactOptional().describe('For a chunk or a batch: its number of items.'),
+  pass: pass(),
   itemPath: itemPath(),
   taskId: taskId().exactOptional().describe('The Celery task id of the attempt that failed.'),
   type: z.string().max(255).describe('The type of the error, such as ValueError.'),

@@ -13,6 +13,9 @@ import {
   stepFailureSchema,
   stepStatusSchema,
   taskId,
+  waitingForSchema,
+  maxWaitRows,
+  signalStatusSchema,
 } from './workflow-status-rows.ts';
 
 const objectName = () => z.string().max(253);
@@ -186,6 +189,16 @@ export const workflowStatusSchema = z
         `Tasks that were still running ${limits.stopGraceSeconds} s after they were asked to stop because of ` +
           'spec.cancel, spec.deadline or maxFailures. A long list is truncated.',
       ),
+    waitingFor: z
+      .array(waitingForSchema)
+      .max(maxWaitRows)
+      .exactOptional()
+      .describe('The wait steps that are due. A long list is truncated.'),
+    signals: z
+      .array(signalStatusSchema)
+      .max(maxWaitRows)
+      .exactOptional()
+      .describe(`The latest ${maxWaitRows} signals that the run accepted, oldest first, without their values.`),
     lost: lostStatusSchema
       .exactOptional()
       .describe('The work that was repeated because Redis lost data. Absent if no data was lost.'),
@@ -212,5 +225,7 @@ export type StepStatus = z.output<typeof stepStatusSchema>;
 export type StepFailure = z.output<typeof stepFailureSchema>;
 export type HandlerStatus = z.output<typeof handlerStatusSchema>;
 export type NotStopped = z.output<typeof notStoppedSchema>;
+export type WaitingFor = z.output<typeof waitingForSchema>;
+export type SignalStatus = z.output<typeof signalStatusSchema>;
 export type LostStatus = z.output<typeof lostStatusSchema>;
 export type WorkflowStatus = z.output<typeof workflowStatusSchema>;

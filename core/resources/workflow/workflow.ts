@@ -124,7 +124,7 @@ export const mutableSpecKeys: readonly string[] = [
 /**
  * A Workflow's spec. Only `parseWorkflowSpec` creates this type, because the API server checks no more than two levels.
  */
-export interface WorkflowSpec extends Omit<Element, keyof typeof stepFields>, z.output<typeof runSchema> {}
+export interface WorkflowSpec extends Omit<Element, keyof typeof stepFields | 'finally'>, z.output<typeof runSchema> {}
 
 /** A Workflow as the API server returns it. Do not trust its spec before `parseWorkflowSpec` has checked it. */
 export interface Workflow {

@@ -1,5 +1,6 @@
 // Forecasts which tasks of one run will become due when, and in which queues, from its timers and the timings of
 // earlier runs. Pools with `startAhead` use the forecast to start pods before the tasks arrive.
+import { isLoop } from '#core/canvas/plan.ts';
 import { outermostOf } from '../../canvas/prerequisites.ts';
 import { stepAt, type Plan, type PlanStep, type TaskStep } from '../../canvas/plan.ts';
 import { lowerMedianOf } from '../../history/step-times.ts';
@@ -15,7 +16,7 @@ import {
   withinMap,
   type BegunMembers,
 } from './map-members.ts';
-import { RunTimeline, type TimelineRun, type Moment } from './run-timeline.ts';
+import { containsWait, RunTimeline, type TimelineRun, type Moment } from './run-timeline.ts';
 
 export interface ForecastRun extends CachedRun {
   readonly workflow: string;
@@ -61,7 +62,7 @@ function isFailing({ plan, state, states }: TimelineRun): boolean {
 function isTolerated(plan: Plan, { parent }: PlanStep): boolean {
   if (parent === -1) return false;
   const outer = stepAt(plan, parent);
-  return outer.onFailure === 'Continue' || isTolerated(plan, outer);
+  return outer.onFailure === 'Continue' || (isLoop(outer) && outer.loop.kind === 'Retry') || isTolerated(plan, outer);
 }
 
 function laterOf(untilMs: number | undefined, end: Moment | undefined): number | undefined {
@@ -124,6 +125,7 @@ class ForecastBuilder {
     const { plan } = this.#run;
     if (step.role === 'LinkError' || withinMap(plan, step).some(({ when }) => when !== undefined)) return;
     const isFirst = beginsWithMap(plan, step);
+    if (!isFirst && containsWait(plan, outermostOf(plan, step))) return;
     const begin = isFirst ? this.#timeline.delayed(step, mapBegin) : this.#timeline.after(mapBegin, step, 'after');
     if (begin === undefined) return;
     const maps = mapsAround(plan, step);

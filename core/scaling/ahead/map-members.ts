@@ -1,5 +1,6 @@
 // Helpers with which the forecast of a run (which tasks become due when, for `startAhead`) handles steps inside maps:
 // how many of their members are active or wait for a timer, and how many can start at once.
+import { distanceFromCurrentPass } from '#core/workflow/state/passes.ts';
 import { prerequisitesOf } from '../../canvas/prerequisites.ts';
 import { stepAt, type MapStep, type Plan, type PlanStep } from '../../canvas/plan.ts';
 import { staticItemCountOf } from '../../history/run-shape.ts';
@@ -29,8 +30,9 @@ export interface BegunMembers {
 export function begunMembersOf({ plan, state, states }: TimelineRun): ReadonlyMap<number, BegunMembers> {
   const begun = new Map<number, BegunMembers>();
   if (state.maps.size === 0) return begun;
-  forEachTaskSlot(plan, state.maps, ({ index, map }, _member, slot) => {
+  forEachTaskSlot(plan, state.maps, ({ index, map }, member, slot) => {
     if (map === -1 || (states[slot] ?? 'Waiting') === 'Waiting') return;
+    if (distanceFromCurrentPass(plan, state, { step: index, member }) > 0) return;
     const members = begun.get(index) ?? { active: 0, timers: new Map<string, MemberTimers>() };
     begun.set(index, members);
     if (states[slot] !== 'Active') return;

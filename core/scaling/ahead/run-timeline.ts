@@ -52,7 +52,7 @@ export class RunTimeline {
     for (const step of run.plan.steps) {
       if (step.map !== -1) continue;
       if (step.kind === 'Task' || step.kind === 'Map') this.endOf(step.index);
-      else if (step.kind !== 'Chain') for (const member of step.order ?? []) this.endOf(member);
+      else if ('order' in step) for (const member of step.order ?? []) this.endOf(member);
     }
   }
 
@@ -126,6 +126,7 @@ export class RunTimeline {
   #findEnd(step: PlanStep): Moment | undefined {
     const state = this.stateOf(step.index);
     if (isOver(state)) return isDone(state) ? this.at(this.#times.endOf(step.index, 0)) : undefined;
+    if (containsWait(this.#run.plan, step)) return undefined;
     if (step.kind === 'Task' || step.kind === 'Map') return this.after(this.beginOf(step), step, 'took');
     if (this.#isUndecided(step)) return undefined;
     const members = membersOf(step);
@@ -143,4 +144,12 @@ export class RunTimeline {
     }
     return { atMs, isEstimated, isLate };
   }
+}
+
+/** Whether a step is a wait, or a map or loop with one. Nobody can predict when a signal comes. */
+export function containsWait({ steps, hasWaits }: Plan, step: PlanStep): boolean {
+  if (hasWaits !== true) return false;
+  return (step.kind === 'Map' ? steps.slice(step.each, step.each + step.width) : [step]).some(
+    ({ kind }) => kind === 'Wait',
+  );
 }

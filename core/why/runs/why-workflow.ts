@@ -79,7 +79,11 @@ const suggestDoctor = ({ message, workflow }: ExplainInput): Why => ({
 const explainers: Readonly<Record<WorkflowReason, (input: ExplainInput) => Why>> = {
   Pending: suggestDoctor,
   Running: ({ workflow, status, message, around }) => whyRunning({ workflow, status, message }, around),
-  Finalizing: explainFinalizing,
+  WaitingForSignal: ({ message, status, workflow: { metadata } }) => ({
+sentence: message,
+command: pluginCommand('signal', metadata, `${status.waitingFor?.[0]?.signal ?? 'NAME'} VALUE`),
+}),
+Finalizing: explainFinalizing,
   Suspended: ({ workflow: { metadata }, status }) => ({
     sentence: `the run is suspended; ${status.done ?? 0} of ${pluralize(status.total ?? 0, 'task')} done`,
     command: pluginCommand('resume', metadata),
@@ -166,9 +170,12 @@ function describeRun(workflow: Workflow): string {
 /** Failures of tasks that no worker ever started, so that there are no logs. */
 const neverBegan: ReadonlySet<string> = new Set(['WaitLimitExceeded', 'Expired', 'HandlerTimeout']);
 
+/** Failures of a wait, which neither logs nor pools explain. */
+const withoutTask: ReadonlySet<string> = new Set(['WaitLimitExceeded', 'SignalRejected']);
+
 function failureCommand(failure: StepFailure | undefined, workflow: Workflow): string {
   const { metadata } = workflow;
-  if (failure === undefined) return describeRun(workflow);
+  if (failure === undefined || (failure.task === undefined && withoutTask.has(failure.type))) return describeRun(workflow);
   if (neverBegan.has(failure.type)) return `kubectl arpeggio pools -n ${metadata.namespace}`;
   return pluginCommand('logs', metadata, '--failed');
 }

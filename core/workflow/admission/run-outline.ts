@@ -17,7 +17,7 @@ export interface RunOutline {
 
 /** Returns undefined for a plan without tasks, which needs no run. */
 export function outlineOf(plan: Plan, defaultQueue: string | undefined): RunOutline | undefined {
-  const first = plan.steps.find((step): step is TaskStep => step.kind === 'Task');
+  const first = plan.steps.find((step): step is TaskStep => step.kind === 'Task') ?? standInOf(plan);
   if (first === undefined) return undefined;
   const { task, queue, path } = first;
   return {
@@ -26,4 +26,9 @@ export function outlineOf(plan: Plan, defaultQueue: string | undefined): RunOutl
     firstTask: { task, path, ...(queue === undefined ? {} : { queue }) },
     defaultQueue,
   };
+}
+
+/** A plan that only waits still needs a home. It gets that of the default queue. */
+function standInOf({ hasWaits, hasLoops }: Plan): RunOutline['firstTask'] | undefined {
+  return (hasWaits ?? hasLoops) && { task: 'arpeggio.wait', path: 'spec' };
 }

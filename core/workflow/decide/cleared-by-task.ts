@@ -1,9 +1,9 @@
 // Handles a task that stops what follows it, as Celery allows: by clearing `self.request.chain` or
 // `self.request.callbacks`. The cleared steps are marked PassedOver.
-import { membersOf } from '#core/canvas/members.ts';
 import { stepAt, type Plan } from '#core/canvas/plan.ts';
 import { continuationOf } from '#core/canvas/continuation.ts';
 import type { SlotRecord } from '../state/advance.ts';
+import { hasBegun } from '#core/workflow/state/has-begun.ts';
 import { slotOf } from '../state/layout.ts';
 import type { RunState } from '../state/run-state.ts';
 import { readSlot } from '../state/slots.ts';
@@ -32,13 +32,4 @@ export function clearedByTask(
     const at = slotOf(plan, state.maps, step, seen.member);
     return { at, slot: { ...readSlot(state.slots, at), state: 'PassedOver', atTicks: success.slot.atTicks } };
   });
-}
-
-/** Whether any state slot within an element has left its initial state. */
-export function hasBegun(plan: Plan, state: SlotsAndMaps, index: number, member: number): boolean {
-  const step = stepAt(plan, index);
-  const slot = readSlot(state.slots, slotOf(plan, state.maps, index, member));
-  if (slot.state !== 'Waiting' || slot.attempt > 0) return true;
-  if (step.kind === 'Map') return state.maps.has(slotOf(plan, state.maps, index, member));
-  return membersOf(step).some((inner) => hasBegun(plan, state, inner, member));
 }

@@ -30,6 +30,7 @@ import {
   type Slots,
 } from '../state/slots.ts';
 import { slotCount } from '../state/layout.ts';
+import { type PassContext, testPass } from './test-pass.ts';
 
 export interface DecisionContext extends Moment, ExpansionContext {
   readonly run48: string;
@@ -98,15 +99,29 @@ export function decideInPlace(
   const draft = draftOf(plan, current, context.blocks);
   for (const observation of seen) applyObservation(draft, plan, observation, context);
   for (;;) {
+    draft.lackingForLoops = [];
     const judge = conditionEvaluatorOf(plan, draft.state, context.run);
     const evaluation = evaluate(plan, draft.state, { ...context, judge });
     if (recordAborts(draft, plan, evaluation, context.nowTicks)) continue;
-    for (const change of evaluation.changes)
-      if (change.to !== 'GivenUp') write(draft, recordOfChange(draft.state, change, context.nowTicks));
-    const isSettled = !expand(draft, plan, evaluation.toExpand, context) && evaluation.changes.length === 0;
+    const hasChanged =
+      evaluation.changes.length > 0 && applyChanges(draft, { ...context, plan, state: draft.state, evaluation, judge });
+    const isSettled = !expand(draft, plan, evaluation.toExpand, context) && !hasChanged;
     if (!isSettled && draft.records.size + draft.expansions.length < maxRecords) continue;
     return decisionOf(draft, evaluation, !isSettled);
   }
+}
+
+/** Records the changes that an evaluation requests. Returns whether any of them could be recorded. */
+function applyChanges(draft: Draft, context: PassContext): boolean {
+  const { changes } = context.evaluation;
+  for (const change of changes) {
+    if (change.to === 'GivenUp') continue;
+    const found =
+      change.to === 'Tested' ? testPass(context, change.pass) : recordOfChange(draft.state, change, context.nowTicks);
+    if ('slot' in found) write(draft, found);
+    else draft.lackingForLoops.push(found);
+  }
+  return draft.lackingForLoops.length < changes.length;
 }
 
 /**
@@ -135,7 +150,7 @@ function abortOverflowingLists(draft: Draft, plan: Plan, evaluation: Evaluation,
 function decisionOf(draft: Draft, evaluation: Evaluation, hasMore: boolean): Decision {
   const { state, records, expansions, before, lacking, unanswered } = draft;
   const landed = draft.inFlight.filter((at) => !isInFlight(slotStateAt(state.slots, at)));
-  const lacks = [...lacking, ...draft.deferred];
+  const lacks = [...lacking, ...draft.lackingForLoops, ...draft.deferred];
   const runAgain = new Set([
     ...evaluation.runAgain,
     ...lacks.flatMap((lack) => ('runAgain' in lack ? [lack.runAgain] : [])),
@@ -154,6 +169,8 @@ interface Draft {
   readonly expansions: Expansion[];
   /** The inputs that are missing for maps that cannot be expanded yet. */
   lacking: readonly MissingInput[];
+  /** The same for passes of loops that cannot be tested yet. */
+  lackingForLoops: MissingInput[];
   readonly deferred: { readonly seen: Observation; readonly fetch: UnfetchedTexts }[];
   /** Changed state slots that were in flight before. */
   readonly inFlight: number[];
@@ -169,7 +186,7 @@ function draftOf(plan: Plan, current: RunState, blocks: EvaluationCache | undefi
   const state = { ...current, slots, kept: retainedWith(current.kept, records) };
   const unanswered = new Set<number>();
   const found = { records, before: new Map<number, Uint8Array>(), expansions: [], lacking: [], inFlight: [] };
-  return { state, ...found, deferred: [], longLists: new Map(), unanswered, blocks };
+  return { state, ...found, lackingForLoops: [], deferred: [], longLists: new Map(), unanswered, blocks };
 }
 
 function withCapacity(slots: Slots, count: number): Slots {
@@ -218,7 +235,15 @@ function write({ state, records, before, inFlight, blocks }: Draft, record: Slot
   records.set(record.at, record);
 }
 
-function recordOfChange(state: RunState, change: Exclude<Change, { to: 'GivenUp' }>, nowTicks: number): SlotRecord {
+function recordOfChange(
+  state: RunState,
+  change: Exclude<Change, { to: 'GivenUp' | 'Tested' }>,
+  nowTicks: number,
+): SlotRecord {
+  if (change.to === 'Record') {
+    const { to: _, ...record } = change;
+    return record;
+  }
   const before = readSlot(state.slots, change.at);
   if (change.to === 'Scheduled')
     return { at: change.at, slot: { ...before, state: 'Scheduled', atTicks: change.dueTicks } };

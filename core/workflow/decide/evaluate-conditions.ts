@@ -5,6 +5,8 @@ import { limits } from '#core/base/limits.ts';
 import { evaluateCondition } from '#core/expressions/condition.ts';
 import type { Plan } from '#core/canvas/plan.ts';
 import { hasReference } from '#core/celery/values/large-value.ts';
+import type { ElementState } from '#core/workflow/evaluate/element-state.ts';
+import { referredAt } from '#core/workflow/state/passes.ts';
 import { isDone } from '../evaluate/element-state.ts';
 import type { ConditionEvaluator, ConditionResult } from '../evaluate/evaluation.ts';
 import { slotOf } from '../state/layout.ts';
@@ -26,8 +28,11 @@ export function conditionEvaluatorOf(plan: Plan, state: RunState, run: RunFacts)
   return (step, member, states): ConditionResult => {
     const { when } = step;
     if (when === undefined) return 'Holds';
-    const stateOf = (name: string) =>
-      states[slotOf(plan, state.maps, stepNamed(when.steps, name), member)] ?? 'Waiting';
+    const find = (name: string) => referredAt(plan, state, stepNamed(when.steps, name), { step: step.index, member });
+    const stateOf = (name: string): ElementState => {
+      const at = find(name);
+      return at === undefined ? 'Skipped' : (states[slotOf(plan, state.maps, at.step, at.member)] ?? 'Waiting');
+    };
     try {
       const evaluated = evaluateCondition(when.condition, {
         result: when.condition.usesResult
@@ -35,10 +40,12 @@ export function conditionEvaluatorOf(plan: Plan, state: RunState, run: RunFacts)
           : undefined,
         // `Continued` only concerns what follows the step. For a condition, the step failed.
         stepState: (name) => (stateOf(name) === 'Continued' ? 'Failed' : stateOf(name)),
-        stepResult: (name) =>
-          isDone(stateOf(name))
-            ? readForCondition(() => valueOf(plan, state, { step: stepNamed(when.steps, name), member }))
-            : undefined,
+        stepResult: (name) => {
+          const at = find(name);
+          return at !== undefined && isDone(stateOf(name))
+            ? readForCondition(() => valueOf(plan, state, at))
+            : undefined;
+        },
         run,
       });
       if (!evaluated.ok) return { error: evaluated.error };

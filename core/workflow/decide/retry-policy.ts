@@ -8,6 +8,7 @@ import type { FailureType } from '#core/resources/reasons.ts';
 import { isDerivedFrom } from '#core/celery/results/exception-classes.ts';
 import { parseRetryCondition, evaluateRetryCondition } from '#core/expressions/retry-condition.ts';
 import { fail, ok, type Result } from '#core/base/result.ts';
+import type { ParsedError } from '#core/workflow/state/failure.ts';
 import { isEngineFailure, readFailure, type Failure } from '../state/failure.ts';
 
 /** Python's base classes for everything that a task may raise. */
@@ -58,18 +59,32 @@ export function shouldRetry(
   failure: Failure,
   tries: AttemptCounts,
 ): Result<boolean, string> {
-  const { for: names, when } = retry;
   const error = readFailure(failure);
   const isRetriedByDefault =
     !isEngineFailure(failure) ||
     transientFailures.has(error.type) ||
     (error.type === 'PoisonMessage' && hasOtherQueue(retry, tries));
+  return matchesPolicy(retry, { error, attempt: tries.attempt }, isRetriedByDefault);
+}
+
+/** Like `shouldRetry`, for an element. Without `for`, any failure allows another attempt, because all its steps run anew. */
+export function shouldRetryElement(
+  retry: Pick<RetryPolicy, 'for' | 'when'>,
+  failure: Failure,
+  attempt: number,
+): Result<boolean, string> {
+  return matchesPolicy(retry, { error: readFailure(failure), attempt }, true);
+}
+
+function matchesPolicy(
+  { for: names, when }: Pick<RetryPolicy, 'for' | 'when'>,
+  { error, attempt }: { readonly error: ParsedError; readonly attempt: number },
+  isRetriedByDefault: boolean,
+): Result<boolean, string> {
   const matchesFor =
     names?.some((name) => (catchAllExceptions.has(name) && isRetriedByDefault) || isDerivedFrom(error, name)) ??
     isRetriedByDefault;
   if (!matchesFor || when === undefined) return ok(matchesFor);
   const condition = parseRetryCondition(when);
-  return condition.ok
-    ? evaluateRetryCondition(condition.value, { error, attempt: tries.attempt })
-    : fail(condition.error);
+  return condition.ok ? evaluateRetryCondition(condition.value, { error, attempt }) : fail(condition.error);
 }

@@ -1,7 +1,7 @@
 // Evaluates a run: walks its plan, and derives from its state slots (the stored state of each task) the state of every
 // element and the tasks that are due. It changes no slot, but returns the changes for `decide.ts` to record.
 import { routingRepresentativesOf } from '#core/canvas/routing-representatives.ts';
-import { membersOf } from '#core/canvas/members.ts';
+import { membersOf, handlersOf } from '#core/canvas/members.ts';
 import { stepAt, type ChainStep, type ChordStep, type GroupStep, type Plan, type PlanStep } from '#core/canvas/plan.ts';
 import { readinessAfter, readinessAfterAll, readinessOfCallbacks, emptyState, type Readiness } from './readiness.ts';
 import { DueTasks } from './due-tasks.ts';
@@ -23,9 +23,11 @@ import { hasAborted } from '../state/aborted.ts';
 import { slotCount } from '../state/layout.ts';
 import type { RunState } from '../state/run-state.ts';
 import { hasEnded, slotStateAt } from '../state/slots.ts';
+import { visitFinally } from './visit-finally.ts';
 import { visitMap } from './visit-map.ts';
 import { isPlain, visitTask } from './visit-task.ts';
 import { containsMap, visitParallelMembers, type ParallelMembers } from './visit-parallel-members.ts';
+import { visitWait } from './visit-wait.ts';
 import { maxChangesPerEvaluation, maxFetchesPerEvaluation, type MemberPosition, type EvaluationWalk } from './walk.ts';
 
 const outsideMaps: MemberPosition = { offset: 0, member: 0, stride: 1 };
@@ -69,8 +71,11 @@ function visit(walk: EvaluationWalk, index: number, spot: MemberPosition, admiss
   const step = stepAt(walk.plan, index);
   const at = index + spot.offset;
   if (isPlain(step)) return (walk.states[at] = visitTask(walk, step, at, admission));
-  const state = countedState(walk, step, visitAdmitted(walk, step, spot, admission));
+  const { openHandlers } = walk;
+  let state = countedState(walk, step, visitAdmitted(walk, step, spot, admission));
   walk.states[at] = state;
+  if (step.finally !== undefined)
+    state = visitFinally(walk, step, { spot, state, hasOpenHandlers: walk.openHandlers > openHandlers, visit });
   if (step.role !== 'Member' && step.role !== 'Finally' && !isOver(state)) walk.openHandlers += 1;
   if (step.links.length + step.linkErrors.length > 0) visitHandlers(walk, step, spot, state);
   return state;
@@ -138,7 +143,7 @@ function skipSubtree(walk: EvaluationWalk, index: number, spot: MemberPosition):
   const step = stepAt(walk.plan, index);
   walk.states[index + spot.offset] = 'Skipped';
   skipAll(walk, step, spot);
-  for (const handler of [...step.links, ...step.linkErrors]) skipSubtree(walk, handler, spot);
+  for (const handler of handlersOf(step)) skipSubtree(walk, handler, spot);
 }
 
 function visitElement(walk: EvaluationWalk, step: PlanStep, spot: MemberPosition, admission: Readiness): ElementState {
@@ -153,6 +158,10 @@ function visitElement(walk: EvaluationWalk, step: PlanStep, spot: MemberPosition
       return visitChord(walk, step, spot, admission);
     case 'Map':
       return visitMap(walk, step, { spot, admission, visit });
+    case 'Wait':
+      return visitWait(walk, step, spot, admission);
+    case 'LoopTest':
+      throw new RangeError(`${step.path}: a loop evaluates its test itself`);
   }
 }
 

@@ -1,6 +1,8 @@
 // The input and output types of `evaluate.ts`, which derives from a run's stored state the state of each element and
 // the tasks that are due.
 import type { PlanStep } from '#core/canvas/plan.ts';
+import type { SlotRecord } from '#core/workflow/state/advance.ts';
+import type { Pass } from '#core/workflow/state/passes.ts';
 import type { EvaluationCache } from './evaluation-cache.ts';
 import type { ElementState } from './element-state.ts';
 import type { StepMember } from '../state/expanded-map.ts';
@@ -29,7 +31,11 @@ export type Change =
   | { readonly at: number; readonly to: 'PassedOver' }
   | { readonly at: number; readonly to: 'Failed' | 'Continued'; readonly error: string }
   | { readonly at: number; readonly to: 'GivenUp'; readonly excess: FailureExcess }
-  | { readonly at: number; readonly to: 'Scheduled'; readonly dueTicks: number };
+  | { readonly at: number; readonly to: 'Scheduled'; readonly dueTicks: number }
+  /** For a wait, whose evaluation determines the whole record. */
+  | (SlotRecord & { readonly to: 'Record' })
+  /** The test of a pass has to be decided, or the pause after it is over. */
+  | { readonly at: number; readonly to: 'Tested'; readonly pass: Pass };
 
 /** Everything that can be derived from the state slots of a run. Computed each time, never stored. */
 export interface Evaluation {

@@ -3,10 +3,10 @@
 import { nullText, stringifyJson } from '#core/base/json-text.ts';
 import { valueStoreHint } from '#core/base/payload-limits.ts';
 import { maxFailuresOf } from '#core/canvas/counted-members.ts';
-import { stepAt, type PlanStep } from '#core/canvas/plan.ts';
+import { stepAt, type PlanStep, isLoop } from '#core/canvas/plan.ts';
+import { currentMembersAt } from '#core/workflow/state/passes.ts';
 import type { Evaluation } from './evaluation.ts';
 import type { RunView } from './run-view.ts';
-import { membersAt } from '../state/map-instance.ts';
 import { decodeFailure, engineFailure, isEngineFailure, readError, type Failure } from '../state/failure.ts';
 import { hasAborted } from '../state/aborted.ts';
 import { slotOf } from '../state/layout.ts';
@@ -70,7 +70,7 @@ interface SearchTarget {
 }
 
 function firstWithin(view: EndedView, step: PlanStep, { member, wanted }: SearchTarget): StepMember | undefined {
-  const { count, at } = membersAt(view.plan, view.state.maps, { step: step.index, member });
+  const { count, at } = currentMembersAt(view.plan, view.state, { step: step.index, member });
   for (let nth = 0; nth < count; nth += 1) {
     const found = firstOf(view, at(nth), wanted);
     if (found !== undefined) return found;
@@ -93,6 +93,11 @@ export function failureAt({ plan, state }: Pick<RunView, 'plan' | 'state'>, { st
 }
 
 function genericAbortFailure(element: PlanStep): Failure {
+  if (isLoop(element))
+    return engineFailure(
+      element.loop.kind === 'Repeat' ? 'TooManyRepeats' : 'ConditionFailed',
+      `${element.path}: the loop failed, and Redis has lost the details`,
+    );
   return maxFailuresOf(element) === undefined
     ? engineFailure(
         'ResultTooLarge',

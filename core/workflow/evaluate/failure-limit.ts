@@ -89,7 +89,9 @@ export function stateAsParent(
   { offset }: MemberPosition,
 ): ElementState {
   const state = states[index + offset] ?? 'Waiting';
-  return state === 'Failed' && stepAt(plan, index).isCounted === true ? 'Continued' : state;
+  const step = stepAt(plan, index);
+  if (step.finally?.some((task) => !isOver(states[task + offset] ?? 'Waiting')) === true) return 'Active';
+  return state === 'Failed' && step.isCounted === true ? 'Continued' : state;
 }
 
 /**

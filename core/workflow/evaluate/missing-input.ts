@@ -1,7 +1,8 @@
 // Decides what to do when a step's input cannot be built yet: either fetch a result from the run's store, or run the
 // task again whose result Redis has lost.
 import { limits } from '#core/base/limits.ts';
-import type { Plan } from '#core/canvas/plan.ts';
+import { type Plan, type PlanStep, stepAt } from '#core/canvas/plan.ts';
+import { containsRunOnceTask } from '#core/workflow/state/runs-once.ts';
 import { slotOf } from '../state/layout.ts';
 import type { RunState } from '../state/run-state.ts';
 import { feedsRunOnceMap, runsOnce } from '../state/runs-once.ts';
@@ -23,11 +24,20 @@ function slotToRunAgain(
   error: unknown,
 ): number | undefined {
   if (!(error instanceof ResultLost) || cancelled !== '') return undefined;
-  if (runsOnce(error.step) || feedsRunOnceMap(plan, { maps }, { step: error.step.index, member: error.member }))
+  if (
+    mustNotRunAgain(plan, error.step) ||
+    feedsRunOnceMap(plan, { maps }, { step: error.step.index, member: error.member })
+  )
     return undefined;
   const at = slotOf(plan, maps, error.step.index, error.member);
   const { state, lost } = readSlot(slots, at);
   return state === 'Succeeded' && lost < limits.lostAttempts ? at : undefined;
+}
+
+/** The lost input of a pass can be recomputed only by starting its loop again. */
+function mustNotRunAgain(plan: Plan, step: PlanStep): boolean {
+  const loop = step.kind === 'LoopTest' ? stepAt(plan, step.parent) : undefined;
+  return loop?.kind === 'Map' ? containsRunOnceTask(plan, loop) : runsOnce(step);
 }
 
 /** What must happen before a value can be built: a task must run again, or results must be fetched from the store. */

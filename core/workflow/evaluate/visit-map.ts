@@ -1,6 +1,6 @@
 // Evaluates a map element of a run, as part of the tree walk in `evaluate.ts`: combines the states of its members, and
 // applies `maxParallel` and `maxFailures`.
-import { stepAt, type MapStep } from '#core/canvas/plan.ts';
+import { stepAt, type MapStep, isLoop } from '#core/canvas/plan.ts';
 import { memberOffset, type ExpandedMap } from '../state/expanded-map.ts';
 import { emptyState, type Readiness } from './readiness.ts';
 import { admitInOrder, type MemberRange } from './admit-in-order.ts';
@@ -12,21 +12,22 @@ import {
   type MemberSummary,
 } from './element-state.ts';
 import { exceedsInMap, stoppedMapState } from './failure-limit.ts';
+import { visitLoop } from './visit-loop.ts';
 import { visitParallelMembers, type ParallelMembers } from './visit-parallel-members.ts';
 import { visitPlainMembers, isPlain } from './visit-task.ts';
-import { maxChangesPerEvaluation, type MemberPosition, type EvaluationWalk } from './walk.ts';
+import { maxChangesPerEvaluation, type MemberPosition, type EvaluationWalk, type VisitElement } from './walk.ts';
 
 interface MapVisit {
   readonly spot: MemberPosition;
   readonly admission: Readiness;
-  /** Visits any element. */
-  readonly visit: (walk: EvaluationWalk, index: number, spot: MemberPosition, admission: Readiness) => ElementState;
+  readonly visit: VisitElement;
 }
 
 /** Returns the state of a map. A map that is ready but has no members yet is queued for expansion. */
 export function visitMap(walk: EvaluationWalk, step: MapStep, { spot, admission, visit }: MapVisit): ElementState {
   const expanded = walk.state.maps.get(step.index + spot.offset);
   if (expanded === undefined) return visitUnexpanded(walk, step, spot, admission);
+  if (isLoop(step)) return visitLoop(walk, step, expanded, { spot, admission, visit });
   const { base, count, width } = expanded;
   const row: ParallelMembers = {
     count,

@@ -19,7 +19,7 @@ import { maxChangesPerEvaluation, type EvaluationWalk } from './walk.ts';
 /** Whether a step is a regular task without condition and handlers. Most steps of a wide canvas are. */
 export function isPlain(step: PlanStep): step is TaskStep {
   if (step.kind !== 'Task' || step.role !== 'Member' || step.when !== undefined) return false;
-  return step.links.length === 0 && step.linkErrors.length === 0;
+  return step.links.length === 0 && step.linkErrors.length === 0 && step.finally === undefined;
 }
 
 /** Returns the state of a task. Also adds it to the due tasks, or requests that it be scheduled for its time. */

@@ -1,11 +1,13 @@
 // The mutable state that is passed through the tree walk of one evaluation (`evaluate.ts`), and the limits on how much
 // work one evaluation may produce.
 import type { Plan } from '#core/canvas/plan.ts';
+import type { SlotRecord } from '#core/workflow/state/advance.ts';
 import type { DueTasks } from './due-tasks.ts';
 import type { ElementState } from './element-state.ts';
 import type { Change, EvaluationContext } from './evaluation.ts';
 import type { UnfetchedTexts } from '../state/unfetched-texts.ts';
 import type { RunState } from '../state/run-state.ts';
+import type { Readiness } from './readiness.ts';
 
 /** Maximum number of state slot changes in one evaluation, and of maps to expand. The rest follows in the next one. */
 export const maxChangesPerEvaluation = 2_000;
@@ -42,3 +44,16 @@ export interface MemberPosition {
   /** The product of the member counts of the enclosing maps. */
   readonly stride: number;
 }
+
+/** Requests a record for a wait. Beyond the limit on changes, a later evaluation requests it again. */
+export function requestRecord(walk: EvaluationWalk, record: SlotRecord): void {
+  if (walk.changes.length < maxChangesPerEvaluation) walk.changes.push({ ...record, to: 'Record' });
+}
+
+/** Visits any element. */
+export type VisitElement = (
+  walk: EvaluationWalk,
+  index: number,
+  spot: MemberPosition,
+  admission: Readiness,
+) => ElementState;

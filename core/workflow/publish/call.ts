@@ -15,7 +15,9 @@ import {
   type NamedValue,
   type PlanStep,
   type TaskStep,
+  isLoop,
 } from '#core/canvas/plan.ts';
+import { inputAt, referredAt } from '#core/workflow/state/passes.ts';
 import { isDone } from '../evaluate/element-state.ts';
 import type { Ending } from '../evaluate/ending.ts';
 import type { Failure } from '../state/failure.ts';
@@ -57,12 +59,15 @@ export interface RunOutcome extends Ending {
   readonly failed: readonly string[];
 }
 
+/** Returns the outcome of an element, or without one that of the run. */
+export type OutcomeOf = (element?: StepMember) => RunOutcome;
+
 /**
  * Builds the call of one member of a due step. Throws `ResultLost` if a needed value is no longer retained,
  * `ResultTooLarge` for more than `payloadLimits` allows, `NotAList` for an item that cannot be unpacked, and
  * `TextsLeft` if needed results must be fetched from the store first.
  */
-export function callOf(view: RunView, step: TaskStep, member: number, outcome: () => RunOutcome): DueCall {
+export function callOf(view: RunView, step: TaskStep, member: number, outcome: OutcomeOf): DueCall {
   const make = (each: RunView): DueCall => dueCall(each, step, member, outcome);
   return view.state.hasValueStore === true ? orByReference(view, make) : make(view);
 }
@@ -77,9 +82,11 @@ export function orByReference<T>(view: RunView, make: (view: RunView) => T): T {
   }
 }
 
-function dueCall(view: RunView, step: TaskStep, member: number, outcome: () => RunOutcome): DueCall {
-  if (step.role === 'Finally')
-    return { form: 'Plain', call: withInput(view, step, member, [stringifyJson(outcome())]) };
+function dueCall(view: RunView, step: TaskStep, member: number, outcome: OutcomeOf): DueCall {
+  if (step.role === 'Finally') {
+    const ended = outcome(step.parent === -1 ? undefined : { step: step.parent, member });
+    return { form: 'Plain', call: withInput(view, step, member, [stringifyJson(ended)]) };
+  }
   if (step.input.from !== 'Failure') return { form: 'Plain', call: ownCall(view, step, member) };
   const failed = failedCall(view, { step: step.input.step, member });
   return { form: 'Errback', own: withInput(view, step, member, []), failed };
@@ -87,7 +94,7 @@ function dueCall(view: RunView, step: TaskStep, member: number, outcome: () => R
 
 function ownCall(view: RunView, step: TaskStep, member: number): Call {
   const { plan, state } = view;
-  const { input } = step;
+  const input = step.input.from === 'Pass' ? inputAt(plan, state.maps, { step: step.index, member }) : step.input;
   if (input.from === 'Item' && mapAt(plan, input.map).chunk !== undefined) return chunkCall(view, step, member);
   if (step.immutable) return withInput(view, step, member, []);
   const text = inputOf(plan, state, { step: step.index, member });
@@ -151,8 +158,9 @@ function argumentText(view: RunView, step: TaskStep, argument: Argument, member:
 }
 
 function namedValue({ plan, state, evaluation }: RunView, named: NamedValue, by: StepMember): JsonText {
-  const elementState = evaluation.states[slotOf(plan, state.maps, named.step, by.member)] ?? 'Waiting';
-  return isDone(elementState) ? namedValueOf(plan, state, named, by) : nullText;
+  const at = referredAt(plan, state, named.step, by);
+  const elementState = at && evaluation.states[slotOf(plan, state.maps, at.step, at.member)];
+  return isDone(elementState ?? 'Waiting') ? namedValueOf(plan, state, named, by) : nullText;
 }
 
 function checkSize(view: RunView, step: TaskStep, text: JsonText, what = 'its input'): JsonText {
@@ -195,5 +203,6 @@ function calledWith(view: RunView, { step: index, member }: StepMember): Call {
 
 /** The task name that an errback gets. An element that is not a task, such as a map, has a name like `arpeggio.map`. */
 function elementTask(step: PlanStep): string {
-  return step.kind === 'Task' ? step.task : `arpeggio.${step.kind.toLowerCase()}`;
+  if (step.kind === 'Task') return step.task;
+  return `arpeggio.${(isLoop(step) ? step.loop : step).kind.toLowerCase()}`;
 }

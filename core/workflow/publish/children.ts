@@ -48,6 +48,8 @@ export function resultIdOf(plan: Plan, index: number, member: number): string | 
     }
     case 'Map':
       return groupIdOf({ step: stepAt(plan, step.each), context: { plan, member: 0 } });
+    default:
+      return null;
   }
 }
 
@@ -85,6 +87,8 @@ function resultOf(step: PlanStep, context: MemberContext, parent: ResultTuple | 
       const members = Array.from({ length }, (_, at) => ({ step: each, context: { plan, member: at } }));
       return groupOf(members, parent);
     }
+    default:
+      return undefined;
   }
 }
 

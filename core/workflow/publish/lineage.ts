@@ -52,6 +52,8 @@ function lastOf(view: View, step: PlanStep, member: number): StepMember | undefi
       return latestOf(view, step.members, member);
     case 'Map':
       return latestItemOf(view, step, member);
+    default:
+      return undefined;
   }
 }
 

@@ -3,19 +3,24 @@
 import { membersOf } from '#core/canvas/members.ts';
 import { limits } from '#core/base/limits.ts';
 import {
-  listInputOf,
   namedValuesOf,
   stepAt,
   type MapStep,
   type Plan,
   type PlanStep,
   type TaskStep,
+  isLoop,
+  namedListOf,
 } from '#core/canvas/plan.ts';
+import type { StepMember } from '#core/workflow/state/expanded-map.ts';
+import { nthIn } from '#core/workflow/state/map-instance.ts';
+import { forEachCurrentSlotOf, referredAt, currentPassOf, previousTestOf } from '#core/workflow/state/passes.ts';
+import { mapAt } from '#core/workflow/values/value.ts';
 import { isOver } from '../evaluate/element-state.ts';
 import { evaluate } from '../evaluate/evaluate.ts';
 import type { Evaluation } from '../evaluate/evaluation.ts';
 import { mapInstanceAt, memberAt } from '../state/map-instance.ts';
-import { forEachSlotOf, forEachTaskSlot, slotOf } from '../state/layout.ts';
+import { forEachTaskSlot, slotOf } from '../state/layout.ts';
 import type { RunState } from '../state/run-state.ts';
 import { containsRunOnceTask, runsOnce } from '../state/runs-once.ts';
 import { isInFlight, readSlot, slotStateAt } from '../state/slots.ts';
@@ -75,26 +80,37 @@ export function missingValues(plan: Plan, state: RunState, { nowTicks, isSameRou
   });
   for (const step of plan.steps) {
     if (step.kind === 'Task') continue;
-    forEachSlotOf(plan, state.maps, step, (_step, member, at) => checkCompositeInputs(search, step, { member, at }));
+    forEachCurrentSlotOf(plan, state, step, (_step, member, at) => {
+      checkCompositeInputs(search, step, { member, at });
+      if (isTestOutdated(search, step, member)) callLost.add(at);
+    });
   }
   return { again: search.again, mapsToReset: search.mapsToReset, callLost };
+}
+
+/** Whether a loop has decided what follows a pass, part of which runs again. It must then decide anew. */
+function isTestOutdated({ plan, state, states }: Search, step: PlanStep, member: number): boolean {
+  if (step.kind !== 'LoopTest' || slotStateAt(state.slots, slotOf(plan, state.maps, step.index, member)) === 'Waiting')
+    return false;
+  return !isOver(states[slotOf(plan, state.maps, step.parent + 1, member)] ?? 'Waiting');
 }
 
 /** Checks what an unfinished composite needs: the values for its condition, and for a map its list. */
 function checkCompositeInputs(search: Search, step: PlanStep, { member, at }: { member: number; at: number }): void {
   if (isOver(search.states[at] ?? 'Waiting')) return;
   hasCondition(search, step, member);
+  if (step.kind === 'LoopTest' && step.isValueNeeded) hasInput(search, step, member);
   if (step.kind !== 'Map' || search.state.maps.has(at)) return;
-  if (takesInput(step)) hasList(search, step, member);
+  if (takesInput(step) || step.loop?.takesInput === true) hasList(search, step, member);
   checkUnexpandedMapInputs(search, step, member);
 }
 
 /** Checks what an unexpanded map will need. Nothing in it has ended, but it may reference steps outside. */
-function checkUnexpandedMapInputs(search: Search, { each, width }: MapStep, member: number): void {
+function checkUnexpandedMapInputs(search: Search, { index, each, width }: MapStep, member: number): void {
   for (const step of search.plan.steps.slice(each, each + width)) {
     const named = [...namedBy(step), ...(step.kind === 'Task' ? fedBy(step) : [])];
     for (const other of [...named, ...(step.when?.steps.values() ?? [])]) {
-      if (other < each || other >= each + width) hasValue(search, other, member);
+      if (other < each || other >= each + width) hasNamedValue(search, other, { step: index, member });
     }
   }
 }
@@ -109,6 +125,11 @@ function namedBy(step: PlanStep): readonly number[] {
  */
 function fedBy({ immutable, input }: TaskStep): readonly number[] {
   return !immutable && input.from === 'Step' ? [input.step] : [];
+}
+
+function hasNamedValue(search: Search, step: number, by: StepMember): boolean {
+  const at = referredAt(search.plan, search.state, step, by);
+  return at === undefined || hasValue(search, at.step, at.member);
 }
 
 /** Whether the value of an element is available. If not, the tasks that produce it are collected. */
@@ -135,6 +156,8 @@ function findValue(search: Search, step: PlanStep, { member, at }: { member: num
 function hasOwnValue(search: Search, step: PlanStep, member: number): boolean {
   switch (step.kind) {
     case 'Task':
+    case 'Wait':
+    case 'LoopTest':
       return hasResult(search, step, member);
     case 'Chain': {
       const last = step.members.at(-1);
@@ -149,7 +172,7 @@ function hasOwnValue(search: Search, step: PlanStep, member: number): boolean {
   }
 }
 
-function hasResult(search: Search, step: TaskStep, member: number): boolean {
+function hasResult(search: Search, step: PlanStep, member: number): boolean {
   const { plan, state, again, isSameRound } = search;
   const at = slotOf(plan, state.maps, step.index, member);
   const slot = readSlot(state.slots, at);
@@ -157,13 +180,14 @@ function hasResult(search: Search, step: TaskStep, member: number): boolean {
   const isUnrecoverable = runsOnce(step) || (isSameRound && slot.lost >= limits.lostAttempts);
   if (state.kept.get(at) !== undefined || isUnrecoverable) return true;
   again.add(at);
-  hasArguments(search, step, member);
+  if (step.kind === 'Task') hasArguments(search, step, member);
   return false;
 }
 
 function hasMapValue(search: Search, map: MapStep, member: number): boolean {
   const expanded = mapInstanceAt(search.plan, search.state.maps, { step: map.index, member });
   if (expanded === undefined) return false;
+  if (isLoop(map)) return hasValue(search, map.each, memberAt(expanded, currentPassOf(search.state.slots, expanded)));
   let lacking = 0;
   for (let nth = 0; nth < expanded.count; nth += 1)
     if (!hasValue(search, map.each, memberAt(expanded, nth))) lacking += 1;
@@ -177,9 +201,13 @@ function hasMapValue(search: Search, map: MapStep, member: number): boolean {
  * `finally` task gets the outcome of the run, which nobody knows while parts of the run still run again.
  */
 function hasArguments(search: Search, step: TaskStep, member: number): boolean {
-  const isOutcomeAvailable = step.role !== 'Finally' || isOver(search.states[0] ?? 'Waiting');
+  const isOutcomeAvailable =
+    step.role !== 'Finally' ||
+    isOver(search.states[slotOf(search.plan, search.state.maps, Math.max(0, step.parent), member)] ?? 'Waiting');
   const isInputAvailable = !takesInput(step) || hasInput(search, step, member);
-  const areReferencesAvailable = areAllAvailable(namedBy(step), (each) => hasValue(search, each, member));
+  const areReferencesAvailable = areAllAvailable(namedBy(step), (each) =>
+    hasNamedValue(search, each, { step: step.index, member }),
+  );
   return hasCondition(search, step, member) && isInputAvailable && areReferencesAvailable && isOutcomeAvailable;
 }
 
@@ -192,11 +220,17 @@ function hasCondition(search: Search, step: PlanStep, member: number): boolean {
   const { when } = step;
   if (when === undefined) return true;
   const isInputAvailable = !when.condition.usesResult || hasInput(search, step, member);
-  return areAllAvailable([...when.steps.values()], (each) => hasValue(search, each, member)) && isInputAvailable;
+  return (
+    areAllAvailable([...when.steps.values()], (each) => hasNamedValue(search, each, { step: step.index, member })) &&
+    isInputAvailable
+  );
 }
 
 function hasList(search: Search, map: MapStep, member: number): boolean {
-  return hasInput(search, { input: listInputOf(map) }, member);
+  const named = namedListOf(map);
+  return named === undefined
+    ? hasInput(search, map, member)
+    : hasNamedValue(search, named.step, { step: map.index, member });
 }
 
 function hasInput(search: Search, { input }: Pick<PlanStep, 'input'>, member: number): boolean {
@@ -215,7 +249,21 @@ function hasInput(search: Search, { input }: Pick<PlanStep, 'input'>, member: nu
     }
     case 'Item':
       return hasItems(search, stepAt(plan, input.map), member);
+    case 'Pass':
+      return hasPassInput(search, mapAt(plan, input.loop), member);
   }
+}
+
+/** Earlier passes retain nothing, so a loop that has lost the input of its current pass starts again from the first. */
+function hasPassInput(search: Search, loop: MapStep, member: number): boolean {
+  const { plan, state } = search;
+  const at = { step: loop.index, member };
+  if (nthIn(plan, state.maps, at) === 0) return hasInput(search, loop, member);
+  const test = previousTestOf(plan, state.maps, at);
+  if (state.kept.get(slotOf(plan, state.maps, test.step, test.member)) !== undefined || containsRunOnceTask(plan, loop))
+    return true;
+  search.mapsToReset.add(slotOf(plan, state.maps, loop.index, member));
+  return false;
 }
 
 function hasItems(search: Search, map: PlanStep, member: number): boolean {

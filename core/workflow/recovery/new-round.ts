@@ -1,15 +1,15 @@
 // `retryFailed` makes an ended run try again, in a new round. This file computes the state of each task (its state
 // slot) at the start of that round: whatever did not succeed is reset, and whatever succeeded is kept.
-import { parallelMembersOf } from '#core/canvas/members.ts';
-import { stepAt, type PlanStep } from '#core/canvas/plan.ts';
-import { hasBegun } from '../decide/cleared-by-task.ts';
+import { handlersOf, parallelMembersOf } from '#core/canvas/members.ts';
+import { stepAt, type PlanStep, isLoop, testOf } from '#core/canvas/plan.ts';
+import { currentMemberOf, currentMembersAt } from '#core/workflow/state/passes.ts';
+import { hasBegun } from '#core/workflow/state/has-begun.ts';
 import type { RunHead } from '../state/advance.ts';
 import type { RunView } from '../evaluate/run-view.ts';
 import { isDone, type ElementState } from '../evaluate/element-state.ts';
-import { membersAt } from '../state/map-instance.ts';
 import { hasAborted } from '../state/aborted.ts';
 import { slotOf } from '../state/layout.ts';
-import { hasEnded, slotBytes, slotStateAt, type Slots } from '../state/slots.ts';
+import { slotBytes, slotStateAt, type Slots } from '../state/slots.ts';
 import type { StepMember } from '../state/expanded-map.ts';
 
 /**
@@ -50,9 +50,17 @@ function renew(renewal: Renewal, at: StepMember, isUnsettled: boolean): void {
   const isCounted = isUnsettled && elementState === 'Continued' && step.isCounted === true;
   if (isDone(elementState) && !wasCancelled && !isCounted) return;
   const own = slotStateAt(view.state.slots, slotOf(view.plan, view.state.maps, at.step, at.member));
-  if (step.kind === 'Task' || hasEnded(own)) clear(view, slots, at);
-  for (const handler of handlersOf(step, at.member)) clearSubtree(renewal, handler);
+  if (step.kind === 'Task' || own !== 'Waiting') clear(view, slots, at);
+  for (const handler of handlersAt(step, at.member)) clearSubtree(renewal, handler);
   renewMembers(renewal, step, at.member);
+  clearTest(renewal, step, at);
+}
+
+/** A loop resumes within its current pass, and decides again what follows it. */
+function clearTest({ view, slots }: Renewal, step: PlanStep, at: StepMember): void {
+  if (!isLoop(step)) return;
+  const member = currentMemberOf(view.plan, view.state, at);
+  if (member !== undefined) clear(view, slots, { step: testOf(step), member });
 }
 
 /**
@@ -87,11 +95,11 @@ function clearSubtree(renewal: Renewal, at: StepMember): void {
   const { view, slots } = renewal;
   const step = stepAt(view.plan, at.step);
   clear(view, slots, at);
-  for (const inner of [...innerOf(view, step, at.member), ...handlersOf(step, at.member)]) clearSubtree(renewal, inner);
+  for (const inner of [...innerOf(view, step, at.member), ...handlersAt(step, at.member)]) clearSubtree(renewal, inner);
 }
 
-function handlersOf({ links, linkErrors }: PlanStep, member: number): readonly StepMember[] {
-  return [...links, ...linkErrors].map((step) => ({ step, member }));
+function handlersAt(element: PlanStep, member: number): readonly StepMember[] {
+  return handlersOf(element).map((step) => ({ step, member }));
 }
 
 /**
@@ -116,7 +124,7 @@ function containsCancelled(renewal: Renewal, step: PlanStep, member: number): bo
 
 /** Returns the direct members of an element. An unexpanded map has none yet. */
 function innerOf({ plan, state }: RunView, step: PlanStep, member: number): readonly StepMember[] {
-  const { count, at } = membersAt(plan, state.maps, { step: step.index, member });
+  const { count, at } = currentMembersAt(plan, state, { step: step.index, member });
   return Array.from({ length: count }, (_, nth) => at(nth));
 }
 

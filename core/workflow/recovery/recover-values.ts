@@ -1,7 +1,9 @@
 // Recovers a run of which Redis has lost only results, while its state slots (the stored state of each task) are
 // intact. Results that the operator still has in memory are written back, and tasks whose results are gone but still
 // needed run again.
-import type { Plan } from '#core/canvas/plan.ts';
+import { type Plan, stepAt } from '#core/canvas/plan.ts';
+import { stepMemberOfSlot } from '#core/workflow/state/expanded-map.ts';
+import { distanceFromCurrentPass } from '#core/workflow/state/passes.ts';
 import type { StoredRun } from '../state/advance.ts';
 import { forEachTaskSlot } from '../state/layout.ts';
 import { repairDraftOf, resetTasksWithMissingResults, type RepairDraft } from './repair.ts';
@@ -29,18 +31,18 @@ export function recoverValues(
 ): RecoveredRun | undefined {
   if (lost.size === 0 && !lacksResults(plan, known)) return undefined;
   const draft = repairDraftOf(plan, known);
-  const restoredCount = remembered === undefined ? 0 : restoreResults(draft, remembered);
+  const restoredCount = remembered === undefined ? 0 : restoreResults(plan, draft, remembered);
   const kept = new Map(draft.kept);
   const runAgain = resetTasksWithMissingResults(plan, draft, { ...known.head, isSameRound: true, nowTicks, lost });
-  if (runAgain + restoredCount === 0) return undefined;
   if (draft.maps.size < known.maps.size) return recoveredRun(plan, { ...known, kept }, nowTicks, lost);
+  if (runAgain + restoredCount === 0) return undefined;
   const head = { ...known.head, rev: known.head.rev + 1 };
   return { run: { ...known, ...draft, head }, runAgain, sentAgain: 0 };
 }
 
 /** Whether any result is missing that should be retained. A quick check, because most runs need no full search. */
 function lacksResults(plan: Plan, { slots, kept, maps }: StoredRun): boolean {
-  let lacks = false;
+  let lacks = plan.hasLoops === true || plan.hasWaits === true;
   forEachTaskSlot(plan, maps, ({ isValueNeeded }, _member, at) => {
     lacks ||= isValueNeeded && slotStateAt(slots, at) === 'Succeeded' && !kept.has(at);
   });
@@ -48,16 +50,25 @@ function lacksResults(plan: Plan, { slots, kept, maps }: StoredRun): boolean {
 }
 
 /** Writes back the in-memory results of tasks whose state slots have not changed since. Returns how many. */
-function restoreResults(draft: RepairDraft, remembered: StoredRun): number {
+function restoreResults(plan: Plan, draft: RepairDraft, remembered: StoredRun): number {
   let count = 0;
   for (const [at, text] of remembered.kept) {
     // A number is only the length of a text that was never fetched, so that text is lost with the store.
     if (typeof text === 'number' || draft.kept.has(at) || !isSameSlot(draft.slots, remembered.slots, at)) continue;
-    if (!isSameMember(at, draft.maps, remembered.maps)) continue;
+    if (!isSameMember(at, draft.maps, remembered.maps) || mayBeDiscarded(plan, draft, at)) continue;
     draft.kept.set(at, text);
     count += 1;
   }
   return count;
+}
+
+/** A loop deletes what its earlier passes retained, except for the input of the current one. */
+function mayBeDiscarded(plan: Plan, draft: RepairDraft, at: number): boolean {
+  if (plan.hasLoops !== true) return false;
+  const { step, member } = stepMemberOfSlot(draft.maps, at);
+  const isTest = stepAt(plan, step).kind === 'LoopTest';
+  // The slot after a test is the first one of the next pass.
+  return distanceFromCurrentPass(plan, draft, isTest ? stepMemberOfSlot(draft.maps, at + 1) : { step, member }) < 0;
 }
 
 /**
@@ -74,7 +85,13 @@ export function withSurvivingTexts(known: StoredRun, found: StoredRun | undefine
     if (surviving === undefined || !isSame) kept.delete(at);
     else kept.set(at, surviving);
   }
-  return { ...known, kept };
+  return { ...known, kept, ...signalsOfBoth(known, found) };
+}
+
+/** The store may have accepted signals that the operator had not seen yet. */
+function signalsOfBoth(known: StoredRun, found: StoredRun | undefined): Pick<StoredRun, 'signals'> {
+  if (found?.signals === undefined || found.head.round !== known.head.round) return {};
+  return { signals: new Map([...found.signals, ...(known.signals ?? [])]) };
 }
 
 function isSameSlot(one: Slots, other: Slots, at: number): boolean {

@@ -157,7 +157,9 @@ function merged(plan: Plan, stored: StoredRun, remembered: StoredRun): StoredRun
     if (!isSameMember(at, maps, remembered.maps)) continue;
     slots.set(remembered.slots.subarray(at * slotBytes, (at + 1) * slotBytes), at * slotBytes);
   }
-  return { ...stored, head: mergedHead(stored.head, remembered.head), maps, slots };
+  // A signal of an earlier round may have been withdrawn since.
+  const signals = stored.signals && stored.head.round < remembered.head.round ? { signals: new Map() } : {};
+  return { ...stored, head: mergedHead(stored.head, remembered.head), maps, slots, ...signals };
 }
 
 function mergedHead(stored: RunHead, remembered: RunHead): RunHead {

@@ -1,6 +1,11 @@
 // Repairs the stored state of a run whose results are partly lost: resets the finished tasks whose results are still
 // needed, so that they run again, and deletes the members of maps that must be expanded again.
-import type { Plan } from '#core/canvas/plan.ts';
+import { defined } from '#core/base/defined.ts';
+import { type Plan, enclosingMapsOf, stepAt, isLoop, testOf } from '#core/canvas/plan.ts';
+import type { Signal } from '#core/workflow/signals/signal.ts';
+import { withdrawSignalsAfter } from '#core/workflow/signals/withdraw-signals.ts';
+import { stepMemberOfSlot } from '#core/workflow/state/expanded-map.ts';
+import { slotOf } from '#core/workflow/state/layout.ts';
 import type { RunHead, StoredRun } from '../state/advance.ts';
 import { slotCount } from '../state/layout.ts';
 import type { RetainedText } from '../state/unfetched-texts.ts';
@@ -14,10 +19,16 @@ export interface RepairDraft {
   slots: Slots;
   readonly kept: Map<number, RetainedText>;
   readonly maps: Map<number, ExpandedMap>;
+  readonly signals?: Map<string, Signal>;
 }
 
 export function repairDraftOf(plan: Plan, run: StoredRun): RepairDraft {
-  return { slots: paddedSlots(plan, run), kept: new Map(run.kept), maps: new Map(run.maps) };
+  return {
+    slots: paddedSlots(plan, run),
+    kept: new Map(run.kept),
+    maps: new Map(run.maps),
+    ...defined({ signals: run.signals && new Map(run.signals) }),
+  };
 }
 
 /** Returns the state slots of a run, padded with zeros to their full length. */
@@ -41,7 +52,9 @@ export interface RerunOptions extends Pick<RunHead, 'cancelled' | 'begunAtMs'> {
  */
 export function resetTasksWithMissingResults(plan: Plan, draft: RepairDraft, again: RerunOptions): number {
   if (again.cancelled !== '') return 0;
-  let count = resetTasks(draft, again.lost, again.isSameRound);
+  const lost = [...again.lost].filter((at) => !invalidatePastPass(plan, draft, at));
+  withdrawSignalsAfter(plan, draft, lost);
+  let count = resetTasks(draft, lost, again.isSameRound);
   for (;;) {
     const { cancelled, begunAtMs, nowTicks } = again;
     const state: RunState = { ...draft, cancelled, begunAtMs, items: new Map(), admitted: new Set() };
@@ -51,12 +64,28 @@ export function resetTasksWithMissingResults(plan: Plan, draft: RepairDraft, aga
   }
 }
 
+/**
+ * Nothing in an earlier pass of a loop can run again. If this state slot is in one, the value of that pass is deleted
+ * instead, so that `missingValues` restarts the loop if it needs that value. Returns whether it is.
+ */
+function invalidatePastPass(plan: Plan, draft: RepairDraft, at: number): boolean {
+  if (plan.hasLoops !== true) return false;
+  const { step, member } = stepMemberOfSlot(draft.maps, at);
+  const tests = enclosingMapsOf(plan, stepAt(plan, step))
+    .filter((map) => isLoop(map))
+    .map((loop) => slotOf(plan, draft.maps, testOf(loop), member));
+  const passed = tests.find((test) => slotStateAt(draft.slots, test) === 'Succeeded');
+  if (passed !== undefined) draft.kept.delete(passed);
+  return passed !== undefined;
+}
+
 function reset(
   plan: Plan,
   draft: RepairDraft,
   { again, mapsToReset, callLost }: MissingValues,
   { isSameRound }: RerunOptions,
 ): number {
+  withdrawSignalsAfter(plan, draft, [...again, ...mapsToReset]);
   const count = unexpandMaps(plan, draft, mapsToReset) + resetTasks(draft, again, isSameRound);
   for (const at of callLost) {
     if (at * slotBytes >= draft.slots.length) continue;
@@ -85,11 +114,13 @@ function resetTasks(draft: RepairDraft, finished: Iterable<number>, isSameRound:
 export function unexpandMaps(plan: Plan, draft: RepairDraft, mapsToReset: ReadonlySet<number>): number {
   if (mapsToReset.size === 0) return 0;
   let count = 0;
+  const before = new Map(draft.maps);
+  const isTaskSlot = (at: number): boolean => plan.steps[stepMemberOfSlot(before, at).step]?.kind === 'Task';
   for (const map of mapsWithin(draft.maps, mapsToReset)) {
     const expanded = draft.maps.get(map);
     const [base, end] = [expanded?.base ?? 0, endOf(expanded)];
     for (let at = base; at < end; at += 1) {
-      if (slotStateAt(draft.slots, at) === 'Succeeded') count += 1;
+      if (slotStateAt(draft.slots, at) === 'Succeeded' && isTaskSlot(at)) count += 1;
       draft.kept.delete(at);
     }
     draft.slots.fill(0, base * slotBytes, end * slotBytes);

@@ -1,5 +1,6 @@
 // The rules of `restore`, the run store's operation that writes a whole run back to a Redis that has lost it. It checks
 // a fencing token against stale leaders, and never overwrites a run of the same or a newer revision.
+import { defined } from '#core/base/defined.ts';
 import type { StoredRun } from '../state/advance.ts';
 import type { RetainedText } from '../state/unfetched-texts.ts';
 
@@ -35,11 +36,14 @@ export function restore(
   if (stored !== undefined && stored.head.rev >= known.head.rev) {
     return { answer: { ok: false, refusal: 'StaleRev', stored } };
   }
-  const { head, slots, maps, backlogCounts, outbox } = known;
+  const { head, slots, maps, backlogCounts, outbox, signals } = known;
   const kept = new Map<number, RetainedText>();
   for (const [at, text] of known.kept) {
     const retained = typeof text === 'string' ? text : stored?.kept.get(at);
     if (retained !== undefined) kept.set(at, retained);
   }
-  return { answer: { ok: true, rev: head.rev }, next: { head, slots, kept, maps, backlogCounts, outbox } };
+  return {
+    answer: { ok: true, rev: head.rev },
+    next: { head, slots, kept, maps, backlogCounts, outbox, ...defined({ signals }) },
+  };
 }

@@ -1,11 +1,21 @@
 // Starts a new round (another try) of an ended run with `retryItems`: the failed items of maps run again, even if their
 // failure was tolerated, and so does every step after them.
 import { maxRound } from '#core/base/task-id.ts';
-import { membersOf, parallelMembersOf } from '#core/canvas/members.ts';
-import { stepAt, type ChordStep, type GroupStep, type Plan, type PlanStep } from '#core/canvas/plan.ts';
+import { handlersOf, membersOf, parallelMembersOf } from '#core/canvas/members.ts';
+import {
+  stepAt,
+  type ChordStep,
+  type GroupStep,
+  type Plan,
+  type PlanStep,
+  itemMapOf,
+  isLoop,
+  testOf,
+} from '#core/canvas/plan.ts';
+import { staleSignalsOf } from '#core/workflow/signals/signal.ts';
+import { currentMembersAt } from '#core/workflow/state/passes.ts';
 import type { RunView } from '../evaluate/run-view.ts';
 import type { StoredRun } from '../state/advance.ts';
-import { membersAt } from '../state/map-instance.ts';
 import type { StepMember } from '../state/expanded-map.ts';
 import { slotOf } from '../state/layout.ts';
 import type { RunState } from '../state/run-state.ts';
@@ -38,6 +48,7 @@ export function retryItemsRound(
   for (const at of search.cleared) draft.slots.fill(0, at * slotBytes, (at + 1) * slotBytes);
   unexpandMaps(plan, draft, search.mapsToReset);
   for (const at of draft.kept.keys()) if (!hasEnded(slotStateAt(draft.slots, at))) draft.kept.delete(at);
+  for (const key of staleSignalsOf(plan, draft)) draft.signals?.delete(key);
   const next = { rev: head.rev + 1, round: head.round + 1, roundsAt: [...head.roundsAt, nextRoundAt(head, nowTicks)] };
   return { ...stored, ...draft, head: { ...head, ...next, retried, cancelled: '' }, outbox: [] };
 }
@@ -59,7 +70,7 @@ function renew(search: Search, at: StepMember): boolean {
   const step = stepAt(plan, at.step);
   const slot = slotOf(plan, state.maps, at.step, at.member);
   const own = slotStateAt(state.slots, slot);
-  const hasFailed = step.map !== -1 && hasEnded(own) && own !== 'Succeeded' && own !== 'PassedOver';
+  const hasFailed = itemMapOf(plan, step) !== undefined && hasEnded(own) && own !== 'Succeeded' && own !== 'PassedOver';
   if (!renewMembers(search, step, at.member) && !hasFailed) return false;
   search.cleared.push(slot);
   for (const handler of handlersOf(step)) clearSubtree(search, { step: handler, member: at.member });
@@ -69,6 +80,8 @@ function renew(search: Search, at: StepMember): boolean {
 function renewMembers(search: Search, step: PlanStep, member: number): boolean {
   switch (step.kind) {
     case 'Task':
+    case 'Wait':
+    case 'LoopTest':
       return false;
     case 'Chain':
       return step.members.reduce((isLater, each) => visit(search, { step: each, member }, isLater), false);
@@ -77,8 +90,11 @@ function renewMembers(search: Search, step: PlanStep, member: number): boolean {
     case 'Chord':
       return visit(search, { step: step.body, member }, renewParallel(search, step, member));
     case 'Map': {
-      const { count, at } = membersAt(search.plan, search.state.maps, { step: step.index, member });
-      return Array.from({ length: count }, (_, nth) => renew(search, at(nth))).includes(true);
+      const { plan, state } = search;
+      const { count, at } = currentMembersAt(plan, state, { step: step.index, member });
+      const isRenewed = Array.from({ length: count }, (_, nth) => renew(search, at(nth))).includes(true);
+      if (isRenewed && isLoop(step)) search.cleared.push(slotOf(plan, state.maps, testOf(step), at(0).member));
+      return isRenewed;
     }
   }
 }
@@ -105,8 +121,4 @@ function clearSubtree(search: Search, { step: index, member }: StepMember): void
   if (step.kind === 'Map') search.mapsToReset.add(slot);
   for (const inner of [...(step.kind === 'Map' ? [] : membersOf(step)), ...handlersOf(step)])
     clearSubtree(search, { step: inner, member });
-}
-
-function handlersOf({ links, linkErrors }: PlanStep): readonly number[] {
-  return [...links, ...linkErrors];
 }

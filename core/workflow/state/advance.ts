@@ -1,6 +1,8 @@
 // The stored form of a run, and the rules of `advance`, the atomic operation by which the engine changes it. One call
 // records outcomes and publishes the messages that follow from them. It is rejected unless the run's revision and the
 // fencing token of its shard (one of 256 groups of runs) are current, so a stale operator cannot write.
+import { defined } from '#core/base/defined.ts';
+import { type Signals, withoutSignals } from '#core/workflow/signals/signal.ts';
 import type { Destination } from './destination.ts';
 import type { JsonText } from '#core/base/json-text.ts';
 import { limits } from '#core/base/limits.ts';
@@ -33,6 +35,8 @@ export interface RunHead {
   readonly begunAtMs: number;
   /** The run has succeeded, its outcome was stored, and it no longer retains any results. */
   readonly isFinal?: true;
+  /** How many signals were stored so far (`core/workflow/signals/store-signal.ts`). Absent: none. */
+  readonly signalled?: number;
 }
 
 /** One run, as its store holds it. */
@@ -52,6 +56,13 @@ export interface StoredRun {
   readonly backlogCounts: ReadonlyMap<string, number>;
   /** Messages for brokers that the store cannot reach, encoded by `io/brokers/outbox-entry.ts`, oldest first. */
   readonly outbox: readonly string[];
+  readonly signals?: Signals | undefined;
+}
+
+/** Retained texts, by state slot, and signals, by key, that nothing needs any more. */
+export interface Discards {
+  readonly slots: readonly number[];
+  readonly signals: readonly string[];
 }
 
 /** A change of one state slot, and the result or failure that is retained with it. */
@@ -60,6 +71,8 @@ export interface SlotRecord {
   readonly at: number;
   readonly slot: Slot;
   readonly keep?: JsonText;
+  /** What an earlier pass of a loop has left. It is deleted after all records are applied. */
+  readonly discards?: Discards;
 }
 
 /**
@@ -106,12 +119,16 @@ export interface NewRound {
   readonly atTicks: number;
   /** The value of `retryFailed` for which this round is started. */
   readonly retried: number;
+  /** The keys of the signals that must be given again. */
+  readonly staleSignals?: readonly string[];
 }
 
 export interface AdvanceRequest {
   readonly fence: number;
   /** The revision on which this request was decided. */
   readonly rev: number;
+  /** How many signals the decision knew of. If the store has another count, the request is stale. Absent: any. */
+  readonly signalled?: number;
   readonly records: readonly SlotRecord[];
   /** At most `limits.publishesPerCall`. */
   readonly publishes: readonly Publish[];
@@ -174,7 +191,7 @@ export function advance(
   checkRequest(request);
   if (stored === undefined) return { answer: { ok: false, refusal: 'HeadMissing' } };
   if (request.fence < shardFence) return { answer: { ok: false, refusal: 'StaleFence', fence: shardFence } };
-  if (request.rev !== stored.head.rev) return { answer: { ok: false, refusal: 'StaleRev', stored } };
+  if (isStale(request, stored.head)) return { answer: { ok: false, refusal: 'StaleRev', stored } };
   if (stored.head.cancelled !== '' && request.publishes.some((publish) => !publish.isCleanUp)) {
     return { answer: { ok: false, refusal: 'Cancelled', stored } };
   }
@@ -191,7 +208,29 @@ export function advance(
     backlogCounts: nextBacklogCounts(stored.backlogCounts, request.backlogCounts),
     outbox: nextOutbox(stored.outbox, outboxEntries(request.publishes)),
   };
-  return { answer: { ok: true, rev: head.rev }, next };
+  return {
+    answer: { ok: true, rev: head.rev },
+    next: withDiscards({ ...next, ...defined({ signals: stored.signals }) }, discardsOf(request)),
+  };
+}
+
+function isStale({ rev, signalled }: AdvanceRequest, head: RunHead): boolean {
+  return rev !== head.rev || (signalled !== undefined && signalled !== (head.signalled ?? 0));
+}
+
+/** All that a request deletes. Undefined if it has no discards, like nearly all requests. */
+export function discardsOf({ records, newRound }: Pick<AdvanceRequest, 'records' | 'newRound'>): Discards | undefined {
+  if (newRound?.staleSignals !== undefined) return { slots: [], signals: newRound.staleSignals };
+  if (records.every(({ discards }) => discards === undefined)) return undefined;
+  const all = records.flatMap(({ discards }) => discards ?? []);
+  return { slots: all.flatMap(({ slots }) => slots), signals: all.flatMap(({ signals }) => signals) };
+}
+
+function withDiscards(run: StoredRun, discards: Discards | undefined): StoredRun {
+  if (discards === undefined) return run;
+  const kept = new Map(run.kept);
+  for (const at of discards.slots) kept.delete(at);
+  return { ...run, kept, ...defined({ signals: withoutSignals(run.signals, discards.signals) }) };
 }
 
 function nextHead(head: RunHead, { cancel, newRound }: AdvanceRequest): RunHead {

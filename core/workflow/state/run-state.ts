@@ -1,5 +1,6 @@
 // The in-memory state of a live run, on which the engine decides: the state slot (8 bytes of state) of each task, the
 // retained results and failures, and the layout of its maps.
+import type { Signals } from '#core/workflow/signals/signal.ts';
 import type { Cancelled } from './advance.ts';
 import type { ItemLocator } from './items.ts';
 import type { RetainedText } from './unfetched-texts.ts';
@@ -20,6 +21,7 @@ export interface RunState {
   readonly kept: RetainedTextLookup;
   readonly maps: ExpandedMaps;
   readonly cancelled: Cancelled;
+  readonly signals?: Signals | undefined;
   /** When the run began, in epoch milliseconds by the Redis server's clock. The times in state slots count from it. */
   readonly begunAtMs: number;
   /**

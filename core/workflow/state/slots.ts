@@ -16,7 +16,7 @@
  *
  * A step that will never run, because something before it failed, stays `Waiting`: that it is skipped follows from the
  * other slots and is not stored. A composite has a slot too, which is used only if the element ends before it began
- * or aborts (`aborted.ts`).
+ * or aborts (`aborted.ts`). A wait is Scheduled from when it becomes due until it ends. `passes.ts` explains loops.
  */
 export const slotStates = {
   Waiting: 0,
@@ -182,6 +182,11 @@ export function withSlots(slots: Slots, changes: Iterable<readonly [index: numbe
   next.set(slots);
   for (const [index, slot] of list) next.set(encodeSlot(slot), index * slotBytes);
   return next;
+}
+
+/** The slot of a step that sends no message, and so has no attempts and no flags. */
+export function plainSlot(state: SlotState, atTicks: number): Slot {
+  return { state, lost: 0, carried: false, attempt: 0, atTicks };
 }
 
 export function hasEnded(state: SlotState): boolean {

@@ -1,7 +1,7 @@
 import type { MapStep, Plan } from '#core/canvas/plan.ts';
+import { forEachCurrentSlotOf } from '#core/workflow/state/passes.ts';
 import type { RunView } from '../evaluate/run-view.ts';
 import { memberCount, literalItems } from '../state/items.ts';
-import { forEachSlotOf } from '../state/layout.ts';
 
 /**
  * Counts the tasks in those maps of a run that are not expanded yet, but whose size the spec determines. With this, the
@@ -12,7 +12,7 @@ export function expectedTasks({ plan, state }: Pick<RunView, 'plan' | 'state'>):
   for (const step of plan.steps) {
     if (step.kind !== 'Map' || step.over.from === 'Input' || state.maps.has(step.index)) continue;
     const ofOne = tasksOf(plan, step);
-    forEachSlotOf(plan, state.maps, step, (_step, _member, at) => (tasks += state.maps.has(at) ? 0 : ofOne));
+    forEachCurrentSlotOf(plan, state, step, (_step, _member, at) => (tasks += state.maps.has(at) ? 0 : ofOne));
   }
   return tasks;
 }
@@ -21,5 +21,6 @@ function tasksOf(plan: Plan, map: MapStep): number {
   const own = plan.steps.slice(map.each, map.each + map.width).filter((step) => step.map === map.index);
   const tasks = own.filter(({ kind, role }) => kind === 'Task' && role === 'Member').length;
   const inner = own.reduce((sum, step) => sum + (step.kind === 'Map' ? tasksOf(plan, step) : 0), 0);
+  if (map.loop !== undefined) return tasks + inner;
   return map.over.from === 'Input' ? 0 : (tasks + inner) * memberCount(map, literalItems(map));
 }

@@ -31,7 +31,7 @@ export function describeStepFailure(failure: StepFailure): string {
 export function describeFailedElement(failure: Omit<StepFailure, 'type'>): string {
   const { path, name, task } = failure;
   const text = [...(name === undefined ? [] : [name]), ...(task === undefined ? [] : [`task ${task}`])].join(', ');
-  return `${path}${text === '' ? '' : `: ${text}`}${describeItem(failure)}`;
+  return `${path}${text === '' ? '' : `: ${text}`}${describeItem(failure)}${failure.pass === undefined ? '' : ` in pass ${failure.pass}`}`;
 }
 
 function describeItem({ item, items = 1, itemPath = [] }: Pick<StepFailure, 'item' | 'items' | 'itemPath'>): string {

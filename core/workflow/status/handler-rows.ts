@@ -1,8 +1,9 @@
 // Builds the parts of a Workflow's status that describe its handlers (`link`, `linkError` and `finally`): the list
 // `handlers`, and the summary of those that failed.
 import { limits } from '#core/base/limits.ts';
-import type { TaskStep } from '#core/canvas/plan.ts';
+import { type TaskStep, itemMapOf } from '#core/canvas/plan.ts';
 import type { HandlerStatus } from '#core/resources/workflow/workflow-status.ts';
+import { currentSlotOf } from '#core/workflow/state/passes.ts';
 import type { RunView, RunDisplayView } from '../evaluate/run-view.ts';
 import { failureAt } from '../evaluate/failed-member.ts';
 import type { RunIdentity } from '../publish/message.ts';
@@ -25,10 +26,11 @@ export function countIfFailed({ evaluation }: RunView, failed: FailedHandlers, h
 /** Lists the handlers that were called or may still be. Of handlers within maps, only those that failed are listed. */
 export function handlerRows(run: RunIdentity, view: RunDisplayView, failed: FailedHandlers): readonly HandlerStatus[] {
   const single = view.plan.steps.flatMap((step): readonly TaskSlot[] => {
-    const isListed = step.kind === 'Task' && step.role !== 'Member' && step.map === -1;
-    return isListed && view.evaluation.states[step.index] !== 'Skipped' ? [{ step, member: 0, at: step.index }] : [];
+    if (step.kind !== 'Task' || step.role === 'Member' || itemMapOf(view.plan, step) !== undefined) return [];
+    const current = currentSlotOf(view.plan, view.state, step.index);
+    return current === undefined || view.evaluation.states[current.at] === 'Skipped' ? [] : [{ step, ...current }];
   });
-  const ofMembers = failed.few.filter(({ step }) => step.map !== -1);
+  const ofMembers = failed.few.filter(({ at }) => !single.some((listed) => listed.at === at));
   return [...single.slice(0, limits.statusSteps - ofMembers.length), ...ofMembers].map((handler) =>
     handlerRow(run, view, handler),
   );

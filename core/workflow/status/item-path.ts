@@ -1,5 +1,5 @@
 // Finds the item that a member of a map processes, so that status can say for which item a task ran or failed.
-import { stepAt, type MapStep } from '#core/canvas/plan.ts';
+import { stepAt, type MapStep, itemMapOf, enclosingMapsOf } from '#core/canvas/plan.ts';
 import type { RunView } from '../evaluate/run-view.ts';
 import { nthIn, positionsOf } from '../state/map-instance.ts';
 import type { StepMember } from '../state/expanded-map.ts';
@@ -11,9 +11,11 @@ import { slotOf } from '../state/layout.ts';
  * that is its first item.
  */
 export function itemPathOf({ plan, state }: Pick<RunView, 'plan' | 'state'>, at: StepMember): { itemPath?: number[] } {
-  const map = plan.steps[stepAt(plan, at.step).map];
-  if (map?.kind !== 'Map' || map.map === -1) return {};
-  const positions = positionsOf(plan, state.maps, at);
+  const step = stepAt(plan, at.step);
+  const map = itemMapOf(plan, step);
+  if (map === undefined || itemMapOf(plan, map) === undefined) return {};
+  const around = enclosingMapsOf(plan, step);
+  const positions = positionsOf(plan, state.maps, at).filter((_, depth) => around[depth]?.loop === undefined);
   return { itemPath: positions.with(-1, firstItemOf({ plan, state }, map, at.member)) };
 }
 

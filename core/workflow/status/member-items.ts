@@ -2,14 +2,14 @@
 // a task failed on.
 import { truncateText } from '#core/base/truncate.ts';
 import { neutralizeReferences } from '#core/celery/values/large-value.ts';
-import type { MapStep, PlanStep } from '#core/canvas/plan.ts';
+import { type MapStep, type PlanStep, itemMapOf } from '#core/canvas/plan.ts';
 import type { MapItemView } from '#core/resources/queue-contents/workflow-task.ts';
 import type { RunView } from '../evaluate/run-view.ts';
 import { nthIn } from '../state/map-instance.ts';
 import { itemIndexes } from '../state/item-groups.ts';
 import { slotOf } from '../state/layout.ts';
 import { requireText } from '../state/unfetched-texts.ts';
-import { itemsOfMap, mapAt } from '../values/value.ts';
+import { itemsOfMap } from '../values/value.ts';
 
 type View = Pick<RunView, 'plan' | 'state'>;
 
@@ -22,7 +22,8 @@ export interface InMap {
 /** Returns the items of a member with their values, each truncated to `maxCharacters`. Throws as `itemsOfMap` does. */
 export function itemsWithValues(view: View, { step, member }: InMap, maxCharacters: number): readonly MapItemView[] {
   const { plan, state } = view;
-  const map = mapAt(plan, step.map);
+  const map = itemMapOf(plan, step);
+  if (map === undefined) return [];
   const items = itemsOfMap(plan, state, map, member);
   const indexes = indexesOf(view, map, member, items.count);
   // The range of a group that a client sent only numbers its members, so it has no values to show.
@@ -39,7 +40,8 @@ export function itemsWithValues(view: View, { step, member }: InMap, maxCharacte
  */
 export function itemsWithoutValues(view: View, { step, member }: InMap): readonly MapItemView[] {
   const { plan, state } = view;
-  const map = mapAt(plan, step.map);
+  const map = itemMapOf(plan, step);
+  if (map === undefined) return [];
   const expanded = state.maps.get(slotOf(plan, state.maps, map.index, member));
   const minCount = ((expanded?.count ?? 1) - 1) * (map.chunk ?? 1) + 1;
   return indexesOf(view, map, member, minCount).map((index) => ({ index }));

@@ -42,6 +42,7 @@ const writeTriggers: readonly WriteTrigger[] = [
   { is: hasMajorChange, pauseMs: () => minStatusIntervalMs },
   { is: (_shown, _next, { isAwaited }) => isAwaited === true, pauseMs: () => minStatusIntervalMs },
   { is: hasUnresponsiveWorkerChanged, pauseMs: () => minStatusIntervalMs },
+  { is: hasWaitChanged, pauseMs: () => minStatusIntervalMs },
   { is: hasOutlastedEstimate, pauseMs: () => minStatusIntervalMs },
   { is: hasFirstRunning, pauseMs: () => 2_000 },
   // A user who has fixed something checks at once whether it helped.
@@ -50,6 +51,7 @@ const writeTriggers: readonly WriteTrigger[] = [
   // People who suspend a Workflow want to know when nothing runs any more.
   { is: hasDrainedWhileSuspended, pauseMs: () => 2_000 },
   { is: hasProgressed, pauseMs: (ageMs) => clamp(minStatusIntervalMs, (ageMs * 2) / 3, 5_000) },
+  { is: hasPassChanged, pauseMs: (ageMs) => clamp(2_000, ageMs / 3, 30_000) },
   { is: hasHandlerChanged, pauseMs: (ageMs) => clamp(2_000, ageMs / 3, 60_000) },
   { is: hasReported, pauseMs: (ageMs) => clamp(5_000, ageMs / 3, maxStatusIntervalMs) },
   // The checkpoint is written with the status. If Redis loses everything, tasks that ended since then run again.
@@ -130,6 +132,20 @@ function hasUnresponsiveWorkerChanged(
   { silentWorker: next }: WorkflowStatus,
 ): boolean {
   return shown?.pod !== next?.pod || shown?.againAt !== next?.againAt;
+}
+
+/** Whether a step began or ceased to wait for a signal, or a signal was accepted. People act on both. */
+function hasWaitChanged(shown: WorkflowStatus, next: WorkflowStatus): boolean {
+  const waitsOf = ({ waitingFor = [], signals = [] }: WorkflowStatus): string =>
+    [...waitingFor, ...signals.slice(-1)]
+      .map((row) => [row.signal, 'since' in row ? row.since : row.at, row.item, row.pass].join())
+      .join(' ');
+  return next.total !== undefined && waitsOf(shown) !== waitsOf(next);
+}
+
+function hasPassChanged(shown: WorkflowStatus, next: WorkflowStatus): boolean {
+  const passesOf = ({ steps = [] }: WorkflowStatus): string => steps.flatMap(({ pass }) => pass ?? []).join();
+  return next.total !== undefined && passesOf(shown) !== passesOf(truncatedLike(shown, next));
 }
 
 /** An expected end that has passed is replaced by a later one, or removed. */

@@ -3,12 +3,18 @@
 import { defined } from '#core/base/defined.ts';
 import { plainLine, plainText } from '#core/base/plain-text.ts';
 import { formatDuration } from '#core/base/format-duration.ts';
+import { stepAt, isLoop, type LoopStep, testOf } from '#core/canvas/plan.ts';
 import type { Condition } from '#core/resources/condition.ts';
 import type { WorkflowReason } from '#core/resources/reasons.ts';
-import type { LostStatus, StepStatus, WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
+import type { LostStatus, StepStatus, WorkflowStatus, WaitingFor } from '#core/resources/workflow/workflow-status.ts';
 import { causeFields, type QueueCause } from '#core/why/runs/cause-in-status.ts';
 import { combineWhys } from '#core/why/combine-explanations.ts';
 import { withCacheStatus, type CacheObservations } from '#core/cache/cache-status.ts';
+import { isOver } from '#core/workflow/evaluate/element-state.ts';
+import { failureAt, failedWithin } from '#core/workflow/evaluate/failed-member.ts';
+import type { RunDisplayView } from '#core/workflow/evaluate/run-view.ts';
+import { currentSlotOf, forEachCurrentSlotOf } from '#core/workflow/state/passes.ts';
+import { ticksAt, slotStateAt } from '#core/workflow/state/slots.ts';
 import type { RunView } from '../evaluate/run-view.ts';
 import { rootIdOf, type RunIdentity } from '../publish/message.ts';
 import { describeNextAttempt } from './next-attempt.ts';
@@ -16,6 +22,8 @@ import { readSlot, tickMs } from '../state/slots.ts';
 import { detailedProgress } from './detailed-progress.ts';
 import type { LastErrors, Reports } from '../decide/observation.ts';
 import { displayErrorText } from '../state/display-error.ts';
+import { waitingRowsOf, signalRowsOf } from './signal-rows.ts';
+import { rowSlotOf } from './step-rows.ts';
 import { waitingTaskSlots } from './waiting-tasks.ts';
 import { resultForStatus, summarise, type Summary } from './summary.ts';
 import { verdictOf, type Verdict, type VerdictInput } from './verdict.ts';
@@ -77,6 +85,7 @@ function baseStatusOf(report: RunReport, context: StatusContext): WorkflowStatus
   const shown = { ...view, areDiscreet: !context.showResult };
   const summary = summarise(identity, shown, reports);
   const { evaluation, state } = view;
+  const waitingFor = waitingRowsOf(view, context.timeText);
   const nextDueAt = nextDueAtOf(view, summary, context);
   const causes = causesOf(report, summary);
   const cancelled = state.cancelled;
@@ -88,6 +97,7 @@ function baseStatusOf(report: RunReport, context: StatusContext): WorkflowStatus
     summary,
     cancelled,
     nextDueAt,
+    waitingFor,
     nextAttempt: describeNextAttempt(shown, nextDueAt, report.lastErrors),
   });
   const result = verdict.status === 'True' && context.showResult ? resultForStatus(view) : undefined;
@@ -106,6 +116,7 @@ function baseStatusOf(report: RunReport, context: StatusContext): WorkflowStatus
     handlers: [...handlers],
     ...(notStopped.length === 0 ? {} : { notStopped: [...notStopped] }),
     ...causeFields(causes),
+    ...signalFields(view, waitingFor, context),
     ...defined({ nextDueAt, silentWorker, lost, failedHandler }),
     ...defined({ detailedProgress: detailedProgress(summary, view, reports) }),
     progress: `${done}/${total}`,
@@ -115,6 +126,19 @@ function baseStatusOf(report: RunReport, context: StatusContext): WorkflowStatus
     rev,
     resultTaskId: rootIdOf(identity),
     ...(result === undefined ? {} : { result: result.value }),
+  };
+}
+
+function signalFields(
+  view: RunView,
+  waitingFor: readonly WaitingFor[],
+  { timeText, previous }: StatusContext,
+): WorkflowStatus {
+  if (view.plan.hasWaits !== true) return {};
+  const signals = signalRowsOf(view, timeText, previous?.signals);
+  return {
+    ...(waitingFor.length === 0 ? {} : { waitingFor: [...waitingFor] }),
+    ...(signals.length === 0 ? {} : { signals: [...signals] }),
   };
 }
 
@@ -139,8 +163,11 @@ function waitOf(
   { timeText, showResult }: StatusContext,
 ): Pick<StepStatus, 'dueAt' | 'lastError'> {
   if (state !== 'Scheduled') return {};
-  const { atTicks, attempt } = readSlot(view.state.slots, id);
-  const last = lastErrors?.get(id);
+  const step = stepAt(view.plan, id);
+  if (isLoop(step)) return pauseOf({ ...view, areDiscreet: !showResult }, step, timeText);
+  const at = rowSlotOf(view, id);
+  const { atTicks, attempt } = readSlot(view.state.slots, at);
+  const last = lastErrors?.get(at);
   return {
     dueAt: timeText(view.state.begunAtMs + atTicks * tickMs),
     ...(last?.attempt === attempt - 1
@@ -149,17 +176,39 @@ function waitOf(
   };
 }
 
+/** For a loop between two passes: when the next one begins, and for a retry why the last one failed. */
+function pauseOf(
+  view: RunDisplayView,
+  loop: LoopStep,
+  timeText: StatusContext['timeText'],
+): Pick<StepStatus, 'dueAt' | 'lastError'> {
+  const { plan, state } = view;
+  const { member = 0, at = 0 } = currentSlotOf(plan, state, testOf(loop)) ?? {};
+  const dueAt = timeText(state.begunAtMs + ticksAt(state.slots, at) * tickMs);
+  if (loop.loop.kind === 'Repeat') return { dueAt };
+  return { dueAt, lastError: displayErrorText(failureAt(view, failedWithin(view, { step: loop.each, member })), view) };
+}
+
 /**
  * Returns when the next scheduled task is due, but only while nothing else is in progress, because then the run waits
  * for it.
  */
-function nextDueAtOf(
-  { evaluation, state }: RunView,
-  { running, held }: Summary,
-  { timeText }: StatusContext,
-): string | undefined {
-  if (running > 0 || held > 0 || evaluation.nextDueTicks === undefined) return undefined;
-  return timeText(state.begunAtMs + evaluation.nextDueTicks * tickMs);
+function nextDueAtOf(view: RunView, { running, held }: Summary, { timeText }: StatusContext): string | undefined {
+  if (running > 0 || held > 0) return undefined;
+  const ticks = view.plan.hasWaits === true ? nextStartTicksOf(view) : view.evaluation.nextDueTicks;
+  return ticks === undefined ? undefined : timeText(view.state.begunAtMs + ticks * tickMs);
+}
+
+/** Like `Evaluation.nextDueTicks`, without the time limits of waits, at which no task is due. */
+function nextStartTicksOf({ plan, state, evaluation }: RunView): number | undefined {
+  let next: number | undefined;
+  for (const step of plan.steps.filter(({ kind }) => kind === 'Task' || kind === 'LoopTest')) {
+    forEachCurrentSlotOf(plan, state, step, (_step, _member, at) => {
+      if (slotStateAt(state.slots, at) === 'Scheduled' && !isOver(evaluation.states[at] ?? 'Waiting'))
+        next = Math.min(next ?? Infinity, ticksAt(state.slots, at));
+    });
+  }
+  return next;
 }
 
 /** Returns the status fields that give a Workflow's overall state, with or without a run. */

@@ -1,14 +1,15 @@
 // Builds `status.steps` of a Workflow: one row for each task outside maps and one for each map, whatever its size, with
 // its state and progress.
 import { limits } from '#core/base/limits.ts';
-import { stepAt, type MapStep, type PlanStep, type TaskStep } from '#core/canvas/plan.ts';
+import { stepAt, type MapStep, type PlanStep, type TaskStep, type Plan, itemMapOf, testOf } from '#core/canvas/plan.ts';
 import type { StepStatus } from '#core/resources/workflow/workflow-status.ts';
+import { literalItems } from '#core/workflow/state/items.ts';
+import { currentSlotOf, currentPassOf, forEachCurrentSlotOf } from '#core/workflow/state/passes.ts';
+import { slotStateAt } from '#core/workflow/state/slots.ts';
 import type { RunView } from '../evaluate/run-view.ts';
 import { addToSummary, combinedState, isOver, newMemberSummary, type ElementState } from '../evaluate/element-state.ts';
 import { displayedTaskIdOf, type RunIdentity } from '../publish/message.ts';
 import type { Report, Reports } from '../decide/observation.ts';
-import { mapInstancesOf } from '../state/map-instance.ts';
-import { forEachSlotOf } from '../state/layout.ts';
 import { readSlot, type SlotState } from '../state/slots.ts';
 
 /** One member of a task step, and its state slot. */
@@ -34,28 +35,59 @@ const listingRank: Record<ElementState, number> = {
  * order of the spec.
  */
 export function stepRowsOf(run: RunIdentity, view: RunView, reports: Reports): readonly StepStatus[] {
-  const { plan, evaluation } = view;
-  const listed = plan.steps.filter(isListed);
-  const rank = ({ index }: PlanStep): number => listingRank[evaluation.states[index] ?? 'Waiting'];
+  const { plan, state, evaluation } = view;
+  const listed = plan.steps.filter((step) => isListed(plan, step));
+  const rank = ({ index, map }: PlanStep): number =>
+    listingRank[evaluation.states[map === -1 ? index : rowSlotOf({ plan, state }, index)] ?? 'Waiting'];
   const chosen = listed.length <= limits.statusSteps ? listed : [...listed].sort((a, b) => rank(a) - rank(b));
   return chosen
     .slice(0, limits.statusSteps)
     .sort((a, b) => a.index - b.index)
-    .map((step) => (step.kind === 'Map' ? mapRow(view, step) : taskRow(run, view, step as TaskStep, reports)));
+    .map((step) => rowOf(run, view, step, reports));
 }
 
-function isListed({ kind, role, map }: PlanStep): boolean {
-  return role === 'Member' && (kind === 'Map' || (kind === 'Task' && map === -1));
+function isListed(plan: Plan, step: PlanStep): boolean {
+  const { kind, role } = step;
+  if (role !== 'Member') return false;
+  if (kind === 'Map' && step.loop === undefined) return true;
+  return (kind === 'Task' || kind === 'Wait' || kind === 'Map') && itemMapOf(plan, step) === undefined;
+}
+
+/** The state slot of the step that a row shows. A step in a map, or in a loop that has not begun, has an unused one. */
+export function rowSlotOf({ plan, state }: Pick<RunView, 'plan' | 'state'>, id: number): number {
+  return itemMapOf(plan, stepAt(plan, id)) === undefined ? (currentSlotOf(plan, state, id)?.at ?? id) : id;
+}
+
+function rowOf(run: RunIdentity, view: RunView, step: PlanStep, reports: Reports): StepStatus {
+  if (step.kind === 'Task') return taskRow(run, view, step, reports);
+  if (step.kind === 'Map' && step.loop === undefined) return mapRow(view, step);
+  const state = stateOfAll(view, step);
+  const row = { id: step.index, path: step.path, ...nameOf(step), state: displayState(state, 'Running') };
+  if (step.kind === 'Wait')
+    return { ...row, signal: step.signal, ...(state === 'Active' ? { state: 'WaitingForSignal' } : {}) };
+  return step.kind === 'Map' ? { ...row, ...passesOf(view, step, state) } : row;
+}
+
+function passesOf(view: RunView, loop: MapStep, state: ElementState): Partial<StepStatus> {
+  const { slots, maps } = view.state;
+  const maxPasses = literalItems(loop).count;
+  const expanded = maps.get(rowSlotOf(view, loop.index));
+  if (expanded === undefined) return { maxPasses };
+  const isPaused = state === 'Active' && slotStateAt(slots, rowSlotOf(view, testOf(loop))) === 'Scheduled';
+  return { pass: currentPassOf(slots, expanded) + 1, maxPasses, ...(isPaused ? { state: 'Scheduled' } : {}) };
 }
 
 function taskRow(run: RunIdentity, view: RunView, step: TaskStep, reports: Reports): StepStatus {
-  const report = reports.get(step.index);
-  const row = {
+  const current = currentSlotOf(view.plan, view.state, step.index);
+  const report = current && reports.get(current.at);
+  const row: StepStatus = {
     id: step.index,
     path: step.path,
     ...nameOf(step),
     task: step.task,
-    ...taskStatusFieldsOf(run, view, { step, member: 0, at: step.index }),
+    ...(current === undefined
+      ? { state: stateOfAll(view, step) }
+      : taskStatusFieldsOf(run, view, { step, ...current })),
   };
   return report?.attempt !== (row.attempt ?? 0) || row.state !== 'Running'
     ? row
@@ -86,9 +118,11 @@ function mapRow(view: RunView, map: MapStep): StepStatus {
     ...(each.kind === 'Task' ? { task: each.task } : {}),
     state: displayState(stateOfAll(view, map), 'Running'),
   };
-  if (mapInstancesOf(plan, state.maps, map.index).length === 0) return row;
+  let instances = 0;
+  forEachCurrentSlotOf(plan, state, map, (_step, _member, at) => (instances += Number(state.maps.has(at))));
+  if (instances === 0) return row;
   let [ended, waiting, count, failed, cancelled] = [0, 0, 0, 0, 0];
-  forEachSlotOf(plan, state.maps, each, (_step, _member, at) => {
+  forEachCurrentSlotOf(plan, state, each, (_step, _member, at) => {
     const memberState = evaluation.states[at] ?? 'Waiting';
     count += 1;
     if (memberState === 'Waiting') waiting += 1;
@@ -107,9 +141,11 @@ export function stateOfAll(view: RunView, step: PlanStep): ElementState {
   const { plan, state, evaluation } = view;
   if (step.map === -1) return evaluation.states[step.index] ?? 'Waiting';
   const summary = newMemberSummary();
-  forEachSlotOf(plan, state.maps, step, (_step, _member, at) =>
+  forEachCurrentSlotOf(plan, state, step, (_step, _member, at) =>
     addToSummary(summary, evaluation.states[at] ?? 'Waiting'),
   );
+  if (summary.members > 0 && itemMapOf(plan, step) === undefined)
+    return evaluation.states[rowSlotOf(view, step.index)] ?? 'Waiting';
   if (summary.members > 0) return combinedState(summary) ?? 'Succeeded';
   return isOver(stateOfAll(view, stepAt(plan, step.map))) ? 'Skipped' : 'Waiting';
 }

@@ -5,7 +5,9 @@ import { isLongerThan } from '#core/base/utf8-length.ts';
 import { strictJson } from '#core/base/python-json.ts';
 import { parseJson } from '#core/base/json-text.ts';
 import { limits } from '#core/base/limits.ts';
-import { stepAt, type PlanStep } from '#core/canvas/plan.ts';
+import { stepAt, type PlanStep, itemMapOf } from '#core/canvas/plan.ts';
+import { positionsOf } from '#core/workflow/state/map-instance.ts';
+import { forEachCurrentSlotOf } from '#core/workflow/state/passes.ts';
 import { describeEndedChains } from './ended-chains.ts';
 import type { HandlerStatus, NotStopped, StepFailure, StepStatus } from '#core/resources/workflow/workflow-status.ts';
 import type { RunView, RunDisplayView } from '../evaluate/run-view.ts';
@@ -13,17 +15,18 @@ import { isDone, isOver, type ElementState } from '../evaluate/element-state.ts'
 import { readError } from '../state/failure.ts';
 import { failedWithin, failureAt } from '../evaluate/failed-member.ts';
 import { hasAborted, isCancelledOrAborted } from '../state/aborted.ts';
-import { forEachSlotOf, forEachTaskSlot, slotOf } from '../state/layout.ts';
+import { forEachSlotOf, slotOf } from '../state/layout.ts';
 import { displayedTaskIdOf, type RunIdentity } from '../publish/message.ts';
 import type { Reports } from '../decide/observation.ts';
 import { isInFlight, readSlot, slotStateAt } from '../state/slots.ts';
+import { itemAndPassOf } from './signal-rows.ts';
 import { nameOf, stepRowsOf, type TaskSlot } from './step-rows.ts';
 import { formatFailedHandlerColumn, handlerRows, countIfFailed, type FailedHandlers } from './handler-rows.ts';
 import { displayError } from '../state/display-error.ts';
 import { expectedTasks } from './expected-tasks.ts';
 import { firstItemOf, itemPathOf } from './item-path.ts';
 import { isUnavailable } from '../values/value-failure.ts';
-import { itemsOfMember, mapAt, valueOf } from '../values/value.ts';
+import { itemsOfMember, valueOf } from '../values/value.ts';
 
 /** The size of a summary is limited, whatever the size of the run. */
 export interface Summary {
@@ -76,10 +79,17 @@ function tallyOf(view: RunView, failedHandlers: FailedHandlers): Tally {
   const { plan, state } = view;
   const none = { done: 0, total: 0, running: 0, failed: 0, succeeded: 0, passedOver: 0 };
   const tally: Tally = { ...none, active: new Set(), failures: [], aborted: [], cancelled: [] };
-  forEachTaskSlot(plan, state.maps, (step, member, at) => {
-    if (step.role === 'Member') count(tally, view, { step, member, at });
-    else countIfFailed(view, failedHandlers, { step, member, at });
-  });
+  const countTask = (step: TaskSlot['step'], member: number, at: number): void =>
+    count(tally, view, { step, member, at });
+  for (const task of plan.steps) {
+    if (task.kind !== 'Task') continue;
+    // A handler that failed in an earlier pass still counts, because it may have left something behind.
+    if (task.role === 'Member') forEachCurrentSlotOf(plan, state, task, countTask);
+    else
+      forEachSlotOf(plan, state.maps, task, (step, member, at) =>
+        countIfFailed(view, failedHandlers, { step, member, at }),
+      );
+  }
   for (const step of plan.steps)
     if (step.kind !== 'Task' && step.role === 'Member') countFailedItself(tally, view, step);
   tally.total += expectedTasks(view);
@@ -161,7 +171,7 @@ function countCancelled(tally: Tally, { plan, state }: RunView, task: TaskSlot):
 
 /** Counts a composite that failed itself: its condition could not be evaluated, or it is a map that got no list. */
 function countFailedItself(tally: Tally, { plan, state }: RunView, composite: PlanStep): void {
-  forEachSlotOf(plan, state.maps, composite, (step, member, at) => {
+  forEachCurrentSlotOf(plan, state, composite, (step, member, at) => {
     const own = slotStateAt(state.slots, at);
     if (own !== 'Failed' && own !== 'Continued') return;
     if (hasAborted(state.slots, at)) {
@@ -228,11 +238,14 @@ export function itemsAt(
   view: RunView,
   step: PlanStep,
   member: number,
-): Pick<StepFailure, 'item' | 'items' | 'itemPath'> {
+): Pick<StepFailure, 'item' | 'items' | 'itemPath' | 'pass'> {
   const { plan, state } = view;
-  const map = mapAt(plan, step.map);
+  const positions = positionsOf(plan, state.maps, { step: step.index, member });
+  const ofLoop = defined({ pass: itemAndPassOf(plan, { step: step.index, positions }).pass });
+  const map = itemMapOf(plan, step);
+  if (map === undefined) return ofLoop;
   const item = firstItemOf(view, map, member);
-  const fields = { item, ...itemPathOf(view, { step: step.index, member }) };
+  const fields = { item, ...ofLoop, ...itemPathOf(view, { step: step.index, member }) };
   if (map.chunk === undefined) return fields;
   return { ...fields, items: countOrNone(() => itemsOfMember(plan, state, map, member)) || map.chunk };
 }

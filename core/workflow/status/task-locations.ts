@@ -3,8 +3,9 @@ import { truncateText } from '#core/base/truncate.ts';
 import { defined } from '#core/base/defined.ts';
 import { limits } from '#core/base/limits.ts';
 import { plainLine } from '#core/base/plain-text.ts';
-import { stepAt } from '#core/canvas/plan.ts';
+import { stepAt, itemMapOf, isLoop } from '#core/canvas/plan.ts';
 import type { HandlerStatus, StepStatus, WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
+import { currentSlotOf } from '#core/workflow/state/passes.ts';
 import { failureAt } from '../evaluate/failed-member.ts';
 import { slotOf } from '../state/layout.ts';
 import type { RunView } from '../evaluate/run-view.ts';
@@ -38,8 +39,11 @@ export function withTaskLocations(rows: Rows, source: LocationSource, shown: Wor
   return {
     steps: rows.steps.map((row) => {
       // The row of an inner map covers many instances. That of the outermost map says where their tasks are.
-      if (stepAt(source.view.plan, row.id).map !== -1) return row;
-      const found = of({ step: row.id });
+      const { plan, state } = source.view;
+      const step = stepAt(plan, row.id);
+      const current = itemMapOf(plan, step) === undefined ? currentSlotOf(plan, state, row.id) : undefined;
+      if (current === undefined || isLoop(step)) return row;
+      const found = of({ step: row.id, member: current.member });
       // A worker reports only once that it has a task, so keep what an earlier operator wrote into the status.
       const { pool, worker } = found.worker === undefined ? (before.get(row.taskId) ?? {}) : found;
       return { ...row, ...found, ...(row.taskId === undefined ? {} : defined({ pool, worker })) };
@@ -63,7 +67,9 @@ function locationOf(source: LocationSource, stepMember: StepMember): TaskLocatio
   const at = slotOf(plan, state.maps, stepMember.step, stepMember.member);
   const slot = readSlot(state.slots, at);
   const isActive = evaluation.states[at] === 'Active';
-  if (stepAt(plan, stepMember.step).kind === 'Map') return isActive ? locationOfMap(source, stepMember.step) : {};
+  const { kind } = stepAt(plan, stepMember.step);
+  if (kind === 'Wait') return {};
+  if (kind === 'Map') return isActive ? locationOfMap(source, at) : {};
   const wasSent = slot.state !== 'Waiting' && !withoutQueue.has(slot.state);
   return { ...queueAt(source, isActive || wasSent ? at : undefined), ...workerAt(source, stepMember, at) };
 }
@@ -80,9 +86,9 @@ function locationOfMap(source: LocationSource, map: number): TaskLocation {
  * within is used.
  */
 function firstDueOf({ plan, state, evaluation }: RunView, map: number): number | undefined {
-  const step = stepAt(plan, map);
+  const step = stepAt(plan, stepMemberOfSlot(state.maps, map).step);
   if (step.kind !== 'Map' || !hasInnerMaps(state.maps)) return state.maps.get(map)?.base;
-  const isWithin = (index: number): boolean => index > map && index <= map + step.width;
+  const isWithin = (index: number): boolean => index > step.index && index <= step.index + step.width;
   return evaluation.due.find((at) => isWithin(stepMemberOfSlot(state.maps, at).step));
 }
 

@@ -1,7 +1,9 @@
 // Reconstructs when the steps of a run became due and when they ended. A state slot (the stored state of one task) has
 // only the time of its last change, so a step's due time is derived from the end times of its dependencies.
 import { isHandler } from '#core/canvas/members.ts';
-import { stepAt, type Plan, type PlanStep } from '#core/canvas/plan.ts';
+import { stepAt, type Plan, type PlanStep, isLoop } from '#core/canvas/plan.ts';
+import { nthIn } from '#core/workflow/state/map-instance.ts';
+import { previousTestOf } from '#core/workflow/state/passes.ts';
 import { membersAt } from '../state/map-instance.ts';
 import { slotOf } from '../state/layout.ts';
 import type { RunState } from '../state/run-state.ts';
@@ -77,8 +79,7 @@ export class TaskTimes {
 
   #dependenciesEnd(step: PlanStep, member: number): number {
     const { index, role, parent, dependsOn } = step;
-    if (role === 'Finally') return (this.#endBeforeFinally ??= this.#endOfAll());
-    if (parent === -1) return 0;
+    if (parent === -1) return role === 'Finally' ? this.#beginOfFinally() : 0;
     if (isHandler(this.#plan, step)) return this.endOf(parent, member);
     const before = this.#before[index] ?? -1;
     if (before !== -1) return this.endOf(before, member);
@@ -88,8 +89,20 @@ export class TaskTimes {
         this.#dependenciesEnd(stepAt(this.#plan, parent), member),
       );
     const above = stepAt(this.#plan, parent);
-    if (above.kind !== 'Chord' || above.body !== index) return this.#dependenciesEnd(above, member);
+    if (above.kind !== 'Chord' || above.body !== index) return this.#beginOfMembers(above, member);
     return above.header.reduce((end, each) => Math.max(end, this.endOf(each, member)), 0);
+  }
+
+  #beginOfFinally(): number {
+    return (this.#endBeforeFinally ??= this.#endOfAll());
+  }
+
+  /** A later pass of a loop begins when the test of the one before it ends. */
+  #beginOfMembers(step: PlanStep, member: number): number {
+    const [{ maps }, at] = [this.#state, { step: step.index, member }];
+    if (!isLoop(step) || nthIn(this.#plan, maps, at) === 0) return this.#dependenciesEnd(step, member);
+    const test = previousTestOf(this.#plan, maps, at);
+    return this.endOf(test.step, test.member);
   }
 
   /** When the last task before those of `finally` ended. */

@@ -2,7 +2,7 @@
 // message that says how far the run is or why it ended.
 import { formatDuration } from '#core/base/format-duration.ts';
 import type { WorkflowReason } from '#core/resources/reasons.ts';
-import type { LostStatus, WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
+import type { LostStatus, WorkflowStatus, WaitingFor } from '#core/resources/workflow/workflow-status.ts';
 import { causeText } from '#core/why/runs/cause-in-status.ts';
 import { describeUnresponsiveWorker } from '#core/why/runs/unresponsive-worker.ts';
 import type { Cause } from '#core/why/why.ts';
@@ -39,6 +39,8 @@ export interface VerdictInput {
   readonly nextDueAt?: string | undefined;
   /** If that timer is for a retry: which task is retried, and why. */
   readonly nextAttempt?: string | undefined;
+  /** The waits that are due. Default: none. */
+  readonly waitingFor?: readonly WaitingFor[];
   /** Why no worker takes the run's tasks. */
   readonly cause?: Cause | undefined;
   /** An unresponsive worker that has a task of the run. */
@@ -68,7 +70,20 @@ function inProgressVerdict(input: VerdictInput): Verdict {
   if (blocked !== undefined) return waiting(blocked.reason, `${blocked.path}: ${blocked.message}`);
   if (evaluation.stage === 'Finalizing')
     return waiting('Finalizing', `${outcomeText(input)}; ${handlersText(input)}${workerText(input)}`);
-  return waiting('Running', `${progressText(input)}${stoppingText(input)}${timerText(input)}${workerText(input)}`);
+  const progress = `${progressText(input)}${signalText(input)}`;
+  if (waitsOnlyForSignals(input)) return waiting('WaitingForSignal', progress);
+  return waiting('Running', `${progress}${stoppingText(input)}${timerText(input)}${workerText(input)}`);
+}
+
+function waitsOnlyForSignals({ waitingFor = [], summary, nextDueAt }: VerdictInput): boolean {
+  if (waitingFor.length === 0 || summary.running + summary.held > 0 || nextDueAt !== undefined) return false;
+  return !summary.handlers.some(({ state }) => inProgressStates.has(state));
+}
+
+function signalText({ waitingFor: [first, ...others] = [] }: VerdictInput): string {
+  if (first === undefined) return '';
+  const until = first.expiresAt === undefined ? '' : ` until ${first.expiresAt}`;
+  return `; ${first.path} waits for signal ${first.signal}${until}${others.length === 0 ? '' : ', and other steps wait too'}`;
 }
 
 function stoppingText({ evaluation, summary }: VerdictInput): string {

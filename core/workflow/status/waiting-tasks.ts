@@ -5,6 +5,7 @@ import { endOf, mapsWithin } from '../state/expanded-map.ts';
 import type { RunState } from '../state/run-state.ts';
 import type { RunView } from '../evaluate/run-view.ts';
 import { slotStateAt } from '../state/slots.ts';
+import { rowSlotOf } from './step-rows.ts';
 
 /**
  * Returns the state slots of the listed tasks that are queued or held. For a map, it returns the slot of the first
@@ -17,8 +18,11 @@ export function waitingTaskSlots(
   const handlerPaths = new Set(handlers.filter(waits).map(({ path }) => path));
   const ofHandlers = handlerPaths.size === 0 ? [] : plan.steps.filter(({ path }) => handlerPaths.has(path));
   return [
-    ...steps.flatMap((row) => (waits(row) ? [row.id] : queuedMember(state, row.id))),
-    ...ofHandlers.map(({ index }) => index),
+    ...steps.flatMap((row) => {
+      const at = rowSlotOf({ plan, state }, row.id);
+      return waits(row) ? [at] : queuedMember(state, at);
+    }),
+    ...ofHandlers.map(({ index }) => rowSlotOf({ plan, state }, index)),
   ];
 }
 

@@ -1,7 +1,8 @@
 // Describes a list that the engine collects from the results of several elements, such as the value of a group or map,
 // or the input of a chord's body. It says which elements contribute, without reading their results.
-import { stepAt, type Plan } from '#core/canvas/plan.ts';
-import { membersAt, nthIn } from '../state/map-instance.ts';
+import { stepAt, type Plan, type MapStep } from '#core/canvas/plan.ts';
+import { currentMembersAt, inputAt, referredAt } from '#core/workflow/state/passes.ts';
+import { nthIn } from '../state/map-instance.ts';
 import { groupingOf, type Grouping } from '../state/item-groups.ts';
 import { slotOf } from '../state/layout.ts';
 import type { RunState } from '../state/run-state.ts';
@@ -39,6 +40,8 @@ function ownListOf(plan: Plan, state: Ended, { step: index, member }: StepMember
   const step = stepAt(plan, index);
   switch (step.kind) {
     case 'Task':
+    case 'Wait':
+    case 'LoopTest':
       return undefined;
     case 'Chain': {
       const last = step.members.at(-1);
@@ -49,17 +52,21 @@ function ownListOf(plan: Plan, state: Ended, { step: index, member }: StepMember
       return listOfMembers(step.path, step.members, member);
     case 'Chord':
       return collectedListOf(plan, state, { step: step.body, member });
-    case 'Map': {
-      const { count, at } = membersAt(plan, state.maps, { step: index, member });
-      const grouping = groupingOf(step, state.maps.get(slotOf(plan, state.maps, index, member)));
-      return { path: step.path, count, at, isFlattened: step.chunk !== undefined, grouping };
-    }
+    case 'Map':
+      return listOfMap(plan, state, step, member);
   }
+}
+
+function listOfMap(plan: Plan, state: Ended, step: MapStep, member: number): CollectedList | undefined {
+  const { count, at } = currentMembersAt(plan, state, { step: step.index, member });
+  if (step.loop !== undefined) return count === 0 ? undefined : collectedListOf(plan, state, at(0));
+  const grouping = groupingOf(step, state.maps.get(slotOf(plan, state.maps, step.index, member)));
+  return { path: step.path, count, at, isFlattened: step.chunk !== undefined, grouping };
 }
 
 /** Like `collectedListOf`, for the input of an element. */
 export function collectedInputOf(plan: Plan, state: Ended, { step, member }: StepMember): CollectedList | undefined {
-  const { input, path } = stepAt(plan, step);
+  const [{ path }, input] = [stepAt(plan, step), inputAt(plan, state.maps, { step, member })];
   if (input.from === 'Step') return collectedListOf(plan, state, { step: input.step, member });
   if (input.from === 'Steps') return listOfMembers(path, input.steps, member);
   if (input.from === 'Item') return collectedItemOf(plan, state, { step: input.map, member });
@@ -74,7 +81,8 @@ export function collectedItemsOf(plan: Plan, state: Ended, map: StepMember): Col
   if (step.kind !== 'Map' || step.over.from !== 'Input') return undefined;
   const { named } = step.over;
   if (named === undefined) return collectedInputOf(plan, state, map);
-  return named.field === undefined ? collectedListOf(plan, state, { step: named.step, member: map.member }) : undefined;
+  const at = named.field === undefined ? referredAt(plan, state, named.step, map) : undefined;
+  return at && collectedListOf(plan, state, at);
 }
 
 /**

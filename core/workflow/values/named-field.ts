@@ -2,9 +2,9 @@
 // numbers stay exactly as written.
 import { topLevelSpan, type Span } from '#core/base/json-span.ts';
 import { nullText, type JsonText } from '#core/base/json-text.ts';
-import { membersOf } from '#core/canvas/members.ts';
 import { stepAt, type NamedValue, type Plan } from '#core/canvas/plan.ts';
 import { fieldReference } from '#core/celery/values/large-value.ts';
+import { currentMembersAt } from '#core/workflow/state/passes.ts';
 import type { StepMember } from '../state/expanded-map.ts';
 import { slotOf } from '../state/layout.ts';
 import type { TextOrUnfetched } from '../state/unfetched-texts.ts';
@@ -15,7 +15,7 @@ import { describeJsonType } from './describe-json-type.ts';
 import { collectedListOf } from './collected-list.ts';
 import { hasToleratedFailure } from './completeness.ts';
 
-/** A `$result` reference with a field, which the step `by` contains. */
+/** A `$result` reference with a field, which the step `by` contains. Its member is that of the named step. */
 interface FieldRequest {
   readonly plan: Plan;
   readonly state: RunState;
@@ -41,8 +41,8 @@ function lacksOwnResult(plan: Plan, state: RunState, at: StepMember): boolean {
   const step = stepAt(plan, at.step);
   const own = slotStateAt(state.slots, slotOf(plan, state.maps, at.step, at.member));
   if (own === 'PassedOver' || own === 'Continued' || hasToleratedFailure(plan, state, step, at.member)) return true;
-  const last = membersOf(step).at(-1);
-  return last !== undefined && lacksOwnResult(plan, state, { step: last, member: at.member });
+  const members = currentMembersAt(plan, state, at);
+  return members.count > 0 && lacksOwnResult(plan, state, members.at(members.count - 1));
 }
 
 /** Memoizes where a field is in a result. Like the positions of items, these are valid until the run is reloaded. */

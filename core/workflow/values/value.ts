@@ -2,7 +2,16 @@
 // the task results that the run retains. Values are handled as JSON text, so that numbers stay exactly as written.
 import { nullText, type JsonText } from '#core/base/json-text.ts';
 import { limits } from '#core/base/limits.ts';
-import { namedListOf, stepAt, type MapStep, type NamedValue, type Plan, type PlanStep } from '#core/canvas/plan.ts';
+import {
+  namedListOf,
+  stepAt,
+  type MapStep,
+  type NamedValue,
+  type Plan,
+  type PlanStep,
+  isLoop,
+} from '#core/canvas/plan.ts';
+import { referredAt, currentMemberOf, inputAt, previousTestOf } from '#core/workflow/state/passes.ts';
 import { mayAddToChord, withoutAdded } from './added-members.ts';
 import { SizeLimitedList } from './size-limited-list.ts';
 import {
@@ -58,9 +67,12 @@ export function namedValueOf(plan: Plan, state: RunState, named: NamedValue, by:
 }
 
 function resolveNamed(plan: Plan, state: RunState, named: NamedValue, by: StepMember): TextOrUnfetched {
-  const at = { step: named.step, member: by.member };
+  const at = referredAt(plan, state, named.step, by);
+  if (at === undefined) return nullText;
   if (named.field === undefined) return resolveValue(plan, state, at);
-  return resolveField({ plan, state, named, by }, () => resolveValue(plan, state, at));
+  return resolveField({ plan, state, named, by: { step: by.step, member: at.member } }, () =>
+    resolveValue(plan, state, at),
+  );
 }
 
 function resolveValue(plan: Plan, state: RunState, at: StepMember): TextOrUnfetched {
@@ -69,7 +81,8 @@ function resolveValue(plan: Plan, state: RunState, at: StepMember): TextOrUnfetc
   const own = slotStateAt(state.slots, slot);
   if (own === 'PassedOver') return resolveInput(plan, state, at) ?? nullText;
   if (own === 'Continued' || hasToleratedFailure(plan, state, step, at.member)) return nullText;
-  return step.kind === 'Task' ? retainedResult(state, step, { slot, member: at.member }) : ownValue(plan, state, at);
+  const isLeaf = step.kind === 'Task' || step.kind === 'Wait' || step.kind === 'LoopTest';
+  return isLeaf ? retainedResult(state, step, { slot, member: at.member }) : ownValue(plan, state, at);
 }
 
 function retainedResult(
@@ -86,6 +99,10 @@ function retainedResult(
 function ownValue(plan: Plan, state: RunState, at: StepMember): TextOrUnfetched {
   const step = stepAt(plan, at.step);
   if (step.kind === 'Chord') return resolveValue(plan, state, { step: step.body, member: at.member });
+  if (isLoop(step)) {
+    const member = currentMemberOf(plan, state, at);
+    return member === undefined ? nullText : resolveValue(plan, state, { step: step.each, member });
+  }
   if (step.kind !== 'Chain') return listOf(plan, state, collectedListOf(plan, state, at));
   const last = step.members.at(-1);
   if (last !== undefined) return resolveValue(plan, state, { step: last, member: at.member });
@@ -93,13 +110,15 @@ function ownValue(plan: Plan, state: RunState, at: StepMember): TextOrUnfetched 
 }
 
 function resolveInput(plan: Plan, state: RunState, at: StepMember): TextOrUnfetched | undefined {
-  const { input } = stepAt(plan, at.step);
+  const input = inputAt(plan, state.maps, at);
   switch (input.from) {
     case 'Nothing':
     case 'Failure':
       return undefined;
     case 'Step':
       return resolveValue(plan, state, { step: input.step, member: at.member });
+    case 'Pass':
+      return resolveValue(plan, state, previousTestOf(plan, state.maps, { step: input.loop, member: at.member }));
     case 'Steps':
     case 'Header':
       return listOf(plan, state, collectedInputOf(plan, state, at));
@@ -190,7 +209,8 @@ function locateItems(
   if (map.over.from !== 'Input') return literalItems(map);
   const at = { step: map.index, member };
   const { named } = map.over;
-  if (named !== undefined && !hasValue(plan, state, { step: named.step, member })) return itemsOfText(map, nullText);
+  if (named !== undefined && !hasValue(plan, state, referredAt(plan, state, named.step, at)))
+    return itemsOfText(map, nullText);
   const collected = collectedItemsOf(plan, state, at);
   if (collected === undefined) return itemsOfText(map, textOfItems(plan, state, map, member));
   // This list is never built as a whole, so it may exceed the size of a message. But each of its values must be

@@ -2,6 +2,7 @@
 // tests and the simulation use it; it can take snapshots and simulate a loss of data.
 import type { JsonText } from '#core/base/json-text.ts';
 import { run48Of, shardOf } from '#core/base/task-id.ts';
+import { storeSignal, type SignalWrite } from '#core/workflow/signals/store-signal.ts';
 import { advance, type AdvanceResponse, type AdvanceRequest, type StoredRun } from '#core/workflow/state/advance.ts';
 import type { Destination } from '#core/workflow/state/destination.ts';
 import { restore, type RestoreResponse, type RestoreRequest } from '#core/workflow/recovery/restore.ts';
@@ -41,6 +42,7 @@ export class MemoryRunStore implements RunStore {
   #registry = new Map<string, string>();
   #ended = new Map<string, string>();
   #backlogCounts = new Map<string, number>();
+  readonly #signalled = new Set<string>();
 
   constructor(options: MemoryRunStoreOptions) {
     this.#options = options;
@@ -85,6 +87,20 @@ export class MemoryRunStore implements RunStore {
       );
       return answer;
     });
+  }
+
+  storeSignal({ uid, run48 }: RunKey, write: SignalWrite): Promise<boolean> {
+    const next = storeSignal(this.#runs.get(uid), write);
+    if (next === undefined) return Promise.resolve(false);
+    this.#runs.set(uid, { ...next, run48 });
+    this.#signalled.add(uid);
+    return Promise.resolve(true);
+  }
+
+  takeSignalled(): Promise<readonly string[]> {
+    const uids = [...this.#signalled].slice(0, 1_000);
+    for (const uid of uids) this.#signalled.delete(uid);
+    return Promise.resolve(uids);
   }
 
   read({ uid }: RunKey): Promise<StoredRun | undefined> {

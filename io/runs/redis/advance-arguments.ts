@@ -1,11 +1,19 @@
 // Encodes one state change of a run (outcomes to record, messages to publish) as the flat argument list of the Lua
 // script in `advance.lua`.
-import type { AdvanceRequest, Dispatch, Expansion, Publish, SlotRecord } from '#core/workflow/state/advance.ts';
+import {
+  type AdvanceRequest,
+  type Dispatch,
+  type Expansion,
+  type Publish,
+  type SlotRecord,
+  discardsOf,
+  type Discards,
+} from '#core/workflow/state/advance.ts';
 import type { Destination } from '#core/workflow/state/destination.ts';
 import { slotWords, type Slot, type SlotWords } from '#core/workflow/state/slots.ts';
 import type { QueueAddress } from '../../brokers/operator-broker.ts';
 import type { ScriptArgument } from '../../redis/redis-script.ts';
-import { mapField } from './decode-run.ts';
+import { signalField, mapField } from './decode-run.ts';
 
 export interface AdvanceContext {
   readonly addressOf: (destination: Destination) => QueueAddress;
@@ -37,16 +45,27 @@ export function advanceArguments(
   for (const range of records) pushRecords(args, range);
   // Messages pushed to the front are taken in reverse order.
   for (const { messages, goesFirst } of queues) args.push(...(goesFirst ? messages.toReversed() : messages));
+  pushDiscards(args, discardsOf(request));
   return args;
+}
+
+function pushDiscards(args: ScriptArgument[], discards: Discards | undefined): void {
+  if (discards === undefined) return;
+  args.push(discards.signals.length);
+  for (const key of discards.signals) args.push(signalField(key));
+  for (const at of discards.slots) args.push(at);
 }
 
 function expansionArguments({ step, isInner, base, count, width, groups = '' }: Expansion): ScriptArgument[] {
   return [mapField(step, isInner === true), base, count, width, groups];
 }
 
-function headArguments({ fence, rev, cancel, publishes, newRound }: AdvanceRequest, db: number): ScriptArgument[] {
+function headArguments(
+  { fence, rev, signalled, cancel, publishes, newRound }: AdvanceRequest,
+  db: number,
+): ScriptArgument[] {
   const isMoreThanCleanUp = publishes.some((publish) => !publish.isCleanUp) ? '1' : '0';
-  const first = [fence, rev, cancel ?? '', db, isMoreThanCleanUp];
+  const first = [fence, signalled === undefined ? rev : `${rev} ${signalled}`, cancel ?? '', db, isMoreThanCleanUp];
   if (newRound === undefined) return [...first, '', '', ''];
   return [...first, newRound.atTicks, Buffer.from(newRound.slots), newRound.retried];
 }

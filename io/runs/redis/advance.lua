@@ -5,10 +5,12 @@
 --
 -- KEYS: the run's head (metadata), state slots (8 bytes per task), retained results and outbox; and the fence.
 -- ARGV, as `advance-arguments.ts` writes it:
--- - The fence, the revision, the reason for a cancel or '', and the run's Redis database.
+-- - The fence, the revision, the reason for a cancel or '', and the run's Redis database. For a run that can get
+--   signals, the revision is followed by a space and the number of signals that the caller knew of.
 -- - `1` if any message is for a task other than a handler. A cancelled run refuses those.
 -- - For a new round (another try of the run): its start time, its state slots, and the value of `retryFailed`. Else ''.
 -- - The key prefix of backlog counts, the sizes of the five sections below, the sections, and the messages by queue.
+-- - Only if something is discarded: the number of signals, their fields in the head, and the slots of retained texts.
 -- The entries of the sections:
 -- - queues: db, list ('' for the outbox), wake-up list, number of messages (negative to push them to the front).
 -- - backlog counts: queue, number of due tasks that the operator holds back.
@@ -22,14 +24,14 @@
 useReserve(KEYS[1], 1)
 
 local head, slots, retained, outbox = KEYS[1], KEYS[2], KEYS[3], KEYS[4]
-local known = redis.call('HMGET', head, 'rev', 'cancelled', 'maps')
+local known = redis.call('HMGET', head, 'rev', 'cancelled', 'maps', 'signalled')
 local expanded = known[3]
 --include stored-run.lua
 --include expanded-maps.lua
 if not known[1] or redis.call('EXISTS', slots) == 0 then return {'HeadMissing'} end
 local fence = tonumber(redis.call('GET', KEYS[5]) or '0')
 if tonumber(ARGV[1]) < fence then return {'StaleFence', tostring(fence)} end
-if known[1] ~= ARGV[2] then return {'StaleRev', unpack(stored())} end
+if known[1] ~= ARGV[2] and known[1] .. ' ' .. (known[4] or '0') ~= ARGV[2] then return {'StaleRev', unpack(stored())} end
 if known[2] ~= '' and ARGV[5] == '1' then return {'Cancelled', unpack(stored())} end
 local home, round = ARGV[4], ARGV[6]
 local queues, backlogCounts, expansions, slotRanges, records =
@@ -154,5 +156,11 @@ for i = firstQueue, firstQueue + (queues - 1) * 4, 4 do
     wakeWorker(wakeList)
   end
   p = p + count
+end
+if ARGV[p] then
+  if db ~= home then redis.call('SELECT', home) end
+  local lastSignal = p + ARGV[p]
+  for i = p + 1, lastSignal do redis.call('HDEL', head, ARGV[i]) end
+  for i = lastSignal + 1, #ARGV do redis.call('HDEL', retained, fieldOf(tonumber(ARGV[i]))) end
 end
 return {'Advanced', tostring(rev)}

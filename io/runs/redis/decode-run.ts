@@ -2,6 +2,7 @@
 // expanded maps in the run's head (a Redis hash).
 import { defined } from '#core/base/defined.ts';
 import type { JsonText } from '#core/base/json-text.ts';
+import type { Signal } from '#core/workflow/signals/signal.ts';
 import type { Cancelled, StoredRun } from '#core/workflow/state/advance.ts';
 import type { RetainedText } from '#core/workflow/state/unfetched-texts.ts';
 import { slotStateAt } from '#core/workflow/state/slots.ts';
@@ -32,13 +33,26 @@ export function decodeStoredRun(reply: readonly unknown[]): StoredRun | undefine
       cancelled: (fields.get('cancelled') ?? '') as Cancelled,
       begunAtMs: number('begunAtMs'),
       ...(fields.has('final') ? { isFinal: true } : {}),
+      ...(fields.has('signalled') ? { signalled: number('signalled') } : {}),
     },
     slots: new Uint8Array(slots),
     kept: retainedTextsOf(maps, kept),
     maps,
     backlogCounts: backlogCountsOf(fields),
     outbox: list(outbox),
+    ...signalsOf(fields),
   };
+}
+
+/** The head's field for the signal with this key. */
+export function signalField(key: string): string {
+  return `s:${key}`;
+}
+
+function signalsOf(fields: ReadonlyMap<string, string>): Pick<StoredRun, 'signals'> {
+  const named = [...fields].filter(([name]) => name.startsWith('s:'));
+  if (named.length === 0) return {};
+  return { signals: new Map(named.map(([name, text]) => [name.slice(2), JSON.parse(text) as Signal])) };
 }
 
 /** The 48-bit run id, as the head stores it. */

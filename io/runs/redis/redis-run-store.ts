@@ -1,6 +1,8 @@
 // The `RunStore` in Redis, which holds the state of Workflow runs for the engine. It calls the Lua scripts of this
 // folder, so that each change is atomic, and decodes their replies. Every failure is thrown as `RunStoreUnavailable`.
 import type { ChainableCommander, Redis } from 'ioredis';
+import type { SignalWrite } from '#core/workflow/signals/store-signal.ts';
+import { slotStates } from '#core/workflow/state/slots.ts';
 import { chunksOf } from '#core/base/chunks.ts';
 import { errorText } from '#core/base/error-text.ts';
 import { run48Of, shardOf } from '#core/base/task-id.ts';
@@ -25,6 +27,7 @@ import {
   readRevisionsLua,
   readRunLua,
   restoreRunLua,
+  storeSignalLua,
 } from '../../brokers/lua-scripts.ts';
 import { endedRunTtlSeconds, run48Candidates, RunKeys } from '../run-keys.ts';
 import {
@@ -38,7 +41,7 @@ import { advanceArguments, type AdvanceContext } from './advance-arguments.ts';
 import { restoreArguments } from './restore-arguments.ts';
 import { releaseReferences } from './retention/references.ts';
 import { watchServer } from './watch-server.ts';
-import { decodeRun48, decodeStoredRun, unfetchedFailureSlots } from './decode-run.ts';
+import { decodeRun48, decodeStoredRun, unfetchedFailureSlots, signalField } from './decode-run.ts';
 
 const revisionBatchSize = 1_000;
 const textBatchSize = 1_000;
@@ -50,6 +53,7 @@ const scripts = {
   end: redisScript(endRunLua),
   revisions: redisScript(readRevisionsLua),
   read: redisScript(readRunLua),
+  storeSignal: redisScript(storeSignalLua),
 };
 
 export interface RedisRunStoreOptions {
@@ -147,6 +151,17 @@ export class RedisRunStore implements RunStore {
     throw new RunStoreUnavailable(
       `run id ${run.run48} of Workflow ${run.uid} was taken by ${String(rest[0])} meanwhile`,
     );
+  }
+
+  async storeSignal({ uid }: RunKey, { key, signal, guard }: SignalWrite): Promise<boolean> {
+    const keys = [this.#keys.head(uid), this.#keys.slots(uid), this.#keys.signalled()];
+    const reliedOn = 'at' in guard ? [guard.at, slotStates[guard.state]] : ['', guard.slotsBytes];
+    const args = [signalField(key), JSON.stringify(signal), signal.round, uid, ...reliedOn];
+    return Number(await this.#run(scripts.storeSignal, keys, args)) === 1;
+  }
+
+  takeSignalled(): Promise<readonly string[]> {
+    return wrapRunStoreErrors(() => this.#client.spop(this.#keys.signalled(), 1_000));
   }
 
   async read(run: RunKey): Promise<StoredRun | undefined> {

@@ -5,14 +5,15 @@ import { isInnerMap } from '#core/workflow/state/expanded-map.ts';
 import { retainedField } from '#core/workflow/state/retained-field.ts';
 import type { RunKey } from '../run-store.ts';
 import type { ScriptArgument } from '../../redis/redis-script.ts';
-import { groupsField, mapField, groupedPlanSuffix } from './decode-run.ts';
+import { groupsField, mapField, groupedPlanSuffix, signalField } from './decode-run.ts';
 
 export function restoreArguments(
   run: RunKey,
-  { fence, head, slots, kept, maps, backlogCounts, outbox }: RestoreRequest,
+  { fence, head, slots, kept, maps, backlogCounts, outbox, signals }: RestoreRequest,
   backlogKeyPrefix: string,
 ): ScriptArgument[] {
   const headFields = headFieldsOf(run, { head, maps, backlogCounts });
+  for (const [key, signal] of signals ?? []) headFields.push(signalField(key), JSON.stringify(signal));
   const texts: ScriptArgument[] = [];
   const unchangedFields: string[] = [];
   for (const [at, text] of kept) {

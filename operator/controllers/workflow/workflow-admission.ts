@@ -41,6 +41,8 @@ export class WorkflowAdmission {
   readonly #wake: (key: string) => void;
   readonly #estimates = new Map<string, MemoryEstimate>();
   readonly #runs: RunAdmission;
+  /** The keys of runs that only wait for a signal. `IdleRuns` limits their memory. */
+  readonly #idle = new Set<string>();
   #copiesBytes = 0;
   #objects = 0;
 
@@ -89,6 +91,17 @@ export class WorkflowAdmission {
     this.onWorkflowChange(key);
   }
 
+  /** Stops or resumes counting a run that has started. Returns the memory that it needs while it is loaded. */
+  setIdle(key: string, isIdle: boolean): number {
+    if (isIdle) {
+      this.#idle.add(key);
+      this.#runs.release(key);
+    } else this.#idle.delete(key);
+    const bytes = this.#estimate(key)?.bytes ?? 0;
+    this.#admit();
+    return bytes;
+  }
+
   #admit(reconcilingKey?: string): void {
     for (const key of this.#runs.admit()) if (key !== reconcilingKey) this.#wake(key);
   }
@@ -127,9 +140,13 @@ export class WorkflowAdmission {
       return;
     }
     const claim = { queue: admissionQueueOf(workflow), bytes: runBytes };
-    if (workflow.status?.home !== undefined && workflow.status.finishedAt === undefined) this.#runs.hold(key, claim);
+    if (hasStarted(workflow) && !this.#idle.has(key)) this.#runs.hold(key, claim);
     return claim;
   }
+}
+
+function hasStarted({ status }: Workflow): boolean {
+  return status?.home !== undefined && status.finishedAt === undefined;
 }
 
 /**

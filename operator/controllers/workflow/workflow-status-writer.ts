@@ -34,6 +34,7 @@ const liveRunFields = [
   'stuckPool',
   'silentWorker',
   'detailedProgress',
+  'waitingFor',
 ] as const;
 
 /** The status fields that a run has only at times. If the new status lacks one, it is removed. */

@@ -15,6 +15,7 @@ import { NotBegun } from '../../engine/recovery/not-begun.ts';
 import type { RunDriver } from '../../engine/driver/run-driver.ts';
 import type { RunEngine } from '../../engine/run-engine.ts';
 import { ActiveRuns } from './active-runs.ts';
+import { IdleRuns } from './idle-runs.ts';
 import type { ControllerDeps } from '../controller-deps.ts';
 import { copyTemplate } from './copy-template.ts';
 import { UndrivenStatusWriter } from './undriven-status-writer.ts';
@@ -56,16 +57,22 @@ export class WorkflowController implements Controller {
   readonly #events: WorkflowEvents;
   readonly #activeRuns: ActiveRuns;
   readonly #undriven: UndrivenStatusWriter;
+  readonly #idleRuns: IdleRuns;
 
   constructor(deps: WorkflowControllerDeps) {
     this.#deps = deps;
     this.#events = new WorkflowEvents(deps.events);
     this.#activeRuns = new ActiveRuns(deps);
+    this.#idleRuns = new IdleRuns(deps);
     this.#undriven = new UndrivenStatusWriter(deps, this.#events);
   }
 
   async reconcile(key: string): Promise<Requeue | undefined> {
     const workflow = this.#workflowAt(key);
+    return this.#idleRuns.staysUnloaded(key, workflow) ?? this.#reconcile(key, workflow);
+  }
+
+  async #reconcile(key: string, workflow: Workflow | undefined): Promise<Requeue | undefined> {
     await this.#activeRuns.dropPredecessor(key, workflow);
     this.#undriven.forgetPredecessor(key, workflow);
     const isDeleted = workflow === undefined || workflow.metadata.deletionTimestamp !== undefined;
@@ -203,10 +210,19 @@ export class WorkflowController implements Controller {
     const complete = (): WorkflowStatus => withCheckpoint(status, driver);
     const facts = { ranMs: driver.run.nowTicks * tickMs, isAwaited: driver.awaitsStatus };
     const { again, written } = await writer.writeIfDue(workflow, status, complete, facts);
-    if (!written) return again;
-    this.#events.recordChange(workflow, status);
-    driver.recordStatusRev(status.rev);
-    return again;
+    if (written) {
+      this.#events.recordChange(workflow, status);
+      driver.recordStatusRev(status.rev);
+    }
+    return again ?? this.#releaseIfIdle(key, workflow, status);
+  }
+
+  /** `status` needs no further write. The run may have changed while it was being written. */
+  #releaseIfIdle(key: string, workflow: Workflow, { state, rev }: WorkflowStatus): Requeue | undefined {
+    const found = state === 'WaitingForSignal' ? this.#activeRuns.driverOf(runUidOf(workflow)) : undefined;
+    return found?.driver.isIdle === true && found.driver.run.rev === rev
+      ? this.#idleRuns.add(key, workflow, found)
+      : undefined;
   }
 
   #configure(workflow: Workflow, driver: RunDriver): void {

@@ -5,6 +5,7 @@ import { shardOf } from '#core/base/task-id.ts';
 import type { Observation } from '#core/workflow/decide/observation.ts';
 import type { RecoveredRun } from '#core/workflow/recovery/recover.ts';
 import { slotBytes } from '#core/workflow/state/slots.ts';
+import { outstandingOf } from '#operator/engine/run/outstanding.ts';
 import { concludeRun, dropRun } from '../run/conclude.ts';
 import { recoveredWithout } from '../run/data-loss.ts';
 import type { LiveRun } from '../run/live-run.ts';
@@ -98,6 +99,13 @@ export class RunDriver {
    */
   get isHalted(): boolean {
     return this.stopped !== undefined || !this.#released || this.#error !== undefined;
+  }
+
+  /** Whether only a signal, a timer or a change of its settings can make the run do anything. */
+  get isIdle(): boolean {
+    if (this.isHalted || this.#busy || this.#scheduled || !this.run.isCertain || this.run.outbox.texts.length > 0)
+      return false;
+    return this.run.view.evaluation.due.length === 0 && outstandingOf(this).length === 0;
   }
 
   /** Whether `release` was called. Until then the driver has not changed its run. */

@@ -2,7 +2,7 @@
 // what follows, and writes the outcomes and the next messages to Redis in one atomic call. `RunDriver` schedules the
 // passes.
 import type { Plan } from '#core/canvas/plan.ts';
-import type { AdvanceResponse, AdvanceRequest, StoredRun } from '#core/workflow/state/advance.ts';
+import type { AdvanceResponse, AdvanceRequest, StoredRun, RunHead } from '#core/workflow/state/advance.ts';
 import type { RunView } from '#core/workflow/evaluate/run-view.ts';
 import type { RunIdentity } from '#core/workflow/publish/message.ts';
 import type { GroupsOf } from '#core/workflow/decide/expand-maps.ts';
@@ -61,6 +61,7 @@ export class LiveRun {
   /** Undefined if no task has `cache`. */
   readonly cache: RunCache | undefined;
   #mayBeStale = false;
+  #isSignalled = false;
 
   constructor(options: LiveRunOptions, ports: LiveRunPorts) {
     this.key = options.key;
@@ -97,6 +98,10 @@ export class LiveRun {
     return this.#memory.view;
   }
 
+  get head(): RunHead {
+    return this.#memory.head;
+  }
+
   get rev(): number {
     return this.#memory.head.rev;
   }
@@ -129,7 +134,7 @@ export class LiveRun {
 
   /** True when nothing is being written or must be reloaded. Only another operator can then have changed the run. */
   get isCertain(): boolean {
-    return !this.#mayBeStale;
+    return !this.#mayBeStale && !this.#isSignalled;
   }
 
   /** True when the round has ended without success, another is requested, and no cancel is. */
@@ -159,6 +164,11 @@ export class LiveRun {
   /** Marks the copy in memory as possibly outdated. The run is reloaded before the next decision. */
   markStale(): void {
     this.#mayBeStale = true;
+  }
+
+  /** Like `markStale`, but also holds if a pass is under way, which would otherwise clear the mark when it ends. */
+  markSignalled(): void {
+    this.#isSignalled = true;
   }
 
   /** Replaces the copy in memory with what the store has. */
@@ -205,7 +215,7 @@ export class LiveRun {
   }
 
   async #runPass(fence: number, size: PassSize): Promise<PassOutcome> {
-    const lost = this.#mayBeStale ? this.#onRead(await this.#ports.store.read(this.key)) : undefined;
+    const lost = this.#takeStaleness() ? this.#onRead(await this.#ports.store.read(this.key)) : undefined;
     if (lost !== undefined) return lost;
     const first = requestedItemRound(this.settings, this.#memory) ?? this.cache?.indexCallsInFlight();
     if (first !== undefined) return first;
@@ -225,6 +235,12 @@ export class LiveRun {
     } finally {
       this.inbox.settle();
     }
+  }
+
+  #takeStaleness(): boolean {
+    this.#mayBeStale ||= this.#isSignalled;
+    this.#isSignalled = false;
+    return this.#mayBeStale;
   }
 
   /** `withHits` is `seen` plus the cache hits. The hits are looked up again if the write fails. */
@@ -269,7 +285,11 @@ export class LiveRun {
   }
 
   async #write(request: AdvanceRequest, seen: readonly Observation[]): Promise<PassOutcome> {
-    const reply = await this.#ports.store.advance(this.key, request);
+    const { signalled = 0 } = this.#memory.head;
+    const reply = await this.#ports.store.advance(
+      this.key,
+      this.plan.hasWaits === true ? { ...request, signalled } : request,
+    );
     if (!reply.ok) return this.#onRefused(reply, seen);
     // After a cancel or a new round, the run is reloaded: both are rare, and change much at once.
     const isRare = request.cancel !== undefined || request.newRound !== undefined;

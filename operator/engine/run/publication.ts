@@ -5,7 +5,7 @@ import { limits } from '#core/base/limits.ts';
 import { isLoneErrback } from '#core/canvas/members.ts';
 import { countsFromDue } from '#core/workflow/evaluate/counts-from-due.ts';
 import type { Dispatch, Publish, SlotRecord } from '#core/workflow/state/advance.ts';
-import { callOf, type DueCall, type RunOutcome } from '#core/workflow/publish/call.ts';
+import { callOf, type DueCall, type OutcomeOf } from '#core/workflow/publish/call.ts';
 import { failedAs } from '#core/workflow/evaluate/element-state.ts';
 import type { RunView } from '#core/workflow/evaluate/run-view.ts';
 import { encodeFailure, type Failure } from '#core/workflow/state/failure.ts';
@@ -66,7 +66,7 @@ export interface PublicationPorts {
 
 interface Context extends Omit<PublishingRun, 'supplies' | 'outbox'>, Pick<PublicationPorts, 'newTag'> {
   readonly nowMs: number;
-  readonly outcome: () => RunOutcome;
+  readonly outcome: OutcomeOf;
   /**
    * Whether the memory budget allows building messages of this many characters now. If not, the run is woken when it
    * does.
@@ -89,7 +89,7 @@ export function publicationsOf(
     reported,
     clientIds,
     nowMs: storeClock.nowMs(),
-    outcome: () => outcomeOf(identity, view),
+    outcome: (element) => outcomeOf(identity, view, element),
     covers: (length) => supplies.work.covers(length),
   };
   const made = {

@@ -1,5 +1,6 @@
 // Compares a Workflow's settings with its stored run, and derives the write that is still missing: a cancel (by the
 // user or by the deadline), or a new round (another try of the run) for `retryFailed`.
+import { staleSignalsOf } from '#core/workflow/signals/signal.ts';
 import type { AdvanceRequest, Cancelled } from '#core/workflow/state/advance.ts';
 import { newRoundSlots, nextRoundAt } from '#core/workflow/recovery/new-round.ts';
 import type { RunView } from '#core/workflow/evaluate/run-view.ts';
@@ -24,7 +25,12 @@ export function requestedChange(
   if (cancel !== undefined) return { ...nothing, cancel };
   if (!mayTryAgain(settings, view, head)) return undefined;
   const atTicks = nextRoundAt(head, nowTicks);
-  return { ...nothing, newRound: { slots: newRoundSlots(view), atTicks, retried: settings.retryFailed } };
+  const slots = newRoundSlots(view);
+  const stale = staleSignalsOf(view.plan, { ...view.state, slots });
+  return {
+    ...nothing,
+    newRound: { slots, atTicks, retried: settings.retryFailed, ...(stale.length === 0 ? {} : { staleSignals: stale }) },
+  };
 }
 
 /**

@@ -1,12 +1,20 @@
 // The operator's in-memory copy of one run's state in Redis (metadata, the state slot of each task, results, unsent
 // messages), with the evaluation that follows from it. A decision is applied optimistically, and then committed or
 // rolled back when the store replies.
+import { defined } from '#core/base/defined.ts';
 import { limits } from '#core/base/limits.ts';
 import type { PayloadLimits } from '#core/base/payload-limits.ts';
 import { routingRepresentativesOf } from '#core/canvas/routing-representatives.ts';
 import { stepAt, type Plan } from '#core/canvas/plan.ts';
 import { hasReference } from '#core/celery/values/large-value.ts';
-import type { AdvanceRequest, RunHead, StoredRun } from '#core/workflow/state/advance.ts';
+import { withoutSignals } from '#core/workflow/signals/signal.ts';
+import {
+  type AdvanceRequest,
+  type RunHead,
+  type StoredRun,
+  discardsOf,
+  type Discards,
+} from '#core/workflow/state/advance.ts';
 import type { RunView } from '#core/workflow/evaluate/run-view.ts';
 import { EvaluationCache } from '#core/workflow/evaluate/evaluation-cache.ts';
 import type { GroupsOf } from '#core/workflow/decide/expand-maps.ts';
@@ -125,8 +133,9 @@ export class RunStateCache {
 
   /** The run as acknowledged, with what was decided since. */
   get known(): StoredRun {
-    const { slots, maps } = this.#state;
+    const { slots, maps, signals } = this.#state;
     return {
+      ...defined({ signals }),
       head: this.#head,
       slots,
       maps,
@@ -172,7 +181,7 @@ export class RunStateCache {
     if (this.#before === undefined) return;
     const { slots, maps, kept } = this.#acknowledged();
     this.#before = undefined;
-    this.#state = this.#stateOf({ head: this.#head, slots, maps });
+    this.#state = this.#stateOf({ head: this.#head, slots, maps, signals: this.#state.signals });
     this.#loadTexts({ kept });
     this.#blocks = new EvaluationCache();
     this.#evaluation = this.#evaluated();
@@ -190,12 +199,23 @@ export class RunStateCache {
     }
     this.#retain(records);
     this.#evictListParts(partsOfLongLists(this.plan, this.#state, records));
+    this.#discard(discardsOf({ records }));
     for (const { dispatch } of publishes) if (dispatch.by === 'Outbox') this.outbox.add(dispatch.entry);
     if (backlogCounts.length > 0) {
       const all = new Map([...this.#backlogCounts, ...backlogCounts.map(({ queue, held }) => [queue, held] as const)]);
       this.#backlogCounts = new Map([...all].filter(([, held]) => held > 0));
     }
     this.#evaluation = this.#evaluationAfter(publishes, records);
+  }
+
+  #discard(discards: Discards | undefined): void {
+    if (discards === undefined) return;
+    for (const at of discards.slots) {
+      const text = this.texts.get(at);
+      if (typeof text === 'string' && this.#isFailure(at)) this.#failureLength -= text.length;
+      this.texts.set(at, undefined);
+    }
+    this.#state = { ...this.#state, signals: withoutSignals(this.#state.signals, discards.signals) };
   }
 
   /**
@@ -266,11 +286,16 @@ export class RunStateCache {
     return { slots: acknowledged, maps: mapsBefore, kept };
   }
 
-  #stateOf({ head: { cancelled, begunAtMs }, slots, maps }: Pick<StoredRun, 'head' | 'slots' | 'maps'>): RunState {
+  #stateOf({
+    head: { cancelled, begunAtMs },
+    slots,
+    maps,
+    signals,
+  }: Pick<StoredRun, 'head' | 'slots' | 'maps' | 'signals'>): RunState {
     const found = { items: new Map(), admitted: new Set<number>() };
     const { listBytes, byReference } = this.#context.payloadLimits;
     const lists = { listCharacters: listBytes, hasValueStore: byReference !== undefined };
     // The state slots are copied, because the caller's array may be shared and this one is mutated in place.
-    return { slots: slots.slice(), kept: this.texts, maps, cancelled, begunAtMs, ...found, ...lists };
+    return { slots: slots.slice(), kept: this.texts, maps, signals, cancelled, begunAtMs, ...found, ...lists };
   }
 }

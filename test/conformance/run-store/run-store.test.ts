@@ -8,6 +8,7 @@ import { openMemoryRunStore, openRedisRunStore, redisClient } from '../../suppor
 import { beginRun, newUid, outbox, push, request, shard, succeeded } from '../../support/runs/run-requests.ts';
 import { runStoreLossSuite } from './run-store-loss-suite.ts';
 import { runStoreMapsSuite } from './run-store-maps-suite.ts';
+import { runStoreSignalsSuite } from './run-store-signals-suite.ts';
 import { runStoreSuite } from './run-store-suite.ts';
 import { lengthsSuite, runStoreTextsSuite } from './run-store-texts-suite.ts';
 
@@ -38,6 +39,7 @@ describe.each([
   runStoreMapsSuite(() => Promise.resolve(open()));
   runStoreLossSuite(() => Promise.resolve(open()));
   runStoreTextsSuite(() => Promise.resolve(open()));
+  runStoreSignalsSuite(() => Promise.resolve(open()));
 });
 
 describe('the run store in Redis', () => {

@@ -118,12 +118,25 @@ describe('the Workflow CRD', () => {
     ...['timeLimit', 'softTimeLimit', 'waitLimit', 'cache', 'stream', 'binary'],
   ];
   const task = [...itemTask.slice(0, 3), 'immutable', ...itemTask.slice(3)];
-  const element = [...task, 'maxFailures', 'link', 'linkError', 'chain', 'group', 'chord', 'map'];
+  const wait = ['wait', 'type', 'enum', 'groups', 'verifiedOnly'];
+  const element = [
+    ...task,
+    ...wait,
+    'maxFailures',
+    'link',
+    'linkError',
+    'repeat',
+    'finally',
+    'chain',
+    'group',
+    'chord',
+    'map',
+  ];
   const map = [...itemTask, 'over', 'range', 'unpack', 'chunk', 'batch', 'maxParallel', 'maxFailures', 'each'];
   const uncached = task.filter((key) => !['cache', 'stream', 'binary'].includes(key));
   const handler = [...uncached, 'chain', 'group', 'maxFailures', 'chord', 'map', 'link', 'linkError'];
   const run = [
-    ...['finally', 'defaultQueue', 'deadline', 'ttlAfterFinished', 'suspend', 'cancel', 'retryFailed', 'retryItems'],
+    ...['defaultQueue', 'deadline', 'ttlAfterFinished', 'suspend', 'cancel', 'retryFailed', 'retryItems'],
     ...['maxParallel', 'noCache', 'showResult', 'celeryCanvas', 'template'],
   ];
 
@@ -189,7 +202,7 @@ describe('the Workflow CRD', () => {
     expect(schemaAt('Workflow', 'spec.chain[]')['x-kubernetes-validations']).toBeDefined();
     for (const path of ['spec.group[]', 'spec.chord.header[]']) {
       expect(JSON.stringify(schemaAt('Workflow', path))).not.toContain('x-kubernetes-validations');
-      expect(schemaAt('Workflow', path).oneOf).toHaveLength(5);
+      expect(schemaAt('Workflow', path).oneOf).toHaveLength(7);
     }
   });
 });

@@ -125,8 +125,8 @@ describe('only tasks take the fields of a task', () => {
       says: 'spec.countdown: is valid only on a task; this element is a group, so move the field to the tasks inside it',
     },
     {
-      spec: { map: { task: 't', range: 1 }, retry: {} },
-      says: 'spec.retry: is valid only on a task; this element is a map, so move the field into the map, next to its task',
+      spec: { map: { task: 't', range: 1 }, queue: 'q' },
+      says: 'spec.queue: is valid only on a task; this element is a map, so move the field into the map, next to its task',
     },
   ])('$says', ({ spec, says }) => {
     expect(problemsOf(spec)).toBe(says);

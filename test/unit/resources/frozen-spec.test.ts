@@ -23,7 +23,7 @@ describe('the expression that freezes a spec', () => {
 
   test('covers every key that a spec has', () => {
     const ofRoot = Object.keys(elementSchema.shape).filter((key) => !Object.hasOwn(stepFields, key));
-    const frozen = [...ofRoot, ...Object.keys(runFields)].filter((key) => !mutableSpecKeys.includes(key));
+    const frozen = [...new Set([...ofRoot, ...Object.keys(runFields)])].filter((key) => !mutableSpecKeys.includes(key));
     expect(frozen.sort()).toEqual([
       'args',
       'binary',
@@ -33,10 +33,12 @@ describe('the expression that freezes a spec', () => {
       'chord',
       'countdown',
       'defaultQueue',
+      'enum',
       'eta',
       'expires',
       'finally',
       'group',
+      'groups',
       'immutable',
       'kwargs',
       'link',
@@ -47,6 +49,7 @@ describe('the expression that freezes a spec', () => {
       'noCache',
       'priority',
       'queue',
+      'repeat',
       'retry',
       'showResult',
       'softTimeLimit',
@@ -54,6 +57,9 @@ describe('the expression that freezes a spec', () => {
       'task',
       'template',
       'timeLimit',
+      'type',
+      'verifiedOnly',
+      'wait',
       'waitLimit',
     ]);
   });

@@ -45,7 +45,7 @@ describe('a spec that can be run', () => {
 });
 
 describe('a spec that cannot', () => {
-  const kinds = 'task, chain, group, chord, map';
+  const kinds = 'task, chain, group, chord, map, repeat, wait';
   test.each([
     { why: 'no object', spec: [], says: 'spec: must be an object, but is a list' },
     {
@@ -124,13 +124,13 @@ describe('a spec that cannot', () => {
     },
     {
       why: 'a field of the run on an element',
-      spec: { chain: [{ task: 'a', finally: [] }] },
-      says: 'spec.chain[0].finally: applies to the whole run; move it to spec.finally',
+      spec: { chain: [{ task: 'a', deadline: '1h' }] },
+      says: 'spec.chain[0].deadline: applies to the whole run; move it to spec.deadline',
     },
     {
       why: 'a key that would break the path',
       spec: { task: 'a', 'x\ny': 1 },
-      says: 'spec."x\\ny": unknown field; the known fields are task, args, kwargs, immutable, queue, priority, countdown, eta, expires, retry, timeLimit, softTimeLimit, waitLimit, cache, stream, binary, maxFailures, link, linkError, chain, group, chord, map, finally, defaultQueue, deadline, ttlAfterFinished, suspend, cancel, retryFailed, retryItems, maxParallel, noCache, showResult, celeryCanvas, template',
+      says: 'spec."x\\ny": unknown field; the known fields are task, args, kwargs, immutable, queue, priority, countdown, eta, expires, retry, timeLimit, softTimeLimit, waitLimit, cache, stream, binary, wait, type, enum, groups, verifiedOnly, maxFailures, link, linkError, repeat, chain, group, chord, map, finally, defaultQueue, deadline, ttlAfterFinished, suspend, cancel, retryFailed, retryItems, maxParallel, noCache, showResult, celeryCanvas, template',
     },
     {
       why: 'a chain in finally',

@@ -98,6 +98,7 @@ describe('a template', () => {
         { map: { task: 'a', ...fields('over', 'chunk') } },
         { map: { task: 'a', ...fields('range', 'batch', 'maxFailures') } },
         { map: { task: 'a', range: fields('start', 'stop', 'step') } },
+        { repeat: { body: { task: 'a' }, ...fields('maxTimes', 'pause') } },
       ],
     };
     const parsed = parseTemplate(spec);

@@ -170,7 +170,7 @@ spec:
                       message: must be a duration or a timestamp, like 90s, 1h30m or 2027-01-31T08:00:00Z
                   nullable: true
                 retry:
-                  description: Retries the task if it fails. If unset, the task runs again only if it was lost with its worker.
+                  description: Runs the task or element again if it fails. An element starts again from its first step, with the same input. If unset, a task runs again only if it was lost with its worker.
                   type: object
                   properties:
                     maxRetries:
@@ -281,6 +281,43 @@ spec:
                   nullable: true
                 binary:
                   description: If true, the result may hold bytes and arrays. They are stored as raw bytes, not JSON, so NumPy and typed arrays keep their types in the next task. The connection Secret must name a store in its key `values`.
+                  type: boolean
+                  nullable: true
+                wait:
+                  description: The name of a signal to wait for. The value of the signal is the result of this element. After `waitLimit`, it fails with WaitLimitExceeded.
+                  type: string
+                  maxLength: 253
+                  pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                  nullable: true
+                type:
+                  description: 'With wait: the type of the value. If unset, any JSON is accepted, including null.'
+                  type: string
+                  enum:
+                    - string
+                    - integer
+                    - number
+                    - boolean
+                    - array
+                    - object
+                enum:
+                  description: 'With wait: the allowed values. Needs `type`.'
+                  minItems: 1
+                  maxItems: 100
+                  type: array
+                  items:
+                    x-kubernetes-preserve-unknown-fields: true
+                  nullable: true
+                groups:
+                  description: 'With wait: who may signal. The sender must be verified, and in one of these Kubernetes groups.'
+                  minItems: 1
+                  maxItems: 32
+                  type: array
+                  items:
+                    type: string
+                    maxLength: 253
+                  nullable: true
+                verifiedOnly:
+                  description: 'With wait: refuse unverified senders. A signal that comes through the broker is unverified.'
                   type: boolean
                   nullable: true
                 maxFailures:
@@ -404,7 +441,7 @@ spec:
                               - Retry
                               - Fail
                         nullable: true
-                        description: Retries the task if it fails. See kubectl explain workflow.spec.retry.
+                        description: Retries the task if it fails. If unset, the task runs again only if it was lost with its worker. For its fields see kubectl explain workflow.spec.retry.
                       timeLimit:
                         type: string
                         maxLength: 32
@@ -660,6 +697,168 @@ spec:
                           - map
                   nullable: true
                   description: Errbacks, as Celery link_error. These tasks get (request, exc, traceback) when this element has failed. For its fields see kubectl explain workflow.spec.link.
+                repeat:
+                  description: Runs an element again until a condition is true. It returns the result of the last pass.
+                  type: object
+                  properties:
+                    body:
+                      type: object
+                      description: The element to repeat. Each pass gets the result of the one before, and the first gets the input.
+                      x-kubernetes-preserve-unknown-fields: true
+                    until:
+                      description: A condition in CEL that ends the loop. It is evaluated after each pass, with the result of that pass as `result`. If unset, the body runs maxTimes times.
+                      type: string
+                      maxLength: 2048
+                      minLength: 1
+                      nullable: true
+                    maxTimes:
+                      type: integer
+                      minimum: 1
+                      maximum: 10000
+                      description: The maximum number of passes. If `until` is false after the last one, the element fails with TooManyRepeats.
+                    pause:
+                      description: The wait between two passes. The default is none.
+                      type: string
+                      maxLength: 32
+                      x-kubernetes-validations:
+                        - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
+                          message: must be a duration like 90s, 1h30m or 7d
+                      nullable: true
+                  required:
+                    - body
+                    - maxTimes
+                  nullable: true
+                finally:
+                  maxItems: 64
+                  type: array
+                  items:
+                    type: object
+                    properties:
+                      task:
+                        type: string
+                        maxLength: 255
+                        x-kubernetes-validations:
+                          - rule: self.matches(r"^[^\s*?[\]]+( +[^\s*?[\]]+)*$")
+                            message: must be a task name without * ? [ ] or leading or trailing spaces
+                      args:
+                        maxItems: 1000
+                        type: array
+                        items:
+                          x-kubernetes-preserve-unknown-fields: true
+                        nullable: true
+                      kwargs:
+                        type: object
+                        x-kubernetes-preserve-unknown-fields: true
+                        nullable: true
+                      immutable:
+                        type: boolean
+                        nullable: true
+                      queue:
+                        type: string
+                        maxLength: 253
+                        pattern: ^[a-z0-9]+((-+|\.)[a-z0-9]+)*$
+                        nullable: true
+                      priority:
+                        type: integer
+                        minimum: 0
+                        maximum: 9
+                        nullable: true
+                      countdown:
+                        type: string
+                        maxLength: 32
+                        x-kubernetes-validations:
+                          - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
+                            message: must be a duration like 90s, 1h30m or 7d
+                        nullable: true
+                      eta:
+                        type: string
+                        maxLength: 64
+                        x-kubernetes-validations:
+                          - rule: self.matches(r"^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d)$")
+                            message: must be a timestamp like 2027-01-31T08:00:00Z or 2027-01-31T09:00:00+01:00
+                        nullable: true
+                      expires:
+                        type: string
+                        maxLength: 64
+                        x-kubernetes-validations:
+                          - rule: self.matches(r"^((\d{1,9}(\.\d{1,9})?(ms|[smhd]))+|\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d))$")
+                            message: must be a duration or a timestamp, like 90s, 1h30m or 2027-01-31T08:00:00Z
+                        nullable: true
+                      retry:
+                        type: object
+                        properties:
+                          maxRetries:
+                            type: integer
+                            minimum: 0
+                            maximum: 1000
+                            nullable: true
+                          backoff:
+                            type: string
+                            maxLength: 32
+                            x-kubernetes-validations:
+                              - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
+                                message: must be a duration like 90s, 1h30m or 7d
+                            nullable: true
+                          maxBackoff:
+                            type: string
+                            maxLength: 32
+                            x-kubernetes-validations:
+                              - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
+                                message: must be a duration like 90s, 1h30m or 7d
+                            nullable: true
+                          jitter:
+                            type: boolean
+                            nullable: true
+                          for:
+                            minItems: 1
+                            maxItems: 64
+                            type: array
+                            items:
+                              type: string
+                              maxLength: 255
+                              pattern: ^[A-Za-z_][A-Za-z0-9_.]*$
+                            nullable: true
+                          when:
+                            type: string
+                            maxLength: 2048
+                            minLength: 1
+                            nullable: true
+                          escalateTo:
+                            type: string
+                            maxLength: 253
+                            pattern: ^[a-z0-9]+((-+|\.)[a-z0-9]+)*$
+                            nullable: true
+                          onLost:
+                            type: string
+                            enum:
+                              - Retry
+                              - Fail
+                        nullable: true
+                      timeLimit:
+                        type: string
+                        maxLength: 32
+                        x-kubernetes-validations:
+                          - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
+                            message: must be a duration like 90s, 1h30m or 7d
+                        nullable: true
+                      softTimeLimit:
+                        type: string
+                        maxLength: 32
+                        x-kubernetes-validations:
+                          - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
+                            message: must be a duration like 90s, 1h30m or 7d
+                        nullable: true
+                      waitLimit:
+                        type: string
+                        maxLength: 32
+                        x-kubernetes-validations:
+                          - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
+                            message: must be a duration like 90s, 1h30m or 7d
+                        nullable: true
+                    required:
+                      - task
+                  nullable: true
+                  description: Tasks that run once at the very end, whatever the outcome. Each gets that outcome as its first argument, {state, reason, failed}, unless `immutable` is true. For its fields see kubectl explain workflow.spec.link.
                 chain:
                   description: 'Elements that run one after the other. Each gets the result of the one before, and the chain returns the last result. A group followed by another element is a chord: that element gets the list of results. A failure skips the rest.'
                   maxItems: 10000
@@ -805,7 +1004,7 @@ spec:
                               - Retry
                               - Fail
                         nullable: true
-                        description: Retries the task if it fails. See kubectl explain workflow.spec.retry.
+                        description: Runs the task or element again if it fails. See kubectl explain workflow.spec.retry.
                       timeLimit:
                         type: string
                         maxLength: 32
@@ -858,6 +1057,43 @@ spec:
                         type: boolean
                         nullable: true
                         description: If true, the result may hold bytes and arrays. See kubectl explain workflow.spec.binary.
+                      wait:
+                        type: string
+                        maxLength: 253
+                        pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                        nullable: true
+                        description: The name of a signal to wait for. See kubectl explain workflow.spec.wait.
+                      type:
+                        type: string
+                        enum:
+                          - string
+                          - integer
+                          - number
+                          - boolean
+                          - array
+                          - object
+                        description: 'With wait: the type of the value. See kubectl explain workflow.spec.type.'
+                      enum:
+                        minItems: 1
+                        maxItems: 100
+                        type: array
+                        items:
+                          x-kubernetes-preserve-unknown-fields: true
+                        nullable: true
+                        description: 'With wait: the allowed values. See kubectl explain workflow.spec.enum.'
+                      groups:
+                        minItems: 1
+                        maxItems: 32
+                        type: array
+                        items:
+                          type: string
+                          maxLength: 253
+                        nullable: true
+                        description: 'With wait: who may signal. See kubectl explain workflow.spec.groups.'
+                      verifiedOnly:
+                        type: boolean
+                        nullable: true
+                        description: 'With wait: refuse unverified senders. See kubectl explain workflow.spec.verifiedOnly.'
                       maxFailures:
                         x-kubernetes-int-or-string: true
                         pattern: ^(100|\d\d?(\.\d{1,3})?)%$
@@ -1095,6 +1331,41 @@ spec:
                                 - map
                         nullable: true
                         description: Errbacks, as Celery link_error. See kubectl explain workflow.spec.linkError.
+                      repeat:
+                        type: object
+                        properties:
+                          body:
+                            type: object
+                            x-kubernetes-preserve-unknown-fields: true
+                          until:
+                            type: string
+                            maxLength: 2048
+                            minLength: 1
+                            nullable: true
+                          maxTimes:
+                            type: integer
+                            minimum: 1
+                            maximum: 10000
+                          pause:
+                            type: string
+                            maxLength: 32
+                            x-kubernetes-validations:
+                              - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
+                                message: must be a duration like 90s, 1h30m or 7d
+                            nullable: true
+                        required:
+                          - body
+                          - maxTimes
+                        nullable: true
+                        description: Runs an element again until a condition is true. See kubectl explain workflow.spec.repeat.
+                      finally:
+                        description: Tasks that run after each attempt of this element. They run whatever the outcome, also after a cancel. The steps after the element wait for them.
+                        maxItems: 64
+                        type: array
+                        items:
+                          type: object
+                          x-kubernetes-preserve-unknown-fields: true
+                        nullable: true
                       chain:
                         maxItems: 10000
                         type: array
@@ -1194,6 +1465,26 @@ spec:
                             binary:
                               type: boolean
                               nullable: true
+                            wait:
+                              type: string
+                              maxLength: 253
+                              pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                            type:
+                              type: string
+                              enum:
+                                - string
+                                - integer
+                                - number
+                                - boolean
+                                - array
+                                - object
+                            enum:
+                              x-kubernetes-preserve-unknown-fields: true
+                            groups:
+                              x-kubernetes-preserve-unknown-fields: true
+                            verifiedOnly:
+                              type: boolean
+                              nullable: true
                             maxFailures:
                               x-kubernetes-int-or-string: true
                               pattern: ^(100|\d\d?(\.\d{1,3})?)%$
@@ -1212,6 +1503,11 @@ spec:
                                 type: object
                                 x-kubernetes-preserve-unknown-fields: true
                               nullable: true
+                            repeat:
+                              type: object
+                              x-kubernetes-preserve-unknown-fields: true
+                            finally:
+                              x-kubernetes-preserve-unknown-fields: true
                             chain:
                               maxItems: 10000
                               type: array
@@ -1257,6 +1553,10 @@ spec:
                                 - chord
                             - required:
                                 - map
+                            - required:
+                                - repeat
+                            - required:
+                                - wait
                         nullable: true
                         description: Elements that run one after the other. See kubectl explain workflow.spec.chain.
                       group:
@@ -1359,6 +1659,26 @@ spec:
                             binary:
                               type: boolean
                               nullable: true
+                            wait:
+                              type: string
+                              maxLength: 253
+                              pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                            type:
+                              type: string
+                              enum:
+                                - string
+                                - integer
+                                - number
+                                - boolean
+                                - array
+                                - object
+                            enum:
+                              x-kubernetes-preserve-unknown-fields: true
+                            groups:
+                              x-kubernetes-preserve-unknown-fields: true
+                            verifiedOnly:
+                              type: boolean
+                              nullable: true
                             maxFailures:
                               x-kubernetes-int-or-string: true
                               pattern: ^(100|\d\d?(\.\d{1,3})?)%$
@@ -1377,6 +1697,11 @@ spec:
                                 type: object
                                 x-kubernetes-preserve-unknown-fields: true
                               nullable: true
+                            repeat:
+                              type: object
+                              x-kubernetes-preserve-unknown-fields: true
+                            finally:
+                              x-kubernetes-preserve-unknown-fields: true
                             chain:
                               maxItems: 10000
                               type: array
@@ -1422,6 +1747,10 @@ spec:
                                 - chord
                             - required:
                                 - map
+                            - required:
+                                - repeat
+                            - required:
+                                - wait
                         nullable: true
                         description: Elements that run in parallel. See kubectl explain workflow.spec.group.
                       chord:
@@ -1526,6 +1855,26 @@ spec:
                                 binary:
                                   type: boolean
                                   nullable: true
+                                wait:
+                                  type: string
+                                  maxLength: 253
+                                  pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                                type:
+                                  type: string
+                                  enum:
+                                    - string
+                                    - integer
+                                    - number
+                                    - boolean
+                                    - array
+                                    - object
+                                enum:
+                                  x-kubernetes-preserve-unknown-fields: true
+                                groups:
+                                  x-kubernetes-preserve-unknown-fields: true
+                                verifiedOnly:
+                                  type: boolean
+                                  nullable: true
                                 maxFailures:
                                   x-kubernetes-int-or-string: true
                                   pattern: ^(100|\d\d?(\.\d{1,3})?)%$
@@ -1544,6 +1893,11 @@ spec:
                                     type: object
                                     x-kubernetes-preserve-unknown-fields: true
                                   nullable: true
+                                repeat:
+                                  type: object
+                                  x-kubernetes-preserve-unknown-fields: true
+                                finally:
+                                  x-kubernetes-preserve-unknown-fields: true
                                 chain:
                                   maxItems: 10000
                                   type: array
@@ -1589,6 +1943,10 @@ spec:
                                     - chord
                                 - required:
                                     - map
+                                - required:
+                                    - repeat
+                                - required:
+                                    - wait
                           body:
                             type: object
                             properties:
@@ -1685,6 +2043,26 @@ spec:
                               binary:
                                 type: boolean
                                 nullable: true
+                              wait:
+                                type: string
+                                maxLength: 253
+                                pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                              type:
+                                type: string
+                                enum:
+                                  - string
+                                  - integer
+                                  - number
+                                  - boolean
+                                  - array
+                                  - object
+                              enum:
+                                x-kubernetes-preserve-unknown-fields: true
+                              groups:
+                                x-kubernetes-preserve-unknown-fields: true
+                              verifiedOnly:
+                                type: boolean
+                                nullable: true
                               maxFailures:
                                 x-kubernetes-int-or-string: true
                                 pattern: ^(100|\d\d?(\.\d{1,3})?)%$
@@ -1703,6 +2081,11 @@ spec:
                                   type: object
                                   x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
+                              repeat:
+                                type: object
+                                x-kubernetes-preserve-unknown-fields: true
+                              finally:
+                                x-kubernetes-preserve-unknown-fields: true
                               chain:
                                 maxItems: 10000
                                 type: array
@@ -1748,6 +2131,10 @@ spec:
                                   - chord
                               - required:
                                   - map
+                              - required:
+                                  - repeat
+                              - required:
+                                  - wait
                           maxFailures:
                             x-kubernetes-int-or-string: true
                             pattern: ^(100|\d\d?(\.\d{1,3})?)%$
@@ -2032,6 +2419,26 @@ spec:
                               binary:
                                 type: boolean
                                 nullable: true
+                              wait:
+                                type: string
+                                maxLength: 253
+                                pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                              type:
+                                type: string
+                                enum:
+                                  - string
+                                  - integer
+                                  - number
+                                  - boolean
+                                  - array
+                                  - object
+                              enum:
+                                x-kubernetes-preserve-unknown-fields: true
+                              groups:
+                                x-kubernetes-preserve-unknown-fields: true
+                              verifiedOnly:
+                                type: boolean
+                                nullable: true
                               maxFailures:
                                 x-kubernetes-int-or-string: true
                                 pattern: ^(100|\d\d?(\.\d{1,3})?)%$
@@ -2050,6 +2457,11 @@ spec:
                                   type: object
                                   x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
+                              repeat:
+                                type: object
+                                x-kubernetes-preserve-unknown-fields: true
+                              finally:
+                                x-kubernetes-preserve-unknown-fields: true
                               chain:
                                 maxItems: 10000
                                 type: array
@@ -2095,13 +2507,17 @@ spec:
                                   - chord
                               - required:
                                   - map
+                              - required:
+                                  - repeat
+                              - required:
+                                  - wait
                             nullable: true
                         nullable: true
                         description: Runs a task or an element for every item of a list. See kubectl explain workflow.spec.map.
-                    description: 'An element: exactly one of task, chain, group, chord and map. Elements can be nested.'
+                    description: 'An element: exactly one of task, chain, group, chord, map, repeat and wait. Elements can be nested.'
                     x-kubernetes-validations:
-                      - rule: '(has(self.task) ? 1 : 0) + (has(self.chain) ? 1 : 0) + (has(self.group) ? 1 : 0) + (has(self.chord) ? 1 : 0) + (has(self.map) ? 1 : 0) == 1'
-                        message: give exactly one of task, chain, group, chord, map
+                      - rule: '(has(self.task) ? 1 : 0) + (has(self.chain) ? 1 : 0) + (has(self.group) ? 1 : 0) + (has(self.chord) ? 1 : 0) + (has(self.map) ? 1 : 0) + (has(self.repeat) ? 1 : 0) + (has(self.wait) ? 1 : 0) == 1'
+                        message: give exactly one of task, chain, group, chord, map, repeat, wait
                   nullable: true
                 group:
                   description: Elements that run in parallel. Each gets the same input, unless it waits for others with dependsOn. The group returns the list of their results, in the order written here. An empty group returns an empty list.
@@ -2233,7 +2649,7 @@ spec:
                               - Retry
                               - Fail
                         nullable: true
-                        description: Retries the task if it fails. See kubectl explain workflow.spec.retry.
+                        description: Runs the task or element again if it fails. See kubectl explain workflow.spec.retry.
                       timeLimit:
                         type: string
                         maxLength: 32
@@ -2278,6 +2694,42 @@ spec:
                         type: boolean
                         nullable: true
                         description: If true, the result may hold bytes and arrays. See kubectl explain workflow.spec.binary.
+                      wait:
+                        type: string
+                        maxLength: 253
+                        pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                        description: The name of a signal to wait for. See kubectl explain workflow.spec.wait.
+                      type:
+                        type: string
+                        enum:
+                          - string
+                          - integer
+                          - number
+                          - boolean
+                          - array
+                          - object
+                        description: 'With wait: the type of the value. See kubectl explain workflow.spec.type.'
+                      enum:
+                        minItems: 1
+                        maxItems: 100
+                        type: array
+                        items:
+                          x-kubernetes-preserve-unknown-fields: true
+                        nullable: true
+                        description: 'With wait: the allowed values. See kubectl explain workflow.spec.enum.'
+                      groups:
+                        minItems: 1
+                        maxItems: 32
+                        type: array
+                        items:
+                          type: string
+                          maxLength: 253
+                        nullable: true
+                        description: 'With wait: who may signal. See kubectl explain workflow.spec.groups.'
+                      verifiedOnly:
+                        type: boolean
+                        nullable: true
+                        description: 'With wait: refuse unverified senders. See kubectl explain workflow.spec.verifiedOnly.'
                       maxFailures:
                         x-kubernetes-int-or-string: true
                         pattern: ^(100|\d\d?(\.\d{1,3})?)%$
@@ -2515,6 +2967,38 @@ spec:
                                 - map
                         nullable: true
                         description: Errbacks, as Celery link_error. See kubectl explain workflow.spec.linkError.
+                      repeat:
+                        type: object
+                        properties:
+                          body:
+                            type: object
+                            x-kubernetes-preserve-unknown-fields: true
+                          until:
+                            type: string
+                            maxLength: 2048
+                            minLength: 1
+                            nullable: true
+                          maxTimes:
+                            type: integer
+                            minimum: 1
+                            maximum: 10000
+                          pause:
+                            type: string
+                            maxLength: 32
+                            pattern: ^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$
+                            nullable: true
+                        required:
+                          - body
+                          - maxTimes
+                        description: Runs an element again until a condition is true. See kubectl explain workflow.spec.repeat.
+                      finally:
+                        maxItems: 64
+                        type: array
+                        items:
+                          type: object
+                          x-kubernetes-preserve-unknown-fields: true
+                        nullable: true
+                        description: Tasks that run after each attempt of this element. See kubectl explain workflow.spec.chain.finally.
                       chain:
                         maxItems: 10000
                         type: array
@@ -2614,6 +3098,26 @@ spec:
                             binary:
                               type: boolean
                               nullable: true
+                            wait:
+                              type: string
+                              maxLength: 253
+                              pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                            type:
+                              type: string
+                              enum:
+                                - string
+                                - integer
+                                - number
+                                - boolean
+                                - array
+                                - object
+                            enum:
+                              x-kubernetes-preserve-unknown-fields: true
+                            groups:
+                              x-kubernetes-preserve-unknown-fields: true
+                            verifiedOnly:
+                              type: boolean
+                              nullable: true
                             maxFailures:
                               x-kubernetes-int-or-string: true
                               pattern: ^(100|\d\d?(\.\d{1,3})?)%$
@@ -2632,6 +3136,11 @@ spec:
                                 type: object
                                 x-kubernetes-preserve-unknown-fields: true
                               nullable: true
+                            repeat:
+                              type: object
+                              x-kubernetes-preserve-unknown-fields: true
+                            finally:
+                              x-kubernetes-preserve-unknown-fields: true
                             chain:
                               maxItems: 10000
                               type: array
@@ -2677,6 +3186,10 @@ spec:
                                 - chord
                             - required:
                                 - map
+                            - required:
+                                - repeat
+                            - required:
+                                - wait
                         description: Elements that run one after the other. See kubectl explain workflow.spec.chain.
                       group:
                         maxItems: 250000
@@ -2777,6 +3290,26 @@ spec:
                             binary:
                               type: boolean
                               nullable: true
+                            wait:
+                              type: string
+                              maxLength: 253
+                              pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                            type:
+                              type: string
+                              enum:
+                                - string
+                                - integer
+                                - number
+                                - boolean
+                                - array
+                                - object
+                            enum:
+                              x-kubernetes-preserve-unknown-fields: true
+                            groups:
+                              x-kubernetes-preserve-unknown-fields: true
+                            verifiedOnly:
+                              type: boolean
+                              nullable: true
                             maxFailures:
                               x-kubernetes-int-or-string: true
                               pattern: ^(100|\d\d?(\.\d{1,3})?)%$
@@ -2795,6 +3328,11 @@ spec:
                                 type: object
                                 x-kubernetes-preserve-unknown-fields: true
                               nullable: true
+                            repeat:
+                              type: object
+                              x-kubernetes-preserve-unknown-fields: true
+                            finally:
+                              x-kubernetes-preserve-unknown-fields: true
                             chain:
                               maxItems: 10000
                               type: array
@@ -2840,6 +3378,10 @@ spec:
                                 - chord
                             - required:
                                 - map
+                            - required:
+                                - repeat
+                            - required:
+                                - wait
                         description: Elements that run in parallel. See kubectl explain workflow.spec.group.
                       chord:
                         type: object
@@ -2943,6 +3485,26 @@ spec:
                                 binary:
                                   type: boolean
                                   nullable: true
+                                wait:
+                                  type: string
+                                  maxLength: 253
+                                  pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                                type:
+                                  type: string
+                                  enum:
+                                    - string
+                                    - integer
+                                    - number
+                                    - boolean
+                                    - array
+                                    - object
+                                enum:
+                                  x-kubernetes-preserve-unknown-fields: true
+                                groups:
+                                  x-kubernetes-preserve-unknown-fields: true
+                                verifiedOnly:
+                                  type: boolean
+                                  nullable: true
                                 maxFailures:
                                   x-kubernetes-int-or-string: true
                                   pattern: ^(100|\d\d?(\.\d{1,3})?)%$
@@ -2961,6 +3523,11 @@ spec:
                                     type: object
                                     x-kubernetes-preserve-unknown-fields: true
                                   nullable: true
+                                repeat:
+                                  type: object
+                                  x-kubernetes-preserve-unknown-fields: true
+                                finally:
+                                  x-kubernetes-preserve-unknown-fields: true
                                 chain:
                                   maxItems: 10000
                                   type: array
@@ -3006,6 +3573,10 @@ spec:
                                     - chord
                                 - required:
                                     - map
+                                - required:
+                                    - repeat
+                                - required:
+                                    - wait
                           body:
                             type: object
                             properties:
@@ -3102,6 +3673,26 @@ spec:
                               binary:
                                 type: boolean
                                 nullable: true
+                              wait:
+                                type: string
+                                maxLength: 253
+                                pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                              type:
+                                type: string
+                                enum:
+                                  - string
+                                  - integer
+                                  - number
+                                  - boolean
+                                  - array
+                                  - object
+                              enum:
+                                x-kubernetes-preserve-unknown-fields: true
+                              groups:
+                                x-kubernetes-preserve-unknown-fields: true
+                              verifiedOnly:
+                                type: boolean
+                                nullable: true
                               maxFailures:
                                 x-kubernetes-int-or-string: true
                                 pattern: ^(100|\d\d?(\.\d{1,3})?)%$
@@ -3120,6 +3711,11 @@ spec:
                                   type: object
                                   x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
+                              repeat:
+                                type: object
+                                x-kubernetes-preserve-unknown-fields: true
+                              finally:
+                                x-kubernetes-preserve-unknown-fields: true
                               chain:
                                 maxItems: 10000
                                 type: array
@@ -3165,6 +3761,10 @@ spec:
                                   - chord
                               - required:
                                   - map
+                              - required:
+                                  - repeat
+                              - required:
+                                  - wait
                           maxFailures:
                             x-kubernetes-int-or-string: true
                             pattern: ^(100|\d\d?(\.\d{1,3})?)%$
@@ -3423,6 +4023,26 @@ spec:
                               binary:
                                 type: boolean
                                 nullable: true
+                              wait:
+                                type: string
+                                maxLength: 253
+                                pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                              type:
+                                type: string
+                                enum:
+                                  - string
+                                  - integer
+                                  - number
+                                  - boolean
+                                  - array
+                                  - object
+                              enum:
+                                x-kubernetes-preserve-unknown-fields: true
+                              groups:
+                                x-kubernetes-preserve-unknown-fields: true
+                              verifiedOnly:
+                                type: boolean
+                                nullable: true
                               maxFailures:
                                 x-kubernetes-int-or-string: true
                                 pattern: ^(100|\d\d?(\.\d{1,3})?)%$
@@ -3441,6 +4061,11 @@ spec:
                                   type: object
                                   x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
+                              repeat:
+                                type: object
+                                x-kubernetes-preserve-unknown-fields: true
+                              finally:
+                                x-kubernetes-preserve-unknown-fields: true
                               chain:
                                 maxItems: 10000
                                 type: array
@@ -3486,9 +4111,13 @@ spec:
                                   - chord
                               - required:
                                   - map
+                              - required:
+                                  - repeat
+                              - required:
+                                  - wait
                             nullable: true
                         description: Runs a task or an element for every item of a list. See kubectl explain workflow.spec.map.
-                    description: 'An element: exactly one of task, chain, group, chord and map. Elements can be nested.'
+                    description: 'An element: exactly one of task, chain, group, chord, map, repeat and wait. Elements can be nested.'
                     oneOf:
                       - required:
                           - task
@@ -3500,6 +4129,10 @@ spec:
                           - chord
                       - required:
                           - map
+                      - required:
+                          - repeat
+                      - required:
+                          - wait
                   nullable: true
                 chord:
                   description: A group followed by a body. The body runs when the whole header has succeeded, and the chord returns the result of the body.
@@ -3658,6 +4291,37 @@ spec:
                             type: boolean
                             nullable: true
                           binary:
+                            type: boolean
+                            nullable: true
+                          wait:
+                            type: string
+                            maxLength: 253
+                            pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                          type:
+                            type: string
+                            enum:
+                              - string
+                              - integer
+                              - number
+                              - boolean
+                              - array
+                              - object
+                          enum:
+                            minItems: 1
+                            maxItems: 100
+                            type: array
+                            items:
+                              x-kubernetes-preserve-unknown-fields: true
+                            nullable: true
+                          groups:
+                            minItems: 1
+                            maxItems: 32
+                            type: array
+                            items:
+                              type: string
+                              maxLength: 253
+                            nullable: true
+                          verifiedOnly:
                             type: boolean
                             nullable: true
                           maxFailures:
@@ -3894,6 +4558,36 @@ spec:
                                 - required:
                                     - map
                             nullable: true
+                          repeat:
+                            type: object
+                            properties:
+                              body:
+                                type: object
+                                x-kubernetes-preserve-unknown-fields: true
+                              until:
+                                type: string
+                                maxLength: 2048
+                                minLength: 1
+                                nullable: true
+                              maxTimes:
+                                type: integer
+                                minimum: 1
+                                maximum: 10000
+                              pause:
+                                type: string
+                                maxLength: 32
+                                pattern: ^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$
+                                nullable: true
+                            required:
+                              - body
+                              - maxTimes
+                          finally:
+                            maxItems: 64
+                            type: array
+                            items:
+                              type: object
+                              x-kubernetes-preserve-unknown-fields: true
+                            nullable: true
                           chain:
                             maxItems: 10000
                             type: array
@@ -3993,6 +4687,26 @@ spec:
                                 binary:
                                   type: boolean
                                   nullable: true
+                                wait:
+                                  type: string
+                                  maxLength: 253
+                                  pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                                type:
+                                  type: string
+                                  enum:
+                                    - string
+                                    - integer
+                                    - number
+                                    - boolean
+                                    - array
+                                    - object
+                                enum:
+                                  x-kubernetes-preserve-unknown-fields: true
+                                groups:
+                                  x-kubernetes-preserve-unknown-fields: true
+                                verifiedOnly:
+                                  type: boolean
+                                  nullable: true
                                 maxFailures:
                                   x-kubernetes-int-or-string: true
                                   pattern: ^(100|\d\d?(\.\d{1,3})?)%$
@@ -4011,6 +4725,11 @@ spec:
                                     type: object
                                     x-kubernetes-preserve-unknown-fields: true
                                   nullable: true
+                                repeat:
+                                  type: object
+                                  x-kubernetes-preserve-unknown-fields: true
+                                finally:
+                                  x-kubernetes-preserve-unknown-fields: true
                                 chain:
                                   maxItems: 10000
                                   type: array
@@ -4056,6 +4775,10 @@ spec:
                                     - chord
                                 - required:
                                     - map
+                                - required:
+                                    - repeat
+                                - required:
+                                    - wait
                           group:
                             maxItems: 250000
                             type: array
@@ -4155,6 +4878,26 @@ spec:
                                 binary:
                                   type: boolean
                                   nullable: true
+                                wait:
+                                  type: string
+                                  maxLength: 253
+                                  pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                                type:
+                                  type: string
+                                  enum:
+                                    - string
+                                    - integer
+                                    - number
+                                    - boolean
+                                    - array
+                                    - object
+                                enum:
+                                  x-kubernetes-preserve-unknown-fields: true
+                                groups:
+                                  x-kubernetes-preserve-unknown-fields: true
+                                verifiedOnly:
+                                  type: boolean
+                                  nullable: true
                                 maxFailures:
                                   x-kubernetes-int-or-string: true
                                   pattern: ^(100|\d\d?(\.\d{1,3})?)%$
@@ -4173,6 +4916,11 @@ spec:
                                     type: object
                                     x-kubernetes-preserve-unknown-fields: true
                                   nullable: true
+                                repeat:
+                                  type: object
+                                  x-kubernetes-preserve-unknown-fields: true
+                                finally:
+                                  x-kubernetes-preserve-unknown-fields: true
                                 chain:
                                   maxItems: 10000
                                   type: array
@@ -4218,6 +4966,10 @@ spec:
                                     - chord
                                 - required:
                                     - map
+                                - required:
+                                    - repeat
+                                - required:
+                                    - wait
                           chord:
                             type: object
                             properties:
@@ -4320,6 +5072,26 @@ spec:
                                     binary:
                                       type: boolean
                                       nullable: true
+                                    wait:
+                                      type: string
+                                      maxLength: 253
+                                      pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                                    type:
+                                      type: string
+                                      enum:
+                                        - string
+                                        - integer
+                                        - number
+                                        - boolean
+                                        - array
+                                        - object
+                                    enum:
+                                      x-kubernetes-preserve-unknown-fields: true
+                                    groups:
+                                      x-kubernetes-preserve-unknown-fields: true
+                                    verifiedOnly:
+                                      type: boolean
+                                      nullable: true
                                     maxFailures:
                                       x-kubernetes-int-or-string: true
                                       pattern: ^(100|\d\d?(\.\d{1,3})?)%$
@@ -4338,6 +5110,11 @@ spec:
                                         type: object
                                         x-kubernetes-preserve-unknown-fields: true
                                       nullable: true
+                                    repeat:
+                                      type: object
+                                      x-kubernetes-preserve-unknown-fields: true
+                                    finally:
+                                      x-kubernetes-preserve-unknown-fields: true
                                     chain:
                                       maxItems: 10000
                                       type: array
@@ -4383,6 +5160,10 @@ spec:
                                         - chord
                                     - required:
                                         - map
+                                    - required:
+                                        - repeat
+                                    - required:
+                                        - wait
                               body:
                                 type: object
                                 properties:
@@ -4479,6 +5260,26 @@ spec:
                                   binary:
                                     type: boolean
                                     nullable: true
+                                  wait:
+                                    type: string
+                                    maxLength: 253
+                                    pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                                  type:
+                                    type: string
+                                    enum:
+                                      - string
+                                      - integer
+                                      - number
+                                      - boolean
+                                      - array
+                                      - object
+                                  enum:
+                                    x-kubernetes-preserve-unknown-fields: true
+                                  groups:
+                                    x-kubernetes-preserve-unknown-fields: true
+                                  verifiedOnly:
+                                    type: boolean
+                                    nullable: true
                                   maxFailures:
                                     x-kubernetes-int-or-string: true
                                     pattern: ^(100|\d\d?(\.\d{1,3})?)%$
@@ -4497,6 +5298,11 @@ spec:
                                       type: object
                                       x-kubernetes-preserve-unknown-fields: true
                                     nullable: true
+                                  repeat:
+                                    type: object
+                                    x-kubernetes-preserve-unknown-fields: true
+                                  finally:
+                                    x-kubernetes-preserve-unknown-fields: true
                                   chain:
                                     maxItems: 10000
                                     type: array
@@ -4542,6 +5348,10 @@ spec:
                                       - chord
                                   - required:
                                       - map
+                                  - required:
+                                      - repeat
+                                  - required:
+                                      - wait
                               maxFailures:
                                 x-kubernetes-int-or-string: true
                                 pattern: ^(100|\d\d?(\.\d{1,3})?)%$
@@ -4799,6 +5609,26 @@ spec:
                                   binary:
                                     type: boolean
                                     nullable: true
+                                  wait:
+                                    type: string
+                                    maxLength: 253
+                                    pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                                  type:
+                                    type: string
+                                    enum:
+                                      - string
+                                      - integer
+                                      - number
+                                      - boolean
+                                      - array
+                                      - object
+                                  enum:
+                                    x-kubernetes-preserve-unknown-fields: true
+                                  groups:
+                                    x-kubernetes-preserve-unknown-fields: true
+                                  verifiedOnly:
+                                    type: boolean
+                                    nullable: true
                                   maxFailures:
                                     x-kubernetes-int-or-string: true
                                     pattern: ^(100|\d\d?(\.\d{1,3})?)%$
@@ -4817,6 +5647,11 @@ spec:
                                       type: object
                                       x-kubernetes-preserve-unknown-fields: true
                                     nullable: true
+                                  repeat:
+                                    type: object
+                                    x-kubernetes-preserve-unknown-fields: true
+                                  finally:
+                                    x-kubernetes-preserve-unknown-fields: true
                                   chain:
                                     maxItems: 10000
                                     type: array
@@ -4862,6 +5697,10 @@ spec:
                                       - chord
                                   - required:
                                       - map
+                                  - required:
+                                      - repeat
+                                  - required:
+                                      - wait
                                 nullable: true
                         oneOf:
                           - required:
@@ -4874,6 +5713,10 @@ spec:
                               - chord
                           - required:
                               - map
+                          - required:
+                              - repeat
+                          - required:
+                              - wait
                       description: Elements that run in parallel, as in a group. For its fields see kubectl explain workflow.spec.chain.
                     body:
                       type: object
@@ -5047,6 +5890,38 @@ spec:
                           type: boolean
                           nullable: true
                         binary:
+                          type: boolean
+                          nullable: true
+                        wait:
+                          type: string
+                          maxLength: 253
+                          pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                          nullable: true
+                        type:
+                          type: string
+                          enum:
+                            - string
+                            - integer
+                            - number
+                            - boolean
+                            - array
+                            - object
+                        enum:
+                          minItems: 1
+                          maxItems: 100
+                          type: array
+                          items:
+                            x-kubernetes-preserve-unknown-fields: true
+                          nullable: true
+                        groups:
+                          minItems: 1
+                          maxItems: 32
+                          type: array
+                          items:
+                            type: string
+                            maxLength: 253
+                          nullable: true
+                        verifiedOnly:
                           type: boolean
                           nullable: true
                         maxFailures:
@@ -5283,6 +6158,39 @@ spec:
                               - required:
                                   - map
                           nullable: true
+                        repeat:
+                          type: object
+                          properties:
+                            body:
+                              type: object
+                              x-kubernetes-preserve-unknown-fields: true
+                            until:
+                              type: string
+                              maxLength: 2048
+                              minLength: 1
+                              nullable: true
+                            maxTimes:
+                              type: integer
+                              minimum: 1
+                              maximum: 10000
+                            pause:
+                              type: string
+                              maxLength: 32
+                              x-kubernetes-validations:
+                                - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
+                                  message: must be a duration like 90s, 1h30m or 7d
+                              nullable: true
+                          required:
+                            - body
+                            - maxTimes
+                          nullable: true
+                        finally:
+                          maxItems: 64
+                          type: array
+                          items:
+                            type: object
+                            x-kubernetes-preserve-unknown-fields: true
+                          nullable: true
                         chain:
                           maxItems: 10000
                           type: array
@@ -5382,6 +6290,26 @@ spec:
                               binary:
                                 type: boolean
                                 nullable: true
+                              wait:
+                                type: string
+                                maxLength: 253
+                                pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                              type:
+                                type: string
+                                enum:
+                                  - string
+                                  - integer
+                                  - number
+                                  - boolean
+                                  - array
+                                  - object
+                              enum:
+                                x-kubernetes-preserve-unknown-fields: true
+                              groups:
+                                x-kubernetes-preserve-unknown-fields: true
+                              verifiedOnly:
+                                type: boolean
+                                nullable: true
                               maxFailures:
                                 x-kubernetes-int-or-string: true
                                 pattern: ^(100|\d\d?(\.\d{1,3})?)%$
@@ -5400,6 +6328,11 @@ spec:
                                   type: object
                                   x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
+                              repeat:
+                                type: object
+                                x-kubernetes-preserve-unknown-fields: true
+                              finally:
+                                x-kubernetes-preserve-unknown-fields: true
                               chain:
                                 maxItems: 10000
                                 type: array
@@ -5445,6 +6378,10 @@ spec:
                                   - chord
                               - required:
                                   - map
+                              - required:
+                                  - repeat
+                              - required:
+                                  - wait
                           nullable: true
                         group:
                           maxItems: 250000
@@ -5545,6 +6482,26 @@ spec:
                               binary:
                                 type: boolean
                                 nullable: true
+                              wait:
+                                type: string
+                                maxLength: 253
+                                pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                              type:
+                                type: string
+                                enum:
+                                  - string
+                                  - integer
+                                  - number
+                                  - boolean
+                                  - array
+                                  - object
+                              enum:
+                                x-kubernetes-preserve-unknown-fields: true
+                              groups:
+                                x-kubernetes-preserve-unknown-fields: true
+                              verifiedOnly:
+                                type: boolean
+                                nullable: true
                               maxFailures:
                                 x-kubernetes-int-or-string: true
                                 pattern: ^(100|\d\d?(\.\d{1,3})?)%$
@@ -5563,6 +6520,11 @@ spec:
                                   type: object
                                   x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
+                              repeat:
+                                type: object
+                                x-kubernetes-preserve-unknown-fields: true
+                              finally:
+                                x-kubernetes-preserve-unknown-fields: true
                               chain:
                                 maxItems: 10000
                                 type: array
@@ -5608,6 +6570,10 @@ spec:
                                   - chord
                               - required:
                                   - map
+                              - required:
+                                  - repeat
+                              - required:
+                                  - wait
                           nullable: true
                         chord:
                           type: object
@@ -5711,6 +6677,26 @@ spec:
                                   binary:
                                     type: boolean
                                     nullable: true
+                                  wait:
+                                    type: string
+                                    maxLength: 253
+                                    pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                                  type:
+                                    type: string
+                                    enum:
+                                      - string
+                                      - integer
+                                      - number
+                                      - boolean
+                                      - array
+                                      - object
+                                  enum:
+                                    x-kubernetes-preserve-unknown-fields: true
+                                  groups:
+                                    x-kubernetes-preserve-unknown-fields: true
+                                  verifiedOnly:
+                                    type: boolean
+                                    nullable: true
                                   maxFailures:
                                     x-kubernetes-int-or-string: true
                                     pattern: ^(100|\d\d?(\.\d{1,3})?)%$
@@ -5729,6 +6715,11 @@ spec:
                                       type: object
                                       x-kubernetes-preserve-unknown-fields: true
                                     nullable: true
+                                  repeat:
+                                    type: object
+                                    x-kubernetes-preserve-unknown-fields: true
+                                  finally:
+                                    x-kubernetes-preserve-unknown-fields: true
                                   chain:
                                     maxItems: 10000
                                     type: array
@@ -5774,6 +6765,10 @@ spec:
                                       - chord
                                   - required:
                                       - map
+                                  - required:
+                                      - repeat
+                                  - required:
+                                      - wait
                             body:
                               type: object
                               properties:
@@ -5870,6 +6865,26 @@ spec:
                                 binary:
                                   type: boolean
                                   nullable: true
+                                wait:
+                                  type: string
+                                  maxLength: 253
+                                  pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                                type:
+                                  type: string
+                                  enum:
+                                    - string
+                                    - integer
+                                    - number
+                                    - boolean
+                                    - array
+                                    - object
+                                enum:
+                                  x-kubernetes-preserve-unknown-fields: true
+                                groups:
+                                  x-kubernetes-preserve-unknown-fields: true
+                                verifiedOnly:
+                                  type: boolean
+                                  nullable: true
                                 maxFailures:
                                   x-kubernetes-int-or-string: true
                                   pattern: ^(100|\d\d?(\.\d{1,3})?)%$
@@ -5888,6 +6903,11 @@ spec:
                                     type: object
                                     x-kubernetes-preserve-unknown-fields: true
                                   nullable: true
+                                repeat:
+                                  type: object
+                                  x-kubernetes-preserve-unknown-fields: true
+                                finally:
+                                  x-kubernetes-preserve-unknown-fields: true
                                 chain:
                                   maxItems: 10000
                                   type: array
@@ -5933,6 +6953,10 @@ spec:
                                     - chord
                                 - required:
                                     - map
+                                - required:
+                                    - repeat
+                                - required:
+                                    - wait
                             maxFailures:
                               x-kubernetes-int-or-string: true
                               pattern: ^(100|\d\d?(\.\d{1,3})?)%$
@@ -6211,6 +7235,26 @@ spec:
                                 binary:
                                   type: boolean
                                   nullable: true
+                                wait:
+                                  type: string
+                                  maxLength: 253
+                                  pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                                type:
+                                  type: string
+                                  enum:
+                                    - string
+                                    - integer
+                                    - number
+                                    - boolean
+                                    - array
+                                    - object
+                                enum:
+                                  x-kubernetes-preserve-unknown-fields: true
+                                groups:
+                                  x-kubernetes-preserve-unknown-fields: true
+                                verifiedOnly:
+                                  type: boolean
+                                  nullable: true
                                 maxFailures:
                                   x-kubernetes-int-or-string: true
                                   pattern: ^(100|\d\d?(\.\d{1,3})?)%$
@@ -6229,6 +7273,11 @@ spec:
                                     type: object
                                     x-kubernetes-preserve-unknown-fields: true
                                   nullable: true
+                                repeat:
+                                  type: object
+                                  x-kubernetes-preserve-unknown-fields: true
+                                finally:
+                                  x-kubernetes-preserve-unknown-fields: true
                                 chain:
                                   maxItems: 10000
                                   type: array
@@ -6274,11 +7323,15 @@ spec:
                                     - chord
                                 - required:
                                     - map
+                                - required:
+                                    - repeat
+                                - required:
+                                    - wait
                               nullable: true
                           nullable: true
                       x-kubernetes-validations:
-                        - rule: '(has(self.task) ? 1 : 0) + (has(self.chain) ? 1 : 0) + (has(self.group) ? 1 : 0) + (has(self.chord) ? 1 : 0) + (has(self.map) ? 1 : 0) == 1'
-                          message: give exactly one of task, chain, group, chord, map
+                        - rule: '(has(self.task) ? 1 : 0) + (has(self.chain) ? 1 : 0) + (has(self.group) ? 1 : 0) + (has(self.chord) ? 1 : 0) + (has(self.map) ? 1 : 0) + (has(self.repeat) ? 1 : 0) + (has(self.wait) ? 1 : 0) == 1'
+                          message: give exactly one of task, chain, group, chord, map, repeat, wait
                       description: The element that runs when all header elements have succeeded. It gets the list of their results, in header order. For its fields see kubectl explain workflow.spec.chain.
                     maxFailures:
                       description: How many header elements may fail. Write a count, or a percentage like 2%. Failed ones return null. If more fail, no further tasks are sent, running ones are stopped, and the chord fails with TooManyFailures. If unset, all run, and one failure fails the chord.
@@ -6399,7 +7452,7 @@ spec:
                             - Retry
                             - Fail
                       nullable: true
-                      description: Retries the task if it fails. See kubectl explain workflow.spec.retry.
+                      description: Retries the task if it fails. See kubectl explain workflow.spec.link.retry.
                     timeLimit:
                       type: string
                       maxLength: 32
@@ -6660,6 +7713,38 @@ spec:
                         binary:
                           type: boolean
                           nullable: true
+                        wait:
+                          type: string
+                          maxLength: 253
+                          pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                          nullable: true
+                        type:
+                          type: string
+                          enum:
+                            - string
+                            - integer
+                            - number
+                            - boolean
+                            - array
+                            - object
+                        enum:
+                          minItems: 1
+                          maxItems: 100
+                          type: array
+                          items:
+                            x-kubernetes-preserve-unknown-fields: true
+                          nullable: true
+                        groups:
+                          minItems: 1
+                          maxItems: 32
+                          type: array
+                          items:
+                            type: string
+                            maxLength: 253
+                          nullable: true
+                        verifiedOnly:
+                          type: boolean
+                          nullable: true
                         maxFailures:
                           x-kubernetes-int-or-string: true
                           pattern: ^(100|\d\d?(\.\d{1,3})?)%$
@@ -6894,6 +7979,39 @@ spec:
                               - required:
                                   - map
                           nullable: true
+                        repeat:
+                          type: object
+                          properties:
+                            body:
+                              type: object
+                              x-kubernetes-preserve-unknown-fields: true
+                            until:
+                              type: string
+                              maxLength: 2048
+                              minLength: 1
+                              nullable: true
+                            maxTimes:
+                              type: integer
+                              minimum: 1
+                              maximum: 10000
+                            pause:
+                              type: string
+                              maxLength: 32
+                              x-kubernetes-validations:
+                                - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
+                                  message: must be a duration like 90s, 1h30m or 7d
+                              nullable: true
+                          required:
+                            - body
+                            - maxTimes
+                          nullable: true
+                        finally:
+                          maxItems: 64
+                          type: array
+                          items:
+                            type: object
+                            x-kubernetes-preserve-unknown-fields: true
+                          nullable: true
                         chain:
                           maxItems: 10000
                           type: array
@@ -6993,6 +8111,26 @@ spec:
                               binary:
                                 type: boolean
                                 nullable: true
+                              wait:
+                                type: string
+                                maxLength: 253
+                                pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                              type:
+                                type: string
+                                enum:
+                                  - string
+                                  - integer
+                                  - number
+                                  - boolean
+                                  - array
+                                  - object
+                              enum:
+                                x-kubernetes-preserve-unknown-fields: true
+                              groups:
+                                x-kubernetes-preserve-unknown-fields: true
+                              verifiedOnly:
+                                type: boolean
+                                nullable: true
                               maxFailures:
                                 x-kubernetes-int-or-string: true
                                 pattern: ^(100|\d\d?(\.\d{1,3})?)%$
@@ -7011,6 +8149,11 @@ spec:
                                   type: object
                                   x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
+                              repeat:
+                                type: object
+                                x-kubernetes-preserve-unknown-fields: true
+                              finally:
+                                x-kubernetes-preserve-unknown-fields: true
                               chain:
                                 maxItems: 10000
                                 type: array
@@ -7056,6 +8199,10 @@ spec:
                                   - chord
                               - required:
                                   - map
+                              - required:
+                                  - repeat
+                              - required:
+                                  - wait
                           nullable: true
                         group:
                           maxItems: 250000
@@ -7156,6 +8303,26 @@ spec:
                               binary:
                                 type: boolean
                                 nullable: true
+                              wait:
+                                type: string
+                                maxLength: 253
+                                pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                              type:
+                                type: string
+                                enum:
+                                  - string
+                                  - integer
+                                  - number
+                                  - boolean
+                                  - array
+                                  - object
+                              enum:
+                                x-kubernetes-preserve-unknown-fields: true
+                              groups:
+                                x-kubernetes-preserve-unknown-fields: true
+                              verifiedOnly:
+                                type: boolean
+                                nullable: true
                               maxFailures:
                                 x-kubernetes-int-or-string: true
                                 pattern: ^(100|\d\d?(\.\d{1,3})?)%$
@@ -7174,6 +8341,11 @@ spec:
                                   type: object
                                   x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
+                              repeat:
+                                type: object
+                                x-kubernetes-preserve-unknown-fields: true
+                              finally:
+                                x-kubernetes-preserve-unknown-fields: true
                               chain:
                                 maxItems: 10000
                                 type: array
@@ -7219,6 +8391,10 @@ spec:
                                   - chord
                               - required:
                                   - map
+                              - required:
+                                  - repeat
+                              - required:
+                                  - wait
                           nullable: true
                         chord:
                           type: object
@@ -7322,6 +8498,26 @@ spec:
                                   binary:
                                     type: boolean
                                     nullable: true
+                                  wait:
+                                    type: string
+                                    maxLength: 253
+                                    pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                                  type:
+                                    type: string
+                                    enum:
+                                      - string
+                                      - integer
+                                      - number
+                                      - boolean
+                                      - array
+                                      - object
+                                  enum:
+                                    x-kubernetes-preserve-unknown-fields: true
+                                  groups:
+                                    x-kubernetes-preserve-unknown-fields: true
+                                  verifiedOnly:
+                                    type: boolean
+                                    nullable: true
                                   maxFailures:
                                     x-kubernetes-int-or-string: true
                                     pattern: ^(100|\d\d?(\.\d{1,3})?)%$
@@ -7340,6 +8536,11 @@ spec:
                                       type: object
                                       x-kubernetes-preserve-unknown-fields: true
                                     nullable: true
+                                  repeat:
+                                    type: object
+                                    x-kubernetes-preserve-unknown-fields: true
+                                  finally:
+                                    x-kubernetes-preserve-unknown-fields: true
                                   chain:
                                     maxItems: 10000
                                     type: array
@@ -7385,6 +8586,10 @@ spec:
                                       - chord
                                   - required:
                                       - map
+                                  - required:
+                                      - repeat
+                                  - required:
+                                      - wait
                             body:
                               type: object
                               properties:
@@ -7481,6 +8686,26 @@ spec:
                                 binary:
                                   type: boolean
                                   nullable: true
+                                wait:
+                                  type: string
+                                  maxLength: 253
+                                  pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                                type:
+                                  type: string
+                                  enum:
+                                    - string
+                                    - integer
+                                    - number
+                                    - boolean
+                                    - array
+                                    - object
+                                enum:
+                                  x-kubernetes-preserve-unknown-fields: true
+                                groups:
+                                  x-kubernetes-preserve-unknown-fields: true
+                                verifiedOnly:
+                                  type: boolean
+                                  nullable: true
                                 maxFailures:
                                   x-kubernetes-int-or-string: true
                                   pattern: ^(100|\d\d?(\.\d{1,3})?)%$
@@ -7499,6 +8724,11 @@ spec:
                                     type: object
                                     x-kubernetes-preserve-unknown-fields: true
                                   nullable: true
+                                repeat:
+                                  type: object
+                                  x-kubernetes-preserve-unknown-fields: true
+                                finally:
+                                  x-kubernetes-preserve-unknown-fields: true
                                 chain:
                                   maxItems: 10000
                                   type: array
@@ -7544,6 +8774,10 @@ spec:
                                     - chord
                                 - required:
                                     - map
+                                - required:
+                                    - repeat
+                                - required:
+                                    - wait
                             maxFailures:
                               x-kubernetes-int-or-string: true
                               pattern: ^(100|\d\d?(\.\d{1,3})?)%$
@@ -7558,8 +8792,8 @@ spec:
                           nullable: true
                           description: Runs a task or an element for every item of a list. See kubectl explain workflow.spec.map.
                       x-kubernetes-validations:
-                        - rule: '(has(self.task) ? 1 : 0) + (has(self.chain) ? 1 : 0) + (has(self.group) ? 1 : 0) + (has(self.chord) ? 1 : 0) + (has(self.map) ? 1 : 0) == 1'
-                          message: give exactly one of task, chain, group, chord, map
+                        - rule: '(has(self.task) ? 1 : 0) + (has(self.chain) ? 1 : 0) + (has(self.group) ? 1 : 0) + (has(self.chord) ? 1 : 0) + (has(self.map) ? 1 : 0) + (has(self.repeat) ? 1 : 0) + (has(self.wait) ? 1 : 0) == 1'
+                          message: give exactly one of task, chain, group, chord, map, repeat, wait
                       nullable: true
                       description: An element to run for every item, such as a chain or another map. It gets the item as its input. Set either this or map.task. For its fields see kubectl explain workflow.spec.chain.
                   x-kubernetes-validations:
@@ -7570,137 +8804,6 @@ spec:
                     - rule: '!(has(self.countdown) && has(self.eta))'
                       message: give either countdown or eta
                   nullable: true
-                finally:
-                  maxItems: 64
-                  type: array
-                  items:
-                    type: object
-                    properties:
-                      task:
-                        type: string
-                        maxLength: 255
-                        x-kubernetes-validations:
-                          - rule: self.matches(r"^[^\s*?[\]]+( +[^\s*?[\]]+)*$")
-                            message: must be a task name without * ? [ ] or leading or trailing spaces
-                      args:
-                        maxItems: 1000
-                        type: array
-                        items:
-                          x-kubernetes-preserve-unknown-fields: true
-                        nullable: true
-                      kwargs:
-                        type: object
-                        x-kubernetes-preserve-unknown-fields: true
-                        nullable: true
-                      immutable:
-                        type: boolean
-                        nullable: true
-                      queue:
-                        type: string
-                        maxLength: 253
-                        pattern: ^[a-z0-9]+((-+|\.)[a-z0-9]+)*$
-                        nullable: true
-                      priority:
-                        type: integer
-                        minimum: 0
-                        maximum: 9
-                        nullable: true
-                      countdown:
-                        type: string
-                        maxLength: 32
-                        x-kubernetes-validations:
-                          - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
-                            message: must be a duration like 90s, 1h30m or 7d
-                        nullable: true
-                      eta:
-                        type: string
-                        maxLength: 64
-                        x-kubernetes-validations:
-                          - rule: self.matches(r"^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d)$")
-                            message: must be a timestamp like 2027-01-31T08:00:00Z or 2027-01-31T09:00:00+01:00
-                        nullable: true
-                      expires:
-                        type: string
-                        maxLength: 64
-                        x-kubernetes-validations:
-                          - rule: self.matches(r"^((\d{1,9}(\.\d{1,9})?(ms|[smhd]))+|\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d))$")
-                            message: must be a duration or a timestamp, like 90s, 1h30m or 2027-01-31T08:00:00Z
-                        nullable: true
-                      retry:
-                        type: object
-                        properties:
-                          maxRetries:
-                            type: integer
-                            minimum: 0
-                            maximum: 1000
-                            nullable: true
-                          backoff:
-                            type: string
-                            maxLength: 32
-                            x-kubernetes-validations:
-                              - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
-                                message: must be a duration like 90s, 1h30m or 7d
-                            nullable: true
-                          maxBackoff:
-                            type: string
-                            maxLength: 32
-                            x-kubernetes-validations:
-                              - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
-                                message: must be a duration like 90s, 1h30m or 7d
-                            nullable: true
-                          jitter:
-                            type: boolean
-                            nullable: true
-                          for:
-                            minItems: 1
-                            maxItems: 64
-                            type: array
-                            items:
-                              type: string
-                              maxLength: 255
-                              pattern: ^[A-Za-z_][A-Za-z0-9_.]*$
-                            nullable: true
-                          when:
-                            type: string
-                            maxLength: 2048
-                            minLength: 1
-                            nullable: true
-                          escalateTo:
-                            type: string
-                            maxLength: 253
-                            pattern: ^[a-z0-9]+((-+|\.)[a-z0-9]+)*$
-                            nullable: true
-                          onLost:
-                            type: string
-                            enum:
-                              - Retry
-                              - Fail
-                        nullable: true
-                      timeLimit:
-                        type: string
-                        maxLength: 32
-                        x-kubernetes-validations:
-                          - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
-                            message: must be a duration like 90s, 1h30m or 7d
-                        nullable: true
-                      softTimeLimit:
-                        type: string
-                        maxLength: 32
-                        x-kubernetes-validations:
-                          - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
-                            message: must be a duration like 90s, 1h30m or 7d
-                        nullable: true
-                      waitLimit:
-                        type: string
-                        maxLength: 32
-                        x-kubernetes-validations:
-                          - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
-                            message: must be a duration like 90s, 1h30m or 7d
-                        nullable: true
-                    required:
-                      - task
-                  nullable: true
-                  description: Tasks that run once at the very end, whatever the outcome. Each gets that outcome as its first argument, {state, reason, failed}, unless `immutable` is true. For its fields see kubectl explain workflow.spec.link.
                 defaultQueue:
                   description: The TaskQueue for tasks that name no queue and match no route. It must be in this namespace. If unset, the TaskQueue named `default` is used.
                   type: string
@@ -7802,14 +8905,14 @@ spec:
                   required:
                     - name
                   nullable: true
-              description: 'The work to run: exactly one of task, chain, group, chord and map, or a template, and the fields for the whole run. Only suspend, cancel, retryFailed, retryItems, deadline and ttlAfterFinished can be changed once the Workflow exists. The API server checks two levels of nested elements. The operator checks deeper levels and reports mistakes in the condition Succeeded.'
+              description: 'The work to run: exactly one of task, chain, group, chord, map, repeat and wait, or a template, and the fields for the whole run. Only suspend, cancel, retryFailed, retryItems, deadline and ttlAfterFinished can be changed once the Workflow exists. The API server checks two levels of nested elements. The operator checks deeper levels and reports mistakes in the condition Succeeded.'
               x-kubernetes-validations:
-                - rule: '(has(self.template) && !has(self.template.resolved)) || (has(self.task) ? 1 : 0) + (has(self.chain) ? 1 : 0) + (has(self.group) ? 1 : 0) + (has(self.chord) ? 1 : 0) + (has(self.map) ? 1 : 0) == 1'
-                  message: give exactly one of task, chain, group, chord, map, or a template
-                - rule: '!(has(self.template) && !has(self.template.resolved)) || !(has(self.task) || has(self.chain) || has(self.group) || has(self.chord) || has(self.map))'
+                - rule: '(has(self.template) && !has(self.template.resolved)) || (has(self.task) ? 1 : 0) + (has(self.chain) ? 1 : 0) + (has(self.group) ? 1 : 0) + (has(self.chord) ? 1 : 0) + (has(self.map) ? 1 : 0) + (has(self.repeat) ? 1 : 0) + (has(self.wait) ? 1 : 0) == 1'
+                  message: give exactly one of task, chain, group, chord, map, repeat, wait, or a template
+                - rule: '!(has(self.template) && !has(self.template.resolved)) || !(has(self.task) || has(self.chain) || has(self.group) || has(self.chord) || has(self.map) || has(self.repeat) || has(self.wait))'
                   message: give either a template or an element
-                - rule: has(self.task) || !(has(self.kwargs) || has(self.immutable) || has(self.queue) || has(self.priority) || has(self.countdown) || has(self.eta) || has(self.expires) || has(self.retry) || has(self.timeLimit) || has(self.softTimeLimit) || has(self.waitLimit) || has(self.cache) || has(self.stream) || has(self.binary))
-                  message: args, kwargs, queue, retry and the other task fields are valid only on a task; set them on the nested tasks
+                - rule: has(self.task) || !(has(self.kwargs) || has(self.immutable) || has(self.queue) || has(self.priority) || has(self.countdown) || has(self.eta) || has(self.expires) || has(self.timeLimit) || has(self.softTimeLimit) || has(self.cache) || has(self.stream) || has(self.binary))
+                  message: args, kwargs, queue and the other task fields are valid only on a task; set them on the nested tasks
                 - rule: '!(has(self.countdown) && has(self.eta))'
                   message: give either countdown or eta
                 - rule: '(has(self.retryFailed) ? self.retryFailed : 0) >= (has(oldSelf.retryFailed) ? oldSelf.retryFailed : 0)'
@@ -8168,6 +9271,22 @@ spec:
                         description: The task's name. Absent if the element is not a task.
                         type: string
                         maxLength: 255
+                      signal:
+                        description: 'For a wait: the name of its signal. Its state is WaitingForSignal while it is due.'
+                        type: string
+                        maxLength: 253
+                      pass:
+                        description: 'For a repeat or a retried element: its latest pass, from 1. The steps in it show that pass.'
+                        type: integer
+                        minimum: 0
+                        maximum: 2147483647
+                        format: int64
+                      maxPasses:
+                        description: 'For a repeat or a retried element: how many passes it may have.'
+                        type: integer
+                        minimum: 0
+                        maximum: 2147483647
+                        format: int64
                       state:
                         type: string
                         maxLength: 64
@@ -8320,6 +9439,12 @@ spec:
                         minimum: 0
                         maximum: 2147483647
                         format: int64
+                      pass:
+                        description: 'Inside a repeat or a retried element: the pass of the innermost one, from 1.'
+                        type: integer
+                        minimum: 0
+                        maximum: 2147483647
+                        format: int64
                       itemPath:
                         description: 'Inside a map within a map: the index of the item in each of these maps, the outermost first.'
                         maxItems: 16
@@ -8409,6 +9534,117 @@ spec:
                       - path
                       - task
                       - taskId
+                waitingFor:
+                  description: The wait steps that are due. A long list is truncated.
+                  maxItems: 32
+                  type: array
+                  items:
+                    type: object
+                    properties:
+                      signal:
+                        type: string
+                        maxLength: 253
+                        description: The name of the signal.
+                      step:
+                        type: integer
+                        minimum: 0
+                        maximum: 2147483647
+                        description: The step's number, as in status.steps[].id.
+                        format: int64
+                      path:
+                        type: string
+                        maxLength: 512
+                        description: The path of the element in spec.
+                      since:
+                        type: string
+                        maxLength: 64
+                        format: date-time
+                        description: When the step began to wait.
+                      expiresAt:
+                        description: When its waitLimit ends.
+                        type: string
+                        maxLength: 64
+                        format: date-time
+                      type:
+                        description: The type that the value must have.
+                        type: string
+                        maxLength: 16
+                      item:
+                        description: 'Inside maps: the index of the item in each, the outermost first.'
+                        maxItems: 16
+                        type: array
+                        items:
+                          type: integer
+                          minimum: 0
+                          maximum: 2147483647
+                          format: int64
+                      pass:
+                        description: 'Inside a repeat or a retried element: the pass of the innermost one, from 1.'
+                        type: integer
+                        minimum: 0
+                        maximum: 2147483647
+                        format: int64
+                    required:
+                      - signal
+                      - step
+                      - path
+                      - since
+                signals:
+                  description: The latest 32 signals that the run accepted, oldest first, without their values.
+                  maxItems: 32
+                  type: array
+                  items:
+                    type: object
+                    properties:
+                      signal:
+                        type: string
+                        maxLength: 253
+                        description: The name of the signal.
+                      sender:
+                        type: string
+                        maxLength: 253
+                        description: Who sent it.
+                      verified:
+                        type: boolean
+                        description: Whether Kubernetes authenticated the sender. False for a signal through the broker.
+                      at:
+                        type: string
+                        maxLength: 64
+                        format: date-time
+                        description: When it was accepted.
+                      note:
+                        description: The sender's note.
+                        type: string
+                        maxLength: 1024
+                      rejected:
+                        description: True if the sender made the step fail.
+                        type: boolean
+                      item:
+                        description: 'Inside maps: the index of the item in each, the outermost first.'
+                        maxItems: 16
+                        type: array
+                        items:
+                          type: integer
+                          minimum: 0
+                          maximum: 2147483647
+                          format: int64
+                      pass:
+                        description: 'Inside a repeat or a retried element: the pass of the innermost one, from 1.'
+                        type: integer
+                        minimum: 0
+                        maximum: 2147483647
+                        format: int64
+                      round:
+                        description: The value of status.round at that time. Absent if 0.
+                        type: integer
+                        minimum: 0
+                        maximum: 2147483647
+                        format: int64
+                    required:
+                      - signal
+                      - sender
+                      - verified
+                      - at
                 lost:
                   description: The work that was repeated because Redis lost data. Absent if no data was lost.
                   type: object

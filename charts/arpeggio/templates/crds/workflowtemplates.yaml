@@ -148,7 +148,7 @@ spec:
                   description: The latest time the task may start. Write a timestamp, or a duration that counts from when the task becomes due. If no worker has started the task by then, it fails with Expired.
                   x-kubernetes-preserve-unknown-fields: true
                 retry:
-                  description: Retries the task if it fails. If unset, the task runs again only if it was lost with its worker.
+                  description: Runs the task or element again if it fails. An element starts again from its first step, with the same input. If unset, a task runs again only if it was lost with its worker.
                   type: object
                   properties:
                     maxRetries:
@@ -218,6 +218,43 @@ spec:
                   nullable: true
                 binary:
                   description: If true, the result may hold bytes and arrays. They are stored as raw bytes, not JSON, so NumPy and typed arrays keep their types in the next task. The connection Secret must name a store in its key `values`.
+                  type: boolean
+                  nullable: true
+                wait:
+                  description: The name of a signal to wait for. The value of the signal is the result of this element. After `waitLimit`, it fails with WaitLimitExceeded.
+                  type: string
+                  maxLength: 253
+                  pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                  nullable: true
+                type:
+                  description: 'With wait: the type of the value. If unset, any JSON is accepted, including null.'
+                  type: string
+                  enum:
+                    - string
+                    - integer
+                    - number
+                    - boolean
+                    - array
+                    - object
+                enum:
+                  description: 'With wait: the allowed values. Needs `type`.'
+                  minItems: 1
+                  maxItems: 100
+                  type: array
+                  items:
+                    x-kubernetes-preserve-unknown-fields: true
+                  nullable: true
+                groups:
+                  description: 'With wait: who may signal. The sender must be verified, and in one of these Kubernetes groups.'
+                  minItems: 1
+                  maxItems: 32
+                  type: array
+                  items:
+                    type: string
+                    maxLength: 253
+                  nullable: true
+                verifiedOnly:
+                  description: 'With wait: refuse unverified senders. A signal that comes through the broker is unverified.'
                   type: boolean
                   nullable: true
                 maxFailures:
@@ -292,7 +329,7 @@ spec:
                               - Retry
                               - Fail
                         nullable: true
-                        description: Retries the task if it fails. See kubectl explain workflowtemplate.spec.retry.
+                        description: Retries the task if it fails. If unset, the task runs again only if it was lost with its worker. For its fields see kubectl explain workflowtemplate.spec.retry.
                       timeLimit:
                         x-kubernetes-preserve-unknown-fields: true
                         description: Celery's time_limit. See kubectl explain workflowtemplate.spec.timeLimit.
@@ -467,6 +504,99 @@ spec:
                           - map
                   nullable: true
                   description: Errbacks, as Celery link_error. These tasks get (request, exc, traceback) when this element has failed. For its fields see kubectl explain workflowtemplate.spec.link.
+                repeat:
+                  description: Runs an element again until a condition is true. It returns the result of the last pass.
+                  type: object
+                  properties:
+                    body:
+                      type: object
+                      description: The element to repeat. Each pass gets the result of the one before, and the first gets the input.
+                      x-kubernetes-preserve-unknown-fields: true
+                    until:
+                      description: A condition in CEL that ends the loop. It is evaluated after each pass, with the result of that pass as `result`. If unset, the body runs maxTimes times.
+                      type: string
+                      maxLength: 2048
+                      minLength: 1
+                      nullable: true
+                    maxTimes:
+                      description: The maximum number of passes. If `until` is false after the last one, the element fails with TooManyRepeats.
+                      x-kubernetes-preserve-unknown-fields: true
+                    pause:
+                      description: The wait between two passes. The default is none.
+                      x-kubernetes-preserve-unknown-fields: true
+                  required:
+                    - body
+                    - maxTimes
+                  nullable: true
+                finally:
+                  maxItems: 64
+                  type: array
+                  items:
+                    type: object
+                    properties:
+                      task:
+                        type: string
+                        maxLength: 255
+                        x-kubernetes-validations:
+                          - rule: self.matches(r"^[^\s*?[\]]+( +[^\s*?[\]]+)*$")
+                            message: must be a task name without * ? [ ] or leading or trailing spaces
+                      args:
+                        x-kubernetes-preserve-unknown-fields: true
+                      kwargs:
+                        x-kubernetes-preserve-unknown-fields: true
+                      immutable:
+                        type: boolean
+                        nullable: true
+                      queue:
+                        x-kubernetes-preserve-unknown-fields: true
+                      priority:
+                        x-kubernetes-preserve-unknown-fields: true
+                      countdown:
+                        x-kubernetes-preserve-unknown-fields: true
+                      eta:
+                        x-kubernetes-preserve-unknown-fields: true
+                      expires:
+                        x-kubernetes-preserve-unknown-fields: true
+                      retry:
+                        type: object
+                        properties:
+                          maxRetries:
+                            x-kubernetes-preserve-unknown-fields: true
+                          backoff:
+                            x-kubernetes-preserve-unknown-fields: true
+                          maxBackoff:
+                            x-kubernetes-preserve-unknown-fields: true
+                          jitter:
+                            x-kubernetes-preserve-unknown-fields: true
+                          for:
+                            minItems: 1
+                            maxItems: 64
+                            type: array
+                            items:
+                              type: string
+                              maxLength: 255
+                              pattern: ^[A-Za-z_][A-Za-z0-9_.]*$
+                            nullable: true
+                          when:
+                            x-kubernetes-preserve-unknown-fields: true
+                          escalateTo:
+                            x-kubernetes-preserve-unknown-fields: true
+                          onLost:
+                            type: string
+                            enum:
+                              - Retry
+                              - Fail
+                        nullable: true
+                      timeLimit:
+                        x-kubernetes-preserve-unknown-fields: true
+                      softTimeLimit:
+                        x-kubernetes-preserve-unknown-fields: true
+                      waitLimit:
+                        x-kubernetes-preserve-unknown-fields: true
+                    required:
+                      - task
+                  nullable: true
+                  description: Tasks that run once at the very end, whatever the outcome. Each gets that outcome as its first argument, {state, reason, failed}, unless `immutable` is true. For its fields see kubectl explain workflowtemplate.spec.link.
                 chain:
                   description: 'Elements that run one after the other. Each gets the result of the one before, and the chain returns the last result. A group followed by another element is a chord: that element gets the list of results. A failure skips the rest.'
                   maxItems: 10000
@@ -562,7 +692,7 @@ spec:
                               - Retry
                               - Fail
                         nullable: true
-                        description: Retries the task if it fails. See kubectl explain workflowtemplate.spec.retry.
+                        description: Runs the task or element again if it fails. See kubectl explain workflowtemplate.spec.retry.
                       timeLimit:
                         x-kubernetes-preserve-unknown-fields: true
                         description: Celery's time_limit. See kubectl explain workflowtemplate.spec.timeLimit.
@@ -594,6 +724,43 @@ spec:
                         type: boolean
                         nullable: true
                         description: If true, the result may hold bytes and arrays. See kubectl explain workflowtemplate.spec.binary.
+                      wait:
+                        type: string
+                        maxLength: 253
+                        pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                        nullable: true
+                        description: The name of a signal to wait for. See kubectl explain workflowtemplate.spec.wait.
+                      type:
+                        type: string
+                        enum:
+                          - string
+                          - integer
+                          - number
+                          - boolean
+                          - array
+                          - object
+                        description: 'With wait: the type of the value. See kubectl explain workflowtemplate.spec.type.'
+                      enum:
+                        minItems: 1
+                        maxItems: 100
+                        type: array
+                        items:
+                          x-kubernetes-preserve-unknown-fields: true
+                        nullable: true
+                        description: 'With wait: the allowed values. See kubectl explain workflowtemplate.spec.enum.'
+                      groups:
+                        minItems: 1
+                        maxItems: 32
+                        type: array
+                        items:
+                          type: string
+                          maxLength: 253
+                        nullable: true
+                        description: 'With wait: who may signal. See kubectl explain workflowtemplate.spec.groups.'
+                      verifiedOnly:
+                        type: boolean
+                        nullable: true
+                        description: 'With wait: refuse unverified senders. See kubectl explain workflowtemplate.spec.verifiedOnly.'
                       maxFailures:
                         x-kubernetes-preserve-unknown-fields: true
                         description: How many group elements may fail. See kubectl explain workflowtemplate.spec.maxFailures.
@@ -765,6 +932,34 @@ spec:
                                 - map
                         nullable: true
                         description: Errbacks, as Celery link_error. See kubectl explain workflowtemplate.spec.linkError.
+                      repeat:
+                        type: object
+                        properties:
+                          body:
+                            type: object
+                            x-kubernetes-preserve-unknown-fields: true
+                          until:
+                            type: string
+                            maxLength: 2048
+                            minLength: 1
+                            nullable: true
+                          maxTimes:
+                            x-kubernetes-preserve-unknown-fields: true
+                          pause:
+                            x-kubernetes-preserve-unknown-fields: true
+                        required:
+                          - body
+                          - maxTimes
+                        nullable: true
+                        description: Runs an element again until a condition is true. See kubectl explain workflowtemplate.spec.repeat.
+                      finally:
+                        description: Tasks that run after each attempt of this element. They run whatever the outcome, also after a cancel. The steps after the element wait for them.
+                        maxItems: 64
+                        type: array
+                        items:
+                          type: object
+                          x-kubernetes-preserve-unknown-fields: true
+                        nullable: true
                       chain:
                         maxItems: 10000
                         type: array
@@ -831,6 +1026,26 @@ spec:
                             binary:
                               type: boolean
                               nullable: true
+                            wait:
+                              type: string
+                              maxLength: 253
+                              pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                            type:
+                              type: string
+                              enum:
+                                - string
+                                - integer
+                                - number
+                                - boolean
+                                - array
+                                - object
+                            enum:
+                              x-kubernetes-preserve-unknown-fields: true
+                            groups:
+                              x-kubernetes-preserve-unknown-fields: true
+                            verifiedOnly:
+                              type: boolean
+                              nullable: true
                             maxFailures:
                               x-kubernetes-preserve-unknown-fields: true
                             link:
@@ -847,6 +1062,11 @@ spec:
                                 type: object
                                 x-kubernetes-preserve-unknown-fields: true
                               nullable: true
+                            repeat:
+                              type: object
+                              x-kubernetes-preserve-unknown-fields: true
+                            finally:
+                              x-kubernetes-preserve-unknown-fields: true
                             chain:
                               maxItems: 10000
                               type: array
@@ -890,6 +1110,10 @@ spec:
                                 - chord
                             - required:
                                 - map
+                            - required:
+                                - repeat
+                            - required:
+                                - wait
                         nullable: true
                         description: Elements that run one after the other. See kubectl explain workflowtemplate.spec.chain.
                       group:
@@ -959,6 +1183,26 @@ spec:
                             binary:
                               type: boolean
                               nullable: true
+                            wait:
+                              type: string
+                              maxLength: 253
+                              pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                            type:
+                              type: string
+                              enum:
+                                - string
+                                - integer
+                                - number
+                                - boolean
+                                - array
+                                - object
+                            enum:
+                              x-kubernetes-preserve-unknown-fields: true
+                            groups:
+                              x-kubernetes-preserve-unknown-fields: true
+                            verifiedOnly:
+                              type: boolean
+                              nullable: true
                             maxFailures:
                               x-kubernetes-preserve-unknown-fields: true
                             link:
@@ -975,6 +1219,11 @@ spec:
                                 type: object
                                 x-kubernetes-preserve-unknown-fields: true
                               nullable: true
+                            repeat:
+                              type: object
+                              x-kubernetes-preserve-unknown-fields: true
+                            finally:
+                              x-kubernetes-preserve-unknown-fields: true
                             chain:
                               maxItems: 10000
                               type: array
@@ -1018,6 +1267,10 @@ spec:
                                 - chord
                             - required:
                                 - map
+                            - required:
+                                - repeat
+                            - required:
+                                - wait
                         nullable: true
                         description: Elements that run in parallel. See kubectl explain workflowtemplate.spec.group.
                       chord:
@@ -1089,6 +1342,26 @@ spec:
                                 binary:
                                   type: boolean
                                   nullable: true
+                                wait:
+                                  type: string
+                                  maxLength: 253
+                                  pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                                type:
+                                  type: string
+                                  enum:
+                                    - string
+                                    - integer
+                                    - number
+                                    - boolean
+                                    - array
+                                    - object
+                                enum:
+                                  x-kubernetes-preserve-unknown-fields: true
+                                groups:
+                                  x-kubernetes-preserve-unknown-fields: true
+                                verifiedOnly:
+                                  type: boolean
+                                  nullable: true
                                 maxFailures:
                                   x-kubernetes-preserve-unknown-fields: true
                                 link:
@@ -1105,6 +1378,11 @@ spec:
                                     type: object
                                     x-kubernetes-preserve-unknown-fields: true
                                   nullable: true
+                                repeat:
+                                  type: object
+                                  x-kubernetes-preserve-unknown-fields: true
+                                finally:
+                                  x-kubernetes-preserve-unknown-fields: true
                                 chain:
                                   maxItems: 10000
                                   type: array
@@ -1148,6 +1426,10 @@ spec:
                                     - chord
                                 - required:
                                     - map
+                                - required:
+                                    - repeat
+                                - required:
+                                    - wait
                           body:
                             type: object
                             properties:
@@ -1211,6 +1493,26 @@ spec:
                               binary:
                                 type: boolean
                                 nullable: true
+                              wait:
+                                type: string
+                                maxLength: 253
+                                pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                              type:
+                                type: string
+                                enum:
+                                  - string
+                                  - integer
+                                  - number
+                                  - boolean
+                                  - array
+                                  - object
+                              enum:
+                                x-kubernetes-preserve-unknown-fields: true
+                              groups:
+                                x-kubernetes-preserve-unknown-fields: true
+                              verifiedOnly:
+                                type: boolean
+                                nullable: true
                               maxFailures:
                                 x-kubernetes-preserve-unknown-fields: true
                               link:
@@ -1227,6 +1529,11 @@ spec:
                                   type: object
                                   x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
+                              repeat:
+                                type: object
+                                x-kubernetes-preserve-unknown-fields: true
+                              finally:
+                                x-kubernetes-preserve-unknown-fields: true
                               chain:
                                 maxItems: 10000
                                 type: array
@@ -1270,6 +1577,10 @@ spec:
                                   - chord
                               - required:
                                   - map
+                              - required:
+                                  - repeat
+                              - required:
+                                  - wait
                           maxFailures:
                             x-kubernetes-preserve-unknown-fields: true
                             description: How many header elements may fail. See kubectl explain workflowtemplate.spec.chord.maxFailures.
@@ -1439,6 +1750,26 @@ spec:
                               binary:
                                 type: boolean
                                 nullable: true
+                              wait:
+                                type: string
+                                maxLength: 253
+                                pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                              type:
+                                type: string
+                                enum:
+                                  - string
+                                  - integer
+                                  - number
+                                  - boolean
+                                  - array
+                                  - object
+                              enum:
+                                x-kubernetes-preserve-unknown-fields: true
+                              groups:
+                                x-kubernetes-preserve-unknown-fields: true
+                              verifiedOnly:
+                                type: boolean
+                                nullable: true
                               maxFailures:
                                 x-kubernetes-preserve-unknown-fields: true
                               link:
@@ -1455,6 +1786,11 @@ spec:
                                   type: object
                                   x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
+                              repeat:
+                                type: object
+                                x-kubernetes-preserve-unknown-fields: true
+                              finally:
+                                x-kubernetes-preserve-unknown-fields: true
                               chain:
                                 maxItems: 10000
                                 type: array
@@ -1498,13 +1834,17 @@ spec:
                                   - chord
                               - required:
                                   - map
+                              - required:
+                                  - repeat
+                              - required:
+                                  - wait
                             nullable: true
                         nullable: true
                         description: Runs a task or an element for every item of a list. See kubectl explain workflowtemplate.spec.map.
-                    description: 'An element: exactly one of task, chain, group, chord and map. Elements can be nested.'
+                    description: 'An element: exactly one of task, chain, group, chord, map, repeat and wait. Elements can be nested.'
                     x-kubernetes-validations:
-                      - rule: '(has(self.task) ? 1 : 0) + (has(self.chain) ? 1 : 0) + (has(self.group) ? 1 : 0) + (has(self.chord) ? 1 : 0) + (has(self.map) ? 1 : 0) == 1'
-                        message: give exactly one of task, chain, group, chord, map
+                      - rule: '(has(self.task) ? 1 : 0) + (has(self.chain) ? 1 : 0) + (has(self.group) ? 1 : 0) + (has(self.chord) ? 1 : 0) + (has(self.map) ? 1 : 0) + (has(self.repeat) ? 1 : 0) + (has(self.wait) ? 1 : 0) == 1'
+                        message: give exactly one of task, chain, group, chord, map, repeat, wait
                   nullable: true
                 group:
                   description: Elements that run in parallel. Each gets the same input, unless it waits for others with dependsOn. The group returns the list of their results, in the order written here. An empty group returns an empty list.
@@ -1596,7 +1936,7 @@ spec:
                               - Retry
                               - Fail
                         nullable: true
-                        description: Retries the task if it fails. See kubectl explain workflowtemplate.spec.retry.
+                        description: Runs the task or element again if it fails. See kubectl explain workflowtemplate.spec.retry.
                       timeLimit:
                         x-kubernetes-preserve-unknown-fields: true
                         description: Celery's time_limit. See kubectl explain workflowtemplate.spec.timeLimit.
@@ -1628,6 +1968,42 @@ spec:
                         type: boolean
                         nullable: true
                         description: If true, the result may hold bytes and arrays. See kubectl explain workflowtemplate.spec.binary.
+                      wait:
+                        type: string
+                        maxLength: 253
+                        pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                        description: The name of a signal to wait for. See kubectl explain workflowtemplate.spec.wait.
+                      type:
+                        type: string
+                        enum:
+                          - string
+                          - integer
+                          - number
+                          - boolean
+                          - array
+                          - object
+                        description: 'With wait: the type of the value. See kubectl explain workflowtemplate.spec.type.'
+                      enum:
+                        minItems: 1
+                        maxItems: 100
+                        type: array
+                        items:
+                          x-kubernetes-preserve-unknown-fields: true
+                        nullable: true
+                        description: 'With wait: the allowed values. See kubectl explain workflowtemplate.spec.enum.'
+                      groups:
+                        minItems: 1
+                        maxItems: 32
+                        type: array
+                        items:
+                          type: string
+                          maxLength: 253
+                        nullable: true
+                        description: 'With wait: who may signal. See kubectl explain workflowtemplate.spec.groups.'
+                      verifiedOnly:
+                        type: boolean
+                        nullable: true
+                        description: 'With wait: refuse unverified senders. See kubectl explain workflowtemplate.spec.verifiedOnly.'
                       maxFailures:
                         x-kubernetes-preserve-unknown-fields: true
                         description: How many group elements may fail. See kubectl explain workflowtemplate.spec.maxFailures.
@@ -1799,6 +2175,33 @@ spec:
                                 - map
                         nullable: true
                         description: Errbacks, as Celery link_error. See kubectl explain workflowtemplate.spec.linkError.
+                      repeat:
+                        type: object
+                        properties:
+                          body:
+                            type: object
+                            x-kubernetes-preserve-unknown-fields: true
+                          until:
+                            type: string
+                            maxLength: 2048
+                            minLength: 1
+                            nullable: true
+                          maxTimes:
+                            x-kubernetes-preserve-unknown-fields: true
+                          pause:
+                            x-kubernetes-preserve-unknown-fields: true
+                        required:
+                          - body
+                          - maxTimes
+                        description: Runs an element again until a condition is true. See kubectl explain workflowtemplate.spec.repeat.
+                      finally:
+                        maxItems: 64
+                        type: array
+                        items:
+                          type: object
+                          x-kubernetes-preserve-unknown-fields: true
+                        nullable: true
+                        description: Tasks that run after each attempt of this element. See kubectl explain workflowtemplate.spec.chain.finally.
                       chain:
                         maxItems: 10000
                         type: array
@@ -1865,6 +2268,26 @@ spec:
                             binary:
                               type: boolean
                               nullable: true
+                            wait:
+                              type: string
+                              maxLength: 253
+                              pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                            type:
+                              type: string
+                              enum:
+                                - string
+                                - integer
+                                - number
+                                - boolean
+                                - array
+                                - object
+                            enum:
+                              x-kubernetes-preserve-unknown-fields: true
+                            groups:
+                              x-kubernetes-preserve-unknown-fields: true
+                            verifiedOnly:
+                              type: boolean
+                              nullable: true
                             maxFailures:
                               x-kubernetes-preserve-unknown-fields: true
                             link:
@@ -1881,6 +2304,11 @@ spec:
                                 type: object
                                 x-kubernetes-preserve-unknown-fields: true
                               nullable: true
+                            repeat:
+                              type: object
+                              x-kubernetes-preserve-unknown-fields: true
+                            finally:
+                              x-kubernetes-preserve-unknown-fields: true
                             chain:
                               maxItems: 10000
                               type: array
@@ -1924,6 +2352,10 @@ spec:
                                 - chord
                             - required:
                                 - map
+                            - required:
+                                - repeat
+                            - required:
+                                - wait
                         description: Elements that run one after the other. See kubectl explain workflowtemplate.spec.chain.
                       group:
                         maxItems: 250000
@@ -1991,6 +2423,26 @@ spec:
                             binary:
                               type: boolean
                               nullable: true
+                            wait:
+                              type: string
+                              maxLength: 253
+                              pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                            type:
+                              type: string
+                              enum:
+                                - string
+                                - integer
+                                - number
+                                - boolean
+                                - array
+                                - object
+                            enum:
+                              x-kubernetes-preserve-unknown-fields: true
+                            groups:
+                              x-kubernetes-preserve-unknown-fields: true
+                            verifiedOnly:
+                              type: boolean
+                              nullable: true
                             maxFailures:
                               x-kubernetes-preserve-unknown-fields: true
                             link:
@@ -2007,6 +2459,11 @@ spec:
                                 type: object
                                 x-kubernetes-preserve-unknown-fields: true
                               nullable: true
+                            repeat:
+                              type: object
+                              x-kubernetes-preserve-unknown-fields: true
+                            finally:
+                              x-kubernetes-preserve-unknown-fields: true
                             chain:
                               maxItems: 10000
                               type: array
@@ -2050,6 +2507,10 @@ spec:
                                 - chord
                             - required:
                                 - map
+                            - required:
+                                - repeat
+                            - required:
+                                - wait
                         description: Elements that run in parallel. See kubectl explain workflowtemplate.spec.group.
                       chord:
                         type: object
@@ -2120,6 +2581,26 @@ spec:
                                 binary:
                                   type: boolean
                                   nullable: true
+                                wait:
+                                  type: string
+                                  maxLength: 253
+                                  pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                                type:
+                                  type: string
+                                  enum:
+                                    - string
+                                    - integer
+                                    - number
+                                    - boolean
+                                    - array
+                                    - object
+                                enum:
+                                  x-kubernetes-preserve-unknown-fields: true
+                                groups:
+                                  x-kubernetes-preserve-unknown-fields: true
+                                verifiedOnly:
+                                  type: boolean
+                                  nullable: true
                                 maxFailures:
                                   x-kubernetes-preserve-unknown-fields: true
                                 link:
@@ -2136,6 +2617,11 @@ spec:
                                     type: object
                                     x-kubernetes-preserve-unknown-fields: true
                                   nullable: true
+                                repeat:
+                                  type: object
+                                  x-kubernetes-preserve-unknown-fields: true
+                                finally:
+                                  x-kubernetes-preserve-unknown-fields: true
                                 chain:
                                   maxItems: 10000
                                   type: array
@@ -2179,6 +2665,10 @@ spec:
                                     - chord
                                 - required:
                                     - map
+                                - required:
+                                    - repeat
+                                - required:
+                                    - wait
                           body:
                             type: object
                             properties:
@@ -2242,6 +2732,26 @@ spec:
                               binary:
                                 type: boolean
                                 nullable: true
+                              wait:
+                                type: string
+                                maxLength: 253
+                                pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                              type:
+                                type: string
+                                enum:
+                                  - string
+                                  - integer
+                                  - number
+                                  - boolean
+                                  - array
+                                  - object
+                              enum:
+                                x-kubernetes-preserve-unknown-fields: true
+                              groups:
+                                x-kubernetes-preserve-unknown-fields: true
+                              verifiedOnly:
+                                type: boolean
+                                nullable: true
                               maxFailures:
                                 x-kubernetes-preserve-unknown-fields: true
                               link:
@@ -2258,6 +2768,11 @@ spec:
                                   type: object
                                   x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
+                              repeat:
+                                type: object
+                                x-kubernetes-preserve-unknown-fields: true
+                              finally:
+                                x-kubernetes-preserve-unknown-fields: true
                               chain:
                                 maxItems: 10000
                                 type: array
@@ -2301,6 +2816,10 @@ spec:
                                   - chord
                               - required:
                                   - map
+                              - required:
+                                  - repeat
+                              - required:
+                                  - wait
                           maxFailures:
                             x-kubernetes-preserve-unknown-fields: true
                         required:
@@ -2462,6 +2981,26 @@ spec:
                               binary:
                                 type: boolean
                                 nullable: true
+                              wait:
+                                type: string
+                                maxLength: 253
+                                pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                              type:
+                                type: string
+                                enum:
+                                  - string
+                                  - integer
+                                  - number
+                                  - boolean
+                                  - array
+                                  - object
+                              enum:
+                                x-kubernetes-preserve-unknown-fields: true
+                              groups:
+                                x-kubernetes-preserve-unknown-fields: true
+                              verifiedOnly:
+                                type: boolean
+                                nullable: true
                               maxFailures:
                                 x-kubernetes-preserve-unknown-fields: true
                               link:
@@ -2478,6 +3017,11 @@ spec:
                                   type: object
                                   x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
+                              repeat:
+                                type: object
+                                x-kubernetes-preserve-unknown-fields: true
+                              finally:
+                                x-kubernetes-preserve-unknown-fields: true
                               chain:
                                 maxItems: 10000
                                 type: array
@@ -2521,9 +3065,13 @@ spec:
                                   - chord
                               - required:
                                   - map
+                              - required:
+                                  - repeat
+                              - required:
+                                  - wait
                             nullable: true
                         description: Runs a task or an element for every item of a list. See kubectl explain workflowtemplate.spec.map.
-                    description: 'An element: exactly one of task, chain, group, chord and map. Elements can be nested.'
+                    description: 'An element: exactly one of task, chain, group, chord, map, repeat and wait. Elements can be nested.'
                     oneOf:
                       - required:
                           - task
@@ -2535,6 +3083,10 @@ spec:
                           - chord
                       - required:
                           - map
+                      - required:
+                          - repeat
+                      - required:
+                          - wait
                   nullable: true
                 chord:
                   description: A group followed by a body. The body runs when the whole header has succeeded, and the chord returns the result of the body.
@@ -2640,6 +3192,37 @@ spec:
                             type: boolean
                             nullable: true
                           binary:
+                            type: boolean
+                            nullable: true
+                          wait:
+                            type: string
+                            maxLength: 253
+                            pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                          type:
+                            type: string
+                            enum:
+                              - string
+                              - integer
+                              - number
+                              - boolean
+                              - array
+                              - object
+                          enum:
+                            minItems: 1
+                            maxItems: 100
+                            type: array
+                            items:
+                              x-kubernetes-preserve-unknown-fields: true
+                            nullable: true
+                          groups:
+                            minItems: 1
+                            maxItems: 32
+                            type: array
+                            items:
+                              type: string
+                              maxLength: 253
+                            nullable: true
+                          verifiedOnly:
                             type: boolean
                             nullable: true
                           maxFailures:
@@ -2810,6 +3393,31 @@ spec:
                                 - required:
                                     - map
                             nullable: true
+                          repeat:
+                            type: object
+                            properties:
+                              body:
+                                type: object
+                                x-kubernetes-preserve-unknown-fields: true
+                              until:
+                                type: string
+                                maxLength: 2048
+                                minLength: 1
+                                nullable: true
+                              maxTimes:
+                                x-kubernetes-preserve-unknown-fields: true
+                              pause:
+                                x-kubernetes-preserve-unknown-fields: true
+                            required:
+                              - body
+                              - maxTimes
+                          finally:
+                            maxItems: 64
+                            type: array
+                            items:
+                              type: object
+                              x-kubernetes-preserve-unknown-fields: true
+                            nullable: true
                           chain:
                             maxItems: 10000
                             type: array
@@ -2876,6 +3484,26 @@ spec:
                                 binary:
                                   type: boolean
                                   nullable: true
+                                wait:
+                                  type: string
+                                  maxLength: 253
+                                  pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                                type:
+                                  type: string
+                                  enum:
+                                    - string
+                                    - integer
+                                    - number
+                                    - boolean
+                                    - array
+                                    - object
+                                enum:
+                                  x-kubernetes-preserve-unknown-fields: true
+                                groups:
+                                  x-kubernetes-preserve-unknown-fields: true
+                                verifiedOnly:
+                                  type: boolean
+                                  nullable: true
                                 maxFailures:
                                   x-kubernetes-preserve-unknown-fields: true
                                 link:
@@ -2892,6 +3520,11 @@ spec:
                                     type: object
                                     x-kubernetes-preserve-unknown-fields: true
                                   nullable: true
+                                repeat:
+                                  type: object
+                                  x-kubernetes-preserve-unknown-fields: true
+                                finally:
+                                  x-kubernetes-preserve-unknown-fields: true
                                 chain:
                                   maxItems: 10000
                                   type: array
@@ -2935,6 +3568,10 @@ spec:
                                     - chord
                                 - required:
                                     - map
+                                - required:
+                                    - repeat
+                                - required:
+                                    - wait
                           group:
                             maxItems: 250000
                             type: array
@@ -3001,6 +3638,26 @@ spec:
                                 binary:
                                   type: boolean
                                   nullable: true
+                                wait:
+                                  type: string
+                                  maxLength: 253
+                                  pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                                type:
+                                  type: string
+                                  enum:
+                                    - string
+                                    - integer
+                                    - number
+                                    - boolean
+                                    - array
+                                    - object
+                                enum:
+                                  x-kubernetes-preserve-unknown-fields: true
+                                groups:
+                                  x-kubernetes-preserve-unknown-fields: true
+                                verifiedOnly:
+                                  type: boolean
+                                  nullable: true
                                 maxFailures:
                                   x-kubernetes-preserve-unknown-fields: true
                                 link:
@@ -3017,6 +3674,11 @@ spec:
                                     type: object
                                     x-kubernetes-preserve-unknown-fields: true
                                   nullable: true
+                                repeat:
+                                  type: object
+                                  x-kubernetes-preserve-unknown-fields: true
+                                finally:
+                                  x-kubernetes-preserve-unknown-fields: true
                                 chain:
                                   maxItems: 10000
                                   type: array
@@ -3060,6 +3722,10 @@ spec:
                                     - chord
                                 - required:
                                     - map
+                                - required:
+                                    - repeat
+                                - required:
+                                    - wait
                           chord:
                             type: object
                             properties:
@@ -3129,6 +3795,26 @@ spec:
                                     binary:
                                       type: boolean
                                       nullable: true
+                                    wait:
+                                      type: string
+                                      maxLength: 253
+                                      pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                                    type:
+                                      type: string
+                                      enum:
+                                        - string
+                                        - integer
+                                        - number
+                                        - boolean
+                                        - array
+                                        - object
+                                    enum:
+                                      x-kubernetes-preserve-unknown-fields: true
+                                    groups:
+                                      x-kubernetes-preserve-unknown-fields: true
+                                    verifiedOnly:
+                                      type: boolean
+                                      nullable: true
                                     maxFailures:
                                       x-kubernetes-preserve-unknown-fields: true
                                     link:
@@ -3145,6 +3831,11 @@ spec:
                                         type: object
                                         x-kubernetes-preserve-unknown-fields: true
                                       nullable: true
+                                    repeat:
+                                      type: object
+                                      x-kubernetes-preserve-unknown-fields: true
+                                    finally:
+                                      x-kubernetes-preserve-unknown-fields: true
                                     chain:
                                       maxItems: 10000
                                       type: array
@@ -3188,6 +3879,10 @@ spec:
                                         - chord
                                     - required:
                                         - map
+                                    - required:
+                                        - repeat
+                                    - required:
+                                        - wait
                               body:
                                 type: object
                                 properties:
@@ -3251,6 +3946,26 @@ spec:
                                   binary:
                                     type: boolean
                                     nullable: true
+                                  wait:
+                                    type: string
+                                    maxLength: 253
+                                    pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                                  type:
+                                    type: string
+                                    enum:
+                                      - string
+                                      - integer
+                                      - number
+                                      - boolean
+                                      - array
+                                      - object
+                                  enum:
+                                    x-kubernetes-preserve-unknown-fields: true
+                                  groups:
+                                    x-kubernetes-preserve-unknown-fields: true
+                                  verifiedOnly:
+                                    type: boolean
+                                    nullable: true
                                   maxFailures:
                                     x-kubernetes-preserve-unknown-fields: true
                                   link:
@@ -3267,6 +3982,11 @@ spec:
                                       type: object
                                       x-kubernetes-preserve-unknown-fields: true
                                     nullable: true
+                                  repeat:
+                                    type: object
+                                    x-kubernetes-preserve-unknown-fields: true
+                                  finally:
+                                    x-kubernetes-preserve-unknown-fields: true
                                   chain:
                                     maxItems: 10000
                                     type: array
@@ -3310,6 +4030,10 @@ spec:
                                       - chord
                                   - required:
                                       - map
+                                  - required:
+                                      - repeat
+                                  - required:
+                                      - wait
                               maxFailures:
                                 x-kubernetes-preserve-unknown-fields: true
                             required:
@@ -3470,6 +4194,26 @@ spec:
                                   binary:
                                     type: boolean
                                     nullable: true
+                                  wait:
+                                    type: string
+                                    maxLength: 253
+                                    pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                                  type:
+                                    type: string
+                                    enum:
+                                      - string
+                                      - integer
+                                      - number
+                                      - boolean
+                                      - array
+                                      - object
+                                  enum:
+                                    x-kubernetes-preserve-unknown-fields: true
+                                  groups:
+                                    x-kubernetes-preserve-unknown-fields: true
+                                  verifiedOnly:
+                                    type: boolean
+                                    nullable: true
                                   maxFailures:
                                     x-kubernetes-preserve-unknown-fields: true
                                   link:
@@ -3486,6 +4230,11 @@ spec:
                                       type: object
                                       x-kubernetes-preserve-unknown-fields: true
                                     nullable: true
+                                  repeat:
+                                    type: object
+                                    x-kubernetes-preserve-unknown-fields: true
+                                  finally:
+                                    x-kubernetes-preserve-unknown-fields: true
                                   chain:
                                     maxItems: 10000
                                     type: array
@@ -3529,6 +4278,10 @@ spec:
                                       - chord
                                   - required:
                                       - map
+                                  - required:
+                                      - repeat
+                                  - required:
+                                      - wait
                                 nullable: true
                         oneOf:
                           - required:
@@ -3541,6 +4294,10 @@ spec:
                               - chord
                           - required:
                               - map
+                          - required:
+                              - repeat
+                          - required:
+                              - wait
                       description: Elements that run in parallel, as in a group. For its fields see kubectl explain workflowtemplate.spec.chain.
                     body:
                       type: object
@@ -3643,6 +4400,38 @@ spec:
                           type: boolean
                           nullable: true
                         binary:
+                          type: boolean
+                          nullable: true
+                        wait:
+                          type: string
+                          maxLength: 253
+                          pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                          nullable: true
+                        type:
+                          type: string
+                          enum:
+                            - string
+                            - integer
+                            - number
+                            - boolean
+                            - array
+                            - object
+                        enum:
+                          minItems: 1
+                          maxItems: 100
+                          type: array
+                          items:
+                            x-kubernetes-preserve-unknown-fields: true
+                          nullable: true
+                        groups:
+                          minItems: 1
+                          maxItems: 32
+                          type: array
+                          items:
+                            type: string
+                            maxLength: 253
+                          nullable: true
+                        verifiedOnly:
                           type: boolean
                           nullable: true
                         maxFailures:
@@ -3813,6 +4602,32 @@ spec:
                               - required:
                                   - map
                           nullable: true
+                        repeat:
+                          type: object
+                          properties:
+                            body:
+                              type: object
+                              x-kubernetes-preserve-unknown-fields: true
+                            until:
+                              type: string
+                              maxLength: 2048
+                              minLength: 1
+                              nullable: true
+                            maxTimes:
+                              x-kubernetes-preserve-unknown-fields: true
+                            pause:
+                              x-kubernetes-preserve-unknown-fields: true
+                          required:
+                            - body
+                            - maxTimes
+                          nullable: true
+                        finally:
+                          maxItems: 64
+                          type: array
+                          items:
+                            type: object
+                            x-kubernetes-preserve-unknown-fields: true
+                          nullable: true
                         chain:
                           maxItems: 10000
                           type: array
@@ -3879,6 +4694,26 @@ spec:
                               binary:
                                 type: boolean
                                 nullable: true
+                              wait:
+                                type: string
+                                maxLength: 253
+                                pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                              type:
+                                type: string
+                                enum:
+                                  - string
+                                  - integer
+                                  - number
+                                  - boolean
+                                  - array
+                                  - object
+                              enum:
+                                x-kubernetes-preserve-unknown-fields: true
+                              groups:
+                                x-kubernetes-preserve-unknown-fields: true
+                              verifiedOnly:
+                                type: boolean
+                                nullable: true
                               maxFailures:
                                 x-kubernetes-preserve-unknown-fields: true
                               link:
@@ -3895,6 +4730,11 @@ spec:
                                   type: object
                                   x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
+                              repeat:
+                                type: object
+                                x-kubernetes-preserve-unknown-fields: true
+                              finally:
+                                x-kubernetes-preserve-unknown-fields: true
                               chain:
                                 maxItems: 10000
                                 type: array
@@ -3938,6 +4778,10 @@ spec:
                                   - chord
                               - required:
                                   - map
+                              - required:
+                                  - repeat
+                              - required:
+                                  - wait
                           nullable: true
                         group:
                           maxItems: 250000
@@ -4005,6 +4849,26 @@ spec:
                               binary:
                                 type: boolean
                                 nullable: true
+                              wait:
+                                type: string
+                                maxLength: 253
+                                pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                              type:
+                                type: string
+                                enum:
+                                  - string
+                                  - integer
+                                  - number
+                                  - boolean
+                                  - array
+                                  - object
+                              enum:
+                                x-kubernetes-preserve-unknown-fields: true
+                              groups:
+                                x-kubernetes-preserve-unknown-fields: true
+                              verifiedOnly:
+                                type: boolean
+                                nullable: true
                               maxFailures:
                                 x-kubernetes-preserve-unknown-fields: true
                               link:
@@ -4021,6 +4885,11 @@ spec:
                                   type: object
                                   x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
+                              repeat:
+                                type: object
+                                x-kubernetes-preserve-unknown-fields: true
+                              finally:
+                                x-kubernetes-preserve-unknown-fields: true
                               chain:
                                 maxItems: 10000
                                 type: array
@@ -4064,6 +4933,10 @@ spec:
                                   - chord
                               - required:
                                   - map
+                              - required:
+                                  - repeat
+                              - required:
+                                  - wait
                           nullable: true
                         chord:
                           type: object
@@ -4134,6 +5007,26 @@ spec:
                                   binary:
                                     type: boolean
                                     nullable: true
+                                  wait:
+                                    type: string
+                                    maxLength: 253
+                                    pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                                  type:
+                                    type: string
+                                    enum:
+                                      - string
+                                      - integer
+                                      - number
+                                      - boolean
+                                      - array
+                                      - object
+                                  enum:
+                                    x-kubernetes-preserve-unknown-fields: true
+                                  groups:
+                                    x-kubernetes-preserve-unknown-fields: true
+                                  verifiedOnly:
+                                    type: boolean
+                                    nullable: true
                                   maxFailures:
                                     x-kubernetes-preserve-unknown-fields: true
                                   link:
@@ -4150,6 +5043,11 @@ spec:
                                       type: object
                                       x-kubernetes-preserve-unknown-fields: true
                                     nullable: true
+                                  repeat:
+                                    type: object
+                                    x-kubernetes-preserve-unknown-fields: true
+                                  finally:
+                                    x-kubernetes-preserve-unknown-fields: true
                                   chain:
                                     maxItems: 10000
                                     type: array
@@ -4193,6 +5091,10 @@ spec:
                                       - chord
                                   - required:
                                       - map
+                                  - required:
+                                      - repeat
+                                  - required:
+                                      - wait
                             body:
                               type: object
                               properties:
@@ -4256,6 +5158,26 @@ spec:
                                 binary:
                                   type: boolean
                                   nullable: true
+                                wait:
+                                  type: string
+                                  maxLength: 253
+                                  pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                                type:
+                                  type: string
+                                  enum:
+                                    - string
+                                    - integer
+                                    - number
+                                    - boolean
+                                    - array
+                                    - object
+                                enum:
+                                  x-kubernetes-preserve-unknown-fields: true
+                                groups:
+                                  x-kubernetes-preserve-unknown-fields: true
+                                verifiedOnly:
+                                  type: boolean
+                                  nullable: true
                                 maxFailures:
                                   x-kubernetes-preserve-unknown-fields: true
                                 link:
@@ -4272,6 +5194,11 @@ spec:
                                     type: object
                                     x-kubernetes-preserve-unknown-fields: true
                                   nullable: true
+                                repeat:
+                                  type: object
+                                  x-kubernetes-preserve-unknown-fields: true
+                                finally:
+                                  x-kubernetes-preserve-unknown-fields: true
                                 chain:
                                   maxItems: 10000
                                   type: array
@@ -4315,6 +5242,10 @@ spec:
                                     - chord
                                 - required:
                                     - map
+                                - required:
+                                    - repeat
+                                - required:
+                                    - wait
                             maxFailures:
                               x-kubernetes-preserve-unknown-fields: true
                           required:
@@ -4478,6 +5409,26 @@ spec:
                                 binary:
                                   type: boolean
                                   nullable: true
+                                wait:
+                                  type: string
+                                  maxLength: 253
+                                  pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                                type:
+                                  type: string
+                                  enum:
+                                    - string
+                                    - integer
+                                    - number
+                                    - boolean
+                                    - array
+                                    - object
+                                enum:
+                                  x-kubernetes-preserve-unknown-fields: true
+                                groups:
+                                  x-kubernetes-preserve-unknown-fields: true
+                                verifiedOnly:
+                                  type: boolean
+                                  nullable: true
                                 maxFailures:
                                   x-kubernetes-preserve-unknown-fields: true
                                 link:
@@ -4494,6 +5445,11 @@ spec:
                                     type: object
                                     x-kubernetes-preserve-unknown-fields: true
                                   nullable: true
+                                repeat:
+                                  type: object
+                                  x-kubernetes-preserve-unknown-fields: true
+                                finally:
+                                  x-kubernetes-preserve-unknown-fields: true
                                 chain:
                                   maxItems: 10000
                                   type: array
@@ -4537,11 +5493,15 @@ spec:
                                     - chord
                                 - required:
                                     - map
+                                - required:
+                                    - repeat
+                                - required:
+                                    - wait
                               nullable: true
                           nullable: true
                       x-kubernetes-validations:
-                        - rule: '(has(self.task) ? 1 : 0) + (has(self.chain) ? 1 : 0) + (has(self.group) ? 1 : 0) + (has(self.chord) ? 1 : 0) + (has(self.map) ? 1 : 0) == 1'
-                          message: give exactly one of task, chain, group, chord, map
+                        - rule: '(has(self.task) ? 1 : 0) + (has(self.chain) ? 1 : 0) + (has(self.group) ? 1 : 0) + (has(self.chord) ? 1 : 0) + (has(self.map) ? 1 : 0) + (has(self.repeat) ? 1 : 0) + (has(self.wait) ? 1 : 0) == 1'
+                          message: give exactly one of task, chain, group, chord, map, repeat, wait
                       description: The element that runs when all header elements have succeeded. It gets the list of their results, in header order. For its fields see kubectl explain workflowtemplate.spec.chain.
                     maxFailures:
                       description: How many header elements may fail. Write a count, or a percentage like 2%. Failed ones return null. If more fail, no further tasks are sent, running ones are stopped, and the chord fails with TooManyFailures. If unset, all run, and one failure fails the chord.
@@ -4613,7 +5573,7 @@ spec:
                             - Retry
                             - Fail
                       nullable: true
-                      description: Retries the task if it fails. See kubectl explain workflowtemplate.spec.retry.
+                      description: Retries the task if it fails. See kubectl explain workflowtemplate.spec.link.retry.
                     timeLimit:
                       x-kubernetes-preserve-unknown-fields: true
                       description: Celery's time_limit. See kubectl explain workflowtemplate.spec.timeLimit.
@@ -4768,6 +5728,38 @@ spec:
                           type: boolean
                           nullable: true
                         binary:
+                          type: boolean
+                          nullable: true
+                        wait:
+                          type: string
+                          maxLength: 253
+                          pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                          nullable: true
+                        type:
+                          type: string
+                          enum:
+                            - string
+                            - integer
+                            - number
+                            - boolean
+                            - array
+                            - object
+                        enum:
+                          minItems: 1
+                          maxItems: 100
+                          type: array
+                          items:
+                            x-kubernetes-preserve-unknown-fields: true
+                          nullable: true
+                        groups:
+                          minItems: 1
+                          maxItems: 32
+                          type: array
+                          items:
+                            type: string
+                            maxLength: 253
+                          nullable: true
+                        verifiedOnly:
                           type: boolean
                           nullable: true
                         maxFailures:
@@ -4938,6 +5930,32 @@ spec:
                               - required:
                                   - map
                           nullable: true
+                        repeat:
+                          type: object
+                          properties:
+                            body:
+                              type: object
+                              x-kubernetes-preserve-unknown-fields: true
+                            until:
+                              type: string
+                              maxLength: 2048
+                              minLength: 1
+                              nullable: true
+                            maxTimes:
+                              x-kubernetes-preserve-unknown-fields: true
+                            pause:
+                              x-kubernetes-preserve-unknown-fields: true
+                          required:
+                            - body
+                            - maxTimes
+                          nullable: true
+                        finally:
+                          maxItems: 64
+                          type: array
+                          items:
+                            type: object
+                            x-kubernetes-preserve-unknown-fields: true
+                          nullable: true
                         chain:
                           maxItems: 10000
                           type: array
@@ -5004,6 +6022,26 @@ spec:
                               binary:
                                 type: boolean
                                 nullable: true
+                              wait:
+                                type: string
+                                maxLength: 253
+                                pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                              type:
+                                type: string
+                                enum:
+                                  - string
+                                  - integer
+                                  - number
+                                  - boolean
+                                  - array
+                                  - object
+                              enum:
+                                x-kubernetes-preserve-unknown-fields: true
+                              groups:
+                                x-kubernetes-preserve-unknown-fields: true
+                              verifiedOnly:
+                                type: boolean
+                                nullable: true
                               maxFailures:
                                 x-kubernetes-preserve-unknown-fields: true
                               link:
@@ -5020,6 +6058,11 @@ spec:
                                   type: object
                                   x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
+                              repeat:
+                                type: object
+                                x-kubernetes-preserve-unknown-fields: true
+                              finally:
+                                x-kubernetes-preserve-unknown-fields: true
                               chain:
                                 maxItems: 10000
                                 type: array
@@ -5063,6 +6106,10 @@ spec:
                                   - chord
                               - required:
                                   - map
+                              - required:
+                                  - repeat
+                              - required:
+                                  - wait
                           nullable: true
                         group:
                           maxItems: 250000
@@ -5130,6 +6177,26 @@ spec:
                               binary:
                                 type: boolean
                                 nullable: true
+                              wait:
+                                type: string
+                                maxLength: 253
+                                pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                              type:
+                                type: string
+                                enum:
+                                  - string
+                                  - integer
+                                  - number
+                                  - boolean
+                                  - array
+                                  - object
+                              enum:
+                                x-kubernetes-preserve-unknown-fields: true
+                              groups:
+                                x-kubernetes-preserve-unknown-fields: true
+                              verifiedOnly:
+                                type: boolean
+                                nullable: true
                               maxFailures:
                                 x-kubernetes-preserve-unknown-fields: true
                               link:
@@ -5146,6 +6213,11 @@ spec:
                                   type: object
                                   x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
+                              repeat:
+                                type: object
+                                x-kubernetes-preserve-unknown-fields: true
+                              finally:
+                                x-kubernetes-preserve-unknown-fields: true
                               chain:
                                 maxItems: 10000
                                 type: array
@@ -5189,6 +6261,10 @@ spec:
                                   - chord
                               - required:
                                   - map
+                              - required:
+                                  - repeat
+                              - required:
+                                  - wait
                           nullable: true
                         chord:
                           type: object
@@ -5259,6 +6335,26 @@ spec:
                                   binary:
                                     type: boolean
                                     nullable: true
+                                  wait:
+                                    type: string
+                                    maxLength: 253
+                                    pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                                  type:
+                                    type: string
+                                    enum:
+                                      - string
+                                      - integer
+                                      - number
+                                      - boolean
+                                      - array
+                                      - object
+                                  enum:
+                                    x-kubernetes-preserve-unknown-fields: true
+                                  groups:
+                                    x-kubernetes-preserve-unknown-fields: true
+                                  verifiedOnly:
+                                    type: boolean
+                                    nullable: true
                                   maxFailures:
                                     x-kubernetes-preserve-unknown-fields: true
                                   link:
@@ -5275,6 +6371,11 @@ spec:
                                       type: object
                                       x-kubernetes-preserve-unknown-fields: true
                                     nullable: true
+                                  repeat:
+                                    type: object
+                                    x-kubernetes-preserve-unknown-fields: true
+                                  finally:
+                                    x-kubernetes-preserve-unknown-fields: true
                                   chain:
                                     maxItems: 10000
                                     type: array
@@ -5318,6 +6419,10 @@ spec:
                                       - chord
                                   - required:
                                       - map
+                                  - required:
+                                      - repeat
+                                  - required:
+                                      - wait
                             body:
                               type: object
                               properties:
@@ -5381,6 +6486,26 @@ spec:
                                 binary:
                                   type: boolean
                                   nullable: true
+                                wait:
+                                  type: string
+                                  maxLength: 253
+                                  pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                                type:
+                                  type: string
+                                  enum:
+                                    - string
+                                    - integer
+                                    - number
+                                    - boolean
+                                    - array
+                                    - object
+                                enum:
+                                  x-kubernetes-preserve-unknown-fields: true
+                                groups:
+                                  x-kubernetes-preserve-unknown-fields: true
+                                verifiedOnly:
+                                  type: boolean
+                                  nullable: true
                                 maxFailures:
                                   x-kubernetes-preserve-unknown-fields: true
                                 link:
@@ -5397,6 +6522,11 @@ spec:
                                     type: object
                                     x-kubernetes-preserve-unknown-fields: true
                                   nullable: true
+                                repeat:
+                                  type: object
+                                  x-kubernetes-preserve-unknown-fields: true
+                                finally:
+                                  x-kubernetes-preserve-unknown-fields: true
                                 chain:
                                   maxItems: 10000
                                   type: array
@@ -5440,6 +6570,10 @@ spec:
                                     - chord
                                 - required:
                                     - map
+                                - required:
+                                    - repeat
+                                - required:
+                                    - wait
                             maxFailures:
                               x-kubernetes-preserve-unknown-fields: true
                           required:
@@ -5452,83 +6586,14 @@ spec:
                           nullable: true
                           description: Runs a task or an element for every item of a list. See kubectl explain workflowtemplate.spec.map.
                       x-kubernetes-validations:
-                        - rule: '(has(self.task) ? 1 : 0) + (has(self.chain) ? 1 : 0) + (has(self.group) ? 1 : 0) + (has(self.chord) ? 1 : 0) + (has(self.map) ? 1 : 0) == 1'
-                          message: give exactly one of task, chain, group, chord, map
+                        - rule: '(has(self.task) ? 1 : 0) + (has(self.chain) ? 1 : 0) + (has(self.group) ? 1 : 0) + (has(self.chord) ? 1 : 0) + (has(self.map) ? 1 : 0) + (has(self.repeat) ? 1 : 0) + (has(self.wait) ? 1 : 0) == 1'
+                          message: give exactly one of task, chain, group, chord, map, repeat, wait
                       nullable: true
                       description: An element to run for every item, such as a chain or another map. It gets the item as its input. Set either this or map.task. For its fields see kubectl explain workflowtemplate.spec.chain.
                   x-kubernetes-validations:
                     - rule: '(has(self.task) ? 1 : 0) + (has(self.each) ? 1 : 0) == 1'
                       message: give exactly one of task, each
                   nullable: true
-                finally:
-                  maxItems: 64
-                  type: array
-                  items:
-                    type: object
-                    properties:
-                      task:
-                        type: string
-                        maxLength: 255
-                        x-kubernetes-validations:
-                          - rule: self.matches(r"^[^\s*?[\]]+( +[^\s*?[\]]+)*$")
-                            message: must be a task name without * ? [ ] or leading or trailing spaces
-                      args:
-                        x-kubernetes-preserve-unknown-fields: true
-                      kwargs:
-                        x-kubernetes-preserve-unknown-fields: true
-                      immutable:
-                        type: boolean
-                        nullable: true
-                      queue:
-                        x-kubernetes-preserve-unknown-fields: true
-                      priority:
-                        x-kubernetes-preserve-unknown-fields: true
-                      countdown:
-                        x-kubernetes-preserve-unknown-fields: true
-                      eta:
-                        x-kubernetes-preserve-unknown-fields: true
-                      expires:
-                        x-kubernetes-preserve-unknown-fields: true
-                      retry:
-                        type: object
-                        properties:
-                          maxRetries:
-                            x-kubernetes-preserve-unknown-fields: true
-                          backoff:
-                            x-kubernetes-preserve-unknown-fields: true
-                          maxBackoff:
-                            x-kubernetes-preserve-unknown-fields: true
-                          jitter:
-                            x-kubernetes-preserve-unknown-fields: true
-                          for:
-                            minItems: 1
-                            maxItems: 64
-                            type: array
-                            items:
-                              type: string
-                              maxLength: 255
-                              pattern: ^[A-Za-z_][A-Za-z0-9_.]*$
-                            nullable: true
-                          when:
-                            x-kubernetes-preserve-unknown-fields: true
-                          escalateTo:
-                            x-kubernetes-preserve-unknown-fields: true
-                          onLost:
-                            type: string
-                            enum:
-                              - Retry
-                              - Fail
-                        nullable: true
-                      timeLimit:
-                        x-kubernetes-preserve-unknown-fields: true
-                      softTimeLimit:
-                        x-kubernetes-preserve-unknown-fields: true
-                      waitLimit:
-                        x-kubernetes-preserve-unknown-fields: true
-                    required:
-                      - task
-                  nullable: true
-                  description: Tasks that run once at the very end, whatever the outcome. Each gets that outcome as its first argument, {state, reason, failed}, unless `immutable` is true. For its fields see kubectl explain workflowtemplate.spec.link.
                 defaultQueue:
                   description: The TaskQueue for tasks that name no queue and match no route. It must be in this namespace. If unset, the TaskQueue named `default` is used.
                   x-kubernetes-preserve-unknown-fields: true
@@ -5549,8 +6614,8 @@ spec:
                   x-kubernetes-preserve-unknown-fields: true
               description: 'The spec of a Workflow, and its parameters. Each run replaces the placeholder {$parameter: name} with the value of that parameter. A placeholder is allowed inside `args`, `kwargs` and `map.over`, and as the value of options such as `queue`, `timeLimit` and `maxParallel`. These fields have no type in the schema, so that they accept it. The API server validates only the first two levels of nested elements. The operator validates the rest, and reports mistakes in the template''s Ready condition.'
               x-kubernetes-validations:
-                - rule: '(has(self.task) ? 1 : 0) + (has(self.chain) ? 1 : 0) + (has(self.group) ? 1 : 0) + (has(self.chord) ? 1 : 0) + (has(self.map) ? 1 : 0) == 1'
-                  message: give exactly one of task, chain, group, chord, map
+                - rule: '(has(self.task) ? 1 : 0) + (has(self.chain) ? 1 : 0) + (has(self.group) ? 1 : 0) + (has(self.chord) ? 1 : 0) + (has(self.map) ? 1 : 0) + (has(self.repeat) ? 1 : 0) + (has(self.wait) ? 1 : 0) == 1'
+                  message: give exactly one of task, chain, group, chord, map, repeat, wait
             status:
               type: object
               properties:

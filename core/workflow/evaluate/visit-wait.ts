@@ -1,0 +1,67 @@
+// Evaluates a `wait` step of a run, as part of the tree walk in `evaluate.ts`. Its state slot records when it became due,
+// and then its signal or its timeout.
+
+import { formatDuration } from '#core/base/format-duration.ts';
+import type { WaitStep } from '#core/canvas/plan.ts';
+import { signalKeyOf, type Signal } from '#core/workflow/signals/signal.ts';
+import type { SlotRecord } from '#core/workflow/state/advance.ts';
+import { engineFailure, encodeFailure } from '#core/workflow/state/failure.ts';
+import { positionsOf } from '#core/workflow/state/map-instance.ts';
+import { type Slot, tickMs, slotStateAt, plainSlot, readSlot } from '#core/workflow/state/slots.ts';
+import { type ElementState, failedAs } from './element-state.ts';
+import { type Readiness, emptyState } from './readiness.ts';
+import { type EvaluationWalk, type MemberPosition, requestRecord } from './walk.ts';
+
+/** When a wait that is due times out, in ticks. Infinity if it has no limit or is not waiting. */
+export function expiryTicksOf({ waitLimitMs }: WaitStep, { state, atTicks }: Slot): number {
+  // The slot's time is rounded down, and a timer must not fire early.
+  return state === 'Scheduled' && waitLimitMs !== undefined ? atTicks + 1 + Math.ceil(waitLimitMs / tickMs) : Infinity;
+}
+
+/** Returns the state of a wait that has not ended. A stored signal came before any timeout or cancel, and so it counts. */
+export function visitWait(
+  walk: EvaluationWalk,
+  step: WaitStep,
+  { offset, member }: MemberPosition,
+  admission: Readiness,
+): ElementState {
+  const { plan, state, nowTicks } = walk;
+  const at = step.index + offset;
+  const isDue = slotStateAt(state.slots, at) === 'Scheduled';
+  if (walk.abortedStep !== undefined) return isDue ? 'Cancelled' : 'Skipped';
+  if (admission !== 'Open') return emptyState(admission);
+  if (state.cancelled !== '' && !isDue) return 'Cancelled';
+  const signal = state.signals?.get(
+    signalKeyOf({ step: step.index, positions: positionsOf(plan, state.maps, { step: step.index, member }) }),
+  );
+  if (signal !== undefined) requestRecord(walk, { at, ...endBySignal(step, signal, nowTicks) });
+  else if (state.cancelled !== '') return 'Cancelled';
+  else if (isDue) checkLimit(walk, step, at);
+  else requestRecord(walk, { at, slot: plainSlot('Scheduled', nowTicks) });
+  return 'Active';
+}
+
+function endBySignal(step: WaitStep, { value, failure, sender }: Signal, nowTicks: number): Omit<SlotRecord, 'at'> {
+  if (failure === undefined) return { slot: plainSlot('Succeeded', nowTicks), keep: value };
+  const rejection = engineFailure(
+    'SignalRejected',
+    `${step.path}: ${sender} rejected signal ${step.signal}`,
+    failure === '' ? '' : `: ${failure}`,
+  );
+  return { slot: plainSlot(failedAs(step), nowTicks), keep: encodeFailure(rejection) };
+}
+
+function checkLimit(walk: EvaluationWalk, step: WaitStep, at: number): void {
+  const expiry = expiryTicksOf(step, readSlot(walk.state.slots, at));
+  if (expiry === Infinity) return;
+  if (walk.nowTicks < expiry) {
+    walk.nextDueTicks = Math.min(walk.nextDueTicks ?? expiry, expiry);
+    return;
+  }
+  const message = `${step.path}: signal ${step.signal} did not arrive within its waitLimit of ${formatDuration(step.waitLimitMs ?? 0)}`;
+  requestRecord(walk, {
+    at,
+    slot: plainSlot(failedAs(step), walk.nowTicks),
+    keep: encodeFailure(engineFailure('WaitLimitExceeded', message)),
+  });
+}

@@ -1,0 +1,71 @@
+// Builds the parts of a Workflow's status that describe its `wait` steps: which are waiting, and who has signalled.
+
+import { defined } from '#core/base/defined.ts';
+import { msOf } from '#core/base/iso-date.ts';
+import { plainLine, plainText } from '#core/base/plain-text.ts';
+import { stepAt, type Plan, enclosingMapsOf } from '#core/canvas/plan.ts';
+import { maxWaitRows } from '#core/resources/workflow/workflow-status-rows.ts';
+import type { WaitingFor, SignalStatus } from '#core/resources/workflow/workflow-status.ts';
+import type { RunView } from '#core/workflow/evaluate/run-view.ts';
+import { expiryTicksOf } from '#core/workflow/evaluate/visit-wait.ts';
+import { addressOfSignal, type SignalAddress } from '#core/workflow/signals/signal.ts';
+import { positionsOf } from '#core/workflow/state/map-instance.ts';
+import { forEachCurrentSlotOf } from '#core/workflow/state/passes.ts';
+import { tickMs, readSlot } from '#core/workflow/state/slots.ts';
+
+type TimeText = (ms: number) => string;
+
+/** The waits that are due, in the order of the spec. */
+export function waitingRowsOf({ plan, state, evaluation }: RunView, timeText: TimeText): readonly WaitingFor[] {
+  if (plan.hasWaits !== true) return [];
+  const rows: WaitingFor[] = [];
+  const timeOf = (ticks: number): string => timeText(state.begunAtMs + ticks * tickMs);
+  for (const wait of plan.steps.filter((step) => step.kind === 'Wait')) {
+    forEachCurrentSlotOf(plan, state, wait, ({ index: step, signal, path, type }, member, at) => {
+      const slot = readSlot(state.slots, at);
+      if (rows.length >= maxWaitRows || slot.state !== 'Scheduled' || evaluation.states[at] !== 'Active') return;
+      const expiry = expiryTicksOf(wait, slot);
+      const where = itemAndPassOf(plan, { step, positions: positionsOf(plan, state.maps, { step, member }) });
+      const expiresAt = expiry === Infinity ? undefined : timeOf(expiry);
+      rows.push({ signal, step, path, since: timeOf(slot.atTicks), ...defined({ expiresAt, type }), ...where });
+    });
+  }
+  return rows;
+}
+
+/** The run deletes the signals of earlier passes and rounds, so their rows are carried over from the last status. */
+export function signalRowsOf(
+  { plan, state }: RunView,
+  timeText: TimeText,
+  shown: readonly SignalStatus[] = [],
+): readonly SignalStatus[] {
+  const latest = [...(state.signals ?? [])].sort(([, one], [, other]) => one.atMs - other.atMs).slice(-maxWaitRows);
+  const stored = latest.map(([key, { sender, verified, atMs, note, failure, round }]): SignalStatus => {
+    const address = addressOfSignal(key);
+    const step = stepAt(plan, address.step);
+    return {
+      signal: step.kind === 'Wait' ? step.signal : '',
+      sender: plainLine(sender),
+      verified,
+      at: timeText(atMs),
+      ...defined({
+        note: note && plainText(note),
+        rejected: failure === undefined ? undefined : true,
+        round: round === 0 ? undefined : round,
+      }),
+      ...itemAndPassOf(plan, address),
+    };
+  });
+  const rows = new Map(
+    [...shown, ...stored].map((row) => [[row.signal, row.at, row.item, row.pass, row.round].join('/'), row]),
+  );
+  return [...rows.values()].sort((one, other) => msOf(one.at) - msOf(other.at)).slice(-maxWaitRows);
+}
+
+/** Splits the positions of a step's member into its items, and the pass of the innermost loop. */
+export function itemAndPassOf(plan: Plan, { step, positions }: SignalAddress): Pick<WaitingFor, 'item' | 'pass'> {
+  const around = enclosingMapsOf(plan, stepAt(plan, step));
+  const item = positions.filter((_, depth) => around[depth]?.loop === undefined);
+  const pass = positions[around.findLastIndex(({ loop }) => loop !== undefined)];
+  return { ...(item.length === 0 ? {} : { item }), ...(pass === undefined ? {} : { pass: pass + 1 }) };
+}

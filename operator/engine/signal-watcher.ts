@@ -1,0 +1,91 @@
+// Notices the signals that other processes store for the runs of an engine, and wakes those runs. Its cost does not
+// depend on the number of waiting runs: it polls one set in Redis, and checks single runs in turn for what that missed.
+
+import { errorText } from '#core/base/error-text.ts';
+import type { RunHead } from '#core/workflow/state/advance.ts';
+import type { RunKey } from '#io/runs/run-store.ts';
+import type { RunPorts } from './ports/run-ports.ts';
+
+const pollIntervalMs = 500;
+
+/** Normally one run is checked every this many polls. */
+const pollsPerCheck = 10;
+
+/** How many runs each poll checks while notices or data may have been lost. */
+const urgentChecksPerPoll = 100;
+
+/** A run with `wait` steps. The engine drives it, or has unloaded it. */
+export interface WatchedRun {
+  readonly key: RunKey;
+  /** The head as the engine last knew it. */
+  readonly head: () => Pick<RunHead, 'rev' | 'signalled'>;
+  /** Makes the run read its state again. */
+  readonly wake: () => void;
+}
+
+export class SignalWatcher {
+  readonly #ports: Pick<RunPorts, 'store' | 'clock' | 'log'>;
+  /** By UID. The run that was checked longest ago comes first. */
+  readonly #runs = new Map<string, WatchedRun>();
+  #urgentChecks = 0;
+  #polls = 0;
+  #isPolling = false;
+  #stopWatchingServer: (() => void) | undefined;
+
+  constructor(ports: Pick<RunPorts, 'store' | 'clock' | 'log'>) {
+    this.#ports = ports;
+  }
+
+  watch(run: WatchedRun): void {
+    this.#runs.set(run.key.uid, run);
+    this.#stopWatchingServer ??= this.#ports.store.watchServer(() => (this.#urgentChecks = this.#runs.size));
+    this.#pollLater();
+  }
+
+  forget(uid: string): void {
+    this.#runs.delete(uid);
+    if (this.#runs.size === 0) this.close();
+  }
+
+  close(): void {
+    this.#runs.clear();
+    this.#stopWatchingServer?.();
+    this.#stopWatchingServer = undefined;
+  }
+
+  #pollLater(): void {
+    if (this.#isPolling || this.#runs.size === 0) return;
+    this.#isPolling = true;
+    this.#ports.clock.after(pollIntervalMs, () => void this.#poll());
+  }
+
+  async #poll(): Promise<void> {
+    try {
+      if (this.#runs.size === 0) return;
+      for (const uid of await this.#ports.store.takeSignalled()) this.#runs.get(uid)?.wake();
+      this.#polls += 1;
+      const urgent = Math.min(this.#urgentChecks, urgentChecksPerPoll);
+      this.#urgentChecks -= urgent;
+      for (let left = Math.max(urgent, Number(this.#polls % pollsPerCheck === 0)); left > 0; left -= 1)
+        await this.#checkNext();
+    } catch (error) {
+      // Redis may have removed notices from the set, although its reply did not arrive.
+      if (this.#urgentChecks === 0 && this.#runs.size > 0)
+        this.#ports.log.warn({ error: errorText(error) }, 'could not check for new signals; trying again');
+      this.#urgentChecks = this.#runs.size;
+    } finally {
+      this.#isPolling = false;
+      this.#pollLater();
+    }
+  }
+
+  async #checkNext(): Promise<void> {
+    const [run] = this.#runs.values();
+    if (run === undefined) return;
+    this.#runs.delete(run.key.uid);
+    this.#runs.set(run.key.uid, run);
+    const known = run.head();
+    const stored = await this.#ports.store.read(run.key);
+    if (stored === undefined || stored.head.rev < known.rev || stored.head.signalled !== known.signalled) run.wake();
+  }
+}

@@ -1,0 +1,297 @@
+import { describe, expect, test } from 'vitest';
+import { ComposedRun } from './composed-run.ts';
+import { ran } from './ended-run.ts';
+
+const plusOne = { task: 'add', args: [1] };
+const noWait = { backoff: '0s' };
+
+describe('repeat', () => {
+  test('each pass gets the result of the one before, until the condition is true', async () => {
+    const { stored, calls, status } = await ran({
+      chain: [
+        { task: 'first', args: [10] },
+        { name: 'loop', repeat: { body: plusOne, until: 'result >= 13', maxTimes: 20 } },
+        { task: 'last', args: [{ $result: 'loop' }] },
+      ],
+    });
+    expect(calls.slice(1)).toEqual([
+      ['add', [10, 1]],
+      ['add', [11, 1]],
+      ['add', [12, 1]],
+      ['last', [13, 13]],
+    ]);
+    expect([stored?.result, status.progress]).toEqual([26, '3/3']);
+    expect(status.steps).toMatchObject([
+      { task: 'first' },
+      { name: 'loop', state: 'Succeeded', pass: 3, maxPasses: 20 },
+      { task: 'add', state: 'Succeeded' },
+      { task: 'last' },
+    ]);
+  });
+
+  test.each([
+    { why: 'without until it runs maxTimes times', repeat: {}, end: { root: 'Succeeded', stored: { result: 3 } } },
+    { why: 'until may become true in the last pass', repeat: { until: 'result == 3' }, end: { root: 'Succeeded' } },
+    {
+      why: 'it fails if until stays false',
+      repeat: { until: 'false' },
+      end: { root: 'Failed', status: { failures: [{ type: 'TooManyRepeats', path: 'spec' }] } },
+    },
+    {
+      why: 'it fails if until cannot be evaluated',
+      repeat: { until: 'result.loss < 1' },
+      end: { names: ['add'], status: { failures: [{ type: 'ConditionFailed' }] } },
+    },
+    {
+      why: 'a failure ends it',
+      repeat: { body: { task: 'boom' } },
+      end: { names: ['boom'], status: { failures: [{ type: 'ValueError', pass: 1 }] } },
+    },
+    {
+      why: 'a body that is passed over passes its input on',
+      repeat: { body: { ...plusOne, when: 'false' } },
+      end: { names: [], root: 'Succeeded' },
+    },
+  ])('$why', async ({ repeat, end }) => {
+    expect(await ran({ repeat: { body: plusOne, maxTimes: 3, ...repeat } })).toMatchObject(end);
+  });
+
+  test('until and later steps read the steps of the last pass by name', async () => {
+    const body = { chain: [{ ...plusOne, name: 'inner' }, plusOne] };
+    const { calls } = await ran({
+      chain: [
+        { repeat: { body, until: 'steps.inner.result > 4', maxTimes: 9 } },
+        { task: 'last', immutable: true, when: 'steps.inner.result == 5', args: [{ $result: 'inner' }] },
+      ],
+    });
+    expect(calls.at(-1)).toEqual(['last', [5]]);
+  });
+
+  test('each item of a map has its own loop, and a map in a loop may change its length', async () => {
+    const perItem = await ran({
+      map: { over: [0, 2], each: { repeat: { body: plusOne, until: 'result >= 3', maxTimes: 5 } } },
+    });
+    expect([perItem.stored?.result, perItem.names.length]).toEqual([[3, 3], 4]);
+
+    const run = await ComposedRun.begin({
+      repeat: { body: { chain: [{ task: 'list' }, { map: plusOne }] }, maxTimes: 2 },
+    });
+    for (const list of [[1], [1, 2, 3]]) {
+      await run.succeed(list);
+      for (const item of list) await run.succeed(item + 1);
+    }
+    expect(await run.seen()).toMatchObject({ stored: { result: [2, 3, 4] }, status: { progress: '4/4' } });
+  });
+
+  test('it pauses between passes, and a cancel during the pause ends it at once', async () => {
+    const run = await ComposedRun.begin({ repeat: { body: plusOne, maxTimes: 3, pause: '10s' } });
+    await run.succeed(1);
+    await run.world.clock.advance(9_990);
+    expect(run.world.waiting).toEqual([]);
+    expect((await run.seen()).status.steps?.[0]).toMatchObject({
+      state: 'Scheduled',
+      pass: 1,
+      dueAt: expect.any(String) as string,
+    });
+    await run.world.clock.advance(30);
+    await run.succeed(2);
+    await run.configure({ cancel: true });
+    expect(await run.seen()).toMatchObject({ root: 'Cancelled', stage: 'Ended' });
+    await run.configure({ cancel: false, retryFailed: 1 });
+    await run.world.clock.advance(10_100);
+    expect(run.world.take().args).toEqual([2, 1]);
+  });
+
+  test('what is stored and shown does not grow with the passes, and each pass has its own task id', async () => {
+    const run = await ComposedRun.begin({ repeat: { body: { chain: [plusOne, plusOne] }, maxTimes: 300 } });
+    const ids = new Set<string>();
+    const sizes = async (passes: number) => {
+      for (let i = 0; i < passes * 2; i += 1) ids.add((await run.succeed(i)).id);
+      const [{ kept, slots, maps }, { status }] = [await run.stored(), await run.seen()];
+      return [
+        kept.size,
+        run.driver.run.remembered.kept.size,
+        slots.length,
+        maps.size,
+        status.steps?.length,
+        status.total,
+      ];
+    };
+    const early = await sizes(3);
+    expect(await sizes(250)).toEqual(early);
+    expect(ids.size).toBe(506);
+  });
+
+  test('retryFailed resumes within the pass that failed', async () => {
+    const run = await ComposedRun.begin({ repeat: { body: { chain: [{ task: 'a' }, { task: 'b' }] }, maxTimes: 2 } });
+    for (const result of [1, 2, 3]) await run.succeed(result);
+    await run.fail();
+    await run.configure({ retryFailed: 1 });
+    expect(await run.succeed(4)).toMatchObject({ task: 'b', args: [3] });
+    expect((await run.seen()).stored?.result).toBe(4);
+  });
+
+  test('a suspended run sends no further pass, and a deadline ends a loop', async () => {
+    const run = await ComposedRun.begin({ repeat: { body: plusOne, maxTimes: 9 } });
+    await run.configure({ suspended: true, deadlineMs: 1_000 });
+    await run.succeed(1);
+    await run.world.clock.advance(1_100);
+    expect(await run.seen()).toMatchObject({ names: ['add'], status: { state: 'DeadlineExceeded' } });
+  });
+
+  test('passes with equal calls share a cached result', async () => {
+    const { names, stored } = await ran({
+      repeat: { body: { ...plusOne, immutable: true, cache: { ttl: '1h' } }, maxTimes: 3 },
+    });
+    expect([names, stored?.result]).toEqual([['add'], 1]);
+  });
+
+  test.each([
+    { fault: 'restart', args: [3, 1] },
+    { fault: 'loseRedis', args: [3, 1] },
+    { fault: 'loseAll', args: [1] },
+  ] as const)('after $fault the next call has the arguments $args', async ({ fault, args }) => {
+    const run = await ComposedRun.begin({ repeat: { body: plusOne, until: 'result >= 5', maxTimes: 9 } });
+    for (const result of [1, 2, 3]) await run.succeed(result);
+    await run[fault]();
+    await run.world.workAll();
+    expect([run.world.called[3]?.[1], (await run.seen()).stored?.result]).toEqual([args, 5]);
+  });
+});
+
+describe('retry on an element', () => {
+  test('it starts again with its first input, after the backoff', async () => {
+    const run = await ComposedRun.begin({
+      chain: [{ task: 'first' }, { chain: [{ task: 'a' }, { task: 'b' }], retry: { backoff: '5s', jitter: false } }],
+    });
+    for (const result of [7, 8]) await run.succeed(result);
+    await run.fail();
+    await run.world.clock.advance(4_990);
+    expect(run.world.waiting).toEqual([]);
+    expect((await run.seen()).status.steps?.[1]).toMatchObject({ state: 'Scheduled', lastError: 'ValueError: no' });
+    await run.world.clock.advance(30);
+    expect(await run.succeed(9)).toMatchObject({ task: 'a', args: [7] });
+    await run.succeed(10);
+    expect(await run.seen()).toMatchObject({
+      stored: { result: 10 },
+      status: { failed: 0, failures: [], progress: '3/3' },
+    });
+  });
+
+  test.each([
+    { retry: { maxRetries: 2 }, attempts: 3 },
+    { retry: { maxRetries: 0 }, attempts: 1 },
+    { retry: { for: ['KeyError'] }, attempts: 1 },
+    { retry: { for: ['ValueError'], when: 'attempt < 1' }, attempts: 2 },
+  ])(
+    'the whole run with $retry has $attempts attempts, and its errback and finally run once',
+    async ({ retry, attempts }) => {
+      const { names, status, calls } = await ran({
+        chain: [
+          { task: 'a', name: 'a', args: [4] },
+          { task: 'boom', linkError: [{ task: 'inner' }] },
+        ],
+        retry: { ...noWait, ...retry },
+        linkError: [{ task: 'outer' }],
+        finally: [{ task: 'clean', args: [{ $result: 'a' }] }],
+      });
+      expect(names).toEqual([
+        ...Array.from({ length: attempts }, () => ['a', 'boom', 'inner']).flat(),
+        'outer',
+        'clean',
+      ]);
+      expect(status.failures).toMatchObject([{ type: 'ValueError', path: 'spec.chain[1]', pass: attempts }]);
+      expect(calls.at(-1)?.[1]).toEqual([
+        { state: 'Failed', reason: 'Failed', failed: [status.failures?.[0]?.taskId] },
+        4,
+      ]);
+    },
+  );
+
+  test('a new attempt begins after the old tasks have stopped, and ignores their late results', async () => {
+    const run = await ComposedRun.begin({ group: [{ task: 'a' }, { task: 'b' }], maxFailures: 0, retry: noWait });
+    const { world } = run;
+    const [a, b] = [world.take(), world.take()];
+    await world.fail(a);
+    expect([world.waiting, [...world.revoked]]).toEqual([[], [b.id]]);
+    await world.revoke(b);
+    await world.succeed(b, 'late');
+    for (const result of [1, 2]) await run.succeed(result);
+    expect((await run.seen()).stored?.result).toEqual([1, 2]);
+  });
+
+  test('its last failure is the one that onFailure and maxFailures see', async () => {
+    const failing = { chain: [{ task: 'boom' }], retry: { ...noWait, maxRetries: 1 } };
+    const { stored, names } = await ran({
+      group: [failing, { ...failing, onFailure: 'Continue' }, plusOne],
+      maxFailures: 1,
+    });
+    expect([stored?.result, names.length]).toEqual([[null, null, 1], 5]);
+  });
+
+  test('a cancelled attempt is not retried', async () => {
+    const run = await ComposedRun.begin({ chain: [plusOne], retry: noWait });
+    const taken = run.world.take();
+    await run.configure({ cancel: true });
+    await run.world.fail(taken);
+    expect(await run.seen()).toMatchObject({ stage: 'Ended', names: ['add'] });
+  });
+});
+
+describe('finally on an element', () => {
+  const clean = { finally: [{ task: 'clean' }] };
+
+  test('it runs once for each attempt, before the next attempt and before what follows', async () => {
+    const run = await ComposedRun.begin({
+      group: [
+        { name: 'one', chain: [{ task: 'a' }], retry: noWait, ...clean },
+        { task: 'after', dependsOn: ['one'] },
+      ],
+    });
+    const { id } = await run.fail();
+    expect(await run.succeed(0)).toMatchObject({ task: 'clean', args: [{ state: 'Failed', failed: [id] }] });
+    await run.succeed(5);
+    expect(run.world.waiting).toHaveLength(1);
+    expect(await run.fail()).toMatchObject({ task: 'clean', args: [{ state: 'Succeeded', failed: [] }] });
+    expect(await run.succeed(6)).toMatchObject({ task: 'after', args: [5] });
+    expect(await run.seen()).toMatchObject({ root: 'Succeeded', status: { failedHandler: 'clean' } });
+  });
+
+  test('members that depend on an element wait for its finally', async () => {
+    const run = await ComposedRun.begin({
+      group: [
+        { name: 'one', task: 'a', ...clean },
+        { task: 'after', dependsOn: ['one'] },
+      ],
+    });
+    await run.succeed(1);
+    expect(run.world.waiting).toHaveLength(1);
+  });
+
+  test('after a cancel it runs for the elements that had begun, and again after retryFailed', async () => {
+    const run = await ComposedRun.begin({
+      map: { range: 3, maxParallel: 1, each: { chain: [{ task: 'a' }], ...clean } },
+    });
+    const taken = run.world.take();
+    await run.configure({ cancel: true });
+    await run.world.revoke(taken);
+    await run.world.workAll();
+    expect(await run.seen()).toMatchObject({
+      stage: 'Ended',
+      calls: [
+        ['a', [0]],
+        ['clean', [{ state: 'Cancelled' }]],
+      ],
+    });
+    await run.configure({ cancel: false, retryFailed: 1 });
+    await run.world.workAll();
+    expect(run.world.calls.slice(2)).toEqual(['a', 'clean', 'a', 'clean', 'a', 'clean']);
+  });
+
+  test('it does not run for an element that was passed over or skipped', async () => {
+    const { names } = await ran({
+      chain: [{ task: 'a', when: 'false', ...clean }, { task: 'boom' }, { task: 'b', ...clean }],
+    });
+    expect(names).toEqual(['boom']);
+  });
+});

@@ -1,0 +1,233 @@
+import { describe, expect, test } from 'vitest';
+import { ComposedRun } from './composed-run.ts';
+
+const approve = { wait: 'ok', type: 'boolean', waitLimit: '1m' };
+const release = {
+  chain: [{ task: 'train', name: 'model' }, approve, { task: 'publish', args: [{ $result: 'model' }] }],
+};
+
+async function waiting(spec: object = release): Promise<ComposedRun> {
+  const run = await ComposedRun.begin(spec);
+  await run.succeed('m1');
+  return run;
+}
+
+describe('a wait', () => {
+  test('sends nothing until its signal comes, and returns the value', async () => {
+    const run = await waiting();
+    expect(run.world.waiting).toEqual([]);
+    expect(run.driver.isIdle).toBe(true);
+    const { status } = await run.seen();
+    expect(status).toMatchObject({
+      state: 'WaitingForSignal',
+      waitingFor: [{ signal: 'ok', path: 'spec.chain[1]', type: 'boolean' }],
+    });
+    expect([status.nextDueAt, status.steps?.[1]?.state]).toEqual([undefined, 'WaitingForSignal']);
+    expect(await run.signal('ok', true, { note: 'fine' })).toEqual({ ok: true, outcome: 'Accepted', isEarly: false });
+    expect((await run.succeed(0)).args).toEqual([true, 'm1']);
+    expect((await run.seen()).status).toMatchObject({
+      state: 'Succeeded',
+      signals: [{ signal: 'ok', sender: 'ada', verified: true, note: 'fine' }],
+    });
+  });
+
+  test('keeps an early signal; the first wins, an equal one succeeds and a different one is refused', async () => {
+    const run = await ComposedRun.begin(release);
+    expect(await run.signal('ok', false)).toEqual({ ok: true, outcome: 'Accepted', isEarly: true });
+    expect(await run.signal('ok', false, { sender: 'bo' })).toMatchObject({ outcome: 'Duplicate' });
+    expect(await run.signal('ok', true)).toMatchObject({ refusal: 'Conflict' });
+    await run.succeed('m1');
+    expect(run.world.take().args).toEqual([false, 'm1']);
+  });
+
+  test.each([
+    { why: 'an unknown name', name: 'okay', refusal: 'UnknownSignal' },
+    { why: 'a wrong type', value: 'yes', refusal: 'Invalid' },
+    { why: 'a value that enum lacks', step: { enum: [false] }, refusal: 'Invalid' },
+    { why: 'an item outside a map', more: { item: [0] }, refusal: 'Invalid' },
+    { why: 'a pass outside a loop', more: { pass: 1 }, refusal: 'Invalid' },
+    { why: 'an unverified sender', step: { verifiedOnly: true }, more: { verified: false }, refusal: 'Forbidden' },
+    {
+      why: 'a sender outside its groups',
+      step: { groups: ['release'] },
+      more: { groups: ['dev'] },
+      refusal: 'Forbidden',
+    },
+    {
+      why: 'the groups of an unverified sender',
+      step: { groups: ['release'] },
+      more: { groups: ['release'], verified: false },
+      refusal: 'Forbidden',
+    },
+  ])('refuses $why', async ({ name = 'ok', value = true, step = {}, more = {}, refusal }) => {
+    const run = await ComposedRun.begin({ ...approve, ...step });
+    expect(await run.signal(name, value, more)).toMatchObject({ ok: false, refusal });
+    expect((await run.seen()).status.state).toBe('WaitingForSignal');
+  });
+
+  test('fails at its limit, never approves, and waits again after retryFailed', async () => {
+    const run = await waiting();
+    await run.world.clock.advance(59_990);
+    expect((await run.seen()).stage).toBe('Running');
+    await run.world.clock.advance(30);
+    expect(await run.seen()).toMatchObject({
+      root: 'Failed',
+      names: ['train'],
+      status: { failures: [{ type: 'WaitLimitExceeded' }] },
+    });
+    expect(await run.signal('ok', true)).toMatchObject({ refusal: 'TooLate' });
+    await run.configure({ retryFailed: 1 });
+    await run.signal('ok', true);
+    expect(run.world.take().args).toEqual([true, 'm1']);
+  });
+
+  test('fails if the sender rejects it, and calls its errback', async () => {
+    const run = await ComposedRun.begin({ chain: [{ ...approve, linkError: [{ task: 'told' }] }] });
+    await run.signal('ok', undefined, { failure: 'wrong data' });
+    await run.world.workAll();
+    const { names, message, status } = await run.seen();
+    expect([names, status.signals?.[0]?.rejected]).toEqual([['told'], true]);
+    expect(message).toContain('SignalRejected: ada rejected signal ok: wrong data');
+    await run.configure({ retryFailed: 1 });
+    expect((await run.seen()).status.state).toBe('WaitingForSignal');
+  });
+
+  test('counts a signal that was accepted just before the limit, although the operator had not seen it', async () => {
+    const run = await waiting();
+    await run.world.clock.advance(60_001);
+    expect(await run.send('ok', true)).toMatchObject({ outcome: 'Accepted' });
+    await run.world.clock.advance(30);
+    expect(run.world.take().task).toBe('publish');
+  });
+
+  test('refuses a signal after the limit while no operator runs, and keeps one from before it', async () => {
+    const [late, early] = [await waiting(), await waiting()];
+    for (const run of [late, early]) run.engine.close();
+    await early.send('ok', true);
+    for (const run of [late, early]) await run.world.clock.advance(61_000);
+    expect(await late.send('ok', true)).toMatchObject({ refusal: 'TooLate' });
+    await early.restart();
+    expect(early.world.take().task).toBe('publish');
+  });
+
+  test.each([
+    { settings: { cancel: true }, state: 'Cancelled' },
+    { settings: { deadlineMs: 0 }, state: 'DeadlineExceeded' },
+  ])('ends at once as $state, and then refuses its signal', async ({ settings, state }) => {
+    const run = await waiting();
+    await run.configure(settings);
+    expect((await run.seen()).status.state).toBe(state);
+    expect(await run.signal('ok', true)).toMatchObject({ refusal: 'TooLate' });
+  });
+
+  test('takes its signal while the run is suspended, and holds no other branch', async () => {
+    const run = await ComposedRun.begin({ group: [{ chain: [approve, { task: 'a' }] }, { task: 'b' }] });
+    expect((await run.seen()).status).toMatchObject({ state: 'Running', waitingFor: [{ signal: 'ok' }] });
+    await run.succeed(1);
+    await run.configure({ suspended: true });
+    expect(await run.signal('ok', true)).toMatchObject({ ok: true });
+    expect(run.world.waiting).toEqual([]);
+    await run.configure({ suspended: false });
+    expect(run.world.take().task).toBe('a');
+  });
+
+  test('refuses a signal for a step that was passed over', async () => {
+    const run = await ComposedRun.begin({ chain: [{ ...approve, when: 'false' }, { task: 'a' }] });
+    expect(await run.signal('ok', true)).toMatchObject({ refusal: 'TooLate' });
+  });
+
+  test('is noticed even if the notice of its signal is lost', async () => {
+    const run = await waiting();
+    await run.send('ok', true);
+    await run.world.store.takeSignalled();
+    await run.world.clock.advance(5_000);
+    expect(run.world.take().task).toBe('publish');
+  });
+});
+
+describe('a signal belongs to', () => {
+  test('one item', async () => {
+    const run = await ComposedRun.begin({ chain: [{ task: 'list' }, { map: { each: { wait: 'ok' } } }] });
+    expect(await run.signal('ok', 'second', { item: [1] })).toMatchObject({ isEarly: true });
+    await run.succeed([0, 0]);
+    expect((await run.seen()).status.waitingFor).toMatchObject([{ item: [0] }]);
+    for (const more of [{}, { item: [2] }])
+      expect(await run.signal('ok', 1, more)).toMatchObject({ refusal: 'Invalid' });
+    await run.signal('ok', 'first', { item: [0] });
+    expect((await run.seen()).stored?.result).toEqual(['first', 'second']);
+  });
+
+  test('one pass, and those of earlier passes are deleted', async () => {
+    const body = { chain: [{ task: 'draft', immutable: true }, approve] };
+    const run = await waiting({ repeat: { body, until: 'result', maxTimes: 9 } });
+    for (let pass = 1; pass <= 5; pass += 1) {
+      await run.signal('ok', false);
+      expect(await run.signal('ok', false)).toMatchObject({ refusal: 'Conflict' });
+      expect(await run.signal('ok', true, { pass })).toMatchObject({ refusal: 'TooLate' });
+      await run.succeed('draft');
+    }
+    expect((await run.stored()).signals?.size).toBe(1);
+    await run.signal('ok', true, { pass: 6 });
+    expect(await run.seen()).toMatchObject({ root: 'Succeeded', status: { signals: [{ pass: 5 }, { pass: 6 }] } });
+  });
+
+  test('one round: an early signal is dropped if the steps before it run again', async () => {
+    const run = await ComposedRun.begin(release);
+    await run.signal('ok', true);
+    await run.fail();
+    await run.configure({ retryFailed: 1 });
+    await run.succeed('m2');
+    expect((await run.seen()).status.state).toBe('WaitingForSignal');
+  });
+
+  test('the steps before it: it stands if only later ones run again', async () => {
+    const run = await waiting();
+    await run.signal('ok', true);
+    await run.fail();
+    await run.configure({ retryFailed: 1 });
+    expect(run.world.take().args).toEqual([true, 'm1']);
+  });
+});
+
+describe('after a data loss', () => {
+  test('an operator that has the run restores its results and its signal', async () => {
+    const run = await waiting();
+    await run.signal('ok', true);
+    await run.loseRedis();
+    expect(run.world.take().args).toEqual([true, 'm1']);
+    expect((await run.stored()).signals?.size).toBe(1);
+  });
+
+  test.each(['loseAll', 'results'] as const)(
+    'an approval must be given again if what it approved is computed again (%s)',
+    async (loss) => {
+      const run = await waiting();
+      await run.signal('ok', true);
+      if (loss === 'loseAll') await run.loseAll();
+      else {
+        await run.fail();
+        run.world.store.loseResults(run.driver.run.key.uid);
+        run.world.settings = { ...run.world.settings, retryFailed: 1 };
+        await run.restart();
+      }
+      expect((await run.succeed('m2')).task).toBe('train');
+      expect([run.world.waiting, (await run.seen()).status.state]).toEqual([[], 'WaitingForSignal']);
+      await run.signal('ok', false);
+      expect(run.world.take().args).toEqual([false, 'm2']);
+    },
+  );
+});
+
+test('an unloaded run is woken by its signal, and by the loss of its state', async () => {
+  const events = [(run: ComposedRun) => run.signal('ok', true), (run: ComposedRun) => run.loseRedis()];
+  for (const event of events) {
+    const run = await waiting({ chain: [{ task: 'a' }, { wait: 'ok' }] });
+    let wakes = 0;
+    run.engine.unload(run.driver, () => (wakes += 1));
+    await run.world.clock.advance(20_000);
+    expect([wakes, [...run.engine.drivers()]]).toEqual([0, []]);
+    await event(run);
+    await run.world.clock.advance(500);
+    expect(wakes).toBe(1);
+  }
+});
