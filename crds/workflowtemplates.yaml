@@ -6611,6 +6611,12 @@ spec:
                 showResult:
                   description: Whether status shows a small final result, the reports of running tasks, and error messages. If false, it shows only the type of an error. The default is true.
                   x-kubernetes-preserve-unknown-fields: true
+                errbackException:
+                  description: What an errback in a Celery pool gets as `exc`. With Original, it gets the failed task's own exception and traceback. With ChordError, the default, it gets a ChordError that wraps the exception, and no traceback.
+                  type: string
+                  enum:
+                    - ChordError
+                    - Original
               description: 'The spec of a Workflow, and its parameters. Each run replaces the placeholder {$parameter: name} with the value of that parameter. A placeholder is allowed inside `args`, `kwargs` and `map.over`, and as the value of options such as `queue`, `timeLimit` and `maxParallel`. These fields have no type in the schema, so that they accept it. The API server validates only the first two levels of nested elements. The operator validates the rest, and reports mistakes in the template''s Ready condition.'
               x-kubernetes-validations:
                 - rule: '(has(self.task) ? 1 : 0) + (has(self.chain) ? 1 : 0) + (has(self.group) ? 1 : 0) + (has(self.chord) ? 1 : 0) + (has(self.map) ? 1 : 0) + (has(self.repeat) ? 1 : 0) + (has(self.wait) ? 1 : 0) == 1'

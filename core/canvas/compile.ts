@@ -58,7 +58,7 @@ export function planOf(canvas: Canvas): Plan {
     finally: last,
     names: draft.names,
     ...draft.features,
-    ...defined({ sent: canvas.sent }),
+    ...defined({ sent: canvas.sent, passesOriginalException: canvas.passesOriginalException }),
   });
 }
 

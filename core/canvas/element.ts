@@ -182,6 +182,8 @@ export interface Canvas {
   readonly finally: readonly TaskElement[];
   /** Only for a sent canvas. Absent for a Workflow that a user applied. */
   readonly sent?: SentRun;
+  /** Set by `errbackException: Original`. The errbacks of a sent canvas always get the original exception. */
+  readonly passesOriginalException?: true;
 }
 
 /** The executable part of a canvas. */

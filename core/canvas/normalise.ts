@@ -28,7 +28,11 @@ const noKwargs = '{}' as JsonText;
 /** Gives each element an explicit `kind`, parses durations and times, and applies defaults. */
 export function normalise(spec: WorkflowSpec): Canvas {
   const { finally: last = [], ...root } = spec;
-  return { root: elementOf(root), finally: last.map(taskOf) };
+  return {
+    root: elementOf(root),
+    finally: last.map(taskOf),
+    ...defined({ passesOriginalException: spec.errbackException === 'Original' || undefined }),
+  };
 }
 
 function elementOf(spec: SpecElement): Element {

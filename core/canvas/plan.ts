@@ -158,6 +158,8 @@ export interface Plan {
   readonly sent?: SentRun;
   /** Present instead of `sent` if a client called the Workflow's template. */
   readonly caller?: TemplateCaller;
+  /** See `Canvas`. */
+  readonly passesOriginalException?: true;
   /** The client app's result expiry, applied to the results that the engine stores. Absent: Celery's default. */
   readonly resultExpiry?: ResultExpiry;
 }

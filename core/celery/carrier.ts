@@ -48,7 +48,7 @@ export interface Carrier {
   /** The id under which the worker stores a ChordError, which shows that it called the errbacks. */
   readonly handlerId: string;
   readonly errbacks: readonly Signature[];
-  /** Only for a canvas that a client sent. */
+  /** Only for a canvas that a client sent, or with `errbackException: Original`. */
   readonly sent?: {
     /** `request.id`, which need not be the id under which the failure is stored. */
     readonly id: string;

@@ -14,9 +14,10 @@ from typing import Any, Callable, Mapping
 from celery import Celery, Task, canvas
 
 from .draft import Draft
+from .finally_tasks import finally_in, run_with_finally
 from .native_mark import with_marks
 from .sender import Sender
-from .steps import OWN_OPTION
+from .steps import OWN_OPTION, Given
 from .unsupported import OptedOut, UnsupportedCanvas
 
 SENDER_ATTRIBUTE = '_arpeggio_sender'
@@ -87,6 +88,9 @@ def _through_arpeggio(native: Callable[..., Any]) -> Callable[..., Any]:
     @functools.wraps(native)
     def apply_async(sig: canvas.Signature, args: Any = None, kwargs: Any = None, *more: Any, **options: Any) -> Any:
         sender: Sender | None = getattr(sig.app, SENDER_ATTRIBUTE, None)
+        last = finally_in(sig.app, {**sig.options, **options}) if sender else []
+        if sender and last:
+            return _apply_with_finally(sender, sig, Given(tuple(args or ()), dict(kwargs or {}), options), last)
         if sender and not more and _is_new_canvas(sig, options) and not _is_from_machinery(sys._getframe(1)):
             try:
                 result = sender.send(sig, tuple(args or ()), dict(kwargs or {}), options)
@@ -100,6 +104,21 @@ def _through_arpeggio(native: Callable[..., Any]) -> Callable[..., Any]:
         return native(sig, args, kwargs, *more, **options)
 
     return apply_async
+
+
+def _apply_with_finally(sender: Sender, sig: canvas.Signature, given: Given, last: list[canvas.Signature]) -> Any:
+    """Celery would never call the tasks of `finally`, so this raises UnsupportedCanvas instead of falling back."""
+    if not sig.app.conf.task_always_eager:
+        if hasattr(sig.app, EMBEDDED_MARK):
+            raise UnsupportedCanvas('finally needs the operator, and this canvas would run natively without a cluster')
+        try:
+            result = sender.send(sig, given.args, given.kwargs, given.options, last)
+        except OptedOut:
+            raise UnsupportedCanvas(f'finally needs the operator, but a part has {OWN_OPTION}=False') from None
+        if result is not None:
+            return result
+    options = {**given.options, OWN_OPTION: False}
+    return run_with_finally(lambda: sig.apply_async(given.args, given.kwargs, **options), last)
 
 
 def _is_new_canvas(sig: canvas.Signature, of_call: Mapping[str, Any]) -> bool:

@@ -6,7 +6,7 @@ Celery's publish signals.
 
 from __future__ import annotations
 
-from typing import Any, Iterator, NamedTuple
+from typing import Any, Iterator, NamedTuple, Sequence
 from uuid import uuid4
 
 from celery import Celery
@@ -46,23 +46,26 @@ class Messages:
         self._of_first: Options | None = None
         self._unannounced: dict[Call, Options] = {}
 
-    def draft(self, steps: Steps) -> None:
-        positioned = list(_with_origins(steps, Origin()))
+    def draft(self, steps: Steps, final: Sequence[Call] = ()) -> None:
+        """`final` has the calls of `finally`. Like errbacks they get their ids from the operator."""
+        at_end = Origin(gives_input=True, is_errback=True)
+        positioned = [*_with_origins(steps, Origin()), *((call, at_end) for call in final)]
         self._without_id = {call for call, _ in positioned if 'task_id' not in call.options}
         # Draft the first steps last. If a later step forces a fallback, undetected side effects of
         # their hooks have not happened yet.
         for call, origin in sorted(positioned, key=lambda each: not each[1].gives_input):
             call.options.setdefault('task_id', str(uuid4()))
             Draft(self._app, self._effects, call, origin.gives_input).complete(
-                origin.is_errback, not origin.gives_input
+                origin.is_errback and call not in final, not origin.gives_input
             )
         task = self._app.current_worker_task
-        if not task:
-            self._relate_steps(steps, Origin())
-            return
-        request = task.request
-        priority = (request.delivery_info or {}).get('priority')
-        self._relate_steps(steps, Origin(request.id, request.root_id or request.id, priority))
+        first = Origin()
+        if task:
+            request = task.request
+            first = Origin(request.id, request.root_id or request.id, (request.delivery_info or {}).get('priority'))
+        self._relate_steps(steps, first)
+        for call in final:
+            self._relate_call(call, at_end._replace(priority=first.priority))
 
     def _relate_steps(self, steps: Steps, origin: Origin) -> Origin:
         for step in steps:

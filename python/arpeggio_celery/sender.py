@@ -7,7 +7,7 @@ published, so the caller can still fall back to Celery.
 from __future__ import annotations
 
 import logging
-from typing import Any, Mapping
+from typing import Any, Mapping, Sequence
 
 from celery import Celery, canvas
 from celery.backends.rpc import RPCBackend
@@ -23,7 +23,7 @@ from .far_future import require_within_reach
 from .messages import Messages
 from .result_tree import WORKFLOW_ATTRIBUTE, results_of
 from .shared_with_operator import IGNORED_RESULTS_HEADER, MAX_ELEMENTS
-from .steps import OWN_OPTION, Call, Given, Options, StepReader, calls_in
+from .steps import FINALLY, OWN_OPTION, Call, Given, Options, StepReader, calls_in
 from .unsupported import UnsupportedCanvas
 from .wire import written
 
@@ -41,14 +41,23 @@ class Sender:
         self._effects = Effects(are_harmless=trusts_hooks)
         self._logged: set[str] = set()
 
-    def send(self, sig: canvas.Signature, args: tuple[Any, ...], kwargs: Options, options: Options) -> Any:
-        """Returns Celery's results, or None for a canvas without a task."""
+    def send(
+        self,
+        sig: canvas.Signature,
+        args: tuple[Any, ...],
+        kwargs: Options,
+        options: Options,
+        last: Sequence[canvas.Signature] = (),
+    ) -> Any:
+        """Returns Celery's results, or None for a canvas without a task. `last` has the tasks of `finally`."""
         app, of_call = self._app, {**sig.options, **options}
         settings = _settings_in(of_call)
         steps = StepReader(app).read(sig, Given(args, kwargs, options))
         calls = list(calls_in(steps, with_handlers=True))
         if not calls:
             return None
+        final = [call for each in last for call in calls_in(StepReader(app).read(each, Given()))]
+        calls += final
         # Hooks are stopped before their first side effect, so falling back to Celery is safe until `publish`.
         self._check_app(of_call)
         for call in calls:
@@ -57,7 +66,7 @@ class Sender:
                 require_within_reach(call)
         self._queue.require_reader(of_call.get('producer'))
         messages = Messages(app, self._effects)
-        messages.draft(steps)
+        messages.draft(steps, final)
         for call in calls:
             _require_json(call.options.get('serializer') or 'json', f'the task {call.sig.task}')
         rule = None if settings else self._direct.rule(of_call.get('producer'))
@@ -65,6 +74,7 @@ class Sender:
         messages.announce(only_first=bool(plan))
         # A GroupResult subscribes to its members when it is made, which must be before they can end.
         results = results_of(app, steps)
+        settings = {**settings, FINALLY: [written([call]) for call in final]} if final else settings
         message = self._queue.message_for(written(steps), settings, _headers_of_run(calls))
         if not (rule and plan and self._direct.send(rule, plan, message, messages.has_client_id, of_call)):
             if plan and messages.has_receivers():

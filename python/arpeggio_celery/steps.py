@@ -6,7 +6,7 @@ caller's signatures stay unchanged.
 
 from __future__ import annotations
 
-from typing import Any, Dict, Iterable, Iterator, List, NamedTuple, Union
+from typing import Any, Dict, Iterable, Iterator, List, Mapping, NamedTuple, Union
 
 from celery import Celery, canvas
 from celery.utils.functional import maybe_list
@@ -15,6 +15,8 @@ from .unsupported import OptedOut, UnsupportedCanvas
 
 # The option of `apply_async`. False leaves the canvas to Celery, and a dictionary holds settings of the run.
 OWN_OPTION = 'arpeggio'
+# The setting that lists the tasks which run after the canvas has ended.
+FINALLY = 'finally'
 HANDLERS = ('link', 'link_error')
 # These options of a chain or chord are about its last step.
 OF_LAST_STEP = ('task_id', 'group_id', 'group_index')
@@ -69,15 +71,24 @@ def calls_in(steps: Steps, with_handlers: bool = False) -> Iterator[Call]:
             yield from calls_in(each, with_handlers)
 
 
+def has_finally(options: Mapping[str, Any]) -> bool:
+    settings = options.get(OWN_OPTION)
+    return isinstance(settings, Mapping) and bool(settings.get(FINALLY))
+
+
 class StepReader:
     def __init__(self, app: Celery) -> None:
         self._app = app
+        self._has_read_root = False
 
     def read(self, found: Any, given: Given) -> Steps:
         sig = self._signature(found)
         options = _merged(sig.options, given.options)
         if options.get(OWN_OPTION) is False:
             raise OptedOut
+        if self._has_read_root and has_finally(options):
+            raise TypeError(f'{FINALLY} applies to the whole canvas; give it to apply_async of the outermost signature')
+        self._has_read_root = True
         passed = {name: value for name, value in options.items() if name not in NOT_PASSED_ON}
         args = tuple(sig.args) if sig.immutable else (*given.args, *sig.args)
         steps = self._read_parts(sig, Given(args, {} if sig.immutable else given.kwargs, passed))

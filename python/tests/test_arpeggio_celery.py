@@ -532,3 +532,48 @@ def test_a_caller_that_polls_gets_the_chord_error_once_the_whole_header_has_ende
     monkeypatch.setattr(time, 'sleep', lambda _: ends.pop(0)())
     with pytest.raises(raised):
         result.get()
+
+
+def test_finally_is_routed_and_has_no_ids(app):
+    a, b, *_ = signatures(app)
+    app.conf.task_routes = {'b': {'queue': 'cleaning'}}
+    a.apply_async(arpeggio={'finally': b.clone((1,)), 'deadline': 5})
+    [message] = taken(app, app.canvases)
+    [last] = message.payload[1]['finally']
+    assert (last['task'], last['args'], last['options']['queue']) == ('b', [1], 'cleaning')
+    assert not {'task_id', 'root_id', 'parent_id'} & set(last['options'])
+
+
+@pytest.mark.parametrize(
+    ('source', 'error', 'says'),
+    [
+        ("a.apply_async(arpeggio={'finally': ['b']})", TypeError, r"finally\[0\] is 'b'; give a signature"),
+        ("a.apply_async(arpeggio={'finally': [b, b | c]})", TypeError, r'finally\[1\] must be a single task'),
+        ("a.apply_async(arpeggio={'finally': [b.set(task_id='x')]})", TypeError, 'remove the id'),
+        ("(a.set(arpeggio={'finally': [c]}) | b)()", TypeError, 'applies to the whole canvas'),
+        ("a.type.apply_async(arpeggio={'finally': [c]})", TypeError, 'finally needs a signature'),
+        ("(a | b.set(arpeggio=False)).apply_async(arpeggio={'finally': c})", 'Unsupported', 'needs the operator'),
+        ("a.set(serializer='pickle').apply_async(arpeggio={'finally': c})", 'Unsupported', 'reads only json'),
+    ],
+)
+def test_finally_is_never_dropped_silently(app, source, error, says):
+    with pytest.raises(arpeggio_celery.UnsupportedCanvas if error == 'Unsupported' else error, match=says):
+        eval(source, dict(zip('abcdef', signatures(app))))
+    assert natively_sent(app) == []
+
+
+@pytest.mark.parametrize(('divisor', 'state'), [(1, 'Succeeded'), (0, 'Failed')])
+def test_finally_runs_in_eager_mode(app, divisor, state):
+    app.conf.task_always_eager = True
+    outcomes = []
+
+    @app.task(shared=False)
+    def invert(n):
+        return 1 / n
+
+    @app.task(shared=False)
+    def note(outcome):
+        outcomes.append(outcome)
+
+    group(invert.s(1), invert.s(divisor)).apply_async(arpeggio={'finally': [note.s()]})
+    assert [each['state'] for each in outcomes] == [state]

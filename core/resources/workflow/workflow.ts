@@ -91,6 +91,13 @@ export const runFields = {
     .describe(
       'Whether status shows a small final result, the reports of running tasks, and error messages. If false, it shows only the type of an error. The default is true.',
     ),
+  errbackException: z
+    .enum(['ChordError', 'Original'], 'must be ChordError or Original')
+    .exactOptional()
+    .describe(
+      "What an errback in a Celery pool gets as `exc`. With Original, it gets the failed task's own exception and " +
+        'traceback. With ChordError, the default, it gets a ChordError that wraps the exception, and no traceback.',
+    ),
   celeryCanvas: z
     .string('must be text')
     .max(1_500_000, 'is longer than 1500000 characters')

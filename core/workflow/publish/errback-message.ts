@@ -66,11 +66,12 @@ export function carriedErrback(errback: Errback, { storedId, handlerId, queue }:
         options: new Map([['queue', stringifyJson(queue)], ...sentOptions(errback)]),
       }),
     ],
-    ...(plan.sent === undefined
+    ...(plan.sent === undefined && plan.passesOriginalException !== true
       ? {}
       : {
           sent: {
-            id,
+            // Without a client id, `AsyncResult(request.id)` finds the failure only under the stored id.
+            id: plan.sent === undefined ? storedId : id,
             request: new Map([['root_id', stringifyJson(rootId)], ...sentRequest(errback)]),
             hint: hintOf(errback),
           },

@@ -86,6 +86,17 @@ describe.concurrent.each<{ release: CeleryRelease; broker: string; db: number }>
     expect(await workflows.callsOf('lone'), pod.output()).toEqual([{ id: 'lone', ...whole }]);
   });
 
+  test('of a written Workflow gets them only with errbackException: Original', async ({ expect }) => {
+    const callOf = async (run: string, more: object) => {
+      await workflows.run({ task: 'decline', linkError: [{ task: 'new_style', args: [run] }], ...more });
+      return (await workflows.callsOf(run))[0];
+    };
+    const original = { task: 'decline', exc: declined, cause: declined, isDeclined: true, hasTraceback: true };
+    expect(await callOf('original', { errbackException: 'Original' }), pod.output()).toMatchObject(original);
+    const wrapped = { exc: expect.stringMatching(/^ChordError/) as string, hasTraceback: false };
+    expect(await callOf('wrapped', {}), pod.output()).toMatchObject(wrapped);
+  });
+
   test('gets the same as the first task of a chain, and the next task gets its result', async ({ expect }) => {
     const states = await failWith('chain', chain(task('new_style', ['chain']), task('then', ['chain'])));
     expect(states, pod.output()).toEqual(['Succeeded', 'Succeeded']);

@@ -108,6 +108,11 @@ def note(key):
     notes.rpush(key, 1)
 
 
+@app.task(name='clean_up', bind=True, base=WithUser)
+def clean_up(self, outcome, key, user=None, size=None):
+    notes.rpush(key, json.dumps([outcome['state'], user, self.request.delivery_info['routing_key']]))
+
+
 def ended(result):
     """The states of all tasks in the tree, first to last, once each has ended."""
     before = ended(result.parent) if result.parent is not None else []

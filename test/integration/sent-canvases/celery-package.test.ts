@@ -1,3 +1,4 @@
+import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
@@ -7,7 +8,7 @@ import { until } from '../../../tools/cluster/kube-api.ts';
 import type { BoundProcess } from '../../support/processes/bound-process.ts';
 import { runPython, type CeleryOptions } from '../../support/celery/celery.ts';
 import { startLaunched } from '../../support/launched-celery.ts';
-import { openTestNamespace } from '../../support/kubernetes/namespace.ts';
+import { openTestNamespace, type TestNamespace } from '../../support/kubernetes/namespace.ts';
 import { startTestOperator } from '../../support/operator.ts';
 import { NEWEST_PYTHON, OLDEST_PYTHON } from '../../support/python/interpreters.ts';
 import { rabbitFixture } from '../../support/rabbitmq/rabbitmq.ts';
@@ -42,6 +43,7 @@ describe.each([
   const isWorkerDriven = row.driver === 'workers';
   const testOfEngine = test.skipIf(isWorkerDriven);
   let worker: BoundProcess;
+  let space: TestNamespace;
   const servers = (): CeleryOptions => ({
     app,
     release,
@@ -52,7 +54,7 @@ describe.each([
 
   beforeAll(async () => {
     const { redisUrl, amqpUrl = redisUrl } = servers();
-    const space = await openTestNamespace(cluster.api, `package-${db}`, redisUrl, { broker: amqpUrl });
+    space = await openTestNamespace(cluster.api, `package-${db}`, redisUrl, { broker: amqpUrl });
     await space.create('TaskQueue', 'default', { queueName: 'celery' });
     await space.create('TaskQueue', 'large', { queueName: 'big' });
     await space.create('TaskQueue', 'unserved', {});
@@ -293,6 +295,33 @@ show(ended(result.parent))`);
 result = (echo.s(1) | echo.s()).apply_async(arpeggio={'dead_line': 5})
 show([ended(result), str(result.result)])`);
     expect(shown).toEqual([['FAILURE', 'FAILURE'], expect.stringContaining('has no argument dead_line')]);
+  });
+
+  test('finally runs after a success and after a failure, with the hooks and routes of the app', async () => {
+    const shown = await python(`
+def cleaned(canvas, key):
+    canvas.apply_async(arpeggio={'finally': [clean_up.s(key, size=1)]})
+    return json.loads(notes.blpop(key, 100)[1])
+show([cleaned(echo.s(1), 'after task'), cleaned(group(echo.s(1), echo.s(0) | invert.s()), 'after group')])`);
+    expect(shown).toEqual([
+      ['Succeeded', 'ann', 'big'],
+      ['Failed', 'ann', 'big'],
+    ]);
+  });
+
+  testOfEngine("the manual's recipe starts a template once for each event", async () => {
+    const page = await readFile(join(REPOSITORY, 'docs/write/events.md'), 'utf8');
+    const recipe = /```python\n(.*?)```/s.exec(page)?.[1];
+    const template = { parameters: [{ name: 'file', type: 'string' }], task: 'note', args: [{ $parameter: 'file' }] };
+    await space.create('WorkflowTemplate', 'import-upload', template);
+    const shown = await python(`${recipe}
+first, other = ({'id': f'evt/{name}', 'file': f'upload {name}'} for name in 'ab')
+for result in [on_upload(first), on_upload(first)]:
+    result.get(timeout=100)
+on_upload(first)
+on_upload(other).get(timeout=100)
+show([notes.llen(event['file']) for event in (first, other)])`);
+    expect(shown).toEqual([1, 1]);
   });
 
   test('a canvas that a task starts goes through Arpeggio, as a child of that task', async () => {

@@ -164,6 +164,7 @@ test('a Workflow takes every field, on every level that is looked at', async () 
     retryFailed: 0,
     maxParallel: 10,
     showResult: false,
+    errbackException: 'Original',
   };
   const maps = [
     { map: { ...task, over: [1, 'a', null, { b: 1.5 }], unpack: false, chunk: 2 } },

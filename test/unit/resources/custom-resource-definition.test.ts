@@ -137,7 +137,7 @@ describe('the Workflow CRD', () => {
   const handler = [...uncached, 'chain', 'group', 'maxFailures', 'chord', 'map', 'link', 'linkError'];
   const run = [
     ...['defaultQueue', 'deadline', 'ttlAfterFinished', 'suspend', 'cancel', 'retryFailed', 'retryItems'],
-    ...['maxParallel', 'noCache', 'showResult', 'celeryCanvas', 'template'],
+    ...['maxParallel', 'noCache', 'showResult', 'errbackException', 'celeryCanvas', 'template'],
   ];
 
   test.each([

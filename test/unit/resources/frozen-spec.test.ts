@@ -34,6 +34,7 @@ describe('the expression that freezes a spec', () => {
       'countdown',
       'defaultQueue',
       'enum',
+      'errbackException',
       'eta',
       'expires',
       'finally',

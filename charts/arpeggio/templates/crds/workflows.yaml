@@ -8858,6 +8858,12 @@ spec:
                   description: Whether status shows a small final result, the reports of running tasks, and error messages. If false, it shows only the type of an error. The default is true.
                   type: boolean
                   nullable: true
+                errbackException:
+                  description: What an errback in a Celery pool gets as `exc`. With Original, it gets the failed task's own exception and traceback. With ChordError, the default, it gets a ChordError that wraps the exception, and no traceback.
+                  type: string
+                  enum:
+                    - ChordError
+                    - Original
                 celeryCanvas:
                   description: The canvas that a Celery client sent, compressed. The operator writes it. Tasks get their arguments, ids and headers from it; the other fields are only for display. If you copy the Workflow and edit its tasks, remove this field.
                   type: string
