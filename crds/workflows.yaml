@@ -508,6 +508,10 @@ spec:
                           type: object
                           x-kubernetes-preserve-unknown-fields: true
                         nullable: true
+                      template:
+                        description: 'Runs a WorkflowTemplate as this step, such as {name: prepare, parameters: {rows: 240}}. The template gets the previous result, and returns its last. A value may be {$result: name} if the template uses it only in args, kwargs or over.'
+                        type: object
+                        x-kubernetes-preserve-unknown-fields: true
                     oneOf:
                       - required:
                           - task
@@ -519,6 +523,8 @@ spec:
                           - chord
                       - required:
                           - map
+                      - required:
+                          - template
                   nullable: true
                 linkError:
                   maxItems: 64
@@ -683,6 +689,9 @@ spec:
                           type: object
                           x-kubernetes-preserve-unknown-fields: true
                         nullable: true
+                      template:
+                        type: object
+                        x-kubernetes-preserve-unknown-fields: true
                     oneOf:
                       - required:
                           - task
@@ -694,6 +703,8 @@ spec:
                           - chord
                       - required:
                           - map
+                      - required:
+                          - template
                   nullable: true
                   description: Errbacks, as Celery link_error. These tasks get (request, exc, traceback) when this element has failed. For its fields see kubectl explain workflow.spec.link.
                 repeat:
@@ -1201,6 +1212,9 @@ spec:
                                 type: object
                                 x-kubernetes-preserve-unknown-fields: true
                               nullable: true
+                            template:
+                              type: object
+                              x-kubernetes-preserve-unknown-fields: true
                           oneOf:
                             - required:
                                 - task
@@ -1212,6 +1226,8 @@ spec:
                                 - chord
                             - required:
                                 - map
+                            - required:
+                                - template
                         nullable: true
                         description: Callbacks, as Celery link. See kubectl explain workflow.spec.link.
                       linkError:
@@ -1317,6 +1333,9 @@ spec:
                                 type: object
                                 x-kubernetes-preserve-unknown-fields: true
                               nullable: true
+                            template:
+                              type: object
+                              x-kubernetes-preserve-unknown-fields: true
                           oneOf:
                             - required:
                                 - task
@@ -1328,6 +1347,8 @@ spec:
                                 - chord
                             - required:
                                 - map
+                            - required:
+                                - template
                         nullable: true
                         description: Errbacks, as Celery link_error. See kubectl explain workflow.spec.linkError.
                       repeat:
@@ -1365,6 +1386,11 @@ spec:
                           type: object
                           x-kubernetes-preserve-unknown-fields: true
                         nullable: true
+                      template:
+                        type: object
+                        x-kubernetes-preserve-unknown-fields: true
+                        nullable: true
+                        description: 'Runs a WorkflowTemplate as this step, such as {name: prepare, parameters: {rows: 240}}. See kubectl explain workflow.spec.link.template.'
                       chain:
                         maxItems: 10000
                         type: array
@@ -1507,6 +1533,9 @@ spec:
                               x-kubernetes-preserve-unknown-fields: true
                             finally:
                               x-kubernetes-preserve-unknown-fields: true
+                            template:
+                              type: object
+                              x-kubernetes-preserve-unknown-fields: true
                             chain:
                               maxItems: 10000
                               type: array
@@ -1556,6 +1585,8 @@ spec:
                                 - repeat
                             - required:
                                 - wait
+                            - required:
+                                - template
                         nullable: true
                         description: Elements that run one after the other. See kubectl explain workflow.spec.chain.
                       group:
@@ -1701,6 +1732,9 @@ spec:
                               x-kubernetes-preserve-unknown-fields: true
                             finally:
                               x-kubernetes-preserve-unknown-fields: true
+                            template:
+                              type: object
+                              x-kubernetes-preserve-unknown-fields: true
                             chain:
                               maxItems: 10000
                               type: array
@@ -1750,6 +1784,8 @@ spec:
                                 - repeat
                             - required:
                                 - wait
+                            - required:
+                                - template
                         nullable: true
                         description: Elements that run in parallel. See kubectl explain workflow.spec.group.
                       chord:
@@ -1897,6 +1933,9 @@ spec:
                                   x-kubernetes-preserve-unknown-fields: true
                                 finally:
                                   x-kubernetes-preserve-unknown-fields: true
+                                template:
+                                  type: object
+                                  x-kubernetes-preserve-unknown-fields: true
                                 chain:
                                   maxItems: 10000
                                   type: array
@@ -1946,6 +1985,8 @@ spec:
                                     - repeat
                                 - required:
                                     - wait
+                                - required:
+                                    - template
                           body:
                             type: object
                             properties:
@@ -2085,6 +2126,9 @@ spec:
                                 x-kubernetes-preserve-unknown-fields: true
                               finally:
                                 x-kubernetes-preserve-unknown-fields: true
+                              template:
+                                type: object
+                                x-kubernetes-preserve-unknown-fields: true
                               chain:
                                 maxItems: 10000
                                 type: array
@@ -2134,6 +2178,8 @@ spec:
                                   - repeat
                               - required:
                                   - wait
+                              - required:
+                                  - template
                           maxFailures:
                             x-kubernetes-int-or-string: true
                             pattern: ^(100|\d\d?(\.\d{1,3})?)%$
@@ -2461,6 +2507,9 @@ spec:
                                 x-kubernetes-preserve-unknown-fields: true
                               finally:
                                 x-kubernetes-preserve-unknown-fields: true
+                              template:
+                                type: object
+                                x-kubernetes-preserve-unknown-fields: true
                               chain:
                                 maxItems: 10000
                                 type: array
@@ -2510,13 +2559,15 @@ spec:
                                   - repeat
                               - required:
                                   - wait
+                              - required:
+                                  - template
                             nullable: true
                         nullable: true
                         description: Runs a task or an element for every item of a list. See kubectl explain workflow.spec.map.
-                    description: 'An element: exactly one of task, chain, group, chord, map, repeat and wait. Elements can be nested.'
+                    description: 'An element: exactly one of task, chain, group, chord, map, repeat and wait, or a template. Elements can be nested.'
                     x-kubernetes-validations:
-                      - rule: '(has(self.task) ? 1 : 0) + (has(self.chain) ? 1 : 0) + (has(self.group) ? 1 : 0) + (has(self.chord) ? 1 : 0) + (has(self.map) ? 1 : 0) + (has(self.repeat) ? 1 : 0) + (has(self.wait) ? 1 : 0) == 1'
-                        message: give exactly one of task, chain, group, chord, map, repeat, wait
+                      - rule: '(has(self.task) ? 1 : 0) + (has(self.chain) ? 1 : 0) + (has(self.group) ? 1 : 0) + (has(self.chord) ? 1 : 0) + (has(self.map) ? 1 : 0) + (has(self.repeat) ? 1 : 0) + (has(self.wait) ? 1 : 0) + (has(self.template) ? 1 : 0) == 1'
+                        message: give exactly one of task, chain, group, chord, map, repeat, wait, template
                   nullable: true
                 group:
                   description: Elements that run in parallel. Each gets the same input, unless it waits for others with dependsOn. The group returns the list of their results, in the order written here. An empty group returns an empty list.
@@ -2837,6 +2888,9 @@ spec:
                                 type: object
                                 x-kubernetes-preserve-unknown-fields: true
                               nullable: true
+                            template:
+                              type: object
+                              x-kubernetes-preserve-unknown-fields: true
                           oneOf:
                             - required:
                                 - task
@@ -2848,6 +2902,8 @@ spec:
                                 - chord
                             - required:
                                 - map
+                            - required:
+                                - template
                         nullable: true
                         description: Callbacks, as Celery link. See kubectl explain workflow.spec.link.
                       linkError:
@@ -2953,6 +3009,9 @@ spec:
                                 type: object
                                 x-kubernetes-preserve-unknown-fields: true
                               nullable: true
+                            template:
+                              type: object
+                              x-kubernetes-preserve-unknown-fields: true
                           oneOf:
                             - required:
                                 - task
@@ -2964,6 +3023,8 @@ spec:
                                 - chord
                             - required:
                                 - map
+                            - required:
+                                - template
                         nullable: true
                         description: Errbacks, as Celery link_error. See kubectl explain workflow.spec.linkError.
                       repeat:
@@ -2998,6 +3059,10 @@ spec:
                           x-kubernetes-preserve-unknown-fields: true
                         nullable: true
                         description: Tasks that run after each attempt of this element. See kubectl explain workflow.spec.chain.finally.
+                      template:
+                        type: object
+                        x-kubernetes-preserve-unknown-fields: true
+                        description: 'Runs a WorkflowTemplate as this step, such as {name: prepare, parameters: {rows: 240}}. See kubectl explain workflow.spec.link.template.'
                       chain:
                         maxItems: 10000
                         type: array
@@ -3140,6 +3205,9 @@ spec:
                               x-kubernetes-preserve-unknown-fields: true
                             finally:
                               x-kubernetes-preserve-unknown-fields: true
+                            template:
+                              type: object
+                              x-kubernetes-preserve-unknown-fields: true
                             chain:
                               maxItems: 10000
                               type: array
@@ -3189,6 +3257,8 @@ spec:
                                 - repeat
                             - required:
                                 - wait
+                            - required:
+                                - template
                         description: Elements that run one after the other. See kubectl explain workflow.spec.chain.
                       group:
                         maxItems: 250000
@@ -3332,6 +3402,9 @@ spec:
                               x-kubernetes-preserve-unknown-fields: true
                             finally:
                               x-kubernetes-preserve-unknown-fields: true
+                            template:
+                              type: object
+                              x-kubernetes-preserve-unknown-fields: true
                             chain:
                               maxItems: 10000
                               type: array
@@ -3381,6 +3454,8 @@ spec:
                                 - repeat
                             - required:
                                 - wait
+                            - required:
+                                - template
                         description: Elements that run in parallel. See kubectl explain workflow.spec.group.
                       chord:
                         type: object
@@ -3527,6 +3602,9 @@ spec:
                                   x-kubernetes-preserve-unknown-fields: true
                                 finally:
                                   x-kubernetes-preserve-unknown-fields: true
+                                template:
+                                  type: object
+                                  x-kubernetes-preserve-unknown-fields: true
                                 chain:
                                   maxItems: 10000
                                   type: array
@@ -3576,6 +3654,8 @@ spec:
                                     - repeat
                                 - required:
                                     - wait
+                                - required:
+                                    - template
                           body:
                             type: object
                             properties:
@@ -3715,6 +3795,9 @@ spec:
                                 x-kubernetes-preserve-unknown-fields: true
                               finally:
                                 x-kubernetes-preserve-unknown-fields: true
+                              template:
+                                type: object
+                                x-kubernetes-preserve-unknown-fields: true
                               chain:
                                 maxItems: 10000
                                 type: array
@@ -3764,6 +3847,8 @@ spec:
                                   - repeat
                               - required:
                                   - wait
+                              - required:
+                                  - template
                           maxFailures:
                             x-kubernetes-int-or-string: true
                             pattern: ^(100|\d\d?(\.\d{1,3})?)%$
@@ -4065,6 +4150,9 @@ spec:
                                 x-kubernetes-preserve-unknown-fields: true
                               finally:
                                 x-kubernetes-preserve-unknown-fields: true
+                              template:
+                                type: object
+                                x-kubernetes-preserve-unknown-fields: true
                               chain:
                                 maxItems: 10000
                                 type: array
@@ -4114,9 +4202,11 @@ spec:
                                   - repeat
                               - required:
                                   - wait
+                              - required:
+                                  - template
                             nullable: true
                         description: Runs a task or an element for every item of a list. See kubectl explain workflow.spec.map.
-                    description: 'An element: exactly one of task, chain, group, chord, map, repeat and wait. Elements can be nested.'
+                    description: 'An element: exactly one of task, chain, group, chord, map, repeat and wait, or a template. Elements can be nested.'
                     oneOf:
                       - required:
                           - task
@@ -4132,6 +4222,8 @@ spec:
                           - repeat
                       - required:
                           - wait
+                      - required:
+                          - template
                   nullable: true
                 chord:
                   description: A group followed by a body. The body runs when the whole header has succeeded, and the chord returns the result of the body.
@@ -4430,6 +4522,9 @@ spec:
                                     type: object
                                     x-kubernetes-preserve-unknown-fields: true
                                   nullable: true
+                                template:
+                                  type: object
+                                  x-kubernetes-preserve-unknown-fields: true
                               oneOf:
                                 - required:
                                     - task
@@ -4441,6 +4536,8 @@ spec:
                                     - chord
                                 - required:
                                     - map
+                                - required:
+                                    - template
                             nullable: true
                           linkError:
                             maxItems: 64
@@ -4545,6 +4642,9 @@ spec:
                                     type: object
                                     x-kubernetes-preserve-unknown-fields: true
                                   nullable: true
+                                template:
+                                  type: object
+                                  x-kubernetes-preserve-unknown-fields: true
                               oneOf:
                                 - required:
                                     - task
@@ -4556,6 +4656,8 @@ spec:
                                     - chord
                                 - required:
                                     - map
+                                - required:
+                                    - template
                             nullable: true
                           repeat:
                             type: object
@@ -4587,6 +4689,9 @@ spec:
                               type: object
                               x-kubernetes-preserve-unknown-fields: true
                             nullable: true
+                          template:
+                            type: object
+                            x-kubernetes-preserve-unknown-fields: true
                           chain:
                             maxItems: 10000
                             type: array
@@ -4729,6 +4834,9 @@ spec:
                                   x-kubernetes-preserve-unknown-fields: true
                                 finally:
                                   x-kubernetes-preserve-unknown-fields: true
+                                template:
+                                  type: object
+                                  x-kubernetes-preserve-unknown-fields: true
                                 chain:
                                   maxItems: 10000
                                   type: array
@@ -4778,6 +4886,8 @@ spec:
                                     - repeat
                                 - required:
                                     - wait
+                                - required:
+                                    - template
                           group:
                             maxItems: 250000
                             type: array
@@ -4920,6 +5030,9 @@ spec:
                                   x-kubernetes-preserve-unknown-fields: true
                                 finally:
                                   x-kubernetes-preserve-unknown-fields: true
+                                template:
+                                  type: object
+                                  x-kubernetes-preserve-unknown-fields: true
                                 chain:
                                   maxItems: 10000
                                   type: array
@@ -4969,6 +5082,8 @@ spec:
                                     - repeat
                                 - required:
                                     - wait
+                                - required:
+                                    - template
                           chord:
                             type: object
                             properties:
@@ -5114,6 +5229,9 @@ spec:
                                       x-kubernetes-preserve-unknown-fields: true
                                     finally:
                                       x-kubernetes-preserve-unknown-fields: true
+                                    template:
+                                      type: object
+                                      x-kubernetes-preserve-unknown-fields: true
                                     chain:
                                       maxItems: 10000
                                       type: array
@@ -5163,6 +5281,8 @@ spec:
                                         - repeat
                                     - required:
                                         - wait
+                                    - required:
+                                        - template
                               body:
                                 type: object
                                 properties:
@@ -5302,6 +5422,9 @@ spec:
                                     x-kubernetes-preserve-unknown-fields: true
                                   finally:
                                     x-kubernetes-preserve-unknown-fields: true
+                                  template:
+                                    type: object
+                                    x-kubernetes-preserve-unknown-fields: true
                                   chain:
                                     maxItems: 10000
                                     type: array
@@ -5351,6 +5474,8 @@ spec:
                                       - repeat
                                   - required:
                                       - wait
+                                  - required:
+                                      - template
                               maxFailures:
                                 x-kubernetes-int-or-string: true
                                 pattern: ^(100|\d\d?(\.\d{1,3})?)%$
@@ -5651,6 +5776,9 @@ spec:
                                     x-kubernetes-preserve-unknown-fields: true
                                   finally:
                                     x-kubernetes-preserve-unknown-fields: true
+                                  template:
+                                    type: object
+                                    x-kubernetes-preserve-unknown-fields: true
                                   chain:
                                     maxItems: 10000
                                     type: array
@@ -5700,6 +5828,8 @@ spec:
                                       - repeat
                                   - required:
                                       - wait
+                                  - required:
+                                      - template
                                 nullable: true
                         oneOf:
                           - required:
@@ -5716,6 +5846,8 @@ spec:
                               - repeat
                           - required:
                               - wait
+                          - required:
+                              - template
                       description: Elements that run in parallel, as in a group. For its fields see kubectl explain workflow.spec.chain.
                     body:
                       type: object
@@ -6030,6 +6162,9 @@ spec:
                                   type: object
                                   x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
+                              template:
+                                type: object
+                                x-kubernetes-preserve-unknown-fields: true
                             oneOf:
                               - required:
                                   - task
@@ -6041,6 +6176,8 @@ spec:
                                   - chord
                               - required:
                                   - map
+                              - required:
+                                  - template
                           nullable: true
                         linkError:
                           maxItems: 64
@@ -6145,6 +6282,9 @@ spec:
                                   type: object
                                   x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
+                              template:
+                                type: object
+                                x-kubernetes-preserve-unknown-fields: true
                             oneOf:
                               - required:
                                   - task
@@ -6156,6 +6296,8 @@ spec:
                                   - chord
                               - required:
                                   - map
+                              - required:
+                                  - template
                           nullable: true
                         repeat:
                           type: object
@@ -6189,6 +6331,10 @@ spec:
                           items:
                             type: object
                             x-kubernetes-preserve-unknown-fields: true
+                          nullable: true
+                        template:
+                          type: object
+                          x-kubernetes-preserve-unknown-fields: true
                           nullable: true
                         chain:
                           maxItems: 10000
@@ -6332,6 +6478,9 @@ spec:
                                 x-kubernetes-preserve-unknown-fields: true
                               finally:
                                 x-kubernetes-preserve-unknown-fields: true
+                              template:
+                                type: object
+                                x-kubernetes-preserve-unknown-fields: true
                               chain:
                                 maxItems: 10000
                                 type: array
@@ -6381,6 +6530,8 @@ spec:
                                   - repeat
                               - required:
                                   - wait
+                              - required:
+                                  - template
                           nullable: true
                         group:
                           maxItems: 250000
@@ -6524,6 +6675,9 @@ spec:
                                 x-kubernetes-preserve-unknown-fields: true
                               finally:
                                 x-kubernetes-preserve-unknown-fields: true
+                              template:
+                                type: object
+                                x-kubernetes-preserve-unknown-fields: true
                               chain:
                                 maxItems: 10000
                                 type: array
@@ -6573,6 +6727,8 @@ spec:
                                   - repeat
                               - required:
                                   - wait
+                              - required:
+                                  - template
                           nullable: true
                         chord:
                           type: object
@@ -6719,6 +6875,9 @@ spec:
                                     x-kubernetes-preserve-unknown-fields: true
                                   finally:
                                     x-kubernetes-preserve-unknown-fields: true
+                                  template:
+                                    type: object
+                                    x-kubernetes-preserve-unknown-fields: true
                                   chain:
                                     maxItems: 10000
                                     type: array
@@ -6768,6 +6927,8 @@ spec:
                                       - repeat
                                   - required:
                                       - wait
+                                  - required:
+                                      - template
                             body:
                               type: object
                               properties:
@@ -6907,6 +7068,9 @@ spec:
                                   x-kubernetes-preserve-unknown-fields: true
                                 finally:
                                   x-kubernetes-preserve-unknown-fields: true
+                                template:
+                                  type: object
+                                  x-kubernetes-preserve-unknown-fields: true
                                 chain:
                                   maxItems: 10000
                                   type: array
@@ -6956,6 +7120,8 @@ spec:
                                     - repeat
                                 - required:
                                     - wait
+                                - required:
+                                    - template
                             maxFailures:
                               x-kubernetes-int-or-string: true
                               pattern: ^(100|\d\d?(\.\d{1,3})?)%$
@@ -7277,6 +7443,9 @@ spec:
                                   x-kubernetes-preserve-unknown-fields: true
                                 finally:
                                   x-kubernetes-preserve-unknown-fields: true
+                                template:
+                                  type: object
+                                  x-kubernetes-preserve-unknown-fields: true
                                 chain:
                                   maxItems: 10000
                                   type: array
@@ -7326,11 +7495,13 @@ spec:
                                     - repeat
                                 - required:
                                     - wait
+                                - required:
+                                    - template
                               nullable: true
                           nullable: true
                       x-kubernetes-validations:
-                        - rule: '(has(self.task) ? 1 : 0) + (has(self.chain) ? 1 : 0) + (has(self.group) ? 1 : 0) + (has(self.chord) ? 1 : 0) + (has(self.map) ? 1 : 0) + (has(self.repeat) ? 1 : 0) + (has(self.wait) ? 1 : 0) == 1'
-                          message: give exactly one of task, chain, group, chord, map, repeat, wait
+                        - rule: '(has(self.task) ? 1 : 0) + (has(self.chain) ? 1 : 0) + (has(self.group) ? 1 : 0) + (has(self.chord) ? 1 : 0) + (has(self.map) ? 1 : 0) + (has(self.repeat) ? 1 : 0) + (has(self.wait) ? 1 : 0) + (has(self.template) ? 1 : 0) == 1'
+                          message: give exactly one of task, chain, group, chord, map, repeat, wait, template
                       description: The element that runs when all header elements have succeeded. It gets the list of their results, in header order. For its fields see kubectl explain workflow.spec.chain.
                     maxFailures:
                       description: How many header elements may fail. Write a count, or a percentage like 2%. Failed ones return null. If more fail, no further tasks are sent, running ones are stopped, and the chord fails with TooManyFailures. If unset, all run, and one failure fails the chord.
@@ -7851,6 +8022,9 @@ spec:
                                   type: object
                                   x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
+                              template:
+                                type: object
+                                x-kubernetes-preserve-unknown-fields: true
                             oneOf:
                               - required:
                                   - task
@@ -7862,6 +8036,8 @@ spec:
                                   - chord
                               - required:
                                   - map
+                              - required:
+                                  - template
                           nullable: true
                         linkError:
                           maxItems: 64
@@ -7966,6 +8142,9 @@ spec:
                                   type: object
                                   x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
+                              template:
+                                type: object
+                                x-kubernetes-preserve-unknown-fields: true
                             oneOf:
                               - required:
                                   - task
@@ -7977,6 +8156,8 @@ spec:
                                   - chord
                               - required:
                                   - map
+                              - required:
+                                  - template
                           nullable: true
                         repeat:
                           type: object
@@ -8010,6 +8191,10 @@ spec:
                           items:
                             type: object
                             x-kubernetes-preserve-unknown-fields: true
+                          nullable: true
+                        template:
+                          type: object
+                          x-kubernetes-preserve-unknown-fields: true
                           nullable: true
                         chain:
                           maxItems: 10000
@@ -8153,6 +8338,9 @@ spec:
                                 x-kubernetes-preserve-unknown-fields: true
                               finally:
                                 x-kubernetes-preserve-unknown-fields: true
+                              template:
+                                type: object
+                                x-kubernetes-preserve-unknown-fields: true
                               chain:
                                 maxItems: 10000
                                 type: array
@@ -8202,6 +8390,8 @@ spec:
                                   - repeat
                               - required:
                                   - wait
+                              - required:
+                                  - template
                           nullable: true
                         group:
                           maxItems: 250000
@@ -8345,6 +8535,9 @@ spec:
                                 x-kubernetes-preserve-unknown-fields: true
                               finally:
                                 x-kubernetes-preserve-unknown-fields: true
+                              template:
+                                type: object
+                                x-kubernetes-preserve-unknown-fields: true
                               chain:
                                 maxItems: 10000
                                 type: array
@@ -8394,6 +8587,8 @@ spec:
                                   - repeat
                               - required:
                                   - wait
+                              - required:
+                                  - template
                           nullable: true
                         chord:
                           type: object
@@ -8540,6 +8735,9 @@ spec:
                                     x-kubernetes-preserve-unknown-fields: true
                                   finally:
                                     x-kubernetes-preserve-unknown-fields: true
+                                  template:
+                                    type: object
+                                    x-kubernetes-preserve-unknown-fields: true
                                   chain:
                                     maxItems: 10000
                                     type: array
@@ -8589,6 +8787,8 @@ spec:
                                       - repeat
                                   - required:
                                       - wait
+                                  - required:
+                                      - template
                             body:
                               type: object
                               properties:
@@ -8728,6 +8928,9 @@ spec:
                                   x-kubernetes-preserve-unknown-fields: true
                                 finally:
                                   x-kubernetes-preserve-unknown-fields: true
+                                template:
+                                  type: object
+                                  x-kubernetes-preserve-unknown-fields: true
                                 chain:
                                   maxItems: 10000
                                   type: array
@@ -8777,6 +8980,8 @@ spec:
                                     - repeat
                                 - required:
                                     - wait
+                                - required:
+                                    - template
                             maxFailures:
                               x-kubernetes-int-or-string: true
                               pattern: ^(100|\d\d?(\.\d{1,3})?)%$
@@ -8791,8 +8996,8 @@ spec:
                           nullable: true
                           description: Runs a task or an element for every item of a list. See kubectl explain workflow.spec.map.
                       x-kubernetes-validations:
-                        - rule: '(has(self.task) ? 1 : 0) + (has(self.chain) ? 1 : 0) + (has(self.group) ? 1 : 0) + (has(self.chord) ? 1 : 0) + (has(self.map) ? 1 : 0) + (has(self.repeat) ? 1 : 0) + (has(self.wait) ? 1 : 0) == 1'
-                          message: give exactly one of task, chain, group, chord, map, repeat, wait
+                        - rule: '(has(self.task) ? 1 : 0) + (has(self.chain) ? 1 : 0) + (has(self.group) ? 1 : 0) + (has(self.chord) ? 1 : 0) + (has(self.map) ? 1 : 0) + (has(self.repeat) ? 1 : 0) + (has(self.wait) ? 1 : 0) + (has(self.template) ? 1 : 0) == 1'
+                          message: give exactly one of task, chain, group, chord, map, repeat, wait, template
                       nullable: true
                       description: An element to run for every item, such as a chain or another map. It gets the item as its input. Set either this or map.task. For its fields see kubectl explain workflow.spec.chain.
                   x-kubernetes-validations:
@@ -8848,6 +9053,34 @@ spec:
                   type: integer
                   minimum: 1
                   maximum: 250000
+                  nullable: true
+                limit:
+                  description: Limits how many runs with the same name and key are in progress in this namespace. A run holds its permit from its start until its `finally` has ended.
+                  type: object
+                  properties:
+                    name:
+                      description: Runs of a namespace that have the same name and key share the limit. The default is the template's name. Without a template, the name is required.
+                      type: string
+                      maxLength: 253
+                      pattern: ^[a-z0-9]+((-+|\.)[a-z0-9]+)*$
+                      nullable: true
+                    key:
+                      description: Gives each value, such as a tenant, a limit of its own. 7 and "7" are the same key.
+                      x-kubernetes-int-or-string: true
+                      maxLength: 253
+                    maxRunning:
+                      description: This run starts only while fewer than this number of runs hold a permit. The default is 1.
+                      type: integer
+                      minimum: 1
+                      maximum: 10000
+                      nullable: true
+                    overlap:
+                      description: 'What this run does if no permit is free. Wait, the default: it waits. Skip: it ends as Skipped. Replace: it cancels the oldest runs before it, and starts when they have ended.'
+                      type: string
+                      enum:
+                        - Wait
+                        - Skip
+                        - Replace
                   nullable: true
                 noCache:
                   description: If true, tasks that set `cache` run even if the cache has their results. Their new results replace the old ones.
@@ -8910,12 +9143,51 @@ spec:
                   required:
                     - name
                   nullable: true
+                expanded:
+                  description: The steps with a copy of each template that they use. The operator writes it before the run begins, and runs it in place of those steps. If you copy the Workflow and edit its steps, remove this field.
+                  type: object
+                  properties:
+                    templates:
+                      maxItems: 10000
+                      type: array
+                      description: The templates that were copied.
+                      items:
+                        type: object
+                        properties:
+                          name:
+                            type: string
+                            maxLength: 253
+                            pattern: ^[a-z0-9]+((-+|\.)[a-z0-9]+)*$
+                            description: The name of the WorkflowTemplate.
+                          generation:
+                            type: integer
+                            minimum: 0
+                            description: The metadata.generation that the template had.
+                            format: int64
+                        required:
+                          - name
+                          - generation
+                    checksum:
+                      type: string
+                      maxLength: 8
+                      description: A checksum of the fields of spec that `steps` replaces.
+                    steps:
+                      type: object
+                      description: The fields of spec that have template steps, with a copy in place of each.
+                      x-kubernetes-preserve-unknown-fields: true
+                  required:
+                    - templates
+                    - checksum
+                    - steps
+                  nullable: true
               description: 'The work to run: exactly one of task, chain, group, chord, map, repeat and wait, or a template, and the fields for the whole run. Only suspend, cancel, retryFailed, retryItems, deadline and ttlAfterFinished can be changed once the Workflow exists. The API server checks two levels of nested elements. The operator checks deeper levels and reports mistakes in the condition Succeeded.'
               x-kubernetes-validations:
                 - rule: '(has(self.template) && !has(self.template.resolved)) || (has(self.task) ? 1 : 0) + (has(self.chain) ? 1 : 0) + (has(self.group) ? 1 : 0) + (has(self.chord) ? 1 : 0) + (has(self.map) ? 1 : 0) + (has(self.repeat) ? 1 : 0) + (has(self.wait) ? 1 : 0) == 1'
                   message: give exactly one of task, chain, group, chord, map, repeat, wait, or a template
                 - rule: '!(has(self.template) && !has(self.template.resolved)) || !(has(self.task) || has(self.chain) || has(self.group) || has(self.chord) || has(self.map) || has(self.repeat) || has(self.wait))'
                   message: give either a template or an element
+                - rule: '!has(self.limit) || has(self.limit.name) || has(self.template)'
+                  message: limit.name is required, because there is no template whose name it could take
                 - rule: has(self.task) || !(has(self.kwargs) || has(self.immutable) || has(self.queue) || has(self.priority) || has(self.countdown) || has(self.eta) || has(self.expires) || has(self.timeLimit) || has(self.softTimeLimit) || has(self.cache) || has(self.stream) || has(self.binary))
                   message: args, kwargs, queue and the other task fields are valid only on a task; set them on the nested tasks
                 - rule: '!(has(self.countdown) && has(self.eta))'
@@ -9210,6 +9482,23 @@ spec:
                   description: The Celery task id of the final result. Pass it to Celery's AsyncResult.
                   type: string
                   maxLength: 255
+                ticket:
+                  description: The position of the run among those that wait for a permit of spec.limit. The lowest starts first.
+                  type: object
+                  properties:
+                    resourceVersion:
+                      type: string
+                      maxLength: 64
+                      description: The metadata.resourceVersion with which the run began to wait.
+                    retryFailed:
+                      type: integer
+                      minimum: 0
+                      maximum: 2147483647
+                      description: The value of spec.retryFailed at that time.
+                      format: int64
+                  required:
+                    - resourceVersion
+                    - retryFailed
                 home:
                   description: The Redis that stores the live run. A run never moves to another one.
                   type: object

@@ -237,25 +237,13 @@ spec:
                     - object
                 enum:
                   description: 'With wait: the allowed values. Needs `type`.'
-                  minItems: 1
-                  maxItems: 100
-                  type: array
-                  items:
-                    x-kubernetes-preserve-unknown-fields: true
-                  nullable: true
+                  x-kubernetes-preserve-unknown-fields: true
                 groups:
                   description: 'With wait: who may signal. The sender must be verified, and in one of these Kubernetes groups.'
-                  minItems: 1
-                  maxItems: 32
-                  type: array
-                  items:
-                    type: string
-                    maxLength: 253
-                  nullable: true
+                  x-kubernetes-preserve-unknown-fields: true
                 verifiedOnly:
                   description: 'With wait: refuse unverified senders. A signal that comes through the broker is unverified.'
-                  type: boolean
-                  nullable: true
+                  x-kubernetes-preserve-unknown-fields: true
                 maxFailures:
                   description: How many group elements may fail. Write a count, or a percentage like 2%. Failed ones return null. If more fail, no further tasks are sent, running ones are stopped, and the group fails with TooManyFailures. If unset, all run, and one failure fails the group.
                   x-kubernetes-preserve-unknown-fields: true
@@ -379,6 +367,10 @@ spec:
                           type: object
                           x-kubernetes-preserve-unknown-fields: true
                         nullable: true
+                      template:
+                        description: 'Runs a WorkflowTemplate as this step, such as {name: prepare, parameters: {rows: 240}}. The template gets the previous result, and returns its last. A value may be {$result: name} if the template uses it only in args, kwargs or over.'
+                        type: object
+                        x-kubernetes-preserve-unknown-fields: true
                     oneOf:
                       - required:
                           - task
@@ -390,6 +382,8 @@ spec:
                           - chord
                       - required:
                           - map
+                      - required:
+                          - template
                   nullable: true
                 linkError:
                   maxItems: 64
@@ -490,6 +484,9 @@ spec:
                           type: object
                           x-kubernetes-preserve-unknown-fields: true
                         nullable: true
+                      template:
+                        type: object
+                        x-kubernetes-preserve-unknown-fields: true
                     oneOf:
                       - required:
                           - task
@@ -501,6 +498,8 @@ spec:
                           - chord
                       - required:
                           - map
+                      - required:
+                          - template
                   nullable: true
                   description: Errbacks, as Celery link_error. These tasks get (request, exc, traceback) when this element has failed. For its fields see kubectl explain workflowtemplate.spec.link.
                 repeat:
@@ -740,25 +739,13 @@ spec:
                           - object
                         description: 'With wait: the type of the value. See kubectl explain workflowtemplate.spec.type.'
                       enum:
-                        minItems: 1
-                        maxItems: 100
-                        type: array
-                        items:
-                          x-kubernetes-preserve-unknown-fields: true
-                        nullable: true
+                        x-kubernetes-preserve-unknown-fields: true
                         description: 'With wait: the allowed values. See kubectl explain workflowtemplate.spec.enum.'
                       groups:
-                        minItems: 1
-                        maxItems: 32
-                        type: array
-                        items:
-                          type: string
-                          maxLength: 253
-                        nullable: true
+                        x-kubernetes-preserve-unknown-fields: true
                         description: 'With wait: who may signal. See kubectl explain workflowtemplate.spec.groups.'
                       verifiedOnly:
-                        type: boolean
-                        nullable: true
+                        x-kubernetes-preserve-unknown-fields: true
                         description: 'With wait: refuse unverified senders. See kubectl explain workflowtemplate.spec.verifiedOnly.'
                       maxFailures:
                         x-kubernetes-preserve-unknown-fields: true
@@ -834,6 +821,9 @@ spec:
                                 type: object
                                 x-kubernetes-preserve-unknown-fields: true
                               nullable: true
+                            template:
+                              type: object
+                              x-kubernetes-preserve-unknown-fields: true
                           oneOf:
                             - required:
                                 - task
@@ -845,6 +835,8 @@ spec:
                                 - chord
                             - required:
                                 - map
+                            - required:
+                                - template
                         nullable: true
                         description: Callbacks, as Celery link. See kubectl explain workflowtemplate.spec.link.
                       linkError:
@@ -918,6 +910,9 @@ spec:
                                 type: object
                                 x-kubernetes-preserve-unknown-fields: true
                               nullable: true
+                            template:
+                              type: object
+                              x-kubernetes-preserve-unknown-fields: true
                           oneOf:
                             - required:
                                 - task
@@ -929,6 +924,8 @@ spec:
                                 - chord
                             - required:
                                 - map
+                            - required:
+                                - template
                         nullable: true
                         description: Errbacks, as Celery link_error. See kubectl explain workflowtemplate.spec.linkError.
                       repeat:
@@ -959,6 +956,11 @@ spec:
                           type: object
                           x-kubernetes-preserve-unknown-fields: true
                         nullable: true
+                      template:
+                        type: object
+                        x-kubernetes-preserve-unknown-fields: true
+                        nullable: true
+                        description: 'Runs a WorkflowTemplate as this step, such as {name: prepare, parameters: {rows: 240}}. See kubectl explain workflowtemplate.spec.link.template.'
                       chain:
                         maxItems: 10000
                         type: array
@@ -1043,8 +1045,7 @@ spec:
                             groups:
                               x-kubernetes-preserve-unknown-fields: true
                             verifiedOnly:
-                              type: boolean
-                              nullable: true
+                              x-kubernetes-preserve-unknown-fields: true
                             maxFailures:
                               x-kubernetes-preserve-unknown-fields: true
                             link:
@@ -1065,6 +1066,9 @@ spec:
                               type: object
                               x-kubernetes-preserve-unknown-fields: true
                             finally:
+                              x-kubernetes-preserve-unknown-fields: true
+                            template:
+                              type: object
                               x-kubernetes-preserve-unknown-fields: true
                             chain:
                               maxItems: 10000
@@ -1113,6 +1117,8 @@ spec:
                                 - repeat
                             - required:
                                 - wait
+                            - required:
+                                - template
                         nullable: true
                         description: Elements that run one after the other. See kubectl explain workflowtemplate.spec.chain.
                       group:
@@ -1200,8 +1206,7 @@ spec:
                             groups:
                               x-kubernetes-preserve-unknown-fields: true
                             verifiedOnly:
-                              type: boolean
-                              nullable: true
+                              x-kubernetes-preserve-unknown-fields: true
                             maxFailures:
                               x-kubernetes-preserve-unknown-fields: true
                             link:
@@ -1222,6 +1227,9 @@ spec:
                               type: object
                               x-kubernetes-preserve-unknown-fields: true
                             finally:
+                              x-kubernetes-preserve-unknown-fields: true
+                            template:
+                              type: object
                               x-kubernetes-preserve-unknown-fields: true
                             chain:
                               maxItems: 10000
@@ -1270,6 +1278,8 @@ spec:
                                 - repeat
                             - required:
                                 - wait
+                            - required:
+                                - template
                         nullable: true
                         description: Elements that run in parallel. See kubectl explain workflowtemplate.spec.group.
                       chord:
@@ -1359,8 +1369,7 @@ spec:
                                 groups:
                                   x-kubernetes-preserve-unknown-fields: true
                                 verifiedOnly:
-                                  type: boolean
-                                  nullable: true
+                                  x-kubernetes-preserve-unknown-fields: true
                                 maxFailures:
                                   x-kubernetes-preserve-unknown-fields: true
                                 link:
@@ -1381,6 +1390,9 @@ spec:
                                   type: object
                                   x-kubernetes-preserve-unknown-fields: true
                                 finally:
+                                  x-kubernetes-preserve-unknown-fields: true
+                                template:
+                                  type: object
                                   x-kubernetes-preserve-unknown-fields: true
                                 chain:
                                   maxItems: 10000
@@ -1429,6 +1441,8 @@ spec:
                                     - repeat
                                 - required:
                                     - wait
+                                - required:
+                                    - template
                           body:
                             type: object
                             properties:
@@ -1510,8 +1524,7 @@ spec:
                               groups:
                                 x-kubernetes-preserve-unknown-fields: true
                               verifiedOnly:
-                                type: boolean
-                                nullable: true
+                                x-kubernetes-preserve-unknown-fields: true
                               maxFailures:
                                 x-kubernetes-preserve-unknown-fields: true
                               link:
@@ -1532,6 +1545,9 @@ spec:
                                 type: object
                                 x-kubernetes-preserve-unknown-fields: true
                               finally:
+                                x-kubernetes-preserve-unknown-fields: true
+                              template:
+                                type: object
                                 x-kubernetes-preserve-unknown-fields: true
                               chain:
                                 maxItems: 10000
@@ -1580,6 +1596,8 @@ spec:
                                   - repeat
                               - required:
                                   - wait
+                              - required:
+                                  - template
                           maxFailures:
                             x-kubernetes-preserve-unknown-fields: true
                             description: How many header elements may fail. See kubectl explain workflowtemplate.spec.chord.maxFailures.
@@ -1767,8 +1785,7 @@ spec:
                               groups:
                                 x-kubernetes-preserve-unknown-fields: true
                               verifiedOnly:
-                                type: boolean
-                                nullable: true
+                                x-kubernetes-preserve-unknown-fields: true
                               maxFailures:
                                 x-kubernetes-preserve-unknown-fields: true
                               link:
@@ -1789,6 +1806,9 @@ spec:
                                 type: object
                                 x-kubernetes-preserve-unknown-fields: true
                               finally:
+                                x-kubernetes-preserve-unknown-fields: true
+                              template:
+                                type: object
                                 x-kubernetes-preserve-unknown-fields: true
                               chain:
                                 maxItems: 10000
@@ -1837,13 +1857,15 @@ spec:
                                   - repeat
                               - required:
                                   - wait
+                              - required:
+                                  - template
                             nullable: true
                         nullable: true
                         description: Runs a task or an element for every item of a list. See kubectl explain workflowtemplate.spec.map.
-                    description: 'An element: exactly one of task, chain, group, chord, map, repeat and wait. Elements can be nested.'
+                    description: 'An element: exactly one of task, chain, group, chord, map, repeat and wait, or a template. Elements can be nested.'
                     x-kubernetes-validations:
-                      - rule: '(has(self.task) ? 1 : 0) + (has(self.chain) ? 1 : 0) + (has(self.group) ? 1 : 0) + (has(self.chord) ? 1 : 0) + (has(self.map) ? 1 : 0) + (has(self.repeat) ? 1 : 0) + (has(self.wait) ? 1 : 0) == 1'
-                        message: give exactly one of task, chain, group, chord, map, repeat, wait
+                      - rule: '(has(self.task) ? 1 : 0) + (has(self.chain) ? 1 : 0) + (has(self.group) ? 1 : 0) + (has(self.chord) ? 1 : 0) + (has(self.map) ? 1 : 0) + (has(self.repeat) ? 1 : 0) + (has(self.wait) ? 1 : 0) + (has(self.template) ? 1 : 0) == 1'
+                        message: give exactly one of task, chain, group, chord, map, repeat, wait, template
                   nullable: true
                 group:
                   description: Elements that run in parallel. Each gets the same input, unless it waits for others with dependsOn. The group returns the list of their results, in the order written here. An empty group returns an empty list.
@@ -1983,25 +2005,13 @@ spec:
                           - object
                         description: 'With wait: the type of the value. See kubectl explain workflowtemplate.spec.type.'
                       enum:
-                        minItems: 1
-                        maxItems: 100
-                        type: array
-                        items:
-                          x-kubernetes-preserve-unknown-fields: true
-                        nullable: true
+                        x-kubernetes-preserve-unknown-fields: true
                         description: 'With wait: the allowed values. See kubectl explain workflowtemplate.spec.enum.'
                       groups:
-                        minItems: 1
-                        maxItems: 32
-                        type: array
-                        items:
-                          type: string
-                          maxLength: 253
-                        nullable: true
+                        x-kubernetes-preserve-unknown-fields: true
                         description: 'With wait: who may signal. See kubectl explain workflowtemplate.spec.groups.'
                       verifiedOnly:
-                        type: boolean
-                        nullable: true
+                        x-kubernetes-preserve-unknown-fields: true
                         description: 'With wait: refuse unverified senders. See kubectl explain workflowtemplate.spec.verifiedOnly.'
                       maxFailures:
                         x-kubernetes-preserve-unknown-fields: true
@@ -2077,6 +2087,9 @@ spec:
                                 type: object
                                 x-kubernetes-preserve-unknown-fields: true
                               nullable: true
+                            template:
+                              type: object
+                              x-kubernetes-preserve-unknown-fields: true
                           oneOf:
                             - required:
                                 - task
@@ -2088,6 +2101,8 @@ spec:
                                 - chord
                             - required:
                                 - map
+                            - required:
+                                - template
                         nullable: true
                         description: Callbacks, as Celery link. See kubectl explain workflowtemplate.spec.link.
                       linkError:
@@ -2161,6 +2176,9 @@ spec:
                                 type: object
                                 x-kubernetes-preserve-unknown-fields: true
                               nullable: true
+                            template:
+                              type: object
+                              x-kubernetes-preserve-unknown-fields: true
                           oneOf:
                             - required:
                                 - task
@@ -2172,6 +2190,8 @@ spec:
                                 - chord
                             - required:
                                 - map
+                            - required:
+                                - template
                         nullable: true
                         description: Errbacks, as Celery link_error. See kubectl explain workflowtemplate.spec.linkError.
                       repeat:
@@ -2201,6 +2221,10 @@ spec:
                           x-kubernetes-preserve-unknown-fields: true
                         nullable: true
                         description: Tasks that run after each attempt of this element. See kubectl explain workflowtemplate.spec.chain.finally.
+                      template:
+                        type: object
+                        x-kubernetes-preserve-unknown-fields: true
+                        description: 'Runs a WorkflowTemplate as this step, such as {name: prepare, parameters: {rows: 240}}. See kubectl explain workflowtemplate.spec.link.template.'
                       chain:
                         maxItems: 10000
                         type: array
@@ -2285,8 +2309,7 @@ spec:
                             groups:
                               x-kubernetes-preserve-unknown-fields: true
                             verifiedOnly:
-                              type: boolean
-                              nullable: true
+                              x-kubernetes-preserve-unknown-fields: true
                             maxFailures:
                               x-kubernetes-preserve-unknown-fields: true
                             link:
@@ -2307,6 +2330,9 @@ spec:
                               type: object
                               x-kubernetes-preserve-unknown-fields: true
                             finally:
+                              x-kubernetes-preserve-unknown-fields: true
+                            template:
+                              type: object
                               x-kubernetes-preserve-unknown-fields: true
                             chain:
                               maxItems: 10000
@@ -2355,6 +2381,8 @@ spec:
                                 - repeat
                             - required:
                                 - wait
+                            - required:
+                                - template
                         description: Elements that run one after the other. See kubectl explain workflowtemplate.spec.chain.
                       group:
                         maxItems: 250000
@@ -2440,8 +2468,7 @@ spec:
                             groups:
                               x-kubernetes-preserve-unknown-fields: true
                             verifiedOnly:
-                              type: boolean
-                              nullable: true
+                              x-kubernetes-preserve-unknown-fields: true
                             maxFailures:
                               x-kubernetes-preserve-unknown-fields: true
                             link:
@@ -2462,6 +2489,9 @@ spec:
                               type: object
                               x-kubernetes-preserve-unknown-fields: true
                             finally:
+                              x-kubernetes-preserve-unknown-fields: true
+                            template:
+                              type: object
                               x-kubernetes-preserve-unknown-fields: true
                             chain:
                               maxItems: 10000
@@ -2510,6 +2540,8 @@ spec:
                                 - repeat
                             - required:
                                 - wait
+                            - required:
+                                - template
                         description: Elements that run in parallel. See kubectl explain workflowtemplate.spec.group.
                       chord:
                         type: object
@@ -2598,8 +2630,7 @@ spec:
                                 groups:
                                   x-kubernetes-preserve-unknown-fields: true
                                 verifiedOnly:
-                                  type: boolean
-                                  nullable: true
+                                  x-kubernetes-preserve-unknown-fields: true
                                 maxFailures:
                                   x-kubernetes-preserve-unknown-fields: true
                                 link:
@@ -2620,6 +2651,9 @@ spec:
                                   type: object
                                   x-kubernetes-preserve-unknown-fields: true
                                 finally:
+                                  x-kubernetes-preserve-unknown-fields: true
+                                template:
+                                  type: object
                                   x-kubernetes-preserve-unknown-fields: true
                                 chain:
                                   maxItems: 10000
@@ -2668,6 +2702,8 @@ spec:
                                     - repeat
                                 - required:
                                     - wait
+                                - required:
+                                    - template
                           body:
                             type: object
                             properties:
@@ -2749,8 +2785,7 @@ spec:
                               groups:
                                 x-kubernetes-preserve-unknown-fields: true
                               verifiedOnly:
-                                type: boolean
-                                nullable: true
+                                x-kubernetes-preserve-unknown-fields: true
                               maxFailures:
                                 x-kubernetes-preserve-unknown-fields: true
                               link:
@@ -2771,6 +2806,9 @@ spec:
                                 type: object
                                 x-kubernetes-preserve-unknown-fields: true
                               finally:
+                                x-kubernetes-preserve-unknown-fields: true
+                              template:
+                                type: object
                                 x-kubernetes-preserve-unknown-fields: true
                               chain:
                                 maxItems: 10000
@@ -2819,6 +2857,8 @@ spec:
                                   - repeat
                               - required:
                                   - wait
+                              - required:
+                                  - template
                           maxFailures:
                             x-kubernetes-preserve-unknown-fields: true
                         required:
@@ -2998,8 +3038,7 @@ spec:
                               groups:
                                 x-kubernetes-preserve-unknown-fields: true
                               verifiedOnly:
-                                type: boolean
-                                nullable: true
+                                x-kubernetes-preserve-unknown-fields: true
                               maxFailures:
                                 x-kubernetes-preserve-unknown-fields: true
                               link:
@@ -3020,6 +3059,9 @@ spec:
                                 type: object
                                 x-kubernetes-preserve-unknown-fields: true
                               finally:
+                                x-kubernetes-preserve-unknown-fields: true
+                              template:
+                                type: object
                                 x-kubernetes-preserve-unknown-fields: true
                               chain:
                                 maxItems: 10000
@@ -3068,9 +3110,11 @@ spec:
                                   - repeat
                               - required:
                                   - wait
+                              - required:
+                                  - template
                             nullable: true
                         description: Runs a task or an element for every item of a list. See kubectl explain workflowtemplate.spec.map.
-                    description: 'An element: exactly one of task, chain, group, chord, map, repeat and wait. Elements can be nested.'
+                    description: 'An element: exactly one of task, chain, group, chord, map, repeat and wait, or a template. Elements can be nested.'
                     oneOf:
                       - required:
                           - task
@@ -3086,6 +3130,8 @@ spec:
                           - repeat
                       - required:
                           - wait
+                      - required:
+                          - template
                   nullable: true
                 chord:
                   description: A group followed by a body. The body runs when the whole header has succeeded, and the chord returns the result of the body.
@@ -3207,23 +3253,11 @@ spec:
                               - array
                               - object
                           enum:
-                            minItems: 1
-                            maxItems: 100
-                            type: array
-                            items:
-                              x-kubernetes-preserve-unknown-fields: true
-                            nullable: true
+                            x-kubernetes-preserve-unknown-fields: true
                           groups:
-                            minItems: 1
-                            maxItems: 32
-                            type: array
-                            items:
-                              type: string
-                              maxLength: 253
-                            nullable: true
+                            x-kubernetes-preserve-unknown-fields: true
                           verifiedOnly:
-                            type: boolean
-                            nullable: true
+                            x-kubernetes-preserve-unknown-fields: true
                           maxFailures:
                             x-kubernetes-preserve-unknown-fields: true
                           link:
@@ -3297,6 +3331,9 @@ spec:
                                     type: object
                                     x-kubernetes-preserve-unknown-fields: true
                                   nullable: true
+                                template:
+                                  type: object
+                                  x-kubernetes-preserve-unknown-fields: true
                               oneOf:
                                 - required:
                                     - task
@@ -3308,6 +3345,8 @@ spec:
                                     - chord
                                 - required:
                                     - map
+                                - required:
+                                    - template
                             nullable: true
                           linkError:
                             maxItems: 64
@@ -3380,6 +3419,9 @@ spec:
                                     type: object
                                     x-kubernetes-preserve-unknown-fields: true
                                   nullable: true
+                                template:
+                                  type: object
+                                  x-kubernetes-preserve-unknown-fields: true
                               oneOf:
                                 - required:
                                     - task
@@ -3391,6 +3433,8 @@ spec:
                                     - chord
                                 - required:
                                     - map
+                                - required:
+                                    - template
                             nullable: true
                           repeat:
                             type: object
@@ -3417,6 +3461,9 @@ spec:
                               type: object
                               x-kubernetes-preserve-unknown-fields: true
                             nullable: true
+                          template:
+                            type: object
+                            x-kubernetes-preserve-unknown-fields: true
                           chain:
                             maxItems: 10000
                             type: array
@@ -3501,8 +3548,7 @@ spec:
                                 groups:
                                   x-kubernetes-preserve-unknown-fields: true
                                 verifiedOnly:
-                                  type: boolean
-                                  nullable: true
+                                  x-kubernetes-preserve-unknown-fields: true
                                 maxFailures:
                                   x-kubernetes-preserve-unknown-fields: true
                                 link:
@@ -3523,6 +3569,9 @@ spec:
                                   type: object
                                   x-kubernetes-preserve-unknown-fields: true
                                 finally:
+                                  x-kubernetes-preserve-unknown-fields: true
+                                template:
+                                  type: object
                                   x-kubernetes-preserve-unknown-fields: true
                                 chain:
                                   maxItems: 10000
@@ -3571,6 +3620,8 @@ spec:
                                     - repeat
                                 - required:
                                     - wait
+                                - required:
+                                    - template
                           group:
                             maxItems: 250000
                             type: array
@@ -3655,8 +3706,7 @@ spec:
                                 groups:
                                   x-kubernetes-preserve-unknown-fields: true
                                 verifiedOnly:
-                                  type: boolean
-                                  nullable: true
+                                  x-kubernetes-preserve-unknown-fields: true
                                 maxFailures:
                                   x-kubernetes-preserve-unknown-fields: true
                                 link:
@@ -3677,6 +3727,9 @@ spec:
                                   type: object
                                   x-kubernetes-preserve-unknown-fields: true
                                 finally:
+                                  x-kubernetes-preserve-unknown-fields: true
+                                template:
+                                  type: object
                                   x-kubernetes-preserve-unknown-fields: true
                                 chain:
                                   maxItems: 10000
@@ -3725,6 +3778,8 @@ spec:
                                     - repeat
                                 - required:
                                     - wait
+                                - required:
+                                    - template
                           chord:
                             type: object
                             properties:
@@ -3812,8 +3867,7 @@ spec:
                                     groups:
                                       x-kubernetes-preserve-unknown-fields: true
                                     verifiedOnly:
-                                      type: boolean
-                                      nullable: true
+                                      x-kubernetes-preserve-unknown-fields: true
                                     maxFailures:
                                       x-kubernetes-preserve-unknown-fields: true
                                     link:
@@ -3834,6 +3888,9 @@ spec:
                                       type: object
                                       x-kubernetes-preserve-unknown-fields: true
                                     finally:
+                                      x-kubernetes-preserve-unknown-fields: true
+                                    template:
+                                      type: object
                                       x-kubernetes-preserve-unknown-fields: true
                                     chain:
                                       maxItems: 10000
@@ -3882,6 +3939,8 @@ spec:
                                         - repeat
                                     - required:
                                         - wait
+                                    - required:
+                                        - template
                               body:
                                 type: object
                                 properties:
@@ -3963,8 +4022,7 @@ spec:
                                   groups:
                                     x-kubernetes-preserve-unknown-fields: true
                                   verifiedOnly:
-                                    type: boolean
-                                    nullable: true
+                                    x-kubernetes-preserve-unknown-fields: true
                                   maxFailures:
                                     x-kubernetes-preserve-unknown-fields: true
                                   link:
@@ -3985,6 +4043,9 @@ spec:
                                     type: object
                                     x-kubernetes-preserve-unknown-fields: true
                                   finally:
+                                    x-kubernetes-preserve-unknown-fields: true
+                                  template:
+                                    type: object
                                     x-kubernetes-preserve-unknown-fields: true
                                   chain:
                                     maxItems: 10000
@@ -4033,6 +4094,8 @@ spec:
                                       - repeat
                                   - required:
                                       - wait
+                                  - required:
+                                      - template
                               maxFailures:
                                 x-kubernetes-preserve-unknown-fields: true
                             required:
@@ -4211,8 +4274,7 @@ spec:
                                   groups:
                                     x-kubernetes-preserve-unknown-fields: true
                                   verifiedOnly:
-                                    type: boolean
-                                    nullable: true
+                                    x-kubernetes-preserve-unknown-fields: true
                                   maxFailures:
                                     x-kubernetes-preserve-unknown-fields: true
                                   link:
@@ -4233,6 +4295,9 @@ spec:
                                     type: object
                                     x-kubernetes-preserve-unknown-fields: true
                                   finally:
+                                    x-kubernetes-preserve-unknown-fields: true
+                                  template:
+                                    type: object
                                     x-kubernetes-preserve-unknown-fields: true
                                   chain:
                                     maxItems: 10000
@@ -4281,6 +4346,8 @@ spec:
                                       - repeat
                                   - required:
                                       - wait
+                                  - required:
+                                      - template
                                 nullable: true
                         oneOf:
                           - required:
@@ -4297,6 +4364,8 @@ spec:
                               - repeat
                           - required:
                               - wait
+                          - required:
+                              - template
                       description: Elements that run in parallel, as in a group. For its fields see kubectl explain workflowtemplate.spec.chain.
                     body:
                       type: object
@@ -4416,23 +4485,11 @@ spec:
                             - array
                             - object
                         enum:
-                          minItems: 1
-                          maxItems: 100
-                          type: array
-                          items:
-                            x-kubernetes-preserve-unknown-fields: true
-                          nullable: true
+                          x-kubernetes-preserve-unknown-fields: true
                         groups:
-                          minItems: 1
-                          maxItems: 32
-                          type: array
-                          items:
-                            type: string
-                            maxLength: 253
-                          nullable: true
+                          x-kubernetes-preserve-unknown-fields: true
                         verifiedOnly:
-                          type: boolean
-                          nullable: true
+                          x-kubernetes-preserve-unknown-fields: true
                         maxFailures:
                           x-kubernetes-preserve-unknown-fields: true
                         link:
@@ -4506,6 +4563,9 @@ spec:
                                   type: object
                                   x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
+                              template:
+                                type: object
+                                x-kubernetes-preserve-unknown-fields: true
                             oneOf:
                               - required:
                                   - task
@@ -4517,6 +4577,8 @@ spec:
                                   - chord
                               - required:
                                   - map
+                              - required:
+                                  - template
                           nullable: true
                         linkError:
                           maxItems: 64
@@ -4589,6 +4651,9 @@ spec:
                                   type: object
                                   x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
+                              template:
+                                type: object
+                                x-kubernetes-preserve-unknown-fields: true
                             oneOf:
                               - required:
                                   - task
@@ -4600,6 +4665,8 @@ spec:
                                   - chord
                               - required:
                                   - map
+                              - required:
+                                  - template
                           nullable: true
                         repeat:
                           type: object
@@ -4626,6 +4693,10 @@ spec:
                           items:
                             type: object
                             x-kubernetes-preserve-unknown-fields: true
+                          nullable: true
+                        template:
+                          type: object
+                          x-kubernetes-preserve-unknown-fields: true
                           nullable: true
                         chain:
                           maxItems: 10000
@@ -4711,8 +4782,7 @@ spec:
                               groups:
                                 x-kubernetes-preserve-unknown-fields: true
                               verifiedOnly:
-                                type: boolean
-                                nullable: true
+                                x-kubernetes-preserve-unknown-fields: true
                               maxFailures:
                                 x-kubernetes-preserve-unknown-fields: true
                               link:
@@ -4733,6 +4803,9 @@ spec:
                                 type: object
                                 x-kubernetes-preserve-unknown-fields: true
                               finally:
+                                x-kubernetes-preserve-unknown-fields: true
+                              template:
+                                type: object
                                 x-kubernetes-preserve-unknown-fields: true
                               chain:
                                 maxItems: 10000
@@ -4781,6 +4854,8 @@ spec:
                                   - repeat
                               - required:
                                   - wait
+                              - required:
+                                  - template
                           nullable: true
                         group:
                           maxItems: 250000
@@ -4866,8 +4941,7 @@ spec:
                               groups:
                                 x-kubernetes-preserve-unknown-fields: true
                               verifiedOnly:
-                                type: boolean
-                                nullable: true
+                                x-kubernetes-preserve-unknown-fields: true
                               maxFailures:
                                 x-kubernetes-preserve-unknown-fields: true
                               link:
@@ -4888,6 +4962,9 @@ spec:
                                 type: object
                                 x-kubernetes-preserve-unknown-fields: true
                               finally:
+                                x-kubernetes-preserve-unknown-fields: true
+                              template:
+                                type: object
                                 x-kubernetes-preserve-unknown-fields: true
                               chain:
                                 maxItems: 10000
@@ -4936,6 +5013,8 @@ spec:
                                   - repeat
                               - required:
                                   - wait
+                              - required:
+                                  - template
                           nullable: true
                         chord:
                           type: object
@@ -5024,8 +5103,7 @@ spec:
                                   groups:
                                     x-kubernetes-preserve-unknown-fields: true
                                   verifiedOnly:
-                                    type: boolean
-                                    nullable: true
+                                    x-kubernetes-preserve-unknown-fields: true
                                   maxFailures:
                                     x-kubernetes-preserve-unknown-fields: true
                                   link:
@@ -5046,6 +5124,9 @@ spec:
                                     type: object
                                     x-kubernetes-preserve-unknown-fields: true
                                   finally:
+                                    x-kubernetes-preserve-unknown-fields: true
+                                  template:
+                                    type: object
                                     x-kubernetes-preserve-unknown-fields: true
                                   chain:
                                     maxItems: 10000
@@ -5094,6 +5175,8 @@ spec:
                                       - repeat
                                   - required:
                                       - wait
+                                  - required:
+                                      - template
                             body:
                               type: object
                               properties:
@@ -5175,8 +5258,7 @@ spec:
                                 groups:
                                   x-kubernetes-preserve-unknown-fields: true
                                 verifiedOnly:
-                                  type: boolean
-                                  nullable: true
+                                  x-kubernetes-preserve-unknown-fields: true
                                 maxFailures:
                                   x-kubernetes-preserve-unknown-fields: true
                                 link:
@@ -5197,6 +5279,9 @@ spec:
                                   type: object
                                   x-kubernetes-preserve-unknown-fields: true
                                 finally:
+                                  x-kubernetes-preserve-unknown-fields: true
+                                template:
+                                  type: object
                                   x-kubernetes-preserve-unknown-fields: true
                                 chain:
                                   maxItems: 10000
@@ -5245,6 +5330,8 @@ spec:
                                     - repeat
                                 - required:
                                     - wait
+                                - required:
+                                    - template
                             maxFailures:
                               x-kubernetes-preserve-unknown-fields: true
                           required:
@@ -5426,8 +5513,7 @@ spec:
                                 groups:
                                   x-kubernetes-preserve-unknown-fields: true
                                 verifiedOnly:
-                                  type: boolean
-                                  nullable: true
+                                  x-kubernetes-preserve-unknown-fields: true
                                 maxFailures:
                                   x-kubernetes-preserve-unknown-fields: true
                                 link:
@@ -5448,6 +5534,9 @@ spec:
                                   type: object
                                   x-kubernetes-preserve-unknown-fields: true
                                 finally:
+                                  x-kubernetes-preserve-unknown-fields: true
+                                template:
+                                  type: object
                                   x-kubernetes-preserve-unknown-fields: true
                                 chain:
                                   maxItems: 10000
@@ -5496,11 +5585,13 @@ spec:
                                     - repeat
                                 - required:
                                     - wait
+                                - required:
+                                    - template
                               nullable: true
                           nullable: true
                       x-kubernetes-validations:
-                        - rule: '(has(self.task) ? 1 : 0) + (has(self.chain) ? 1 : 0) + (has(self.group) ? 1 : 0) + (has(self.chord) ? 1 : 0) + (has(self.map) ? 1 : 0) + (has(self.repeat) ? 1 : 0) + (has(self.wait) ? 1 : 0) == 1'
-                          message: give exactly one of task, chain, group, chord, map, repeat, wait
+                        - rule: '(has(self.task) ? 1 : 0) + (has(self.chain) ? 1 : 0) + (has(self.group) ? 1 : 0) + (has(self.chord) ? 1 : 0) + (has(self.map) ? 1 : 0) + (has(self.repeat) ? 1 : 0) + (has(self.wait) ? 1 : 0) + (has(self.template) ? 1 : 0) == 1'
+                          message: give exactly one of task, chain, group, chord, map, repeat, wait, template
                       description: The element that runs when all header elements have succeeded. It gets the list of their results, in header order. For its fields see kubectl explain workflowtemplate.spec.chain.
                     maxFailures:
                       description: How many header elements may fail. Write a count, or a percentage like 2%. Failed ones return null. If more fail, no further tasks are sent, running ones are stopped, and the chord fails with TooManyFailures. If unset, all run, and one failure fails the chord.
@@ -5744,23 +5835,11 @@ spec:
                             - array
                             - object
                         enum:
-                          minItems: 1
-                          maxItems: 100
-                          type: array
-                          items:
-                            x-kubernetes-preserve-unknown-fields: true
-                          nullable: true
+                          x-kubernetes-preserve-unknown-fields: true
                         groups:
-                          minItems: 1
-                          maxItems: 32
-                          type: array
-                          items:
-                            type: string
-                            maxLength: 253
-                          nullable: true
+                          x-kubernetes-preserve-unknown-fields: true
                         verifiedOnly:
-                          type: boolean
-                          nullable: true
+                          x-kubernetes-preserve-unknown-fields: true
                         maxFailures:
                           x-kubernetes-preserve-unknown-fields: true
                         link:
@@ -5834,6 +5913,9 @@ spec:
                                   type: object
                                   x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
+                              template:
+                                type: object
+                                x-kubernetes-preserve-unknown-fields: true
                             oneOf:
                               - required:
                                   - task
@@ -5845,6 +5927,8 @@ spec:
                                   - chord
                               - required:
                                   - map
+                              - required:
+                                  - template
                           nullable: true
                         linkError:
                           maxItems: 64
@@ -5917,6 +6001,9 @@ spec:
                                   type: object
                                   x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
+                              template:
+                                type: object
+                                x-kubernetes-preserve-unknown-fields: true
                             oneOf:
                               - required:
                                   - task
@@ -5928,6 +6015,8 @@ spec:
                                   - chord
                               - required:
                                   - map
+                              - required:
+                                  - template
                           nullable: true
                         repeat:
                           type: object
@@ -5954,6 +6043,10 @@ spec:
                           items:
                             type: object
                             x-kubernetes-preserve-unknown-fields: true
+                          nullable: true
+                        template:
+                          type: object
+                          x-kubernetes-preserve-unknown-fields: true
                           nullable: true
                         chain:
                           maxItems: 10000
@@ -6039,8 +6132,7 @@ spec:
                               groups:
                                 x-kubernetes-preserve-unknown-fields: true
                               verifiedOnly:
-                                type: boolean
-                                nullable: true
+                                x-kubernetes-preserve-unknown-fields: true
                               maxFailures:
                                 x-kubernetes-preserve-unknown-fields: true
                               link:
@@ -6061,6 +6153,9 @@ spec:
                                 type: object
                                 x-kubernetes-preserve-unknown-fields: true
                               finally:
+                                x-kubernetes-preserve-unknown-fields: true
+                              template:
+                                type: object
                                 x-kubernetes-preserve-unknown-fields: true
                               chain:
                                 maxItems: 10000
@@ -6109,6 +6204,8 @@ spec:
                                   - repeat
                               - required:
                                   - wait
+                              - required:
+                                  - template
                           nullable: true
                         group:
                           maxItems: 250000
@@ -6194,8 +6291,7 @@ spec:
                               groups:
                                 x-kubernetes-preserve-unknown-fields: true
                               verifiedOnly:
-                                type: boolean
-                                nullable: true
+                                x-kubernetes-preserve-unknown-fields: true
                               maxFailures:
                                 x-kubernetes-preserve-unknown-fields: true
                               link:
@@ -6216,6 +6312,9 @@ spec:
                                 type: object
                                 x-kubernetes-preserve-unknown-fields: true
                               finally:
+                                x-kubernetes-preserve-unknown-fields: true
+                              template:
+                                type: object
                                 x-kubernetes-preserve-unknown-fields: true
                               chain:
                                 maxItems: 10000
@@ -6264,6 +6363,8 @@ spec:
                                   - repeat
                               - required:
                                   - wait
+                              - required:
+                                  - template
                           nullable: true
                         chord:
                           type: object
@@ -6352,8 +6453,7 @@ spec:
                                   groups:
                                     x-kubernetes-preserve-unknown-fields: true
                                   verifiedOnly:
-                                    type: boolean
-                                    nullable: true
+                                    x-kubernetes-preserve-unknown-fields: true
                                   maxFailures:
                                     x-kubernetes-preserve-unknown-fields: true
                                   link:
@@ -6374,6 +6474,9 @@ spec:
                                     type: object
                                     x-kubernetes-preserve-unknown-fields: true
                                   finally:
+                                    x-kubernetes-preserve-unknown-fields: true
+                                  template:
+                                    type: object
                                     x-kubernetes-preserve-unknown-fields: true
                                   chain:
                                     maxItems: 10000
@@ -6422,6 +6525,8 @@ spec:
                                       - repeat
                                   - required:
                                       - wait
+                                  - required:
+                                      - template
                             body:
                               type: object
                               properties:
@@ -6503,8 +6608,7 @@ spec:
                                 groups:
                                   x-kubernetes-preserve-unknown-fields: true
                                 verifiedOnly:
-                                  type: boolean
-                                  nullable: true
+                                  x-kubernetes-preserve-unknown-fields: true
                                 maxFailures:
                                   x-kubernetes-preserve-unknown-fields: true
                                 link:
@@ -6525,6 +6629,9 @@ spec:
                                   type: object
                                   x-kubernetes-preserve-unknown-fields: true
                                 finally:
+                                  x-kubernetes-preserve-unknown-fields: true
+                                template:
+                                  type: object
                                   x-kubernetes-preserve-unknown-fields: true
                                 chain:
                                   maxItems: 10000
@@ -6573,6 +6680,8 @@ spec:
                                     - repeat
                                 - required:
                                     - wait
+                                - required:
+                                    - template
                             maxFailures:
                               x-kubernetes-preserve-unknown-fields: true
                           required:
@@ -6585,8 +6694,8 @@ spec:
                           nullable: true
                           description: Runs a task or an element for every item of a list. See kubectl explain workflowtemplate.spec.map.
                       x-kubernetes-validations:
-                        - rule: '(has(self.task) ? 1 : 0) + (has(self.chain) ? 1 : 0) + (has(self.group) ? 1 : 0) + (has(self.chord) ? 1 : 0) + (has(self.map) ? 1 : 0) + (has(self.repeat) ? 1 : 0) + (has(self.wait) ? 1 : 0) == 1'
-                          message: give exactly one of task, chain, group, chord, map, repeat, wait
+                        - rule: '(has(self.task) ? 1 : 0) + (has(self.chain) ? 1 : 0) + (has(self.group) ? 1 : 0) + (has(self.chord) ? 1 : 0) + (has(self.map) ? 1 : 0) + (has(self.repeat) ? 1 : 0) + (has(self.wait) ? 1 : 0) + (has(self.template) ? 1 : 0) == 1'
+                          message: give exactly one of task, chain, group, chord, map, repeat, wait, template
                       nullable: true
                       description: An element to run for every item, such as a chain or another map. It gets the item as its input. Set either this or map.task. For its fields see kubectl explain workflowtemplate.spec.chain.
                   x-kubernetes-validations:
@@ -6605,6 +6714,26 @@ spec:
                 maxParallel:
                   description: The maximum number of tasks of this run that are queued or running at once. The default is no limit.
                   x-kubernetes-preserve-unknown-fields: true
+                limit:
+                  description: Limits how many runs with the same name and key are in progress in this namespace. A run holds its permit from its start until its `finally` has ended.
+                  type: object
+                  properties:
+                    name:
+                      description: Runs of a namespace that have the same name and key share the limit. The default is the template's name. Without a template, the name is required.
+                      type: string
+                      maxLength: 253
+                      pattern: ^[a-z0-9]+((-+|\.)[a-z0-9]+)*$
+                      nullable: true
+                    key:
+                      description: Gives each value, such as a tenant, a limit of its own. 7 and "7" are the same key.
+                      x-kubernetes-preserve-unknown-fields: true
+                    maxRunning:
+                      description: This run starts only while fewer than this number of runs hold a permit. The default is 1.
+                      x-kubernetes-preserve-unknown-fields: true
+                    overlap:
+                      description: 'What this run does if no permit is free. Wait, the default: it waits. Skip: it ends as Skipped. Replace: it cancels the oldest runs before it, and starts when they have ended.'
+                      x-kubernetes-preserve-unknown-fields: true
+                  nullable: true
                 noCache:
                   description: If true, tasks that set `cache` run even if the cache has their results. Their new results replace the old ones.
                   x-kubernetes-preserve-unknown-fields: true

@@ -69,6 +69,19 @@ export interface RunOptions {
   readonly showResult?: boolean | undefined;
   /** Run tasks with `cache` even if the cache has their results. */
   readonly noCache?: boolean | undefined;
+  /** Limits how many runs with the same name and key are in progress. */
+  readonly limit?: LimitOptions | undefined;
+}
+
+/** As `limit` in a Workflow. */
+export interface LimitOptions {
+  /** Required, except for a run of a template, whose name is the default. */
+  readonly name?: string | undefined;
+  readonly key?: string | number | undefined;
+  /** Default: 1. */
+  readonly maxRunning?: number | undefined;
+  /** What the run does if no permit is free. Default: `Wait`. */
+  readonly overlap?: 'Wait' | 'Skip' | 'Replace' | undefined;
 }
 
 /** Options of a group or a chord. */
@@ -142,6 +155,13 @@ const callChecks: Readonly<Record<keyof CallOptions, Check>> = {
   },
 };
 
+const limitChecks: Readonly<Record<keyof LimitOptions, Check>> = {
+  name: text,
+  key: expecting('a string or a whole number', (value) => typeof value === 'string' || Number.isSafeInteger(value)),
+  maxRunning: count,
+  overlap: expecting("'Wait', 'Skip' or 'Replace'", (value) => ['Wait', 'Skip', 'Replace'].includes(value as string)),
+};
+
 const runChecks: Readonly<Record<keyof RunOptions, Check>> = {
   deadline: duration,
   ttlAfterFinished: expecting(
@@ -152,6 +172,7 @@ const runChecks: Readonly<Record<keyof RunOptions, Check>> = {
   defaultQueue: text,
   showResult: flag,
   noCache: flag,
+  limit: (value) => void checked(value, limitChecks),
 };
 
 const finallyChecks: Readonly<Record<keyof FinallyOptions, Check>> = {

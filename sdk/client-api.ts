@@ -9,7 +9,15 @@ const classes = { AsyncResult, Client, ResultUnavailable, TaskFailed, TimeoutErr
 for (const [name, kind] of Object.entries(classes)) shareInstanceOf(kind, name);
 
 export { AsyncResult, type GetOptions, type Progress } from './async-result.ts';
-export type { CallOptions, GroupOptions, MapOptions, RetryOptions, RunOptions, SendOptions } from './call-options.ts';
+export type {
+  CallOptions,
+  GroupOptions,
+  LimitOptions,
+  MapOptions,
+  RetryOptions,
+  RunOptions,
+  SendOptions,
+} from './call-options.ts';
 export type { Canvas, Signature } from './canvas.ts';
 export type { FailedRequest, RunOutcome, TaskException } from './canvas-types.ts';
 export { Client } from './client.ts';

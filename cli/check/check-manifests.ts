@@ -1,6 +1,7 @@
 // Validates parsed manifests offline, for `arpeggio check` and before a local run. Sends each object to the checks for
 // its kind, and returns all errors and warnings together with the objects that are valid.
 import { unresolvedTemplateOf } from '#core/resources/templates/template-reference.ts';
+import { awaitsTemplates } from '#core/resources/templates/template-steps.ts';
 import type { WorkflowSpec } from '#core/resources/workflow/workflow.ts';
 import { sortFindings, type Finding } from '../manifest/finding.ts';
 import type { Manifest } from '../manifest/manifest.ts';
@@ -17,6 +18,7 @@ import {
   templateCallOf,
   checkCall,
   checkTemplate,
+  checkTemplateUse,
   templateOf,
   unusedParameters,
   type CheckedTemplate,
@@ -29,6 +31,8 @@ export interface CheckedWorkflow {
   readonly spec: WorkflowSpec;
   /** The WorkflowTemplate that defines the steps, if the Workflow refers to one. */
   readonly template?: Manifest;
+  /** If it has template steps: its own steps, with an empty chain for each of those. */
+  readonly outline?: WorkflowSpec;
 }
 
 export interface CheckResult {
@@ -58,10 +62,11 @@ export function checkManifests(manifests: readonly Manifest[], tasks?: KnownTask
   const calls = each.flatMap(({ call }) => call ?? []);
   const workflows = each.flatMap(({ workflow }) => (workflow === undefined ? [] : [workflow]));
   const findings = [...checkDuplicateNames(ours), ...checkRoutes(queues), ...each.flatMap((one) => one.findings)];
+  findings.push(...templates.flatMap((template) => checkTemplateUse(template, ours)));
   if (tasks !== undefined) {
     findings.push(
-      ...workflows.flatMap(({ manifest, spec, template }) =>
-        template === undefined ? checkTasks(manifest, spec, tasks) : [],
+      ...workflows.flatMap(({ manifest, spec, template, outline = spec }) =>
+        template === undefined ? checkTasks(manifest, outline, tasks) : [],
       ),
       ...templates.flatMap(({ manifest, sample }) => checkTasks(manifest, sample, tasks)),
       ...checkUniqueTasks(queues, { ...tasks, missing: `${tasks.missing} this task` }),
@@ -102,16 +107,24 @@ function checkSpec(manifest: Manifest, { tasks, templates }: CheckContext): Chec
   }
   if (kind === 'CronWorkflow') return checkSchedule(manifest, (run) => checkScheduledRun(run, { tasks, templates }));
   if (kind !== 'Workflow') return { findings: checkSchema(manifest, kind) };
+  return checkWorkflowSpec(manifest, { tasks, templates });
+}
+
+function checkWorkflowSpec(manifest: Manifest, { tasks, templates }: CheckContext): CheckedManifest {
   if (unresolvedTemplateOf(templateCallOf(manifest)) !== undefined) return checkTemplateCall(manifest, templates);
   const checked = checkWorkflow(manifest);
   if (!checked.ok) return { findings: checked.error };
-  return { findings: warningsOf(manifest, checked.value, tasks), workflow: { manifest, spec: checked.value } };
+  const [outline, warnings] = [checked.value, warningsOf(manifest, checked.value, tasks)];
+  if (!awaitsTemplates(templateCallOf(manifest))) return { findings: warnings, workflow: { manifest, spec: outline } };
+  const { findings, spec, isSound } = checkCall(manifest, templates);
+  const valid = spec === undefined ? { call: manifest } : { workflow: { manifest, spec, outline } };
+  return { findings: [...warnings, ...findings], ...(isSound ? valid : {}) };
 }
 
 function checkScheduledRun(run: Manifest, known: CheckContext): readonly Finding[] {
   const { findings, workflow } = checkSpec(run, known);
   if (known.tasks === undefined || workflow === undefined || workflow.template !== undefined) return findings;
-  return [...findings, ...checkTasks(run, workflow.spec, known.tasks)];
+  return [...findings, ...checkTasks(run, workflow.outline ?? workflow.spec, known.tasks)];
 }
 
 function checkTemplateCall(manifest: Manifest, templates: readonly Manifest[]): CheckedManifest {

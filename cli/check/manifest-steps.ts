@@ -5,6 +5,7 @@ import { graphOf, numberedElements } from '#core/canvas/graph-element.ts';
 import { normalise } from '#core/canvas/normalise.ts';
 import type { Plan, TaskStep } from '#core/canvas/plan.ts';
 import { parameterKey } from '#core/resources/templates/fill-parameters.ts';
+import { runnableSpec } from '#core/resources/templates/template-steps.ts';
 import type { WorkflowSpec } from '#core/resources/workflow/workflow.ts';
 import { sampleTimes } from '#core/schedules/validate-schedule.ts';
 import { runSpecOf } from '#core/schedules/run-spec.ts';
@@ -13,7 +14,7 @@ import type { Manifest } from '../manifest/manifest.ts';
 import { findNode, parseFieldPath, type YamlNode } from '../manifest/yaml-node.ts';
 import type { CheckResult } from './check-manifests.ts';
 import type { CheckedSchedule } from './check-schedule.ts';
-import { templateSourceOf, templateOf } from './check-templates.ts';
+import { lookupFor, templateOf } from './check-templates.ts';
 
 /** A task step of a run that the files could start, linked to its position in the manifest. */
 export interface ManifestStep {
@@ -61,8 +62,10 @@ export function manifestSteps({ workflows, templates, schedules }: CheckResult):
 function scheduledRun({ manifest, spec }: CheckedSchedule, templates: readonly Manifest[]): readonly ManifestRun[] {
   const isCall = spec.workflow['template'] !== undefined;
   const template = isCall ? templateOf({ ...manifest, value: { spec: spec.workflow } }, templates) : undefined;
-  const run = runSpecOf(spec, sampleTimes, template && templateSourceOf(template));
-  return run.ok ? [{ spec: run.value, manifest: template ?? manifest, namespace: manifest.namespace }] : [];
+  const run = runSpecOf(spec, sampleTimes, lookupFor(manifest, templates));
+  return run.ok
+    ? [{ spec: runnableSpec(run.value), manifest: template ?? manifest, namespace: manifest.namespace }]
+    : [];
 }
 
 function stepsOfRun(run: ManifestRun): readonly ManifestStep[] {

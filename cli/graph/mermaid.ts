@@ -23,7 +23,7 @@ class Drawing {
 
   draw(element: GraphElement): Endpoints {
     const members = element.children.filter(({ role }) => !handlerRoles.has(role));
-    const ends = this.#body(element, members);
+    const ends = element.template === undefined ? this.#body(element, members) : this.#box(element, members);
     for (const handler of element.children.filter(({ role }) => handlerRoles.has(role))) {
       const isSingleTask = handler.kind === 'task' && handler.children.length === 0;
       const entries = isSingleTask ? [this.#node(handler.label, ['([', '])'])] : this.draw(handler).entries;
@@ -36,8 +36,8 @@ class Drawing {
   #body(element: GraphElement, members: readonly GraphElement[]): Endpoints {
     switch (element.kind) {
       case 'task':
-case 'wait':
-return this.#single(titleOf(element), ['[', ']']);
+      case 'wait':
+        return this.#single(titleOf(element), ['[', ']']);
       case 'chain':
         return this.#sequence(members.map((member) => () => this.draw(member)));
       case 'group':
@@ -48,12 +48,13 @@ return this.#single(titleOf(element), ['[', ']']);
           ...members.filter(({ role }) => role === 'body').map((body) => () => this.draw(body)),
         ]);
       case 'map':
-case 'repeat':
-return this.#map(element, members);
+      case 'repeat':
+        return this.#box(element, members);
     }
   }
 
-  #map(element: GraphElement, members: readonly GraphElement[]): Endpoints {
+  /** A map, or the copy of a template. */
+  #box(element: GraphElement, members: readonly GraphElement[]): Endpoints {
     const title = titleOf(element);
     if (members.length === 0) return this.#single(title, ['[[', ']]']);
     const id = this.#nextId();

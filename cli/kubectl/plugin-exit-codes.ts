@@ -14,6 +14,6 @@ export const pluginExitCodes = {
 /** Returns the exit code for the final state of a run. */
 export function exitCodeOfState(state: string): number {
   if (state === 'Succeeded') return pluginExitCodes.Succeeded;
-  if (state === 'Cancelled') return pluginExitCodes.RunCancelled;
+  if (state === 'Cancelled' || state === 'Skipped') return pluginExitCodes.RunCancelled;
   return state === 'DeadlineExceeded' ? pluginExitCodes.DeadlineExceeded : pluginExitCodes.Failed;
 }

@@ -1,12 +1,14 @@
 // Selects what to run from a validated manifest file (a Workflow, a WorkflowTemplate or a CronWorkflow), and resolves
 // it to a Workflow spec. Used by local runs and by `kubectl arpeggio submit`.
+import { defined } from '#core/base/defined.ts';
 import { summariseProblems } from '#core/resources/validation/spec-problem.ts';
-import { parseWorkflowSpec } from '#core/resources/validation/parse-workflow-spec.ts';
-import { unresolvedTemplateOf } from '#core/resources/templates/template-reference.ts';
+import type { Fields } from '#core/resources/validation/spec-walk.ts';
+import { findTemplates } from '#core/resources/templates/template-lookup.ts';
+import { runnableSpec } from '#core/resources/templates/template-steps.ts';
 import { withRunTimes } from '#core/schedules/validate-schedule.ts';
 import type { CheckResult, CheckedWorkflow } from '../check/check-manifests.ts';
 import type { CheckedSchedule } from '../check/check-schedule.ts';
-import { templateCallOf, templateSourceOf, templateOf } from '../check/check-templates.ts';
+import { isUsedBy, lookupFor, templateCallOf, templateOf } from '../check/check-templates.ts';
 import { Unusable } from '../exit-code.ts';
 import type { Manifest } from '../manifest/manifest.ts';
 import { resolveScheduledTime, type ScheduledRunTimes, type ScheduledTimeSelector } from './scheduled-time.ts';
@@ -37,16 +39,16 @@ export function chooseWorkflow(checked: CheckResult, choice: WorkflowSelector): 
   const schedule = checked.schedules.find((each) => each.manifest === manifest);
   if (schedule !== undefined && firing !== undefined)
     return scheduledRun(checked, choice, schedule, resolveScheduledTime(schedule.timetable, firing));
-  if (manifest.kind === 'WorkflowTemplate') {
-    const { resolved } = applyParameters(templateSourceOf(manifest), { template: { name: manifest.name } }, parameters);
-    return { manifest, spec: resolved, template: manifest };
-  }
   const workflow = checked.workflows.find((each) => each.manifest === manifest);
   if (workflow !== undefined && workflow.template === undefined) {
     assertNoParameters(parameters, `Workflow ${manifest.name}`);
     return workflow;
   }
-  return templateRun(checked, choice, manifest);
+  return resolvedRun(checked, choice, {
+    manifest,
+    spec: runSpecIn(manifest),
+    title: `${manifest.kind} ${manifest.name}`,
+  });
 }
 
 function scheduledRun(
@@ -57,33 +59,29 @@ function scheduledRun(
 ): ChosenWorkflow {
   const { manifest } = schedule;
   const filled = withRunTimes(schedule.spec.workflow, firing);
-  if (filled.ok && unresolvedTemplateOf(filled.value) !== undefined)
-    return { ...templateRun(checked, choice, { ...manifest, value: { spec: filled.value } }), manifest, firing };
-  assertNoParameters(choice.parameters ?? [], `CronWorkflow ${manifest.name}`);
-  const spec = filled.ok ? parseWorkflowSpec(filled.value) : filled;
-  if (!spec.ok) throw new Unusable(`CronWorkflow ${manifest.name} at ${firing.time}: ${summariseProblems(spec.error)}`);
-  return { manifest, spec: spec.value, firing };
+  const title = `CronWorkflow ${manifest.name}`;
+  if (!filled.ok) throw new Unusable(`${title} at ${firing.time}: ${summariseProblems(filled.error)}`);
+  return { ...resolvedRun(checked, choice, { manifest, spec: filled.value, title }), firing };
 }
 
-function templateRun(
+/** The spec of a Workflow, or that of a Workflow which runs this template. */
+export function runSpecIn(manifest: Manifest): Fields {
+  return manifest.kind === 'WorkflowTemplate' ? { template: { name: manifest.name } } : templateCallOf(manifest);
+}
+
+function resolvedRun(
   checked: CheckResult,
   { file, parameters = [] }: WorkflowSelector,
-  manifest: Manifest,
+  { manifest, spec, title }: { readonly manifest: Manifest; readonly spec: Fields; readonly title: string },
 ): CheckedWorkflow {
-  const template = templateOf(
-    manifest,
-    checked.templates.map((each) => each.manifest),
-  );
-  if (template === undefined)
-    throw new Unusable(
-      `${file} does not contain WorkflowTemplate ${templateCallOf(manifest).template.name}; add the template ` +
-        'to the same file',
-    );
-  return {
-    manifest,
-    spec: applyParameters(templateSourceOf(template), templateCallOf(manifest), parameters).resolved,
-    template,
-  };
+  const templates = checked.templates.map((each) => each.manifest);
+  const lookup = lookupFor(manifest, templates);
+  const { missing } = findTemplates(spec, lookup);
+  if (missing !== undefined)
+    throw new Unusable(`${file} does not contain WorkflowTemplate ${missing}; add the template to the same file`);
+  const { resolved } = applyParameters(spec, parameters, { lookup, title });
+  const template = templateOf({ ...manifest, value: { spec } }, templates);
+  return { manifest, spec: runnableSpec(resolved), ...defined({ template }) };
 }
 
 /** Returns the selected manifest. Throws `Unusable`, listing the candidates, if none or several match. */
@@ -103,14 +101,18 @@ export function chooseManifest(checked: CheckResult, choice: WorkflowSelector): 
 }
 
 /**
- * Returns the candidates by kind, in order of precedence: Workflows, templates, CronWorkflows. If the user gave a time,
- * only CronWorkflows qualify.
+ * Returns the candidates by kind, in order of precedence: Workflows, templates that no other uses, the other templates,
+ * CronWorkflows. If the user gave a time, only CronWorkflows qualify.
  */
 function runnableKinds(checked: CheckResult, { firing }: WorkflowSelector): readonly (readonly Manifest[])[] {
   const schedules = firing === undefined ? [] : checked.schedules.map(({ manifest }) => manifest);
   if (firing?.at !== undefined) return [schedules];
   const workflows = [...checked.workflows.map(({ manifest }) => manifest), ...checked.calls];
-  return [workflows, checked.templates.map(({ manifest }) => manifest), schedules];
+  const templates = checked.templates.map(({ manifest }) => manifest);
+  const { used = [], unused = [] } = Object.groupBy(templates, (each) =>
+    isUsedBy(each, templates) ? 'used' : 'unused',
+  );
+  return [workflows, unused, used, schedules];
 }
 
 function describeNoMatch(all: readonly Manifest[], { file, name = '', firing }: WorkflowSelector): string {

@@ -4,12 +4,10 @@ import { plainLine } from '#core/base/plain-text.ts';
 import { summariseProblems, type SpecProblem } from '#core/resources/validation/spec-problem.ts';
 import { textOfValue, valueOfText, type Parameter } from '#core/resources/templates/parameters.ts';
 import { parseTemplate } from '#core/resources/templates/parse-template.ts';
-import {
-  resolveTemplate,
-  valuesPath,
-  type TemplateCall,
-  type TemplateSource,
-} from '#core/resources/templates/resolve-template.ts';
+import type { Fields } from '#core/resources/validation/spec-walk.ts';
+import { resolveSpec, valuesPath } from '#core/resources/templates/resolve-template.ts';
+import type { TemplateLookup } from '#core/resources/templates/template-lookup.ts';
+import { unresolvedTemplateOf } from '#core/resources/templates/template-reference.ts';
 import type { WorkflowSpec } from '#core/resources/workflow/workflow.ts';
 import { Unusable } from '../exit-code.ts';
 
@@ -17,29 +15,40 @@ import { Unusable } from '../exit-code.ts';
 export type ParameterValues = readonly string[] | Readonly<Record<string, unknown>>;
 
 export interface ResolvedTemplateCall {
-  /** The template call with the user's values, which override the values it already had. */
-  readonly call: TemplateCall;
+  /** The spec with the user's values, which override the values it already had. */
+  readonly call: Fields;
+  /** The same with the copies of its templates. */
   readonly resolved: WorkflowSpec;
 }
 
 const maxValueLength = 60;
 
-/** Resolves a template with the user's parameter values. Throws `Unusable`, naming each invalid value. */
+/**
+ * Resolves a spec with the user's parameter values. `lookup` must have all its templates. Throws `Unusable`, naming each
+ * invalid value.
+ */
 export function applyParameters(
-  template: TemplateSource,
-  before: TemplateCall,
+  before: Fields,
   given: ParameterValues,
+  { lookup, title }: { readonly lookup: TemplateLookup; readonly title: string },
 ): ResolvedTemplateCall {
-  const { name } = template.metadata;
-  const parsed = parseTemplate(template.spec);
+  const reference = unresolvedTemplateOf(before);
+  if (reference === undefined) {
+    assertNoParameters(given, title);
+    const resolved = resolveSpec(before, lookup);
+    if (resolved.ok) return { call: before, resolved: resolved.value };
+    throw new Unusable(plainLine(`${title}: ${summariseProblems(resolved.error)}`));
+  }
+  const { name } = reference;
+  const parsed = parseTemplate(lookup(name)?.spec);
   if (!parsed.ok) throw new Unusable(`WorkflowTemplate ${name} is invalid: ${summariseProblems(parsed.error)}`);
   const { parameters } = parsed.value;
   const values = {
-    ...before.template.parameters,
+    ...reference.parameters,
     ...(isAssignmentList(given) ? parseAssignments(given, parameters) : given),
   };
   const call = { ...before, template: { name, ...(Object.keys(values).length === 0 ? {} : { parameters: values }) } };
-  const resolved = resolveTemplate(template, call);
+  const resolved = resolveSpec(call, lookup);
   if (resolved.ok) return { call, resolved: resolved.value };
   const problems = resolved.error.map((problem) => formatProblem(problem, values));
   throw new Unusable(plainLine(`WorkflowTemplate ${name}: ${problems.join('. ')}`));

@@ -2,6 +2,7 @@
 // dashboard draw it, with or without the states of a run.
 import type { ScalarOption } from '../resources/workflow/task-fields.ts';
 import type { Element, MapSpec, RepeatSpec } from '#core/resources/workflow/element.ts';
+import { runnableSpec } from '#core/resources/templates/template-steps.ts';
 import { isNamedResult } from '#core/resources/workflow/named-result.ts';
 import { retryDefaults } from '#core/resources/workflow/retry-defaults.ts';
 import type { StepSignature, Signature } from '#core/resources/workflow/signature.ts';
@@ -25,6 +26,8 @@ export interface GraphElement {
   readonly isRetried?: true;
   /** The task's name, else the kind. */
   readonly label: string;
+  /** On the copy of a WorkflowTemplate: its name. */
+  readonly template?: string;
   /** The element's own name, if its author gave one. */
   readonly name?: string;
   /** The names of the members of its group that it waits for. Never empty. */
@@ -44,7 +47,8 @@ interface TreePosition {
 }
 
 /** Builds the tree for a spec that `parseWorkflowSpec` has accepted. */
-export function graphOf(spec: WorkflowSpec): GraphElement {
+export function graphOf(stored: WorkflowSpec): GraphElement {
+  const spec = runnableSpec(stored);
   const { finally: _, ...element } = spec;
   const root = toGraphElement(element, { path: 'spec', role: 'member' });
   return { ...root, children: [...root.children, ...finallyOf(spec, 'spec')] };
@@ -93,6 +97,7 @@ function toGraphElement(element: Element, position: TreePosition): GraphElement 
   return {
     ...body,
     ...(dependsOn.length === 0 ? {} : { dependsOn: [...dependsOn] }),
+    ...templateOf(element),
     ...failureLimitOf(element),
     ...bounds,
     details,
@@ -112,6 +117,10 @@ function withRetry(body: GraphElement, { retry }: Element): GraphElement {
     isRetried: true,
     details: [...body.details, `retry=${retry.maxRetries ?? retryDefaults.maxRetries}`],
   };
+}
+
+function templateOf({ fromTemplate: template }: Element): Partial<Pick<GraphElement, 'template' | 'label'>> {
+  return typeof template === 'string' ? { template, label: `template ${template}` } : {};
 }
 
 function failureLimitOf({ chord, maxFailures = chord?.maxFailures }: Element): Pick<GraphElement, 'hasMaxFailures'> {

@@ -28,7 +28,11 @@ export const workflowReasons = {
   Invalid: 'The spec is invalid; the message names the field. Delete the workflow and recreate it.',
   SpecChanged:
     'The spec was changed after the run started, so the run was stopped. Delete the workflow and recreate it.',
-  TemplateNotFound: 'The WorkflowTemplate that spec.template names does not exist; the workflow waits until it does.',
+  TemplateNotFound: 'A WorkflowTemplate that the workflow uses does not exist; the workflow waits until it does.',
+  WaitingForLimit:
+    'Other runs hold all permits of spec.limit. The workflow starts automatically when one is free, and has no ' +
+    'tasks until then.',
+  Skipped: 'Other runs held all permits of spec.limit, whose overlap is Skip. No task ran.',
   NoQueue:
     'A task is ready to run, but there is no TaskQueue that it can be sent to. The task waits until there is ' + 'one.',
   RouteConflict:
@@ -111,6 +115,8 @@ export const workflowEventReasons = {
     'spec.retryFailed was increased, but the run is not retried while spec.cancel is true. The message says ' +
     'what to set.',
   OperatorFull: 'spec.retryFailed was increased; the run restarts as soon as the operator has enough free memory.',
+  WaitingForLimit: 'spec.retryFailed was increased; the run restarts as soon as it gets a permit of spec.limit.',
+  Replaced: 'A newer run with the same spec.limit and overlap: Replace has cancelled this one. The message names it.',
   DataLost: 'The Redis that stores the run lost data. The message says how many tasks run again.',
   NoWorkerPool:
     'Tasks are waiting in a TaskQueue that no WorkerPool serves, and no worker has consumed from it for 10 s.',
@@ -136,6 +142,7 @@ export const workflowEventReasons = {
 export const workflowTemplateReasons = {
   Valid: 'Workflows can be created from the template.',
   Invalid: 'The template is invalid; the message names the field. Workflows that reference it end as Invalid.',
+  TemplateNotFound: 'A step uses a WorkflowTemplate that does not exist. Workflows wait until it does.',
 } as const;
 
 /** Reasons of a TaskQueue's condition Ready. */

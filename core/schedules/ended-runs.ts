@@ -47,7 +47,7 @@ function endOf({ uid }: ActiveRun, { present, deleted }: OwnedRuns): string | un
  * deleted before it ended.
  */
 function withFailure(status: CronWorkflowStatus, run: ActiveRun, state: string, runs: OwnedRuns): CronWorkflowStatus {
-  if (state === 'Succeeded' || state === 'Deleted' || run.time < (status.lastSuccess ?? '')) return status;
+  if (['Succeeded', 'Skipped', 'Deleted'].includes(state) || run.time < (status.lastSuccess ?? '')) return status;
   const ended = [...runs.present, ...runs.deleted].find(({ metadata }) => metadata.uid === run.uid);
   const reported = conditionOf(ended ?? {}, 'Succeeded')?.message ?? state;
   const { runs: before } = status.failing ?? { runs: 0 };

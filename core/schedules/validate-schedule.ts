@@ -3,7 +3,7 @@
 import { msOf } from '#core/base/iso-date.ts';
 import { stringifyJson } from '#core/base/json-text.ts';
 import { fail, ok, type Result } from '#core/base/result.ts';
-import { parseWorkflowSpec } from '#core/resources/validation/parse-workflow-spec.ts';
+import { parseOutline } from '#core/resources/templates/parse-outline.ts';
 import { cronWorkflowSpecSchema, type CronWorkflowSpec } from '#core/resources/schedules/cron-workflow.ts';
 import type { SpecProblem } from '#core/resources/validation/spec-problem.ts';
 import type { Fields } from '#core/resources/validation/spec-walk.ts';
@@ -58,7 +58,7 @@ function problemsOfRun({ workflow }: CronWorkflowSpec): readonly SpecProblem[] {
   const parsed = catchStackOverflow(() =>
     stringifyJson(filled.value).includes(`"${parameterKey}":`)
       ? fail([{ path: 'spec', message }])
-      : parseWorkflowSpec(filled.value),
+      : parseOutline(filled.value),
   );
   return parsed.ok ? [] : underWorkflowPath(parsed.error);
 }

@@ -19,7 +19,7 @@ export interface DrivenRoute extends DrivenQueue {
 export interface DriverInput {
   /** The length of the canvas as JSON. */
   readonly bytes: number;
-  readonly settings: Pick<WorkflowSpec, 'deadline' | 'maxParallel'>;
+  readonly settings: Pick<WorkflowSpec, 'deadline' | 'maxParallel' | 'limit'>;
   readonly nowMs: number;
   /** Undefined if the task has no route, or if its queue needs the engine. */
   readonly routeOf: (task: TaskElement) => DrivenRoute | undefined;
@@ -44,14 +44,19 @@ const MAX_MESSAGE_BYTES = 4 * limits.smallRunBytes;
  * Whether a canvas may be stored as the record of a worker-driven run: while workers drive it, or while it waits for
  * capacity in the engine.
  */
-export function isSmallCanvas({ root }: Canvas, { deadline }: DriverInput['settings'], messageBytes: number): boolean {
-  if (messageBytes > MAX_MESSAGE_BYTES || deadline !== undefined) return false;
+export function isSmallCanvas(
+  { root }: Canvas,
+  { deadline, limit }: DriverInput['settings'],
+  messageBytes: number,
+): boolean {
+  if (messageBytes > MAX_MESSAGE_BYTES || (deadline ?? limit) !== undefined) return false;
   const all = elementsIn(root);
   return all.length <= limits.smallRunSteps && all.every(({ kind }) => kind !== 'Map');
 }
 
 export function chooseDriver(canvas: Canvas, { bytes, settings, nowMs, routeOf }: DriverInput): Driver {
-  if (bytes > limits.smallRunBytes || (settings.deadline ?? settings.maxParallel) !== undefined) return engine;
+  const { deadline, maxParallel, limit } = settings;
+  if (bytes > limits.smallRunBytes || [deadline, maxParallel, limit].some((each) => each !== undefined)) return engine;
   const stages = stagesOf(canvas);
   if (stages === undefined || !hasUsableIds(canvas, stages)) return engine;
   const tasks = tasksIn(canvas.root);

@@ -18,14 +18,16 @@ export interface StorageFacts {
   /** Whether the canvas is stored outside the spec, because of its size or its hidden arguments. */
   readonly isOffloaded: boolean;
   readonly usesTemplate: boolean;
+  /** Whether the run has `limit`. Only Workflows hold permits, so it gets one whatever the queue's quota says. */
+  readonly hasLimit: boolean;
   /** Whether the queue may have another live Workflow. */
   readonly hasWorkflowQuota: boolean;
 }
 
 export function chooseStorage(facts: StorageFacts): RunStorage {
   const needsWorkflow = facts.workflowAfter === undefined || facts.isTooLarge || facts.usesTemplate;
-  if (!needsWorkflow) return 'CanvasRun';
-  if (!facts.hasWorkflowQuota) return 'AwaitingQuota';
+  if (!needsWorkflow && !facts.hasLimit) return 'CanvasRun';
+  if (!facts.hasWorkflowQuota && !facts.hasLimit) return 'AwaitingQuota';
   return facts.isOffloaded ? 'PromotedAtStart' : 'Workflow';
 }
 

@@ -10,7 +10,7 @@ import { normalise } from '#core/canvas/normalise.ts';
 import type { Plan } from '#core/canvas/plan.ts';
 import { stepTimesIn, type PastTimes } from '#core/history/expected-end.ts';
 import type { CronWorkflow } from '#core/resources/schedules/cron-workflow.ts';
-import { unresolvedTemplateOf } from '#core/resources/templates/template-reference.ts';
+import { runnableSpec } from '#core/resources/templates/template-steps.ts';
 import type { WorkflowSpec } from '#core/resources/workflow/workflow.ts';
 import { buildRouteTable, resolveQueue, type RoutedQueue, type RouteTable } from '#core/routing/route-table.ts';
 import { noForecast, queueKey, type Forecast } from '#core/scaling/ahead/expected-work.ts';
@@ -124,12 +124,13 @@ export class ScheduleForecasts {
     const timetable = readTimetable(spec);
     const timeMs = timetable.ok ? timetable.value.after(msOf(cursor)) : undefined;
     if (timeMs === undefined) return undefined;
-    const [time, name] = [utcText(timeMs), unresolvedTemplateOf(spec.workflow)?.name];
-    const template = this.#sources.reflectors.workflowTemplates.get(`${metadata.namespace}/${String(name)}`);
-    const run = runSpecOf(spec, { time, previousTime: cursor }, template);
+    const [time, { workflowTemplates }] = [utcText(timeMs), this.#sources.reflectors];
+    const run = runSpecOf(spec, { time, previousTime: cursor }, (name) =>
+      workflowTemplates.get(`${metadata.namespace}/${name}`),
+    );
     if (!run.ok || run.value.suspend === true || run.value.cancel === true) return undefined;
     const workflow = runName({ schedule: metadata, time });
-    return { workflow, spec: run.value, plan: planOf(normalise(run.value)), dueAtMs: dueAtOf(schedule) };
+    return { workflow, spec: run.value, plan: planOf(normalise(runnableSpec(run.value))), dueAtMs: dueAtOf(schedule) };
   }
 }
 

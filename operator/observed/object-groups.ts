@@ -5,10 +5,11 @@
 import { promotionOriginOf } from '#core/resources/sent-canvases/stored-canvas-run.ts';
 import type { CronWorkflow } from '#core/resources/schedules/cron-workflow.ts';
 import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
-import { unresolvedTemplateOf } from '#core/resources/templates/template-reference.ts';
+import { awaitsTemplates } from '#core/resources/templates/template-steps.ts';
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import { conflictKeyOf } from '#core/routing/route-conflicts.ts';
+import { contenderOf, limitIdOf } from '#core/workflow/admission/limit-queue.ts';
 import type { ConnectionRef } from '../connections/connection-state.ts';
 
 export function workflowGroups(workflow: Workflow): readonly string[] {
@@ -16,7 +17,9 @@ export function workflowGroups(workflow: Workflow): readonly string[] {
   // A canvas that is too large for its object is stored on the connection through which it was sent.
   const origin = promotionOriginOf(workflow)?.connection;
   const connections = [status?.home?.connection, ...(origin === undefined ? [] : [origin])];
-  return [metadata.namespace, ...connections.map((name) => homeGroup(metadata.namespace, name))];
+  const homes = connections.map((name) => homeGroup(metadata.namespace, name));
+  const limit = contenderOf(workflow) && limitIdOf(workflow);
+  return [metadata.namespace, ...homes, ...(limit === undefined ? [] : [limit])];
 }
 
 export function queueGroups(queue: TaskQueue): readonly string[] {
@@ -63,13 +66,12 @@ export function movedGroup(namespace: string): string {
 }
 
 export function scheduleGroups({ metadata: { namespace }, spec }: CronWorkflow): readonly string[] {
-  const name: unknown = unresolvedTemplateOf(spec.workflow)?.name;
-  return typeof name === 'string' ? [namespace, templateGroup(`${namespace}/${name}`)] : [namespace];
+  return awaitsTemplates(spec.workflow) ? [namespace, templateGroup(namespace)] : [namespace];
 }
 
-/** The CronWorkflows that use the WorkflowTemplate with this key. */
-export function templateGroup(key: string): string {
-  return `template:${key}`;
+/** The CronWorkflows of a namespace that use a WorkflowTemplate, and through it perhaps any other. */
+export function templateGroup(namespace: string): string {
+  return `template:${namespace}`;
 }
 
 /** The TaskQueues of a connection. */

@@ -21,6 +21,12 @@ export const fleetCommands: readonly Subcommand[] = [
     load: async () => (await import('./keys.ts')).showKeys,
   },
   {
+    usage: 'limits [names...]',
+    summary: 'show which runs hold the permits of each limit, and which wait for one',
+    options: [outputFlag],
+    load: async () => (await import('./limits.ts')).showLimits,
+  },
+  {
     usage: 'pools [names...]',
     summary: 'show the pods of each pool, how busy they are, and which pool is too small',
     options: [outputFlag],

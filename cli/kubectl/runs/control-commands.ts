@@ -21,6 +21,7 @@ const nonRetryableStates: ReadonlySet<string | undefined> = new Set([
   'Invalid',
   'SpecChanged',
   'DataLost',
+  'Skipped',
 ]);
 
 /** `retry`: reruns the tasks that failed, were lost or were cancelled. */
@@ -65,7 +66,10 @@ export async function cancelRuns(call: Invocation): Promise<number> {
   return changeRuns(call, (workflow) => {
     assertNotEnded(workflow);
     return {
-      said: 'is being cancelled: running tasks are asked to stop, and its finally steps still run',
+      said:
+        workflow.status?.state === 'WaitingForLimit'
+          ? 'is being cancelled before its start'
+          : 'is being cancelled: running tasks are asked to stop, and its finally steps still run',
       spec: { cancel: true },
     };
   });

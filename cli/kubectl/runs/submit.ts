@@ -5,8 +5,9 @@ import { fieldsOf } from '../../manifest/manifest.ts';
 import { parseManifests } from '../../manifest/parse-manifests.ts';
 import { readSource } from '../../manifest/read-source.ts';
 import { checkManifests } from '../../check/check-manifests.ts';
+import { lookupFor } from '../../check/check-templates.ts';
 import { showFindings } from '../../check/show-findings.ts';
-import { chooseManifest, chooseWorkflow } from '../../local/choose-workflow.ts';
+import { chooseManifest, runSpecIn } from '../../local/choose-workflow.ts';
 import { copyOfRun } from '#core/resources/workflow/copy-of-run.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import { pluralize } from '#core/why/why.ts';
@@ -62,26 +63,24 @@ async function draftOfFile(call: Invocation, file: string): Promise<WorkflowDraf
       `only the Workflow is submitted; kubectl apply -f ${file} also creates ` +
         `${pluralize(others, 'other object')}\n`,
     );
-  const { metadata, spec } = fieldsOf(manifest.value);
+  const { metadata } = fieldsOf(manifest.value);
   const { namespace } = manifest;
   if (namespace !== '' && textOption(call, 'namespace') !== undefined && namespace !== call.cluster.namespace)
     throw new Unusable(
       `${file} specifies namespace ${namespace}, but -n specifies ${call.cluster.namespace}; remove one of the two`,
     );
   const targetNamespace = namespace === '' ? call.cluster.namespace : namespace;
-  // A template that is defined in the file takes precedence over one with the same name in the cluster.
-  const usesTemplateInFile =
-    manifest.kind !== 'Workflow' ||
-    checked.workflows.some((each) => each.manifest === manifest && each.template !== undefined);
+  const inFile = lookupFor(
+    manifest,
+    checked.templates.map((each) => each.manifest),
+  );
   const title = `Workflow ${manifest.name}`;
   return {
     metadata: {
       ...(manifest.kind === 'Workflow' ? fieldsOf(metadata) : { generateName: `${manifest.name}-` }),
       namespace: targetNamespace,
     },
-    spec: usesTemplateInFile
-      ? chooseWorkflow(checked, choice).spec
-      : await specWithParameters(call, { spec, namespace: targetNamespace, title }),
+    spec: await specWithParameters(call, { spec: runSpecIn(manifest), namespace: targetNamespace, title, inFile }),
   };
 }
 

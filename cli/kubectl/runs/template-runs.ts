@@ -1,8 +1,14 @@
 // Lets `kubectl arpeggio submit` and `resubmit` run a WorkflowTemplate of the cluster, with parameter values from `-p`.
 import { statSync } from 'node:fs';
 import { nearestWord } from '#core/base/nearest-word.ts';
-import type { TemplateCall } from '#core/resources/templates/resolve-template.ts';
-import { unresolvedTemplateOf } from '#core/resources/templates/template-reference.ts';
+import {
+  findTemplates,
+  loadTemplates,
+  noTemplates,
+  type TemplateLookup,
+} from '#core/resources/templates/template-lookup.ts';
+import { awaitsTemplates } from '#core/resources/templates/template-steps.ts';
+import type { Fields } from '#core/resources/validation/spec-walk.ts';
 import type { WorkflowTemplate } from '#core/resources/templates/workflow-template.ts';
 import { listObjects } from '#io/kube/list.ts';
 import { resources } from '#io/kube/resource.ts';
@@ -28,25 +34,36 @@ export function parameterArguments({ options }: Invocation): readonly string[] {
   return (options['parameter'] ?? []) as readonly string[];
 }
 
+interface Submission {
+  readonly spec: unknown;
+  readonly namespace: string;
+  readonly title: string;
+  /** The templates of the submitted file, which take precedence over those of the cluster. */
+  readonly inFile?: TemplateLookup;
+}
+
 /**
- * Returns the spec with the `-p` values added. They are validated against the template in the cluster, so that a
- * mistake creates no Workflow. The spec still only refers to the template, which the operator copies into it later.
- * Throws `Unusable`.
+ * Returns the spec with the `-p` values added. It is validated against its templates, so that a mistake creates no
+ * Workflow. The operator copies them into it later, unless it uses one that only the file has. Throws `Unusable`.
  */
 export async function specWithParameters(
   call: Invocation,
-  { spec, namespace, title }: { readonly spec: unknown; readonly namespace: string; readonly title: string },
+  { spec, namespace, title, inFile = noTemplates }: Submission,
 ): Promise<unknown> {
-  const reference = unresolvedTemplateOf(spec);
-  if (reference === undefined) {
+  if (!awaitsTemplates(spec)) {
     assertNoParameters(parameterArguments(call), title);
     return spec;
   }
   const { client } = call.cluster;
-  const { name } = reference;
-  const template = await readObject<WorkflowTemplate>(client, resources.workflowTemplates, { namespace, name });
-  if (template === undefined) throw new Unusable(await describeMissingTemplate(call, { namespace, name }));
-  return applyParameters(template, spec as TemplateCall, parameterArguments(call)).call;
+  const { lookup, missing } = await loadTemplates(
+    spec,
+    async (name) =>
+      inFile(name) ?? readObject<WorkflowTemplate>(client, resources.workflowTemplates, { namespace, name }),
+  );
+  if (missing !== undefined) throw new Unusable(await describeMissingTemplate(call, { namespace, name: missing }));
+  const applied = applyParameters(spec as Fields, parameterArguments(call), { lookup, title });
+  const usesFile = findTemplates(spec, lookup).found.some(({ metadata }) => inFile(metadata.name) !== undefined);
+  return usesFile ? applied.resolved : applied.call;
 }
 
 async function describeMissingTemplate(

@@ -11,13 +11,15 @@ import { whySchedule } from '#core/why/why-schedule.ts';
 import { whyTemplate } from '#core/why/why-template.ts';
 import { whyPool } from '#core/why/pools/why-pool.ts';
 import { whyQueue } from '#core/why/queues/why-queue.ts';
+import { whyLimited } from '#core/why/runs/why-limit.ts';
+import { contenderOf } from '#core/workflow/admission/limit-queue.ts';
 import type { WhyContext, Why } from '#core/why/why.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
 import { readObject } from '#io/kube/verbs.ts';
 import { plainLine } from '#core/base/plain-text.ts';
 import type { Invocation } from '../invocation.ts';
-import { findObject, kinds, readWhyContext, type Kind } from '../find-objects.ts';
+import { findObject, kinds, listAll, readWhyContext, type Kind } from '../find-objects.ts';
 import { pluginExitCodes } from '../plugin-exit-codes.ts';
 import { printValue } from '../print-objects.ts';
 import { whyIfTask, whyTask, whyWithStep, withKeyDetails, withWaitingNames } from '../tasks/why-waiting.ts';
@@ -47,6 +49,9 @@ type Explainer = (object: KubeObject, context: WhyContext, call: Invocation) => 
 const explainers: Readonly<Record<Kind, Explainer>> = {
   workflow: async (object, context, call) => {
     const workflow = object as Workflow & KubeObject;
+    const mayWait = contenderOf(workflow)?.isHolder === false;
+    const limited = mayWait ? whyLimited(workflow, await listIfAllowed(call)) : undefined;
+    if (limited !== undefined) return limited;
     return whyWithStep(call, workflow, { ...context, stoppingPods: await stoppingPodsOf(call, workflow) });
   },
   schedule: async (object, context, call) => {
@@ -91,6 +96,13 @@ async function whyOfOtherKinds(call: Invocation, name: string, context: WhyConte
     if (object !== undefined) whys.push(await explainers[kind](object, context, call));
   }
   return combineWhys(whys) ?? whyIfTask(call, name, context);
+}
+
+async function listIfAllowed(call: Invocation): Promise<readonly Workflow[]> {
+  return listAll<Workflow>(call, kinds.workflow).catch((error: unknown) => {
+    if (!isKubeError(error, 'Forbidden')) throw error;
+    return [];
+  });
 }
 
 async function readIfAllowed<T extends KubeObject>(

@@ -14,14 +14,15 @@ const unrolledLevels = 2;
 
 const kinds = `${elementKinds.slice(0, -1).join(', ')} and ${elementKinds.at(-1) ?? ''}`;
 const specDescription = `The work to run: exactly one of ${kinds}, or a template, and the fields for the whole run. Only suspend, cancel, retryFailed, retryItems, deadline and ttlAfterFinished can be changed once the Workflow exists. The API server checks two levels of nested elements. The operator checks deeper levels and reports mistakes in the condition Succeeded.`;
-const elementDescription = `An element: exactly one of ${kinds}. Elements can be nested.`;
+const elementDescription = `An element: exactly one of ${kinds}, or a template. Elements can be nested.`;
 
 /** Builds the schema of a Workflow's spec: the fields of the run, and those of its root element. */
 export function buildWorkflowSpecSchema(): OpenApiSchema {
   const element = withoutImpliedChecks(toOpenApiSchema(elementSchema));
   const run = withPatternMessages(withoutImpliedChecks(toOpenApiSchema(runSchema)));
   const spec = unroll(element, element, { levels: unrolledLevels, rules: true, patternMessages: true });
-  const properties = Object.entries({ ...spec.properties, ...run.properties });
+  const { template: _, ...ofRoot } = spec.properties ?? {};
+  const properties = Object.entries({ ...ofRoot, ...run.properties });
   return {
     ...spec,
     description: specDescription,
@@ -99,7 +100,7 @@ function finishHandlers(list: OpenApiSchema, { levels }: UnrollContext): OpenApi
   const uncheckRetry = (field: OpenApiSchema, key: string) =>
     key === 'retry' ? uncheckedObject(field.description ?? '') : field;
   const items = levels === unrolledLevels ? list.items : mapProperties(list.items, uncheckRetry);
-  return { ...list, items: { ...items, ...oneOf(handlerKinds) } };
+  return { ...list, items: { ...items, ...oneOf([...handlerKinds, 'template']) } };
 }
 
 function unrollReference(
@@ -115,7 +116,8 @@ function unrollReference(
 }
 
 function exactlyOneKindCheck({ rules }: UnrollContext): OpenApiSchema {
-  return rules ? { 'x-kubernetes-validations': [exactlyOneRule(elementKinds)] } : oneOf(elementKinds);
+  const stepKinds = [...elementKinds, 'template'];
+  return rules ? { 'x-kubernetes-validations': [exactlyOneRule(stepKinds)] } : oneOf(stepKinds);
 }
 
 function oneOf(kinds: readonly string[]): OpenApiSchema {

@@ -1,5 +1,7 @@
+import { withoutEmptyKeys } from '../validation/empty-keys.ts';
 import { addProblem, type Fields, type SpecWalk } from '../validation/spec-walk.ts';
-import { checksumOf, type UsedTemplate } from './template-reference.ts';
+import { checksumOf, checksumOfSteps, expandedSchema, type UsedTemplate } from './template-reference.ts';
+import { isFields, runnableSpec } from './template-steps.ts';
 
 /**
  * Checks that the steps in a Workflow's spec were copied from its template with the current template name and parameter
@@ -17,4 +19,14 @@ export function checkTemplateCopy(spec: Fields, walk: SpecWalk): void {
       : 'was changed after the template was copied into the spec, so the steps still have the old values; remove ' +
           `template.resolved and ${copied.join(', ')}`,
   );
+}
+
+/** Returns the spec that runs, after checking that `spec.expanded` was made from the present steps. */
+export function checkExpandedSteps(spec: unknown, walk: SpecWalk): unknown {
+  if (!isFields(spec) || (spec['expanded'] ?? undefined) === undefined) return spec;
+  const written = withoutEmptyKeys(spec);
+  const { data: expanded } = expandedSchema.safeParse(written['expanded']);
+  if (expanded?.checksum !== checksumOfSteps(written, expanded?.steps ?? {}))
+    addProblem(walk, 'spec.expanded', 'does not match the steps, which were changed after it was made; remove it');
+  return expanded === undefined ? spec : runnableSpec(written);
 }

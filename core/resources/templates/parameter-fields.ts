@@ -60,5 +60,13 @@ export const parameterFields: ReadonlyMap<string, ParameterField> = new Map(
     noCache: boolean,
     maxTimes: integer,
     pause: shortest,
+    groups: { type: 'array', sample: ['group'] },
+    'groups[]': text('group'),
+    verifiedOnly: boolean,
+    // No list suits every `type`, so the sample leaves the field out.
+    enum: { type: 'array', sample: null },
+    key: { ...text('key'), orType: 'integer' },
+    maxRunning: integer,
+    overlap: text('Wait'),
   } satisfies Record<string, ParameterField> & Record<ScalarOption, ParameterField>),
 );

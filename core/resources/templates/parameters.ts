@@ -51,6 +51,26 @@ export function problemOfValue(parameter: Pick<Parameter, 'type' | 'enum'>, valu
     : 'contains {"$result": …}; a parameter value cannot refer to a step, so rename that key';
 }
 
+/** The problems of the values for a template's parameters, each with the name of its parameter. */
+export function problemsOfValues(
+  parameters: readonly Parameter[],
+  given: ReadonlyMap<string, unknown>,
+  problemOf: (parameter: Parameter, value: unknown) => string | undefined = problemOfValue,
+): readonly { readonly name: string; readonly message: string }[] {
+  const unknown = [...given.keys()].filter((key) => !parameters.some(({ name }) => name === key)).slice(0, 20);
+  return [
+    ...unknown.map((name) => ({ name: name.slice(0, 64), message: unknownParameter(name, parameters) })),
+    ...parameters.flatMap((parameter) => {
+      const value = given.get(parameter.name) ?? parameter.default;
+      const message =
+        value === undefined
+          ? `is missing and has no default; give ${typeDescriptions[parameter.type]}`
+          : problemOf(parameter, value);
+      return message === undefined ? [] : [{ name: parameter.name, message }];
+    }),
+  ];
+}
+
 function wrongType(expected: ParameterType, found: ParameterType): string {
   const is = found === 'number' && expected === 'integer' ? 'a decimal number' : typeDescriptions[found];
   const needsQuotes = expected === 'string' && found !== 'array' && found !== 'object';

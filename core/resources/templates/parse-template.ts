@@ -3,7 +3,7 @@
 import { stringifyJson } from '#core/base/json-text.ts';
 import { limits } from '#core/base/limits.ts';
 import { fail, ok, type Result } from '#core/base/result.ts';
-import { parseWorkflowSpec } from '../validation/parse-workflow-spec.ts';
+import { withoutEmptyKeys } from '../validation/empty-keys.ts';
 import type { SpecProblem } from '../validation/spec-problem.ts';
 import {
   asFields,
@@ -17,6 +17,7 @@ import type { WorkflowSpec } from '../workflow/workflow.ts';
 import { fillParameters, type ParameterUse } from './fill-parameters.ts';
 import { parameterFields } from './parameter-fields.ts';
 import { problemOfValue, typeDescriptions, unknownParameter, type Parameter } from './parameters.ts';
+import { parseOutline } from './parse-outline.ts';
 import { perRunKeys, parameterSchema, parametersSchema } from './workflow-template.ts';
 
 /** A validated template. */
@@ -26,8 +27,13 @@ export interface ParsedTemplate {
   readonly body: Fields;
   /** How often each parameter occurs in the body. */
   readonly uses: ReadonlyMap<string, number>;
-  /** A sample Workflow spec, made with the defaults, and with placeholder values for parameters that have none. */
+  /**
+   * A sample Workflow spec, made with the defaults, and with placeholder values for parameters that have none. Its
+   * template steps are empty chains.
+   */
   readonly sample: WorkflowSpec;
+  /** Whether it reads the previous result, for example as the items of a map, and so can only be a step. */
+  readonly needsInput: boolean;
 }
 
 type Parsed = Result<ParsedTemplate, readonly SpecProblem[]>;
@@ -117,17 +123,26 @@ function checkBody(body: Fields, parameters: readonly Parameter[]): Parsed {
   const tooLarge = problemOfSize({ body, uses }, (name) => declaredValueOf(byName.get(name)));
   if (tooLarge !== undefined) addProblem(walk, 'spec', tooLarge);
   if (walk.problems.length > 0) return fail(walk.problems);
-  const sample = parseWorkflowSpec(filled);
-  return sample.ok ? ok({ parameters, body, uses, sample: sample.value }) : sample;
+  const spec = withLimitName(filled as Fields);
+  const alone = parseOutline(spec);
+  const sample = alone.ok ? alone : parseOutline(spec, { hasInput: true });
+  return sample.ok ? ok({ parameters, body, uses, sample: sample.value, needsInput: !alone.ok }) : sample;
+}
+
+/** A run of the template takes the template's name for a limit that has none. */
+export function withLimitName(spec: Fields): Fields {
+  const { limit } = withoutEmptyKeys(spec);
+  return typeof limit === 'object' ? { ...spec, limit: { name: 'template', ...limit } } : spec;
 }
 
 function declaredValueOf(parameter: Parameter | undefined): unknown {
   return parameter?.default ?? parameter?.enum?.[0];
 }
 
-function sampleOf(parameter: Parameter, { field = '' }: ParameterUse): unknown {
+export function sampleOf(parameter: Parameter, { field = '' }: ParameterUse): unknown {
   // Only an item of a map with `unpack` must have a particular type, namely a list.
-  return declaredValueOf(parameter) ?? parameterFields.get(field)?.sample ?? (parameter.type === 'array' ? [] : null);
+  const { sample = parameter.type === 'array' ? [] : null } = parameterFields.get(field) ?? {};
+  return declaredValueOf(parameter) ?? sample;
 }
 
 function problemOfUse(

@@ -4,20 +4,15 @@ import { fail, type Result } from '#core/base/result.ts';
 import { checkLeaves, taskFieldNames } from '../validation/check-fields.ts';
 import { elementKinds } from '../workflow/element.ts';
 import { withoutEmptyKeys } from '../validation/empty-keys.ts';
-import { parseWorkflowSpec } from '../validation/parse-workflow-spec.ts';
 import { summariseProblems, type SpecProblem } from '../validation/spec-problem.ts';
 import { checkKeys, startSpecWalk, type Fields } from '../validation/spec-walk.ts';
 import { runFields, type WorkflowSpec } from '../workflow/workflow.ts';
+import { withExpandedSteps } from './expand-steps.ts';
 import { fillParameters } from './fill-parameters.ts';
-import { problemOfValue, typeDescriptions, unknownParameter, type Parameter } from './parameters.ts';
+import { problemsOfValues } from './parameters.ts';
 import { parseTemplate, problemOfSize, catchStackOverflow, type ParsedTemplate } from './parse-template.ts';
-import { checksumOf, type TemplateReference } from './template-reference.ts';
-
-/** The parts of a WorkflowTemplate that are needed. A template that was read from a file has no generation. */
-export interface TemplateSource {
-  readonly metadata: { readonly name: string; readonly generation?: number };
-  readonly spec: unknown;
-}
+import { missingTemplate, noTemplates, type TemplateLookup, type TemplateSource } from './template-lookup.ts';
+import { checksumOf, unresolvedTemplateOf, type TemplateReference } from './template-reference.ts';
 
 /** The spec of a Workflow that references a template. */
 export type TemplateCall = Fields & { readonly template: TemplateReference };
@@ -27,10 +22,26 @@ type Resolved = Result<WorkflowSpec, readonly SpecProblem[]>;
 export const valuesPath = 'spec.template.parameters';
 
 /**
+ * Validates a spec, and returns it as it is to be stored: with the copies of all templates that it needs, as its root
+ * or as steps. `runnableSpec` turns that into the spec that runs.
+ */
+export function resolveSpec(spec: Fields, lookup: TemplateLookup): Resolved {
+  const template = unresolvedTemplateOf(spec);
+  if (template === undefined) return withExpandedSteps(spec, lookup);
+  const source = lookup(template.name);
+  if (source === undefined) return fail([{ path: 'spec.template.name', message: missingTemplate(template.name) }]);
+  return resolveTemplate(source, { ...spec, template }, lookup);
+}
+
+/**
  * Returns the template's fields with the values substituted, merged with the Workflow's own fields, which take
  * precedence. The result no longer depends on the template.
  */
-export function resolveTemplate({ metadata, spec }: TemplateSource, call: TemplateCall): Resolved {
+export function resolveTemplate(
+  { metadata, spec }: TemplateSource,
+  call: TemplateCall,
+  lookup = noTemplates,
+): Resolved {
   const own = withoutEmptyKeys(call);
   const misuses = problemsOfCall(own);
   if (misuses.length > 0) return fail(misuses);
@@ -42,9 +53,10 @@ export function resolveTemplate({ metadata, spec }: TemplateSource, call: Templa
   return catchStackOverflow(() => {
     const given = new Map(Object.entries(own.template.parameters ?? {}).filter(([, value]) => value !== null));
     const problems = problemsOfValues(parsed.value.parameters, given);
-    if (problems.length > 0) return fail(problems);
+    if (problems.length > 0)
+      return fail(problems.map(({ name, message }) => ({ path: `${valuesPath}.${name}`, message })));
     const values = new Map(parsed.value.parameters.map((each) => [each.name, given.get(each.name) ?? each.default]));
-    return filledSpec(parsed.value, own, { values, generation: metadata.generation ?? 0 });
+    return filledSpec(parsed.value, own, { values, generation: metadata.generation ?? 0, lookup });
   });
 }
 
@@ -57,7 +69,7 @@ export function problemsOfCall(call: TemplateCall): readonly SpecProblem[] {
   });
   checkLeaves(call, 'spec', { walk, keys: Object.keys(runFields).filter((key) => key !== 'finally') });
   const conflicts = [...elementKinds, ...taskFieldNames, 'celeryCanvas']
-    .filter((key) => call[key] !== undefined)
+    .filter((key) => call[key] !== undefined && key !== 'retry')
     .map((key) => ({
       path: `spec.${key}`,
       message:
@@ -67,29 +79,13 @@ export function problemsOfCall(call: TemplateCall): readonly SpecProblem[] {
   return [...walk.problems, ...conflicts];
 }
 
-function problemsOfValues(parameters: readonly Parameter[], given: ReadonlyMap<string, unknown>): SpecProblem[] {
-  const unknown = [...given.keys()].filter((key) => !parameters.some(({ name }) => name === key)).slice(0, 20);
-  return [
-    ...unknown.map((name) => ({
-      path: `${valuesPath}.${name.slice(0, 64)}`,
-      message: unknownParameter(name, parameters),
-    })),
-    ...parameters.flatMap((parameter) => {
-      const value = given.get(parameter.name) ?? parameter.default;
-      const message =
-        value === undefined
-          ? `is missing and has no default; give ${typeDescriptions[parameter.type]}`
-          : problemOfValue(parameter, value);
-      return message === undefined ? [] : [{ path: `${valuesPath}.${parameter.name}`, message }];
-    }),
-  ];
+interface Filling {
+  readonly values: ReadonlyMap<string, unknown>;
+  readonly generation: number;
+  readonly lookup: TemplateLookup;
 }
 
-function filledSpec(
-  template: ParsedTemplate,
-  own: TemplateCall,
-  { values, generation }: { readonly values: ReadonlyMap<string, unknown>; readonly generation: number },
-): Resolved {
+function filledSpec(template: ParsedTemplate, own: TemplateCall, { values, generation, lookup }: Filling): Resolved {
   const tooLarge = problemOfSize(template, (name) => values.get(name));
   if (tooLarge !== undefined) return fail([{ path: valuesPath, message: tooLarge }]);
   const taken = Object.entries(template.body).filter(([key]) => own[key] === undefined);
@@ -99,7 +95,8 @@ function filledSpec(
     return values.get(name);
   }) as Fields;
   const resolved = { generation, fields: taken.map(([key]) => key).sort(), checksum: checksumOf(own.template) };
-  const parsed = parseWorkflowSpec({ ...own, ...filled, template: { ...own.template, resolved } });
+  const whole = { ...own, ...filled, template: { ...own.template, resolved } };
+  const parsed = withExpandedSteps(whole, lookup, [own.template.name]);
   if (parsed.ok) return parsed;
   // A value of the right type may still be invalid for its field. Report it at the value, which is all that the user
   // can change.

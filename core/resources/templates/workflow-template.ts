@@ -51,6 +51,7 @@ export const perRunKeys: readonly string[] = [
   'retryItems',
   'celeryCanvas',
   'template',
+  'expanded',
 ];
 
 export const workflowTemplateStatusSchema = z

@@ -8,6 +8,7 @@ import { parseRetryCondition } from '#core/expressions/retry-condition.ts';
 import { repeatSchema } from '#core/resources/workflow/repeat.ts';
 import { withoutEmptyKeys } from './empty-keys.ts';
 import { elementLeaves } from '../workflow/element.ts';
+import { limitSchema } from '../workflow/limit.ts';
 import { mapLeaves } from '../workflow/map.ts';
 import { findNamedResults, nameOfResult, namedResultKey, resultReferenceOf } from '../workflow/named-result.ts';
 import { retryDefaults } from '../workflow/retry-defaults.ts';
@@ -31,6 +32,7 @@ const leafSchemas: Readonly<Record<string, z.ZodType>> = {
 const nestedFields: Readonly<Record<string, object>> = {
   retry: retrySchema.shape,
   cache: cacheSchema.shape,
+  limit: limitSchema.shape,
   template: usedTemplateSchema.shape,
 };
 

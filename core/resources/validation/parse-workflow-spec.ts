@@ -9,6 +9,7 @@ import { checkDependsOn, hasParents, type Sibling } from './check-depends-on.ts'
 import { checkElementRetry, checkRepeat } from './check-loop.ts';
 import { checkMap } from './check-map.ts';
 import { checkMaxFailures } from './check-max-failures.ts';
+import { missingLimitName, type Limit } from '../workflow/limit.ts';
 import { isNamedResult } from '../workflow/named-result.ts';
 import { checkReferences } from './check-references.ts';
 import { checkStep, misplacedDependsOn, refuseMemberFields, refuseStepFields } from './check-step.ts';
@@ -22,7 +23,7 @@ import {
   stepFields,
   type ElementKind,
 } from '../workflow/element.ts';
-import { checkTemplateCopy } from '../templates/check-template-copy.ts';
+import { checkExpandedSteps, checkTemplateCopy } from '../templates/check-template-copy.ts';
 import { signatureSchema } from '../workflow/signature.ts';
 import { checkWait, refuseWaitFields } from './check-wait.ts';
 import { withoutEmptyKeys } from './empty-keys.ts';
@@ -52,20 +53,31 @@ const runLeafKeys = runKeys.filter((key) => key !== 'finally');
 const handlerKeys = [...Object.keys(handlerSchema.shape), ...memberFieldNames];
 const signatureKeys = [...Object.keys(signatureSchema.shape), ...memberFieldNames];
 
+export interface SpecOptions {
+  /** Whether the root receives a value, as a template does when it is a step. Default: false. */
+  readonly hasInput?: boolean;
+}
+
 /**
  * Checks a spec, as parsed from JSON: known keys, exactly one kind for each element, the schemas of the fields, at most
  * 16 levels and 250,000 members, conditions, and that every referenced step has ended before it is read.
+ *
+ * Template steps must have been expanded, and the result has their copies in place of them.
  *
  * Returns the value itself and not a copy, unless it contains keys with the value null, so numbers keep their source
  * text. The tree traversal is hand-written, and only the fields use zod schemas: this gives better error messages, and
  * checks 10,000 members in a few milliseconds.
  */
-export function parseWorkflowSpec(value: unknown): Result<WorkflowSpec, readonly SpecProblem[]> {
+export function parseWorkflowSpec(
+  stored: unknown,
+  { hasInput = false }: SpecOptions = {},
+): Result<WorkflowSpec, readonly SpecProblem[]> {
   const walk = startSpecWalk();
+  const value = checkExpandedSteps(stored, walk);
   const fields = asFields(value, 'spec', walk);
   if (fields !== undefined) {
     checkRoot(fields, walk);
-    const context = { walk, spot: childPosition(runPosition, 0), isInHandler: false, hasInput: false };
+    const context = { walk, spot: childPosition(runPosition, 0), isInHandler: false, hasInput };
     checkElement(fields, 'spec', context);
     checkSignatures(fields['finally'], 'spec.finally', { walk, spot: childPosition(runPosition, 1) });
     checkLeaves(fields, 'spec', { walk, keys: runLeafKeys });
@@ -98,11 +110,14 @@ function checkRoot(fields: Fields, walk: SpecWalk): void {
           'on that step',
       );
   checkKeys(known, 'spec', { walk, keys: rootKeys });
+  const limit = fields['limit'] as Limit | undefined;
+  if (typeof limit === 'object' && (limit.name ?? fields['template']) === undefined)
+    addProblem(walk, 'spec', missingLimitName);
 }
 
 function checkElement(fields: Fields, path: string, context: ElementContext, isSibling = false): void {
   const { walk, spot } = context;
-  if (!mayDescend(path, context)) return;
+  if (!mayDescend(path, context) || refuseTemplateStep(fields, path, context)) return;
   if (spot.order === handlerOrder) checkKeys(fields, path, { walk, keys: handlerKeys });
   else if (spot.parent !== runPosition) {
     checkKeys(fields, path, { walk, keys: elementKeys });
@@ -147,6 +162,12 @@ function refuseInHandler(fields: Fields, path: string, walk: SpecWalk): void {
   for (const key of ['repeat', 'wait', 'finally'])
     if (fields[key] !== undefined)
       addProblem(walk, `${path}.${key}`, 'is not supported within link and linkError; make it a step instead');
+}
+
+function refuseTemplateStep(fields: Fields, path: string, { walk, spot }: ElementContext): boolean {
+  if (fields['template'] === undefined || spot.parent === runPosition) return false;
+  addProblem(walk, `${path}.template`, 'has not been copied into the Workflow; if it has spec.expanded, remove that');
+  return true;
 }
 
 /** Counts the element and checks the limits. Returns false when the walk must not go deeper. */

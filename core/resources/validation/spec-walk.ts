@@ -39,7 +39,9 @@ export function hasMaxProblems(walk: SpecWalk): boolean {
 }
 
 export function checkKeys(fields: Fields, path: string, { walk, keys }: KnownKeys): void {
-  for (const key in fields) if (!keys.includes(key)) refuseKey(key, path, { walk, keys });
+  // Only the copy of a template has `fromTemplate`, so no message suggests it.
+  for (const key in fields)
+    if (!keys.includes(key) && !(key === 'fromTemplate' && 'chain' in fields)) refuseKey(key, path, { walk, keys });
 }
 
 interface KnownKeys {

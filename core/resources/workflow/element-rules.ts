@@ -2,6 +2,7 @@
 // group, chord and map". The operator repeats these checks, and makes further ones.
 import type { ValidationRule } from '../crd/open-api-schema.ts';
 import { elementKinds } from './element.ts';
+import { missingLimitName } from './limit.ts';
 import { itemTaskFields, taskFields } from './task-fields.ts';
 
 const count = (keys: readonly string[]): string => keys.map((key) => `(has(self.${key}) ? 1 : 0)`).join(' + ');
@@ -44,6 +45,7 @@ export const rootRules: readonly ValidationRule[] = [
     message: `${exactlyOneRule(elementKinds).message}, or a template`,
   },
   { rule: `!${awaitsTemplate} || !(${any(elementKinds)})`, message: 'give either a template or an element' },
+  { rule: '!has(self.limit) || has(self.limit.name) || has(self.template)', message: missingLimitName },
   ...taskFieldRules,
 ];
 

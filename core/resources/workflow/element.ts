@@ -3,6 +3,7 @@
 import { z } from 'zod';
 import { limits } from '#core/base/limits.ts';
 import { elementName, taskName } from '../scalar-schemas.ts';
+import { templateStepField } from '../templates/template-reference.ts';
 import { mapLeaves, type MapRange } from './map.ts';
 import { maxFailuresSchema, describeMaxFailures, type MaxFailures } from './max-failures.ts';
 import { repeatSchema } from './repeat.ts';
@@ -28,6 +29,8 @@ export interface Element extends Partial<StepSignature>, WaitSpec {
   readonly onFailure?: FailurePolicy;
   /** Names of other members of its group. Only on a member of a group or of a chord's header. */
   readonly dependsOn?: readonly string[];
+  /** On the chain that stands for a template step: the name of its template. */
+  readonly fromTemplate?: string;
   readonly chain?: readonly Element[];
   readonly group?: readonly Element[];
   /** Only together with `group`. A chord and a map have it as a field of their own. */
@@ -141,6 +144,7 @@ export const handlerSchema = z.strictObject({
   map: unchecked.exactOptional().describe('Instead of `task`: a map. It must set `over` or `range`.'),
   link: uncheckedList(maxHandlers, 'Callbacks of this handler.'),
   linkError: uncheckedList(maxHandlers, 'Errbacks of this handler.'),
+  template: templateStepField,
 });
 
 const handlers = () => z.array(handlerSchema).max(maxHandlers).exactOptional() as unknown as ElementList;
@@ -232,6 +236,7 @@ export const elementSchema = z.strictObject({
         'Runs a task or an element for every item of a list. The map returns the list of results, in the order of the items.',
       ) as never;
   },
+  template: templateStepField,
 });
 
 /** Separate from the element, because the two schemas refer to each other. */

@@ -4,6 +4,7 @@ import { z } from 'zod';
 import { limits } from '#core/base/limits.ts';
 import { conditionsSchema, observedGeneration } from '../condition.ts';
 import { statusCostSchema } from './cost.ts';
+import { ticketSchema } from './limit.ts';
 import { count, timestamp } from '../scalar-schemas.ts';
 import { unresponsiveWorkerSchema } from './unresponsive-worker-schema.ts';
 import {
@@ -137,6 +138,9 @@ export const workflowStatusSchema = z
     resultTaskId: taskId()
       .exactOptional()
       .describe("The Celery task id of the final result. Pass it to Celery's AsyncResult."),
+    ticket: ticketSchema
+      .exactOptional()
+      .describe('The position of the run among those that wait for a permit of spec.limit. The lowest starts first.'),
     home: homeSchema.exactOptional().describe('The Redis that stores the live run. A run never moves to another one.'),
     run: z
       .string()

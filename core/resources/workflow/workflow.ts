@@ -5,10 +5,11 @@ import { limits } from '#core/base/limits.ts';
 import { maxRound } from '#core/base/task-id.ts';
 import type { apiVersion } from '../api-group.ts';
 import { maxHandlers, type Element, type stepFields } from './element.ts';
+import { limitSchema } from './limit.ts';
 import { objectName, positiveDuration, limitedDuration } from '../scalar-schemas.ts';
 import type { ObjectMetadata } from '../object-metadata.ts';
 import { signatureSchema } from './signature.ts';
-import { usedTemplateSchema } from '../templates/template-reference.ts';
+import { expandedSchema, usedTemplateSchema } from '../templates/template-reference.ts';
 import type { WorkflowStatus } from './workflow-status.ts';
 
 /**
@@ -78,6 +79,12 @@ export const runFields = {
     .max(limits.canvasMembers, `must be at most ${limits.canvasMembers}`)
     .exactOptional()
     .describe('The maximum number of tasks of this run that are queued or running at once. The default is no limit.'),
+  limit: limitSchema
+    .exactOptional()
+    .describe(
+      'Limits how many runs with the same name and key are in progress in this namespace. A run holds its permit ' +
+        'from its start until its `finally` has ended.',
+    ),
   noCache: z
     .boolean('must be true or false')
     .exactOptional()
@@ -113,6 +120,12 @@ export const runFields = {
       'Instead of a task, chain, group, chord or map: the WorkflowTemplate to run, and values for its ' +
         'parameters. Run-wide fields such as `deadline` may also be set in spec, and override those of the ' +
         'template.',
+    ),
+  expanded: expandedSchema
+    .exactOptional()
+    .describe(
+      'The steps with a copy of each template that they use. The operator writes it before the run begins, and ' +
+        'runs it in place of those steps. If you copy the Workflow and edit its steps, remove this field.',
     ),
 } as const;
 

@@ -4,6 +4,7 @@ import type { WorkflowReason } from '#core/resources/reasons.ts';
 import { canvasQueueAnnotation } from '#core/resources/sent-canvases/canvas-queue-annotation.ts';
 import type { StepFailure, WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
+import { describeLimit, limitOf } from '#core/workflow/admission/limit-queue.ts';
 import { canvasLimitCause } from '../queues/canvas-limit.ts';
 import { describeCommand, doctorCommand, pluginCommand, pluralOfRun } from '../suggested-commands.ts';
 import { connectionTrouble, leftBehindCause } from '../queues/queue-trouble.ts';
@@ -24,7 +25,7 @@ export function whyWorkflow(workflow: Workflow, around: WhyContext = {}): Why {
   const condition = conditionOf(workflow, 'Succeeded');
   if (condition === undefined || status === undefined)
     return { sentence: 'the operator has not started the run yet', command: doctorCommand(workflow.metadata) };
-  if (isRetryRequested(workflow)) return { sentence: retryRequestedText, command: describeRun(workflow) };
+  if (isRetryRequested(workflow)) return explainRequestedRetry(workflow);
   const input: ExplainInput = { workflow, status, message: withoutCommand(condition.message), around };
   const explain = explainers[condition.reason as WorkflowReason] as ((input: ExplainInput) => Why) | undefined;
   const why = withCanvasLimit(
@@ -49,8 +50,19 @@ function withCanvasLimit(why: Why, { workflow, status, around }: ExplainInput): 
 }
 
 /** The status still shows the earlier outcome, so only an Event can say that the new round is waiting. */
-const retryRequestedText =
-  'spec.retryFailed was increased; the run restarts as soon as the operator has enough free memory';
+function explainRequestedRetry(workflow: Workflow): Why {
+  const limit = limitOf(workflow);
+  const need =
+    limit === undefined ? 'the operator has enough free memory' : `it gets a permit of ${describeLimit(limit)}`;
+  return {
+    sentence: `spec.retryFailed was increased; the run restarts as soon as ${need}`,
+    command: limit === undefined ? describeRun(workflow) : limitsCommand(workflow),
+  };
+}
+
+function limitsCommand({ metadata }: Workflow): string {
+  return `kubectl arpeggio limits -n ${metadata.namespace}`;
+}
 
 /** Whether the run has ended, and another round has been requested but has not begun. */
 export function isRetryRequested({ spec, status = {} }: Workflow): boolean {
@@ -80,10 +92,10 @@ const explainers: Readonly<Record<WorkflowReason, (input: ExplainInput) => Why>>
   Pending: suggestDoctor,
   Running: ({ workflow, status, message, around }) => whyRunning({ workflow, status, message }, around),
   WaitingForSignal: ({ message, status, workflow: { metadata } }) => ({
-sentence: message,
-command: pluginCommand('signal', metadata, `${status.waitingFor?.[0]?.signal ?? 'NAME'} VALUE`),
-}),
-Finalizing: explainFinalizing,
+    sentence: message,
+    command: pluginCommand('signal', metadata, `${status.waitingFor?.[0]?.signal ?? 'NAME'} VALUE`),
+  }),
+  Finalizing: explainFinalizing,
   Suspended: ({ workflow: { metadata }, status }) => ({
     sentence: `the run is suspended; ${status.done ?? 0} of ${pluralize(status.total ?? 0, 'task')} done`,
     command: pluginCommand('resume', metadata),
@@ -115,6 +127,11 @@ Finalizing: explainFinalizing,
   TemplateNotFound: ({ message, workflow: { metadata } }) => ({
     sentence: message,
     command: `kubectl get workflowtemplates.arpeggio.dev -n ${metadata.namespace}`,
+  }),
+  WaitingForLimit: ({ message, workflow }) => ({ sentence: message, command: limitsCommand(workflow) }),
+  Skipped: ({ message, workflow: { metadata } }) => ({
+    sentence: message,
+    command: pluginCommand('resubmit', metadata),
   }),
   NoQueue: ({ message, workflow: { metadata } }) => ({
     sentence: message,
@@ -175,7 +192,8 @@ const withoutTask: ReadonlySet<string> = new Set(['WaitLimitExceeded', 'SignalRe
 
 function failureCommand(failure: StepFailure | undefined, workflow: Workflow): string {
   const { metadata } = workflow;
-  if (failure === undefined || (failure.task === undefined && withoutTask.has(failure.type))) return describeRun(workflow);
+  if (failure === undefined || (failure.task === undefined && withoutTask.has(failure.type)))
+    return describeRun(workflow);
   if (neverBegan.has(failure.type)) return `kubectl arpeggio pools -n ${metadata.namespace}`;
   return pluginCommand('logs', metadata, '--failed');
 }

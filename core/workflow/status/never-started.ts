@@ -22,8 +22,9 @@ export interface NeverStarted {
 }
 
 /**
- * Returns the final verdict, or undefined while the Workflow keeps waiting. The deadline counts from its creation. No
- * handler runs, because nothing was ever sent, and there may be no queue for handlers either.
+ * Returns the final verdict, or undefined while the Workflow keeps waiting. The deadline counts from its creation,
+ * but not while it waits for a permit of its limit. No handler runs, because nothing was ever sent, and there
+ * may be no queue for handlers either.
  */
 export function endNeverStarted({ why, cancel, deadlineMs, ageMs }: NeverStarted): Verdict | undefined {
   const end = (reason: WorkflowReason, when: string): Verdict => ({
@@ -31,8 +32,9 @@ export function endNeverStarted({ why, cancel, deadlineMs, ageMs }: NeverStarted
     reason,
     message: `${when} before it could start, and no handler was called: ${why.reason}: ${why.message}`,
   });
-  if (!configurationReasons.has(why.reason)) return undefined;
-  if (cancel) return end('Cancelled', 'the Workflow was cancelled');
-  if (deadlineMs === undefined || ageMs < deadlineMs) return undefined;
+  const isMisconfigured = configurationReasons.has(why.reason);
+  if (cancel && (isMisconfigured || why.reason === 'WaitingForLimit'))
+    return end('Cancelled', 'the Workflow was cancelled');
+  if (!isMisconfigured || deadlineMs === undefined || ageMs < deadlineMs) return undefined;
   return end('DeadlineExceeded', `the Workflow's deadline of ${formatDuration(deadlineMs)} passed`);
 }

@@ -233,7 +233,7 @@ function conditionOf(verdict: Verdict, { previous, nowMs, timeText, generation }
 }
 
 /** Reasons after which a Workflow without a run never gets one. */
-const terminalReasons: ReadonlySet<WorkflowReason> = new Set(['Invalid', 'SpecChanged', 'DataLost']);
+const terminalReasons: ReadonlySet<WorkflowReason> = new Set(['Invalid', 'SpecChanged', 'DataLost', 'Skipped']);
 
 /** Returns the verdict on a Workflow without a run: it cannot be run, or waits for something before it can begin. */
 export function waitingVerdict(reason: WorkflowReason, message: string): Verdict {

@@ -33,6 +33,7 @@ const uncancellableStates: ReadonlySet<string> = new Set([
   'SpecChanged',
   'DataLost',
   'Restored',
+  'Skipped',
   'Cancelling',
   'Finalizing',
 ]);

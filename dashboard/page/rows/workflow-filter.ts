@@ -16,7 +16,7 @@ export const runCategoryLabels: Readonly<Record<RunCategory, string>> = {
 
 export function runCategoryOf({ state, isHeldUp = false }: Pick<WorkflowRow, 'state' | 'isHeldUp'>): RunCategory {
   if (state === 'Succeeded') return 'succeeded';
-  if (state === 'Cancelled') return 'cancelled';
+  if (state === 'Cancelled' || state === 'Skipped') return 'cancelled';
   if (hasEnded(state)) return 'failed';
   return isHeldUp || stateStyleOf(state).tone === 'held' ? 'waiting' : 'running';
 }

@@ -47,7 +47,8 @@ const stateStyles: Readonly<Record<string, StateStyle>> = {
   HeldUp: style('alert', 'held', 'Held up'),
   OperatorFull: style('pause', 'held', 'Operator full'),
   WaitingForSignal: style('pause', 'held', 'Waiting for a signal'),
-Suspended: style('pause', 'held', 'Suspended'),
+  WaitingForLimit: style('pause', 'held', 'Waiting for limit'),
+  Suspended: style('pause', 'held', 'Suspended'),
   Ready: style('check', 'good', 'Ready'),
   Idle: style('ring', 'quiet', 'No work'),
   Starting: style('turn', 'busy', 'Starting'),
@@ -102,6 +103,7 @@ const endedStates: ReadonlySet<string> = new Set([
   'Invalid',
   'SpecChanged',
   'Restored',
+  'Skipped',
 ]);
 
 /** Whether a Workflow in this state has ended. */

@@ -29,10 +29,14 @@ const refused = (message: string): Created =>
 export async function createScheduledRun(
   client: KubeClient,
   schedule: CronWorkflow,
-  { order, reading: { timetable }, template }: ParsedCronWorkflow & { readonly order: ScheduledRunRequest },
+  { order, reading: { timetable }, templates }: ParsedCronWorkflow & { readonly order: ScheduledRunRequest },
 ): Promise<Created> {
   const zoned = (time: string): string => (timetable === undefined ? time : zonedText(msOf(time), timetable.zone));
-  const spec = runSpecOf(schedule.spec, { time: zoned(order.time), previousTime: zoned(order.previousTime) }, template);
+  const spec = runSpecOf(
+    schedule.spec,
+    { time: zoned(order.time), previousTime: zoned(order.previousTime) },
+    templates,
+  );
   if (!spec.ok) return fail({ reason: 'TemplateNotReady', message: summariseProblems(spec.error) } as const);
   const metadata = runMetadata(schedule, order);
   try {

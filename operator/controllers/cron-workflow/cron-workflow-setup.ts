@@ -1,6 +1,6 @@
 // Creates the CronWorkflow controller, and subscribes it to changes of CronWorkflows, their Workflows and templates,
 // and the clock.
-import { keyOf } from '#io/kube/object.ts';
+import { keyOf, nameOf } from '#io/kube/object.ts';
 import { templateGroup } from '../../observed/object-groups.ts';
 import type { Partition } from '../../partitions/partition.ts';
 import type { ControllerSetup } from '../controller-deps.ts';
@@ -42,7 +42,8 @@ export function createCronWorkflowController(deps: ScheduleDeps): ControllerSetu
         }),
         workflowTemplates.subscribe(({ key, object, previous }) => {
           if (object?.metadata.generation === previous?.metadata.generation) return;
-          for (const schedule of cronWorkflows.group(templateGroup(key))) running.enqueue(keyOf(schedule));
+          for (const schedule of cronWorkflows.group(templateGroup(nameOf(key).namespace)))
+            running.enqueue(keyOf(schedule));
         }),
       );
     },

@@ -1,7 +1,7 @@
 import type { CronWorkflow } from '#core/resources/schedules/cron-workflow.ts';
 import { summariseProblems } from '#core/resources/validation/spec-problem.ts';
-import { unresolvedTemplateOf } from '#core/resources/templates/template-reference.ts';
-import type { WorkflowTemplate } from '#core/resources/templates/workflow-template.ts';
+import { findTemplates, type TemplateLookup } from '#core/resources/templates/template-lookup.ts';
+import { awaitsTemplates } from '#core/resources/templates/template-steps.ts';
 import type { ScheduleFacts } from '#core/schedules/schedule-decision.ts';
 import { validateSchedule, sampleTimes } from '#core/schedules/validate-schedule.ts';
 import { runSpecOf } from '#core/schedules/run-spec.ts';
@@ -9,12 +9,12 @@ import { keyOf } from '#io/kube/object.ts';
 import type { ScheduleDeps } from './schedule-deps.ts';
 
 export interface ParsedCronWorkflow extends Pick<ScheduleFacts, 'reading' | 'obstacle'> {
-  readonly template: WorkflowTemplate | undefined;
+  readonly templates: TemplateLookup;
 }
 
 /**
- * A cache of parsed CronWorkflows. It validates the spec of each, and its WorkflowTemplate, once for each generation of
- * the two.
+ * A cache of parsed CronWorkflows. It validates the spec of each, and its WorkflowTemplates, once for each generation
+ * of these.
  */
 export class ParsedSchedules {
   readonly #templates: ScheduleDeps['reflectors']['workflowTemplates'];
@@ -26,15 +26,19 @@ export class ParsedSchedules {
 
   of(schedule: CronWorkflow): ParsedCronWorkflow {
     const { metadata, spec } = schedule;
-    const name: unknown = unresolvedTemplateOf(spec.workflow)?.name;
-    const template = typeof name === 'string' ? this.#templates.get(`${metadata.namespace}/${name}`) : undefined;
-    const version = [metadata, template?.metadata].map((each) => `${each?.uid} ${each?.generation}`).join(' ');
+    const { found } = findTemplates(spec.workflow, (name) => this.#templates.get(`${metadata.namespace}/${name}`));
+    const version = [schedule, ...found].map((each) => `${each.metadata.uid} ${each.metadata.generation}`).join(' ');
     const cached = this.#cache.get(keyOf(schedule));
     if (cached?.version === version) return cached;
     const reading = validateSchedule(spec);
-    const obstacle =
-      name === undefined || reading.problems.length > 0 ? undefined : this.#findTemplateProblem(schedule, template);
-    const read = { version, reading, template, obstacle };
+    const templates: TemplateLookup = (name) => found.find((each) => each.metadata.name === name);
+    const mayFail = reading.problems.length === 0 && awaitsTemplates(spec.workflow);
+    const read = {
+      version,
+      reading,
+      templates,
+      obstacle: mayFail ? this.#findTemplateProblem(schedule, templates) : undefined,
+    };
     this.#cache.set(keyOf(schedule), read);
     return read;
   }
@@ -43,11 +47,8 @@ export class ParsedSchedules {
     this.#cache.delete(key);
   }
 
-  #findTemplateProblem(
-    { metadata, spec }: CronWorkflow,
-    template: WorkflowTemplate | undefined,
-  ): ParsedCronWorkflow['obstacle'] {
-    const sample = runSpecOf(spec, sampleTimes, template);
+  #findTemplateProblem({ metadata, spec }: CronWorkflow, templates: TemplateLookup): ParsedCronWorkflow['obstacle'] {
+    const sample = runSpecOf(spec, sampleTimes, templates);
     if (sample.ok) return undefined;
     const message = this.#templates.unavailable(metadata.namespace) ?? summariseProblems(sample.error);
     return { reason: 'TemplateNotReady', message };

@@ -1,6 +1,7 @@
-// Reads a WorkflowTemplate for a run that is about to start.
+// Reads the WorkflowTemplates for a run that is about to start.
 import { nearestWord } from '#core/base/nearest-word.ts';
 import { fail, ok, type Result } from '#core/base/result.ts';
+import { loadTemplates, type TemplateLookup } from '#core/resources/templates/template-lookup.ts';
 import type { WorkflowTemplate } from '#core/resources/templates/workflow-template.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
 import type { ObjectName } from '#io/kube/object.ts';
@@ -10,9 +11,23 @@ import type { ControllerDeps } from '../controller-deps.ts';
 
 /**
  * Reads from the API server, because the watch cache may lack a change that was applied just before the run was
- * requested. The error is a message that says why there is no template. Throws `KubeError`.
+ * requested. The error is a message that says why a template is missing. Throws `KubeError`.
  */
-export async function readTemplate(
+export async function readTemplates(
+  namespace: string,
+  spec: unknown,
+  deps: Pick<ControllerDeps, 'client' | 'reflectors'>,
+): Promise<Result<TemplateLookup, string>> {
+  let why = '';
+  const { lookup, missing } = await loadTemplates(spec, async (name) => {
+    const template = await readTemplate({ namespace, name }, deps);
+    if (!template.ok) why = template.error;
+    return template.ok ? template.value : undefined;
+  });
+  return missing === undefined ? ok(lookup) : fail(why);
+}
+
+async function readTemplate(
   { namespace, name }: ObjectName,
   { client, reflectors: { workflowTemplates } }: Pick<ControllerDeps, 'client' | 'reflectors'>,
 ): Promise<Result<WorkflowTemplate, string>> {

@@ -2,11 +2,16 @@
 // to its status.
 import { truncateText } from '#core/base/truncate.ts';
 import { summariseProblems } from '#core/resources/validation/spec-problem.ts';
+import { problemsOfSteps } from '#core/resources/templates/expand-steps.ts';
+import { findTemplates, missingTemplate, type TemplateLookup } from '#core/resources/templates/template-lookup.ts';
+import { awaitsTemplates } from '#core/resources/templates/template-steps.ts';
 import { parseTemplate } from '#core/resources/templates/parse-template.ts';
 import type { WorkflowTemplate } from '#core/resources/templates/workflow-template.ts';
+import { keyOf, nameOf } from '#io/kube/object.ts';
 import { resources } from '#io/kube/resource.ts';
 import { buildConditions, formatConditionTime, type Verdict } from '../../conditions/condition-list.ts';
 import type { Requeue } from '../../control/controller.ts';
+import { GroupWaker } from '../../control/group-waker.ts';
 import { StatusWriter } from '../../control/status-writer.ts';
 import type { ControllerDeps, ControllerSetup } from '../controller-deps.ts';
 
@@ -17,9 +22,13 @@ export function createWorkflowTemplateController(deps: ControllerDeps): Controll
   const { client, timers, nowMs } = deps;
   const reflector = deps.reflectors.workflowTemplates;
   const writer = new StatusWriter({ client, resource: resources.workflowTemplates, reflector, quietMs: 200, timers });
+  const lookupFor =
+    ({ metadata }: WorkflowTemplate): TemplateLookup =>
+    (name) =>
+      reflector.get(`${metadata.namespace}/${name}`);
   const reconcile = async (key: string): Promise<Requeue | undefined> => {
     const template = reflector.get(key);
-    if (template !== undefined) return writer.write(template, statusOf(template, nowMs()));
+    if (template !== undefined) return writer.write(template, statusOf(template, lookupFor(template), nowMs()));
     writer.forget(key);
     return undefined;
   };
@@ -28,7 +37,19 @@ export function createWorkflowTemplateController(deps: ControllerDeps): Controll
     controller: { name: 'workflow-template', reconcile },
     concurrency: 2,
     wire: (running) => {
-      unsubscribe = reflector.subscribe(({ key }) => running.enqueue(key));
+      const users = new GroupWaker((namespace) => {
+        const templates = reflector.group(namespace);
+        for (const each of templates) if (awaitsTemplates(each.spec)) running.enqueue(keyOf(each));
+        return templates.length;
+      }, timers);
+      const stop = reflector.subscribe(({ key, object, previous }) => {
+        running.enqueue(key);
+        if (object?.metadata.generation !== previous?.metadata.generation) users.wake(nameOf(key).namespace);
+      });
+      unsubscribe = () => {
+        stop();
+        users.close();
+      };
     },
     close: () => {
       unsubscribe();
@@ -37,11 +58,27 @@ export function createWorkflowTemplateController(deps: ControllerDeps): Controll
   };
 }
 
-function statusOf({ metadata: { generation }, spec, status }: WorkflowTemplate, nowMs: number) {
-  const parsed = parseTemplate(spec);
-  const verdict: Omit<Verdict, 'type'> = parsed.ok
-    ? { status: 'True', reason: 'Valid', message: 'the template is valid, and Workflows can be created from it' }
-    : { status: 'False', reason: 'Invalid', message: truncateText(summariseProblems(parsed.error), maxMessageLength) };
+function verdictOf(
+  { metadata, spec }: WorkflowTemplate,
+  parsed: ReturnType<typeof parseTemplate>,
+  lookup: TemplateLookup,
+): Omit<Verdict, 'type'> {
+  const missing = parsed.ok ? findTemplates(spec, lookup).missing : undefined;
+  if (missing !== undefined) return { status: 'False', reason: 'TemplateNotFound', message: missingTemplate(missing) };
+  const problems = parsed.ok ? problemsOfSteps(metadata.name, parsed.value, lookup) : parsed.error;
+  if (problems.length > 0)
+    return { status: 'False', reason: 'Invalid', message: truncateText(summariseProblems(problems), maxMessageLength) };
+  const message =
+    parsed.ok && parsed.value.needsInput
+      ? 'the template is valid as a step; it reads the previous result, so it cannot be run by itself'
+      : 'the template is valid, and Workflows can be created from it';
+  return { status: 'True', reason: 'Valid', message };
+}
+
+function statusOf(template: WorkflowTemplate, lookup: TemplateLookup, nowMs: number) {
+  const [{ generation }, { status }] = [template.metadata, template];
+  const parsed = parseTemplate(template.spec);
+  const verdict = verdictOf(template, parsed, lookup);
   const names = parsed.ok
     ? parsed.value.parameters.map((each) => (each.default === undefined ? each.name : `[${each.name}]`))
     : [];

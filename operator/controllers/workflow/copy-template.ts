@@ -1,15 +1,21 @@
-// Copies the WorkflowTemplate that a Workflow references into the Workflow's own spec, so that later changes of the
-// template do not affect the run.
+// Copies the WorkflowTemplates that a Workflow uses into the Workflow's own spec, so that later changes of the
+// templates do not affect the run.
 import { stringifyJson } from '#core/base/json-text.ts';
 import { summariseProblems } from '#core/resources/validation/spec-problem.ts';
-import { resolveTemplate, type TemplateCall } from '#core/resources/templates/resolve-template.ts';
+import type { Fields } from '#core/resources/validation/spec-walk.ts';
+import { resolveSpec } from '#core/resources/templates/resolve-template.ts';
+import { findTemplates } from '#core/resources/templates/template-lookup.ts';
+import { unresolvedTemplateOf } from '#core/resources/templates/template-reference.ts';
+import { templateNamesIn } from '#core/resources/templates/template-steps.ts';
 import type { Workflow, WorkflowSpec } from '#core/resources/workflow/workflow.ts';
+import { ticketOf } from '#core/workflow/admission/limit-queue.ts';
 import { fieldManager } from '#io/kube/apply.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
+import { patchStatus } from '#io/kube/patch-status.ts';
 import { objectPath, resources } from '#io/kube/resource.ts';
 import { parseObject } from '#io/kube/verbs.ts';
 import type { ControllerDeps } from '../controller-deps.ts';
-import { readTemplate } from '../workflow-template/read-template.ts';
+import { readTemplates } from '../workflow-template/read-template.ts';
 
 /** Why the template could not be copied. */
 export interface TemplateCopyFailure {
@@ -22,22 +28,22 @@ export interface TemplateCopyFailure {
  * Workflow has changed since it was read, so it gets at most one copy.
  */
 export async function copyTemplate(workflow: Workflow, deps: ControllerDeps): Promise<TemplateCopyFailure | undefined> {
-  const call = workflow.spec as TemplateCall;
-  const shown = stillMissing(workflow, call.template.name, deps);
+  const shown = stillMissing(workflow, deps);
   if (shown !== undefined) return shown;
-  const template = await readTemplate({ namespace: workflow.metadata.namespace, name: call.template.name }, deps);
-  if (!template.ok) return { reason: 'TemplateNotFound', message: template.error };
-  const resolved = resolveTemplate(template.value, call);
+  const templates = await readTemplates(workflow.metadata.namespace, workflow.spec, deps);
+  if (!templates.ok) return { reason: 'TemplateNotFound', message: templates.error };
+  const resolved = resolveSpec(workflow.spec as Fields, templates.value);
   if (!resolved.ok) return { reason: 'Invalid', message: summariseProblems(resolved.error) };
   try {
-    deps.reflectors.workflows.adopt(await addFields(workflow, resolved.value, deps));
+    const current = resolved.value.limit === undefined ? workflow : await withTicket(workflow, deps);
+    deps.reflectors.workflows.adopt(await addFields(current, resolved.value, deps));
     return undefined;
   } catch (error) {
     if (isKubeError(error, 'NotFound')) return undefined;
     if (!isKubeError(error, 'Invalid') && !isKubeError(error, 'Forbidden')) throw error;
+    const names = templateNamesIn(workflow.spec).join(', ');
     const message =
-      `the API server rejected copying WorkflowTemplate ${call.template.name} into the spec of this Workflow: ` +
-      error.message;
+      `the API server rejected copying WorkflowTemplate ${names} into the spec of this Workflow: ` + error.message;
     return { reason: 'Invalid', message };
   }
 }
@@ -46,22 +52,27 @@ export async function copyTemplate(workflow: Workflow, deps: ControllerDeps): Pr
  * A Workflow that already waits for its template costs no request, because the watch cache shows when the template
  * appears.
  */
-function stillMissing(
-  { metadata, status }: Workflow,
-  name: string,
-  deps: ControllerDeps,
-): TemplateCopyFailure | undefined {
+function stillMissing({ metadata, spec, status }: Workflow, deps: ControllerDeps): TemplateCopyFailure | undefined {
   const { workflowTemplates } = deps.reflectors;
   const { namespace } = metadata;
   const shown = status?.conditions?.find(({ reason }) => reason === 'TemplateNotFound');
   if (shown === undefined || workflowTemplates.unavailable(namespace) !== undefined) return undefined;
-  const isMissing = workflowTemplates.get(`${namespace}/${name}`) === undefined;
+  const { missing } = findTemplates(spec, (name) => workflowTemplates.get(`${namespace}/${name}`));
+  const isMissing = missing !== undefined && shown.message.includes(`WorkflowTemplate ${missing} `);
   return isMissing ? { reason: 'TemplateNotFound', message: shown.message } : undefined;
 }
 
+/** Records the run's position for its limit, which would otherwise depend on whose template is copied first. */
+async function withTicket(workflow: Workflow, { client }: ControllerDeps): Promise<Workflow> {
+  if (workflow.status?.ticket !== undefined) return workflow;
+  return patchStatus(client, resources.workflows, workflow, { ticket: ticketOf(workflow) });
+}
+
 /** Uses a JSON patch, because a merge patch would remove every `null` inside arguments. */
-async function addFields({ metadata }: Workflow, spec: WorkflowSpec, { client }: ControllerDeps): Promise<Workflow> {
-  const resolved = spec.template?.resolved;
+async function addFields(workflow: Workflow, spec: WorkflowSpec, { client }: ControllerDeps): Promise<Workflow> {
+  const { metadata } = workflow;
+  const resolved = unresolvedTemplateOf(workflow.spec) && spec.template?.resolved;
+  const keys = [...(resolved?.fields ?? []), ...(spec.expanded === undefined ? [] : ['expanded'])];
   const text = await client.call({
     method: 'PATCH',
     path: objectPath(resources.workflows, metadata),
@@ -69,12 +80,12 @@ async function addFields({ metadata }: Workflow, spec: WorkflowSpec, { client }:
     contentType: 'application/json-patch+json',
     body: stringifyJson([
       { op: 'replace', path: '/metadata/resourceVersion', value: metadata.resourceVersion },
-      ...(resolved?.fields ?? []).map((key) => ({
+      ...keys.map((key) => ({
         op: 'add',
         path: `/spec/${key}`,
         value: spec[key as keyof WorkflowSpec],
       })),
-      { op: 'add', path: '/spec/template/resolved', value: resolved },
+      ...(resolved === undefined ? [] : [{ op: 'add', path: '/spec/template/resolved', value: resolved }]),
     ]),
   });
   return parseObject(resources.workflows, text) as Workflow;

@@ -161,6 +161,10 @@ export class WorkflowEvents {
     this.#record(workflow, { type: 'Warning', reason: 'OperatorFull', message });
   }
 
+  recordLimit(workflow: Workflow, reason: 'WaitingForLimit' | 'Replaced', message: string): void {
+    this.#record(workflow, { type: 'Normal', reason, message });
+  }
+
   /** Reports that `retryFailed` was raised without clearing `cancel`. */
   recordRetryRefused(workflow: Workflow): void {
     if (this.#reportedRefusedRetries.has(workflow)) return;
@@ -176,7 +180,7 @@ export class WorkflowEvents {
     const condition = next.conditions?.find(({ type }) => type === 'Succeeded');
     if (condition?.status !== 'False') return;
     this.#record(workflow, {
-      type: 'Warning',
+      type: condition.reason === 'Skipped' ? 'Normal' : 'Warning',
       reason: condition.reason as WorkflowReason,
       message: describeFailure(next),
     });

@@ -1,7 +1,6 @@
 // Creates the Workflow controller, and subscribes it to every change that affects Workflows and CanvasRuns (runs
 // without a Workflow object): their specs, routes, connections, templates, schedules and stalled queues.
 import { isSameJson } from '#core/base/same-json.ts';
-import { unresolvedTemplateOf } from '#core/resources/templates/template-reference.ts';
 import { keyOf, nameOf, type KubeObject } from '#io/kube/object.ts';
 import type { Change } from '#io/kube/object-store.ts';
 import type { ConnectionRef } from '../../connections/connection-state.ts';
@@ -9,6 +8,7 @@ import type { RunningController } from '../../control/controller.ts';
 import type { ControllerDeps, ControllerSetup } from '../controller-deps.ts';
 import { causeOfStall } from '../../observed/diagnoses/stall-cause.ts';
 import { OrphanedRuns } from './orphaned-runs.ts';
+import { RunLimits } from './run-limits.ts';
 import { onListed } from './scheduled-runs.ts';
 import { UsedRoutes } from './used-routes.ts';
 import { WorkflowController } from './workflow.ts';
@@ -36,14 +36,16 @@ export function createWorkflowController(deps: ControllerDeps): ControllerSetup 
     admission.onWorkflowChange(key);
     enqueue(key);
   };
+  const runLimits = new RunLimits(deps, enqueue);
   const controller = new WorkflowController({
     ...deps,
     admission,
+    runLimits,
     enqueue,
     writer: new WorkflowStatusWriter(deps),
     routesOf: (namespace) => getOrCreate(routes, namespace, () => new UsedRoutes(namespace, reflectors)),
   });
-  const subscriptions = [close];
+  const subscriptions = [close, () => runLimits.close()];
   return {
     controller,
     concurrency,
@@ -57,6 +59,8 @@ export function createWorkflowController(deps: ControllerDeps): ControllerSetup 
         deps.canvasRuns.onLoaded(({ namespace }) => orphanedRuns.searchSoon(namespace)),
         onNewTemplate(deps, enqueue),
         onListed(reflectors, enqueue),
+        deps.partition.onGain((namespaces) => runLimits.onGain(namespaces)),
+        reflectors.workflows.subscribe((change) => runLimits.onWorkflowChange(change)),
         onWorkflowChange(deps, changed, orphanedRuns),
       );
     },
@@ -92,13 +96,12 @@ function onBlockingChange(
   ];
 }
 
-/** When a template is created, enqueues the Workflows that wait for it. */
+/** When a template is created, enqueues the Workflows that may be waiting for it. */
 function onNewTemplate({ reflectors }: ControllerDeps, enqueue: (key: string) => void): () => void {
   return reflectors.workflowTemplates.subscribe(({ key, previous }) => {
     if (previous !== undefined) return;
-    const { namespace, name } = nameOf(key);
-    for (const workflow of reflectors.workflows.group(namespace))
-      if (unresolvedTemplateOf(workflow.spec)?.name === name) enqueue(keyOf(workflow));
+    for (const workflow of reflectors.workflows.group(nameOf(key).namespace))
+      if ((workflow.status?.state ?? 'TemplateNotFound') === 'TemplateNotFound') enqueue(keyOf(workflow));
   });
 }
 

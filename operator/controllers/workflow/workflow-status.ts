@@ -6,6 +6,7 @@ import type { WorkflowReason } from '#core/resources/reasons.ts';
 import { restoredState, describeRestore } from '#core/resources/workflow/restored-workflow.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import type { LostStatus, WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
+import { contenderOf, ticketOf } from '#core/workflow/admission/limit-queue.ts';
 import { encodeCheckpoint } from '#core/workflow/recovery/checkpoint.ts';
 import { decide } from '#core/workflow/decide/decide.ts';
 import { fitStatus } from '#core/workflow/status/fit-status.ts';
@@ -88,7 +89,8 @@ export function waitingStatus(
   deps: ReportDeps,
 ): WorkflowStatus {
   const begunAtMs = Date.parse(workflow.status?.startedAt ?? '') || undefined;
-  return verdictStatus(waitingVerdict(reason, message), contextOf(workflow, deps), begunAtMs);
+  const ticket = contenderOf(workflow)?.isHolder === false ? { ticket: ticketOf(workflow) } : {};
+  return { ...verdictStatus(waitingVerdict(reason, message), contextOf(workflow, deps), begunAtMs), ...ticket };
 }
 
 /** The status of a Workflow that was restored from a backup. Undefined for any other. */

@@ -4,10 +4,11 @@
 import { defined } from '#core/base/defined.ts';
 import { isStoredCanvasRun } from '#core/resources/sent-canvases/stored-canvas-run.ts';
 import { runUidOf } from '#core/resources/sent-canvases/run-uid.ts';
-import { unresolvedTemplateOf } from '#core/resources/templates/template-reference.ts';
+import { awaitsTemplates } from '#core/resources/templates/template-steps.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import type { WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
 import type { RunOutline } from '#core/workflow/admission/run-outline.ts';
+import { limitOf } from '#core/workflow/admission/limit-queue.ts';
 import { slotBytes, tickMs } from '#core/workflow/state/slots.ts';
 import type { OpenConnection } from '../../connections/connection-state.ts';
 import type { Controller, Requeue } from '../../control/controller.ts';
@@ -18,6 +19,8 @@ import { ActiveRuns } from './active-runs.ts';
 import { IdleRuns } from './idle-runs.ts';
 import type { ControllerDeps } from '../controller-deps.ts';
 import { copyTemplate } from './copy-template.ts';
+import { passLimit, type LimitGateDeps } from './limit-gate.ts';
+import type { RunLimits } from './run-limits.ts';
 import { UndrivenStatusWriter } from './undriven-status-writer.ts';
 import { isUnlisted } from './scheduled-runs.ts';
 import { dataLostFailure, runFromStatus } from './run-from-status.ts';
@@ -46,6 +49,7 @@ const typicalRedisWriteMs = 50;
 export interface WorkflowControllerDeps extends ControllerDeps, HomeDeps {
   readonly writer: WorkflowStatusWriter;
   readonly admission: WorkflowAdmission;
+  readonly runLimits: RunLimits;
   /** Enqueues a Workflow for reconciliation. */
   readonly enqueue: (key: string) => void;
 }
@@ -58,6 +62,7 @@ export class WorkflowController implements Controller {
   readonly #activeRuns: ActiveRuns;
   readonly #undriven: UndrivenStatusWriter;
   readonly #idleRuns: IdleRuns;
+  readonly #gateDeps: LimitGateDeps;
 
   constructor(deps: WorkflowControllerDeps) {
     this.#deps = deps;
@@ -65,11 +70,14 @@ export class WorkflowController implements Controller {
     this.#activeRuns = new ActiveRuns(deps);
     this.#idleRuns = new IdleRuns(deps);
     this.#undriven = new UndrivenStatusWriter(deps, this.#events);
+    this.#gateDeps = { ...deps, activeRuns: this.#activeRuns, undriven: this.#undriven, workflowEvents: this.#events };
   }
 
   async reconcile(key: string): Promise<Requeue | undefined> {
     const workflow = this.#workflowAt(key);
-    return this.#idleRuns.staysUnloaded(key, workflow) ?? this.#reconcile(key, workflow);
+    // A run that a newer one replaces must wake up, although its Workflow has not changed.
+    const isReplaced = workflow !== undefined && this.#deps.runLimits.isReplaced(workflow);
+    return this.#idleRuns.staysUnloaded(key, isReplaced ? undefined : workflow) ?? this.#reconcile(key, workflow);
   }
 
   async #reconcile(key: string, workflow: Workflow | undefined): Promise<Requeue | undefined> {
@@ -81,6 +89,12 @@ export class WorkflowController implements Controller {
       return undefined;
     }
     if (!isLive(workflow)) return this.#cleanUp(key, workflow);
+    const limit = limitOf(workflow);
+    const passed = limit === undefined ? 'Passed' : await passLimit(workflow, limit, this.#gateDeps);
+    return passed === 'Passed' ? this.#drive(key, workflow) : passed;
+  }
+
+  #drive(key: string, workflow: Workflow): Promise<Requeue | undefined> {
     this.#activeRuns.forgetIfOutdated(workflow);
     const driver = this.#activeRuns.driverOf(runUidOf(workflow))?.driver;
     const hasStarted = driver !== undefined && workflow.status?.home !== undefined;
@@ -105,7 +119,7 @@ export class WorkflowController implements Controller {
   async #begin(key: string, workflow: Workflow): Promise<Requeue | undefined> {
     const restored = restoredStatus(workflow, this.#deps);
     if (restored !== undefined) return this.#undriven.finish(workflow, restored);
-    if (unresolvedTemplateOf(workflow.spec) !== undefined) return this.#resolveTemplate(workflow);
+    if (awaitsTemplates(workflow.spec)) return this.#resolveTemplate(workflow);
     // Reuse the cached outline: a change of one queue wakes all waiting Workflows, and planning a thousand steps takes
     // 14 ms.
     const cachedOutline = this.#deps.admission.waitingOutlineOf(workflow);

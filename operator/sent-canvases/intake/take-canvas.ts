@@ -14,6 +14,7 @@ import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
 import type { TemplateCall } from '#core/resources/templates/resolve-template.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import { chooseStorage, usesWorkflowQuota } from '#core/sent-canvases/choose-storage.ts';
+import { limitOf } from '#core/workflow/admission/limit-queue.ts';
 import type { WaitingMessage } from '#io/brokers/canvas-broker.ts';
 import { isKubeError, type KubeError } from '#io/kube/kube-error.ts';
 import { keyOf } from '#io/kube/object.ts';
@@ -95,10 +96,24 @@ export async function takeCanvases(
     for (const names of [storedNames, createAttempts]) names.delete(name);
     return end === undefined ? 'Stored' : 'Rejected';
   };
-  const taking = waiting.map((message, at) => take(readings[at], message));
+  // Runs get the permits of a limit in the order in which their Workflows were created.
+  let lastLimited: Promise<unknown> = Promise.resolve();
+  const taking = waiting.map((message, at) => {
+    if (!mayHaveLimit(readings[at], queue, deps)) return take(readings[at], message);
+    const taken = lastLimited.then(() => take(readings[at], message));
+    lastLimited = taken;
+    return taken;
+  });
   // After a failure the next pass reads the same messages, so this pass must have finished completely.
   await Promise.allSettled(taking);
   return Promise.all(taking);
+}
+
+function mayHaveLimit(reading: ParsedCanvas | undefined, { metadata }: TaskQueue, deps: ControllerDeps): boolean {
+  if (reading?.is !== 'Workflow') return false;
+  const { wanted, call } = reading;
+  const template = call && deps.reflectors.workflowTemplates.get(`${metadata.namespace}/${call.template.name}`);
+  return [(wanted as Workflow).spec, call, template?.spec].some((spec) => Object.hasOwn(spec ?? {}, 'limit'));
 }
 
 async function reportRejection(
@@ -154,6 +169,8 @@ async function storeIfNew(reading: Accepted, context: StoreContext): Promise<Sto
 async function storeRun(parsed: Accepted, context: StoreContext): Promise<StoreResult> {
   const { queue, deps, remaining, createAttempts, text } = context;
   const storage = chooseStorage({
+    // A full engine then leaves the canvas in its queue, like any other that is not small.
+    hasLimit: limitOf(parsed.wanted as Workflow) !== undefined && !remaining.isEngineFull,
     workflowAfter: queue.spec.canvases?.workflowAfter,
     isTooLarge: parsed.isTooLarge === true,
     isOffloaded: parsed.offloadedCanvas !== undefined,

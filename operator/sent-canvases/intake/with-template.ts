@@ -1,9 +1,9 @@
 import { summariseProblems } from '#core/resources/validation/spec-problem.ts';
-import { resolveTemplate, type TemplateCall } from '#core/resources/templates/resolve-template.ts';
+import { resolveSpec, type TemplateCall } from '#core/resources/templates/resolve-template.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import type { ControllerDeps } from '../../controllers/controller-deps.ts';
-import { readTemplate } from '../../controllers/workflow-template/read-template.ts';
+import { readTemplates } from '../../controllers/workflow-template/read-template.ts';
 import { canvasFailure, type CanvasRejection } from './read-canvas.ts';
 
 /**
@@ -15,9 +15,9 @@ export async function withTemplate(
   call: TemplateCall,
   deps: ControllerDeps,
 ): Promise<KubeObject | CanvasRejection> {
-  const template = await readTemplate({ namespace: workflow.metadata.namespace ?? '', name: call.template.name }, deps);
-  if (!template.ok) return canvasFailure(template.error);
-  const resolved = resolveTemplate(template.value, call);
+  const templates = await readTemplates(workflow.metadata.namespace ?? '', call, deps);
+  if (!templates.ok) return canvasFailure(templates.error);
+  const resolved = resolveSpec(call, templates.value);
   if (!resolved.ok) return canvasFailure(summariseProblems(resolved.error));
   return { ...workflow, spec: { ...((workflow as Workflow).spec as object), ...resolved.value } } as KubeObject;
 }

@@ -227,6 +227,59 @@ describe('arpeggio.run with the name of a template', () => {
   });
 });
 
+describe('a template as a step', () => {
+  const step = (name: string, parameters: object = {}) => ({ template: { name, parameters } });
+  const readyOf = (name: string) => kubectl(['get', 'awft', name, '-o', 'wide', ...here]);
+  const spec = { chain: [{ name: 'three', task: 'echo', args: [3] }, step('middle', { rows: { $result: 'three' } })] };
+  const middle = { parameters: [{ name: 'rows', type: 'array' }], group: [step('leaf', { rows: use('rows') })] };
+  const leaf = (version: number) => echoing('leaf', version, { parameters: middle.parameters, immutable: true });
+
+  test('waits for all templates, is copied once, and leaves the file as it was applied', async () => {
+    await kubectl(applying, template('middle', middle));
+    await poll(() => readyOf('middle')).toMatch(/TemplateNotFound .*no WorkflowTemplate leaf/);
+    await kubectl(applying, workflow('nested', spec));
+    await lab.untilState('nested', 'TemplateNotFound');
+    const { spec: _, ...object } = workflow('nested', spec);
+    const forged = { templates: [], checksum: '0', steps: {} };
+    await kubectl(['create', 'serviceaccount', 'bob', ...here]);
+    await kubectl(['create', 'rolebinding', 'bob', '--clusterrole=edit', '--serviceaccount=templates:bob', ...here]);
+    const asEditor = kubectlOf(lab.cluster, await lab.cluster.asServiceAccount('templates', 'bob'));
+    await poll(() => asEditor(applying, { ...object, spec: { ...spec, expanded: forged } }).catch(String)).toContain(
+      'spec is immutable',
+    );
+
+    await kubectl(applying, leaf(1));
+    expect((await lab.untilState('nested', 'Succeeded')).result).toEqual([[1, [3]]]);
+    await poll(() => readyOf('middle')).toMatch(/middle +Valid/);
+    expect(await kubectl(applying, workflow('nested', spec))).toContain('unchanged');
+    await kubectl([...applying, '--server-side'], workflow('nested', spec));
+    await expect(lab.patch('nested', { expanded: forged })).rejects.toThrow('spec is immutable');
+    await expect(lab.patch('nested', { expanded: null })).rejects.toThrow('spec is immutable');
+    expect((await plugin('get', 'nested', ...here)).stdout).toContain('template leaf');
+  });
+
+  test("is resubmitted with today's templates, and runs from a schedule and below a limited template", async () => {
+    await kubectl(applying, leaf(2));
+    await plugin('resubmit', 'nested', '--name', 'nested-again', ...here);
+    expect((await lab.untilState('nested-again', 'Succeeded')).result).toEqual([[2, [3]]]);
+    await kubectl(applying, template('top', { ...spec, limit: {} }));
+    expect((await lab.space.run('top', { template: { name: 'top' } })).result).toEqual([[2, [3]]]);
+    await lab.space.create('CronWorkflow', 'nested', { every: '1s', overlap: 'Skip', workflow: spec });
+    await poll(() => kubectl(['get', 'awf', '-l', 'arpeggio.dev/cron-workflow=nested', ...here])).toContain(
+      'Succeeded',
+    );
+    await kubectl(['delete', 'cronworkflows.arpeggio.dev', 'nested', ...here]);
+  });
+
+  test('shows a cycle on each of its templates, and on a run', async () => {
+    await kubectl(applying, template('ping', { chain: [step('pong')] }));
+    await kubectl(applying, template('pong', { chain: [step('ping')] }));
+    await poll(() => readyOf('ping')).toMatch(/Invalid .*ping → pong → ping/);
+    const { state, conditions } = await lab.space.run('cycle', { group: [step('pong')] });
+    expect([state, conditions?.[0]?.message]).toEqual(['Invalid', expect.stringContaining('pong → ping → pong')]);
+  });
+});
+
 test('the form of the dashboard checks the values, starts a run, and shows it', async () => {
   const parameters = [
     { name: 'rows', type: 'integer', description: '<b>How many</b>' },
@@ -269,6 +322,9 @@ test('the form of the dashboard checks the values, starts a run, and shows it', 
   await page.getByText('The template of this Workflow has not been resolved').waitFor();
   await kubectl(applying, echoing('drawn'));
   await page.getByRole('region', { name: 'Graph' }).getByText('echo').first().waitFor();
+
+  await page.goto(`${dashboard.url}/#/workflows/templates/nested`);
+  await page.getByRole('region', { name: 'Graph' }).getByText('template leaf').waitFor();
 });
 
 test('the copy of an optional kind without a CRD is complete and empty, and names the way out', async () => {

@@ -38,8 +38,8 @@ describe('the pages on writing workflows', () => {
     const fields = [elementSchema.shape, mapLeaves, { each: 0 }, retrySchema.shape, runFields].flatMap((shape) =>
       Object.keys(shape),
     );
-    // What is asked of a run that is there has a page of its own, and so have templates and the canvases of Celery clients.
-    const elsewhere = ['cancel', 'retryFailed', 'retryItems', 'celeryCanvas', 'template'];
+    // What is asked of a run that is there has a page of its own, and so have templates, limits and the canvases of Celery clients.
+    const elsewhere = ['cancel', 'retryFailed', 'retryItems', 'celeryCanvas', 'template', 'expanded', 'limit'];
     expect(fields.filter((field) => !used.has(field) && !elsewhere.includes(field))).toEqual([]);
   });
 });

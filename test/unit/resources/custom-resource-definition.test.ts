@@ -127,6 +127,7 @@ describe('the Workflow CRD', () => {
     'linkError',
     'repeat',
     'finally',
+    'template',
     'chain',
     'group',
     'chord',
@@ -134,14 +135,14 @@ describe('the Workflow CRD', () => {
   ];
   const map = [...itemTask, 'over', 'range', 'unpack', 'chunk', 'batch', 'maxParallel', 'maxFailures', 'each'];
   const uncached = task.filter((key) => !['cache', 'stream', 'binary'].includes(key));
-  const handler = [...uncached, 'chain', 'group', 'maxFailures', 'chord', 'map', 'link', 'linkError'];
+  const handler = [...uncached, 'chain', 'group', 'maxFailures', 'chord', 'map', 'link', 'linkError', 'template'];
   const run = [
     ...['defaultQueue', 'deadline', 'ttlAfterFinished', 'suspend', 'cancel', 'retryFailed', 'retryItems'],
-    ...['maxParallel', 'noCache', 'showResult', 'errbackException', 'celeryCanvas', 'template'],
+    ...['maxParallel', 'limit', 'noCache', 'showResult', 'errbackException', 'celeryCanvas', 'template', 'expanded'],
   ];
 
   test.each([
-    { path: 'spec', offers: [...element, ...run] },
+    { path: 'spec', offers: [...element.filter((key) => key !== 'template'), ...run] },
     { path: 'spec.link[]', offers: handler },
     { path: 'spec.finally[]', offers: uncached },
     { path: 'spec.map', offers: map },
@@ -202,7 +203,7 @@ describe('the Workflow CRD', () => {
     expect(schemaAt('Workflow', 'spec.chain[]')['x-kubernetes-validations']).toBeDefined();
     for (const path of ['spec.group[]', 'spec.chord.header[]']) {
       expect(JSON.stringify(schemaAt('Workflow', path))).not.toContain('x-kubernetes-validations');
-      expect(schemaAt('Workflow', path).oneOf).toHaveLength(7);
+      expect(schemaAt('Workflow', path).oneOf).toHaveLength(8);
     }
   });
 });

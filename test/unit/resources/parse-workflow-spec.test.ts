@@ -130,7 +130,7 @@ describe('a spec that cannot', () => {
     {
       why: 'a key that would break the path',
       spec: { task: 'a', 'x\ny': 1 },
-      says: 'spec."x\\ny": unknown field; the known fields are task, args, kwargs, immutable, queue, priority, countdown, eta, expires, retry, timeLimit, softTimeLimit, waitLimit, cache, stream, binary, wait, type, enum, groups, verifiedOnly, maxFailures, link, linkError, repeat, chain, group, chord, map, finally, defaultQueue, deadline, ttlAfterFinished, suspend, cancel, retryFailed, retryItems, maxParallel, noCache, showResult, errbackException, celeryCanvas, template',
+      says: 'spec."x\\ny": unknown field; the known fields are task, args, kwargs, immutable, queue, priority, countdown, eta, expires, retry, timeLimit, softTimeLimit, waitLimit, cache, stream, binary, wait, type, enum, groups, verifiedOnly, maxFailures, link, linkError, repeat, chain, group, chord, map, finally, defaultQueue, deadline, ttlAfterFinished, suspend, cancel, retryFailed, retryItems, maxParallel, limit, noCache, showResult, errbackException, celeryCanvas, template, expanded',
     },
     {
       why: 'a chain in finally',

@@ -88,8 +88,9 @@ describe('a template', () => {
   test('takes a required parameter in every field that may have one', () => {
     const fields = (...keys: string[]) => Object.fromEntries(keys.map((key) => [key, use(key)]));
     const spec = {
-      parameters: [...parameterFields].map(([name, { type }]) => ({ name, type })),
+      parameters: [...parameterFields].map(([name, { type }]) => ({ name: name.replace('[]', '_item'), type })),
       ...fields('defaultQueue', 'deadline', 'ttlAfterFinished', 'maxParallel', 'showResult', 'noCache'),
+      limit: fields('key', 'maxRunning', 'overlap'),
       chain: [
         { task: 'a', ...fields('args', 'kwargs', 'queue', 'priority', 'countdown', 'expires', 'when') },
         { task: 'a', ...fields('eta', 'timeLimit', 'softTimeLimit', 'waitLimit') },
@@ -99,6 +100,8 @@ describe('a template', () => {
         { map: { task: 'a', ...fields('range', 'batch', 'maxFailures') } },
         { map: { task: 'a', range: fields('start', 'stop', 'step') } },
         { repeat: { body: { task: 'a' }, ...fields('maxTimes', 'pause') } },
+        { wait: 'a', type: 'integer', ...fields('enum', 'groups', 'verifiedOnly') },
+        { wait: 'b', groups: [use('groups_item')] },
       ],
     };
     const parsed = parseTemplate(spec);
@@ -159,6 +162,10 @@ describe('a Workflow made from a template', () => {
   test('stays valid when the API server spells a number anew', () => {
     const spec = specOf(passing({ type: 'number' }), { v: parseJson('1.0') });
     expect(said(parseWorkflowSpec(JSON.parse(stringifyJson(spec))))).toBe('');
+  });
+
+  test('may retry the whole run', () => {
+    expect(specOf({ chain: [] }, {}, { retry: { maxRetries: 2 } }).retry).toEqual({ maxRetries: 2 });
   });
 
   test.each([{ chain: [] }, { args: [1] }])('cannot have %j of its own', (own) => {

@@ -6,6 +6,7 @@ const plain = {
   isTooLarge: false,
   isOffloaded: false,
   usesTemplate: false,
+  hasLimit: false,
   hasWorkflowQuota: true,
 };
 
@@ -18,6 +19,8 @@ test.each([
   [{ workflowAfter: '10s', hasWorkflowQuota: false }, 'CanvasRun', false],
   [{ workflowAfter: '10s', usesTemplate: true }, 'Workflow', true],
   [{ workflowAfter: '10s', isTooLarge: true, isOffloaded: true }, 'PromotedAtStart', true],
+  [{ workflowAfter: '10s', hasLimit: true, hasWorkflowQuota: false }, 'Workflow', true],
+  [{ workflowAfter: '10s', hasLimit: true, isOffloaded: true }, 'PromotedAtStart', true],
 ] as const)('a canvas with %j is stored as %s', (facts, storage, usesQuota) => {
   expect(chooseStorage({ ...plain, ...facts })).toBe(storage);
   expect(usesWorkflowQuota(storage)).toBe(usesQuota);

@@ -15,7 +15,8 @@ import { at, condition, pool, queue, workflow } from '../../support/fixtures/why
 
 /** With these reasons nobody has to do anything. Every other reason, also a new one, must be found as a trouble. */
 const harmless: Readonly<Record<string, string>> = {
-  'Workflow Succeeded': 'Pending Running Suspended Cancelling WaitingForSignal Finalizing Succeeded',
+  'Workflow Succeeded':
+    'Pending Running Suspended Cancelling WaitingForSignal Finalizing Succeeded WaitingForLimit Skipped',
   'WorkflowTemplate Ready': 'Valid',
   'CronWorkflow Ready': 'Scheduled Waiting Skipping Suspended',
   'TaskQueue Ready': 'Ready',

@@ -5,6 +5,7 @@ import { randomCanvas } from '../canvas/random-canvas.ts';
 import { Actor } from '../kernel/actor.ts';
 import type { SeededRandom } from '../kernel/seeded-random.ts';
 import { stageOf } from '../oracle/ended-runs/ended-run.ts';
+import { PermitChecker } from '../oracle/runs/permit-checker.ts';
 import { WorkflowCase } from '../oracle/workflow-case.ts';
 import { queuesOf } from '../pools/queue-weights.ts';
 import { defaultQueueName } from '../queue-names.ts';
@@ -34,7 +35,9 @@ export class SimulatedUser {
   begin(canvases?: readonly Canvas[]): void {
     const { swarm, timeline, api } = this.#world;
     const all = canvases ?? Array.from({ length: swarm.workflows }, (_, i) => this.#canvas(i));
+    const permits = swarm.maxRunning === undefined ? undefined : new PermitChecker(this.#world, swarm.maxRunning);
     api.onChanged = (type, object, before) => {
+      if (object.kind === 'Workflow') permits?.onWorkflowWritten(type, object);
       this.#world.oracle.onObjectWritten(object, before, timeline.nowMs);
       if (object.kind === 'Workflow') this.#read(type, object as unknown as WorkflowObject);
     };
@@ -68,6 +71,7 @@ export class SimulatedUser {
       ...(deadlineMs === 0 ? {} : { deadline: `${deadlineMs}ms` }),
       ...more,
       ...cache,
+      ...this.#limitFields(),
     });
     workflow.noCache = 'noCache' in cache;
     workflow.queue = queue;
@@ -87,6 +91,13 @@ export class SimulatedUser {
       workflow.resumedAtMs = Infinity;
       this.#editLater(workflow, 'resumes', { suspend: false }, () => (workflow.resumedAtMs = timeline.nowMs));
     });
+  }
+
+  #limitFields(): object {
+    const { maxRunning } = this.#world.swarm;
+    if (maxRunning === undefined) return {};
+    const overlap = this.#chance.pickWeighted({ Wait: 6, Skip: 1, Replace: 1 });
+    return { limit: { name: 'shared', maxRunning, overlap } };
   }
 
   #cacheFields(): object {
@@ -189,7 +200,7 @@ export class SimulatedUser {
     else if (workflow.finished === undefined) {
       workflow.finished = { state, atMs: timeline.nowMs, losses: workflow.losses };
       recordEnd(workflow);
-      if (state !== 'Succeeded') this.#maybeRetry(workflow);
+      if (state !== 'Succeeded' && state !== 'Skipped') this.#maybeRetry(workflow);
     }
   }
 }

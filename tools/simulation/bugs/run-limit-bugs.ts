@@ -1,11 +1,13 @@
+import { RunLimits } from '#operator/controllers/workflow/run-limits.ts';
 import type { RunPorts } from '#operator/engine/ports/run-ports.ts';
 import type { RunSettings } from '#operator/engine/ports/run-settings.ts';
 import { unequalCalls } from '../canvas/fixed-maps.ts';
+import { patchMethod } from './patch-method.ts';
 import type { PlantedBug } from './planted-bug.ts';
 
 /**
- * Planted bugs, which the simulation must detect, in the limits of a run: its timers, `maxParallel`, `suspend` and
- * backpressure.
+ * Planted bugs, which the simulation must detect, in the limits of a run: its timers, `maxParallel`, `limit`,
+ * `suspend` and backpressure.
  */
 export const runLimitBugs: Readonly<Record<string, PlantedBug>> = {
   earlyTimer: {
@@ -22,6 +24,15 @@ export const runLimitBugs: Readonly<Record<string, PlantedBug>> = {
     what: 'maxParallel is taken for how many tasks may be in flight when one more is sent',
     within: 1_000,
     options: { kinds: [], canvases: [{ ...unequalCalls, maxParallel: 2 }], asked: oneTooMany },
+  },
+  permitsUncounted: {
+    what: 'every run gets a permit of its limit',
+    within: 20,
+    options: {
+      kinds: [],
+      swarm: (drawn) => ({ ...drawn, workflows: 6, crowd: undefined, taskMs: 3_000, maxRunning: 1 }),
+      spoil: () => patchMethod(RunLimits.prototype, 'verdictOf', () => () => Promise.resolve({ is: 'Run' })),
+    },
   },
   deafToSuspend: {
     what: 'suspend is heard and forgotten',

@@ -27,6 +27,7 @@ export const families: Readonly<Record<string, Family>> = {
   pausedPool: { promise: 'P29', bug: 'pausedPoolWorks', options: withPool([burstOf(10)], pausedWhileBusy) },
   twoPools: { promise: 'P30', bug: 'blindToPreference', options: withPool([burstOf(6)], withSecondPool) },
   longLists: { promise: 'P4', bug: 'rangeRepeats', options: withLongLists },
+  limitedRuns: { promise: 'P16', bug: 'permitsUncounted', options: { swarm: withRunLimit } },
   wipedRedis: {
     promise: 'P33',
     bug: 'beginsAnew',
@@ -63,6 +64,14 @@ function withPool(canvases: readonly Canvas[], change: (pool: PoolSwarmConfig) =
     pool: drawn.pool && change({ ...drawn.pool, ...plain, weights: undefined, pollIntervalMs: 1_000 }),
   });
   return { pools: true, canvases, swarm };
+}
+
+/** Six Workflows compete for one or two permits, under the faults that the seed has drawn. */
+function withRunLimit(drawn: SwarmConfig): SwarmConfig {
+  const size = { ...drawn.size, tasks: Math.min(drawn.size.tasks, 4), wide: 0 };
+  const edits = { deletes: 0.15, cancels: 0.15, retries: 0.6 };
+  const maxRunning = drawn.workers === 3 ? 2 : 1;
+  return { ...drawn, ...edits, size, maxRunning, workflows: 6, crowd: undefined, taskMs: Math.max(drawn.taskMs, 300) };
 }
 
 /** The Workflows are submitted together with the new image. */

@@ -70,6 +70,8 @@ export interface SwarmConfig {
   readonly isBounded?: boolean;
   /** Whether all Workflows share one canvas, whose tasks have `cache`. Default false. */
   readonly isCached?: boolean;
+  /** If set, all Workflows share one `limit`, which allows this number of runs. */
+  readonly maxRunning?: number;
   /** Whether there is a value store, and messages carry only short lists. Default false. */
   readonly hasLongLists?: boolean;
   /** Whether checkpoints are left out of the status, as if they were too large. Default false. */

@@ -509,6 +509,10 @@ spec:
                           type: object
                           x-kubernetes-preserve-unknown-fields: true
                         nullable: true
+                      template:
+                        description: 'Runs a WorkflowTemplate as this step, such as {name: prepare, parameters: {rows: 240}}. The template gets the previous result, and returns its last. A value may be {$result: name} if the template uses it only in args, kwargs or over.'
+                        type: object
+                        x-kubernetes-preserve-unknown-fields: true
                     oneOf:
                       - required:
                           - task
@@ -520,6 +524,8 @@ spec:
                           - chord
                       - required:
                           - map
+                      - required:
+                          - template
                   nullable: true
                 linkError:
                   maxItems: 64
@@ -684,6 +690,9 @@ spec:
                           type: object
                           x-kubernetes-preserve-unknown-fields: true
                         nullable: true
+                      template:
+                        type: object
+                        x-kubernetes-preserve-unknown-fields: true
                     oneOf:
                       - required:
                           - task
@@ -695,6 +704,8 @@ spec:
                           - chord
                       - required:
                           - map
+                      - required:
+                          - template
                   nullable: true
                   description: Errbacks, as Celery link_error. These tasks get (request, exc, traceback) when this element has failed. For its fields see kubectl explain workflow.spec.link.
                 repeat:
@@ -1202,6 +1213,9 @@ spec:
                                 type: object
                                 x-kubernetes-preserve-unknown-fields: true
                               nullable: true
+                            template:
+                              type: object
+                              x-kubernetes-preserve-unknown-fields: true
                           oneOf:
                             - required:
                                 - task
@@ -1213,6 +1227,8 @@ spec:
                                 - chord
                             - required:
                                 - map
+                            - required:
+                                - template
                         nullable: true
                         description: Callbacks, as Celery link. See kubectl explain workflow.spec.link.
                       linkError:
@@ -1318,6 +1334,9 @@ spec:
                                 type: object
                                 x-kubernetes-preserve-unknown-fields: true
                               nullable: true
+                            template:
+                              type: object
+                              x-kubernetes-preserve-unknown-fields: true
                           oneOf:
                             - required:
                                 - task
@@ -1329,6 +1348,8 @@ spec:
                                 - chord
                             - required:
                                 - map
+                            - required:
+                                - template
                         nullable: true
                         description: Errbacks, as Celery link_error. See kubectl explain workflow.spec.linkError.
                       repeat:
@@ -1366,6 +1387,11 @@ spec:
                           type: object
                           x-kubernetes-preserve-unknown-fields: true
                         nullable: true
+                      template:
+                        type: object
+                        x-kubernetes-preserve-unknown-fields: true
+                        nullable: true
+                        description: 'Runs a WorkflowTemplate as this step, such as {name: prepare, parameters: {rows: 240}}. See kubectl explain workflow.spec.link.template.'
                       chain:
                         maxItems: 10000
                         type: array
@@ -1508,6 +1534,9 @@ spec:
                               x-kubernetes-preserve-unknown-fields: true
                             finally:
                               x-kubernetes-preserve-unknown-fields: true
+                            template:
+                              type: object
+                              x-kubernetes-preserve-unknown-fields: true
                             chain:
                               maxItems: 10000
                               type: array
@@ -1557,6 +1586,8 @@ spec:
                                 - repeat
                             - required:
                                 - wait
+                            - required:
+                                - template
                         nullable: true
                         description: Elements that run one after the other. See kubectl explain workflow.spec.chain.
                       group:
@@ -1702,6 +1733,9 @@ spec:
                               x-kubernetes-preserve-unknown-fields: true
                             finally:
                               x-kubernetes-preserve-unknown-fields: true
+                            template:
+                              type: object
+                              x-kubernetes-preserve-unknown-fields: true
                             chain:
                               maxItems: 10000
                               type: array
@@ -1751,6 +1785,8 @@ spec:
                                 - repeat
                             - required:
                                 - wait
+                            - required:
+                                - template
                         nullable: true
                         description: Elements that run in parallel. See kubectl explain workflow.spec.group.
                       chord:
@@ -1898,6 +1934,9 @@ spec:
                                   x-kubernetes-preserve-unknown-fields: true
                                 finally:
                                   x-kubernetes-preserve-unknown-fields: true
+                                template:
+                                  type: object
+                                  x-kubernetes-preserve-unknown-fields: true
                                 chain:
                                   maxItems: 10000
                                   type: array
@@ -1947,6 +1986,8 @@ spec:
                                     - repeat
                                 - required:
                                     - wait
+                                - required:
+                                    - template
                           body:
                             type: object
                             properties:
@@ -2086,6 +2127,9 @@ spec:
                                 x-kubernetes-preserve-unknown-fields: true
                               finally:
                                 x-kubernetes-preserve-unknown-fields: true
+                              template:
+                                type: object
+                                x-kubernetes-preserve-unknown-fields: true
                               chain:
                                 maxItems: 10000
                                 type: array
@@ -2135,6 +2179,8 @@ spec:
                                   - repeat
                               - required:
                                   - wait
+                              - required:
+                                  - template
                           maxFailures:
                             x-kubernetes-int-or-string: true
                             pattern: ^(100|\d\d?(\.\d{1,3})?)%$
@@ -2462,6 +2508,9 @@ spec:
                                 x-kubernetes-preserve-unknown-fields: true
                               finally:
                                 x-kubernetes-preserve-unknown-fields: true
+                              template:
+                                type: object
+                                x-kubernetes-preserve-unknown-fields: true
                               chain:
                                 maxItems: 10000
                                 type: array
@@ -2511,13 +2560,15 @@ spec:
                                   - repeat
                               - required:
                                   - wait
+                              - required:
+                                  - template
                             nullable: true
                         nullable: true
                         description: Runs a task or an element for every item of a list. See kubectl explain workflow.spec.map.
-                    description: 'An element: exactly one of task, chain, group, chord, map, repeat and wait. Elements can be nested.'
+                    description: 'An element: exactly one of task, chain, group, chord, map, repeat and wait, or a template. Elements can be nested.'
                     x-kubernetes-validations:
-                      - rule: '(has(self.task) ? 1 : 0) + (has(self.chain) ? 1 : 0) + (has(self.group) ? 1 : 0) + (has(self.chord) ? 1 : 0) + (has(self.map) ? 1 : 0) + (has(self.repeat) ? 1 : 0) + (has(self.wait) ? 1 : 0) == 1'
-                        message: give exactly one of task, chain, group, chord, map, repeat, wait
+                      - rule: '(has(self.task) ? 1 : 0) + (has(self.chain) ? 1 : 0) + (has(self.group) ? 1 : 0) + (has(self.chord) ? 1 : 0) + (has(self.map) ? 1 : 0) + (has(self.repeat) ? 1 : 0) + (has(self.wait) ? 1 : 0) + (has(self.template) ? 1 : 0) == 1'
+                        message: give exactly one of task, chain, group, chord, map, repeat, wait, template
                   nullable: true
                 group:
                   description: Elements that run in parallel. Each gets the same input, unless it waits for others with dependsOn. The group returns the list of their results, in the order written here. An empty group returns an empty list.
@@ -2838,6 +2889,9 @@ spec:
                                 type: object
                                 x-kubernetes-preserve-unknown-fields: true
                               nullable: true
+                            template:
+                              type: object
+                              x-kubernetes-preserve-unknown-fields: true
                           oneOf:
                             - required:
                                 - task
@@ -2849,6 +2903,8 @@ spec:
                                 - chord
                             - required:
                                 - map
+                            - required:
+                                - template
                         nullable: true
                         description: Callbacks, as Celery link. See kubectl explain workflow.spec.link.
                       linkError:
@@ -2954,6 +3010,9 @@ spec:
                                 type: object
                                 x-kubernetes-preserve-unknown-fields: true
                               nullable: true
+                            template:
+                              type: object
+                              x-kubernetes-preserve-unknown-fields: true
                           oneOf:
                             - required:
                                 - task
@@ -2965,6 +3024,8 @@ spec:
                                 - chord
                             - required:
                                 - map
+                            - required:
+                                - template
                         nullable: true
                         description: Errbacks, as Celery link_error. See kubectl explain workflow.spec.linkError.
                       repeat:
@@ -2999,6 +3060,10 @@ spec:
                           x-kubernetes-preserve-unknown-fields: true
                         nullable: true
                         description: Tasks that run after each attempt of this element. See kubectl explain workflow.spec.chain.finally.
+                      template:
+                        type: object
+                        x-kubernetes-preserve-unknown-fields: true
+                        description: 'Runs a WorkflowTemplate as this step, such as {name: prepare, parameters: {rows: 240}}. See kubectl explain workflow.spec.link.template.'
                       chain:
                         maxItems: 10000
                         type: array
@@ -3141,6 +3206,9 @@ spec:
                               x-kubernetes-preserve-unknown-fields: true
                             finally:
                               x-kubernetes-preserve-unknown-fields: true
+                            template:
+                              type: object
+                              x-kubernetes-preserve-unknown-fields: true
                             chain:
                               maxItems: 10000
                               type: array
@@ -3190,6 +3258,8 @@ spec:
                                 - repeat
                             - required:
                                 - wait
+                            - required:
+                                - template
                         description: Elements that run one after the other. See kubectl explain workflow.spec.chain.
                       group:
                         maxItems: 250000
@@ -3333,6 +3403,9 @@ spec:
                               x-kubernetes-preserve-unknown-fields: true
                             finally:
                               x-kubernetes-preserve-unknown-fields: true
+                            template:
+                              type: object
+                              x-kubernetes-preserve-unknown-fields: true
                             chain:
                               maxItems: 10000
                               type: array
@@ -3382,6 +3455,8 @@ spec:
                                 - repeat
                             - required:
                                 - wait
+                            - required:
+                                - template
                         description: Elements that run in parallel. See kubectl explain workflow.spec.group.
                       chord:
                         type: object
@@ -3528,6 +3603,9 @@ spec:
                                   x-kubernetes-preserve-unknown-fields: true
                                 finally:
                                   x-kubernetes-preserve-unknown-fields: true
+                                template:
+                                  type: object
+                                  x-kubernetes-preserve-unknown-fields: true
                                 chain:
                                   maxItems: 10000
                                   type: array
@@ -3577,6 +3655,8 @@ spec:
                                     - repeat
                                 - required:
                                     - wait
+                                - required:
+                                    - template
                           body:
                             type: object
                             properties:
@@ -3716,6 +3796,9 @@ spec:
                                 x-kubernetes-preserve-unknown-fields: true
                               finally:
                                 x-kubernetes-preserve-unknown-fields: true
+                              template:
+                                type: object
+                                x-kubernetes-preserve-unknown-fields: true
                               chain:
                                 maxItems: 10000
                                 type: array
@@ -3765,6 +3848,8 @@ spec:
                                   - repeat
                               - required:
                                   - wait
+                              - required:
+                                  - template
                           maxFailures:
                             x-kubernetes-int-or-string: true
                             pattern: ^(100|\d\d?(\.\d{1,3})?)%$
@@ -4066,6 +4151,9 @@ spec:
                                 x-kubernetes-preserve-unknown-fields: true
                               finally:
                                 x-kubernetes-preserve-unknown-fields: true
+                              template:
+                                type: object
+                                x-kubernetes-preserve-unknown-fields: true
                               chain:
                                 maxItems: 10000
                                 type: array
@@ -4115,9 +4203,11 @@ spec:
                                   - repeat
                               - required:
                                   - wait
+                              - required:
+                                  - template
                             nullable: true
                         description: Runs a task or an element for every item of a list. See kubectl explain workflow.spec.map.
-                    description: 'An element: exactly one of task, chain, group, chord, map, repeat and wait. Elements can be nested.'
+                    description: 'An element: exactly one of task, chain, group, chord, map, repeat and wait, or a template. Elements can be nested.'
                     oneOf:
                       - required:
                           - task
@@ -4133,6 +4223,8 @@ spec:
                           - repeat
                       - required:
                           - wait
+                      - required:
+                          - template
                   nullable: true
                 chord:
                   description: A group followed by a body. The body runs when the whole header has succeeded, and the chord returns the result of the body.
@@ -4431,6 +4523,9 @@ spec:
                                     type: object
                                     x-kubernetes-preserve-unknown-fields: true
                                   nullable: true
+                                template:
+                                  type: object
+                                  x-kubernetes-preserve-unknown-fields: true
                               oneOf:
                                 - required:
                                     - task
@@ -4442,6 +4537,8 @@ spec:
                                     - chord
                                 - required:
                                     - map
+                                - required:
+                                    - template
                             nullable: true
                           linkError:
                             maxItems: 64
@@ -4546,6 +4643,9 @@ spec:
                                     type: object
                                     x-kubernetes-preserve-unknown-fields: true
                                   nullable: true
+                                template:
+                                  type: object
+                                  x-kubernetes-preserve-unknown-fields: true
                               oneOf:
                                 - required:
                                     - task
@@ -4557,6 +4657,8 @@ spec:
                                     - chord
                                 - required:
                                     - map
+                                - required:
+                                    - template
                             nullable: true
                           repeat:
                             type: object
@@ -4588,6 +4690,9 @@ spec:
                               type: object
                               x-kubernetes-preserve-unknown-fields: true
                             nullable: true
+                          template:
+                            type: object
+                            x-kubernetes-preserve-unknown-fields: true
                           chain:
                             maxItems: 10000
                             type: array
@@ -4730,6 +4835,9 @@ spec:
                                   x-kubernetes-preserve-unknown-fields: true
                                 finally:
                                   x-kubernetes-preserve-unknown-fields: true
+                                template:
+                                  type: object
+                                  x-kubernetes-preserve-unknown-fields: true
                                 chain:
                                   maxItems: 10000
                                   type: array
@@ -4779,6 +4887,8 @@ spec:
                                     - repeat
                                 - required:
                                     - wait
+                                - required:
+                                    - template
                           group:
                             maxItems: 250000
                             type: array
@@ -4921,6 +5031,9 @@ spec:
                                   x-kubernetes-preserve-unknown-fields: true
                                 finally:
                                   x-kubernetes-preserve-unknown-fields: true
+                                template:
+                                  type: object
+                                  x-kubernetes-preserve-unknown-fields: true
                                 chain:
                                   maxItems: 10000
                                   type: array
@@ -4970,6 +5083,8 @@ spec:
                                     - repeat
                                 - required:
                                     - wait
+                                - required:
+                                    - template
                           chord:
                             type: object
                             properties:
@@ -5115,6 +5230,9 @@ spec:
                                       x-kubernetes-preserve-unknown-fields: true
                                     finally:
                                       x-kubernetes-preserve-unknown-fields: true
+                                    template:
+                                      type: object
+                                      x-kubernetes-preserve-unknown-fields: true
                                     chain:
                                       maxItems: 10000
                                       type: array
@@ -5164,6 +5282,8 @@ spec:
                                         - repeat
                                     - required:
                                         - wait
+                                    - required:
+                                        - template
                               body:
                                 type: object
                                 properties:
@@ -5303,6 +5423,9 @@ spec:
                                     x-kubernetes-preserve-unknown-fields: true
                                   finally:
                                     x-kubernetes-preserve-unknown-fields: true
+                                  template:
+                                    type: object
+                                    x-kubernetes-preserve-unknown-fields: true
                                   chain:
                                     maxItems: 10000
                                     type: array
@@ -5352,6 +5475,8 @@ spec:
                                       - repeat
                                   - required:
                                       - wait
+                                  - required:
+                                      - template
                               maxFailures:
                                 x-kubernetes-int-or-string: true
                                 pattern: ^(100|\d\d?(\.\d{1,3})?)%$
@@ -5652,6 +5777,9 @@ spec:
                                     x-kubernetes-preserve-unknown-fields: true
                                   finally:
                                     x-kubernetes-preserve-unknown-fields: true
+                                  template:
+                                    type: object
+                                    x-kubernetes-preserve-unknown-fields: true
                                   chain:
                                     maxItems: 10000
                                     type: array
@@ -5701,6 +5829,8 @@ spec:
                                       - repeat
                                   - required:
                                       - wait
+                                  - required:
+                                      - template
                                 nullable: true
                         oneOf:
                           - required:
@@ -5717,6 +5847,8 @@ spec:
                               - repeat
                           - required:
                               - wait
+                          - required:
+                              - template
                       description: Elements that run in parallel, as in a group. For its fields see kubectl explain workflow.spec.chain.
                     body:
                       type: object
@@ -6031,6 +6163,9 @@ spec:
                                   type: object
                                   x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
+                              template:
+                                type: object
+                                x-kubernetes-preserve-unknown-fields: true
                             oneOf:
                               - required:
                                   - task
@@ -6042,6 +6177,8 @@ spec:
                                   - chord
                               - required:
                                   - map
+                              - required:
+                                  - template
                           nullable: true
                         linkError:
                           maxItems: 64
@@ -6146,6 +6283,9 @@ spec:
                                   type: object
                                   x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
+                              template:
+                                type: object
+                                x-kubernetes-preserve-unknown-fields: true
                             oneOf:
                               - required:
                                   - task
@@ -6157,6 +6297,8 @@ spec:
                                   - chord
                               - required:
                                   - map
+                              - required:
+                                  - template
                           nullable: true
                         repeat:
                           type: object
@@ -6190,6 +6332,10 @@ spec:
                           items:
                             type: object
                             x-kubernetes-preserve-unknown-fields: true
+                          nullable: true
+                        template:
+                          type: object
+                          x-kubernetes-preserve-unknown-fields: true
                           nullable: true
                         chain:
                           maxItems: 10000
@@ -6333,6 +6479,9 @@ spec:
                                 x-kubernetes-preserve-unknown-fields: true
                               finally:
                                 x-kubernetes-preserve-unknown-fields: true
+                              template:
+                                type: object
+                                x-kubernetes-preserve-unknown-fields: true
                               chain:
                                 maxItems: 10000
                                 type: array
@@ -6382,6 +6531,8 @@ spec:
                                   - repeat
                               - required:
                                   - wait
+                              - required:
+                                  - template
                           nullable: true
                         group:
                           maxItems: 250000
@@ -6525,6 +6676,9 @@ spec:
                                 x-kubernetes-preserve-unknown-fields: true
                               finally:
                                 x-kubernetes-preserve-unknown-fields: true
+                              template:
+                                type: object
+                                x-kubernetes-preserve-unknown-fields: true
                               chain:
                                 maxItems: 10000
                                 type: array
@@ -6574,6 +6728,8 @@ spec:
                                   - repeat
                               - required:
                                   - wait
+                              - required:
+                                  - template
                           nullable: true
                         chord:
                           type: object
@@ -6720,6 +6876,9 @@ spec:
                                     x-kubernetes-preserve-unknown-fields: true
                                   finally:
                                     x-kubernetes-preserve-unknown-fields: true
+                                  template:
+                                    type: object
+                                    x-kubernetes-preserve-unknown-fields: true
                                   chain:
                                     maxItems: 10000
                                     type: array
@@ -6769,6 +6928,8 @@ spec:
                                       - repeat
                                   - required:
                                       - wait
+                                  - required:
+                                      - template
                             body:
                               type: object
                               properties:
@@ -6908,6 +7069,9 @@ spec:
                                   x-kubernetes-preserve-unknown-fields: true
                                 finally:
                                   x-kubernetes-preserve-unknown-fields: true
+                                template:
+                                  type: object
+                                  x-kubernetes-preserve-unknown-fields: true
                                 chain:
                                   maxItems: 10000
                                   type: array
@@ -6957,6 +7121,8 @@ spec:
                                     - repeat
                                 - required:
                                     - wait
+                                - required:
+                                    - template
                             maxFailures:
                               x-kubernetes-int-or-string: true
                               pattern: ^(100|\d\d?(\.\d{1,3})?)%$
@@ -7278,6 +7444,9 @@ spec:
                                   x-kubernetes-preserve-unknown-fields: true
                                 finally:
                                   x-kubernetes-preserve-unknown-fields: true
+                                template:
+                                  type: object
+                                  x-kubernetes-preserve-unknown-fields: true
                                 chain:
                                   maxItems: 10000
                                   type: array
@@ -7327,11 +7496,13 @@ spec:
                                     - repeat
                                 - required:
                                     - wait
+                                - required:
+                                    - template
                               nullable: true
                           nullable: true
                       x-kubernetes-validations:
-                        - rule: '(has(self.task) ? 1 : 0) + (has(self.chain) ? 1 : 0) + (has(self.group) ? 1 : 0) + (has(self.chord) ? 1 : 0) + (has(self.map) ? 1 : 0) + (has(self.repeat) ? 1 : 0) + (has(self.wait) ? 1 : 0) == 1'
-                          message: give exactly one of task, chain, group, chord, map, repeat, wait
+                        - rule: '(has(self.task) ? 1 : 0) + (has(self.chain) ? 1 : 0) + (has(self.group) ? 1 : 0) + (has(self.chord) ? 1 : 0) + (has(self.map) ? 1 : 0) + (has(self.repeat) ? 1 : 0) + (has(self.wait) ? 1 : 0) + (has(self.template) ? 1 : 0) == 1'
+                          message: give exactly one of task, chain, group, chord, map, repeat, wait, template
                       description: The element that runs when all header elements have succeeded. It gets the list of their results, in header order. For its fields see kubectl explain workflow.spec.chain.
                     maxFailures:
                       description: How many header elements may fail. Write a count, or a percentage like 2%. Failed ones return null. If more fail, no further tasks are sent, running ones are stopped, and the chord fails with TooManyFailures. If unset, all run, and one failure fails the chord.
@@ -7852,6 +8023,9 @@ spec:
                                   type: object
                                   x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
+                              template:
+                                type: object
+                                x-kubernetes-preserve-unknown-fields: true
                             oneOf:
                               - required:
                                   - task
@@ -7863,6 +8037,8 @@ spec:
                                   - chord
                               - required:
                                   - map
+                              - required:
+                                  - template
                           nullable: true
                         linkError:
                           maxItems: 64
@@ -7967,6 +8143,9 @@ spec:
                                   type: object
                                   x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
+                              template:
+                                type: object
+                                x-kubernetes-preserve-unknown-fields: true
                             oneOf:
                               - required:
                                   - task
@@ -7978,6 +8157,8 @@ spec:
                                   - chord
                               - required:
                                   - map
+                              - required:
+                                  - template
                           nullable: true
                         repeat:
                           type: object
@@ -8011,6 +8192,10 @@ spec:
                           items:
                             type: object
                             x-kubernetes-preserve-unknown-fields: true
+                          nullable: true
+                        template:
+                          type: object
+                          x-kubernetes-preserve-unknown-fields: true
                           nullable: true
                         chain:
                           maxItems: 10000
@@ -8154,6 +8339,9 @@ spec:
                                 x-kubernetes-preserve-unknown-fields: true
                               finally:
                                 x-kubernetes-preserve-unknown-fields: true
+                              template:
+                                type: object
+                                x-kubernetes-preserve-unknown-fields: true
                               chain:
                                 maxItems: 10000
                                 type: array
@@ -8203,6 +8391,8 @@ spec:
                                   - repeat
                               - required:
                                   - wait
+                              - required:
+                                  - template
                           nullable: true
                         group:
                           maxItems: 250000
@@ -8346,6 +8536,9 @@ spec:
                                 x-kubernetes-preserve-unknown-fields: true
                               finally:
                                 x-kubernetes-preserve-unknown-fields: true
+                              template:
+                                type: object
+                                x-kubernetes-preserve-unknown-fields: true
                               chain:
                                 maxItems: 10000
                                 type: array
@@ -8395,6 +8588,8 @@ spec:
                                   - repeat
                               - required:
                                   - wait
+                              - required:
+                                  - template
                           nullable: true
                         chord:
                           type: object
@@ -8541,6 +8736,9 @@ spec:
                                     x-kubernetes-preserve-unknown-fields: true
                                   finally:
                                     x-kubernetes-preserve-unknown-fields: true
+                                  template:
+                                    type: object
+                                    x-kubernetes-preserve-unknown-fields: true
                                   chain:
                                     maxItems: 10000
                                     type: array
@@ -8590,6 +8788,8 @@ spec:
                                       - repeat
                                   - required:
                                       - wait
+                                  - required:
+                                      - template
                             body:
                               type: object
                               properties:
@@ -8729,6 +8929,9 @@ spec:
                                   x-kubernetes-preserve-unknown-fields: true
                                 finally:
                                   x-kubernetes-preserve-unknown-fields: true
+                                template:
+                                  type: object
+                                  x-kubernetes-preserve-unknown-fields: true
                                 chain:
                                   maxItems: 10000
                                   type: array
@@ -8778,6 +8981,8 @@ spec:
                                     - repeat
                                 - required:
                                     - wait
+                                - required:
+                                    - template
                             maxFailures:
                               x-kubernetes-int-or-string: true
                               pattern: ^(100|\d\d?(\.\d{1,3})?)%$
@@ -8792,8 +8997,8 @@ spec:
                           nullable: true
                           description: Runs a task or an element for every item of a list. See kubectl explain workflow.spec.map.
                       x-kubernetes-validations:
-                        - rule: '(has(self.task) ? 1 : 0) + (has(self.chain) ? 1 : 0) + (has(self.group) ? 1 : 0) + (has(self.chord) ? 1 : 0) + (has(self.map) ? 1 : 0) + (has(self.repeat) ? 1 : 0) + (has(self.wait) ? 1 : 0) == 1'
-                          message: give exactly one of task, chain, group, chord, map, repeat, wait
+                        - rule: '(has(self.task) ? 1 : 0) + (has(self.chain) ? 1 : 0) + (has(self.group) ? 1 : 0) + (has(self.chord) ? 1 : 0) + (has(self.map) ? 1 : 0) + (has(self.repeat) ? 1 : 0) + (has(self.wait) ? 1 : 0) + (has(self.template) ? 1 : 0) == 1'
+                          message: give exactly one of task, chain, group, chord, map, repeat, wait, template
                       nullable: true
                       description: An element to run for every item, such as a chain or another map. It gets the item as its input. Set either this or map.task. For its fields see kubectl explain workflow.spec.chain.
                   x-kubernetes-validations:
@@ -8849,6 +9054,34 @@ spec:
                   type: integer
                   minimum: 1
                   maximum: 250000
+                  nullable: true
+                limit:
+                  description: Limits how many runs with the same name and key are in progress in this namespace. A run holds its permit from its start until its `finally` has ended.
+                  type: object
+                  properties:
+                    name:
+                      description: Runs of a namespace that have the same name and key share the limit. The default is the template's name. Without a template, the name is required.
+                      type: string
+                      maxLength: 253
+                      pattern: ^[a-z0-9]+((-+|\.)[a-z0-9]+)*$
+                      nullable: true
+                    key:
+                      description: Gives each value, such as a tenant, a limit of its own. 7 and "7" are the same key.
+                      x-kubernetes-int-or-string: true
+                      maxLength: 253
+                    maxRunning:
+                      description: This run starts only while fewer than this number of runs hold a permit. The default is 1.
+                      type: integer
+                      minimum: 1
+                      maximum: 10000
+                      nullable: true
+                    overlap:
+                      description: 'What this run does if no permit is free. Wait, the default: it waits. Skip: it ends as Skipped. Replace: it cancels the oldest runs before it, and starts when they have ended.'
+                      type: string
+                      enum:
+                        - Wait
+                        - Skip
+                        - Replace
                   nullable: true
                 noCache:
                   description: If true, tasks that set `cache` run even if the cache has their results. Their new results replace the old ones.
@@ -8911,12 +9144,51 @@ spec:
                   required:
                     - name
                   nullable: true
+                expanded:
+                  description: The steps with a copy of each template that they use. The operator writes it before the run begins, and runs it in place of those steps. If you copy the Workflow and edit its steps, remove this field.
+                  type: object
+                  properties:
+                    templates:
+                      maxItems: 10000
+                      type: array
+                      description: The templates that were copied.
+                      items:
+                        type: object
+                        properties:
+                          name:
+                            type: string
+                            maxLength: 253
+                            pattern: ^[a-z0-9]+((-+|\.)[a-z0-9]+)*$
+                            description: The name of the WorkflowTemplate.
+                          generation:
+                            type: integer
+                            minimum: 0
+                            description: The metadata.generation that the template had.
+                            format: int64
+                        required:
+                          - name
+                          - generation
+                    checksum:
+                      type: string
+                      maxLength: 8
+                      description: A checksum of the fields of spec that `steps` replaces.
+                    steps:
+                      type: object
+                      description: The fields of spec that have template steps, with a copy in place of each.
+                      x-kubernetes-preserve-unknown-fields: true
+                  required:
+                    - templates
+                    - checksum
+                    - steps
+                  nullable: true
               description: 'The work to run: exactly one of task, chain, group, chord, map, repeat and wait, or a template, and the fields for the whole run. Only suspend, cancel, retryFailed, retryItems, deadline and ttlAfterFinished can be changed once the Workflow exists. The API server checks two levels of nested elements. The operator checks deeper levels and reports mistakes in the condition Succeeded.'
               x-kubernetes-validations:
                 - rule: '(has(self.template) && !has(self.template.resolved)) || (has(self.task) ? 1 : 0) + (has(self.chain) ? 1 : 0) + (has(self.group) ? 1 : 0) + (has(self.chord) ? 1 : 0) + (has(self.map) ? 1 : 0) + (has(self.repeat) ? 1 : 0) + (has(self.wait) ? 1 : 0) == 1'
                   message: give exactly one of task, chain, group, chord, map, repeat, wait, or a template
                 - rule: '!(has(self.template) && !has(self.template.resolved)) || !(has(self.task) || has(self.chain) || has(self.group) || has(self.chord) || has(self.map) || has(self.repeat) || has(self.wait))'
                   message: give either a template or an element
+                - rule: '!has(self.limit) || has(self.limit.name) || has(self.template)'
+                  message: limit.name is required, because there is no template whose name it could take
                 - rule: has(self.task) || !(has(self.kwargs) || has(self.immutable) || has(self.queue) || has(self.priority) || has(self.countdown) || has(self.eta) || has(self.expires) || has(self.timeLimit) || has(self.softTimeLimit) || has(self.cache) || has(self.stream) || has(self.binary))
                   message: args, kwargs, queue and the other task fields are valid only on a task; set them on the nested tasks
                 - rule: '!(has(self.countdown) && has(self.eta))'
@@ -9211,6 +9483,23 @@ spec:
                   description: The Celery task id of the final result. Pass it to Celery's AsyncResult.
                   type: string
                   maxLength: 255
+                ticket:
+                  description: The position of the run among those that wait for a permit of spec.limit. The lowest starts first.
+                  type: object
+                  properties:
+                    resourceVersion:
+                      type: string
+                      maxLength: 64
+                      description: The metadata.resourceVersion with which the run began to wait.
+                    retryFailed:
+                      type: integer
+                      minimum: 0
+                      maximum: 2147483647
+                      description: The value of spec.retryFailed at that time.
+                      format: int64
+                  required:
+                    - resourceVersion
+                    - retryFailed
                 home:
                   description: The Redis that stores the live run. A run never moves to another one.
                   type: object

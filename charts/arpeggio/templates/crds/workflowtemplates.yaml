@@ -238,25 +238,13 @@ spec:
                     - object
                 enum:
                   description: 'With wait: the allowed values. Needs `type`.'
-                  minItems: 1
-                  maxItems: 100
-                  type: array
-                  items:
-                    x-kubernetes-preserve-unknown-fields: true
-                  nullable: true
+                  x-kubernetes-preserve-unknown-fields: true
                 groups:
                   description: 'With wait: who may signal. The sender must be verified, and in one of these Kubernetes groups.'
-                  minItems: 1
-                  maxItems: 32
-                  type: array
-                  items:
-                    type: string
-                    maxLength: 253
-                  nullable: true
+                  x-kubernetes-preserve-unknown-fields: true
                 verifiedOnly:
                   description: 'With wait: refuse unverified senders. A signal that comes through the broker is unverified.'
-                  type: boolean
-                  nullable: true
+                  x-kubernetes-preserve-unknown-fields: true
                 maxFailures:
                   description: How many group elements may fail. Write a count, or a percentage like 2%. Failed ones return null. If more fail, no further tasks are sent, running ones are stopped, and the group fails with TooManyFailures. If unset, all run, and one failure fails the group.
                   x-kubernetes-preserve-unknown-fields: true
@@ -380,6 +368,10 @@ spec:
                           type: object
                           x-kubernetes-preserve-unknown-fields: true
                         nullable: true
+                      template:
+                        description: 'Runs a WorkflowTemplate as this step, such as {name: prepare, parameters: {rows: 240}}. The template gets the previous result, and returns its last. A value may be {$result: name} if the template uses it only in args, kwargs or over.'
+                        type: object
+                        x-kubernetes-preserve-unknown-fields: true
                     oneOf:
                       - required:
                           - task
@@ -391,6 +383,8 @@ spec:
                           - chord
                       - required:
                           - map
+                      - required:
+                          - template
                   nullable: true
                 linkError:
                   maxItems: 64
@@ -491,6 +485,9 @@ spec:
                           type: object
                           x-kubernetes-preserve-unknown-fields: true
                         nullable: true
+                      template:
+                        type: object
+                        x-kubernetes-preserve-unknown-fields: true
                     oneOf:
                       - required:
                           - task
@@ -502,6 +499,8 @@ spec:
                           - chord
                       - required:
                           - map
+                      - required:
+                          - template
                   nullable: true
                   description: Errbacks, as Celery link_error. These tasks get (request, exc, traceback) when this element has failed. For its fields see kubectl explain workflowtemplate.spec.link.
                 repeat:
@@ -741,25 +740,13 @@ spec:
                           - object
                         description: 'With wait: the type of the value. See kubectl explain workflowtemplate.spec.type.'
                       enum:
-                        minItems: 1
-                        maxItems: 100
-                        type: array
-                        items:
-                          x-kubernetes-preserve-unknown-fields: true
-                        nullable: true
+                        x-kubernetes-preserve-unknown-fields: true
                         description: 'With wait: the allowed values. See kubectl explain workflowtemplate.spec.enum.'
                       groups:
-                        minItems: 1
-                        maxItems: 32
-                        type: array
-                        items:
-                          type: string
-                          maxLength: 253
-                        nullable: true
+                        x-kubernetes-preserve-unknown-fields: true
                         description: 'With wait: who may signal. See kubectl explain workflowtemplate.spec.groups.'
                       verifiedOnly:
-                        type: boolean
-                        nullable: true
+                        x-kubernetes-preserve-unknown-fields: true
                         description: 'With wait: refuse unverified senders. See kubectl explain workflowtemplate.spec.verifiedOnly.'
                       maxFailures:
                         x-kubernetes-preserve-unknown-fields: true
@@ -835,6 +822,9 @@ spec:
                                 type: object
                                 x-kubernetes-preserve-unknown-fields: true
                               nullable: true
+                            template:
+                              type: object
+                              x-kubernetes-preserve-unknown-fields: true
                           oneOf:
                             - required:
                                 - task
@@ -846,6 +836,8 @@ spec:
                                 - chord
                             - required:
                                 - map
+                            - required:
+                                - template
                         nullable: true
                         description: Callbacks, as Celery link. See kubectl explain workflowtemplate.spec.link.
                       linkError:
@@ -919,6 +911,9 @@ spec:
                                 type: object
                                 x-kubernetes-preserve-unknown-fields: true
                               nullable: true
+                            template:
+                              type: object
+                              x-kubernetes-preserve-unknown-fields: true
                           oneOf:
                             - required:
                                 - task
@@ -930,6 +925,8 @@ spec:
                                 - chord
                             - required:
                                 - map
+                            - required:
+                                - template
                         nullable: true
                         description: Errbacks, as Celery link_error. See kubectl explain workflowtemplate.spec.linkError.
                       repeat:
@@ -960,6 +957,11 @@ spec:
                           type: object
                           x-kubernetes-preserve-unknown-fields: true
                         nullable: true
+                      template:
+                        type: object
+                        x-kubernetes-preserve-unknown-fields: true
+                        nullable: true
+                        description: 'Runs a WorkflowTemplate as this step, such as {name: prepare, parameters: {rows: 240}}. See kubectl explain workflowtemplate.spec.link.template.'
                       chain:
                         maxItems: 10000
                         type: array
@@ -1044,8 +1046,7 @@ spec:
                             groups:
                               x-kubernetes-preserve-unknown-fields: true
                             verifiedOnly:
-                              type: boolean
-                              nullable: true
+                              x-kubernetes-preserve-unknown-fields: true
                             maxFailures:
                               x-kubernetes-preserve-unknown-fields: true
                             link:
@@ -1066,6 +1067,9 @@ spec:
                               type: object
                               x-kubernetes-preserve-unknown-fields: true
                             finally:
+                              x-kubernetes-preserve-unknown-fields: true
+                            template:
+                              type: object
                               x-kubernetes-preserve-unknown-fields: true
                             chain:
                               maxItems: 10000
@@ -1114,6 +1118,8 @@ spec:
                                 - repeat
                             - required:
                                 - wait
+                            - required:
+                                - template
                         nullable: true
                         description: Elements that run one after the other. See kubectl explain workflowtemplate.spec.chain.
                       group:
@@ -1201,8 +1207,7 @@ spec:
                             groups:
                               x-kubernetes-preserve-unknown-fields: true
                             verifiedOnly:
-                              type: boolean
-                              nullable: true
+                              x-kubernetes-preserve-unknown-fields: true
                             maxFailures:
                               x-kubernetes-preserve-unknown-fields: true
                             link:
@@ -1223,6 +1228,9 @@ spec:
                               type: object
                               x-kubernetes-preserve-unknown-fields: true
                             finally:
+                              x-kubernetes-preserve-unknown-fields: true
+                            template:
+                              type: object
                               x-kubernetes-preserve-unknown-fields: true
                             chain:
                               maxItems: 10000
@@ -1271,6 +1279,8 @@ spec:
                                 - repeat
                             - required:
                                 - wait
+                            - required:
+                                - template
                         nullable: true
                         description: Elements that run in parallel. See kubectl explain workflowtemplate.spec.group.
                       chord:
@@ -1360,8 +1370,7 @@ spec:
                                 groups:
                                   x-kubernetes-preserve-unknown-fields: true
                                 verifiedOnly:
-                                  type: boolean
-                                  nullable: true
+                                  x-kubernetes-preserve-unknown-fields: true
                                 maxFailures:
                                   x-kubernetes-preserve-unknown-fields: true
                                 link:
@@ -1382,6 +1391,9 @@ spec:
                                   type: object
                                   x-kubernetes-preserve-unknown-fields: true
                                 finally:
+                                  x-kubernetes-preserve-unknown-fields: true
+                                template:
+                                  type: object
                                   x-kubernetes-preserve-unknown-fields: true
                                 chain:
                                   maxItems: 10000
@@ -1430,6 +1442,8 @@ spec:
                                     - repeat
                                 - required:
                                     - wait
+                                - required:
+                                    - template
                           body:
                             type: object
                             properties:
@@ -1511,8 +1525,7 @@ spec:
                               groups:
                                 x-kubernetes-preserve-unknown-fields: true
                               verifiedOnly:
-                                type: boolean
-                                nullable: true
+                                x-kubernetes-preserve-unknown-fields: true
                               maxFailures:
                                 x-kubernetes-preserve-unknown-fields: true
                               link:
@@ -1533,6 +1546,9 @@ spec:
                                 type: object
                                 x-kubernetes-preserve-unknown-fields: true
                               finally:
+                                x-kubernetes-preserve-unknown-fields: true
+                              template:
+                                type: object
                                 x-kubernetes-preserve-unknown-fields: true
                               chain:
                                 maxItems: 10000
@@ -1581,6 +1597,8 @@ spec:
                                   - repeat
                               - required:
                                   - wait
+                              - required:
+                                  - template
                           maxFailures:
                             x-kubernetes-preserve-unknown-fields: true
                             description: How many header elements may fail. See kubectl explain workflowtemplate.spec.chord.maxFailures.
@@ -1768,8 +1786,7 @@ spec:
                               groups:
                                 x-kubernetes-preserve-unknown-fields: true
                               verifiedOnly:
-                                type: boolean
-                                nullable: true
+                                x-kubernetes-preserve-unknown-fields: true
                               maxFailures:
                                 x-kubernetes-preserve-unknown-fields: true
                               link:
@@ -1790,6 +1807,9 @@ spec:
                                 type: object
                                 x-kubernetes-preserve-unknown-fields: true
                               finally:
+                                x-kubernetes-preserve-unknown-fields: true
+                              template:
+                                type: object
                                 x-kubernetes-preserve-unknown-fields: true
                               chain:
                                 maxItems: 10000
@@ -1838,13 +1858,15 @@ spec:
                                   - repeat
                               - required:
                                   - wait
+                              - required:
+                                  - template
                             nullable: true
                         nullable: true
                         description: Runs a task or an element for every item of a list. See kubectl explain workflowtemplate.spec.map.
-                    description: 'An element: exactly one of task, chain, group, chord, map, repeat and wait. Elements can be nested.'
+                    description: 'An element: exactly one of task, chain, group, chord, map, repeat and wait, or a template. Elements can be nested.'
                     x-kubernetes-validations:
-                      - rule: '(has(self.task) ? 1 : 0) + (has(self.chain) ? 1 : 0) + (has(self.group) ? 1 : 0) + (has(self.chord) ? 1 : 0) + (has(self.map) ? 1 : 0) + (has(self.repeat) ? 1 : 0) + (has(self.wait) ? 1 : 0) == 1'
-                        message: give exactly one of task, chain, group, chord, map, repeat, wait
+                      - rule: '(has(self.task) ? 1 : 0) + (has(self.chain) ? 1 : 0) + (has(self.group) ? 1 : 0) + (has(self.chord) ? 1 : 0) + (has(self.map) ? 1 : 0) + (has(self.repeat) ? 1 : 0) + (has(self.wait) ? 1 : 0) + (has(self.template) ? 1 : 0) == 1'
+                        message: give exactly one of task, chain, group, chord, map, repeat, wait, template
                   nullable: true
                 group:
                   description: Elements that run in parallel. Each gets the same input, unless it waits for others with dependsOn. The group returns the list of their results, in the order written here. An empty group returns an empty list.
@@ -1984,25 +2006,13 @@ spec:
                           - object
                         description: 'With wait: the type of the value. See kubectl explain workflowtemplate.spec.type.'
                       enum:
-                        minItems: 1
-                        maxItems: 100
-                        type: array
-                        items:
-                          x-kubernetes-preserve-unknown-fields: true
-                        nullable: true
+                        x-kubernetes-preserve-unknown-fields: true
                         description: 'With wait: the allowed values. See kubectl explain workflowtemplate.spec.enum.'
                       groups:
-                        minItems: 1
-                        maxItems: 32
-                        type: array
-                        items:
-                          type: string
-                          maxLength: 253
-                        nullable: true
+                        x-kubernetes-preserve-unknown-fields: true
                         description: 'With wait: who may signal. See kubectl explain workflowtemplate.spec.groups.'
                       verifiedOnly:
-                        type: boolean
-                        nullable: true
+                        x-kubernetes-preserve-unknown-fields: true
                         description: 'With wait: refuse unverified senders. See kubectl explain workflowtemplate.spec.verifiedOnly.'
                       maxFailures:
                         x-kubernetes-preserve-unknown-fields: true
@@ -2078,6 +2088,9 @@ spec:
                                 type: object
                                 x-kubernetes-preserve-unknown-fields: true
                               nullable: true
+                            template:
+                              type: object
+                              x-kubernetes-preserve-unknown-fields: true
                           oneOf:
                             - required:
                                 - task
@@ -2089,6 +2102,8 @@ spec:
                                 - chord
                             - required:
                                 - map
+                            - required:
+                                - template
                         nullable: true
                         description: Callbacks, as Celery link. See kubectl explain workflowtemplate.spec.link.
                       linkError:
@@ -2162,6 +2177,9 @@ spec:
                                 type: object
                                 x-kubernetes-preserve-unknown-fields: true
                               nullable: true
+                            template:
+                              type: object
+                              x-kubernetes-preserve-unknown-fields: true
                           oneOf:
                             - required:
                                 - task
@@ -2173,6 +2191,8 @@ spec:
                                 - chord
                             - required:
                                 - map
+                            - required:
+                                - template
                         nullable: true
                         description: Errbacks, as Celery link_error. See kubectl explain workflowtemplate.spec.linkError.
                       repeat:
@@ -2202,6 +2222,10 @@ spec:
                           x-kubernetes-preserve-unknown-fields: true
                         nullable: true
                         description: Tasks that run after each attempt of this element. See kubectl explain workflowtemplate.spec.chain.finally.
+                      template:
+                        type: object
+                        x-kubernetes-preserve-unknown-fields: true
+                        description: 'Runs a WorkflowTemplate as this step, such as {name: prepare, parameters: {rows: 240}}. See kubectl explain workflowtemplate.spec.link.template.'
                       chain:
                         maxItems: 10000
                         type: array
@@ -2286,8 +2310,7 @@ spec:
                             groups:
                               x-kubernetes-preserve-unknown-fields: true
                             verifiedOnly:
-                              type: boolean
-                              nullable: true
+                              x-kubernetes-preserve-unknown-fields: true
                             maxFailures:
                               x-kubernetes-preserve-unknown-fields: true
                             link:
@@ -2308,6 +2331,9 @@ spec:
                               type: object
                               x-kubernetes-preserve-unknown-fields: true
                             finally:
+                              x-kubernetes-preserve-unknown-fields: true
+                            template:
+                              type: object
                               x-kubernetes-preserve-unknown-fields: true
                             chain:
                               maxItems: 10000
@@ -2356,6 +2382,8 @@ spec:
                                 - repeat
                             - required:
                                 - wait
+                            - required:
+                                - template
                         description: Elements that run one after the other. See kubectl explain workflowtemplate.spec.chain.
                       group:
                         maxItems: 250000
@@ -2441,8 +2469,7 @@ spec:
                             groups:
                               x-kubernetes-preserve-unknown-fields: true
                             verifiedOnly:
-                              type: boolean
-                              nullable: true
+                              x-kubernetes-preserve-unknown-fields: true
                             maxFailures:
                               x-kubernetes-preserve-unknown-fields: true
                             link:
@@ -2463,6 +2490,9 @@ spec:
                               type: object
                               x-kubernetes-preserve-unknown-fields: true
                             finally:
+                              x-kubernetes-preserve-unknown-fields: true
+                            template:
+                              type: object
                               x-kubernetes-preserve-unknown-fields: true
                             chain:
                               maxItems: 10000
@@ -2511,6 +2541,8 @@ spec:
                                 - repeat
                             - required:
                                 - wait
+                            - required:
+                                - template
                         description: Elements that run in parallel. See kubectl explain workflowtemplate.spec.group.
                       chord:
                         type: object
@@ -2599,8 +2631,7 @@ spec:
                                 groups:
                                   x-kubernetes-preserve-unknown-fields: true
                                 verifiedOnly:
-                                  type: boolean
-                                  nullable: true
+                                  x-kubernetes-preserve-unknown-fields: true
                                 maxFailures:
                                   x-kubernetes-preserve-unknown-fields: true
                                 link:
@@ -2621,6 +2652,9 @@ spec:
                                   type: object
                                   x-kubernetes-preserve-unknown-fields: true
                                 finally:
+                                  x-kubernetes-preserve-unknown-fields: true
+                                template:
+                                  type: object
                                   x-kubernetes-preserve-unknown-fields: true
                                 chain:
                                   maxItems: 10000
@@ -2669,6 +2703,8 @@ spec:
                                     - repeat
                                 - required:
                                     - wait
+                                - required:
+                                    - template
                           body:
                             type: object
                             properties:
@@ -2750,8 +2786,7 @@ spec:
                               groups:
                                 x-kubernetes-preserve-unknown-fields: true
                               verifiedOnly:
-                                type: boolean
-                                nullable: true
+                                x-kubernetes-preserve-unknown-fields: true
                               maxFailures:
                                 x-kubernetes-preserve-unknown-fields: true
                               link:
@@ -2772,6 +2807,9 @@ spec:
                                 type: object
                                 x-kubernetes-preserve-unknown-fields: true
                               finally:
+                                x-kubernetes-preserve-unknown-fields: true
+                              template:
+                                type: object
                                 x-kubernetes-preserve-unknown-fields: true
                               chain:
                                 maxItems: 10000
@@ -2820,6 +2858,8 @@ spec:
                                   - repeat
                               - required:
                                   - wait
+                              - required:
+                                  - template
                           maxFailures:
                             x-kubernetes-preserve-unknown-fields: true
                         required:
@@ -2999,8 +3039,7 @@ spec:
                               groups:
                                 x-kubernetes-preserve-unknown-fields: true
                               verifiedOnly:
-                                type: boolean
-                                nullable: true
+                                x-kubernetes-preserve-unknown-fields: true
                               maxFailures:
                                 x-kubernetes-preserve-unknown-fields: true
                               link:
@@ -3021,6 +3060,9 @@ spec:
                                 type: object
                                 x-kubernetes-preserve-unknown-fields: true
                               finally:
+                                x-kubernetes-preserve-unknown-fields: true
+                              template:
+                                type: object
                                 x-kubernetes-preserve-unknown-fields: true
                               chain:
                                 maxItems: 10000
@@ -3069,9 +3111,11 @@ spec:
                                   - repeat
                               - required:
                                   - wait
+                              - required:
+                                  - template
                             nullable: true
                         description: Runs a task or an element for every item of a list. See kubectl explain workflowtemplate.spec.map.
-                    description: 'An element: exactly one of task, chain, group, chord, map, repeat and wait. Elements can be nested.'
+                    description: 'An element: exactly one of task, chain, group, chord, map, repeat and wait, or a template. Elements can be nested.'
                     oneOf:
                       - required:
                           - task
@@ -3087,6 +3131,8 @@ spec:
                           - repeat
                       - required:
                           - wait
+                      - required:
+                          - template
                   nullable: true
                 chord:
                   description: A group followed by a body. The body runs when the whole header has succeeded, and the chord returns the result of the body.
@@ -3208,23 +3254,11 @@ spec:
                               - array
                               - object
                           enum:
-                            minItems: 1
-                            maxItems: 100
-                            type: array
-                            items:
-                              x-kubernetes-preserve-unknown-fields: true
-                            nullable: true
+                            x-kubernetes-preserve-unknown-fields: true
                           groups:
-                            minItems: 1
-                            maxItems: 32
-                            type: array
-                            items:
-                              type: string
-                              maxLength: 253
-                            nullable: true
+                            x-kubernetes-preserve-unknown-fields: true
                           verifiedOnly:
-                            type: boolean
-                            nullable: true
+                            x-kubernetes-preserve-unknown-fields: true
                           maxFailures:
                             x-kubernetes-preserve-unknown-fields: true
                           link:
@@ -3298,6 +3332,9 @@ spec:
                                     type: object
                                     x-kubernetes-preserve-unknown-fields: true
                                   nullable: true
+                                template:
+                                  type: object
+                                  x-kubernetes-preserve-unknown-fields: true
                               oneOf:
                                 - required:
                                     - task
@@ -3309,6 +3346,8 @@ spec:
                                     - chord
                                 - required:
                                     - map
+                                - required:
+                                    - template
                             nullable: true
                           linkError:
                             maxItems: 64
@@ -3381,6 +3420,9 @@ spec:
                                     type: object
                                     x-kubernetes-preserve-unknown-fields: true
                                   nullable: true
+                                template:
+                                  type: object
+                                  x-kubernetes-preserve-unknown-fields: true
                               oneOf:
                                 - required:
                                     - task
@@ -3392,6 +3434,8 @@ spec:
                                     - chord
                                 - required:
                                     - map
+                                - required:
+                                    - template
                             nullable: true
                           repeat:
                             type: object
@@ -3418,6 +3462,9 @@ spec:
                               type: object
                               x-kubernetes-preserve-unknown-fields: true
                             nullable: true
+                          template:
+                            type: object
+                            x-kubernetes-preserve-unknown-fields: true
                           chain:
                             maxItems: 10000
                             type: array
@@ -3502,8 +3549,7 @@ spec:
                                 groups:
                                   x-kubernetes-preserve-unknown-fields: true
                                 verifiedOnly:
-                                  type: boolean
-                                  nullable: true
+                                  x-kubernetes-preserve-unknown-fields: true
                                 maxFailures:
                                   x-kubernetes-preserve-unknown-fields: true
                                 link:
@@ -3524,6 +3570,9 @@ spec:
                                   type: object
                                   x-kubernetes-preserve-unknown-fields: true
                                 finally:
+                                  x-kubernetes-preserve-unknown-fields: true
+                                template:
+                                  type: object
                                   x-kubernetes-preserve-unknown-fields: true
                                 chain:
                                   maxItems: 10000
@@ -3572,6 +3621,8 @@ spec:
                                     - repeat
                                 - required:
                                     - wait
+                                - required:
+                                    - template
                           group:
                             maxItems: 250000
                             type: array
@@ -3656,8 +3707,7 @@ spec:
                                 groups:
                                   x-kubernetes-preserve-unknown-fields: true
                                 verifiedOnly:
-                                  type: boolean
-                                  nullable: true
+                                  x-kubernetes-preserve-unknown-fields: true
                                 maxFailures:
                                   x-kubernetes-preserve-unknown-fields: true
                                 link:
@@ -3678,6 +3728,9 @@ spec:
                                   type: object
                                   x-kubernetes-preserve-unknown-fields: true
                                 finally:
+                                  x-kubernetes-preserve-unknown-fields: true
+                                template:
+                                  type: object
                                   x-kubernetes-preserve-unknown-fields: true
                                 chain:
                                   maxItems: 10000
@@ -3726,6 +3779,8 @@ spec:
                                     - repeat
                                 - required:
                                     - wait
+                                - required:
+                                    - template
                           chord:
                             type: object
                             properties:
@@ -3813,8 +3868,7 @@ spec:
                                     groups:
                                       x-kubernetes-preserve-unknown-fields: true
                                     verifiedOnly:
-                                      type: boolean
-                                      nullable: true
+                                      x-kubernetes-preserve-unknown-fields: true
                                     maxFailures:
                                       x-kubernetes-preserve-unknown-fields: true
                                     link:
@@ -3835,6 +3889,9 @@ spec:
                                       type: object
                                       x-kubernetes-preserve-unknown-fields: true
                                     finally:
+                                      x-kubernetes-preserve-unknown-fields: true
+                                    template:
+                                      type: object
                                       x-kubernetes-preserve-unknown-fields: true
                                     chain:
                                       maxItems: 10000
@@ -3883,6 +3940,8 @@ spec:
                                         - repeat
                                     - required:
                                         - wait
+                                    - required:
+                                        - template
                               body:
                                 type: object
                                 properties:
@@ -3964,8 +4023,7 @@ spec:
                                   groups:
                                     x-kubernetes-preserve-unknown-fields: true
                                   verifiedOnly:
-                                    type: boolean
-                                    nullable: true
+                                    x-kubernetes-preserve-unknown-fields: true
                                   maxFailures:
                                     x-kubernetes-preserve-unknown-fields: true
                                   link:
@@ -3986,6 +4044,9 @@ spec:
                                     type: object
                                     x-kubernetes-preserve-unknown-fields: true
                                   finally:
+                                    x-kubernetes-preserve-unknown-fields: true
+                                  template:
+                                    type: object
                                     x-kubernetes-preserve-unknown-fields: true
                                   chain:
                                     maxItems: 10000
@@ -4034,6 +4095,8 @@ spec:
                                       - repeat
                                   - required:
                                       - wait
+                                  - required:
+                                      - template
                               maxFailures:
                                 x-kubernetes-preserve-unknown-fields: true
                             required:
@@ -4212,8 +4275,7 @@ spec:
                                   groups:
                                     x-kubernetes-preserve-unknown-fields: true
                                   verifiedOnly:
-                                    type: boolean
-                                    nullable: true
+                                    x-kubernetes-preserve-unknown-fields: true
                                   maxFailures:
                                     x-kubernetes-preserve-unknown-fields: true
                                   link:
@@ -4234,6 +4296,9 @@ spec:
                                     type: object
                                     x-kubernetes-preserve-unknown-fields: true
                                   finally:
+                                    x-kubernetes-preserve-unknown-fields: true
+                                  template:
+                                    type: object
                                     x-kubernetes-preserve-unknown-fields: true
                                   chain:
                                     maxItems: 10000
@@ -4282,6 +4347,8 @@ spec:
                                       - repeat
                                   - required:
                                       - wait
+                                  - required:
+                                      - template
                                 nullable: true
                         oneOf:
                           - required:
@@ -4298,6 +4365,8 @@ spec:
                               - repeat
                           - required:
                               - wait
+                          - required:
+                              - template
                       description: Elements that run in parallel, as in a group. For its fields see kubectl explain workflowtemplate.spec.chain.
                     body:
                       type: object
@@ -4417,23 +4486,11 @@ spec:
                             - array
                             - object
                         enum:
-                          minItems: 1
-                          maxItems: 100
-                          type: array
-                          items:
-                            x-kubernetes-preserve-unknown-fields: true
-                          nullable: true
+                          x-kubernetes-preserve-unknown-fields: true
                         groups:
-                          minItems: 1
-                          maxItems: 32
-                          type: array
-                          items:
-                            type: string
-                            maxLength: 253
-                          nullable: true
+                          x-kubernetes-preserve-unknown-fields: true
                         verifiedOnly:
-                          type: boolean
-                          nullable: true
+                          x-kubernetes-preserve-unknown-fields: true
                         maxFailures:
                           x-kubernetes-preserve-unknown-fields: true
                         link:
@@ -4507,6 +4564,9 @@ spec:
                                   type: object
                                   x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
+                              template:
+                                type: object
+                                x-kubernetes-preserve-unknown-fields: true
                             oneOf:
                               - required:
                                   - task
@@ -4518,6 +4578,8 @@ spec:
                                   - chord
                               - required:
                                   - map
+                              - required:
+                                  - template
                           nullable: true
                         linkError:
                           maxItems: 64
@@ -4590,6 +4652,9 @@ spec:
                                   type: object
                                   x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
+                              template:
+                                type: object
+                                x-kubernetes-preserve-unknown-fields: true
                             oneOf:
                               - required:
                                   - task
@@ -4601,6 +4666,8 @@ spec:
                                   - chord
                               - required:
                                   - map
+                              - required:
+                                  - template
                           nullable: true
                         repeat:
                           type: object
@@ -4627,6 +4694,10 @@ spec:
                           items:
                             type: object
                             x-kubernetes-preserve-unknown-fields: true
+                          nullable: true
+                        template:
+                          type: object
+                          x-kubernetes-preserve-unknown-fields: true
                           nullable: true
                         chain:
                           maxItems: 10000
@@ -4712,8 +4783,7 @@ spec:
                               groups:
                                 x-kubernetes-preserve-unknown-fields: true
                               verifiedOnly:
-                                type: boolean
-                                nullable: true
+                                x-kubernetes-preserve-unknown-fields: true
                               maxFailures:
                                 x-kubernetes-preserve-unknown-fields: true
                               link:
@@ -4734,6 +4804,9 @@ spec:
                                 type: object
                                 x-kubernetes-preserve-unknown-fields: true
                               finally:
+                                x-kubernetes-preserve-unknown-fields: true
+                              template:
+                                type: object
                                 x-kubernetes-preserve-unknown-fields: true
                               chain:
                                 maxItems: 10000
@@ -4782,6 +4855,8 @@ spec:
                                   - repeat
                               - required:
                                   - wait
+                              - required:
+                                  - template
                           nullable: true
                         group:
                           maxItems: 250000
@@ -4867,8 +4942,7 @@ spec:
                               groups:
                                 x-kubernetes-preserve-unknown-fields: true
                               verifiedOnly:
-                                type: boolean
-                                nullable: true
+                                x-kubernetes-preserve-unknown-fields: true
                               maxFailures:
                                 x-kubernetes-preserve-unknown-fields: true
                               link:
@@ -4889,6 +4963,9 @@ spec:
                                 type: object
                                 x-kubernetes-preserve-unknown-fields: true
                               finally:
+                                x-kubernetes-preserve-unknown-fields: true
+                              template:
+                                type: object
                                 x-kubernetes-preserve-unknown-fields: true
                               chain:
                                 maxItems: 10000
@@ -4937,6 +5014,8 @@ spec:
                                   - repeat
                               - required:
                                   - wait
+                              - required:
+                                  - template
                           nullable: true
                         chord:
                           type: object
@@ -5025,8 +5104,7 @@ spec:
                                   groups:
                                     x-kubernetes-preserve-unknown-fields: true
                                   verifiedOnly:
-                                    type: boolean
-                                    nullable: true
+                                    x-kubernetes-preserve-unknown-fields: true
                                   maxFailures:
                                     x-kubernetes-preserve-unknown-fields: true
                                   link:
@@ -5047,6 +5125,9 @@ spec:
                                     type: object
                                     x-kubernetes-preserve-unknown-fields: true
                                   finally:
+                                    x-kubernetes-preserve-unknown-fields: true
+                                  template:
+                                    type: object
                                     x-kubernetes-preserve-unknown-fields: true
                                   chain:
                                     maxItems: 10000
@@ -5095,6 +5176,8 @@ spec:
                                       - repeat
                                   - required:
                                       - wait
+                                  - required:
+                                      - template
                             body:
                               type: object
                               properties:
@@ -5176,8 +5259,7 @@ spec:
                                 groups:
                                   x-kubernetes-preserve-unknown-fields: true
                                 verifiedOnly:
-                                  type: boolean
-                                  nullable: true
+                                  x-kubernetes-preserve-unknown-fields: true
                                 maxFailures:
                                   x-kubernetes-preserve-unknown-fields: true
                                 link:
@@ -5198,6 +5280,9 @@ spec:
                                   type: object
                                   x-kubernetes-preserve-unknown-fields: true
                                 finally:
+                                  x-kubernetes-preserve-unknown-fields: true
+                                template:
+                                  type: object
                                   x-kubernetes-preserve-unknown-fields: true
                                 chain:
                                   maxItems: 10000
@@ -5246,6 +5331,8 @@ spec:
                                     - repeat
                                 - required:
                                     - wait
+                                - required:
+                                    - template
                             maxFailures:
                               x-kubernetes-preserve-unknown-fields: true
                           required:
@@ -5427,8 +5514,7 @@ spec:
                                 groups:
                                   x-kubernetes-preserve-unknown-fields: true
                                 verifiedOnly:
-                                  type: boolean
-                                  nullable: true
+                                  x-kubernetes-preserve-unknown-fields: true
                                 maxFailures:
                                   x-kubernetes-preserve-unknown-fields: true
                                 link:
@@ -5449,6 +5535,9 @@ spec:
                                   type: object
                                   x-kubernetes-preserve-unknown-fields: true
                                 finally:
+                                  x-kubernetes-preserve-unknown-fields: true
+                                template:
+                                  type: object
                                   x-kubernetes-preserve-unknown-fields: true
                                 chain:
                                   maxItems: 10000
@@ -5497,11 +5586,13 @@ spec:
                                     - repeat
                                 - required:
                                     - wait
+                                - required:
+                                    - template
                               nullable: true
                           nullable: true
                       x-kubernetes-validations:
-                        - rule: '(has(self.task) ? 1 : 0) + (has(self.chain) ? 1 : 0) + (has(self.group) ? 1 : 0) + (has(self.chord) ? 1 : 0) + (has(self.map) ? 1 : 0) + (has(self.repeat) ? 1 : 0) + (has(self.wait) ? 1 : 0) == 1'
-                          message: give exactly one of task, chain, group, chord, map, repeat, wait
+                        - rule: '(has(self.task) ? 1 : 0) + (has(self.chain) ? 1 : 0) + (has(self.group) ? 1 : 0) + (has(self.chord) ? 1 : 0) + (has(self.map) ? 1 : 0) + (has(self.repeat) ? 1 : 0) + (has(self.wait) ? 1 : 0) + (has(self.template) ? 1 : 0) == 1'
+                          message: give exactly one of task, chain, group, chord, map, repeat, wait, template
                       description: The element that runs when all header elements have succeeded. It gets the list of their results, in header order. For its fields see kubectl explain workflowtemplate.spec.chain.
                     maxFailures:
                       description: How many header elements may fail. Write a count, or a percentage like 2%. Failed ones return null. If more fail, no further tasks are sent, running ones are stopped, and the chord fails with TooManyFailures. If unset, all run, and one failure fails the chord.
@@ -5745,23 +5836,11 @@ spec:
                             - array
                             - object
                         enum:
-                          minItems: 1
-                          maxItems: 100
-                          type: array
-                          items:
-                            x-kubernetes-preserve-unknown-fields: true
-                          nullable: true
+                          x-kubernetes-preserve-unknown-fields: true
                         groups:
-                          minItems: 1
-                          maxItems: 32
-                          type: array
-                          items:
-                            type: string
-                            maxLength: 253
-                          nullable: true
+                          x-kubernetes-preserve-unknown-fields: true
                         verifiedOnly:
-                          type: boolean
-                          nullable: true
+                          x-kubernetes-preserve-unknown-fields: true
                         maxFailures:
                           x-kubernetes-preserve-unknown-fields: true
                         link:
@@ -5835,6 +5914,9 @@ spec:
                                   type: object
                                   x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
+                              template:
+                                type: object
+                                x-kubernetes-preserve-unknown-fields: true
                             oneOf:
                               - required:
                                   - task
@@ -5846,6 +5928,8 @@ spec:
                                   - chord
                               - required:
                                   - map
+                              - required:
+                                  - template
                           nullable: true
                         linkError:
                           maxItems: 64
@@ -5918,6 +6002,9 @@ spec:
                                   type: object
                                   x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
+                              template:
+                                type: object
+                                x-kubernetes-preserve-unknown-fields: true
                             oneOf:
                               - required:
                                   - task
@@ -5929,6 +6016,8 @@ spec:
                                   - chord
                               - required:
                                   - map
+                              - required:
+                                  - template
                           nullable: true
                         repeat:
                           type: object
@@ -5955,6 +6044,10 @@ spec:
                           items:
                             type: object
                             x-kubernetes-preserve-unknown-fields: true
+                          nullable: true
+                        template:
+                          type: object
+                          x-kubernetes-preserve-unknown-fields: true
                           nullable: true
                         chain:
                           maxItems: 10000
@@ -6040,8 +6133,7 @@ spec:
                               groups:
                                 x-kubernetes-preserve-unknown-fields: true
                               verifiedOnly:
-                                type: boolean
-                                nullable: true
+                                x-kubernetes-preserve-unknown-fields: true
                               maxFailures:
                                 x-kubernetes-preserve-unknown-fields: true
                               link:
@@ -6062,6 +6154,9 @@ spec:
                                 type: object
                                 x-kubernetes-preserve-unknown-fields: true
                               finally:
+                                x-kubernetes-preserve-unknown-fields: true
+                              template:
+                                type: object
                                 x-kubernetes-preserve-unknown-fields: true
                               chain:
                                 maxItems: 10000
@@ -6110,6 +6205,8 @@ spec:
                                   - repeat
                               - required:
                                   - wait
+                              - required:
+                                  - template
                           nullable: true
                         group:
                           maxItems: 250000
@@ -6195,8 +6292,7 @@ spec:
                               groups:
                                 x-kubernetes-preserve-unknown-fields: true
                               verifiedOnly:
-                                type: boolean
-                                nullable: true
+                                x-kubernetes-preserve-unknown-fields: true
                               maxFailures:
                                 x-kubernetes-preserve-unknown-fields: true
                               link:
@@ -6217,6 +6313,9 @@ spec:
                                 type: object
                                 x-kubernetes-preserve-unknown-fields: true
                               finally:
+                                x-kubernetes-preserve-unknown-fields: true
+                              template:
+                                type: object
                                 x-kubernetes-preserve-unknown-fields: true
                               chain:
                                 maxItems: 10000
@@ -6265,6 +6364,8 @@ spec:
                                   - repeat
                               - required:
                                   - wait
+                              - required:
+                                  - template
                           nullable: true
                         chord:
                           type: object
@@ -6353,8 +6454,7 @@ spec:
                                   groups:
                                     x-kubernetes-preserve-unknown-fields: true
                                   verifiedOnly:
-                                    type: boolean
-                                    nullable: true
+                                    x-kubernetes-preserve-unknown-fields: true
                                   maxFailures:
                                     x-kubernetes-preserve-unknown-fields: true
                                   link:
@@ -6375,6 +6475,9 @@ spec:
                                     type: object
                                     x-kubernetes-preserve-unknown-fields: true
                                   finally:
+                                    x-kubernetes-preserve-unknown-fields: true
+                                  template:
+                                    type: object
                                     x-kubernetes-preserve-unknown-fields: true
                                   chain:
                                     maxItems: 10000
@@ -6423,6 +6526,8 @@ spec:
                                       - repeat
                                   - required:
                                       - wait
+                                  - required:
+                                      - template
                             body:
                               type: object
                               properties:
@@ -6504,8 +6609,7 @@ spec:
                                 groups:
                                   x-kubernetes-preserve-unknown-fields: true
                                 verifiedOnly:
-                                  type: boolean
-                                  nullable: true
+                                  x-kubernetes-preserve-unknown-fields: true
                                 maxFailures:
                                   x-kubernetes-preserve-unknown-fields: true
                                 link:
@@ -6526,6 +6630,9 @@ spec:
                                   type: object
                                   x-kubernetes-preserve-unknown-fields: true
                                 finally:
+                                  x-kubernetes-preserve-unknown-fields: true
+                                template:
+                                  type: object
                                   x-kubernetes-preserve-unknown-fields: true
                                 chain:
                                   maxItems: 10000
@@ -6574,6 +6681,8 @@ spec:
                                     - repeat
                                 - required:
                                     - wait
+                                - required:
+                                    - template
                             maxFailures:
                               x-kubernetes-preserve-unknown-fields: true
                           required:
@@ -6586,8 +6695,8 @@ spec:
                           nullable: true
                           description: Runs a task or an element for every item of a list. See kubectl explain workflowtemplate.spec.map.
                       x-kubernetes-validations:
-                        - rule: '(has(self.task) ? 1 : 0) + (has(self.chain) ? 1 : 0) + (has(self.group) ? 1 : 0) + (has(self.chord) ? 1 : 0) + (has(self.map) ? 1 : 0) + (has(self.repeat) ? 1 : 0) + (has(self.wait) ? 1 : 0) == 1'
-                          message: give exactly one of task, chain, group, chord, map, repeat, wait
+                        - rule: '(has(self.task) ? 1 : 0) + (has(self.chain) ? 1 : 0) + (has(self.group) ? 1 : 0) + (has(self.chord) ? 1 : 0) + (has(self.map) ? 1 : 0) + (has(self.repeat) ? 1 : 0) + (has(self.wait) ? 1 : 0) + (has(self.template) ? 1 : 0) == 1'
+                          message: give exactly one of task, chain, group, chord, map, repeat, wait, template
                       nullable: true
                       description: An element to run for every item, such as a chain or another map. It gets the item as its input. Set either this or map.task. For its fields see kubectl explain workflowtemplate.spec.chain.
                   x-kubernetes-validations:
@@ -6606,6 +6715,26 @@ spec:
                 maxParallel:
                   description: The maximum number of tasks of this run that are queued or running at once. The default is no limit.
                   x-kubernetes-preserve-unknown-fields: true
+                limit:
+                  description: Limits how many runs with the same name and key are in progress in this namespace. A run holds its permit from its start until its `finally` has ended.
+                  type: object
+                  properties:
+                    name:
+                      description: Runs of a namespace that have the same name and key share the limit. The default is the template's name. Without a template, the name is required.
+                      type: string
+                      maxLength: 253
+                      pattern: ^[a-z0-9]+((-+|\.)[a-z0-9]+)*$
+                      nullable: true
+                    key:
+                      description: Gives each value, such as a tenant, a limit of its own. 7 and "7" are the same key.
+                      x-kubernetes-preserve-unknown-fields: true
+                    maxRunning:
+                      description: This run starts only while fewer than this number of runs hold a permit. The default is 1.
+                      x-kubernetes-preserve-unknown-fields: true
+                    overlap:
+                      description: 'What this run does if no permit is free. Wait, the default: it waits. Skip: it ends as Skipped. Replace: it cancels the oldest runs before it, and starts when they have ended.'
+                      x-kubernetes-preserve-unknown-fields: true
+                  nullable: true
                 noCache:
                   description: If true, tasks that set `cache` run even if the cache has their results. Their new results replace the old ones.
                   x-kubernetes-preserve-unknown-fields: true

@@ -1,6 +1,7 @@
 // The Graph tab of a run's page: its canvas with the state of each step, and a side panel for the selected step.
 import { useMemo } from 'react';
-import type { Workflow, WorkflowSpec } from '#core/resources/workflow/workflow.ts';
+import { awaitsTemplates } from '#core/resources/templates/template-steps.ts';
+import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import { hrefWithQuery, type RouteOf } from '../../address/routes.ts';
 import { Notice } from '../../parts/notice.tsx';
 import { tryGraphOf } from './try-graph.ts';
@@ -16,8 +17,7 @@ interface GraphViewProps {
 
 export function GraphView({ route, workflow }: GraphViewProps) {
   const { uid } = workflow.metadata;
-  const { template } = workflow.spec as WorkflowSpec;
-  const lacksSteps = template !== undefined && template.resolved === undefined;
+  const lacksSteps = useMemo(() => awaitsTemplates(workflow.spec), [workflow.spec]);
   // A Workflow's canvas never changes once it is set, so the graph is built only once.
   const graph = useMemo(() => (lacksSteps ? undefined : tryGraphOf(workflow.spec)), [uid, lacksSteps]);
   const { status } = workflow;

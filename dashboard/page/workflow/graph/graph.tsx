@@ -55,11 +55,24 @@ export function Graph(props: GraphProps) {
 
 function Body(props: GraphProps) {
   const { element } = props;
+  if (element.template !== undefined) return <TemplateBox {...props} />;
   if (element.kind === 'task') return <Task {...props} />;
   if (element.kind === 'map') return <MapBox {...props} />;
   if (element.kind === 'group') return <Group {...props} members={element.children} />;
   if (element.kind === 'chord') return <Chord {...props} />;
   return <Chain {...props} />;
+}
+
+/** Frames the steps that were copied from a WorkflowTemplate. */
+function TemplateBox(props: GraphProps) {
+  const { element, standings } = props;
+  const title = element.name === undefined ? element.label : `${element.name}: ${element.label}`;
+  return (
+    <div className="box">
+      <BoxHeader standing={standings.get(element.path)} title={title} element={element} />
+      <Chain {...props} />
+    </div>
+  );
 }
 
 function Chain(props: GraphProps) {

@@ -113,6 +113,7 @@ describe('a field that the new status lacks', () => {
       'a run writes them even when they are empty': ['step', 'steps', 'failures', 'handlers'],
       'they identify the run': ['startedAt', 'run', 'runUid', 'round', 'rev', 'resultTaskId'],
       'it is written only before a round, and the next operator finds the run by it': ['home'],
+      'it is written only while a run waits, and a retry replaces it': ['ticket'],
       'they only grow': ['retried', 'lost', 'cost', 'signals'],
     };
     expect(new Set(await leftAfter({ rev: 2 }))).toEqual(new Set(Object.values(kept).flat()));

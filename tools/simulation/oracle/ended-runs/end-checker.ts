@@ -28,7 +28,7 @@ export class EndChecker {
   async #checkEnd(workflow: WorkflowCase, state: string): Promise<void> {
     const found = await this.#runOf(workflow);
     if (found === undefined) {
-      this.#checkWithoutRun(workflow, state);
+      if (!this.#endedWithoutPermit(workflow, state)) this.#checkWithoutRun(workflow, state);
       return;
     }
     const stored = await this.#world.values.filledIn(found.stored);
@@ -45,6 +45,11 @@ export class EndChecker {
     const why = (): string =>
       `${key} ended as DataLost, though ${isLost ? 'its checkpoint fits' : 'the operator or Redis still had its run'}`;
     oracle.findings.assert('P1', false, why, { NoCheckpointLeft: isLost && swarm.hasNoCheckpoints === true });
+  }
+
+  #endedWithoutPermit({ sent, cancelRequestedAtMs }: WorkflowCase, state: string): boolean {
+    const isTurnedAway = state === 'Skipped' || (state === 'Cancelled' && cancelRequestedAtMs < Infinity);
+    return this.#world.swarm.maxRunning !== undefined && isTurnedAway && sent.length === 0;
   }
 
   /** A Workflow has no run if it has no tasks, or if it was stopped before a queue accepted its first task. */
@@ -122,7 +127,8 @@ export class EndChecker {
    * operator sends nothing until the status names the run.
    */
   #isUnbegun(workflow: WorkflowCase, stored: StoredRun): boolean {
-    if (!this.#world.swarm.queueComesLate || workflow.sent.length > 0) return false;
+    const { queueComesLate, maxRunning } = this.#world.swarm;
+    if ((!queueComesLate && maxRunning === undefined) || workflow.sent.length > 0) return false;
     // A run without tasks has ended as soon as it is begun.
     return stageOf(workflow, stored) !== 'Ended' || workflow.begunAtMs > (workflow.finished?.atMs ?? Infinity);
   }

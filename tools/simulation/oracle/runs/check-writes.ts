@@ -45,7 +45,8 @@ export function checkWrites(key: string, writes: WorkflowWrites, { swarm, oracle
   // An edit may start a further round, which gets as many writes as the first.
   const writesPerSpecChange = Math.max(perSpecChange.writes, baseBudgetOf(tookMs));
   const progressWrites = swarm.reports === true ? Math.ceil(tookMs / (limits.reportSeconds * 1_000)) : 0;
-  const due = baseBudgetOf(tookMs) + progressWrites + maxEvents + wishes * writesPerSpecChange;
+  const limitWrites = swarm.maxRunning === undefined ? 0 : 1;
+  const due = baseBudgetOf(tookMs) + limitWrites + progressWrites + maxEvents + wishes * writesPerSpecChange;
   // A second leader takes over each such round anew, and may write its status once more.
   const hadTwoLeaders = oracle.aftermath.overlaps(/^TwoLeaders/, createdAtMs, writtenAtMs);
   const more = disturbances * perDisturbance.writes + (hadTwoLeaders ? wishes : 0);

@@ -1,0 +1,141 @@
+import { randomUUID } from 'node:crypto';
+import type { Redis } from 'ioredis';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { stringifyJson } from '#core/base/json-text.ts';
+import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
+import { apiVersion } from '#core/resources/api-group.ts';
+import type { Workflow, WorkflowSpec } from '#core/resources/workflow/workflow.ts';
+import type { RunningOperator } from '#operator/operator.ts';
+import { kubectlOf, type Kubectl } from '../../support/kubernetes/kubectl.ts';
+import { startTestOperator } from '../../support/operator.ts';
+import { buildPlugin, pluginOf, type Plugin } from '../../support/kubernetes/kubectl-plugin.ts';
+import { redisClient } from '../../support/runs/run-stores.ts';
+import { openWorkflowLab, type WorkflowLab } from '../../support/workflow-lab.ts';
+
+/** `spec.limit` with a real API server, operator and worker. */
+
+let lab: WorkflowLab;
+let operator: RunningOperator;
+let redis: Redis;
+let kubectl: Kubectl;
+let plugin: Plugin;
+
+beforeAll(async () => {
+  lab = await openWorkflowLab('run-limits');
+  operator = await startTestOperator(lab.chart);
+  redis = redisClient(lab.redis.url);
+  kubectl = kubectlOf(lab.cluster);
+  plugin = pluginOf(lab.cluster, await buildPlugin());
+});
+afterAll(async () => {
+  redis.disconnect();
+  await operator.stop();
+  await lab.stop();
+});
+
+const here = ['-n', 'run-limits'];
+const applying = ['apply', ...here, '-f', '-'];
+const use = (name: string) => ({ $parameter: name });
+const template = (name: string, spec: object) => ({ apiVersion, kind: 'WorkflowTemplate', metadata: { name }, spec });
+const workflow = (name: string, spec: object) => ({ apiVersion, kind: 'Workflow', metadata: { name }, spec });
+const poll = <T>(read: () => Promise<T>) => expect.poll(read, { timeout: 60_000, interval: 200 });
+const read = async (name: string) =>
+  (await lab.cluster.api.expect('GET', lab.pathOf(name))) as Workflow & { readonly spec: WorkflowSpec };
+
+describe('a limit', () => {
+  const release = (name: string, tenant: string, more: object = {}) =>
+    lab.space.create('Workflow', name, { template: { name: 'release', parameters: { tenant, gate: name } }, ...more });
+  const gated = (gate: string, limit: object, more: object = {}) => ({ task: 'gate', args: [gate], limit, ...more });
+
+  beforeAll(async () => {
+    const parameters = ['tenant', 'gate'].map((name) => ({ name, type: 'string' }));
+    const spec = { parameters, limit: { key: use('tenant') }, task: 'gate', args: [use('gate')] };
+    await kubectl(applying, template('release', spec));
+  });
+
+  test('needs a name without a template', async () => {
+    expect(await kubectl.refused(applying, workflow('wrong', gated('a', {})))).toContain('limit.name is required');
+  });
+
+  test('serves a key in order, through a restart, a data loss, a cancel, a deletion and a retry', async () => {
+    await release('z-first', 'acme');
+    await lab.untilCalled('z-first');
+    await operator.stop();
+    for (const name of ['y-cancelled', 'x-second', 'w-third']) await release(name, 'acme');
+    await release('other-key', 'globex');
+    await redis.flushall();
+    operator = await startTestOperator(lab.chart);
+    await lab.untilCalled('other-key');
+    lab.open('other-key');
+    for (const name of ['y-cancelled', 'x-second', 'w-third']) await lab.untilState(name, 'WaitingForLimit');
+    expect((await plugin('why', 'x-second', ...here)).stdout).toContain('held by z-first; 1 run will start before it');
+
+    await lab.patch('y-cancelled', { cancel: true });
+    await lab.untilState('y-cancelled', 'Cancelled');
+    await lab.patch('y-cancelled', { cancel: false, retryFailed: 1 });
+    await poll(() => lab.eventsOf('y-cancelled')).toContain('Normal WaitingForLimit');
+    expect((await plugin('limits', ...here)).stdout).toMatch(
+      /release +acme +1\/1 +3 +z-first +x-second, w-third, y-cancelled\n/,
+    );
+
+    const calls = () => ['x-second', 'w-third', 'y-cancelled'].map((gate) => lab.calls(gate).length);
+    expect(calls()).toEqual([0, 0, 0]);
+    await lab.delete('z-first');
+    lab.open('z-first');
+    await lab.untilCalled('x-second');
+    expect(calls()).toEqual([1, 0, 0]);
+    lab.open('x-second');
+    await lab.untilCalled('w-third');
+    expect(calls()).toEqual([1, 1, 0]);
+    for (const gate of ['w-third', 'y-cancelled']) lab.open(gate);
+    await lab.untilState('y-cancelled', 'Succeeded');
+  });
+
+  test('skips, and replaces once the finally of the holder has ended, but not for an invalid run', async () => {
+    const [skip, replace] = ['Skip', 'Replace'].map((overlap) => ({ name: 'sync', overlap })) as [object, object];
+    const last = { finally: [{ task: 'gate', immutable: true, args: ['old-finally'] }] };
+    await lab.space.create('Workflow', 'old', gated('old', replace, last));
+    await lab.untilCalled('old');
+    const invalid = { chain: [{ task: 'echo', args: [{ $result: 'nobody' }] }], limit: replace };
+    expect((await lab.space.run('invalid', invalid)).state).toBe('Invalid');
+    const { state, conditions } = await lab.space.run('skipped', gated('skipped', skip));
+    expect([state, conditions?.[0]?.message]).toEqual(['Skipped', expect.stringContaining('sync was held by old')]);
+    expect((await read('old')).spec.cancel).toBeUndefined();
+
+    await lab.space.create('Workflow', 'new', gated('new', replace));
+    await poll(() => lab.eventsOf('old')).toContain('Normal Replaced');
+    lab.open('old');
+    await lab.untilCalled('old-finally');
+    expect((await read('new')).status?.state).toBe('WaitingForLimit');
+    for (const gate of ['old-finally', 'new']) lab.open(gate);
+    await lab.untilState('new', 'Succeeded');
+    expect([(await read('old')).status?.state, lab.calls('skipped')]).toEqual(['Cancelled', []]);
+  });
+
+  test('holds for sent canvases, in the order of their messages, and for the runs of a schedule', async () => {
+    await lab.space.create('TaskQueue', 'limited', { canvases: { workflowAfter: '1h' } });
+    const ids = ['c', 'b', 'a'].map((letter) => `${letter}${randomUUID().slice(1)}`);
+    const messages = ids.map((id, at) => {
+      const options = at === 1 ? { argsrepr: '(hidden,)' } : {};
+      const argsText = stringifyJson([{ task: 'gate', args: [`sent-${at}`], kwargs: {}, options }]);
+      const kwargsText = stringifyJson({
+        limit: { name: 'sent', max_running: 1, overlap: at === 2 ? 'Skip' : 'Wait' },
+      });
+      return encodeTaskMessage({ id, task: 'arpeggio.run', queue: 'limited', deliveryTag: id, argsText, kwargsText });
+    });
+    await redis.lpush('limited', ...messages);
+    await lab.untilCalled('sent-0');
+    await poll(() => redis.get(`celery-task-meta-${ids[2]}`)).toMatch(/"FAILURE".*"Skipped"/);
+    await poll(() => lab.isThere(`canvas-${ids[1]}`)).toBe(true);
+    await lab.untilState(`canvas-${ids[1]}`, 'WaitingForLimit');
+
+    const scheduled = { task: 'echo', limit: { name: 'sent' } };
+    await lab.space.create('CronWorkflow', 'limited', { every: '1s', overlap: 'Skip', workflow: scheduled });
+    const states = () => kubectl(['get', 'awf', '-l', 'arpeggio.dev/cron-workflow=limited', ...here]);
+    await poll(states).toContain('WaitingForLimit');
+    for (const gate of ['sent-0', 'sent-1']) lab.open(gate);
+    await poll(() => redis.get(`celery-task-meta-${ids[1]}`)).toContain('"SUCCESS"');
+    await poll(states).toContain('Succeeded');
+    await kubectl(['delete', 'cronworkflows.arpeggio.dev', 'limited', ...here]);
+  });
+});

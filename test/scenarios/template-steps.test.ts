@@ -1,0 +1,131 @@
+import { expect, test } from 'vitest';
+import { runWorkflow } from '#cli/testing/testing-api.ts';
+
+/** Templates as steps, from YAML text through the engine, as `arpeggio run` and the fixtures run them. */
+
+const file = (specs: Readonly<Record<string, string>>): string =>
+  Object.entries(specs)
+    .map(
+      ([name, spec]) =>
+        `apiVersion: arpeggio.dev/v1alpha1\nkind: WorkflowTemplate\nmetadata: { name: ${name} }\nspec: ${spec}\n`,
+    )
+    .join('---\n');
+
+const tasks = {
+  give: (value: unknown) => value,
+  add: (a: number, b: number) => a + b,
+  list: (...values: unknown[]) => values,
+  fail: () => {
+    throw new Error('broken');
+  },
+};
+
+const plus =
+  '{ parameters: [{ name: by, type: integer }], chain: [{ name: sum, task: add, args: [{ $parameter: by }] }] }';
+
+test('a template gets the previous result and returns its last, also within another', async () => {
+  const run = await runWorkflow(
+    file({
+      plus,
+      twice: `{ parameters: [{ name: by, type: integer }], chain: [
+        { template: { name: plus, parameters: { by: { $parameter: by } } } },
+        { template: { name: plus, parameters: { by: { $parameter: by } } } }] }`,
+      main: `{ parameters: [{ name: first, type: integer }], chain: [
+        { name: sum, task: give, args: [{ $parameter: first }] },
+        { name: both, template: { name: twice, parameters: { by: { $result: sum } } } },
+        { template: { name: plus, parameters: { by: 100 } }, when: result > 1000 },
+        { task: list, args: [{ $result: sum }, { $result: both }] }] }`,
+    }),
+    { tasks, parameters: { first: 5 } },
+  );
+  expect(run).toMatchObject({ state: 'Succeeded', result: [15, 5, 15] });
+});
+
+test('a map runs a template for each item, and a template can map over its input or over a result', async () => {
+  const run = await runWorkflow(
+    file({
+      plus,
+      each: '{ map: { each: { template: { name: plus, parameters: { by: 10 } } } } }',
+      over: '{ parameters: [{ name: items, type: array }], map: { task: add, args: [1], over: { $parameter: items } } }',
+      main: `{ chain: [{ task: list, args: [1, 2] }, { name: tens, template: { name: each } },
+        { template: { name: over, parameters: { items: { $result: tens } } } }] }`,
+    }),
+    { tasks },
+  );
+  expect(run).toMatchObject({ state: 'Succeeded', result: [12, 13] });
+});
+
+test('a template can be a callback, an errback, and a member that others wait for or that may fail', async () => {
+  const run = await runWorkflow(
+    file({
+      plus,
+      broken: '{ task: fail }',
+      alarm: '{ task: give, immutable: true, args: [alarm] }',
+      main: `{ group: [
+        { name: one, task: give, args: [1], link: [{ template: { name: plus, parameters: { by: 7 } } }] },
+        { template: { name: plus, parameters: { by: 1 } }, dependsOn: [one] },
+        { template: { name: broken }, onFailure: Continue, linkError: [{ template: { name: alarm } }] }] }`,
+    }),
+    { tasks },
+  );
+  expect(run).toMatchObject({ state: 'Succeeded', result: [1, 2, null] });
+  expect(run.calls.map(({ result }) => result)).toEqual(expect.arrayContaining([8, 'alarm']));
+});
+
+test("retry starts a template again with its first input, and runs the template's finally once for each attempt", async () => {
+  let calls = 0;
+  const flaky = (value: number) => {
+    calls += 1;
+    if (calls < 3) throw new Error('not yet');
+    return value;
+  };
+  const run = await runWorkflow(
+    file({
+      shaky: `{ chain: [{ name: sum, task: add, args: [1] }, { task: flaky }],
+        finally: [{ task: list, immutable: true, args: [{ $result: sum }] }] }`,
+      main: '{ chain: [{ task: give, args: [1] }, { template: { name: shaky }, retry: { maxRetries: 2 } }, { task: give }] }',
+    }),
+    { tasks: { ...tasks, flaky } },
+  );
+  expect(run).toMatchObject({ state: 'Succeeded', result: 2 });
+  const attempt = ['add 1,1', 'flaky 2', 'list 2'];
+  expect(run.calls.map(({ task, args }) => `${task} ${args.join()}`)).toEqual([
+    'give 1',
+    ...attempt,
+    ...attempt,
+    ...attempt,
+    'give 2',
+  ]);
+});
+
+test("a template's own retry ends before its finally, as when it runs alone", async () => {
+  const run = await runWorkflow(
+    file({
+      broken: '{ chain: [{ task: fail }], retry: { maxRetries: 1 }, finally: [{ task: list }] }',
+      main: '{ chain: [{ template: { name: broken } }] }',
+    }),
+    { tasks },
+  );
+  expect([run.state, ...run.calls.map(({ task }) => task)]).toEqual(['Failed', 'fail', 'fail', 'list']);
+});
+
+test('a template can be repeated, and can repeat as often as a parameter says', async () => {
+  const run = await runWorkflow(
+    file({
+      count: `{ parameters: [{ name: times, type: integer }],
+        repeat: { body: { name: sum, task: add, args: [1] }, until: steps.sum.result % 3 == 0, maxTimes: { $parameter: times } } }`,
+      main: `{ chain: [{ task: give, args: [0] },
+        { repeat: { body: { template: { name: count, parameters: { times: 3 } } }, until: result > 7, maxTimes: 5 } }] }`,
+    }),
+    { tasks },
+  );
+  expect(run).toMatchObject({ state: 'Succeeded', result: 9 });
+});
+
+test.each([
+  [{ main: '{ chain: [{ template: { name: absent } }] }' }, 'does not contain WorkflowTemplate absent'],
+  [{ a: '{ chain: [{ template: { name: b } }] }', b: '{ chain: [{ template: { name: a } }] }' }, 'a → b → a'],
+  [{ inner: '{ task: unknown }', main: '{ chain: [{ template: { name: inner } }] }' }, 'unknown'],
+])('%j is refused before any task runs', async (specs, says) => {
+  await expect(runWorkflow(file(specs), { tasks })).rejects.toThrow(says);
+});

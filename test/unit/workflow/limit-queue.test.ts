@@ -1,0 +1,129 @@
+import { describe, expect, test } from 'vitest';
+import { readRunArguments } from '#core/from-celery/options/run-arguments.ts';
+import { resolveTemplate } from '#core/resources/templates/resolve-template.ts';
+import { parseWorkflowSpec } from '#core/resources/validation/parse-workflow-spec.ts';
+import { summariseProblems } from '#core/resources/validation/spec-problem.ts';
+import type { Workflow } from '#core/resources/workflow/workflow.ts';
+import { limitUsesOf, whyLimited } from '#core/why/runs/why-limit.ts';
+import { contenderOf, decideLimit, limitOf, ticketOf } from '#core/workflow/admission/limit-queue.ts';
+import { endNeverStarted } from '#core/workflow/status/never-started.ts';
+
+const home = { connection: 'arpeggio', runId: 'r' };
+const started = { status: { home, startedAt: '2027-01-01T00:00:00Z' } };
+const failed = { home, state: 'Failed', finishedAt: '2027-01-01T00:01:00Z' };
+
+interface Options {
+  readonly limit?: object;
+  readonly spec?: object;
+  readonly status?: object;
+  readonly metadata?: object;
+}
+
+/** The runs are named a, b, c and so on, and were created in that order. */
+const runs = (...all: readonly Options[]): Workflow[] =>
+  all.map(({ limit, spec, status, metadata }, at) => ({
+    metadata: { name: 'abcdef'[at], namespace: 'ml', resourceVersion: String(9 + at), ...metadata },
+    spec: { task: 't', limit: { name: 'release', ...limit }, ...spec },
+    status,
+  })) as Workflow[];
+
+const [skip, replace, two] = [{ overlap: 'Skip' }, { overlap: 'Replace' }, { maxRunning: 2 }];
+const cancelled = { spec: { cancel: true } };
+const retried = { spec: { retryFailed: 1 }, status: failed };
+
+test.each<[string, readonly Options[], string]>([
+  ['runs start in the order of their arrival', [{}, {}, {}], 'a Run, b Wait, c Wait'],
+  ['maxRunning is the number of permits', [{ limit: two }, { limit: two }, { limit: two }], 'a Run, b Run, c Wait'],
+  ['a holder keeps its permit, whoever came first', [{}, started], 'b Run, a Wait'],
+  [
+    'a lower limit counts the present runs',
+    [{ ...started, limit: two }, { ...started, limit: two }, {}],
+    'a Run, b Run, c Wait',
+  ],
+  ['a higher limit overtakes nobody', [started, {}, { limit: { maxRunning: 9 } }], 'a Run, b Wait, c Wait'],
+  ['an ended run holds nothing', [{ status: failed }, {}], 'b Run'],
+  ['a deleted run holds nothing', [{ ...started, metadata: { deletionTimestamp: 'now' } }, {}], 'b Run'],
+  ['a cancelled holder keeps its permit until it has ended', [{ ...started, ...cancelled }, {}], 'a Run, b Wait'],
+  ['a cancelled run that waits is in no way', [cancelled, {}], 'a Wait, b Run'],
+  ['Skip runs if a permit is free', [{ limit: skip }], 'a Run'],
+  ['Skip names the holder', [started, { limit: skip }, {}], 'a Run, b Skip a, c Wait'],
+  ['Replace cancels the holder and waits for its end', [started, { limit: replace }], 'a Cancel b, b Wait'],
+  ['Replace cancels once', [{ ...started, ...cancelled }, { limit: replace }], 'a Run, b Wait'],
+  [
+    'the newest of several replaces all',
+    [started, { limit: replace }, { limit: replace }],
+    'a Cancel b, b Cancel c, c Wait',
+  ],
+  [
+    'Replace cancels no more than it needs',
+    [started, started, { limit: { ...replace, ...two } }],
+    'a Cancel c, b Run, c Wait',
+  ],
+  ['Replace leaves later runs alone', [{ limit: replace }, {}], 'a Run, b Wait'],
+  ['a retry waits, and replaces nobody', [started, { ...retried, limit: replace }], 'a Run, b Wait'],
+  ['a retry is never skipped', [started, { ...retried, limit: skip }], 'a Run, b Wait'],
+  ['a retry that was cancelled wants nothing', [{ status: failed, spec: { retryFailed: 1, cancel: true } }], ''],
+])('%s', (_, all, expected) => {
+  const verdicts = decideLimit(runs(...all).flatMap((run) => contenderOf(run) ?? []));
+  expect([...verdicts].map(([name, verdict]) => [name, ...Object.values(verdict)].join(' ')).join(', ')).toBe(expected);
+});
+
+test('a run keeps its ticket through edits, and a retry takes a new one', () => {
+  const ticket = { resourceVersion: '3', retryFailed: 0 };
+  const [edited, again] = runs({ status: { ticket } }, { ...retried, status: { ...failed, ticket } });
+  expect([ticketOf(edited!), ticketOf(again!)]).toEqual([ticket, { resourceVersion: '10', retryFailed: 1 }]);
+});
+
+test('a waiting run ends when it is cancelled, and its deadline has not begun', () => {
+  const waiting = { why: { reason: 'WaitingForLimit', message: '' }, deadlineMs: 1, ageMs: 2 } as const;
+  expect(endNeverStarted({ ...waiting, cancel: true })?.reason).toBe('Cancelled');
+  expect(endNeverStarted({ ...waiting, cancel: false })).toBeUndefined();
+});
+
+test('limits are separate by namespace, name and key, and 7 is the key "7"', () => {
+  const others = [{ limit: { name: 'backup' } }, { metadata: { namespace: 'web' } }];
+  const uses = limitUsesOf(runs({}, { limit: { key: 7 } }, { limit: { key: '7' } }, ...others));
+  expect(uses.map(({ namespace, name, key, holders, waiting }) => [namespace, name, key, holders, waiting])).toEqual([
+    ['ml', 'backup', '', ['d'], []],
+    ['ml', 'release', '', ['a'], []],
+    ['ml', 'release', '7', ['b'], ['c']],
+    ['web', 'release', '', ['e'], []],
+  ]);
+});
+
+test('why names the holder and the position', () => {
+  const all = runs(started, {}, {});
+  expect(whyLimited(all[0]!, all)).toBeUndefined();
+  expect(whyLimited(all[2]!, all)).toEqual({
+    sentence:
+      'the run waits for a permit of limit release, which allows 1 run at a time and is held by a; 1 run will start before it',
+    command: 'kubectl arpeggio why a -n ml',
+  });
+});
+
+describe('the field', () => {
+  test.each([
+    [{}, 'spec: limit.name is required'],
+    ['release', 'spec.limit: must be an object'],
+    [{ name: 'a', maxRunning: 0 }, 'spec.limit.maxRunning: must be 1 or more'],
+    [{ name: 'a', overlap: 'Allow' }, 'spec.limit.overlap: must be Wait, Skip or Replace'],
+    [{ name: 'a', key: ['x'] }, 'spec.limit.key: must be text of at most 253 characters, or an integer'],
+    [{ name: 'a', maxRuning: 2 }, 'did you mean maxRunning?'],
+  ])('%j is refused', (limit, says) => {
+    const parsed = parseWorkflowSpec({ task: 't', limit });
+    expect(parsed.ok ? '' : summariseProblems(parsed.error)).toContain(says);
+  });
+
+  test("takes its name from the template, and its key from the template's parameters", () => {
+    const spec = { parameters: [{ name: 'id', type: 'integer' }], limit: { key: { $parameter: 'id' } }, task: 't' };
+    const run = resolveTemplate(
+      { metadata: { name: 'ship' }, spec },
+      { template: { name: 'ship', parameters: { id: 7 } } },
+    );
+    expect(run.ok && limitOf({ spec: run.value })).toEqual({ name: 'ship', key: '7', maxRunning: 1, overlap: 'Wait' });
+  });
+
+  test("has Python's spelling in arpeggio.run", () => {
+    expect(readRunArguments({ limit: { name: 'a', max_running: 2 } })).toEqual({ limit: { name: 'a', maxRunning: 2 } });
+  });
+});
