@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { SignalWatcher } from '#operator/engine/signal-watcher.ts';
 import { ComposedRun } from './composed-run.ts';
 
 const approve = { wait: 'ok', type: 'boolean', waitLimit: '1m' };
@@ -230,4 +231,22 @@ test('an unloaded run is woken by its signal, and by the loss of its state', asy
     await run.world.clock.advance(500);
     expect(wakes).toBe(1);
   }
+});
+
+test('10,000 unloaded runs cause no more calls to the store than one', async () => {
+  const callsWith = async (runs: number): Promise<number> => {
+    const { world, driver } = await ComposedRun.begin({ wait: 'ok' });
+    const { key, head } = driver.run;
+    let calls = 0;
+    const counted = <T>(reply: T): T => {
+calls += 1;
+return reply;
+};
+    const store = { takeSignalled: () => counted(world.store.takeSignalled()), read: () => counted(world.store.read(key)), watchServer: () => () => undefined };
+    const watcher = new SignalWatcher({ ...world.ports(), store: store as never });
+    for (let nth = 0; nth < runs; nth += 1) watcher.watch({ key: { ...key, uid: String(nth) }, head: () => head, wake: () => (calls += 1) });
+    await world.clock.advance(60_000);
+    return calls;
+  };
+  expect([await callsWith(1), await callsWith(10_000)]).toEqual([132, 132]);
 });

@@ -1,10 +1,16 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { apiVersion } from '#core/resources/api-group.ts';
+import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import { collectionPath, resources } from '#io/kube/resource.ts';
+import { deliverSignal } from '#io/runs/deliver-signal.ts';
+import { RedisRunStore } from '#io/runs/redis/redis-run-store.ts';
+import { planWorkflow } from '#operator/controllers/workflow/workflow-plan.ts';
 import type { RunningOperator } from '#operator/operator.ts';
 import { objectPath, readObject } from '../../support/kubernetes/conditions.ts';
 import { openTestNamespace } from '../../support/kubernetes/namespace.ts';
 import { startTestOperator } from '../../support/operator.ts';
+import { json } from '../../support/runs/run-requests.ts';
+import { redisClient } from '../../support/runs/run-stores.ts';
 import { openWorkflowLab, type WorkflowLab } from '../../support/workflow-lab.ts';
 
 /** An operator with the least memory, which a few wide maps fill. The tests build on each other. */
@@ -80,6 +86,32 @@ test('those that wait begin when a run has ended', async () => {
   await expect.poll(() => lab.eventsOf('cancelled'), { timeout: 60_000 }).toContain('Warning OperatorFull');
   await lab.patch('wide-0', { cancel: true });
   for (const name of ['early', 'later', 'cancelled']) expect((await lab.untilState(name, 'Succeeded')).done).toBe(1);
+});
+
+test('runs that wait for a signal leave their room to others, and go on at a signal, a limit or a cancel', async () => {
+  const spec = (wait: object) => ({
+    chain: [
+      { name: 'model', repeat: { body: { task: 'echo', args: ['kept'], immutable: true }, maxTimes: 4 } },
+      { wait: 'ok', type: 'boolean', ...wait },
+      { map: wide.map, when: 'result' },
+      { task: 'echo', immutable: true, args: [{ $result: 'model' }] },
+    ],
+  });
+  for (const name of ['approved', 'abandoned']) await create(name, spec({}), 'WaitingForSignal');
+  expect((await create('expires', spec({ waitLimit: '3s' }), 'Failed')).failures).toMatchObject([{ type: 'WaitLimitExceeded' }]);
+  await lab.patch('abandoned', { cancel: true });
+  expect((await lab.untilState('abandoned', 'Cancelled')).waitingFor).toBeUndefined();
+
+  const workflow = (await readObject(lab.cluster.api, 'Workflow', 'full', 'approved')) as unknown as Workflow;
+  const planned = planWorkflow(workflow);
+  if (!planned.ok) throw new Error(planned.error);
+  const client = redisClient(lab.redis.url);
+  const run = { key: { uid: workflow.metadata.uid, run48: workflow.status?.run ?? '' }, plan: planned.value.plan };
+  const request = { name: 'ok', value: json('false'), sender: 'ada', groups: [], verified: true };
+  const reply = await deliverSignal(new RedisRunStore({ client, prefix: '' }), run, request).finally(() => client.disconnect());
+  expect(reply).toMatchObject({ outcome: 'Accepted' });
+  const { result, signals, steps } = await lab.untilState('approved', 'Succeeded');
+  expect([JSON.stringify(result), signals?.[0]?.sender, steps?.[0]?.pass]).toEqual([expect.stringContaining('kept'), 'ada', 4]);
 });
 
 test('a Workflow that has lost its queue leaves the room of a deleted run to the next', async () => {

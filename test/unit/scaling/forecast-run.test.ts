@@ -48,6 +48,13 @@ describe('a step after others', () => {
     expect(expected(spec, became, now, { past })).toEqual(work);
   });
 
+  test.each([{}, { retry: {} }])('is not expected after a wait, whatever earlier runs took (%o)', (around) => {
+    const waits = { chain: [load, { wait: 'ok' }, train], ...around };
+    const past = { 0: { took: 90 }, 1: { took: 30 }, 2: { took: 1 }, 3: { took: 60 }, 4: { after: 30, tasks: 1 } };
+    expect(expected({ ...waits, chain: [load, prepare, train] }, {}, 5, { past: [past] })).toHaveLength(1);
+    expect(expected(waits, {}, 5, { past: [past] })).toEqual([]);
+  });
+
   test('is not expected if the cache may have its result', () => {
     const cached = { chain: [load, prepare, { ...train, cache: { ttl: '1h' } }] };
     expect(expected(cached, { load: [runs()] }, 5, { past: [usual] })).toEqual([]);

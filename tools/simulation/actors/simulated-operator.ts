@@ -178,7 +178,7 @@ export class SimulatedOperator {
   }
 
   #runTerm(term: AbortSignal, partition: Partition, ending?: () => void): Promise<void> {
-    const { timeline, log, namespace, showResults } = this.#context;
+    const { timeline, log, namespace, showResults, unloadsIdleRuns } = this.#context;
     if (partition.has(namespace)) timeline.trace(this.actor.name, () => `leads in ${namespace}`);
     const onTerm = (facts: TermFacts | undefined): void => {
       if (facts === undefined) ending?.();
@@ -190,7 +190,7 @@ export class SimulatedOperator {
       partition,
       onTerm,
       log,
-      config: { ...config, showResults },
+      config: { ...config, showResults, ...(unloadsIdleRuns ? { memoryBytes: 2 ** 21 } : {}) },
       isCertain: () => this.#isCertain(),
       client,
       reflectors: this.#caches!.reflectors,

@@ -1,3 +1,4 @@
+import type { WaitingFor } from '#core/resources/workflow/workflow-status.ts';
 import { resources, collectionPath, objectPath } from '#io/kube/resource.ts';
 import type { Canvas } from '../canvas/canvas.ts';
 import { withRandomLimits } from '../canvas/random-limits.ts';
@@ -11,6 +12,8 @@ import { queuesOf } from '../pools/queue-weights.ts';
 import { defaultQueueName } from '../queue-names.ts';
 import { namespace, type WorldContext } from '../world-context.ts';
 import { withCache, withShiftedLists } from '../canvas/random-cache.ts';
+import { withRandomLoops } from '../canvas/random-loops.ts';
+import { SignalSender } from './signal-sender.ts';
 
 /**
  * A simulated user. At random times it submits, cancels, suspends, retries, deletes and recreates Workflows, and it
@@ -20,12 +23,14 @@ export class SimulatedUser {
   readonly actor = new Actor('user');
   readonly #world: WorldContext;
   readonly #chance: SeededRandom;
-  #pendingActions = 0;
+  readonly #signals: SignalSender;
+#pendingActions = 0;
   #sharedCanvas: Canvas | undefined;
 
   constructor(world: WorldContext) {
     this.#world = world;
     this.#chance = world.chance.split('user');
+this.#signals = new SignalSender(world, this.actor);
   }
 
   get isDone(): boolean {
@@ -55,10 +60,11 @@ export class SimulatedUser {
   }
 
   #newCanvas(nth: number): Canvas {
-    const { crowd, size, isBounded = false } = this.#world.swarm;
+    const { crowd, size, isBounded = false, isComposed = false } = this.#world.swarm;
     const priority = crowd?.[nth];
     const canvas = randomCanvas(this.#chance, priority === undefined ? size : { ...size, priority });
-    return isBounded ? withRandomLimits(this.#chance, canvas) : canvas;
+    const limited = isBounded ? withRandomLimits(this.#chance, canvas) : canvas;
+return isComposed ? withRandomLoops(this.#chance, limited) : limited;
   }
 
   #submit(name: string, canvas: Canvas): void {
@@ -189,6 +195,7 @@ export class SimulatedUser {
     if (type === 'DELETED' || object.status === undefined) return;
     oracle.onStatusWritten(workflow, object.status, swarm.showResults);
     this.#recordStatus(workflow, object.status);
+this.#signals.onStatus(workflow, object.status.waitingFor ?? [], () => this.#chance.between(0, 4_000));
   }
 
   #recordStatus(workflow: WorkflowCase, status: NonNullable<WorkflowObject['status']>): void {
@@ -222,6 +229,7 @@ interface WorkflowObject {
     readonly observedGeneration?: number;
     readonly finishedAt?: string;
     readonly progress?: string;
+readonly waitingFor?: readonly WaitingFor[];
     readonly [key: string]: unknown;
   };
 }

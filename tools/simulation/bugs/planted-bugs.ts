@@ -30,6 +30,7 @@ import { canvasBugs } from '../sent-canvases/canvas-bugs.ts';
 import { takeoverBugs } from '../sent-canvases/takeover-bugs.ts';
 import { partitionBugs } from '../partitions/partition-bugs.ts';
 import { fairnessBugs } from './fairness-bugs.ts';
+import { signalBugs } from './signal-bugs.ts';
 
 /** By name, as `npm run simulate -- --bug NAME` takes it. */
 export const plantedBugs: Readonly<Record<string, PlantedBug>> = {
@@ -106,6 +107,7 @@ export const plantedBugs: Readonly<Record<string, PlantedBug>> = {
   ...escalationBugs,
   ...workerDeathBugs,
   ...recoveryBugs,
+...signalBugs,
   ...afterFaultBugs,
 };
 

@@ -65,6 +65,8 @@ interface Common {
   readonly maxFailures?: number | { readonly percent: number };
   readonly link: readonly Task[];
   readonly linkError: readonly Task[];
+/** Never at the root, whose `finally` is that of the canvas. */
+readonly finally?: readonly Task[];
 }
 
 export interface List extends Common {
@@ -93,7 +95,35 @@ export interface MapElement extends Common {
   readonly unpack?: boolean;
 }
 
-export type Element = Task | List | Chord | MapElement;
+/** A `repeat`, or `retry` on its body. In the spec, a retried body and its loop are one element. */
+export interface Loop extends Common {
+  readonly kind: 'repeat' | 'retry';
+  readonly body: Element;
+  readonly test: LoopTest;
+  /** The maximum number of passes. */
+  readonly passes: number;
+  readonly until?: When;
+  readonly pauseMs: number;
+}
+
+/** The step that ends a pass. It has a number, but is not written in the spec. */
+export interface LoopTest extends Common {
+  readonly kind: 'test';
+}
+
+export interface Wait extends Common {
+  readonly kind: 'wait';
+  readonly signal: string;
+  /** The JSON text that the user sends. Undefined if the user rejects it. */
+  readonly value: string | undefined;
+  readonly waitLimitMs?: number;
+}
+
+export type Element = Task | List | Chord | MapElement | Loop | LoopTest | Wait;
+
+export function isLoopElement(element: Element): element is Loop {
+  return element.kind === 'repeat' || element.kind === 'retry';
+}
 
 /** A whole run. */
 export interface Canvas {
@@ -108,7 +138,12 @@ export interface Canvas {
 export function childrenOf(element: Element): readonly Element[] {
   switch (element.kind) {
     case 'task':
-      return [];
+case 'test':
+case 'wait':
+return [];
+case 'repeat':
+case 'retry':
+return [element.body, element.test];
     case 'chord':
       return [...element.header, element.body];
     case 'map':
@@ -124,7 +159,7 @@ export function everyElement({ root, finally: last }: Canvas): readonly Element[
   const walk = (element: Element): void => {
     found.push(element);
     for (const each of childrenOf(element)) walk(each);
-    for (const each of [...element.link, ...element.linkError]) walk(each);
+    for (const each of [...(element.finally ?? []), ...element.link, ...element.linkError]) walk(each);
   };
   for (const each of [root, ...last]) walk(each);
   return found;

@@ -1,7 +1,7 @@
 // Serializes a simulated canvas as the spec of a Workflow. It builds the JSON text by hand, so that values such as
 // `1.0` keep their exact text.
 import { epochMs } from '../kernel/timeline.ts';
-import type { Argument, Canvas, Element, MapElement, Task } from './canvas.ts';
+import { isLoopElement, type Argument, type Canvas, type Element, type MapElement, type Task, type Loop, type Wait } from './canvas.ts';
 
 /** The spec as an author would write it. `more` has further top-level fields. */
 export function specText({ root, finally: last, maxParallel }: Canvas, more: object = {}): string {
@@ -34,9 +34,25 @@ function innerText(element: Element): string {
       const chunk = element.chunk === undefined ? '' : `,"chunk":${element.chunk}`;
       return `"map":{${what}${source}${chunk}${limitsText(element)}${element.unpack === true ? ',"unpack":true' : ''}}`;
     }
-    default:
+    case 'chain':
+    case 'group':
       return `"${element.kind}":${listText(element.members)}${limitsText(element)}`;
+    case 'wait':
+      return waitText(element);
+    default:
+      return isLoopElement(element) ? loopText(element) : '';
   }
+}
+
+function waitText({ signal, waitLimitMs }: Wait): string {
+  return `"wait":"${signal}"${waitLimitMs === undefined ? '' : `,"waitLimit":"${waitLimitMs}ms"`}`;
+}
+
+function loopText({ kind, body, passes, until, pauseMs }: Loop): string {
+  if (kind === 'retry')
+    return `${elementText(body).slice(1, -1)},"retry":{"maxRetries":${passes - 1},"backoff":"${pauseMs}ms"}`;
+  const condition = until === undefined ? '' : `,"until":${JSON.stringify(until.text)}`;
+  return `"repeat":{"body":${elementText(body)},"maxTimes":${passes},"pause":"${pauseMs}ms"${condition}}`;
 }
 
 function limitsText({
@@ -84,13 +100,14 @@ function argumentText(argument: Argument): string {
   return `${argument.before ?? ''}{"$result":"${argument.name}"}${argument.after ?? ''}`;
 }
 
-function commonText({ name, when, dependsOn, continues, link, linkError }: Element): string {
+function commonText({ name, when, dependsOn, continues, link, linkError, finally: last }: Element): string {
   return (
     (name === undefined ? '' : `,"name":"${name}"`) +
     (when === undefined ? '' : `,"when":${JSON.stringify(when.text)}`) +
     (dependsOn === undefined ? '' : `,"dependsOn":${JSON.stringify(dependsOn)}`) +
     (continues === true ? ',"onFailure":"Continue"' : '') +
-    (link.length === 0 ? '' : `,"link":${listText(link)}`) +
+    (last === undefined ? '' : `,"finally":${listText(last)}`) +
+(link.length === 0 ? '' : `,"link":${listText(link)}`) +
     (linkError.length === 0 ? '' : `,"linkError":${listText(linkError)}`)
   );
 }

@@ -4,7 +4,7 @@
 import { stringifyJson } from '#core/base/json-text.ts';
 import { decodeTaskId, type TaskIdFields } from '#core/base/task-id.ts';
 import { mergedHeader } from '#core/celery/headers/merged-call.ts';
-import type { StoredRun } from '#core/workflow/state/advance.ts';
+import { type StoredRun, discardsOf } from '#core/workflow/state/advance.ts';
 import type { RestoreRequest } from '#core/workflow/recovery/restore.ts';
 import { slotOf } from '#core/workflow/state/layout.ts';
 import { hasEnded, isInFlight, readSlot, slotBytes, slotStateAt, type Slot } from '#core/workflow/state/slots.ts';
@@ -336,7 +336,7 @@ export class Oracle implements RunStoreObserver {
     if (before === undefined || after === undefined) throw new Violation('P2', 'a run that is not there was changed');
     this.#checkFence(run, request.fence, client);
     this.findings.assertWith('P2', () => assertSame('P2', 'the revision', after.head.rev, before.head.rev + 1));
-    if (request.newRound === undefined) checkOutcomesUnchanged(before, after);
+    if (request.newRound === undefined) checkOutcomesUnchanged(before, after, discardsOf(request)?.slots);
     const workflow = this.cases.find(({ uid }) => uid === run.uid);
     if (workflow !== undefined) this.#checkWorkflowChange(workflow, change, { before, after });
   }

@@ -9,6 +9,7 @@ import { withCompetingPool, withNewTasksRollout, type PoolSwarmConfig } from '..
 import { immutableChain } from '../bugs/recovery-bugs.ts';
 import type { SeedOptions } from '../runner/run-seed.ts';
 import type { SwarmConfig } from './swarm-config.ts';
+import { withComposedCanvases } from '../canvas/random-loops.ts';
 
 /** A family: its invariant, and the options that generate its worlds. */
 export interface Family {
@@ -28,7 +29,9 @@ export const families: Readonly<Record<string, Family>> = {
   twoPools: { promise: 'P30', bug: 'blindToPreference', options: withPool([burstOf(6)], withSecondPool) },
   longLists: { promise: 'P4', bug: 'rangeRepeats', options: withLongLists },
   limitedRuns: { promise: 'P16', bug: 'permitsUncounted', options: { swarm: withRunLimit } },
-  wipedRedis: {
+  loops: { promise: 'P4', bug: 'changesSignal', options: { swarm: withComposedCanvases } },
+loopsWithLosses: { promise: 'P4', bug: 'changesSignal', options: { forgets: true, swarm: withComposedCanvases } },
+wipedRedis: {
     promise: 'P33',
     bug: 'beginsAnew',
     options: smallWorld(immutableChain(8), {

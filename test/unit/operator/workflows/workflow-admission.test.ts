@@ -43,6 +43,18 @@ test.each(['has ended', 'was deleted'])('a run that %s keeps its room until its 
   expect(woken).toEqual(['a/next']);
 });
 
+test('a run that only waits for a signal gives up its room, and takes it again when it goes on', () => {
+  const { workflows, admission, woken } = fullOperator();
+  admission.setIdle('a/first', true);
+  workflows.put(workflow('first', { home: {}, state: 'WaitingForSignal' }, '2'));
+  expect(woken).toEqual(['a/next']);
+  workflows.remove(workflow('next'));
+  admission.release('a/next');
+  admission.setIdle('a/first', false);
+  workflows.put(workflow('third'));
+  expect(admission.waitOf(workflow('third'), small, { has: () => false })?.reason).toBe('OperatorFull');
+});
+
 test('a run that waits for its connection keeps its room', () => {
   const { admission, woken } = fullOperator();
   admission.release('a/first');

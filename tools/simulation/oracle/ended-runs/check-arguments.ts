@@ -38,13 +38,20 @@ function checkOwnArguments(each: Execution, call: ExpectedCall, { ended, referen
   const step = ended.workflow.plan.steps[each.step];
   const isTold = step?.kind === 'Task' && !step.immutable;
   if (call.failed !== undefined) checkErrback(each, call, { ended, reference, isTold });
-  else if (call.isFinally && isTold) checkFinally(each, call, { ended, reference });
+  else if (call.finallyOf !== undefined) checkFinallyOfElement(each, call);
+else if (call.isFinally && isTold) checkFinally(each, call, { ended, reference });
   else assertSame('P4', `the arguments of ${each.task}`, each.args, toWireFormat(call.args));
 }
 
 interface CheckContext {
   readonly ended: EndedRun;
   readonly reference: Reference;
+}
+
+/** A cancel that comes while the task is due changes the name of a failure, so only success is compared. */
+function checkFinallyOfElement({ task, args: [outcome = ''] }: Execution, { finallyOf }: ExpectedCall): void {
+  const { state } = parseJson(outcome) as { readonly state: string };
+  assertSame('P4', `whether ${task} was told of a success`, state === 'Succeeded', finallyOf === 'Succeeded');
 }
 
 function checkFinally(each: Execution, call: ExpectedCall, { ended, reference }: CheckContext): void {

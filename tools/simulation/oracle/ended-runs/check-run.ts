@@ -22,6 +22,7 @@ import { referenceOf } from '../reference/reference-model.ts';
 import { assertSame, Violation } from '../violation.ts';
 import type { Execution, WorkflowCase } from '../workflow-case.ts';
 import { executionsOfHit, isHit, checkCache, sortedChunks } from './check-cache.ts';
+import { hasBegun } from '#core/workflow/state/has-begun.ts';
 
 /** Runs all checks of an ended run, and returns the state that its status must show. */
 export function checkRun(ended: EndedRun): string {
@@ -35,7 +36,8 @@ export function checkRun(ended: EndedRun): string {
     hasMembers: (step, member) => mapInstanceAt(workflow.plan, stored.maps, { step, member }) !== undefined,
     chunksOf: (step, member) => sortedChunks(ended, step, member),
     hasGivenUp: (step, member) => hasAborted(stored.slots, slotOf(workflow.plan, stored.maps, step, member)),
-  });
+hasBegun: (step, member) => hasBegun(workflow.plan, stateOf(stored), step, member),
+});
   checkStates(ended, evaluation, reference);
   checkCalls(ended, reference);
   checkOrder(ended, reference);
@@ -98,7 +100,8 @@ function recordedEnd(
   const slot = slotAt(ended, step, member);
   if (slot === undefined) return unknownEnd;
   const { path, kind } = workflow.plan.steps[step]!;
-  const at = slotOf(workflow.plan, stored.maps, step, member);
+  if (kind === 'Wait' || kind === 'LoopTest') return endWithoutTask(slot);
+const at = slotOf(workflow.plan, stored.maps, step, member);
   const sentAtMs = (): number =>
     workflow.sent.findLast((each) => each.step === step && each.member === member)?.atMs ?? 0;
   return endOf({
@@ -115,6 +118,11 @@ function recordedEnd(
       ),
     ended,
   });
+}
+
+function endWithoutTask({ state }: Slot): RecordedEnd {
+if (state !== 'Waiting' && state !== 'Scheduled') return { state: state as RecordedEnd['state'], text: '' };
+return { state: 'Open', text: '', wasTried: state === 'Scheduled' };
 }
 
 /** A task with `cache` may have a result from any Workflow. `check-cache.ts` checks that in detail. */
@@ -180,7 +188,7 @@ function checkStates(ended: EndedRun, { states }: Evaluation, reference: Referen
     const [step, member] = key.split('/').map(Number) as [number, number];
     assertSame('P4', `the members of step ${key}`, mapInstanceAt(plan, stored.maps, { step, member })?.count, count);
   }
-  for (const [key, expected] of reference.states) {
+  for (const [key, expected] of [...reference.states].filter(([each]) => !reference.past.has(each))) {
     const [step, member] = key.split('/').map(Number) as [number, number];
     const { map, path } = plan.steps[step]!;
     if (map !== -1 && mapInstanceAt(plan, stored.maps, { step: map, member }) === undefined) continue;

@@ -1,4 +1,7 @@
 import type { StoredRun } from '#core/workflow/state/advance.ts';
+import { stepMemberOfSlot } from '#core/workflow/state/expanded-map.ts';
+import { distanceFromCurrentPass } from '#core/workflow/state/passes.ts';
+import { hasEnded, slotStateAt } from '#core/workflow/state/slots.ts';
 import { lateQueueMs } from '../../queue-names.ts';
 import type { WorldContext } from '../../world-context.ts';
 import { evaluationOf, stageOf, type WorldConditions } from './ended-run.ts';
@@ -31,7 +34,7 @@ export class EndChecker {
       if (!this.#endedWithoutPermit(workflow, state)) this.#checkWithoutRun(workflow, state);
       return;
     }
-    const stored = await this.#world.values.filledIn(found.stored);
+    const stored = withDiscarded(workflow, await this.#world.values.filledIn(found.stored));
     const expected = checkRun({ workflow, ...found, stored, ...this.#conditionsOf(workflow) });
     const why = (): string => `${workflow.key} ended as ${state} and should as ${expected}`;
     const allowed = { EitherEnd: this.#wasSeenBeforeLoss(workflow, state) };
@@ -142,4 +145,12 @@ function wasOverBeforeLoss({ finished, lossesWhenRestored, sent }: WorkflowCase)
 /** Whether the run has ended, and has not lost any retained results since. */
 function isStillComplete(workflow: WorkflowCase, current: StoredRun): boolean {
   return stageOf(workflow, current) === 'Ended' && current.kept.size >= (workflow.storedAtEnd?.kept.size ?? 0);
+}
+
+/** Puts back what loops have discarded, because the reference model follows the values through all passes. */
+function withDiscarded({ plan, lastRetained }: WorkflowCase, stored: StoredRun): StoredRun {
+  if (plan.hasLoops !== true) return stored;
+  const isPast = (at: number): boolean =>
+    hasEnded(slotStateAt(stored.slots, at)) && distanceFromCurrentPass(plan, stored, stepMemberOfSlot(stored.maps, at)) < 0;
+  return { ...stored, kept: new Map([...[...lastRetained].filter(([at]) => isPast(at)), ...stored.kept]) };
 }

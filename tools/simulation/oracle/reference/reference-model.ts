@@ -2,7 +2,7 @@
 // arguments, and the final states and result. The simulation compares the engine with it, so it shares no code with the
 // engine.
 import { elements } from '#core/base/json-span.ts';
-import {
+import { isLoopElement, type Loop, type Wait,
   everyElement,
   childrenOf,
   type Argument,
@@ -22,6 +22,7 @@ import {
 } from './expectation.ts';
 import { failedState, hasFailed, allowedFailures, stoppedState, type FailureVerdict } from './failure-limits.ts';
 import { assertSame } from '../violation.ts';
+import { stateAfterPass, stateOfWait } from './loops.ts';
 
 export interface ReferenceOptions {
   /** Returns the recorded end of a task. `isNever` says that it cannot be called, and fails for that reason. */
@@ -33,6 +34,8 @@ export interface ReferenceOptions {
   readonly chunksOf?: (step: number, member: number) => readonly (readonly number[])[] | undefined;
   /** Whether the record says that an element aborted. The model checks that it had to. */
   readonly hasGivenUp?: (step: number, member: number) => boolean;
+/** Whether anything in an element began. A cancel may have come first. */
+readonly hasBegun?: (step: number, member: number) => boolean;
 }
 
 interface Scope {
@@ -83,6 +86,7 @@ class Interpreter {
   readonly #members = new Map<string, readonly number[]>();
   /** The latest outcome of each name. Items run one after the other here, so it is that of the same item. */
   readonly #named = new Map<string, Outcome>();
+readonly #past = new Set<string>();
 
   constructor(canvas: Canvas, options: ReferenceOptions) {
     this.#canvas = canvas;
@@ -98,12 +102,14 @@ class Interpreter {
       this.#recordState(task, 0, this.#call(task, scope, { isFinally: true }).state);
     }
     const failed = [...this.#states]
-      .filter(([key, state]) => state === 'Failed' && (this.#isMemberTask(key) || this.#hasNoItems(key)))
+      .filter(([key, state]) => state === 'Failed' && !this.#past.has(key)).filter(([key]) => this.#isMemberTask(key) || this.#hasNoItems(key))
       .map(([key]) => key);
     const inOrder = failed.sort((a, b) => stepIn(a) - stepIn(b));
-    const members = new Map([...this.#members].map(([key, { length }]) => [key, length]));
+    const all = everyElement(this.#canvas);
+const ofMaps = [...this.#members].filter(([key]) => all[stepIn(key)]?.kind === 'map');
+const members = new Map(ofMaps.map(([key, { length }]) => [key, length]));
     const value = root.state === 'Succeeded' ? root.value : undefined;
-    return { calls: this.#calls, states: this.#states, members, value, failed: inOrder };
+    return { calls: this.#calls, states: this.#states, members, past: this.#past, value, failed: inOrder };
   }
 
   #isMemberTask(key: string): boolean {
@@ -112,12 +118,12 @@ class Interpreter {
   }
 
   /**
-   * Whether this is a map whose items could not be determined. It has no task that could have failed, so it has failed
+   * Whether this is a wait, or a map whose items could not be determined. It has no task that could have failed, so it has failed
    * itself.
    */
   #hasNoItems(key: string): boolean {
     const step = stepIn(key);
-    return [...this.#steps].some(([element, at]) => at === step && element.kind === 'map') && !this.#members.has(key);
+    return [...this.#steps].some(([element, at]) => at === step && ['map', 'wait'].includes(element.kind)) && !this.#members.has(key);
   }
 
   readonly #links = new Set<string>();
@@ -131,11 +137,24 @@ class Interpreter {
   }
 
   #element(element: Element, scope: Scope): Outcome {
-    const outcome = this.#outcomeOf(element, scope);
-    this.#recordState(element, scope.member, outcome.state);
+    const outcome = this.#finally(element, scope, this.#outcomeOf(element, scope));
+this.#recordState(element, scope.member, outcome.state);
     if (element.name !== undefined) this.#named.set(element.name, outcome);
     this.#handlers(element, scope, outcome);
     return outcome;
+  }
+
+  /** Calls the `finally` tasks of an element that began. What follows the element also follows them. */
+  #finally(element: Element, { member, after = [] }: Scope, outcome: Outcome): Outcome {
+    const { state } = outcome;
+    const hasBegun = state === 'Cancelled' ? this.#options.hasBegun?.(this.#stepOf(element), member) === true : state !== 'Skipped' && state !== 'PassedOver';
+    const called = (element.finally ?? []).flatMap((task) => {
+      const scope = { member, input: undefined, after: [...after, ...outcome.called] };
+      const own = hasBegun ? this.#call(task, scope, { isFinally: true, finallyOf: state }) : skipped;
+      this.#recordState(task, member, own.state);
+      return own.called;
+    });
+    return called.length === 0 ? outcome : { ...outcome, called: [...outcome.called, ...called] };
   }
 
   #outcomeOf(element: Element, scope: Scope): Outcome {
@@ -147,7 +166,7 @@ class Interpreter {
     const outcome = this.#inner(element, { ...scope, counted: undefined });
     if (hasFailed(outcome.state))
       return { ...outcome, state: failedState(element, scope.counted), value: 'null', listed: 'null' };
-    if (scope.isStopped !== true) return outcome;
+    if (scope.isStopped !== true || isLoopElement(element)) return outcome;
     const within = this.#within(element, scope.member).map(([inner, of]) => this.#stateOf(inner, of));
     return { ...outcome, state: stoppedState(outcome.state, within) };
   }
@@ -157,7 +176,7 @@ class Interpreter {
   }
 
   #isAborted(element: Element, member: number): boolean {
-    return element.maxFailures !== undefined && this.#options.hasGivenUp?.(this.#stepOf(element), member) === true;
+    return (element.maxFailures !== undefined || isLoopElement(element)) && this.#options.hasGivenUp?.(this.#stepOf(element), member) === true;
   }
 
   /** Runs the members of a group, header or map under its `maxFailures`. */
@@ -208,6 +227,38 @@ class Interpreter {
       }
       case 'map':
         return this.#map(element, scope);
+      default:
+        return element.kind === 'wait' ? this.#wait(element, scope) : this.#loop(element as Loop, scope);
+    }
+  }
+
+  #wait(wait: Wait, { member, isStopped = false }: Scope): Outcome {
+    const state = stateOfWait(this.#options.endOf(this.#stepOf(wait), member, false), isStopped);
+    const value = state === 'Succeeded' ? (wait.value ?? 'a rejected wait') : 'null';
+    return { state, value, listed: value, called: [] };
+  }
+
+  #loop(loop: Loop, scope: Scope): Outcome {
+    const { member: outer, stride = 1 } = scope;
+    const step = this.#stepOf(loop);
+    if (!this.#options.hasMembers(step, outer)) return { ...skipped, state: scope.isStopped === true ? 'Skipped' : 'Cancelled' };
+    let [pass, called] = [{ ...scope, stride: stride * loop.passes }, [] as readonly string[]];
+    for (let nth = 0; ; nth += 1) {
+      const [member, before] = [outer + nth * stride, new Set(this.#states.keys())];
+      const body = this.#element(loop.body, { ...pass, member, after: [...(scope.after ?? []), ...called] });
+      called = [...called, ...body.called];
+      this.#members.set(keyOf(step, outer), [member]);
+      const state = stateAfterPass(loop, {
+        nth,
+        body: body.state,
+        holds: loop.until?.holds((name) => this.#namedState(name)),
+        test: this.#options.endOf(this.#stepOf(loop.test), member, false),
+        isStopped: scope.isStopped === true || this.#options.isCancelled,
+        hasAborted: this.#isAborted(loop, outer),
+      });
+      if (state !== 'Again') return { state, value: body.value, listed: body.value, called };
+      for (const key of this.#states.keys()) if (!before.has(key)) this.#past.add(key);
+      if (loop.kind === 'repeat') pass = { ...pass, input: body.value, unpacks: false };
     }
   }
 
@@ -323,8 +374,8 @@ class Interpreter {
 
   /** Skips an element. Nothing within it runs, nor do its handlers. */
   #skip(element: Element, scope: Scope): Outcome {
-    if (element.kind !== 'map') {
-      for (const inner of childrenOf(element)) this.#element(inner, { ...scope, after: undefined });
+    if (element.kind !== 'map' && !isLoopElement(element)) {
+for (const inner of childrenOf(element)) this.#element(inner, { ...scope, after: undefined });
     }
     return skipped;
   }
@@ -351,7 +402,7 @@ class Interpreter {
     }
   }
 
-  #call(task: Task, scope: Scope, as: Partial<Pick<ExpectedCall, 'failed' | 'isFinally' | 'mayFollowStop'>>): Outcome {
+  #call(task: Task, scope: Scope, as: Partial<Pick<ExpectedCall, 'failed' | 'isFinally' | 'finallyOf' | 'mayFollowStop'>>): Outcome {
     const step = this.#stepOf(task);
     const incoming = incomingArgs(task, scope);
     const own = this.#options.endOf(step, scope.member, incoming === undefined);
@@ -422,13 +473,15 @@ class Interpreter {
 
   /** A map that failed before it began has no members. */
   #isExpanded(element: Element, member: number, state: ReferenceState): boolean {
-    return element.kind !== 'map' || this.#members.has(keyOf(this.#stepOf(element), member)) || state === 'Cancelled';
+    if (element.kind === 'wait') return state === 'Cancelled';
+return element.kind !== 'map' || this.#members.has(keyOf(this.#stepOf(element), member)) || state === 'Cancelled';
   }
 
-  /** The direct children of an element. The child of a map occurs once for each item. */
+  /** The direct children of an element. The child of a map occurs once for each item, and that of a loop for its last pass. */
   #within(element: Element, member: number): readonly (readonly [Element, number])[] {
-    if (element.kind !== 'map') return childrenOf(element).map((inner) => [inner, member] as const);
-    return (this.#members.get(keyOf(this.#stepOf(element), member)) ?? []).map((of) => [element.each, of] as const);
+    const children = childrenOf(element);
+if (element.kind !== 'map' && !isLoopElement(element)) return children.map((inner) => [inner, member] as const);
+return (this.#members.get(keyOf(this.#stepOf(element), member)) ?? []).map((of) => [children[0]!, of] as const);
   }
 }
 

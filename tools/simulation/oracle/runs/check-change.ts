@@ -1,7 +1,10 @@
 // Checks every change of a stored run against the settings of its Workflow: cancel, `maxParallel`, `maxFailures`,
 // `suspend` and `deadline`. It also checks that completed tasks are not sent again after a data loss.
+import { signalKeyOf } from '#core/workflow/signals/signal.ts';
 import type { AdvanceRequest, StoredRun } from '#core/workflow/state/advance.ts';
+import { stepMemberOfSlot } from '#core/workflow/state/expanded-map.ts';
 import { forEachTaskSlot } from '#core/workflow/state/layout.ts';
+import { positionsOf } from '#core/workflow/state/map-instance.ts';
 import { isInFlight, slotStateAt, tickMs } from '#core/workflow/state/slots.ts';
 import { epochMs } from '../../kernel/timeline.ts';
 import { operatorAffectingFaults, type Aftermath } from '../aftermath.ts';
@@ -31,6 +34,18 @@ export function checkChange(change: CheckedChange, findings: Findings): void {
   checkSuspended(change, findings);
   checkDeadline(change, findings);
   checkDoneNotResent(change, findings);
+  checkSignalsCount(change, findings);
+}
+
+/** A wait ends by its signal if the store has accepted one, and never succeeds without one. */
+function checkSignalsCount({ workflow: { plan }, request, before, after }: CheckedChange, findings: Findings): void {
+  for (const { at, slot, keep = '' } of plan.hasWaits === true ? request.records : []) {
+    const member = stepMemberOfSlot(after.maps, at);
+    if (plan.steps[member.step]?.kind !== 'Wait' || slot.state === 'Scheduled' || slot.state === 'PassedOver') continue;
+    const hasSignal = before.signals?.has(signalKeyOf({ ...member, positions: positionsOf(plan, after.maps, member) })) === true;
+    const why = (): string => `wait ${member.step}/${member.member} ended as ${slot.state} ${hasSignal ? 'despite its' : 'without a'} signal`;
+    findings.assert('P2', hasSignal !== keep.includes('WaitLimitExceeded'), why);
+  }
 }
 
 function checkDoneNotResent(

@@ -6,14 +6,14 @@ type Outcomes = Pick<StoredRun, 'slots' | 'kept'>;
 
 /**
  * Checks invariant P2 across one change of a stored run: once a task has ended, neither its state slot nor its retained
- * result changes. Throws a `Violation` otherwise.
+ * result changes, unless a loop has `discarded` that result. Throws a `Violation` otherwise.
  */
-export function checkOutcomesUnchanged(before: Outcomes, after: Outcomes): void {
+export function checkOutcomesUnchanged(before: Outcomes, after: Outcomes, discarded: readonly number[] = []): void {
   for (let at = 0; at < before.slots.length / slotBytes; at += 1) {
     if (!hasEnded(slotStateAt(before.slots, at))) continue;
     if (!hasSameBytes(at, before, after))
       assertSame('P2', `step ${at}, which had ended,`, readSlot(after.slots, at), readSlot(before.slots, at));
-    if (before.kept.get(at) !== after.kept.get(at)) throw new Violation('P2', `step ${at}: its kept text changed`);
+    if (before.kept.get(at) !== after.kept.get(at) && !discarded.includes(at)) throw new Violation('P2', `step ${at}: its kept text changed`);
   }
 }
 
