@@ -68,7 +68,10 @@ const runCommands: readonly Subcommand[] = [
   {
     usage: 'result [name] [step]',
     summary: 'print what a run or one of its steps returned, as JSON',
-    options: [outputFlag],
+    options: [
+      outputFlag,
+      ['--pass <number>', 'for a step in a repeat or a retried element: this pass, not the latest'],
+    ],
     names: 'workflow',
     load: async () => (await import('./runs/result.ts')).showResult,
   },

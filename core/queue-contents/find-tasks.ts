@@ -1,6 +1,7 @@
 // Finds one page of the tasks of a run that match a selector, for the data API's list of WorkflowTasks. Can list failed
 // tasks first.
 import { distanceFromCurrentPass } from '#core/workflow/state/passes.ts';
+import { memberAndPassOf } from '#core/workflow/status/item-path.ts';
 import type { TaskStep } from '../canvas/plan.ts';
 import { displayState, type TaskSlot } from '../workflow/status/step-rows.ts';
 import type { RunIdentity } from '../workflow/publish/message.ts';
@@ -48,16 +49,23 @@ const failedStates: ReadonlySet<string> = new Set(['Failed', 'Lost', 'Continued'
 export function findTasks(run: ShownRun, { wanted, failedFirst, limit, after }: TaskSearch): FoundTasks {
   const tasks: TaskSlot[] = [];
   const passes = failedFirst ? [0, 1] : [0];
+  const isListed = isOfListedPass(run.view, wanted);
   for (const pass of passes.slice(after?.pass ?? 0)) {
     const isOfPass = (state: string): boolean => !failedFirst || failedStates.has(state) === (pass === 0);
     for (const slot of slotsAfter(run.view, pass, after)) {
       const state = stateOf(run.view, slot);
-      if (!isOfPass(state) || !matchesSelector(run, slot, { state, wanted })) continue;
+      if (!isOfPass(state) || !isListed(slot) || !matchesSelector(run, slot, { state, wanted })) continue;
       tasks.push(slot);
       if (tasks.length >= limit) return { tasks, last: { pass, step: slot.step.index, member: slot.member } };
     }
   }
   return { tasks };
+}
+
+/** Of a loop, only the latest pass is listed, unless the selector names a pass or a task. */
+function isOfListedPass({ plan, state }: RunView, wanted: readonly Requirement[]): (slot: TaskSlot) => boolean {
+  const listsAll = plan.hasLoops !== true || wanted.some(({ key }) => key === 'pass' || key === 'metadata.name');
+  return ({ step, member }) => listsAll || distanceFromCurrentPass(plan, state, { step: step.index, member }) === 0;
 }
 
 function stateOf({ state, evaluation }: RunView, { at }: TaskSlot): string {
@@ -91,7 +99,9 @@ function selectableFieldsOf(
     task: step.task,
     path: step.path,
     ...(step.name === undefined ? {} : { name: step.name }),
-    ...(step.map === -1 ? {} : { member: String(member) }),
+    ...Object.fromEntries(
+      Object.entries(memberAndPassOf(view, { step: step.index, member })).map(([key, nth]) => [key, String(nth)]),
+    ),
     'metadata.name': workflowTaskName(
       workflow,
       step,

@@ -1,5 +1,6 @@
 // Converts the state of one task of a run into a WorkflowTask object of the data API, with its times, error and result,
 // and defines its columns in `kubectl get`.
+import { memberAndPassOf } from '#core/workflow/status/item-path.ts';
 import { shorten } from '../base/truncate.ts';
 import { defined } from '../base/defined.ts';
 import { formatDuration } from '../base/format-duration.ts';
@@ -63,7 +64,8 @@ export function showWorkflowTask(run: ShownRun, task: TaskSlot, details: TaskDet
     path: step.path,
     ...defined({ name: step.name }),
     task: step.task,
-    ...(step.map === -1 ? {} : { member, ...itemPathOf(view, { step: step.index, member }) }),
+    ...memberAndPassOf(view, { step: step.index, member }),
+    ...itemPathOf(view, { step: step.index, member }),
     ...defined({ failedItems: details.items && [...details.items] }),
     state: shown.state,
     attempt: slot.attempt,

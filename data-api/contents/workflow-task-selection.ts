@@ -22,7 +22,7 @@ const liveStates: ReadonlySet<string> = new Set(['Waiting', 'Scheduled', 'Held',
 /** Where a page ended: in which Workflow, and after which of its tasks. */
 export interface WorkflowTaskCursor extends TaskCursor, ObjectRef {}
 
-const fields = ['workflow', 'state', 'task', 'member', 'path', 'name', 'metadata.name', 'metadata.namespace'];
+const fields = ['workflow', 'state', 'task', 'member', 'pass', 'path', 'name', 'metadata.name', 'metadata.namespace'];
 
 /** `order` is not a field of a task, but selects another sort order. Throws `BadRequest`. */
 export function workflowTaskSelectionOf({ labels, fields: requested, after }: Selection): WorkflowTaskSelection {

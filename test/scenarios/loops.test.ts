@@ -1,4 +1,6 @@
 import { describe, expect, test } from 'vitest';
+import { findTasks } from '#core/queue-contents/find-tasks.ts';
+import { memberAndPassOf } from '#core/workflow/status/item-path.ts';
 import { ComposedRun } from './composed-run.ts';
 import { ran } from './ended-run.ts';
 
@@ -120,6 +122,28 @@ describe('repeat', () => {
     const early = await sizes(3);
     expect(await sizes(250)).toEqual(early);
     expect(ids.size).toBe(506);
+  });
+
+  test('the data API lists the latest pass, or the one that a selector names', async () => {
+    const run = await ComposedRun.begin({ repeat: { body: { map: { ...plusOne, range: 2 } }, maxTimes: 5 } });
+    for (const result of [1, 2, 3, 4]) await run.succeed(result);
+    const { identity, view } = run.driver.run;
+    const listed = (...values: string[]) => {
+      const wanted = values.length === 0 ? [] : [{ key: 'pass', operator: 'In' as const, values }];
+      const { tasks } = findTasks(
+        { namespace: 'n', workflow: 'w', identity, view },
+        { wanted, failedFirst: false, limit: 99, after: undefined },
+      );
+      return tasks.map(({ step, member }) => memberAndPassOf(view, { step: step.index, member }));
+    };
+    expect(listed()).toEqual([
+      { member: 0, pass: 3 },
+      { member: 1, pass: 3 },
+    ]);
+    expect(listed('1', '4')).toEqual([
+      { member: 0, pass: 1 },
+      { member: 1, pass: 1 },
+    ]);
   });
 
   test('retryFailed resumes within the pass that failed', async () => {

@@ -239,12 +239,17 @@ test('10,000 unloaded runs cause no more calls to the store than one', async () 
     const { key, head } = driver.run;
     let calls = 0;
     const counted = <T>(reply: T): T => {
-calls += 1;
-return reply;
-};
-    const store = { takeSignalled: () => counted(world.store.takeSignalled()), read: () => counted(world.store.read(key)), watchServer: () => () => undefined };
+      calls += 1;
+      return reply;
+    };
+    const store = {
+      takeSignalled: () => counted(world.store.takeSignalled()),
+      read: () => counted(world.store.read(key)),
+      watchServer: () => () => undefined,
+    };
     const watcher = new SignalWatcher({ ...world.ports(), store: store as never });
-    for (let nth = 0; nth < runs; nth += 1) watcher.watch({ key: { ...key, uid: String(nth) }, head: () => head, wake: () => (calls += 1) });
+    for (let nth = 0; nth < runs; nth += 1)
+      watcher.watch({ key: { ...key, uid: String(nth) }, head: () => head, wake: () => (calls += 1) });
     await world.clock.advance(60_000);
     return calls;
   };

@@ -220,7 +220,7 @@ export class World implements WorldContext {
       chance: chance.split(stream + String(this.options.variant ?? '')),
       latencyMs: swarm.latencyMs,
       showResults: swarm.showResults,
-unloadsIdleRuns: swarm.isComposed === true && swarm.prefetch > 2,
+      unloadsIdleRuns: swarm.isComposed === true && swarm.prefetch > 2,
       clockOffsetMs: this.#skewOf(name),
       effects: (when, client, what) => this.#effect(when, client, what),
       store: oracle,

@@ -36,7 +36,7 @@ export async function readRunDetails(call: Invocation, workflow: Workflow): Prom
 export type WorkflowTask = WorkflowTaskFields & KubeObject;
 
 /** The fields by which the data API selects and orders tasks. */
-export type TaskSelector = Readonly<Partial<Record<'state' | 'path' | 'name' | 'task' | 'order', string>>>;
+export type TaskSelector = Readonly<Partial<Record<'state' | 'path' | 'name' | 'task' | 'pass' | 'order', string>>>;
 
 function taskQuery({ metadata }: Workflow, fields: TaskSelector): string {
   return Object.entries({ workflow: metadata.name, ...fields })

@@ -1,6 +1,7 @@
 // The `kubectl arpeggio result` command: prints the return value of a run, or of one of its steps, as JSON on stdout.
 import { plainJson } from '#core/base/plain-text.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
+import type { StepStatus } from '#core/resources/workflow/workflow-status.ts';
 import { Unusable } from '../../exit-code.ts';
 import type { Invocation } from '../invocation.ts';
 import { findWorkflow } from '../find-objects.ts';
@@ -18,6 +19,8 @@ export async function showResult(call: Invocation): Promise<number> {
   // Rejects an invalid `-o` even if the result is a scalar, which ignores the format.
   outputFormatOf(call);
   const [name = '@latest', step] = call.words;
+  if (step === undefined && call.options['pass'] !== undefined)
+    throw new Unusable('--pass needs a step; name one that is inside a repeat or a retried element');
   const workflow = await findWorkflow(call, name);
   const value = step === undefined ? await resultOfRun(call, workflow) : await resultOfStep(call, workflow, step);
   if (typeof value !== 'object' || value === null || !printValue(call, value))
@@ -46,10 +49,12 @@ async function resultOfRun(call: Invocation, workflow: Workflow): Promise<unknow
 /** Returns all results of a step or fails, because a partial list would be mistaken for the complete one. */
 async function resultOfStep(call: Invocation, workflow: Workflow, step: string): Promise<unknown> {
   const tasks = await tasksInOrder(call, workflow, step);
-  const rows = (workflow.status?.steps ?? []).filter((row) => matchesStep(row, step));
+  const rows = rowsOf(workflow, step);
   if (tasks.length + rows.length === 0) throw await noSuchStep(call, workflow, step);
-  if (rows.some(({ task }) => task === undefined))
-    throw new Unusable(`${step} is a map with several steps for each item; name one of them`);
+  const composite = rows.find(({ task }) => task === undefined);
+  if (composite !== undefined) throw new Unusable(`${step} ${describeComposite(composite)}`);
+  if (tasks.length === 0 && call.options['pass'] !== undefined)
+    throw new Unusable(`${step} has no such pass; kubectl arpeggio get shows how many it has had`);
   // A map has no tasks before it starts, or if it has no items.
   const absent = rows.find((row) => row.progress !== '0/0' && !tasks.some((task) => belongsToRow(task, row)));
   if (absent !== undefined) throw noResultError(absent);
@@ -61,9 +66,27 @@ async function resultOfStep(call: Invocation, workflow: Workflow, step: string):
   return isList ? values : values[0];
 }
 
+/** A `repeat` whose body is one task or map has the result of that body. */
+function rowsOf({ status: { steps = [] } = {} }: Workflow, step: string): readonly StepStatus[] {
+  return steps
+    .filter((row) => matchesStep(row, step))
+    .map((row) => steps.find(({ path }) => path === `${row.path}.repeat.body`) ?? row);
+}
+
+function describeComposite({ signal, maxPasses }: StepStatus): string {
+  if (signal !== undefined) return 'is a wait, and has no task with a result; name a step that receives its value';
+  return `${maxPasses === undefined ? 'is a map with several steps for each item' : 'has several steps in each pass'}; name one of them`;
+}
+
+function passOf({ options: { pass } }: Invocation): { readonly pass?: string } {
+  if (pass === undefined) return {};
+  if (typeof pass === 'string' && /^[1-9]\d{0,4}$/.test(pass)) return { pass };
+  throw new Unusable('--pass must be the number of a pass, from 1');
+}
+
 async function tasksInOrder(call: Invocation, workflow: Workflow, step: string): Promise<readonly WorkflowTask[]> {
   const tasks: WorkflowTask[] = [];
-  for await (const task of stepTasks(call, workflow, step)) {
+  for await (const task of stepTasks(call, workflow, step, passOf(call))) {
     tasks.push(task);
     if (tasks.length > maxResults)
       throw new Unusable(

@@ -15,17 +15,22 @@ export function matchesStep({ name, task, path }: StepIdentity, step: string): b
   return name === step || task === step || path === step || path === `spec.${step}`;
 }
 
-/** Whether a task belongs to a status row: it is that row's task, or a member of its map. */
+/** Whether a task belongs to a status row: it is that row's task, a member of its map, or in the body of its repeat. */
 export function belongsToRow({ path }: StepIdentity, row: StepIdentity): boolean {
-  return path === row.path || path.startsWith(`${row.path}.map`);
+  return path === row.path || path.startsWith(`${row.path}.map`) || path.startsWith(`${row.path}.repeat.body`);
 }
 
 /** Yields each task of a step once, in no particular order, however wide the run is. */
-export async function* stepTasks(call: Invocation, workflow: Workflow, step: string): AsyncGenerator<WorkflowTask> {
+export async function* stepTasks(
+  call: Invocation,
+  workflow: Workflow,
+  step: string,
+  ofPass: Pick<TaskSelector, 'pass'> = {},
+): AsyncGenerator<WorkflowTask> {
   const seen = new Set<string>();
   const paths = new Set<string>();
   async function* select(fields: TaskSelector, fits: (task: StepIdentity) => boolean): AsyncGenerator<WorkflowTask> {
-    for await (const page of taskPages(call, workflow, fields))
+    for await (const page of taskPages(call, workflow, { ...fields, ...ofPass }))
       for (const task of page.filter(fits)) {
         const key = `${task.step}/${task.member ?? 0}`;
         if (!seen.has(key)) yield task;

@@ -22,6 +22,11 @@ export const workflowProgressSchema = z
           name: text('The name that the step was given in spec.').exactOptional(),
           task: text('The name of the task.').exactOptional(),
           state: text('The state of the step.'),
+          signal: text('For a wait: the name of its signal.').exactOptional(),
+          pass: count().describe('For a repeat or a retried element: its latest pass, from 1.').exactOptional(),
+          maxPasses: count()
+            .describe('For a repeat or a retried element: how many passes it may have.')
+            .exactOptional(),
           attempt: count().describe('How often the task was started again.').exactOptional(),
           taskId: text("Celery's id of the latest attempt.").exactOptional(),
           progress: text(

@@ -24,6 +24,9 @@ export const workflowTaskSchema = z
     task: text('The name of the task.'),
     member: count().describe("In a map: the index of the task's item, chunk or batch.").exactOptional(),
     itemPath: itemPath(),
+    pass: count()
+      .describe('Inside a repeat or a retried element: the pass of the innermost one, from 1.')
+      .exactOptional(),
     // Not named `items`, because kubectl treats an object with that field as a list.
     failedItems: z
       .array(mapItemViewSchema)

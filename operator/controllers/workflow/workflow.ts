@@ -276,7 +276,9 @@ export class WorkflowController implements Controller {
     const { history, runCosts } = this.#deps;
     const { plan, taskReports } = driver.run;
     const cost = runCosts.statusCostOf(workflow, status, { plan, reportedTasks: taskReports.workers.size });
-    return { ...status, ...defined({ expectedEnd: history.expectedEnd(driver), cost }) };
+    // Earlier runs say nothing about when a signal comes.
+    const expectedEnd = status.waitingFor === undefined ? history.expectedEnd(driver) : undefined;
+    return { ...status, ...defined({ expectedEnd, cost }) };
   }
 }
 

@@ -98,7 +98,9 @@ test('runs that wait for a signal leave their room to others, and go on at a sig
     ],
   });
   for (const name of ['approved', 'abandoned']) await create(name, spec({}), 'WaitingForSignal');
-  expect((await create('expires', spec({ waitLimit: '3s' }), 'Failed')).failures).toMatchObject([{ type: 'WaitLimitExceeded' }]);
+  expect((await create('expires', spec({ waitLimit: '3s' }), 'Failed')).failures).toMatchObject([
+    { type: 'WaitLimitExceeded' },
+  ]);
   await lab.patch('abandoned', { cancel: true });
   expect((await lab.untilState('abandoned', 'Cancelled')).waitingFor).toBeUndefined();
 
@@ -108,10 +110,16 @@ test('runs that wait for a signal leave their room to others, and go on at a sig
   const client = redisClient(lab.redis.url);
   const run = { key: { uid: workflow.metadata.uid, run48: workflow.status?.run ?? '' }, plan: planned.value.plan };
   const request = { name: 'ok', value: json('false'), sender: 'ada', groups: [], verified: true };
-  const reply = await deliverSignal(new RedisRunStore({ client, prefix: '' }), run, request).finally(() => client.disconnect());
+  const reply = await deliverSignal(new RedisRunStore({ client, prefix: '' }), run, request).finally(() =>
+    client.disconnect(),
+  );
   expect(reply).toMatchObject({ outcome: 'Accepted' });
   const { result, signals, steps } = await lab.untilState('approved', 'Succeeded');
-  expect([JSON.stringify(result), signals?.[0]?.sender, steps?.[0]?.pass]).toEqual([expect.stringContaining('kept'), 'ada', 4]);
+  expect([JSON.stringify(result), signals?.[0]?.sender, steps?.[0]?.pass]).toEqual([
+    expect.stringContaining('kept'),
+    'ada',
+    4,
+  ]);
 });
 
 test('a Workflow that has lost its queue leaves the room of a deleted run to the next', async () => {

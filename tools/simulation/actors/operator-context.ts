@@ -31,8 +31,8 @@ export interface OperatorContext {
   readonly apiServer: Server;
   readonly latencyMs: number;
   readonly showResults: boolean;
-/** Whether the operator has so little memory that it unloads every run that only waits for a signal. */
-readonly unloadsIdleRuns: boolean;
+  /** Whether the operator has so little memory that it unloads every run that only waits for a signal. */
+  readonly unloadsIdleRuns: boolean;
   readonly clockOffsetMs: number;
   readonly effects: LinkOptions['witness'];
   readonly store: RunStoreObserver;

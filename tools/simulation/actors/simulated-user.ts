@@ -24,13 +24,13 @@ export class SimulatedUser {
   readonly #world: WorldContext;
   readonly #chance: SeededRandom;
   readonly #signals: SignalSender;
-#pendingActions = 0;
+  #pendingActions = 0;
   #sharedCanvas: Canvas | undefined;
 
   constructor(world: WorldContext) {
     this.#world = world;
     this.#chance = world.chance.split('user');
-this.#signals = new SignalSender(world, this.actor);
+    this.#signals = new SignalSender(world, this.actor);
   }
 
   get isDone(): boolean {
@@ -64,7 +64,7 @@ this.#signals = new SignalSender(world, this.actor);
     const priority = crowd?.[nth];
     const canvas = randomCanvas(this.#chance, priority === undefined ? size : { ...size, priority });
     const limited = isBounded ? withRandomLimits(this.#chance, canvas) : canvas;
-return isComposed ? withRandomLoops(this.#chance, limited) : limited;
+    return isComposed ? withRandomLoops(this.#chance, limited) : limited;
   }
 
   #submit(name: string, canvas: Canvas): void {
@@ -195,7 +195,7 @@ return isComposed ? withRandomLoops(this.#chance, limited) : limited;
     if (type === 'DELETED' || object.status === undefined) return;
     oracle.onStatusWritten(workflow, object.status, swarm.showResults);
     this.#recordStatus(workflow, object.status);
-this.#signals.onStatus(workflow, object.status.waitingFor ?? [], () => this.#chance.between(0, 4_000));
+    this.#signals.onStatus(workflow, object.status.waitingFor ?? [], () => this.#chance.between(0, 4_000));
   }
 
   #recordStatus(workflow: WorkflowCase, status: NonNullable<WorkflowObject['status']>): void {
@@ -229,7 +229,7 @@ interface WorkflowObject {
     readonly observedGeneration?: number;
     readonly finishedAt?: string;
     readonly progress?: string;
-readonly waitingFor?: readonly WaitingFor[];
+    readonly waitingFor?: readonly WaitingFor[];
     readonly [key: string]: unknown;
   };
 }

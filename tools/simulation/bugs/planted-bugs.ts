@@ -107,7 +107,7 @@ export const plantedBugs: Readonly<Record<string, PlantedBug>> = {
   ...escalationBugs,
   ...workerDeathBugs,
   ...recoveryBugs,
-...signalBugs,
+  ...signalBugs,
   ...afterFaultBugs,
 };
 

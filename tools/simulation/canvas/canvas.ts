@@ -65,8 +65,8 @@ interface Common {
   readonly maxFailures?: number | { readonly percent: number };
   readonly link: readonly Task[];
   readonly linkError: readonly Task[];
-/** Never at the root, whose `finally` is that of the canvas. */
-readonly finally?: readonly Task[];
+  /** Never at the root, whose `finally` is that of the canvas. */
+  readonly finally?: readonly Task[];
 }
 
 export interface List extends Common {
@@ -138,12 +138,12 @@ export interface Canvas {
 export function childrenOf(element: Element): readonly Element[] {
   switch (element.kind) {
     case 'task':
-case 'test':
-case 'wait':
-return [];
-case 'repeat':
-case 'retry':
-return [element.body, element.test];
+    case 'test':
+    case 'wait':
+      return [];
+    case 'repeat':
+    case 'retry':
+      return [element.body, element.test];
     case 'chord':
       return [...element.header, element.body];
     case 'map':

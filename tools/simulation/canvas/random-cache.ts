@@ -34,7 +34,7 @@ function cached(chance: SeededRandom, element: Element): Element {
     case 'map':
       return { ...element, each: inner(element.each) };
     default:
-return 'members' in element ? { ...element, members: element.members.map(inner) } : element;
+      return 'members' in element ? { ...element, members: element.members.map(inner) } : element;
   }
 }
 
@@ -56,7 +56,7 @@ function shifted(element: Element, nth: number): Element {
     case 'map':
       return { ...element, ...shiftedItems(element, nth), each: inner(element.each) };
     default:
-return 'members' in element ? { ...element, members: element.members.map(inner) } : element;
+      return 'members' in element ? { ...element, members: element.members.map(inner) } : element;
   }
 }
 

@@ -29,8 +29,8 @@ function addLimits(chance: SeededRandom, element: Element): Element {
       return { ...element, header: element.header.map(inner), body: inner(element.body), ...maxFailures(chance) };
     case 'map':
       return addMapLimits(chance, { ...element, each: inner(element.each), ...maxFailures(chance) });
-default:
-return element;
+    default:
+      return element;
   }
 }
 

@@ -15,13 +15,19 @@ export function withComposedCanvases(drawn: SwarmConfig): SwarmConfig {
   const more = { depth: Math.max(size.depth, 3), tasks: Math.min(Math.max(size.tasks, 4), 7), failing: 0.25, wide: 0 };
   // A pool's checkers expect work that they can predict from the canvas.
   const plain = { pool: undefined, crowd: undefined, escalation: undefined, reports: false };
-  return { ...drawn, ...plain, isComposed: true, isBounded: size.width > 2, size: { ...size, ...more, escalated: 0, graphs: true } };
+  return {
+    ...drawn,
+    ...plain,
+    isComposed: true,
+    isBounded: size.width > 2,
+    size: { ...size, ...more, escalated: 0, graphs: true },
+  };
 }
 
 export function withRandomLoops(chance: SeededRandom, canvas: Canvas): Canvas {
   // Many roots are a single task, which can have neither a wait after it nor the `retry` of an element.
-const root: Element = { kind: 'chain', members: [canvas.root], ...noHandlers };
-return { ...canvas, root: new Composer(chance).element(root, 0, true) };
+  const root: Element = { kind: 'chain', members: [canvas.root], ...noHandlers };
+  return { ...canvas, root: new Composer(chance).element(root, 0, true) };
 }
 
 class Composer {
@@ -34,7 +40,11 @@ class Composer {
 
   /** `loops` is the number of loops around the element. */
   element(element: Element, loops: number, isRoot = false): Element {
-    const kind = this.#chance.pickWeighted({ none: loops < maxNestedLoops ? 4 : 1e9, repeat: 2, retry: element.kind === 'task' ? 0 : 3 });
+    const kind = this.#chance.pickWeighted({
+      none: loops < maxNestedLoops ? 4 : 1e9,
+      repeat: 2,
+      retry: element.kind === 'task' ? 0 : 3,
+    });
     const inner = this.#members(element, kind === 'none' ? loops : loops + 1);
     if (kind === 'none') return isRoot ? inner : this.#withFinally(inner);
     const { name, when, dependsOn, continues, link, linkError, ...bare } = inner;
@@ -76,7 +86,10 @@ class Composer {
     if (kind === 'none') return loop;
     if (kind === 'never') return { ...loop, until: { text: 'false', holds: () => false } };
     const name = this.#name('body');
-    const until: When = { text: `steps.${name}.state == "Succeeded"`, holds: (stateOf) => stateOf(name) === 'Succeeded' };
+    const until: When = {
+      text: `steps.${name}.state == "Succeeded"`,
+      holds: (stateOf) => stateOf(name) === 'Succeeded',
+    };
     return { ...loop, until, body: { ...loop.body, name, continues: true } };
   }
 
@@ -93,7 +106,9 @@ class Composer {
     if (!chance.happens(0.4)) return [];
     const value = chance.happens(0.85) ? chance.pick(['[1.0,2]', 'true', 'null']) : undefined;
     const limit = chance.happens(0.5) ? { waitLimitMs: chance.pick([300, 3_000, 20_000]) } : {};
-    return [{ kind: 'wait', signal: this.#name('signal'), value, ...limit, continues: chance.happens(0.2), ...noHandlers }];
+    return [
+      { kind: 'wait', signal: this.#name('signal'), value, ...limit, continues: chance.happens(0.2), ...noHandlers },
+    ];
   }
 
   #name(prefix: string): string {

@@ -1,7 +1,16 @@
 // Serializes a simulated canvas as the spec of a Workflow. It builds the JSON text by hand, so that values such as
 // `1.0` keep their exact text.
 import { epochMs } from '../kernel/timeline.ts';
-import { isLoopElement, type Argument, type Canvas, type Element, type MapElement, type Task, type Loop, type Wait } from './canvas.ts';
+import {
+  isLoopElement,
+  type Argument,
+  type Canvas,
+  type Element,
+  type MapElement,
+  type Task,
+  type Loop,
+  type Wait,
+} from './canvas.ts';
 
 /** The spec as an author would write it. `more` has further top-level fields. */
 export function specText({ root, finally: last, maxParallel }: Canvas, more: object = {}): string {
@@ -107,7 +116,7 @@ function commonText({ name, when, dependsOn, continues, link, linkError, finally
     (dependsOn === undefined ? '' : `,"dependsOn":${JSON.stringify(dependsOn)}`) +
     (continues === true ? ',"onFailure":"Continue"' : '') +
     (last === undefined ? '' : `,"finally":${listText(last)}`) +
-(link.length === 0 ? '' : `,"link":${listText(link)}`) +
+    (link.length === 0 ? '' : `,"link":${listText(link)}`) +
     (linkError.length === 0 ? '' : `,"linkError":${listText(linkError)}`)
   );
 }

@@ -30,8 +30,8 @@ export const families: Readonly<Record<string, Family>> = {
   longLists: { promise: 'P4', bug: 'rangeRepeats', options: withLongLists },
   limitedRuns: { promise: 'P16', bug: 'permitsUncounted', options: { swarm: withRunLimit } },
   loops: { promise: 'P4', bug: 'changesSignal', options: { swarm: withComposedCanvases } },
-loopsWithLosses: { promise: 'P4', bug: 'changesSignal', options: { forgets: true, swarm: withComposedCanvases } },
-wipedRedis: {
+  loopsWithLosses: { promise: 'P4', bug: 'changesSignal', options: { forgets: true, swarm: withComposedCanvases } },
+  wipedRedis: {
     promise: 'P33',
     bug: 'beginsAnew',
     options: smallWorld(immutableChain(8), {

@@ -69,8 +69,8 @@ export interface SwarmConfig {
   /** Whether canvases have `maxFailures`, and maps have `maxParallel` and `batch`. Default false. */
   readonly isBounded?: boolean;
   /** Whether canvases have loops, waits and `finally` on elements. Default false. */
-readonly isComposed?: boolean;
-/** Whether all Workflows share one canvas, whose tasks have `cache`. Default false. */
+  readonly isComposed?: boolean;
+  /** Whether all Workflows share one canvas, whose tasks have `cache`. Default false. */
   readonly isCached?: boolean;
   /** If set, all Workflows share one `limit`, which allows this number of runs. */
   readonly maxRunning?: number;

@@ -39,7 +39,7 @@ function checkOwnArguments(each: Execution, call: ExpectedCall, { ended, referen
   const isTold = step?.kind === 'Task' && !step.immutable;
   if (call.failed !== undefined) checkErrback(each, call, { ended, reference, isTold });
   else if (call.finallyOf !== undefined) checkFinallyOfElement(each, call);
-else if (call.isFinally && isTold) checkFinally(each, call, { ended, reference });
+  else if (call.isFinally && isTold) checkFinally(each, call, { ended, reference });
   else assertSame('P4', `the arguments of ${each.task}`, each.args, toWireFormat(call.args));
 }
 

@@ -36,8 +36,8 @@ export function checkRun(ended: EndedRun): string {
     hasMembers: (step, member) => mapInstanceAt(workflow.plan, stored.maps, { step, member }) !== undefined,
     chunksOf: (step, member) => sortedChunks(ended, step, member),
     hasGivenUp: (step, member) => hasAborted(stored.slots, slotOf(workflow.plan, stored.maps, step, member)),
-hasBegun: (step, member) => hasBegun(workflow.plan, stateOf(stored), step, member),
-});
+    hasBegun: (step, member) => hasBegun(workflow.plan, stateOf(stored), step, member),
+  });
   checkStates(ended, evaluation, reference);
   checkCalls(ended, reference);
   checkOrder(ended, reference);
@@ -101,7 +101,7 @@ function recordedEnd(
   if (slot === undefined) return unknownEnd;
   const { path, kind } = workflow.plan.steps[step]!;
   if (kind === 'Wait' || kind === 'LoopTest') return endWithoutTask(slot);
-const at = slotOf(workflow.plan, stored.maps, step, member);
+  const at = slotOf(workflow.plan, stored.maps, step, member);
   const sentAtMs = (): number =>
     workflow.sent.findLast((each) => each.step === step && each.member === member)?.atMs ?? 0;
   return endOf({
@@ -121,8 +121,8 @@ const at = slotOf(workflow.plan, stored.maps, step, member);
 }
 
 function endWithoutTask({ state }: Slot): RecordedEnd {
-if (state !== 'Waiting' && state !== 'Scheduled') return { state: state as RecordedEnd['state'], text: '' };
-return { state: 'Open', text: '', wasTried: state === 'Scheduled' };
+  if (state !== 'Waiting' && state !== 'Scheduled') return { state: state as RecordedEnd['state'], text: '' };
+  return { state: 'Open', text: '', wasTried: state === 'Scheduled' };
 }
 
 /** A task with `cache` may have a result from any Workflow. `check-cache.ts` checks that in detail. */

@@ -35,8 +35,9 @@ interface Due {
 export function checkTimes(ended: EndedRun, reference: Reference): void {
   const { stored, losses, workflow, findings } = ended;
   // The model does not know when a signal came, or when the `finally` of an element became due.
-if (workflow.elements.some(({ kind, finally: last }) => kind === 'wait' || kind === 'test' || last !== undefined)) return;
-// Restored runs and further rounds begin at their own times, from which the checker cannot compute when tasks are
+  if (workflow.elements.some(({ kind, finally: last }) => kind === 'wait' || kind === 'test' || last !== undefined))
+    return;
+  // Restored runs and further rounds begin at their own times, from which the checker cannot compute when tasks are
   // due.
   if (findings.excuses('P15', { CountsForgotten: losses > 0, NewRound: stored.head.round > 0 })) return;
   for (const sent of workflow.sent) checkSent(ended, reference, sent);

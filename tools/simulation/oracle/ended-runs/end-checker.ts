@@ -151,6 +151,7 @@ function isStillComplete(workflow: WorkflowCase, current: StoredRun): boolean {
 function withDiscarded({ plan, lastRetained }: WorkflowCase, stored: StoredRun): StoredRun {
   if (plan.hasLoops !== true) return stored;
   const isPast = (at: number): boolean =>
-    hasEnded(slotStateAt(stored.slots, at)) && distanceFromCurrentPass(plan, stored, stepMemberOfSlot(stored.maps, at)) < 0;
+    hasEnded(slotStateAt(stored.slots, at)) &&
+    distanceFromCurrentPass(plan, stored, stepMemberOfSlot(stored.maps, at)) < 0;
   return { ...stored, kept: new Map([...[...lastRetained].filter(([at]) => isPast(at)), ...stored.kept]) };
 }

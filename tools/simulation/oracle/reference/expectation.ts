@@ -40,8 +40,8 @@ export interface ExpectedCall {
   /** For an errback: the element that failed. */
   readonly failed?: { readonly step: number; readonly member: number };
   readonly isFinally: boolean;
-/** For the `finally` of an element: the state of that element. */
-readonly finallyOf?: ReferenceState;
+  /** For the `finally` of an element: the state of that element. */
+  readonly finallyOf?: ReferenceState;
   /** False if a cancel may have kept it from running, or the engine itself ended it. */
   readonly isCertain: boolean;
   /** Whether it cannot be called, and fails without a call. */
@@ -57,8 +57,8 @@ export interface Reference {
   /** The number of items of each map that began, by `step/member`. */
   readonly members: ReadonlyMap<string, number>;
   /** The keys of the steps in passes of loops that another pass followed. */
-readonly past: ReadonlySet<string>;
-/** The root's value; undefined when it did not succeed. */
+  readonly past: ReadonlySet<string>;
+  /** The root's value; undefined when it did not succeed. */
   readonly value: string | undefined;
   /**
    * The member tasks that failed, and the maps that failed before they had members, as `step/member` in the order of

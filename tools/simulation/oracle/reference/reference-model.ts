@@ -2,7 +2,10 @@
 // arguments, and the final states and result. The simulation compares the engine with it, so it shares no code with the
 // engine.
 import { elements } from '#core/base/json-span.ts';
-import { isLoopElement, type Loop, type Wait,
+import {
+  isLoopElement,
+  type Loop,
+  type Wait,
   everyElement,
   childrenOf,
   type Argument,
@@ -34,8 +37,8 @@ export interface ReferenceOptions {
   readonly chunksOf?: (step: number, member: number) => readonly (readonly number[])[] | undefined;
   /** Whether the record says that an element aborted. The model checks that it had to. */
   readonly hasGivenUp?: (step: number, member: number) => boolean;
-/** Whether anything in an element began. A cancel may have come first. */
-readonly hasBegun?: (step: number, member: number) => boolean;
+  /** Whether anything in an element began. A cancel may have come first. */
+  readonly hasBegun?: (step: number, member: number) => boolean;
 }
 
 interface Scope {
@@ -86,7 +89,7 @@ class Interpreter {
   readonly #members = new Map<string, readonly number[]>();
   /** The latest outcome of each name. Items run one after the other here, so it is that of the same item. */
   readonly #named = new Map<string, Outcome>();
-readonly #past = new Set<string>();
+  readonly #past = new Set<string>();
 
   constructor(canvas: Canvas, options: ReferenceOptions) {
     this.#canvas = canvas;
@@ -102,12 +105,13 @@ readonly #past = new Set<string>();
       this.#recordState(task, 0, this.#call(task, scope, { isFinally: true }).state);
     }
     const failed = [...this.#states]
-      .filter(([key, state]) => state === 'Failed' && !this.#past.has(key)).filter(([key]) => this.#isMemberTask(key) || this.#hasNoItems(key))
+      .filter(([key, state]) => state === 'Failed' && !this.#past.has(key))
+      .filter(([key]) => this.#isMemberTask(key) || this.#hasNoItems(key))
       .map(([key]) => key);
     const inOrder = failed.sort((a, b) => stepIn(a) - stepIn(b));
     const all = everyElement(this.#canvas);
-const ofMaps = [...this.#members].filter(([key]) => all[stepIn(key)]?.kind === 'map');
-const members = new Map(ofMaps.map(([key, { length }]) => [key, length]));
+    const ofMaps = [...this.#members].filter(([key]) => all[stepIn(key)]?.kind === 'map');
+    const members = new Map(ofMaps.map(([key, { length }]) => [key, length]));
     const value = root.state === 'Succeeded' ? root.value : undefined;
     return { calls: this.#calls, states: this.#states, members, past: this.#past, value, failed: inOrder };
   }
@@ -123,7 +127,10 @@ const members = new Map(ofMaps.map(([key, { length }]) => [key, length]));
    */
   #hasNoItems(key: string): boolean {
     const step = stepIn(key);
-    return [...this.#steps].some(([element, at]) => at === step && ['map', 'wait'].includes(element.kind)) && !this.#members.has(key);
+    return (
+      [...this.#steps].some(([element, at]) => at === step && ['map', 'wait'].includes(element.kind)) &&
+      !this.#members.has(key)
+    );
   }
 
   readonly #links = new Set<string>();
@@ -138,7 +145,7 @@ const members = new Map(ofMaps.map(([key, { length }]) => [key, length]));
 
   #element(element: Element, scope: Scope): Outcome {
     const outcome = this.#finally(element, scope, this.#outcomeOf(element, scope));
-this.#recordState(element, scope.member, outcome.state);
+    this.#recordState(element, scope.member, outcome.state);
     if (element.name !== undefined) this.#named.set(element.name, outcome);
     this.#handlers(element, scope, outcome);
     return outcome;
@@ -147,7 +154,10 @@ this.#recordState(element, scope.member, outcome.state);
   /** Calls the `finally` tasks of an element that began. What follows the element also follows them. */
   #finally(element: Element, { member, after = [] }: Scope, outcome: Outcome): Outcome {
     const { state } = outcome;
-    const hasBegun = state === 'Cancelled' ? this.#options.hasBegun?.(this.#stepOf(element), member) === true : state !== 'Skipped' && state !== 'PassedOver';
+    const hasBegun =
+      state === 'Cancelled'
+        ? this.#options.hasBegun?.(this.#stepOf(element), member) === true
+        : state !== 'Skipped' && state !== 'PassedOver';
     const called = (element.finally ?? []).flatMap((task) => {
       const scope = { member, input: undefined, after: [...after, ...outcome.called] };
       const own = hasBegun ? this.#call(task, scope, { isFinally: true, finallyOf: state }) : skipped;
@@ -176,7 +186,10 @@ this.#recordState(element, scope.member, outcome.state);
   }
 
   #isAborted(element: Element, member: number): boolean {
-    return (element.maxFailures !== undefined || isLoopElement(element)) && this.#options.hasGivenUp?.(this.#stepOf(element), member) === true;
+    return (
+      (element.maxFailures !== undefined || isLoopElement(element)) &&
+      this.#options.hasGivenUp?.(this.#stepOf(element), member) === true
+    );
   }
 
   /** Runs the members of a group, header or map under its `maxFailures`. */
@@ -241,7 +254,8 @@ this.#recordState(element, scope.member, outcome.state);
   #loop(loop: Loop, scope: Scope): Outcome {
     const { member: outer, stride = 1 } = scope;
     const step = this.#stepOf(loop);
-    if (!this.#options.hasMembers(step, outer)) return { ...skipped, state: scope.isStopped === true ? 'Skipped' : 'Cancelled' };
+    if (!this.#options.hasMembers(step, outer))
+      return { ...skipped, state: scope.isStopped === true ? 'Skipped' : 'Cancelled' };
     let [pass, called] = [{ ...scope, stride: stride * loop.passes }, [] as readonly string[]];
     for (let nth = 0; ; nth += 1) {
       const [member, before] = [outer + nth * stride, new Set(this.#states.keys())];
@@ -375,7 +389,7 @@ this.#recordState(element, scope.member, outcome.state);
   /** Skips an element. Nothing within it runs, nor do its handlers. */
   #skip(element: Element, scope: Scope): Outcome {
     if (element.kind !== 'map' && !isLoopElement(element)) {
-for (const inner of childrenOf(element)) this.#element(inner, { ...scope, after: undefined });
+      for (const inner of childrenOf(element)) this.#element(inner, { ...scope, after: undefined });
     }
     return skipped;
   }
@@ -402,7 +416,11 @@ for (const inner of childrenOf(element)) this.#element(inner, { ...scope, after:
     }
   }
 
-  #call(task: Task, scope: Scope, as: Partial<Pick<ExpectedCall, 'failed' | 'isFinally' | 'finallyOf' | 'mayFollowStop'>>): Outcome {
+  #call(
+    task: Task,
+    scope: Scope,
+    as: Partial<Pick<ExpectedCall, 'failed' | 'isFinally' | 'finallyOf' | 'mayFollowStop'>>,
+  ): Outcome {
     const step = this.#stepOf(task);
     const incoming = incomingArgs(task, scope);
     const own = this.#options.endOf(step, scope.member, incoming === undefined);
@@ -474,14 +492,14 @@ for (const inner of childrenOf(element)) this.#element(inner, { ...scope, after:
   /** A map that failed before it began has no members. */
   #isExpanded(element: Element, member: number, state: ReferenceState): boolean {
     if (element.kind === 'wait') return state === 'Cancelled';
-return element.kind !== 'map' || this.#members.has(keyOf(this.#stepOf(element), member)) || state === 'Cancelled';
+    return element.kind !== 'map' || this.#members.has(keyOf(this.#stepOf(element), member)) || state === 'Cancelled';
   }
 
   /** The direct children of an element. The child of a map occurs once for each item, and that of a loop for its last pass. */
   #within(element: Element, member: number): readonly (readonly [Element, number])[] {
     const children = childrenOf(element);
-if (element.kind !== 'map' && !isLoopElement(element)) return children.map((inner) => [inner, member] as const);
-return (this.#members.get(keyOf(this.#stepOf(element), member)) ?? []).map((of) => [children[0]!, of] as const);
+    if (element.kind !== 'map' && !isLoopElement(element)) return children.map((inner) => [inner, member] as const);
+    return (this.#members.get(keyOf(this.#stepOf(element), member)) ?? []).map((of) => [children[0]!, of] as const);
   }
 }
 

@@ -42,8 +42,10 @@ function checkSignalsCount({ workflow: { plan }, request, before, after }: Check
   for (const { at, slot, keep = '' } of plan.hasWaits === true ? request.records : []) {
     const member = stepMemberOfSlot(after.maps, at);
     if (plan.steps[member.step]?.kind !== 'Wait' || slot.state === 'Scheduled' || slot.state === 'PassedOver') continue;
-    const hasSignal = before.signals?.has(signalKeyOf({ ...member, positions: positionsOf(plan, after.maps, member) })) === true;
-    const why = (): string => `wait ${member.step}/${member.member} ended as ${slot.state} ${hasSignal ? 'despite its' : 'without a'} signal`;
+    const hasSignal =
+      before.signals?.has(signalKeyOf({ ...member, positions: positionsOf(plan, after.maps, member) })) === true;
+    const why = (): string =>
+      `wait ${member.step}/${member.member} ended as ${slot.state} ${hasSignal ? 'despite its' : 'without a'} signal`;
     findings.assert('P2', hasSignal !== keep.includes('WaitLimitExceeded'), why);
   }
 }

@@ -13,7 +13,8 @@ export function checkOutcomesUnchanged(before: Outcomes, after: Outcomes, discar
     if (!hasEnded(slotStateAt(before.slots, at))) continue;
     if (!hasSameBytes(at, before, after))
       assertSame('P2', `step ${at}, which had ended,`, readSlot(after.slots, at), readSlot(before.slots, at));
-    if (before.kept.get(at) !== after.kept.get(at) && !discarded.includes(at)) throw new Violation('P2', `step ${at}: its kept text changed`);
+    if (before.kept.get(at) !== after.kept.get(at) && !discarded.includes(at))
+      throw new Violation('P2', `step ${at}: its kept text changed`);
   }
 }
 
