@@ -35,14 +35,8 @@ function innerText(element: Element): string {
       return taskText(element);
     case 'chord':
       return `"chord":{"header":${listText(element.header)},"body":${elementText(element.body)}${limitsText(element)}}`;
-    case 'map': {
-      const { over, each } = element;
-      const source =
-        over === 'input' ? '' : typeof over === 'number' ? `,"range":${over}` : `,"over":[${over.join(',')}]`;
-      const what = element.isBare === true ? innerText(each) : `"each":${elementText(each)}`;
-      const chunk = element.chunk === undefined ? '' : `,"chunk":${element.chunk}`;
-      return `"map":{${what}${source}${chunk}${limitsText(element)}${element.unpack === true ? ',"unpack":true' : ''}}`;
-    }
+    case 'map':
+      return mapText(element);
     case 'chain':
     case 'group':
       return `"${element.kind}":${listText(element.members)}${limitsText(element)}`;
@@ -51,6 +45,14 @@ function innerText(element: Element): string {
     default:
       return isLoopElement(element) ? loopText(element) : '';
   }
+}
+
+function mapText(element: MapElement): string {
+  const { over, each } = element;
+  const source = over === 'input' ? '' : typeof over === 'number' ? `,"range":${over}` : `,"over":[${over.join(',')}]`;
+  const what = element.isBare === true ? innerText(each) : `"each":${elementText(each)}`;
+  const chunk = element.chunk === undefined ? '' : `,"chunk":${element.chunk}`;
+  return `"map":{${what}${source}${chunk}${limitsText(element)}${element.unpack === true ? ',"unpack":true' : ''}}`;
 }
 
 function waitText({ signal, waitLimitMs }: Wait): string {

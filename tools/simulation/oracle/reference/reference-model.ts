@@ -1,7 +1,6 @@
 // The reference model of a canvas: a plain sequential interpreter that computes which tasks must be called, with which
 // arguments, and the final states and result. The simulation compares the engine with it, so it shares no code with the
 // engine.
-import { elements } from '#core/base/json-span.ts';
 import {
   isLoopElement,
   type Loop,
@@ -15,17 +14,25 @@ import {
   type Task,
 } from '../../canvas/canvas.ts';
 import { Chunks } from './chunks.ts';
-import {
-  keyOf,
-  type ExpectedCall,
-  type RecordedEnd,
-  type Reference,
-  type ReferenceState,
-  type MapParallelWait,
-} from './expectation.ts';
-import { failedState, hasFailed, allowedFailures, stoppedState, type FailureVerdict } from './failure-limits.ts';
+import { keyOf, type ExpectedCall, type RecordedEnd, type Reference, type ReferenceState } from './expectation.ts';
+import { failedState, hasFailed, allowedFailures, stoppedState } from './failure-limits.ts';
 import { assertSame } from '../violation.ts';
 import { stateAfterPass, stateOfWait } from './loops.ts';
+import {
+  type Scope,
+  type Outcome,
+  skipped,
+  scopeAfter,
+  outcomeOfCall,
+  itemsOf,
+  incomingArgs,
+  uncallable,
+  severity,
+  isDone,
+  hasRun,
+  triggersErrbacks,
+  stepIn,
+} from './outcomes.ts';
 
 export interface ReferenceOptions {
   /** Returns the recorded end of a task. `isNever` says that it cannot be called, and fails for that reason. */
@@ -41,34 +48,6 @@ export interface ReferenceOptions {
   readonly hasBegun?: (step: number, member: number) => boolean;
 }
 
-interface Scope {
-  readonly member: number;
-  /** The product of the lengths of the enclosing maps. Default 1. */
-  readonly stride?: number;
-  /** The element's input, or undefined if it has none. */
-  readonly input: string | undefined;
-  /** Whether the input is an item whose entries are the arguments. */
-  readonly unpacks?: boolean;
-  /** Set if the input is a chunk of items. */
-  readonly items?: readonly string[];
-  /** Set if the element is a direct member of one with `maxFailures`. */
-  readonly counted?: FailureVerdict | undefined;
-  /** Whether an enclosing element has aborted. */
-  readonly isStopped?: boolean;
-  readonly turns?: readonly MapParallelWait[] | undefined;
-  /** The calls that have ended before. Undefined if the element must not run. */
-  readonly after: readonly string[] | undefined;
-}
-
-interface Outcome {
-  readonly state: ReferenceState;
-  /** The input of the next element in a chain. */
-  readonly value: string;
-  /** The text that represents it in a list of results. */
-  readonly listed: string;
-  readonly called: readonly string[];
-}
-
 /**
  * Interprets the canvas one element at a time, without a plan. The outcome of each task is taken from the record,
  * because it was random.
@@ -76,8 +55,6 @@ interface Outcome {
 export function referenceOf(canvas: Canvas, options: ReferenceOptions): Reference {
   return new Interpreter(canvas, options).run();
 }
-
-const skipped: Outcome = { state: 'Skipped', value: 'null', listed: 'null', called: [] };
 
 class Interpreter {
   readonly #canvas: Canvas;
@@ -241,8 +218,15 @@ class Interpreter {
       case 'map':
         return this.#map(element, scope);
       default:
-        return element.kind === 'wait' ? this.#wait(element, scope) : this.#loop(element as Loop, scope);
+        return this.#loopOrWait(element, scope);
     }
+  }
+
+  #loopOrWait(element: Element, scope: Scope): Outcome {
+    if (element.kind === 'wait') return this.#wait(element, scope);
+    if (isLoopElement(element) && this.#options.hasMembers(this.#stepOf(element), scope.member))
+      return this.#loop(element, scope);
+    return { ...skipped, state: scope.isStopped === true ? 'Skipped' : 'Cancelled' };
   }
 
   #wait(wait: Wait, { member, isStopped = false }: Scope): Outcome {
@@ -254,8 +238,6 @@ class Interpreter {
   #loop(loop: Loop, scope: Scope): Outcome {
     const { member: outer, stride = 1 } = scope;
     const step = this.#stepOf(loop);
-    if (!this.#options.hasMembers(step, outer))
-      return { ...skipped, state: scope.isStopped === true ? 'Skipped' : 'Cancelled' };
     let [pass, called] = [{ ...scope, stride: stride * loop.passes }, [] as readonly string[]];
     for (let nth = 0; ; nth += 1) {
       const [member, before] = [outer + nth * stride, new Set(this.#states.keys())];
@@ -501,61 +483,4 @@ class Interpreter {
     if (element.kind !== 'map' && !isLoopElement(element)) return children.map((inner) => [inner, member] as const);
     return (this.#members.get(keyOf(this.#stepOf(element), member)) ?? []).map((of) => [children[0]!, of] as const);
   }
-}
-
-/** One parent gives its value, and several give a list. A parent whose failure is counted gives null. */
-function scopeAfter(parents: readonly Outcome[], { after, ...where }: Scope): Scope {
-  const input = parents.length === 1 ? parents[0]!.value : `[${parents.map(({ listed }) => listed).join(', ')}]`;
-  const gives = ({ state }: Outcome): boolean => isDone(state) || (state === 'Failed' && where.counted === 'TooMany');
-  const isOpen = after !== undefined && parents.every(gives);
-  const before = isOpen ? [...after, ...parents.flatMap(({ called }) => called)] : undefined;
-  return { ...where, input, unpacks: false, after: before };
-}
-
-function outcomeOfCall(key: string, own: RecordedEnd, isCallable: boolean): Outcome {
-  if (!isCallable) return { ...skipped, state: own.state === 'Cancelled' ? 'Cancelled' : 'Failed', called: [key] };
-  const state = own.state === 'Lost' ? 'Failed' : own.state === 'Open' ? 'Cancelled' : own.state;
-  const value = state === 'Succeeded' ? own.text : 'null';
-  return { state, value, listed: value, called: [key] };
-}
-
-function itemsOf({ over }: MapElement, input: string | undefined): readonly string[] | undefined {
-  if (over === 'input') return elements(input ?? '');
-  return typeof over === 'number' ? Array.from({ length: over }, (_, item) => String(item)) : over;
-}
-
-/** The input as arguments. Undefined if it must be unpacked and is not a list. */
-function incomingArgs({ immutable }: Task, { input, unpacks }: Scope): readonly string[] | undefined {
-  if (input === undefined || immutable) return [];
-  return unpacks === true ? elements(input) : [input];
-}
-
-/** A task that cannot be called. Its errback gets a call without arguments. */
-const uncallable = { args: [], kwargs: '{}', isCertain: false, isNever: true } as const;
-
-const severity: Readonly<Record<ReferenceState, number>> = {
-  Succeeded: 0,
-  PassedOver: 0,
-  Continued: 0,
-  Skipped: 1,
-  Cancelled: 2,
-  Failed: 3,
-};
-
-function isDone(state: ReferenceState): boolean {
-  return state === 'Succeeded' || state === 'PassedOver' || state === 'Continued';
-}
-
-/** Whether only the body of the task can have caused this end. */
-function hasRun({ state, text }: RecordedEnd): boolean {
-  const isEnd = state === 'Succeeded' || state === 'Failed' || state === 'Continued';
-  return isEnd && !text.includes('"exc_module":"arpeggio"');
-}
-
-function triggersErrbacks(state: ReferenceState): boolean {
-  return state === 'Failed' || state === 'Continued' || state === 'Cancelled';
-}
-
-function stepIn(key: string): number {
-  return Number(key.slice(0, key.indexOf('/')));
 }
