@@ -32,7 +32,10 @@ export function callShapesOf(found: ManifestStep): readonly CallShape[] {
   const { plan, step } = found;
   if (step.input.from !== 'Pass' || step.immutable) return shapesOfInput(found);
   const first = { ...step, input: mapAt(plan, step.input.loop).input };
-  return [...callShapesOf({ ...found, step: first }).filter(({ front }) => front === 'Nothing' || front === 'Unpacked'), ...shapesOfInput(found)];
+  return [
+    ...callShapesOf({ ...found, step: first }).filter(({ front }) => front === 'Nothing' || front === 'Unpacked'),
+    ...shapesOfInput(found),
+  ];
 }
 
 function shapesOfInput({ plan, step, open }: ManifestStep): readonly CallShape[] {
@@ -68,8 +71,8 @@ const prependedByInput = {
   Steps: 'Results',
   Header: 'Results',
   Item: 'Item',
-Pass: 'Result',
-Failure: 'Failure',
+  Pass: 'Result',
+  Failure: 'Failure',
 } as const satisfies Record<TaskStep['input']['from'], PrependedArgument>;
 
 function keywordsOf(kwargs: Argument): readonly string[] {

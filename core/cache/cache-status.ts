@@ -38,8 +38,9 @@ function hitsOf(view: RunView): ReadonlyMap<number, Hits> {
   const { plan, state } = view;
   const hits = new Map<number, Hits>();
   forEachTaskSlot(plan, state.maps, (step, member, at) => {
-    if (!isCachedAt(state.slots, at) || distanceFromCurrentPass(plan, state, { step: step.index, member }) !== 0) return;
-for (const row of rowsOf(plan, step.index)) {
+    if (!isCachedAt(state.slots, at) || distanceFromCurrentPass(plan, state, { step: step.index, member }) !== 0)
+      return;
+    for (const row of rowsOf(plan, step.index)) {
       const known = hits.get(row) ?? { tasks: 0, ofOtherImage: 0, items: 0 };
       hits.set(row, known);
       known.tasks += 1;
@@ -115,7 +116,9 @@ export function withCacheStatus(
 type Totals = Pick<WorkflowStatus, 'cached' | 'cachedByOtherImage'>;
 
 function totalsOf(plan: Plan, hits: ReadonlyMap<number, Hits>): Totals {
-  const outermost = [...hits].flatMap(([row, each]) => (itemMapOf(plan, stepAt(plan, row)) === undefined ? [each] : []));
+  const outermost = [...hits].flatMap(([row, each]) =>
+    itemMapOf(plan, stepAt(plan, row)) === undefined ? [each] : [],
+  );
   const sumOf = (field: keyof Hits): number | undefined =>
     outermost.reduce((sum, each) => sum + each[field], 0) || undefined;
   return defined({ cached: sumOf('tasks'), cachedByOtherImage: sumOf('ofOtherImage') });
@@ -149,7 +152,7 @@ function formatCacheSuffix({ cached, cachedByOtherImage }: Totals, steps: readon
 /** The status rows that count a step. A task inside a map is counted in the row of every enclosing map. */
 function rowsOf(plan: Plan, step: number): readonly number[] {
   const own = stepAt(plan, step);
-const map = itemMapOf(plan, own);
-if (map === undefined) return [step];
-return own.kind === 'Map' ? [step, ...rowsOf(plan, map.index)] : rowsOf(plan, map.index);
+  const map = itemMapOf(plan, own);
+  if (map === undefined) return [step];
+  return own.kind === 'Map' ? [step, ...rowsOf(plan, map.index)] : rowsOf(plan, map.index);
 }

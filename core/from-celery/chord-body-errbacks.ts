@@ -93,6 +93,6 @@ function withFirstTasks(element: Element, change: (task: TaskElement) => Element
     case 'Chord':
       return { ...element, header: element.header.map(inner) };
     default:
-return element;
-}
+      return element;
+  }
 }

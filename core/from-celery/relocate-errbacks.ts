@@ -31,7 +31,8 @@ function pushDownToTasks(element: Element, inherited: readonly Element[], placem
   const errbacks = distinctErrbacks([...element.linkError, ...inherited]);
   // Celery calls every errback in the task's own list, even duplicates.
   const more = errbacks.slice(distinctErrbacks(element.linkError).length);
-  if (!('members' in element) && element.kind !== 'Chord') return withErrbacks(element, [...element.linkError, ...more]);
+  if (!('members' in element) && element.kind !== 'Chord')
+    return withErrbacks(element, [...element.linkError, ...more]);
   const down = (member: Element, isHeader = false): Element =>
     pushDownToTasks(member, isHeader ? [] : errbacks, placement);
   if (element.kind === 'Chord')

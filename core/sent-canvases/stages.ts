@@ -73,7 +73,7 @@ function partsOf(element: Element, outer: readonly TaskElement[]): readonly Part
       // Celery has no callback that gets the list of a group's results.
       return callbacks.length > 0 ? undefined : groupOf(element.members);
     default:
-return undefined;
+      return undefined;
   }
 }
 

@@ -55,9 +55,9 @@ function kindToSpec(element: Element, show: ShowValue): SpecElement {
       };
     case 'Map':
       return { map: { ...mapToSpec(element, show), ...limitsToSpec(element) } };
-default:
-throw new RangeError(`a sent canvas cannot contain an element of the kind ${element.kind}`);
-}
+    default:
+      throw new RangeError(`a sent canvas cannot contain an element of the kind ${element.kind}`);
+  }
 }
 
 type CompositeLimits = Pick<MapElement, 'batch' | 'maxParallel' | 'maxFailures'>;

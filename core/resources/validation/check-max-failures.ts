@@ -10,8 +10,8 @@ const misplacedMessages: Readonly<Record<Exclude<ElementKind, 'group'>, string>>
     'to fail',
   chord: 'belongs within chord, beside header; move it one level down',
   map: 'belongs within map; move it one level down',
-repeat: 'is valid only for a map, group or chord; set onFailure: Continue on the body if a pass may fail',
-wait: 'is valid only for a map, group or chord; on a wait, use onFailure: Continue',
+  repeat: 'is valid only for a map, group or chord; set onFailure: Continue on the body if a pass may fail',
+  wait: 'is valid only for a map, group or chord; on a wait, use onFailure: Continue',
 };
 
 /**

@@ -22,7 +22,7 @@ function inputText({ index, input }: PlanStep): string {
   if (input.from === 'Failure') return `${index} from the failure of ${input.step}`;
   if (input.from === 'Item') return `${index} from an item of ${input.map}`;
   if (input.from === 'Pass') return `${index} from the pass before`;
-if (input.from === 'Steps') return `${index} from ${input.steps.join(' and ')}`;
+  if (input.from === 'Steps') return `${index} from ${input.steps.join(' and ')}`;
   return input.from === 'Step' ? `${index} from ${input.step}` : `${index} from the header of ${input.chord}`;
 }
 

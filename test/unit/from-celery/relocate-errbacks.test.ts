@@ -42,8 +42,8 @@ function kindDrawn(element: Element): string {
       return `{[${element.header.map(drawn).join(', ')}] ${drawn(element.body)}}`;
     case 'Map':
       return `map ${drawn(element.each)}`;
-default:
-return element.kind;
+    default:
+      return element.kind;
   }
 }
 
