@@ -96,6 +96,6 @@ function servedResources(history: HistoryDeps & { readonly gateway: QueueGateway
     new CanvasRuns(canvasRuns),
     new CacheEntries(gateway),
   ];
-  const counts = [new Backlogs(gateway), new KeyBacklogs(gateway)];
+  const counts = [new Backlogs(client, gateway), new KeyBacklogs(gateway)];
   return [...tasks, ...counts, ...ofRuns, ...trendResources(client, gateway), ...attemptResources(client, contents)];
 }

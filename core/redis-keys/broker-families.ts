@@ -92,7 +92,8 @@ export const queueFamilies: readonly KeyFamily[] = [
     keys: ['arp:traffic:places:<queue>', 'arp:traffic:next:<queue>', 'arp:traffic:direct:<queue>'],
     holds:
       '`places`: the tasks that count towards `maxInFlight`. `next`: the next start time that the rate limit ' +
-      'allows. `direct`: the routes with which clients send the first tasks of a canvas themselves',
+      'allows. `direct`: the routes with which clients send the first tasks of a canvas themselves, or ' +
+      'the flag that the queue has `spec.leaving`',
     owner: 'a TaskQueue',
     lifetime: '7 days after the last use',
     cap: 'three keys for each queue',

@@ -103,6 +103,7 @@ export interface ObservedQueue {
     | 'paused'
     | 'maxInFlight'
     | 'rateLimit'
+    | 'leaving'
     | 'etaWaitsIn'
     | 'canvases'
     | 'routes'

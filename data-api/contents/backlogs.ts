@@ -1,5 +1,6 @@
 // Serves the Backlog resource of the data API (`kubectl get backlogs`): how many messages wait in each TaskQueue,
-// counted in the broker on request. Deleting a Backlog purges the queue.
+// counted in the broker on request. Deleting a Backlog purges the queue, and a patch prepares it for
+// the uninstall (`leave-queue.ts`).
 import { defined } from '#core/base/defined.ts';
 import { isSelected } from '#core/queue-contents/selector.ts';
 import {
@@ -14,9 +15,11 @@ import { isKeyed } from '#core/queue-contents/waiting/expected-wait.ts';
 import { toOpenApiSchema } from '#core/resources/crd/open-api-schema.ts';
 import { backlogSchema, type BacklogFields } from '#core/resources/queue-contents/backlog.ts';
 import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
+import type { KubeClient } from '#io/kube/client.ts';
 import type { ParkedCount } from '#io/brokers/queue-contents.ts';
 import { ApiFailure } from '../serving/api-failure.ts';
 import { findStrayQueues } from '../waiting/stray-queues.ts';
+import { leaveQueue } from './leave-queue.ts';
 import type { OpenQueue, QueueGateway } from './queue-gateway.ts';
 import type { ObjectRef, Page, Selection, ServedResource } from './served-resource.ts';
 
@@ -32,12 +35,14 @@ export class Backlogs implements ServedResource<Backlog> {
   readonly plural = 'backlogs';
   readonly singular = 'backlog';
   readonly shortNames = [];
-  readonly verbs = ['get', 'list', 'delete', 'deletecollection'] as const;
+  readonly verbs = ['get', 'list', 'patch', 'delete', 'deletecollection'] as const;
   readonly schema = toOpenApiSchema(backlogSchema);
   readonly columns = backlogColumns;
+  readonly #client: KubeClient;
   readonly #gateway: QueueGateway;
 
-  constructor(gateway: QueueGateway) {
+  constructor(client: KubeClient, gateway: QueueGateway) {
+    this.#client = client;
     this.#gateway = gateway;
   }
 
@@ -64,6 +69,19 @@ export class Backlogs implements ServedResource<Backlog> {
     const queue = await openOrFail(this.#gateway, taskQueue);
     const keys = await countKeys(taskQueue, queue, { withNames: false });
     return { ...(await countBacklog(taskQueue, queue)), ...(await countNames(queue)), ...keys };
+  }
+
+  /** The TaskQueue must have `spec.leaving`, or a running operator would undo the change. */
+  async change(ref: ObjectRef, change: unknown, isDryRun: boolean): Promise<Backlog | undefined> {
+    const taskQueue = await this.#gateway.find(ref.namespace, ref.name);
+    if (taskQueue === undefined) return undefined;
+    if (JSON.stringify(change) !== '{"leave":true}')
+      throw new ApiFailure('Invalid', 'a Backlog accepts only the patch {"leave": true}; run kubectl arpeggio leave');
+    if (taskQueue.spec.leaving !== true)
+      throw new ApiFailure('Conflict', `TaskQueue ${ref.name} does not have spec.leaving; run kubectl arpeggio leave`);
+    const queue = await openOrFail(this.#gateway, taskQueue);
+    const left = isDryRun ? {} : await leaveQueue(this.#client, taskQueue, queue);
+    return { ...(await countBacklog(taskQueue, queue)), ...left };
   }
 
   async remove(ref: ObjectRef): Promise<boolean> {

@@ -1,5 +1,6 @@
 // Serves the TaskAttempt resource of the data API (`kubectl get taskattempts`): the running, scheduled and ended
 // attempts of all tasks, whoever sent them, merged from all Redis servers into one sorted, paginated list.
+import { etaInWorkersBy } from '#core/resources/task-queue/eta-in-workers.ts';
 import { attemptName, latestAttemptsOf, type EndedAttempt } from '#core/attempts/aggregate/recorded-attempt.ts';
 import {
   attemptSortKeyOf,
@@ -102,10 +103,10 @@ export class TaskAttempts implements ServedResource<TaskAttempt> {
     let items: readonly TaskAttempt[] = [];
     const queues = (await gateway.list(namespace)).filter(({ metadata }) => hasQueue(metadata.name));
     await gateway.visit(queues, warnings, async ({ contents: { waiting }, name, namespace: home }, { spec }) => {
-      if (spec.etaWaitsIn === 'Worker')
+      const setting = etaInWorkersBy(spec);
+      if (setting !== undefined)
         warnings.push(
-          `TaskQueue ${name} has etaWaitsIn: Worker, so its scheduled tasks are held by workers and cannot be ` +
-            'listed',
+          `TaskQueue ${name} has ${setting}, so its scheduled tasks are held by workers and cannot be listed`,
         );
       const count = await waiting.countScheduled();
       if (count > maxScheduled)

@@ -1,5 +1,6 @@
 // Builds the warnings that say which waiting tasks a list or search of the data API could not see, such as messages in
 // RabbitMQ, tasks that the operator holds back for backpressure, or tasks that wait for their eta in workers.
+import { etaInWorkersBy } from '#core/resources/task-queue/eta-in-workers.ts';
 import { numberText } from '#core/queue-contents/waiting/waiting-messages.ts';
 import type { WaitingFilter } from '#core/queue-contents/waiting/waiting-filter.ts';
 import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
@@ -66,7 +67,7 @@ function unseenIn({ queue, taskQueue, search }: Searched, choice: WaitingFilter,
 
 function elsewhere({ spec, status: { inFlight, movedFrom = [] } = {} }: TaskQueue): readonly (string | false)[] {
   return [
-    spec.etaWaitsIn === 'Worker' &&
+    etaInWorkersBy(spec) !== undefined &&
       inFlight !== 0 &&
       'tasks with an eta are held by its workers and were not searched; celery inspect scheduled shows them',
     movedFrom.some(({ waiting }) => waiting !== 0) &&

@@ -22,6 +22,11 @@ export interface QueueDeclaration {
   readonly arguments?: Readonly<Record<string, unknown>> | undefined;
 }
 
+export interface IdleCondition {
+  readonly idleMs: number;
+  readonly confirm: () => Promise<boolean>;
+}
+
 export interface ShutdownListener {
   /** Called with the nodename of a worker that shuts down. */
   readonly left: (nodename: string) => void;
@@ -105,6 +110,11 @@ export interface OperatorBroker extends Pick<
    * message.
    */
   readonly prepare: ((declaration: QueueDeclaration) => Promise<string | undefined>) | undefined;
+  /**
+   * Deletes a queue if it is empty and gets no message for `idleMs`, and `confirm` then resolves to true. Resolves to
+   * whether the queue is gone. Absent for a broker on which a queue exists only while it has a message.
+   */
+  readonly deleteIfIdle?: (queue: string, condition: IdleCondition) => Promise<boolean>;
   /** Undefined if the broker has no such settings, or the connection does not say where to query them. */
   readonly readQueueFacts: ReadQueueFacts | undefined;
   /** The messages in a queue. Call it again for each request. */

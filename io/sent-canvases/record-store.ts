@@ -106,8 +106,11 @@ export interface RecordStore extends RecordReader {
   finish(runs: readonly FinishedRun[], maxFinished: number): Promise<readonly string[]>;
   remove(name: string): Promise<void>;
   setShowsResults(showsResults: boolean): Promise<void>;
-  /** Stores or deletes the rule by which the clients of a canvas queue send directly to workers. */
-  setRule(queue: { readonly name: string; readonly queueName: string }, rule: StoredRule | undefined): Promise<void>;
+  /**
+   * Stores or deletes the rule by which the clients of a canvas queue send directly to workers. `Leaving` deletes it
+   * too, and tells clients to send no more canvases to the queue.
+   */
+  setRule(queue: { readonly name: string; readonly queueName: string }, rule: StoredRule | 'Leaving' | undefined): Promise<void>;
 }
 
 export interface StoredRule {

@@ -99,9 +99,7 @@ export class DirectRules {
 
   async #store(state: RuleState, ports: CanvasPorts | undefined): Promise<void> {
     const { queue, store } = state;
-    const isDirect = allowsWorkerDriver(queue) && queue.spec.canvases?.workflowAfter !== undefined;
-    const rule =
-      ports !== undefined && isDirect && queue.spec.paused !== true ? await this.#ruleOf(queue, ports) : undefined;
+    const rule = ports === undefined ? undefined : await this.#ruleOf(queue, ports);
     const [text, nowMs] = [rule === undefined ? '' : JSON.stringify(rule), this.#deps.timers.nowMs()];
     if (text === state.text && (text === '' || nowMs - state.storedAtMs < RULE_REFRESH_MS)) return;
     state.text = undefined;
@@ -109,8 +107,11 @@ export class DirectRules {
     [state.text, state.storedAtMs] = [text, nowMs];
   }
 
-  /** Undefined if no queue has workers that can continue canvases. */
-  async #ruleOf(queue: TaskQueue, ports: CanvasPorts): Promise<StoredRule | undefined> {
+  /** Undefined if the queue does not allow direct sending, or no queue has workers that can continue canvases. */
+  async #ruleOf(queue: TaskQueue, ports: CanvasPorts): Promise<StoredRule | 'Leaving' | undefined> {
+    const { leaving, paused, canvases } = queue.spec;
+    if (leaving === true) return 'Leaving';
+    if (paused === true || !allowsWorkerDriver(queue) || canvases?.workflowAfter === undefined) return undefined;
     const [{ reflectors }, { ref }] = [this.#deps, ports.connection];
     const queues = queuesOf(reflectors, ref);
     const driven = drivenQueuesOf(queues, reflectors.workerPools.group(ref.namespace));

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import contextlib
 import math
 import time
 from typing import Any, Mapping, NamedTuple
@@ -15,15 +16,17 @@ from celery import Celery
 from kombu import Connection, serialization
 
 from .cached_client import cache_client
+from .direct_rule import is_leaving, takes_canvases
 from .shared_with_operator import QUEUE_RULES_KEY
 from .steps import Options
+from .unread import UnreadWatch
 from .unsupported import UnsupportedCanvas
 
 RUN_TASK = 'arpeggio.run'
-CANVASES_FIELD = 4
 # See `core/celery/results/result-expiry.ts`.
 # This is a header because an older operator would reject an unknown run setting.
 EXPIRES_HEADER = 'arpeggio_result_expires'
+# `kubectl arpeggio leave` relies on this (`CLIENT_CACHE_MS` in `core/sent-canvases/leaving.ts`).
 CHECK_INTERVAL_SECONDS = 5
 # `sentCanvasBytes` in `core/base/limits.ts`. The operator cannot read a larger message, so it could not fail its ids.
 MAX_MIB = 47
@@ -48,6 +51,7 @@ class CanvasQueue:
         self._name = name
         self._fault: str | None = None
         self._checked_at = -math.inf
+        self._unread = UnreadWatch(name)
 
     def require_reader(self, producer: Any) -> None:
         """Raises UnsupportedCanvas if no TaskQueue consumes the queue: the canvas would stay PENDING forever."""
@@ -66,21 +70,29 @@ class CanvasQueue:
         kind = connection.transport.driver_type
         if kind not in ('redis', 'amqp'):
             return f"the app's broker is {kind}, and Arpeggio supports only Redis and RabbitMQ"
-        if self._is_marked(connection) if kind == 'redis' else self._exists(connection):
+        is_accepted = self._is_marked(connection) if kind == 'redis' else self._exists(connection)
+        # RabbitMQ's queue can be deleted only after clients have stopped using it, so there it proves nothing.
+        if (kind == 'amqp' or not is_accepted) and is_leaving(self._app, connection, self._name):
+            return f'`kubectl arpeggio leave` has closed the queue {self._name} of this broker'
+        if is_accepted:
             return None
         problem = f'no TaskQueue accepts canvases on the queue {self._name} of this broker'
         return f'{problem}; create one with `canvases: {{}}`'
 
     def _is_marked(self, connection: Connection) -> bool:
         with connection.default_channel.conn_or_acquire() as client:
-            return takes_canvases(client.hget(QUEUE_RULES_KEY, self._name))
+            if not takes_canvases(client.hget(QUEUE_RULES_KEY, self._name)):
+                return False
+            with contextlib.suppress(*connection.channel_errors):  # The account may lack LLEN.
+                self._unread.observe(client.llen(self._name))
+        return True
 
     def _exists(self, connection: Connection) -> bool:
         """Declares the queue passively: only the operator creates it."""
         connection.connect()
         try:
             with connection.channel() as channel:
-                channel.queue_declare(self._name, passive=True)
+                self._unread.observe(channel.queue_declare(self._name, passive=True).message_count)
         except NotFound:
             return False
         return True
@@ -107,11 +119,7 @@ class CanvasQueue:
     def publish(self, message: RunMessage, of_call: Options) -> None:
         options = {**message.options, 'compression': self._app.conf.task_compression}
         publish_json(self._app, message.body, options, of_call)
-
-
-def takes_canvases(queue_rules: bytes | None) -> bool:
-    """Reads a value of `QUEUE_RULES_KEY` (`encodeTrafficRules` in `core/traffic/traffic-rules.ts`)."""
-    return len((queue_rules or b'').split()) > CANVASES_FIELD
+        self._unread.count_sent()
 
 
 def publish_json(app: Celery, text: str, options: Options, of_call: Options) -> None:

@@ -1,7 +1,7 @@
 """Reads from Redis the rule that lets a client send a canvas straight to its tasks' queues, bypassing the operator.
 
 The operator publishes the rule (`core/sent-canvases/direct-rule.ts`), and `DirectSender` caches it. Without a rule,
-every canvas goes to the operator.
+every canvas goes to the operator. The same hash says whether the TaskQueue has `spec.leaving`.
 """
 
 from __future__ import annotations
@@ -15,8 +15,9 @@ from celery import Celery
 from kombu import Connection
 
 from . import shared_with_operator as shared
-from .canvas_queue import takes_canvases
 from .redis_lists import RedisLists
+
+CANVASES_FIELD = 4
 
 
 class DirectRule(NamedTuple):
@@ -36,16 +37,8 @@ def read_rule(app: Celery, connection: Connection, queue: str) -> DirectRule | N
     """None if the queue has no rule. Raises whatever Redis raises."""
     kind = connection.transport.driver_type
     results = app.backend.client if has_redis_backend(app) else None
-    if kind == 'redis':
-        from redis import Redis
-
-        channel = connection.default_channel
-        # kombu's own client would put its prefix in front of the first argument of a script.
-        store, prefix = Redis(connection_pool=channel.pool), getattr(channel, 'global_keyprefix', '')
-    elif kind == 'amqp' and results:
-        results_prefix = (app.conf.result_backend_transport_options or {}).get('global_keyprefix') or ''
-        store, prefix = results, broker_prefix(results_prefix, connection.virtual_host or '/')
-    else:
+    store, prefix = _store_of_rules(app, connection)
+    if store is None:
         return None
     text = store.hget(prefix + shared.DIRECT_RULE_KEY + queue, 'rule')
     # An older operator does not know about rules, so it does not delete one when the queue stops accepting canvases.
@@ -58,6 +51,35 @@ def read_rule(app: Celery, connection: Connection, queue: str) -> DirectRule | N
     is_one_redis = kind == 'redis' and _account_of(results or store) == _account_of(store)
     lists = RedisLists(connection.transport_options) if is_one_redis else None
     return DirectRule._make([*fields, results or store, lists])
+
+
+def is_leaving(app: Celery, connection: Connection, queue: str) -> bool:
+    """Whether `kubectl arpeggio leave` has closed the queue. False if that cannot be read."""
+    try:
+        store, prefix = _store_of_rules(app, connection)
+        return store is not None and bool(store.hget(prefix + shared.DIRECT_RULE_KEY + queue, 'leaving'))
+    except Exception:
+        return False
+
+
+def takes_canvases(queue_rules: bytes | None) -> bool:
+    """Reads a value of `QUEUE_RULES_KEY` (`encodeTrafficRules` in `core/traffic/traffic-rules.ts`)."""
+    return len((queue_rules or b'').split()) > CANVASES_FIELD
+
+
+def _store_of_rules(app: Celery, connection: Connection) -> tuple[Any, str]:
+    """A client of the Redis that has the rules, or None if the app has none, and the prefix of their keys."""
+    kind = connection.transport.driver_type
+    if kind == 'redis':
+        from redis import Redis
+
+        channel = connection.default_channel
+        # kombu's own client would put its prefix in front of the first argument of a script.
+        return Redis(connection_pool=channel.pool), getattr(channel, 'global_keyprefix', '')
+    if kind != 'amqp' or not has_redis_backend(app):
+        return None, ''
+    results_prefix = (app.conf.result_backend_transport_options or {}).get('global_keyprefix') or ''
+    return app.backend.client, broker_prefix(results_prefix, connection.virtual_host or '/')
 
 
 def _account_of(client: Any) -> object:

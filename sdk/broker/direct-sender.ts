@@ -33,18 +33,28 @@ interface DirectSending {
   readonly records: RecordWriter;
 }
 
+type RuleReading = DirectSending | 'Leaving' | undefined;
+
 export class DirectSender {
   readonly #ports: DirectPorts;
-  #cached: { readonly direct: Promise<DirectSending | undefined>; readonly readAtMs: number } | undefined;
+  #cached: { readonly direct: Promise<RuleReading>; readonly readAtMs: number } | undefined;
 
   constructor(ports: DirectPorts) {
     this.#ports = ports;
   }
 
-  /** Resolves to false if nothing was sent, because the canvas has to go to the operator. */
-  async send({ draft, text }: ClientMessage): Promise<boolean> {
+  /**
+   * Resolves to false if nothing was sent, because the canvas has to go to the operator. Rejects if the queue has
+   * `spec.leaving`: unlike Celery, this client cannot run a canvas without Arpeggio.
+   */
+  async send({ draft, text, queue }: ClientMessage): Promise<boolean> {
     const direct = await this.#direct();
     if (direct === undefined) return false;
+    if (direct === 'Leaving')
+      throw new Error(
+        `no TaskQueue accepts canvases on the queue ${queue} of this broker, because kubectl arpeggio leave has ` +
+          'closed it; kubectl arpeggio leave --undo opens it again',
+      );
     const { planner, records } = direct;
     const uid = canvasRunUidOf(planner.rule.uidTag, randomUUID());
     const servesHighestFirst = this.#ports.connection.amqp !== undefined;
@@ -72,10 +82,11 @@ export class DirectSender {
    * follows.
    */
   async cancel(id: string): Promise<void> {
-    await (await this.#direct())?.records.request(workflowNameOf(id), 'Cancel').catch(() => false);
+    const direct = await this.#direct();
+    if (typeof direct === 'object') await direct.records.request(workflowNameOf(id), 'Cancel').catch(() => false);
   }
 
-  #direct(): Promise<DirectSending | undefined> {
+  #direct(): Promise<RuleReading> {
     const readAtMs = performance.now();
     // An account that may not read the rule sends its canvases to the operator.
     if (this.#cached === undefined || readAtMs - this.#cached.readAtMs > RULE_CACHE_MS)
@@ -83,13 +94,14 @@ export class DirectSender {
     return this.#cached.direct;
   }
 
-  async #read(): Promise<DirectSending | undefined> {
+  async #read(): Promise<RuleReading> {
     const { connection, canvasQueue, rules, results } = this.#ports;
     const keys = new BrokerKeys(connection.keyPrefix);
-    const [traffic, [ruleText, routesText]] = await Promise.all([
+    const [traffic, [ruleText, routesText, leaving]] = await Promise.all([
       rules.client.hget(keys.traffic, canvasQueue),
-      rules.client.hmget(keys.directRule(canvasQueue), 'rule', 'routes'),
+      rules.client.hmget(keys.directRule(canvasQueue), 'rule', 'routes', 'leaving'),
     ]);
+    if (typeof leaving === 'string') return 'Leaving';
     if (!takesCanvases(traffic ?? '') || typeof ruleText !== 'string' || typeof routesText !== 'string')
       return undefined;
     const rule = JSON.parse(ruleText) as DirectRule;

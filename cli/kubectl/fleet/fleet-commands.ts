@@ -50,10 +50,21 @@ export const fleetCommands: readonly Subcommand[] = [
     load: async () => (await import('./dead-letters.ts')).handleDeadLetters,
   },
   {
+    usage: 'leave',
+    summary:
+      'prepare to uninstall Arpeggio: make clients run canvases natively, wait for live runs, return scheduled ' +
+      'and keyed messages to their queues, and list what the uninstall ends',
+    options: [
+      ['--timeout <duration>', 'how long to wait before naming the unfinished work and failing; default: 10m'],
+      ['--undo', 'stay with Arpeggio: remove spec.leaving from the TaskQueues'],
+    ],
+    load: async () => (await import('./leave.ts')).leave,
+  },
+  {
     usage: 'unschedule [queues...]',
     summary:
-      'prepare to uninstall Arpeggio: return scheduled messages and those in per-key queues to their broker ' +
-      'queues, and remove perKey and unique; default: all queues',
+      'prepare a downgrade: return scheduled messages and those in per-key queues to their broker queues, and ' +
+      'remove perKey and unique; default: all queues. Before an uninstall, use leave',
     options: [],
     names: 'queue',
     load: async () => (await import('./unschedule.ts')).unschedule,

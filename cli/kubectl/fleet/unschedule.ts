@@ -1,4 +1,4 @@
-// The `kubectl arpeggio unschedule` command, which is run before Arpeggio is uninstalled. It turns off `perKey`,
+// The `kubectl arpeggio unschedule` command, which is run before a downgrade. It turns off `perKey`,
 // `unique` and the eta schedule of TaskQueues, and waits until the operator has returned the messages that wait in that
 // schedule or in per-key queues to their queues.
 import { defined } from '#core/base/defined.ts';
@@ -40,6 +40,7 @@ export async function unschedule(call: Invocation): Promise<number> {
     else call.terminal.err(`${name} still has ${remaining}; kubectl arpeggio doctor may show why\n`);
     isComplete &&= remaining === '';
   }
+  call.terminal.err('note: this does not cover running canvases; before an uninstall, run kubectl arpeggio leave\n');
   return isComplete ? pluginExitCodes.Succeeded : pluginExitCodes.Failed;
 }
 

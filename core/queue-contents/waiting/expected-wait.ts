@@ -5,13 +5,13 @@ import type { TaskQueue } from '../../resources/task-queue/task-queue.ts';
 import { parseRatePerSecond } from '../../traffic/queue-flow.ts';
 
 export interface QueueWithRate {
-  readonly spec: Pick<TaskQueue['spec'], 'paused' | 'perKey' | 'unique'>;
+  readonly spec: Pick<TaskQueue['spec'], 'paused' | 'perKey' | 'unique' | 'leaving'>;
   readonly status?: Pick<NonNullable<TaskQueue['status']>, 'rateOut' | 'rateTaken' | 'waiting'> | undefined;
 }
 
 /** Whether the queue is keyed, in which case its tasks may start in a different order than they arrived. */
-export function isKeyed({ spec: { perKey, unique = [] } }: Pick<QueueWithRate, 'spec'>): boolean {
-  return perKey !== undefined || unique.length > 0;
+export function isKeyed({ spec: { perKey, unique = [], leaving } }: Pick<QueueWithRate, 'spec'>): boolean {
+  return leaving !== true && (perKey !== undefined || unique.length > 0);
 }
 
 /**

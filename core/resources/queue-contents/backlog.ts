@@ -40,6 +40,13 @@ export const backlogSchema = z
       .exactOptional(),
     ...keyedFields,
     dead: z.int().min(0).describe('The number of dead letters.'),
+    acceptsCanvases: z
+      .boolean()
+      .describe(
+        'Only in the response to the patch {"leave": true}, which kubectl arpeggio leave sends: whether the queue ' +
+          'for canvases still exists in RabbitMQ, so that clients may still send canvases to it.',
+      )
+      .exactOptional(),
     stray: straySchema.exactOptional(),
   })
   .describe(
@@ -48,7 +55,7 @@ export const backlogSchema = z
   );
 
 export const keyBacklogSchema = backlogSchema
-  .omit({ tasks: true, counted: true, stray: true })
+  .omit({ tasks: true, counted: true, acceptsCanvases: true, stray: true })
   .describe(
     'The current message counts of the TaskQueue with the same name, and its busiest keys. A key is the value, ' +
       'such as a tenant, by which spec.perKey groups tasks. Keys are task arguments, so reading a KeyBacklog ' +

@@ -15,11 +15,13 @@ export interface KeyedSpec {
   readonly perKey?: z.output<typeof perKeySchema>;
   readonly unique?: z.output<typeof uniqueSchema>;
   readonly maxParked?: string;
+  readonly leaving?: boolean;
 }
 
 /** Returns the key rules of a TaskQueue, or undefined if it is not a keyed queue. */
-export function keyRulesOf({ perKey, unique = [], maxParked = DEFAULT_MAX_PARKED }: KeyedSpec): KeyRules | undefined {
-  if (perKey === undefined && unique.length === 0) return undefined;
+export function keyRulesOf(spec: KeyedSpec): KeyRules | undefined {
+  const { perKey, unique = [], maxParked = DEFAULT_MAX_PARKED, leaving } = spec;
+  if (leaving === true || (perKey === undefined && unique.length === 0)) return undefined;
   // Sorted, so that reordering the list in the spec does not cause the waiting messages to be re-sorted.
   const byTask = unique.toSorted((one, other) => (one.task < other.task ? -1 : 1));
   return {

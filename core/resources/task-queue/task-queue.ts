@@ -86,6 +86,14 @@ export const taskQueueSpecSchema = z
         'If true, workers do not consume from this queue. Running tasks continue, and new tasks wait. Pods ' +
           'that have no other work may be removed.',
       ),
+    leaving: z
+      .boolean()
+      .exactOptional()
+      .describe(
+        'If true, the queue is prepared for uninstalling Arpeggio. Clients run new canvases natively, while ' +
+          'those already sent continue. perKey and unique are not enforced, etaWaitsIn counts as Worker, and the ' +
+          'messages that they kept in Redis return to the queue. kubectl arpeggio leave sets this field.',
+      ),
     maxInFlight: z
       .int()
       .min(1)

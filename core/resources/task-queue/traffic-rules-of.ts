@@ -12,14 +12,14 @@ type TrafficSpec = KeyedSpec &
 
 /** Returns the traffic rules, or undefined if all settings have their defaults. */
 export function trafficRulesOf(spec: TrafficSpec): TrafficRules | undefined {
-  const { paused, maxInFlight, rateLimit, weight, canvases } = spec;
+  const { paused, maxInFlight, rateLimit, weight, canvases, leaving } = spec;
   const everyMs = rateLimit === undefined ? 0 : (parseRateLimitMs(rateLimit) ?? 0);
   const rules = defined({
     isPaused: paused === true ? true : undefined,
     maxInFlight,
     everyMs: everyMs > 0 ? everyMs : undefined,
     weight: weight === 1 ? undefined : weight,
-    takesCanvases: canvases === undefined ? undefined : true,
+    takesCanvases: canvases === undefined || leaving === true ? undefined : true,
     byKey: keyRulesOf(spec),
     keptFailures: keptFailuresOf(spec),
   });

@@ -1,6 +1,7 @@
 // Part of `kubectl arpeggio why`: explains when the `maxInFlight` or `rateLimit` of a TaskQueue is what holds its tasks
 // back, and gives the command that raises the limit.
 import { parseRateLimitMs } from '#core/celery/rate-limit.ts';
+import { etaInWorkersBy } from '#core/resources/task-queue/eta-in-workers.ts';
 import { patchCommand } from '../suggested-commands.ts';
 import { seesNoNeedToScale } from '../pools/pool-capacity.ts';
 import { pluralize, type Cause, type ObservedPool, type ObservedQueue } from '../why.ts';
@@ -21,12 +22,13 @@ export function inFlightLimitCause({ metadata, spec: { maxInFlight }, status }: 
  * Returns the cause if tasks wait although a slot is free, and messages may be waiting for their eta in workers. Those
  * messages hold a permit under `maxInFlight`, but the status does not count them as in flight.
  */
-export function etaPermitsCause({ metadata, spec: { maxInFlight, etaWaitsIn } }: ObservedQueue): Cause | undefined {
-  if (maxInFlight === undefined || etaWaitsIn !== 'Worker') return undefined;
-  const early =
-    'with etaWaitsIn: Worker, tasks that are waiting for a countdown or a retry also count towards that limit';
+export function etaPermitsCause({ metadata, spec: current }: ObservedQueue): Cause | undefined {
+  const [{ maxInFlight, leaving }, setting] = [current, etaInWorkersBy(current)];
+  if (maxInFlight === undefined || setting === undefined) return undefined;
+  const early = `with ${setting}, tasks that are waiting for a countdown or a retry also count towards that limit`;
   // Workers keep the messages that they already have, so the limit must be raised as well.
-  const spec = { etaWaitsIn: 'Redis', maxInFlight: Math.min(maxInFlightCeiling, maxInFlight * 2) };
+  const raised = { maxInFlight: Math.min(maxInFlightCeiling, maxInFlight * 2) };
+  const spec = leaving === true ? raised : { etaWaitsIn: 'Redis', ...raised };
   return {
     cause: 'MaxInFlight',
     sentence: `${inFlightText(metadata.name, maxInFlight)}, and ${early}`,

@@ -3,6 +3,7 @@
 import type { TaskQueueReason } from '#core/resources/reasons.ts';
 import { withBacklogWait } from './backlog-wait.ts';
 import { canvasLimitCause } from './canvas-limit.ts';
+import { leavingTroubles } from './leaving.ts';
 import { queueBlockersOf, queueCauseOf, poolFaultsOfQueue } from './queue-cause.ts';
 import { describeCommand, doctorCommand } from '../suggested-commands.ts';
 import { leftBehindCause, valueStoreProblem } from './queue-trouble.ts';
@@ -58,6 +59,7 @@ export function queueTroubles(queue: ObservedQueue, context: WhyContext = {}): r
     ...lowMemory(queue),
     ...lostMessages(queue),
     ...missingKeys(queue),
+    ...leavingTroubles(queue),
   ];
 }
 

@@ -96,6 +96,7 @@ export function operatorBrokerOnRabbit(options: RabbitOperatorBrokerOptions): Ra
     maintainKeyQueues: (queue) => parking.maintain(queue),
     readdress: async (queue) => (await left.send()) + (await sendLists({ client, lists, sender }, queue)),
     prepare: (declaration) => queues.declare(declaration),
+    deleteIfIdle: (queue, condition) => transport.deleteIfIdle(queue, condition),
     readQueueFacts: management && ((names) => readQueueFacts(management, names)),
     contentsOf: (queue) => contentsOnRabbit(options, queue),
     openCanvases: () => new RabbitCanvases({ transport, questions: workers.questions, client, prefix }),

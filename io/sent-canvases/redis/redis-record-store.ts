@@ -21,6 +21,7 @@ import type {
   PollRequest,
   RecordStore,
 } from '../record-store.ts';
+import { writeBounded } from '../../redis/full-redis.ts';
 import { backlogMember, parseBacklogMember, parseRecord } from './record-codec.ts';
 import { RecordWriter, currentResultKeyPrefix, type RecordLocation } from './record-writer.ts';
 
@@ -140,10 +141,20 @@ export class RedisRecordStore implements RecordStore {
       await withBrokerErrors(Promise.all([client.srem(directKey, name), rules.del(key)]));
       return;
     }
+    if (stored === 'Leaving') {
+      await withBrokerErrors(Promise.all([client.srem(directKey, name), rules.hdel(key, 'rule', 'routes')]));
+      await withBrokerErrors(
+        writeBounded(rules, [
+          ['HSET', key, 'leaving', 1],
+          ['EXPIRE', key, endedRunTtlSeconds],
+        ]),
+      );
+      return;
+    }
     const rule: DirectRule = { ...stored.rule, prefix, indexPrefix };
     await withBrokerErrors(Promise.all([client.sadd(directKey, name), client.expire(directKey, endedRunTtlSeconds)]));
     const fields = { rule: JSON.stringify(rule), routes: JSON.stringify(stored.routes) };
-    await withBrokerErrors(Promise.all([rules.hset(key, fields), rules.expire(key, endedRunTtlSeconds)]));
+    await withBrokerErrors(Promise.all([rules.hdel(key, 'leaving'), rules.hset(key, fields), rules.expire(key, endedRunTtlSeconds)]));
   }
 
   #run(script: RedisScript, args: readonly ScriptArgument[]): Promise<unknown> {

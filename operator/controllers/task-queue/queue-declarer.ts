@@ -38,6 +38,8 @@ export class QueueDeclarer {
     queue: TaskQueue,
     { connections, depths, nowMs }: DeclarerDeps,
   ): Promise<ConnectionFailure | undefined> {
+    // Clients send canvases as long as the queue exists, so `kubectl arpeggio leave` deletes it.
+    if (queue.spec.leaving === true && queue.spec.canvases !== undefined) return undefined;
     const ref = { namespace: queue.metadata.namespace, name: queue.spec.connection };
     const state = connections.get(ref);
     if (state.state !== 'Ready' || state.connection.broker.prepare === undefined) return undefined;

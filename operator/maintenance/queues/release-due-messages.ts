@@ -1,5 +1,6 @@
 // Background job that moves messages whose countdown or eta has passed from the schedule in Redis to their queues.
 // Workers do this too, but a pool at zero has none, and only scales up for messages that are in the queue.
+import { etaInWorkersBy } from '#core/resources/task-queue/eta-in-workers.ts';
 import { wireNameOf } from '../../observed/task-queues.ts';
 import type { Job, JobDeps, JobScope } from '../job.ts';
 
@@ -40,7 +41,7 @@ async function syncScheduleSwitches(
   const { broker, ref } = scope.connection;
   const [{ queues: known, retired }, queues] = [remembered.of(ref), scope.queues()];
   const present = new Set(queues.map(wireNameOf));
-  const unwanted = new Set(queues.filter(({ spec }) => spec.etaWaitsIn === 'Worker').map(wireNameOf));
+  const unwanted = new Set(queues.filter(({ spec }) => etaInWorkersBy(spec) !== undefined).map(wireNameOf));
   for (const queue of present) {
     known.add(queue);
     retired.delete(queue);

@@ -70,7 +70,7 @@ export class MemoryRecordStore implements RecordStore, StepClaims {
   }
 
   setRule(...[{ name }, rule]: Parameters<RecordStore['setRule']>): Promise<void> {
-    if (rule === undefined) this.#data.rules.delete(name);
+    if (rule === undefined || rule === 'Leaving') this.#data.rules.delete(name);
     else this.#data.rules.set(name, rule);
     return Promise.resolve();
   }

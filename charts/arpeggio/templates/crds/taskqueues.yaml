@@ -281,6 +281,10 @@ spec:
                   description: If true, workers do not consume from this queue. Running tasks continue, and new tasks wait. Pods that have no other work may be removed.
                   type: boolean
                   nullable: true
+                leaving:
+                  description: If true, the queue is prepared for uninstalling Arpeggio. Clients run new canvases natively, while those already sent continue. perKey and unique are not enforced, etaWaitsIn counts as Worker, and the messages that they kept in Redis return to the queue. kubectl arpeggio leave sets this field.
+                  type: boolean
+                  nullable: true
                 maxInFlight:
                   description: The maximum number of tasks of this queue that workers may process at once, across all pods. Other tasks wait in the queue, and no pods are started for them.
                   type: integer

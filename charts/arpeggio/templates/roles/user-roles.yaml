@@ -71,4 +71,8 @@ rules:
   - apiGroups: [arpeggio.dev]
     resources: [taskqueues, workerpools]
     verbs: [create, update, patch, delete, deletecollection]
+  # For kubectl arpeggio leave. The patch is accepted only for a TaskQueue with spec.leaving.
+  - apiGroups: [data.arpeggio.dev]
+    resources: [backlogs]
+    verbs: [patch]
 {{- end }}

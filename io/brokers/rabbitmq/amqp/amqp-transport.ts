@@ -10,9 +10,10 @@ import { dial } from './dial.ts';
 import { createHealthCheck } from './health-check.ts';
 import { ReopeningChannel } from './reopening-channel.ts';
 import { ReconnectingConnection } from './reconnecting-connection.ts';
-import type { QueueDeclaration } from '../../operator-broker.ts';
+import type { IdleCondition, QueueDeclaration } from '../../operator-broker.ts';
 import { compareQueue, prepareQueue } from '../declarations/prepare-queue.ts';
 import { Publisher, type AmqpPublication, type PublishOutcome } from './publisher.ts';
+import { deleteIdleQueue } from './delete-idle-queue.ts';
 import { purgeQueue } from './purge-queue.ts';
 import { QueueCounter, type QueueCounts } from './queue-counter.ts';
 import { QueueReader, type QueueReaderOptions } from './queue-reader.ts';
@@ -60,6 +61,8 @@ export interface AmqpTransport {
   count(queues: readonly string[]): Promise<ReadonlyMap<string, QueueCounts>>;
   /** Deletes all waiting messages of a queue, and resolves to their number. */
   purge(queue: string): Promise<number>;
+  /** See `OperatorBroker.deleteIfIdle`. */
+  deleteIfIdle(queue: string, condition: IdleCondition): Promise<boolean>;
   /** Opens a reader for several queues. `onClosed` is called whenever one of its channels closes. */
   feed(queues: readonly string[], onClosed?: () => void): AmqpFeed;
   /** Opens a reader for single messages of one queue. The caller must close it. */
@@ -134,6 +137,7 @@ export function openAmqp(options: AmqpOptions): AmqpTransport {
     },
     count: (queues) => counter.count(queues),
     purge: (queue) => purgeQueue(working, queue),
+    deleteIfIdle: (queue, condition) => deleteIdleQueue(working, queue, condition),
     feed: (queues, onClosed) => new QueuesFeed({ ...tapOptions, queues, onClosed }),
     tap: (queue, onClosed) => new QueueReader({ ...tapOptions, queue, onClosed }),
     channel: (setup) => ReopeningChannel.keepOpen(publishing, setup),

@@ -1,0 +1,162 @@
+// `kubectl arpeggio leave`, from a busy app on Arpeggio to a plain `celery worker`. Both brokers go through each phase
+// together, because they share the operator.
+import { join } from 'node:path';
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
+import type { RunningDataApi } from '#data-api/data-api.ts';
+import type { RunningOperator } from '#operator/operator.ts';
+import { REPOSITORY } from '../../../tools/cluster/folders.ts';
+import { importOfWheel } from '../../released/installed-clients.ts';
+import { runPython, startCeleryWorker } from '../../support/celery/celery.ts';
+import { allowDirectSending } from '../../support/celery/worker-driven-pool.ts';
+import { startTestDataApi } from '../../support/data-api.ts';
+import { buildPlugin, pluginOf } from '../../support/kubernetes/kubectl-plugin.ts';
+import { kubectlOf } from '../../support/kubernetes/kubectl.ts';
+import { openTestNamespace } from '../../support/kubernetes/namespace.ts';
+import { startLaunched } from '../../support/launched-celery.ts';
+import { startTestOperator } from '../../support/operator.ts';
+import { rabbitFixture } from '../../support/rabbitmq/rabbitmq.ts';
+import { redisFixture } from '../../support/redis/fixture.ts';
+import { borrowCluster, type BorrowedCluster } from '../../support/shared-clusters/borrow-cluster.ts';
+
+const app = new URL('../celery/leaving.py', import.meta.url).pathname;
+const [redis, rabbit] = [redisFixture(), rabbitFixture()];
+const within = { timeout: 90_000, interval: 250 };
+const imports = {
+  current: `import sys; sys.path.insert(0, ${JSON.stringify(join(REPOSITORY, 'python'))}); import arpeggio_celery`,
+  released: importOfWheel('64288eb2'),
+};
+
+let cluster: BorrowedCluster;
+let operator: RunningOperator | undefined;
+let dataApi: RunningDataApi;
+let pluginFolder: string;
+let labs: readonly Lab[];
+
+type Lab = Awaited<ReturnType<typeof openLab>>;
+
+async function openLab(broker: 'redis' | 'rabbit', db: number) {
+  const name = `leave-${broker}`;
+  const servers = { app, redisUrl: redis.url(db), amqpUrl: broker === 'redis' ? undefined : rabbit.url };
+  const client = redis.client({ db });
+  const space = await openTestNamespace(cluster.api, name, servers.redisUrl, {
+    broker: servers.amqpUrl ?? servers.redisUrl,
+  });
+  await space.create('TaskQueue', 'work', {});
+  await space.create('TaskQueue', 'keyed', { perKey: { key: 'args[0]', rateLimit: '1/h' } });
+  await space.create('TaskQueue', 'workflows', { canvases: { workflowAfter: '1h' } });
+  const [pod] = await Promise.all([
+    startLaunched({ ...servers, podUid: name, queues: ['work', 'keyed'], pool: 'threads', concurrency: 4 }),
+    allowDirectSending(space, ['work', 'keyed'], client),
+  ]);
+  const dataPath = `/apis/data.arpeggio.dev/v1alpha1/namespaces/${name}`;
+  return {
+    broker,
+    name,
+    servers,
+    client,
+    pod,
+    leave: (...args: string[]) => pluginOf(cluster, pluginFolder)('leave', '-n', name, ...args),
+    backlog: (queue: string) => cluster.api.expect('GET', `${dataPath}/backlogs/${queue}`),
+    python: (release: keyof typeof imports, source: string) =>
+      runPython(servers, `${imports[release]}\nfrom leaving import *\narpeggio_celery.install(app)\n${source}`),
+  };
+}
+
+const onBoth = (phase: (lab: Lab) => Promise<unknown>) => Promise.all(labs.map(phase));
+
+async function stopOperator(): Promise<void> {
+  await operator?.stop();
+  operator = undefined;
+}
+
+beforeAll(async () => {
+  cluster = await borrowCluster();
+  dataApi = await startTestDataApi(cluster, '127.7.1.154');
+  [operator, pluginFolder] = await Promise.all([startTestOperator(cluster.chart), buildPlugin()]);
+  labs = await Promise.all([openLab('redis', 1), openLab('rabbit', 2)]);
+});
+afterAll(async () => {
+  await onBoth(({ pod }) => pod.stop(0));
+  await Promise.all([stopOperator(), dataApi.stop()]);
+  await cluster.stop();
+});
+
+const sendKeyed = "for _ in range(4): expect_three(add.apply_async((1, 2), queue='keyed'), 1)";
+const sendChain = "print(arpeggio_celery.workflow_name((add.s(1, 1) | add.s(1)).apply_async(arpeggio={'deadline': 600})))";
+
+test('without an operator nothing falls back until leave, which returns messages and names unread canvases', async () => {
+  await onBoth(async ({ python, backlog }) => {
+    await python('current', `${sendKeyed}\nadd.apply_async((1, 2), countdown=86400)`);
+    await expect.poll(() => backlog('keyed'), within).toMatchObject({ parked: 3 });
+    await expect.poll(() => backlog('work'), within).toMatchObject({ scheduled: 1 });
+  });
+  await stopOperator();
+  await onBoth(async ({ name, python, backlog, leave, client }) => {
+    expect(await python('current', sendChain)).toMatch(/^canvas-/);
+    const refused = await leave('--timeout=1s');
+    expect(refused.stderr).toContain(`TaskQueue ${name}/workflows has 1 unread canvas`);
+    expect(refused.code).toBe(1);
+    await kubectlOf(cluster)(['delete', 'backlog', 'workflows', '-n', name]);
+    expect(await leave()).toMatchObject({ code: 0 });
+    expect(await backlog('work')).toMatchObject({ scheduled: 0 });
+    await expect.poll(() => client.get('test:calls'), within).toBe('4');
+    const strict = `arpeggio_celery.install(app, fallback=False)\n${sendChain}`;
+    await expect(python('current', strict)).rejects.toThrow(/UnsupportedCanvas: `kubectl arpeggio leave` has closed/);
+    await expect(python('released', strict)).rejects.toThrow(/Unsupported\w*: no TaskQueue/);
+    expect(await leave('--undo')).toMatchObject({ code: 0 });
+  });
+}, 240_000);
+
+test('after leaving under load, a plain celery worker finishes all work once', async () => {
+  operator ??= await startTestOperator(cluster.chart);
+  const clients = ['current', 'released'] as const;
+  const loads: Promise<unknown>[] = [];
+  const wasNative = async ({ client }: Lab, index: number) =>
+    Promise.all(clients.map((each) => client.lindex(`test:native:${each}`, index)));
+  onTestFinished(async () => {
+    await onBoth(({ client }) => client.mset('test:stop', 1, 'test:gate', 1));
+    await Promise.allSettled(loads);
+  });
+  await onBoth(async (lab) => {
+    const { broker, name, client, python, backlog, leave } = lab;
+    const hasRule = async () => client.hexists((await client.keys('*arp:traffic:direct:*'))[0] ?? '', 'rule');
+    await expect.poll(hasRule, within).toBe(1);
+    await expect.poll(() => backlog('keyed'), within).toMatchObject({ parked: 0 });
+    const gatedRun = await python(
+      'current',
+      `${sendKeyed}\nresult = (gated.s() | add.s(1))()\nexpect_three(result, 1)\nprint(arpeggio_celery.workflow_name(result))`,
+    );
+    loads.push(...clients.map((each) => python(each, `send_until_stopped('${each}', arpeggio_celery)`)));
+    await expect.poll(() => wasNative(lab, 3), within).toEqual(['false', 'false']);
+
+    const refused = await leave('--timeout=1s');
+    expect(refused.stderr).toContain(`run ${name}/${gatedRun} has not ended`);
+    expect(refused.code).toBe(1);
+    // RabbitMQ's queue must stay while a released client uses it.
+    await expect.poll(() => wasNative(lab, -1), within).toEqual(['true', String(broker === 'redis')]);
+
+    await client.set('test:gate', 1);
+    if (broker === 'rabbit') await client.set('test:pause:released', 1);
+    const left = await leave();
+    expect(left).toMatchObject({ code: 0, stdout: expect.stringContaining(`WorkerPool ${name}/cpu`) as string });
+    await client.del('test:pause:released');
+  });
+  await stopOperator();
+  await onBoth(async (lab) => {
+    await lab.pod.stop(60_000);
+    const worker = await startCeleryWorker({ ...lab.servers, queues: ['work', 'keyed'], pool: 'threads' });
+    onTestFinished(() => worker.stop(0));
+    await expect.poll(() => wasNative(lab, -1), within).toEqual(['true', 'true']);
+    await lab.client.set('test:stop', 1);
+  });
+  await Promise.all(loads);
+  await onBoth(async ({ client }) => {
+    const ids = await client.lrange('test:sent', 0, -1);
+    const unfinished = async () => {
+      const metas = await client.mget(ids.map((id) => `celery-task-meta-${id}`));
+      return ids.filter((_id, at) => (JSON.parse(metas[at] ?? '{}') as { result?: unknown }).result !== 3);
+    };
+    await expect.poll(unfinished, within).toEqual([]);
+    expect(await client.get('test:calls')).toBe(await client.get('test:expected'));
+  });
+}, 240_000);
