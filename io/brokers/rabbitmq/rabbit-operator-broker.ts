@@ -58,12 +58,11 @@ const traits: BrokerTraits = {
 /** RabbitMQ cannot be searched, so `find` assumes that any message may be in a queue that is not empty. */
 export function operatorBrokerOnRabbit(options: RabbitOperatorBrokerOptions): RabbitOperatorBroker {
   const { transport, redisBroker, client, prefix, resultPrefix, management } = options;
-  const keys = new BrokerKeys(prefix);
+  const [keys, absent] = [new BrokerKeys(prefix), new AbsentMessages()];
   const workers = openRabbitWorkers({ transport, client, prefix, settleMs: options.settleMs });
   const queues = new DeclaredQueues(options);
   const sender = new ReliableSender(queues);
   const lists = new QueueLists({ client, prefix });
-  const absent = new AbsentMessages();
   const left = new Republisher({ transport, client, keys });
   const parking = new OperatorParking({ ...options, queues });
   const thenSend = async (returned: Promise<number>): Promise<number> => {

@@ -38,8 +38,7 @@ export class QueueDeclarer {
     queue: TaskQueue,
     { connections, depths, nowMs }: DeclarerDeps,
   ): Promise<ConnectionFailure | undefined> {
-    // Clients send canvases as long as the queue exists, so `kubectl arpeggio leave` deletes it.
-    if (queue.spec.leaving === true && queue.spec.canvases !== undefined) return undefined;
+    if (mustStayDeleted(queue)) return undefined;
     const ref = { namespace: queue.metadata.namespace, name: queue.spec.connection };
     const state = connections.get(ref);
     if (state.state !== 'Ready' || state.connection.broker.prepare === undefined) return undefined;
@@ -66,6 +65,11 @@ export class QueueDeclarer {
     const state = connections.get({ namespace: metadata.namespace, name: spec.connection });
     return state.state === 'Ready' ? this.#declared.get(state.connection)?.get(metadata.name)?.difference : undefined;
   }
+}
+
+/** Clients send canvases as long as their queue exists, so `kubectl arpeggio leave` deletes it. */
+function mustStayDeleted({ spec }: TaskQueue): boolean {
+  return spec.leaving === true && spec.canvases !== undefined;
 }
 
 function isCurrent(declared: DeclaredQueue | undefined, declarationJson: string, nowMs: number): boolean {

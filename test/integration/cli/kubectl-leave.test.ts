@@ -128,6 +128,7 @@ test('after leaving under load, a plain celery worker finishes all work once', a
     );
     loads.push(...clients.map((each) => python(each, `send_until_stopped('${each}', arpeggio_celery)`)));
     await expect.poll(() => wasNative(lab, 3), within).toEqual(['false', 'false']);
+    expect(await backlog('keyed')).toMatchObject({ parked: expect.toBeOneOf([3, 4]) as number });
 
     const refused = await leave('--timeout=1s');
     expect(refused.stderr).toContain(`run ${name}/${gatedRun} has not ended`);
