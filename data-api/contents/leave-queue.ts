@@ -22,12 +22,22 @@ export async function leaveQueue(
   client: KubeClient,
   { spec }: TaskQueue,
   queue: OpenQueue,
-): Promise<Pick<BacklogFields, 'acceptsCanvases'>> {
+): Promise<Pick<BacklogFields, 'acceptsCanvases' | 'deadWorkers'>> {
   await queue.connection.broker.records.setRules(new Map([[queue.wireName, trafficRulesOf(spec)]]));
   if (spec.canvases !== undefined) return { acceptsCanvases: !(await closeCanvasQueue(client, queue)) };
+  // This comes first, because what the operator requeues may still have to be returned from Redis.
+  const deadWorkers = await countDeadWorkers(queue);
   await returnScheduled(queue);
   await returnParked(queue);
-  return {};
+  return { deadWorkers };
+}
+
+/** They are only counted: without the state of their pods, a requeue might run a task twice at once. */
+async function countDeadWorkers({ wireName, connection: { broker } }: OpenQueue): Promise<number> {
+  const { taken = [] } = await broker.readDepths({ queues: [wireName], podUids: [] });
+  const holders = taken.flatMap(({ queue, podUid, incarnation }) => (queue === wireName ? `${podUid}.${incarnation}` : []));
+  const areAlive = await Promise.all([...new Set(holders)].map((holder) => broker.records.hasLease(holder)));
+  return areAlive.filter((isAlive) => !isAlive).length;
 }
 
 /** Resolves to whether every client falls back at its next check. On Redis the removed rules already say so. */

@@ -9,6 +9,7 @@ import type { CronWorkflow } from '#core/resources/schedules/cron-workflow.ts';
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
 import { CLIENT_CACHE_MS } from '#core/sent-canvases/leaving.ts';
 import { unfinishedInQueue, uninstallEffects, type LeavingQueue } from '#core/why/queues/leaving.ts';
+import { isRetryRequested } from '#core/why/runs/why-workflow.ts';
 import { pluginCommand } from '#core/why/suggested-commands.ts';
 import { pluralize, type Why } from '#core/why/why.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
@@ -17,7 +18,6 @@ import { keyOf, type KubeObject } from '#io/kube/object.ts';
 import { objectPath, resources } from '#io/kube/resource.ts';
 import { patchSpec, readObject } from '#io/kube/verbs.ts';
 import { abortableSleep, processTimers } from '#io/process-timers.ts';
-import { isLive } from '#operator/controllers/workflow/workflow-settings.ts';
 import { Unusable } from '../../exit-code.ts';
 import { checkDataApi } from '../doctor/installation-checks.ts';
 import { kinds, listAll, sortOldestFirst } from '../find-objects.ts';
@@ -141,7 +141,7 @@ async function liveRuns(call: Invocation): Promise<readonly Why[]> {
   const scope = { resource: canvasRuns, fieldSelector: 'ended=false', ...namespace };
   const { objects } = await listObjects<Run>(call.cluster.client, scope, call.signal);
   const byKey = new Map([...objects, ...(await listAll<Run>(call, kinds.workflow))].map((run) => [keyOf(run), run]));
-  const live = sortOldestFirst([...byKey.values()]).filter(isLive);
+  const live = sortOldestFirst([...byKey.values()]).filter((run) => run.status?.finishedAt === undefined || isRetryRequested(run));
   const named = live.slice(0, MAX_RUNS_NAMED).map((run) => ({
     sentence: `run ${keyOf(run)} has not ended; wait for it, or cancel it`,
     command: pluginCommand('why', run.metadata),

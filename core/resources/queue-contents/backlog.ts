@@ -47,6 +47,14 @@ export const backlogSchema = z
           'for canvases still exists in RabbitMQ, so that clients may still send canvases to it.',
       )
       .exactOptional(),
+    deadWorkers: z
+      .int()
+      .min(0)
+      .describe(
+        'Only in the response to the same patch: how many workers hold messages of the queue although their ' +
+          'lease has expired. Only the operator requeues those messages.',
+      )
+      .exactOptional(),
     stray: straySchema.exactOptional(),
   })
   .describe(
@@ -55,7 +63,7 @@ export const backlogSchema = z
   );
 
 export const keyBacklogSchema = backlogSchema
-  .omit({ tasks: true, counted: true, acceptsCanvases: true, stray: true })
+  .omit({ tasks: true, counted: true, acceptsCanvases: true, deadWorkers: true, stray: true })
   .describe(
     'The current message counts of the TaskQueue with the same name, and its busiest keys. A key is the value, ' +
       'such as a tenant, by which spec.perKey groups tasks. Keys are task arguments, so reading a KeyBacklog ' +

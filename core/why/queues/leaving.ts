@@ -26,10 +26,12 @@ export function leavingTroubles({ metadata, spec }: ObservedQueue): readonly Tro
 
 /** Returns what a queue still has that a plain Celery worker would never get. */
 export function unfinishedInQueue({ queue: { metadata, spec }, backlog }: LeavingQueue): readonly Why[] {
-  const { waiting, scheduled, parked, acceptsCanvases } = backlog;
+  return spec.canvases === undefined ? unfinishedTasks(metadata, backlog) : unfinishedCanvases(metadata, backlog);
+}
+
+function unfinishedCanvases(metadata: ObjectIdentity, { waiting, acceptsCanvases }: BacklogFields): readonly Why[] {
   const name = `TaskQueue ${nameOf(metadata)}`;
   const all: readonly (Why | false)[] = [
-    spec.canvases !== undefined &&
       waiting > 0 && {
         sentence:
           `${name} has ${waiting} unread ${waiting === 1 ? 'canvas' : 'canvases'}, which only the operator can ` +
@@ -44,8 +46,19 @@ export function unfinishedInQueue({ queue: { metadata, spec }, backlog }: Leavin
           `canvases unless they send none for ${CLIENT_CACHE_MS / 1000} s; pause or upgrade them, or remove ` +
           'install(app) from them',
       },
+  ];
+  return all.filter((each) => each !== false);
+}
+
+function unfinishedTasks(metadata: ObjectIdentity, { scheduled, parked, deadWorkers = 0 }: BacklogFields): readonly Why[] {
+  const name = `TaskQueue ${nameOf(metadata)}`;
+  const all: readonly (Why | false)[] = [
     (scheduled > 0 || parked !== undefined) && {
       sentence: `${name} is still returning ${pluralize(scheduled + (parked ?? 0), 'scheduled or keyed message')} from Redis`,
+      command: doctorCommand(metadata),
+    },
+    deadWorkers > 0 && {
+      sentence: `${name} has messages in flight at ${pluralize(deadWorkers, 'dead worker')}, which only the operator can requeue`,
       command: doctorCommand(metadata),
     },
   ];

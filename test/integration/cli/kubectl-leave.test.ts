@@ -57,6 +57,10 @@ async function openLab(broker: 'redis' | 'rabbit', db: number) {
     pod,
     leave: (...args: string[]) => pluginOf(cluster, pluginFolder)('leave', '-n', name, ...args),
     backlog: (queue: string) => cluster.api.expect('GET', `${dataPath}/backlogs/${queue}`),
+    patchBacklog: async (queue: string): Promise<unknown> => {
+      const patch = ['--type=merge', '-p', '{"leave":true}', '-o', 'json'];
+      return JSON.parse(await kubectlOf(cluster)(['patch', 'backlog', queue, '-n', name, ...patch]));
+    },
     python: (release: keyof typeof imports, source: string) =>
       runPython(servers, `${imports[release]}\nfrom leaving import *\narpeggio_celery.install(app)\n${source}`),
   };
@@ -91,7 +95,8 @@ test('without an operator nothing falls back until leave, which returns messages
     await expect.poll(() => backlog('work'), within).toMatchObject({ scheduled: 1 });
   });
   await stopOperator();
-  await onBoth(async ({ name, python, backlog, leave, client }) => {
+  await onBoth(async ({ name, python, backlog, patchBacklog, leave, client }) => {
+    await expect(patchBacklog('work')).rejects.toThrow('does not have spec.leaving');
     expect(await python('current', sendChain)).toMatch(/^canvas-/);
     const refused = await leave('--timeout=1s');
     expect(refused.stderr).toContain(`TaskQueue ${name}/workflows has 1 unread canvas`);
@@ -161,3 +166,21 @@ test('after leaving under load, a plain celery worker finishes all work once', a
     expect(await client.get('test:calls')).toBe(await client.get('test:expected'));
   });
 }, 240_000);
+
+test('a worker that dies with a message, while no operator runs, is reported', async () => {
+  await onBoth(async ({ name, servers, client, python, patchBacklog }) => {
+    await client.del('test:gate');
+    const [pod] = await Promise.all([
+      startLaunched({ ...servers, podUid: `${name}-dies`, queues: ['keyed'], pool: 'threads' }),
+      python('current', "gated.apply_async(queue='keyed')"),
+    ]);
+    onTestFinished(() => pod.stop(0));
+    await expect.poll(() => client.keys(`*unacked:*${name}-dies*`), within).not.toEqual([]);
+    expect(await patchBacklog('keyed')).toMatchObject({ deadWorkers: 0 });
+    pod.child.kill('SIGKILL');
+    await pod.stop(0);
+    // Its lease expires.
+    await client.del(await client.keys(`*arp:w:${name}-dies*`));
+    expect(await patchBacklog('keyed')).toMatchObject({ deadWorkers: 1 });
+  });
+});

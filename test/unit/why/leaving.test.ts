@@ -17,6 +17,7 @@ test.each([
   ['waiting canvases need the operator', { canvases: {} }, { waiting: 2 }, ['has 2 unread canvases']],
   ['clients still use the queue', { canvases: {} }, { acceptsCanvases: true }, ['still gets canvases']],
   ['messages are still in Redis', {}, { scheduled: 1, parked: 2 }, ['returning 3 scheduled or keyed messages']],
+  ['a worker died with messages', {}, { deadWorkers: 1 }, ['in flight at 1 dead worker']],
   ['key rules may still park messages', {}, { parked: 0 }, ['still returning']],
 ])('what keeps a queue from leaving: %s', (_why, spec, counts, parts) => {
   const sentences = unfinishedInQueue(leaving(spec, counts)).map(({ sentence }) => sentence);
