@@ -19,11 +19,9 @@ from arpeggio_celery import unread
     ],
 )
 def test_warning_for_a_client_that_sends_a_canvas_each_minute(monkeypatch, caplog, lengths, warnings):
-    clock = SimpleNamespace(monotonic=lambda: 60 * minute)
-    monkeypatch.setattr(unread, 'time', clock)
-    watch, minute = unread.UnreadWatch('workflows'), 0
-    for length in lengths:
+    watch = unread.UnreadWatch('workflows')
+    for minute, length in enumerate(lengths):
+        monkeypatch.setattr(unread, 'time', SimpleNamespace(monotonic=lambda now=60 * minute: now))
         watch.observe(length)
         watch.count_sent()
-        minute += 1
     assert ['`kubectl arpeggio leave`' in message for message in caplog.messages] == [True] * warnings
