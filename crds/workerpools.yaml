@@ -2595,6 +2595,10 @@ spec:
                   description: If true, the pods take no more tasks, finish their running tasks, and are removed. Other pools get the work.
                   type: boolean
                   nullable: true
+                verifyTemplate:
+                  description: If true, a pool that autoscaling has scaled to zero starts one pod whenever its pod template changes, so that a broken release shows at once. The pod is removed when it is ready, or after ten minutes. A paused pool starts none, nor does an upgrade of the operator. The default is false.
+                  type: boolean
+                  nullable: true
                 preference:
                   description: The rank of this pool among pools that serve the same queue. The pool with the highest number gets the work, up to its maximum size, and the next pool gets the rest. The next pool also takes over when a pool cannot run its pods. The default is 0.
                   type: integer
@@ -2669,6 +2673,44 @@ spec:
                   type: integer
                   minimum: 0
                   format: int64
+                template:
+                  description: Whether the current pod template has had a ready pod, or why it failed.
+                  type: object
+                  properties:
+                    hash:
+                      type: string
+                      maxLength: 64
+                      description: A digest of the fields of the spec that shape the pods. An upgrade of the operator does not change it.
+                    state:
+                      type: string
+                      enum:
+                        - Unverified
+                        - Verified
+                        - Failed
+                      description: 'Verified: a pod of this template has been ready. Failed: one could not start, and none has been ready. Unverified: neither has happened yet.'
+                    failure:
+                      description: Why the template failed. Only in the state Failed.
+                      type: object
+                      properties:
+                        reason:
+                          type: string
+                          maxLength: 64
+                          description: The reason that the condition Ready had for the pod.
+                        message:
+                          type: string
+                          maxLength: 4096
+                          description: Why the pod could not start.
+                      required:
+                        - reason
+                        - message
+                    verifyUntil:
+                      description: 'With spec.verifyTemplate: until when a pod is kept for this template, unless one is ready earlier.'
+                      type: string
+                      maxLength: 64
+                      format: date-time
+                  required:
+                    - hash
+                    - state
                 why:
                   description: 'For the WHY column: the reason why the pool is missing pods, what is wrong with its Celery beat pod, or else the reason for its latest scaling decision.'
                   type: string

@@ -223,6 +223,9 @@ export const workerPoolReadyReasons = {
     'message gives the cause.',
   PartlyStuck:
     'Some pods are working, but another has been unschedulable for a minute or has not started for ten minutes.',
+  TemplateFailed:
+    'A pod of the current template could not start, and none has been ready. This lasts until a pod is ready ' +
+    'or the template changes, also while the pool has no pods. The message gives the cause.',
   QueueNotFound: 'A TaskQueue that spec.queues names does not exist.',
   QueuesWithDifferentConnections: 'The TaskQueues of spec.queues do not share one connection.',
   QueueOfOtherRuntime:
@@ -269,6 +272,11 @@ export const workerPoolReadyReasons = {
     'The pool runs no pods.',
   PodsRefused: 'The API server refuses the pods, for example because of a quota or an admission rule.',
   Deleting: 'The pool or its namespace is being deleted.',
+} as const;
+
+/** Reasons of the Kubernetes events of a WorkerPool. */
+export const workerPoolEventReasons = {
+  TemplateFailed: 'A pod of a template that has never had a ready pod could not start. The message gives the cause.',
 } as const;
 
 /** Reasons of a WorkerPool's condition ScalingLimited. */
@@ -341,6 +349,7 @@ export const scalingDecisionReasons = {
   Paused: 'spec.paused is true.',
   IdleTimeout: 'There is no work, but one pod is kept until idleTimeout has passed.',
   StartAhead: 'Work is expected soon, and pods were started or kept for it because of autoscaling.startAhead.',
+  VerifyTemplate: 'There is no work, but spec.verifyTemplate starts one pod to check a new pod template.',
   MinReplicas: 'The load needs fewer pods, but minReplicas is the lower limit.',
   MaxReplicas: 'The load needs more pods, but maxReplicas is the upper limit.',
   ScaleDownDelay: 'Fewer pods would be enough, but scaleDownDelay has not passed yet.',
@@ -359,5 +368,6 @@ export type WorkflowEventReason = keyof typeof workflowEventReasons;
 export type TaskQueueReason = keyof typeof taskQueueReasons;
 export type MessagesKeptReason = keyof typeof messagesKeptReasons;
 export type WorkerPoolReadyReason = keyof typeof workerPoolReadyReasons;
+export type WorkerPoolEventReason = keyof typeof workerPoolEventReasons;
 export type SettingsSafeReason = keyof typeof settingsSafeReasons;
 export type PodsSchedulableReason = keyof typeof podsSchedulableReasons;

@@ -65,6 +65,7 @@ export type ScalingReason =
   | 'ScaleDownDelay'
   | 'IdleTimeout'
   | 'StartAhead'
+  | 'VerifyTemplate'
   | 'UnknownDepth';
 
 export type ScalingLimit = 'WithinBounds' | 'TooManyReplicas' | 'TooFewReplicas' | 'NotAutoscaled' | 'UnknownDepth';

@@ -1,5 +1,6 @@
 // The input types for computing the `Ready` condition of a WorkerPool (see `pool-ready.ts`).
 import type { WorkerPoolReadyReason } from '#core/resources/reasons.ts';
+import type { TemplateFailure } from '#core/resources/worker-pool/template-status.ts';
 import type { WorkerPoolSpec } from '#core/resources/worker-pool/worker-pool.ts';
 import type { PodFacts } from './pod-facts.ts';
 
@@ -31,4 +32,6 @@ export interface PoolReadyFacts {
   readonly isUpToDate: boolean;
   /** Whether the pool has `spec.paused`. Default: false. */
   readonly isPaused?: boolean;
+  /** Why a pod of the current template could not start, if none has been ready. That pod may be gone. */
+  readonly templateFailure?: TemplateFailure;
 }

@@ -3,6 +3,7 @@
 import { truncateText } from '#core/base/truncate.ts';
 import { keyRulesVersions } from '#core/resources/task-queue/key-rules-version.ts';
 import type { WorkerPoolReadyReason } from '#core/resources/reasons.ts';
+import type { TemplateFailure } from '#core/resources/worker-pool/template-status.ts';
 import { crashMessageOf } from '#core/why/pools/crash-message.ts';
 import { pluralize } from '#core/why/why.ts';
 import type { Verdict } from './condition-list.ts';
@@ -38,8 +39,18 @@ export function findPoolProblem(facts: PoolReadyFacts): PoolProblem | undefined 
 export function judgePoolReady(facts: PoolReadyFacts): Verdict {
   const problem = findPoolProblem(facts);
   if (problem !== undefined) return verdict('False', problem.reason, problem.message);
-  const { replicas, readyReplicas, isUpToDate, pods } = facts;
-  if (facts.isPaused === true) return verdict('True', 'Paused', describePause(replicas));
+  const { isPaused, replicas, templateFailure } = facts;
+  if (isPaused === true) return verdict('True', 'Paused', describePause(replicas));
+  if (templateFailure === undefined) return judgeReplicas(facts);
+  const advice = 'Correct the pool. If the cause was elsewhere, the next task starts a pod, which clears this';
+  return verdict('False', 'TemplateFailed', `${describeTemplateFailure(templateFailure)}. ${advice}`);
+}
+
+export function describeTemplateFailure({ reason, message }: TemplateFailure): string {
+  return `no pod of the current template has started (${reason}): ${message.replace(/\.$/, '')}`;
+}
+
+function judgeReplicas({ replicas, readyReplicas, isUpToDate, pods }: PoolReadyFacts): Verdict {
   if (replicas === 0) return verdict('True', 'ScaledToZero', 'there is no work, so the pool is scaled to zero');
   if (readyReplicas >= replicas && isUpToDate)
     return verdict('True', 'Ready', replicas === 1 ? '1 pod is ready' : `${String(replicas)} pods are ready`);

@@ -15,6 +15,7 @@ import {
   settingsSafeReasons,
   taskQueueEventReasons,
   taskQueueReasons,
+  workerPoolEventReasons,
   workerPoolReadyReasons,
   workflowEventReasons,
   workflowReasons,
@@ -44,6 +45,7 @@ export const reasonTables = {
   'WorkerPool, condition PodsSchedulable': podsSchedulableReasons,
   'WorkerPool, condition SettingsSafe': settingsSafeReasons,
   'WorkerPool, condition BeatSending': beatSendingReasons,
+  'WorkerPool, Kubernetes events': workerPoolEventReasons,
   'WorkerPool, status.lastDecision': scalingDecisionReasons,
 } as const;
 

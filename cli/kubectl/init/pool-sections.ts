@@ -39,6 +39,12 @@ const customStartComment =
 const workerPingComment =
   'If the app checks that a worker is running before it sends a task (inspect, ping), add minReplicas: 1.';
 
+/** Left out for an app that may need a GPU, where a pod without work is expensive. */
+const verifySection: SpecSection = {
+  comments: ['Starts one pod after each change, even without work, so that a broken release shows at once.'],
+  fields: { verifyTemplate: true },
+};
+
 /** Returns the spec of a pool that serves these TaskQueues. */
 export function poolSections(
   queues: readonly string[],
@@ -84,12 +90,11 @@ export function poolSections(
         'resources: { requests: { cpu: 500m, memory: 512Mi } }',
       ],
     },
-    { comments: gpuComments(app.gpuModules) },
+    app.gpuModules.length === 0 ? verifySection : { comments: gpuComments(app.gpuModules) },
   ];
 }
 
 function gpuComments(modules: readonly string[]): readonly string[] {
-  if (modules.length === 0) return [];
   return [
     `CHOOSE: the app imports ${modules.join(' and ')}. If these tasks need a GPU, add`,
     'accelerator: { count: 1 }',

@@ -15,6 +15,7 @@ import { portRules } from './pod-ports-and-probe.ts';
 import { podSettings } from './pod-settings.ts';
 import { earlierDecisionSchema, scalingDecisionSchema } from './scaling-decision.ts';
 import { aheadStatusSchema, podStartSchema, startAheadSchema } from './start-ahead.ts';
+import { templateStatusSchema } from './template-status.ts';
 
 const autoscalingSchema = z
   .strictObject({
@@ -150,6 +151,14 @@ export const workerPoolSpecSchema = z
       .describe(
         'If true, the pods take no more tasks, finish their running tasks, and are removed. Other pools get the work.',
       ),
+    verifyTemplate: z
+      .boolean()
+      .exactOptional()
+      .describe(
+        'If true, a pool that autoscaling has scaled to zero starts one pod whenever its pod template changes, ' +
+          'so that a broken release shows at once. The pod is removed when it is ready, or after ten minutes. A ' +
+          'paused pool starts none, nor does an upgrade of the operator. The default is false.',
+      ),
     preference: z
       .number()
       .int()
@@ -214,6 +223,9 @@ export const workerPoolStatusSchema = z
         'The latest metadata.generation that was fully rolled out: the pool was ready and had no older pods. ' +
           'If it equals metadata.generation, any pods that are starting were added by scaling, not by a rollout.',
       ),
+    template: templateStatusSchema
+      .exactOptional()
+      .describe('Whether the current pod template has had a ready pod, or why it failed.'),
     why: z
       .string()
       .max(64)

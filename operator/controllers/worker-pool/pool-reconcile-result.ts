@@ -1,4 +1,5 @@
 import type { AheadStatus, PodStart } from '#core/resources/worker-pool/start-ahead.ts';
+import type { TemplateStatus } from '#core/resources/worker-pool/template-status.ts';
 import type { ScalingSpec, ScalingVerdict } from '#core/scaling/decide-replicas.ts';
 import type { ScaleInWait } from '#core/scaling/scale-in.ts';
 import type { PoolProblem } from '../../conditions/pool-ready-facts.ts';
@@ -20,6 +21,7 @@ export interface PoolReconcileResult {
   readonly deployment?: Deployment;
   readonly podStart?: PodStart;
   readonly ahead?: AheadStatus;
+  readonly template?: TemplateStatus;
   readonly image: string;
   readonly problem?: PoolProblem;
 }

@@ -15,6 +15,7 @@ import { StartAheadScaler, type AheadDeps } from './start-ahead-scaler.ts';
 import type { Decisions } from './scaling-decision.ts';
 import { PoolAutoscaler } from './pool-autoscaler.ts';
 import { SecretRefresh } from './secret-refresh.ts';
+import { TemplateVerifier } from './template-verifier.ts';
 
 const minStatusWriteIntervalMs = 1_000;
 
@@ -33,6 +34,7 @@ export interface PoolState {
   readonly scaling: PoolAutoscaler;
   readonly podStarts: PodStartTimer;
   readonly ahead: StartAheadScaler;
+  readonly template: TemplateVerifier;
   /** The latest scaling decisions. The status may not show them yet. */
   decisions?: Decisions;
   /** Read once, because it cannot change while the pool exists. */
@@ -61,5 +63,6 @@ export function newPoolState(uid: string, deps: ControllerDeps & AheadDeps, anno
     scaling,
     podStarts: new PodStartTimer(),
     ahead: new StartAheadScaler(deps, scaling),
+    template: new TemplateVerifier(deps.events),
   };
 }

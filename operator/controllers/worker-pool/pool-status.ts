@@ -41,6 +41,7 @@ export function buildPoolStatus(
     readyReplicas: readyReplicasOf(pass),
     ...defined({ slots: pass.seen.slots, deviceTime, podStart: shownPodStart(pool, pass), ahead: pass.ahead }),
     ...defined({ keyRulesVersion: pass.seen.keyRulesVersion, continuesCanvases: pass.seen.continuesCanvases }),
+    ...defined({ template: pass.template }),
     // The beat controller owns this field.
     ...defined({ beat: status?.beat }),
     ...decisions,
@@ -96,6 +97,7 @@ export function readyFactsOf(pool: WorkerPool, pass: PoolReconcileResult): PoolR
     ...defined({
       problem,
       podsRefused: refused?.message,
+      templateFailure: pass.template?.failure,
       unsupportedQueue: seen.unsupportedQueue,
       keyRulesVersion: seen.keyRulesVersion,
     }),

@@ -78,7 +78,7 @@ export class WorkerPoolController implements Controller {
     const dueFractions = await this.#etaSampler.dueFractionsOf(pool);
     const nowMs = this.#deps.nowMs();
     const state = this.#stateOf(pool);
-    const pass = await this.#scale(pool, state, nowMs, dueFractions);
+    const pass = withTemplate(pool, state, await this.#scale(pool, state, nowMs, dueFractions), nowMs);
     // The namespace is being deleted, so nobody will read the status.
     if (pass.problem?.reason === 'Deleting') return undefined;
     const decisions = buildDecisions(state.decisions ?? pool.status, pass, nowMs);
@@ -104,6 +104,7 @@ export class WorkerPoolController implements Controller {
       untilMs(state.secretRefresh.waitsUntilMs(nowMs), nowMs),
       untilMs(state.devices.recheckAtMs(), nowMs),
       untilMs(state.idleness.recheckAtMs(nowMs), nowMs),
+      templateRecheckMs(pass, state, nowMs),
     ]);
   }
 
@@ -119,7 +120,8 @@ export class WorkerPoolController implements Controller {
     const taskMs = this.#deps.taskTimes.meanOf(pool);
     const spec = scalingSpecOf(pool, taskMs);
     const podStart = state.podStarts.observe(pool.status?.podStart, seen, nowMs);
-    const verdict = state.ahead.decide({ pool, spec, seen, startMs: typicalStartMs(podStart), taskMs, nowMs });
+    const forWork = state.ahead.decide({ pool, spec, seen, startMs: typicalStartMs(podStart), taskMs, nowMs });
+    const verdict = state.template.withVerifyingPod(forWork, pool, seen.pods, nowMs);
     const refused = findRuntimeConflict(
       pool,
       poolsNaming(this.#deps.reflectors, pool.metadata.namespace, pool.spec.queues),
@@ -214,6 +216,24 @@ export class WorkerPoolController implements Controller {
     this.#deps.lastTasks.forget(key);
     this.#deps.heldPods.setHolds(key, []);
   }
+}
+
+/** Adds what the reconcile has shown about the pod template. */
+function withTemplate(
+  pool: WorkerPool,
+  state: PoolState,
+  pass: PoolReconcileResult,
+  nowMs: number,
+): PoolReconcileResult {
+  // The Deployment is left unchanged while the pods refresh their Secret, so it may have an earlier template.
+  const deployment = state.secretRefresh.waitsUntilMs(nowMs) === undefined ? pass.deployment : undefined;
+  return { ...pass, template: state.template.observe(pool, { facts: readyFactsOf(pool, pass), deployment }, nowMs) };
+}
+
+/** A verification that has just ended leaves a pod to remove, which no event reports. */
+function templateRecheckMs({ verdict, template }: PoolReconcileResult, state: PoolState, nowMs: number) {
+  if (verdict.reason !== 'VerifyTemplate') return undefined;
+  return untilMs(state.template.recheckAtMs, nowMs) ?? (template?.state === 'Unverified' ? undefined : 1);
 }
 
 /**

@@ -1,0 +1,144 @@
+// Maintains `status.template` of one WorkerPool. It finds out what the pods show about the current pod template, and
+// `core/scaling/verify-template.ts` decides what follows.
+import { defined } from '#core/base/defined.ts';
+import { formatDuration } from '#core/base/format-duration.ts';
+import { canonicalJson } from '#core/base/json-text.ts';
+import { plainText } from '#core/base/plain-text.ts';
+import { truncateText } from '#core/base/truncate.ts';
+import type { WorkerPoolEventReason } from '#core/resources/reasons.ts';
+import {
+  maxTemplateFailureLength,
+  type TemplateFailure,
+  type TemplateStatus,
+} from '#core/resources/worker-pool/template-status.ts';
+import type { WorkerPool, WorkerPoolSpec } from '#core/resources/worker-pool/worker-pool.ts';
+import type { ScalingVerdict } from '#core/scaling/decide-replicas.ts';
+import {
+  judgeTemplate,
+  needsVerifyingPod,
+  verifyTimeoutMs,
+  type TemplateEvidence,
+  type TemplateRecord,
+} from '#core/scaling/verify-template.ts';
+import type { EventRecorder } from '#io/kube/event-recorder.ts';
+import { resources } from '#io/kube/resource.ts';
+import { formatConditionTime } from '../../conditions/condition-list.ts';
+import type { PodFacts } from '../../conditions/pod-facts.ts';
+import type { PoolReadyFacts } from '../../conditions/pool-ready-facts.ts';
+import { describeTemplateFailure, findPoolProblem } from '../../conditions/pool-ready.ts';
+import { judgeStuck } from '../../conditions/pool-stuck.ts';
+import { digestOf } from '../../desired/digest.ts';
+import type { Deployment } from '../../observed/observed-objects.ts';
+
+/**
+ * Hashes the spec and not the Deployment's template, which also changes with the operator's version and with the
+ * connection's Secret. Neither is a release of the user's.
+ */
+export function templateHashOf(spec: WorkerPoolSpec): string {
+  const { autoscaling: _a, replicas: _r, paused: _p, preference: _f, verifyTemplate: _v, celery, ...ofPods } = spec;
+  const { beat: _beat, ...ofWorker } = celery ?? {};
+  return digestOf(canonicalJson({ ...ofPods, celery: ofWorker }));
+}
+
+/** The state of a pool after a reconcile. */
+export interface TemplateObservation {
+  readonly facts: PoolReadyFacts;
+  /** Undefined unless it has the template of the pool's current spec. */
+  readonly deployment: Deployment | undefined;
+}
+
+/** A new leader continues from status. */
+export class TemplateVerifier {
+  readonly #events: Pick<EventRecorder, 'recordEvent'>;
+  #record: TemplateRecord | undefined;
+  /** The names of the pods that existed when the template changed. Their failures belong to an earlier one. */
+  #earlierPods: ReadonlySet<string> = new Set();
+
+  constructor(events: Pick<EventRecorder, 'recordEvent'>) {
+    this.#events = events;
+  }
+
+  /** When the verification times out, if one is in progress. */
+  get recheckAtMs(): number | undefined {
+    return this.#record?.verifyUntilMs;
+  }
+
+  /** Raises a verdict of no pods to one while the template is being verified. */
+  withVerifyingPod(
+    verdict: ScalingVerdict,
+    pool: WorkerPool,
+    pods: readonly PodFacts[],
+    nowMs: number,
+  ): ScalingVerdict {
+    const isNeeded = needsVerifyingPod(pool.spec, this.#recordOf(pool, pods), nowMs);
+    return isNeeded && verdict.replicas === 0 ? { ...verdict, replicas: 1, reason: 'VerifyTemplate' } : verdict;
+  }
+
+  /** Returns the value of `status.template`, and records a Warning Event for a new failure. */
+  observe(pool: WorkerPool, { facts, deployment }: TemplateObservation, nowMs: number): TemplateStatus {
+    const known = this.#recordOf(pool, facts.pods);
+    const isBlocked = facts.problem !== undefined || deployment === undefined;
+    const evidence = isBlocked ? 'Blocked' : this.#evidenceOf(facts, deployment, nowMs);
+    this.#record = judgeTemplate(pool.spec, known, evidence, nowMs);
+    const { verifyUntilMs, ...status } = this.#record;
+    if (known.failure === undefined && status.failure !== undefined) this.#recordFailure(pool, status.failure);
+    return { ...status, ...(verifyUntilMs === undefined ? {} : { verifyUntil: formatConditionTime(verifyUntilMs) }) };
+  }
+
+  #recordOf({ spec, status }: WorkerPool, pods: readonly PodFacts[]): TemplateRecord {
+    const hash = templateHashOf(spec);
+    const known = this.#record ?? recordIn(status?.template);
+    if (known !== undefined && known.hash !== hash) this.#earlierPods = new Set(pods.map(({ name }) => name));
+    this.#record = known?.hash === hash ? known : { hash, state: 'Unverified' };
+    return this.#record;
+  }
+
+  /** Pods do not say which template is the current one, but the Deployment counts those that have it. */
+  #evidenceOf(facts: PoolReadyFacts, { metadata, status = {} }: Deployment, nowMs: number): TemplateEvidence {
+    const { observedGeneration = 0, replicas = 0, updatedReplicas = 0 } = status;
+    const timeoutFailure = timeoutFailureOf(facts, nowMs);
+    if (observedGeneration < (metadata.generation ?? 0)) return { hasReadyPod: false, timeoutFailure };
+    const ready = Math.min(facts.readyReplicas, facts.pods.filter(({ isReady }) => isReady).length);
+    // After a rollback, pods from before the change have the current template again.
+    const areAllCurrent = updatedReplicas === replicas && facts.pods.length === replicas;
+    const pods = facts.pods.filter(({ name }) => areAllCurrent || !this.#earlierPods.has(name));
+    return { hasReadyPod: ready > replicas - updatedReplicas, failure: failureOf({ ...facts, pods }), timeoutFailure };
+  }
+
+  #recordFailure(pool: WorkerPool, failure: TemplateFailure): void {
+    this.#events.recordEvent({
+      resource: resources.workerPools,
+      regarding: pool,
+      type: 'Warning',
+      reason: 'TemplateFailed' satisfies WorkerPoolEventReason,
+      action: 'StartPod',
+      message: describeTemplateFailure(failure),
+    });
+  }
+}
+
+function recordIn(status: TemplateStatus | undefined): TemplateRecord | undefined {
+  if (status === undefined) return undefined;
+  const { verifyUntil, ...record } = status;
+  return { ...record, ...(verifyUntil === undefined ? {} : { verifyUntilMs: Date.parse(verifyUntil) }) };
+}
+
+/** A quota that is used up, and the rules of a queue, say nothing about the template. */
+function failureOf({ podsRefused, unsupportedQueue: _, ...facts }: PoolReadyFacts): TemplateFailure | undefined {
+  const isQuotaFull = podsRefused?.includes('exceeded quota') === true;
+  const problem = findPoolProblem({ ...facts, ...defined({ podsRefused: isQuotaFull ? undefined : podsRefused }) });
+  return problem && storedFailureOf(problem);
+}
+
+function timeoutFailureOf(facts: PoolReadyFacts, nowMs: number): TemplateFailure {
+  const { stuck } = judgeStuck(facts, nowMs);
+  return stuck === undefined || stuck.reason === 'Progressing'
+    ? { reason: 'Stuck', message: `its pod was not ready after ${formatDuration(verifyTimeoutMs)}` }
+    : storedFailureOf(stuck);
+}
+
+/** Drops the command that shows the pod's log, because the failure is reported after the pod is gone. */
+function storedFailureOf({ reason, message }: TemplateFailure): TemplateFailure {
+  const cause = message.replace(/[;.]? see kubectl logs -n [^;]*$/i, '');
+  return { reason, message: truncateText(plainText(cause), maxTemplateFailureLength) };
+}
