@@ -11,6 +11,7 @@ import { openTraces } from '#io/telemetry/open-traces.ts';
 import { PrometheusMetrics } from '#io/telemetry/prometheus.ts';
 import type { Config } from './config.ts';
 import type { ControllerDeps, ControllerSetup } from './controllers/controller-deps.ts';
+import { runHeartbeats } from './heartbeats.ts';
 import { openReflectors } from './observed/reflectors.ts';
 import { runTerm, type TermFacts } from './leadership-term.ts';
 import { runLeading } from './leading.ts';
@@ -60,8 +61,10 @@ export async function startOperator({ kubeConfig, config, log, setups }: Operato
   const runtime = { nowMs, telemetry: metrics, tracing, timers: processTimers, ports: realPorts };
   const shared = { ...runtime, client, reflectors, events, log, config, onTerm: (now: typeof facts) => (facts = now) };
   const connected = (): ReadonlySet<string> => facts?.connections.namespaces() ?? new Set();
-  const lead: Parameters<typeof runLeading>[0]['lead'] = (term, isCertain, partition) =>
-    runTerm({ ...shared, term, isCertain, partition }, setups);
+  const lead: Parameters<typeof runLeading>[0]['lead'] = (term, isCertain, partition) => {
+    void runHeartbeats({ ...shared, term, partition });
+    return runTerm({ ...shared, term, isCertain, partition }, setups);
+  };
   const leading = ready.then(() => runLeading({ client, config, log, reflectors, connected, lead }, signal));
   return {
     healthPort: health.port,

@@ -11,6 +11,7 @@ import { resources, type Resource } from '#io/kube/resource.ts';
 import { readObject } from '#io/kube/verbs.ts';
 import { Unusable } from '../exit-code.ts';
 import { isSet, type Invocation } from './invocation.ts';
+import { readOperatorPresences, staleNamespacesOf } from './operator-presence.ts';
 import {
   canvasRuns,
   listCanvasRuns,
@@ -122,7 +123,8 @@ export function singleArgument({ words }: Invocation, what: string): string {
  * Lists the TaskQueues and WorkerPools that are needed to explain why something waits. A list that cannot be read is
  * undefined.
  */
-export async function readWhyContext({ cluster, signal }: Invocation, namespace?: string): Promise<WhyContext> {
+export async function readWhyContext(call: Invocation, namespace?: string): Promise<WhyContext> {
+  const { cluster, signal } = call;
   const scope = namespace === undefined ? {} : { namespace };
   const list = async <T extends KubeObject>(resource: Resource): Promise<readonly T[] | undefined> => {
     const listed = listObjects<T>(cluster.client, { resource, ...scope }, signal);
@@ -131,21 +133,22 @@ export async function readWhyContext({ cluster, signal }: Invocation, namespace?
       () => undefined,
     );
   };
-  const [queues, pools] = await Promise.all([
+  const [queues, pools, presences] = await Promise.all([
     list<TaskQueue & KubeObject>(resources.taskQueues),
     list<WorkerPool & KubeObject>(resources.workerPools),
+    readOperatorPresences(call),
   ]);
-  return { queues, pools, nowMs: Date.now() };
+  return { queues, pools, nowMs: Date.now(), staleNamespaces: staleNamespacesOf(presences) };
 }
 
 /** Splits a cluster-wide context into one for each namespace. */
-export function contextByNamespace({ queues, pools, nowMs }: WhyContext): (namespace: string) => WhyContext {
+export function contextByNamespace({ queues, pools, ...shared }: WhyContext): (namespace: string) => WhyContext {
   const queuesIn = Map.groupBy(queues ?? [], ({ metadata }) => metadata.namespace);
   const poolsIn = Map.groupBy(pools ?? [], ({ metadata }) => metadata.namespace);
   return (namespace) => ({
     queues: queues && (queuesIn.get(namespace) ?? []),
     pools: pools && (poolsIn.get(namespace) ?? []),
-    nowMs,
+    ...shared,
   });
 }
 

@@ -15,6 +15,7 @@ import {
 import { openCluster } from './cluster.ts';
 import { complete, completionScript } from './shell-completion.ts';
 import { formatCommandError } from './format-error.ts';
+import { missingOperatorNotice, readOperatorPresences } from './operator-presence.ts';
 import { pluginExitCodes } from './plugin-exit-codes.ts';
 import type { Subcommand } from './subcommand.ts';
 import { subcommands } from './subcommands.ts';
@@ -64,8 +65,14 @@ async function runSubcommand(subcommand: Subcommand, call: Omit<Invocation, 'clu
     },
     signal: call.signal,
   });
+  const invocation = { ...call, cluster };
   try {
-    return await action({ ...call, cluster });
+    if (subcommand.showsOperatorNotice !== true) {
+      // On stderr, because scripts parse stdout.
+      for (const line of missingOperatorNotice(invocation, await readOperatorPresences(invocation)))
+        call.terminal.err(`${line}\n`);
+    }
+    return await action(invocation);
   } finally {
     await cluster.client.close();
   }

@@ -12,5 +12,7 @@ export interface Subcommand {
   readonly options: readonly (readonly [flags: string, description: string])[];
   /** The kind of object whose names shell completion offers as arguments. By default it offers none. */
   readonly names?: 'workflow' | 'queue' | 'pool';
+  /** Whether it redraws a screen that has the notice about a missing operator. Others get it printed first. */
+  readonly showsOperatorNotice?: boolean;
   readonly load: () => Promise<CommandHandler>;
 }

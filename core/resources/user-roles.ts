@@ -17,6 +17,7 @@ export const userRoles: readonly (readonly [role: string, resource: string, verb
   ['view', 'pooltrends', 'get'],
   ['view', 'queuetrends', 'get'],
   ['view', 'workflowprogresses', 'get'],
+  ['view', 'leases', 'get list'],
   ['view', 'tasklogs', 'get list'],
   ['edit', 'workflows', 'create update patch delete deletecollection'],
   ['edit', 'workflowtemplates', 'create update patch delete deletecollection'],

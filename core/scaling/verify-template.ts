@@ -48,13 +48,23 @@ export function judgeTemplate(
   const { hash, state } = known;
   if (evidence === 'Blocked') return state === 'Unverified' ? { hash, state } : known;
   if (state === 'Verified' || evidence.hasReadyPod) return { hash, state: 'Verified' };
-  const untilMs = needsVerifyingPod(spec, known, nowMs) ? (known.verifyUntilMs ?? nowMs + verifyTimeoutMs) : undefined;
-  const isTimeUp = untilMs !== undefined && untilMs <= nowMs;
+  return judgeWithoutReadyPod(spec, known, evidence, nowMs);
+}
+
+function judgeWithoutReadyPod(
+  spec: Spec,
+  known: TemplateRecord,
+  evidence: TemplateEvidence,
+  nowMs: number,
+): TemplateRecord {
+  const { verifyUntilMs = nowMs + verifyTimeoutMs } = known;
+  const isVerifying = needsVerifyingPod(spec, known, nowMs);
+  const isTimeUp = isVerifying && verifyUntilMs <= nowMs;
   const failure = latestFailure(known.failure, evidence.failure) ?? (isTimeUp ? evidence.timeoutFailure : undefined);
   return {
-    hash,
+    hash: known.hash,
     state: failure === undefined ? 'Unverified' : 'Failed',
-    ...defined({ failure, verifyUntilMs: isTimeUp ? undefined : untilMs }),
+    ...defined({ failure, verifyUntilMs: isVerifying && !isTimeUp ? verifyUntilMs : undefined }),
   };
 }
 

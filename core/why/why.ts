@@ -59,6 +59,7 @@ export type CauseName =
   | 'MaxParked'
   | 'RedisNearlyFull'
   | 'RedisFull'
+  | 'QueueSharedByApps'
   | 'PoolCannotGrow'
   | 'PoolTooSmall'
   | 'SlotsBusy'
@@ -116,7 +117,9 @@ export interface ObservedQueue {
 /** The fields of a WorkerPool that the diagnoses read. */
 export interface ObservedPool {
   readonly metadata: ObjectIdentity;
-  readonly spec: Pick<WorkerPoolSpec, 'queues' | 'paused' | 'replicas' | 'autoscaling'>;
+  readonly spec: Pick<WorkerPoolSpec, 'queues' | 'paused' | 'replicas' | 'autoscaling'> & {
+    readonly celery?: { readonly app: string };
+  };
   readonly status?: Pick<
     WorkerPoolStatus,
     'conditions' | 'replicas' | 'readyReplicas' | 'slots' | 'beat' | 'ahead' | 'keyRulesVersion'
@@ -147,6 +150,8 @@ export interface WhyContext {
   readonly runs?: readonly ObservedRun[] | undefined;
   /** Without it, no expected time is mentioned, because that time may have passed. */
   readonly nowMs?: number | undefined;
+  /** The namespaces for which no operator is running, so that the status of their objects is old. */
+  readonly staleNamespaces?: readonly string[] | undefined;
   /** The names of worker pods that Kubernetes has asked to stop. */
   readonly stoppingPods?: readonly string[] | undefined;
   /** A task of a run that is blocked by its key or by an equal task, whatever the other tasks of its queue wait for. */

@@ -30,6 +30,7 @@ from .connections.changing_servers import ChangingServers
 from .connections.sentinel_failover import SentinelFailover
 from .consuming.message_origin import record_origin
 from .consuming.running_tasks import keep_running_jobs
+from .dead_letters.unknown_task import name_pool_in_result
 from .endings.escaped_errors import end_whatever_escapes
 from .eta_schedule.early_messages import EarlyMessages, remember_if_kept
 from .eta_schedule.entries import EntriesOnRedis
@@ -104,6 +105,7 @@ def _in_every_worker(parts: WorkerParts) -> Iterator[Replacement]:
 def _for_the_record_of_attempts(parts: WorkerParts) -> Iterator[Replacement]:
     on_unknown = (parts.failed_messages.keep_unknown, parts.attempts.record_unknown)
     yield wrap('celery.worker.consumer:Consumer.on_unknown_task', *on_unknown)
+    yield wrap('celery.backends.base:Backend._get_result_meta', functools.partial(name_pool_in_result, parts.pod))
     yield wrap('celery.app.task:Task.replace', parts.record.open_parts.close_replaced)
     if hasattr(control, '_revoke'):
         revocations = OwnRevocations(parts.withdrawals)

@@ -56,4 +56,24 @@ export function testBrokenReleases(lab: EffectsLab): void {
     expect(staying.map(({ metadata }) => metadata.name)).toContain(healthy?.metadata.name);
     expect(await lab.run(`${name}-after`, { chain: [greet] })).toMatchObject({ result: 'hello' });
   });
+
+  test('a pool at zero finds a release that cannot be imported, and remembers it without pods', async ({ expect }) => {
+    const autoscaling = { maxReplicas: 1, scaleDownDelay: '1s' };
+    const release = (app: string, verifyTemplate: boolean) =>
+      poolOf('nightly', 'nightly', { autoscaling, verifyTemplate, ...celeryRelease(app) });
+    const status = () => lab.poolStatus('nightly');
+    await lab.apply(queueOf('nightly'), release('broken', true));
+    const failure = { reason: 'AppNotImportable', message: expect.stringContaining('not_in_this_image') as string };
+    await expect.poll(status, patiently).toMatchObject({ template: { state: 'Failed', failure } });
+
+    // Removes the failing pod, which would otherwise stay for ten minutes.
+    await lab.apply(release('broken', false));
+    await expect.poll(status, patiently).toMatchObject({ replicas: 0, why: 'TemplateFailed' });
+    expect(await lab.kubectl('get', 'events', '--field-selector=reason=TemplateFailed')).toMatch(/Warning .*nightly/);
+
+    await lab.apply(release('good', true));
+    await expect
+      .poll(status, patiently)
+      .toMatchObject({ replicas: 0, template: { state: 'Verified' }, why: 'NoDemand' });
+  });
 }

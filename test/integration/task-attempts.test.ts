@@ -188,6 +188,8 @@ test('a task that the Celery worker does not know is a failed attempt', async ()
   await expect
     .poll(() => attempts('shop', `taskId=${taskId}`), patiently)
     .toMatchObject([{ task: 'misspelt', state: 'Failed', queue: 'work', error: "NotRegistered('misspelt')" }]);
+  // A Workflow names the pool from this.
+  await expect.poll(() => redis.client().get(`celery-task-meta-${taskId}`), patiently).toContain('"cpu@shop-1"');
 });
 
 test('a list of scheduled tasks names the queue whose tasks it cannot see', async () => {

@@ -15,7 +15,7 @@ import { strayQueueFindings } from './stray-queue-findings.ts';
 const marks = { Good: '✔', Bad: '✘', Unknown: '?', Note: '!' } as const;
 const colours = { Good: 'green', Bad: 'red', Unknown: 'yellow', Note: 'yellow' } as const;
 
-/** The exit code is 1 if any finding is `Bad`. */
+/** The exit code is 1 if any finding is `Bad` or `Unknown`: 0 means that everything was checked and works. */
 export async function runDoctor(call: Invocation): Promise<number> {
   const findings: Finding[] = [await runCheck('API server', () => checkApiServer(call))];
   if (findings[0]?.state === 'Good') {
@@ -38,7 +38,9 @@ export async function runDoctor(call: Invocation): Promise<number> {
   }
   const shown = findings.map((finding) => withClusterFlags(call, finding));
   if (!printValue(call, shown)) for (const finding of shown) print(call, finding);
-  return findings.some(({ state }) => state === 'Bad') ? pluginExitCodes.Failed : pluginExitCodes.Succeeded;
+  return findings.some(({ state }) => state === 'Bad' || state === 'Unknown')
+    ? pluginExitCodes.Failed
+    : pluginExitCodes.Succeeded;
 }
 
 async function runCheck(about: string, check: () => Promise<Omit<Finding, 'about'>>): Promise<Finding> {

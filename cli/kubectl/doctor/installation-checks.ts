@@ -1,12 +1,14 @@
-// The installation checks of `kubectl arpeggio doctor`: the API server responds, the CRDs exist, an operator pod is
-// ready, the data API responds, and the user has the necessary permissions.
+// The installation checks of `kubectl arpeggio doctor`: the API server responds, the CRDs exist, an operator is
+// running, the data API responds, and the user has the necessary permissions.
 import { dataApiGroupVersion, dataApiRegistration } from '#core/resources/queue-contents/data-api-group.ts';
+import { describeMissingOperator } from '#core/resources/operator-heartbeat.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
 import { listObjects } from '#io/kube/list.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import { resources } from '#io/kube/resource.ts';
 import type { Invocation } from '../invocation.ts';
 import { installNamespaceHint, findInstallNamespace } from '../install-namespace.ts';
+import { readOperatorPresences } from '../operator-presence.ts';
 import type { Finding } from './finding.ts';
 
 type CheckOutcome = Omit<Finding, 'about'>;
@@ -38,7 +40,26 @@ interface Pod extends KubeObject {
 
 const operatorLabels = 'app.kubernetes.io/name=arpeggio,app.kubernetes.io/component=operator';
 
+/** The heartbeat says whether an operator serves the namespace. Its pods say more, to a user who may see them. */
 export async function checkOperator(call: Invocation): Promise<CheckOutcome> {
+  const [presences, ofPods] = await Promise.all([
+    readOperatorPresences(call),
+    checkOperatorPods(call).catch((error: unknown): CheckOutcome => {
+      if (!isKubeError(error, 'Forbidden')) throw error;
+      return { state: 'Unknown', sentence: error.message };
+    }),
+  ]);
+  const missing = describeMissingOperator(presences);
+  if (missing !== undefined) {
+    const detail = ofPods.state === 'Unknown' ? 'ask whoever installed Arpeggio to check its pods' : ofPods.sentence;
+    return { ...ofPods, state: 'Bad', sentence: `${missing}; ${detail}` };
+  }
+  return ofPods.state === 'Unknown' && presences.length > 0
+    ? { state: 'Good', sentence: 'is running, and its heartbeat is current' }
+    : ofPods;
+}
+
+async function checkOperatorPods(call: Invocation): Promise<CheckOutcome> {
   const { cluster, signal } = call;
   const { namespace, isAssumed } = await findInstallNamespace(call);
   const scope = { resource: resources.pods, namespace, labelSelector: operatorLabels };
@@ -102,5 +123,5 @@ export async function checkPermissions({ cluster }: Invocation): Promise<CheckOu
   const sentence =
     `in namespace ${namespace} you may not ${missing.join(', nor ')}; the ClusterRole "edit" grants these ` +
     'permissions';
-  return { state: 'Unknown', sentence };
+  return { state: 'Note', sentence };
 }

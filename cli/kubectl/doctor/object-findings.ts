@@ -11,7 +11,7 @@ import { hasEnded } from '#core/why/runs/has-ended.ts';
 import { observedRunOf } from '#core/why/doctor/run-troubles.ts';
 import { findTroubles, type Finding as Found, type Subject } from '#core/why/doctor/troubles.ts';
 import { whyWorkflow } from '#core/why/runs/why-workflow.ts';
-import { conditionOf, pluralize } from '#core/why/why.ts';
+import { conditionOf, pluralize, waitingIn } from '#core/why/why.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import { isSet, type Invocation } from '../invocation.ts';
@@ -59,18 +59,37 @@ export async function objectFindings(call: Invocation): Promise<readonly Finding
     const namespaceSuffix = isSet(call, 'allNamespaces') ? ` in ${namespace}` : '';
     return [
       ...truncateFailures(all).map((each) => findingOf(each, namespaceSuffix)),
+      ...unknownDepths(context.queues, all, namespaceSuffix),
       ...unknownMemoryLimits(context.queues, namespaceSuffix),
     ];
   });
   return [...listErrors.toSorted((a, b) => a.about.localeCompare(b.about)), ...found];
 }
 
-/** Reports connections whose Redis memory limit is unknown, so that there will be no warning before Redis is full. */
+/** Reports queues whose tasks the operator has not counted, unless a problem of the queue already explains that. */
+function unknownDepths(
+  queues: readonly TaskQueue[] | undefined,
+  found: readonly Found[],
+  namespaceSuffix: string,
+): readonly Finding[] {
+  const broken = found.filter(({ level }) => level === undefined).flatMap((each) => [each, ...each.sufferers]);
+  const explained = new Set(broken.map(nameOf));
+  const [first, ...affects] = (queues ?? [])
+    .filter((queue) => waitingIn(queue) === undefined && queue.metadata.deletionTimestamp === undefined)
+    .map(({ metadata: { name } }) => nameOf({ kind: 'TaskQueue', name }))
+    .filter((name) => !explained.has(name));
+  if (first === undefined) return [];
+  const sentence = 'the operator has not counted its waiting tasks, so it is not known whether any are blocked';
+  return [{ about: first + namespaceSuffix, state: 'Unknown', sentence, ...(affects.length === 0 ? {} : { affects }) }];
+}
+
+/** Reports connections whose Redis has no known memory limit, so that there will be no warning before it is full. */
 function unknownMemoryLimits(queues: readonly TaskQueue[] | undefined, namespaceSuffix: string): readonly Finding[] {
   return [...Map.groupBy(queues ?? [], ({ spec }) => spec.connection)].flatMap(([connection, mainCause]): Finding[] => {
     const [memory] = mainCause.flatMap((queue) => conditionOf(queue, 'RedisMemoryAvailable') ?? []);
     if (memory?.status !== 'Unknown') return [];
-    return [{ about: `connection ${connection}${namespaceSuffix}`, state: 'Unknown', sentence: memory.message }];
+    const state = memory.reason === 'NoMemoryLimit' ? 'Note' : 'Unknown';
+    return [{ about: `connection ${connection}${namespaceSuffix}`, state, sentence: memory.message }];
   });
 }
 

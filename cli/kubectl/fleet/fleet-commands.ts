@@ -73,6 +73,7 @@ export const fleetCommands: readonly Subcommand[] = [
     usage: 'top',
     summary: 'show the busiest pools, the fullest queues and the active runs on one screen',
     options: [],
+    showsOperatorNotice: true,
     load: async () => (await import('./top.ts')).showTop,
   },
   {

@@ -2,6 +2,7 @@ import { formatDuration } from '#core/base/format-duration.ts';
 import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
 import { formatWhyOnOneLine } from '#core/why/combine-explanations.ts';
 import { whyQueue } from '#core/why/queues/why-queue.ts';
+import { isStale } from '#core/why/stale-status.ts';
 import type { WhyContext } from '#core/why/why.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import type { Invocation } from '../invocation.ts';
@@ -19,10 +20,12 @@ export function queueColumns(
   contextIn: (namespace: string) => WhyContext,
   nowMs: number,
 ): readonly Column<TaskQueue>[] {
+  const current = ({ metadata, status }: TaskQueue): TaskQueue['status'] =>
+    isStale(metadata, contextIn(metadata.namespace)) ? undefined : status;
   return [
     { title: 'QUEUE', of: ({ metadata }) => metadata.name },
-    { title: 'WAITING', of: ({ status }) => sum(status?.waiting, status?.held) },
-    { title: 'RUNNING', of: ({ status }) => status?.inFlight },
+    { title: 'WAITING', of: (queue) => sum(current(queue)?.waiting, current(queue)?.held) },
+    { title: 'RUNNING', of: (queue) => current(queue)?.inFlight },
     { title: 'LATER', of: ({ status }) => status?.scheduled, isWide: true },
     { title: 'PARKED', of: ({ status }) => status?.parked, isWide: true },
     { title: 'MERGED', of: ({ status }) => status?.merged, isWide: true },

@@ -9,6 +9,7 @@ import { LiveArea } from '../../show/live-area.ts';
 import { isSet, type Invocation } from '../invocation.ts';
 import { formatCommandError } from '../format-error.ts';
 import { contextByNamespace, kinds, listAll, listRuns } from '../find-objects.ts';
+import { missingOperatorNotice, readOperatorPresences, staleNamespacesOf } from '../operator-presence.ts';
 import { pluginExitCodes } from '../plugin-exit-codes.ts';
 import { hasEnded } from '../runs/follow-run.ts';
 import { runColumns } from '../runs/get-runs.ts';
@@ -65,18 +66,20 @@ function staleWarning({ signal }: Invocation, error: unknown): readonly string[]
 }
 
 async function renderScreen(call: Invocation, maxRows: number): Promise<readonly string[]> {
-  const [{ runs, hasMore }, queues, pools] = await Promise.all([
+  const [{ runs, hasMore }, queues, pools, presences] = await Promise.all([
     listRuns(call, { maxRuns: maxCanvasRuns, fieldSelector: 'ended=false' }),
     listAll<TaskQueue & KubeObject>(call, kinds.queue),
     listAll<WorkerPool & KubeObject>(call, kinds.pool),
+    readOperatorPresences(call),
   ]);
-  const contextIn = contextByNamespace({ queues, pools });
+  const contextIn = contextByNamespace({ queues, pools, staleNamespaces: staleNamespacesOf(presences) });
+  const notice = missingOperatorNotice(call, presences);
   const nowMs = Date.now();
   const running = runs.filter((run) => !hasEnded(run));
   const fullest = queues.toSorted((a, b) => waitingIn(b) - waitingIn(a));
   const busiest = pools.toSorted((a, b) => busyIn(b) - busyIn(a));
   // Three titles and two empty lines between the tables.
-  const rowsPerTable = Math.max(1, Math.floor((maxRows - 5) / 3));
+  const rowsPerTable = Math.max(1, Math.floor((maxRows - notice.length - 5) / 3));
   const table = <T extends KubeObject>(
     rows: readonly T[],
     columns: readonly Column<T>[],
@@ -87,6 +90,7 @@ async function renderScreen(call: Invocation, maxRows: number): Promise<readonly
     return [...tableLines(shown, withNamespaceColumn(columns, isSet(call, 'allNamespaces')), false), ...more];
   };
   return [
+    ...notice,
     ...table(busiest, poolColumns(contextIn)),
     '',
     ...table(fullest, queueColumns(contextIn, nowMs)),

@@ -12,6 +12,7 @@ import type { StartMethod } from './inspection-pod.ts';
 import { readInitOptions, type InitOptions } from './init-options.ts';
 import type { InspectedApp } from './pool-sections.ts';
 import { runInspectionPod, type InspectionOutcome } from './run-inspection-pod.ts';
+import { warnOfSharedQueues } from './shared-queue-warnings.ts';
 
 const shownLines = 20;
 
@@ -26,8 +27,10 @@ export const initApp: CommandHandler = async (call) => {
   try {
     if (isSet(call, 'apply')) await assertCanApply(call, options);
     const found = await describeApp({ ...call, signal: AbortSignal.any([call.signal, ended.signal]) }, options);
+    const manifests = appManifests(found, { ...options, namespace: call.cluster.namespace });
+    await warnOfSharedQueues(call, manifests);
     if (isSet(call, 'apply')) return await applyApp(call, found, options);
-    call.terminal.out(appManifests(found, { ...options, namespace: call.cluster.namespace }));
+    call.terminal.out(manifests);
     return pluginExitCodes.Succeeded;
   } catch (error) {
     if (ended.signal.aborted) return pluginExitCodes.Terminated;

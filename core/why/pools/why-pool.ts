@@ -7,6 +7,8 @@ import { queuesByName } from '../object-indexes.ts';
 import { withPredictions } from './pods-ahead.ts';
 import { slotsText, startingPodsCause } from './pool-capacity.ts';
 import { deliberateStops, faultCauses, tooOldWorkers } from './pool-blockers.ts';
+import { sharedQueueTroubles } from './shared-queues.ts';
+import { isStale, unknownWithoutOperator } from '../stale-status.ts';
 import { troubleOf } from '../doctor/root-cause.ts';
 import { combineWhys, warningsOf, combineSeriousTroubles } from '../combine-explanations.ts';
 import { withCause, conditionOf, pluralize, tasksWait, waitingIn } from '../why.ts';
@@ -35,7 +37,13 @@ export function poolTroubles(pool: ObservedPool, context: WhyContext = {}): read
   const stops = [...deliberateStops(pool), ...faultCauses(pool, context), ...tooOldWorkers(pool)];
   const own = stops.map(({ root, ...cause }) => troubleOf(cause, root));
   const ofPods = own.length > 0 ? own : tooSmall(pool, context);
-  return [...ofPods, ...beatTroubles(pool), ...unsafeSetting(pool), ...missedRuns(pool)];
+  return [
+    ...ofPods,
+    ...beatTroubles(pool),
+    ...unsafeSetting(pool),
+    ...missedRuns(pool),
+    ...sharedQueueTroubles(pool, context),
+  ];
 }
 
 function tooSmall(pool: ObservedPool, context: WhyContext): readonly Trouble[] {
@@ -84,6 +92,7 @@ function unsafeSetting(pool: ObservedPool): readonly Trouble[] {
 function describeWorkingPool(pool: ObservedPool, context: WhyContext): Why {
   const { name } = pool.metadata;
   const { replicas = 0, slots } = pool.status ?? {};
+  if (isStale(pool.metadata, context)) return unknownWithoutOperator(`whether WorkerPool ${name} has work`);
   if (replicas === 0) return { sentence: `there is no work for WorkerPool ${name}, so it has no pods` };
   const busy = slots === undefined ? '' : `, and ${slotsText(pool)}`;
   return (

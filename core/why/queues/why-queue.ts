@@ -9,6 +9,7 @@ import { describeCommand, doctorCommand } from '../suggested-commands.ts';
 import { leftBehindCause, valueStoreProblem } from './queue-trouble.ts';
 import { connectionRoot, troubleOf } from '../doctor/root-cause.ts';
 import { combineWhys, warningsOf, combineSeriousTroubles } from '../combine-explanations.ts';
+import { isStale, unknownWithoutOperator } from '../stale-status.ts';
 import { ignoreHeaderCommand, missingKeyWarning } from './why-keys.ts';
 import { withCause, conditionOf, pluralize, tasksWait, waitingIn } from '../why.ts';
 import type { Cause, CauseName, ObservedQueue, WhyContext, Trouble, Why } from '../why.ts';
@@ -33,6 +34,7 @@ function describeHealthyQueue(queue: ObservedQueue, context: WhyContext): Why {
       sentence: `the operator has not reconciled TaskQueue ${metadata.name} yet`,
       command: doctorCommand(metadata),
     };
+  if (isStale(metadata, context)) return unknownWithoutOperator(`how many tasks wait in TaskQueue ${metadata.name}`);
   const waiting = waitingIn(queue);
   if (waiting === undefined)
     return { sentence: `the number of waiting tasks in TaskQueue ${metadata.name} is not known yet` };

@@ -4,11 +4,15 @@ import type { TaskAttemptFields } from '../../resources/queue-contents/task-atte
 import { describeNotRegistered } from '../../workflow/status/failure-text.ts';
 
 /** Returns what the user should check, or undefined if there is no advice for this error. */
-export function adviceFor({ task, error = '' }: Pick<TaskAttemptFields, 'task' | 'error'>): string | undefined {
+export function adviceFor({
+  task,
+  pool,
+  error = '',
+}: Pick<TaskAttemptFields, 'task' | 'pool' | 'error'>): string | undefined {
   // A task that looks up another, unregistered task raises the same error, but with the other task's name.
   if (error !== `NotRegistered('${task}')` && error !== 'NotRegistered()') return undefined;
   return (
-    `${describeNotRegistered(task).replace(/[^?]$/, '$&.')} If the module is in the image, check that the app ` +
+    `${describeNotRegistered(task, pool).replace(/[^?]$/, '$&.')} If the module is in the image, check that the app ` +
     'imports it, and that the task is sent to the right queue'
   );
 }

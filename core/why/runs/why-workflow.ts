@@ -8,6 +8,7 @@ import { canvasLimitCause } from '../queues/canvas-limit.ts';
 import { describeCommand, doctorCommand, pluginCommand, pluralOfRun } from '../suggested-commands.ts';
 import { connectionTrouble, leftBehindCause } from '../queues/queue-trouble.ts';
 import { withoutCommand } from './cause-in-status.ts';
+import { asLastReported, isStale } from '../stale-status.ts';
 import { combineWhys } from '../combine-explanations.ts';
 import { blockersOfRun, stepActivitiesOf } from './waiting-steps.ts';
 import { listQueuesCommand, noQueueCommand, queueNamed, routeConflictCommand } from './why-routing.ts';
@@ -20,6 +21,12 @@ import { mayRunAgain } from './next-round.ts';
  * also names the cause there.
  */
 export function whyWorkflow(workflow: Workflow, around: WhyContext = {}): Why {
+  const why = whyByStatus(workflow, around);
+  const isLive = conditionOf(workflow, 'Succeeded')?.status === 'Unknown';
+  return isLive && isStale(workflow.metadata, around) ? asLastReported(why) : why;
+}
+
+function whyByStatus(workflow: Workflow, around: WhyContext): Why {
   const { status } = workflow;
   const condition = conditionOf(workflow, 'Succeeded');
   if (condition === undefined || status === undefined)

@@ -3,11 +3,18 @@ import type { StepFailure } from '#core/resources/workflow/workflow-status.ts';
 
 /** Readable replacements for Celery exception messages that say too little, by exception type. */
 const readableMessages = new Map<string, (failure: StepFailure) => string>([
-  ['NotRegistered', ({ task = '' }) => describeNotRegistered(task)],
+  ['NotRegistered', ({ task = '', pool }) => describeNotRegistered(task, pool)],
   ['SoftTimeLimitExceeded', () => 'the task ran longer than its soft time limit'],
 ]);
 
-export function describeNotRegistered(task: string): string {
+/** `pool` is the WorkerPool whose worker took the task, if that is known. It may not be the one that was meant to. */
+export function describeNotRegistered(task: string, pool?: string): string {
+  if (pool !== undefined) {
+    return (
+      `a worker of WorkerPool ${pool} took the task, and has not registered it; is the module of ${task} in ` +
+      `that pool's image, or is the task meant for another pool on the same queue?${celeryNameHint(task)}`
+    );
+  }
   return (
     `the task is not registered in the worker that received it; is the module of ${task} in the pool's ` +
     `image?${celeryNameHint(task)}`

@@ -80,19 +80,20 @@ function baseStatusOf(report: RunReport, context: StatusContext): WorkflowStatus
   const nextDueAt = nextDueAtOf(view, summary, context);
   const causes = causesOf(report, summary);
   const cancelled = state.cancelled;
+  const located = withTaskLocations(summary, report, context.previous);
   const verdict = verdictOf({
     ...report,
     ...roundOf(identity),
     cause: combineWhys(causes),
     evaluation,
-    summary,
+    summary: { ...summary, ...located },
     cancelled,
     nextDueAt,
     nextAttempt: describeNextAttempt(shown, nextDueAt, report.lastErrors),
   });
   const result = verdict.status === 'True' && context.showResult ? resultForStatus(view) : undefined;
   const { step, done, total, running, failed, held, failedHandler } = summary;
-  const { steps, failures, handlers, notStopped } = withTaskLocations(summary, report, context.previous);
+  const { steps, failures, handlers, notStopped } = located;
   return {
     ...verdictStatus(verdict, context, begunAtMs),
     done,

@@ -27,7 +27,7 @@ export interface LocationSource {
   readonly queueOf?: ((slot: number) => string | undefined) | undefined;
 }
 
-type Rows = Pick<Summary, 'steps' | 'failures' | 'notStopped' | 'handlers'>;
+type Rows = Pick<Summary, 'steps' | 'failures' | 'notStopped' | 'handlers' | 'why'>;
 
 /** Adds queue, pool and worker to the rows of a status. `shown` is the status that was written last. */
 export function withTaskLocations(rows: Rows, source: LocationSource, shown: WorkflowStatus | undefined): Rows {
@@ -45,6 +45,7 @@ export function withTaskLocations(rows: Rows, source: LocationSource, shown: Wor
       return { ...row, ...found, ...(row.taskId === undefined ? {} : defined({ pool, worker })) };
     }),
     failures: rows.failures.map((row) => ({ ...row, ...of(row) })),
+    ...defined({ why: rows.why && { ...rows.why, ...of(rows.why) } }),
     notStopped: rows.notStopped.map((row) => ({ ...row, ...of(row) })),
     handlers: rows.handlers.map((row) => {
       const step = handlerSteps.get(row.path);

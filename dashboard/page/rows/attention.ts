@@ -31,6 +31,9 @@ export interface AttentionItem extends ObjectLink {
   readonly sufferers: readonly ObjectLink[];
 }
 
+/** The warnings that become an outage or failed tasks if nobody acts. Others are omitted. */
+const urgentWarnings: ReadonlySet<Why['cause']> = new Set(['RedisNearlyFull', 'QueueSharedByApps']);
+
 type ClusterSnapshot = LiveLists & Pick<ObservedNamespace, 'schedules' | 'templates'>;
 
 /** The problems that `kubectl arpeggio doctor` would report, followed by the runs that failed in the last day. */
@@ -50,8 +53,7 @@ export function attentionItemsOf(snapshot: ClusterSnapshot, nowMs: number): read
       schedules: schedulesIn.get(namespace),
       templates: templatesIn.get(namespace),
     };
-    // Warnings are omitted, except for a nearly full Redis, which becomes an outage if nobody acts.
-    const found = findTroubles(seen).filter(({ level, why }) => level !== 'Warning' || why.cause === 'RedisNearlyFull');
+    const found = findTroubles(seen).filter(({ level, why }) => level !== 'Warning' || urgentWarnings.has(why.cause));
     const runsByName = new Map(rows.map((row) => [row.name, row]));
     return withFailedRuns(found, rows.filter(hasFailed).map(outcomeOf), nowMs).map((finding) => {
       const run = finding.kind === 'Workflow' ? runsByName.get(finding.name) : undefined;

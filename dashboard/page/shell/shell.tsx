@@ -9,6 +9,7 @@ import { storeToken, token } from '../connection/token.ts';
 import { ConnectionState, DisconnectedBanner } from './connection-state.tsx';
 import { Logo } from './logo.tsx';
 import { Menu, pageTitleOf } from './menu.tsx';
+import { OperatorBanner } from './operator-banner.tsx';
 import { chooseTheme, theme, themes } from './theme.ts';
 
 interface ShellProps {
@@ -44,6 +45,7 @@ export function Shell({ session, route, namespace, choose, children }: ShellProp
       </header>
       <main ref={main} tabIndex={-1}>
         <DisconnectedBanner />
+        <OperatorBanner />
         {children}
       </main>
     </div>

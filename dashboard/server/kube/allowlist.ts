@@ -52,6 +52,12 @@ const rules: readonly Rule[] = [
     path: pathPattern(`/apis/${apiVersion}${inNamespace}/(?:workflowtemplates|cronworkflows)(?:/${segment})?`),
     parameters: listParameters,
   },
+  // For the operator's heartbeat.
+  {
+    methods: ['GET'],
+    path: pathPattern(`/apis/coordination\\.k8s\\.io/v1/namespaces/${segment}/leases`),
+    parameters: ['fieldSelector'],
+  },
   { methods: ['GET'], path: podLogPath, parameters: [...logParameters, 'limitBytes'] },
   { methods: ['PATCH'], path: pathPattern(`${arpeggioResources}/${segment}(?:/scale)?`), parameters: writeParameters },
   {

@@ -5,10 +5,12 @@ Celery fails such a task before it creates a request, so the hooks on requests m
 
 from __future__ import annotations
 
-from typing import Any, NamedTuple
+from typing import Any, Callable, NamedTuple
 
+from celery.utils.objects import Bunch
 from kombu.message import Message
 
+from ..pod import Pod
 from ..unreadable.faults import headers_of
 
 
@@ -21,6 +23,16 @@ class UnknownTask(NamedTuple):
     @property
     def error(self) -> str:
         return f'NotRegistered({self.name!r})'
+
+
+def name_pool_in_result(pod: Pod, get_meta: Callable[..., Any], *args: Any, **kwargs: Any) -> Any:
+    """Adds `pool@pod` to the result of an unregistered task, as a TypeScript worker does. Celery names no worker."""
+    meta = get_meta(*args, **kwargs)
+    if pod.worker_pool and isinstance(kwargs.get('request'), Bunch) and not meta.get('worker'):
+        error = meta['result']
+        if isinstance(error, dict) and error.get('exc_type') == 'NotRegistered':
+            meta['worker'] = f'{pod.worker_pool}@{pod.name}'
+    return meta
 
 
 def unknown_task_in(message: Message) -> UnknownTask:

@@ -247,3 +247,23 @@ test('on a phone the menu has its groups, and the pages of the current one', asy
   await links.getByText('Capacity').click();
   await expect.poll(shown).toEqual(['Overview', 'Work', 'Runs', 'Capacity', 'Queues', 'Pools', 'Workers', 'Costs']);
 });
+
+test("a viewer is told when the operator's heartbeat has expired, and of two apps on one queue", async () => {
+  await lab.space.create('TaskQueue', 'shared', {});
+  for (const app of ['blog', 'site']) {
+    const spec = { queues: ['shared'], runtime: 'Celery', image: 'a:1', autoscaling: { maxReplicas: 1 } };
+    await lab.space.create('WorkerPool', app, { ...spec, celery: { app } });
+  }
+  const page = await open('#/', 'viewer');
+  const main = page.getByRole('main');
+  await main.getByText(/different Celery apps: blog \(app blog\), site \(app site\)/).waitFor();
+  expect(await main.innerText()).not.toContain('no operator');
+  // The operator goes on renewing it, so it is aged just before each read.
+  const renewTime = new Date(Date.now() - 7_200_000).toISOString().replace('Z', '000Z');
+  await page.route('**/leases?*', async (route) => {
+    await kubectl('patch', 'lease', 'arpeggio-heartbeat', '-p', JSON.stringify({ spec: { renewTime } }));
+    await route.continue();
+  });
+  await page.reload();
+  await main.getByText(/no operator is running for namespace \S+ the status of .* is 2h\w* old/).waitFor();
+});

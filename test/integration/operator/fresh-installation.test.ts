@@ -54,7 +54,8 @@ test('the record of tasks begins before the first task, and no list or search wa
     plugin('tasks', '--search', 'anything'),
   ]);
   expect(doctor.stdout).toMatch(/Good +data API/);
-  expect(doctor.stdout).not.toContain('Note');
+  // The Redis of this test has no maxmemory, unlike the chart's.
+  expect(doctor.stdout).not.toMatch(/Note(?! +connection arpeggio: .*maxmemory)/);
   expect(doctor.stderr + summary.stderr + search.stderr).not.toMatch(/warning/i);
 });
 
@@ -78,4 +79,39 @@ test("any other connection without SCAN warns, until the warning's command is ru
   expect((await plugin('doctor')).stderr).toContain(`turn this warning off: kubectl ${command}`);
   await kubectlOf(cluster)(command.split(' '));
   await expect.poll(search, patiently).not.toContain('could not be fully checked');
+});
+
+test('a user with only the role view learns whether an operator runs, also without the data API', async () => {
+  const admin = kubectlOf(cluster);
+  await admin(['create', 'serviceaccount', 'ann', '-n', 'demo']);
+  await admin(['create', 'rolebinding', 'ann', '--clusterrole=view', '--serviceaccount=demo:ann', '-n', 'demo']);
+  const run = pluginOf(cluster, await buildPlugin(), await cluster.asServiceAccount('demo', 'ann'));
+  const viewer: Plugin = (...args) => run(...args, '-n', 'demo');
+  await expect
+    .poll(async () => (await viewer('doctor')).stdout, { timeout: 60_000, interval: 1_000 })
+    .toMatch(/Good +operator: is running/);
+
+  await Promise.all([operator.stop(), dataApi.stop()]);
+  try {
+    const renewTime = new Date(Date.now() - 7_200_000).toISOString().replace('Z', '000Z');
+    await admin(['patch', 'lease', 'arpeggio-heartbeat', '-n', 'demo', '-p', JSON.stringify({ spec: { renewTime } })]);
+    const [why, top, doctor] = await Promise.all([
+      viewer('why', 'queue/mail', '-o', 'json'),
+      viewer('top'),
+      viewer('doctor'),
+    ]);
+    const notice = /^warning: no operator is running for namespace demo: the status of .* is 2h old/;
+    for (const said of [why.stderr, top.stdout, doctor.stderr]) expect(said).toMatch(notice);
+    expect(JSON.parse(why.stdout)).toMatchObject({
+      sentence: expect.stringMatching(/^it is not known how many/) as string,
+    });
+    expect(top.stdout).not.toContain('no tasks are waiting');
+    expect([doctor.code, doctor.stdout]).toEqual([1, expect.stringMatching(/Bad +operator: no operator is running/)]);
+  } finally {
+    [operator, dataApi] = await Promise.all([
+      startTestOperator(cluster.chart),
+      startTestDataApi(cluster, '127.7.1.149'),
+    ]);
+  }
+  await expect.poll(async () => (await viewer('queues')).stderr, { timeout: 60_000, interval: 1_000 }).toBe('');
 });

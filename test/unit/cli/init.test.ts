@@ -103,8 +103,13 @@ describe('what init prints', () => {
         ],
         concurrency: 2,
         autoscaling: { maxReplicas: 4 },
+        verifyTemplate: true,
       },
     });
+  });
+
+  test('starts no pod without work for an app that may need a GPU', () => {
+    expect(printed({ gpuModules: ['torch'] }).specs['shop']).not.toHaveProperty('verifyTemplate');
   });
 
   test('names the Python of a virtualenv, and keeps the variable that names the own result store', () => {

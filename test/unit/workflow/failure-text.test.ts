@@ -42,6 +42,11 @@ describe('what a condition says of a failed step', () => {
       says: "spec.chain[0]: task load failed with NotRegistered: the task is not registered in the worker that received it; is the module of load in the pool's image? Celery task names include the module, such as tasks.load",
     },
     {
+      why: 'the pool that took a task which it does not know',
+      failure: { ...at, task: 'shop.load', type: 'NotRegistered', pool: 'blog' },
+      says: "spec.chain[0]: task shop.load failed with NotRegistered: a worker of WorkerPool blog took the task, and has not registered it; is the module of shop.load in that pool's image, or is the task meant for another pool on the same queue?",
+    },
+    {
       why: 'nothing about modules for a name that contains one',
       failure: { ...at, task: 'shop.load', type: 'NotRegistered', message: 'shop.load' },
       says: "spec.chain[0]: task shop.load failed with NotRegistered: the task is not registered in the worker that received it; is the module of shop.load in the pool's image?",

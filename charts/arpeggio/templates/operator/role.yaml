@@ -45,6 +45,11 @@ rules:
       {{- toYaml . | nindent 6 }}
     {{- end }}
     verbs: [get]
+  # The heartbeat in each namespace with a TaskQueue, by which users see whether an operator is running.
+  - apiGroups: [coordination.k8s.io]
+    resources: [leases]
+    resourceNames: [arpeggio-heartbeat]
+    verbs: [create, patch]
   - apiGroups: [events.k8s.io]
     resources: [events]
     verbs: [create, patch]

@@ -19,6 +19,11 @@ rules:
   - apiGroups: [data.arpeggio.dev]
     resources: [pooltrends, queuetrends, workflowprogresses]
     verbs: [get]
+  # The operator's heartbeat, by which the plugin and the dashboard say that status is out of date.
+  - apiGroups: [coordination.k8s.io]
+    resources: [leases]
+    resourceNames: [arpeggio-heartbeat]
+    verbs: [get, list]
   # The data API shows these only to those who may also get pods/log, as view may.
   - apiGroups: [data.arpeggio.dev]
     resources: [tasklogs]

@@ -54,7 +54,7 @@ test.each([
   expect((await performed(runDoctor, { answer: forbidden })).out).toMatch(line);
 });
 
-test('a Redis whose limit is unknown is named once for its connection, and is no fault', async () => {
+test('a Redis without a limit is named once for its connection', async () => {
   const memory = { type: 'RedisMemoryAvailable', status: 'Unknown', reason: 'NoMemoryLimit', message: 'set maxmemory' };
   // The operator has not judged the first queue yet.
   const queues = [[], [memory], [memory]].map((conditions, at) => ({
@@ -66,8 +66,8 @@ test('a Redis whose limit is unknown is named once for its connection, and is no
     if (/apiservices|reviews/.test(path)) throw new KubeError('Forbidden', 'you may not');
     return listOf(path.endsWith('/taskqueues') ? queues : []);
   };
-  const { out, code } = await performed(runDoctor, { answer });
-  expect([out.match(/\w+ +connection .*/g), code]).toEqual([['Unknown  connection main: set maxmemory'], 0]);
+  const { out } = await performed(runDoctor, { answer });
+  expect(out.match(/\w+ +connection .*/g)).toEqual(['Note     connection main: set maxmemory']);
 });
 
 test('a task that died is named once for each cause, also when nothing is broken now', async () => {
@@ -121,7 +121,9 @@ function endedRun(name: string, state: string, message: string, hours: number): 
 
 function examineRuns(runs: readonly object[]): ReturnType<typeof performed> {
   const answer = ({ path }: KubeRequest): object => {
-    if (/apiservices|reviews/.test(path)) throw new KubeError('Forbidden', 'you may not');
+    if (path.includes('/apiservices/')) return { metadata: {}, spec: { service: { namespace: 'tools' } } };
+    if (path.endsWith('reviews')) return { status: { allowed: true } };
+    if (path.endsWith('/tools/pods')) return listOf([pod]);
     return listOf(path.endsWith('/workflows') ? runs : []);
   };
   return performed(runDoctor, { answer });
@@ -165,4 +167,34 @@ test('tasks that their keys hold are counted, and are no fault, also for somebod
   expect((await performed(runDoctor, { answer })).out).toMatch(
     /Good +queue\/reports: 7 tasks wait.*TaskQueue reports limits each key to 2 running tasks at a time/,
   );
+});
+
+/** A cluster without faults, as a user sees it who may not read the operator's pods. */
+function examineAsTenant({ heartbeatAgeMs = 0, status = {}, allowed = true }): ReturnType<typeof performed> {
+  const spec = { renewTime: new Date(Date.now() - heartbeatAgeMs).toISOString(), leaseDurationSeconds: 45 };
+  const conditions = [{ type: 'Ready', status: 'True', reason: 'Ready', message: '' }];
+  const metadata = { name: 'mail', namespace: 'ml' };
+  const queue = { metadata, spec: { connection: 'main' }, status: { conditions, waiting: 0, ...status } };
+  const answer = ({ path }: KubeRequest): object => {
+    if (/apiservices|pods/.test(path)) throw new KubeError('Forbidden', 'you may not');
+    if (path.endsWith('reviews')) return { status: { allowed } };
+    if (path.endsWith('/leases')) return listOf([{ metadata, spec }]);
+    return listOf(path.endsWith('/taskqueues') ? [queue] : []);
+  };
+  return performed(runDoctor, { answer });
+}
+
+const memoryIs = (reason: string) => ({
+  conditions: [{ type: 'RedisMemoryAvailable', status: 'Unknown', reason, message: '' }],
+});
+
+test.each([
+  { given: {}, code: 0, says: /Good +operator: is running/ },
+  { given: { allowed: false }, code: 0, says: /Note +your rights/ },
+  { given: { status: memoryIs('NoMemoryLimit') }, code: 0, says: /Note +connection main/ },
+  { given: { status: memoryIs('MemoryLimitUnknown') }, code: 1, says: /Unknown +connection main/ },
+  { given: { status: { waiting: undefined } }, code: 1, says: /Unknown +queue\/mail: the operator has not counted/ },
+  { given: { heartbeatAgeMs: 120_000 }, code: 1, says: /Bad +operator: no operator is running .* 2m\w* old/ },
+])('exits with 0 only if it knows that all is well: $says', async ({ given, code, says }) => {
+  expect(await examineAsTenant(given)).toMatchObject({ code, out: expect.stringMatching(says) as string });
 });

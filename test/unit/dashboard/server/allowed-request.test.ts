@@ -37,6 +37,8 @@ describe('passed on', () => {
     [`PUT ${shop}/workflows/a`, false],
     [`POST ${shop}/taskqueues`, false],
     [`GET /apis/arpeggioXdev/v1alpha1/namespaces/shop/workflows`, false],
+    ['GET /apis/coordination.k8s.io/v1/namespaces/shop/leases?fieldSelector=a', true],
+    ['PATCH /apis/coordination.k8s.io/v1/namespaces/shop/leases/a', false],
     ['GET /version', false],
   ])('%s: %s', (request, isAllowed) => {
     const [method = '', address = ''] = request.split(' ');

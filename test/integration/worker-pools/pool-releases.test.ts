@@ -1,0 +1,118 @@
+import { Redis } from 'ioredis';
+import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
+import type { RunningOperator } from '#operator/operator.ts';
+import { objectPath, readObject, untilCondition } from '../../support/kubernetes/conditions.ts';
+import { openTestNamespace, type TestNamespace } from '../../support/kubernetes/namespace.ts';
+import { startTestOperator } from '../../support/operator.ts';
+import { type RunningRedis, startRedis } from '../../support/redis.ts';
+import { fakeWorkerLeases } from '../../support/kubernetes/fake-worker-leases.ts';
+import { borrowCluster, type BorrowedCluster } from '../../support/shared-clusters/borrow-cluster.ts';
+
+let cluster: BorrowedCluster;
+let server: RunningRedis;
+let operator: RunningOperator;
+let redis: Redis;
+let namespace: TestNamespace;
+let count = 0;
+
+beforeAll(async () => {
+  [cluster, server] = await Promise.all([borrowCluster(), startRedis()]);
+  operator = await startTestOperator(cluster.chart);
+});
+afterAll(async () => {
+  await operator.stop();
+  await Promise.all([cluster.stop(), server.stop()]);
+});
+// Each test has a namespace and a database of its own.
+beforeEach(async () => {
+  count += 1;
+  const url = server.url.replace(/\d+$/, String(count));
+  redis = new Redis(url);
+  namespace = await openTestNamespace(cluster.api, `releases-${String(count)}`, url);
+  await namespace.create('TaskQueue', 'work', {});
+  const stopReports = fakeWorkerLeases({ api: cluster.api, namespace: namespace.name, except: '' }, redis, ['']);
+  return async () => {
+    await stopReports();
+    redis.disconnect();
+  };
+});
+
+type Deployment = { spec: { replicas: number } };
+type Pod = { metadata: { name: string }; spec: { nodeName?: string } };
+
+async function deployment(name: string): Promise<Deployment> {
+  return (await cluster.api.expect('GET', `/apis/apps/v1/namespaces/${namespace.name}/deployments/${name}`)) as Deployment;
+}
+async function replicas(name: string): Promise<number> {
+  return (await deployment(name)).spec.replicas;
+}
+async function pods(): Promise<readonly Pod[]> {
+  const list = await cluster.api.expect('GET', `/api/v1/namespaces/${namespace.name}/pods`);
+  return (list as { items: readonly Pod[] }).items;
+}
+function podPath({ metadata }: Pod): string {
+  return `/api/v1/namespaces/${namespace.name}/pods/${metadata.name}`;
+}
+async function merge(path: string, body: object): Promise<void> {
+  const answer = await cluster.api.call('PATCH', path, body, 'application/merge-patch+json');
+  expect(answer.status).toBe(200);
+}
+function pool(name: string): { kind: 'WorkerPool'; namespace: string; name: string } {
+  return { kind: 'WorkerPool', namespace: namespace.name, name };
+}
+
+
+describe('a release', () => {
+  const autoscaling = { maxReplicas: 1, scaleDownDelay: '1s' };
+  const change = (spec: object) => merge(objectPath('WorkerPool', namespace.name, 'cpu'), { spec });
+  const statusOf = async () => (await readObject(cluster.api, 'WorkerPool', namespace.name, 'cpu')).status;
+  const patiently = { timeout: 60_000 };
+
+  test('that cannot start is remembered at zero pods, until one starts', async () => {
+    await namespace.create('WorkerPool', 'cpu', { queues: ['work'], autoscaling });
+    await redis.lpush('work', '{}');
+    await untilCondition(cluster.api, { ...pool('cpu'), reason: 'Ready' });
+    // A pod without a node keeps the status that the test gives it.
+    await change({ nodeSelector: { no: 'node' } });
+    await untilCondition(cluster.api, { ...pool('cpu'), type: 'PodsSchedulable', reason: 'Unschedulable' });
+    const lastState = { terminated: { exitCode: 1, message: "KeyError: 'STRIPE_API_KEY'" } };
+    const containerStatuses = [{ name: 'worker', restartCount: 2, lastState }];
+    const added = (await pods()).find(({ spec }) => spec.nodeName === undefined)!;
+    await merge(`${podPath(added)}/status`, { status: { containerStatuses } });
+    await untilCondition(cluster.api, { ...pool('cpu'), reason: 'ContainerCrashing' });
+
+    await redis.del('work');
+    const condition = await untilCondition(cluster.api, { ...pool('cpu'), reason: 'TemplateFailed' });
+    const cause = expect.stringContaining('STRIPE_API_KEY') as string;
+    expect([condition.status, condition.message, await replicas('cpu')]).toEqual(['False', cause, 0]);
+    const events = `/apis/events.k8s.io/v1/namespaces/${namespace.name}/events?fieldSelector=reason=TemplateFailed`;
+    await expect
+      .poll(() => cluster.api.expect('GET', events), patiently)
+      .toMatchObject({ items: [{ type: 'Warning', note: cause }] });
+
+    await change({ nodeSelector: null, verifyTemplate: true });
+    await expect.poll(statusOf, patiently).toMatchObject({ template: { state: 'Verified' }, why: 'NoDemand' });
+    await untilCondition(cluster.api, { ...pool('cpu'), reason: 'ScaledToZero' });
+  });
+
+  // The last test, because it leaves another operator running.
+  test('is verified by one pod, but not while the pool is paused, nor after an upgrade of the operator', async () => {
+    await namespace.create('WorkerPool', 'cpu', { queues: ['work'], autoscaling, verifyTemplate: true, paused: true });
+    await untilCondition(cluster.api, { ...pool('cpu'), reason: 'Paused' });
+    expect([await replicas('cpu'), await statusOf()]).toMatchObject([0, { template: { state: 'Unverified' } }]);
+    await change({ paused: false });
+    await expect.poll(statusOf, patiently).toMatchObject({
+      template: { state: 'Verified' },
+      lastDecision: { replicas: 0 },
+      earlierDecisions: [{ replicas: 1, reason: 'VerifyTemplate' }, { replicas: 0 }],
+    });
+
+    const { earlierDecisions, template } = (await statusOf()) ?? {};
+    await operator.stop();
+    operator = await startTestOperator(cluster.chart, { environment: { ARPEGGIO_WORKER_IMAGE: 'worker:next' } });
+    await expect.poll(async () => JSON.stringify(await deployment('cpu')), patiently).toContain('worker:next');
+    await change({ preference: 1 });
+    await expect.poll(statusOf, patiently).toMatchObject({ observedGeneration: 3, why: 'NoDemand' });
+    expect([await replicas('cpu'), await statusOf()]).toMatchObject([0, { earlierDecisions, template }]);
+  });
+});
