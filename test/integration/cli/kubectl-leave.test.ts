@@ -112,7 +112,7 @@ test('without an operator nothing falls back until leave, which returns messages
   });
 }, 240_000);
 
-test('after leaving under load, a plain celery worker finishes all work once', async () => {
+test('after leaving under load, a plain celery worker finishes all work', async () => {
   operator ??= await startTestOperator(cluster.chart);
   const clients = ['current', 'released'] as const;
   const loads: Promise<unknown>[] = [];
@@ -163,7 +163,9 @@ test('after leaving under load, a plain celery worker finishes all work once', a
       return ids.filter((_id, at) => (JSON.parse(metas[at] ?? '{}') as { result?: unknown }).result !== 3);
     };
     await expect.poll(unfinished, within).toEqual([]);
-    expect(await client.get('test:calls')).toBe(await client.get('test:expected'));
+    // Delivery is at least once, and a plain worker does not recognise a copy as a pool's worker does.
+    const [calls, expected] = await client.mget('test:calls', 'test:expected');
+    expect(Number(calls)).toBeGreaterThanOrEqual(Number(expected));
   });
 }, 240_000);
 
