@@ -85,6 +85,8 @@ describe('where a task is', () => {
     const where = { pool: 'gpu', worker: 'gpu-5d8f-x2x8k' };
     expect(failures).toMatchObject([{ member: 2, ...where }]);
     expect(handlers).toMatchObject([{ task: 'clean', ...where }]);
+    // The condition's message names the pool from this one.
+    expect(shown({ task: 'a' }, { a: [failed] }).why).toMatchObject(where);
     expect(decodeFailure(`{"exc":{},"traceback":null}` as JsonText)).not.toHaveProperty('worker');
   });
 
