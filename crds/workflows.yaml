@@ -79,6 +79,16 @@ spec:
           jsonPath: .status.cost.gpuSeconds.idle
           description: GPU time that pods spent starting up or idling for the run, in seconds.
           priority: 1
+        - name: Title
+          type: string
+          jsonPath: .metadata.annotations.arpeggio\.dev/title
+          description: The title that the sender gave the run.
+          priority: 1
+        - name: Shape
+          type: string
+          jsonPath: .status.shape
+          description: The tasks of the run in their order.
+          priority: 1
         - name: Message
           type: string
           jsonPath: .status.conditions[?(@.type=="Succeeded")].message
@@ -7984,6 +7994,17 @@ spec:
                   description: 'The step that is running now: its name if it has one, otherwise its task.'
                   type: string
                   maxLength: 512
+                shape:
+                  description: The tasks of the run in their order, such as "fetch → [resize] → notify". Tasks that run in parallel are in brackets. A long shape is abbreviated.
+                  type: string
+                  maxLength: 200
+                tasks:
+                  description: The full names of the tasks, each once. A long list is truncated.
+                  maxItems: 30
+                  type: array
+                  items:
+                    type: string
+                    maxLength: 255
                 startedAt:
                   description: When the operator started the Workflow.
                   type: string

@@ -3,6 +3,7 @@
 // the Kubernetes API instead, through the server and with the user's own token.
 
 import type { ObservedPool, ObservedQueue } from '#core/why/why.ts';
+import type { RunDescription } from '#core/resources/workflow/run-title.ts';
 
 /** The signed-in user, and what they may see and change. */
 export interface Session {
@@ -42,7 +43,7 @@ interface Row {
   readonly createdAt: string;
 }
 
-export interface WorkflowRow extends Row {
+export interface WorkflowRow extends Row, RunDescription {
   /** As `status.state`; `Pending` before the operator has seen the object. */
   readonly state: string;
   /** One sentence that says what the run is waiting for, or why it failed. */

@@ -61,6 +61,8 @@ export interface FinallyOptions {
 
 /** Fields of the Workflow. A time is seconds, or text such as `1h`. */
 export interface RunOptions {
+  /** Shown in lists instead of the run's generated name. Everybody who may view runs sees it. */
+  readonly title?: string | undefined;
   readonly deadline?: number | string | undefined;
   readonly ttlAfterFinished?: number | string | undefined;
   readonly maxParallel?: number | undefined;
@@ -143,6 +145,7 @@ const callChecks: Readonly<Record<keyof CallOptions, Check>> = {
 };
 
 const runChecks: Readonly<Record<keyof RunOptions, Check>> = {
+  title: text,
   deadline: duration,
   ttlAfterFinished: expecting(
     "seconds, or a string such as '1h'",

@@ -8,6 +8,7 @@ import { plainLine } from '#core/base/plain-text.ts';
 import { readRunArguments } from '#core/from-celery/options/run-arguments.ts';
 import { translateCanvas, type Translation } from '#core/from-celery/translate-canvas.ts';
 import { apiVersion } from '#core/resources/api-group.ts';
+import { titleAnnotationOf } from '#core/resources/workflow/run-title.ts';
 import { formatYaml } from '#cli/manifest/yaml-text.ts';
 import { packCanvas } from '#io/compression/packed-canvas.ts';
 import { checkedRun, type FinallyOptions, type RunOptions } from './call-options.ts';
@@ -22,7 +23,11 @@ export interface WorkflowOptions extends RunOptions, FinallyOptions {
 export interface WorkflowObject {
   readonly apiVersion: string;
   readonly kind: 'Workflow';
-  readonly metadata: { readonly name: string; readonly namespace?: string };
+  readonly metadata: {
+    readonly name: string;
+    readonly namespace?: string;
+    readonly annotations?: Readonly<Record<string, string>>;
+  };
   readonly spec: Readonly<Record<string, unknown>>;
 }
 
@@ -51,8 +56,14 @@ export function yamlOf(node: CanvasNode, options: WorkflowOptions): string {
   return warnings.map((warning) => `# ${plainLine(warning)}\n`).join('') + formatYaml(objectOf(options, spec));
 }
 
-export function objectOf({ name = 'canvas', namespace }: WorkflowOptions, spec: object): WorkflowObject {
-  return { apiVersion, kind: 'Workflow', metadata: { name, ...defined({ namespace }) }, spec: { ...spec } };
+export function objectOf({ name = 'canvas', namespace, title }: WorkflowOptions, spec: object): WorkflowObject {
+  const annotations = title === undefined ? undefined : titleAnnotationOf(title);
+  return {
+    apiVersion,
+    kind: 'Workflow',
+    metadata: { name, ...defined({ namespace, annotations }) },
+    spec: { ...spec },
+  };
 }
 
 function translateToSpec(
@@ -60,7 +71,8 @@ function translateToSpec(
   { name: _, namespace: __, finally: ___, ...settings }: WorkflowOptions,
   context: { readonly isForYaml?: boolean; readonly taskQueueOf?: TaskQueueOf },
 ): Translation {
-  const run = readRunArguments({ ...checkedRun(settings) });
+  const { title: _title, ...fields } = checkedRun(settings);
+  const run = readRunArguments(fields);
   const last = finallyText(node, true);
   const result = translateCanvas(signatureText(node, true), {
     ...context,

@@ -9,7 +9,11 @@ const runCommands: readonly Subcommand[] = [
   {
     usage: 'get [names...]',
     summary: 'show runs: all in a table, one as a tree with the state of each step',
-    options: [outputFlag],
+    options: [
+      ['--search <words>', 'list only the runs with all these words in their title, tasks, name, state or message'],
+      ['--by-shape', 'group runs with the same tasks, and show their count, failure rate and duration'],
+      outputFlag,
+    ],
     names: 'workflow',
     load: async () => (await import('./runs/get-runs.ts')).getRuns,
   },

@@ -125,6 +125,11 @@ export const limits = {
   statusSteps: 100,
   /** Failures listed in a Workflow's status. */
   statusFailures: 20,
+  /** Task names listed in a Workflow's status. */
+  statusTaskNames: 30,
+  /** Length of a run's shape, and of its title. */
+  shapeCharacters: 200,
+  titleCharacters: 120,
   /** Size of one status. The lists in a larger one are truncated. */
   statusBytes: 64 * 1024,
   /** Length of the checkpoint in a status, in characters of base64url. A larger checkpoint is left out. */

@@ -15,6 +15,7 @@ import { mapInstancesOf } from '../workflow/state/map-instance.ts';
 import { slotOf } from '../workflow/state/layout.ts';
 import type { TaskTimes } from '../workflow/status/task-times.ts';
 import { stepDurations } from './step-durations.ts';
+import { describeRun } from '../resources/workflow/run-title.ts';
 
 /**
  * The part of the record that lists show. Stored as JSON, which other versions also read: add fields, but never change
@@ -65,6 +66,7 @@ export function pastSummary({ workflow, status, view, queueOf }: EndedRun): Past
   return {
     uid: runUidOf(workflow),
     workflow: name,
+    ...defined({ title: describeRun(workflow).title, shape: status.shape }),
     state,
     message: truncateText(message, recordLimits.messageCharacters),
     ...defined({ startedAt, duration, run: status.run === run48Of(runUidOf(workflow)) ? undefined : status.run }),

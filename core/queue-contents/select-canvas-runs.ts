@@ -3,6 +3,7 @@
 import { fail, ok, type Result } from '../base/result.ts';
 import { isSelected, type Requirement } from './selector.ts';
 import type { CanvasRun } from './show-canvas-run.ts';
+import { describeRun, searchTermsOf } from '../resources/workflow/run-title.ts';
 
 /** The lists in which Redis stores CanvasRuns. `Failed` has all ended runs that did not succeed. */
 export const canvasRunListNames = ['Live', 'Failed', 'Succeeded'] as const;
@@ -20,8 +21,8 @@ export interface CanvasRunSelection {
   /** Whether no worker-driven run can match. Skipping them matters, because there may be a hundred thousand. */
   readonly skipsSmall: boolean;
   /**
-   * The part of an id that is searched for, in lower case. In a worker-driven run it can occur only in the name or the
-   * id.
+   * The part of an id that is searched for, in lower case. In a worker-driven run it can occur only in the name, the
+   * id or the title.
    */
   readonly smallWith: string | undefined;
   /** The name of the only run that can match, if the selectors give one. */
@@ -82,9 +83,16 @@ function matchesRequirement(run: CanvasRun, requirement: Requirement): boolean {
 }
 
 /** The text in which the selector `text` searches. */
-function searchTextOf({ metadata: { name, namespace }, taskId, queue, status = {} }: CanvasRun): string {
+function searchTextOf(run: CanvasRun): string {
+  const {
+    metadata: { name, namespace },
+    taskId,
+    queue,
+    status = {},
+  } = run;
   const { state = 'Pending', step, conditions = [] } = status;
   return [name, namespace, taskId, `queue=${queue}`, `state=${state}`, step, conditions[0]?.message]
+    .concat(searchTermsOf(describeRun(run)))
     .join('\n')
     .toLowerCase();
 }

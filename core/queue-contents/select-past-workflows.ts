@@ -66,8 +66,8 @@ function parseTime(fields: readonly Requirement[], key: string, nowMs: number): 
  * The text in which the selector `text` searches. Values that are not strings are skipped, because whoever owns the
  * Redis may have written them.
  */
-function searchTextOf({ workflow, state, message, tasks, queues, metadata }: PastWorkflow): string {
-  const parts: readonly unknown[] = [workflow, state, message, metadata.namespace, ...tasks, ...queues];
+function searchTextOf({ workflow, title, shape, state, message, tasks, queues, metadata }: PastWorkflow): string {
+  const parts: readonly unknown[] = [workflow, title, shape, state, message, metadata.namespace, ...tasks, ...queues];
   return parts
     .filter((part) => typeof part === 'string')
     .join('\n')

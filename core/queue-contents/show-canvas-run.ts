@@ -7,6 +7,7 @@ import type { WorkflowStatus } from '../resources/workflow/workflow-status.ts';
 import type { Workflow } from '../resources/workflow/workflow.ts';
 import type { ApiObject } from './api-object.ts';
 import { ageText, type Column } from './table.ts';
+import { describeRun } from '../resources/workflow/run-title.ts';
 
 export interface CanvasRun extends ApiObject<'CanvasRun'> {
   readonly taskId: string;
@@ -65,6 +66,18 @@ export const canvasRunColumns: readonly Column<CanvasRun>[] = [
     priority: 1,
     description: 'The TaskQueue to which the canvas was sent.',
     cell: ({ queue }) => queue,
+  },
+  {
+    name: 'Title',
+    priority: 1,
+    description: 'The title that the sender gave the run.',
+    cell: (run) => describeRun(run).title,
+  },
+  {
+    name: 'Shape',
+    priority: 1,
+    description: 'The tasks of the run in their order.',
+    cell: (run) => describeRun(run).shape,
   },
   {
     name: 'Message',

@@ -8,6 +8,7 @@ import { dataApiGroupVersion } from '../resources/queue-contents/data-api-group.
 import type { PastWorkflowFields } from '../resources/queue-contents/past-workflow.ts';
 import { validLabels, type ApiObject } from './api-object.ts';
 import { ageText, type Column } from './table.ts';
+import { describeStoredRun } from '../resources/workflow/run-title.ts';
 
 export type PastWorkflow = ApiObject<'PastWorkflow'> & PastWorkflowFields;
 
@@ -69,6 +70,18 @@ export const pastWorkflowColumns: readonly Column<PastWorkflow>[] = [
     priority: 1,
     description: "The queues to which the run's tasks were sent.",
     cell: ({ queues }) => queues.join(','),
+  },
+  {
+    name: 'Title',
+    priority: 1,
+    description: 'The title that the sender gave the run.',
+    cell: (run) => describeStoredRun(run).title,
+  },
+  {
+    name: 'Shape',
+    priority: 1,
+    description: 'The tasks of the run in their order.',
+    cell: (run) => describeStoredRun(run).shape,
   },
   { name: 'Message', priority: 1, description: 'How the run ended, in a sentence.', cell: ({ message }) => message },
 ];

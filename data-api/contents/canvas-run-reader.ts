@@ -7,6 +7,7 @@ import { withSchedule } from '#core/sent-canvases/recorded-state.ts';
 import type { RunRecord } from '#core/sent-canvases/run-record.ts';
 import { statusOfStored } from '#core/sent-canvases/stored-status.ts';
 import type { StoredRun } from '#core/workflow/state/advance.ts';
+import { titleHeader } from '#core/resources/workflow/run-title.ts';
 import type { CanvasRunReader } from '#io/canvas-runs/canvas-run-store.ts';
 import { oldestFirst, type CanvasRunRequest } from '#io/canvas-runs/run-queries.ts';
 import type { CanvasRunList, ListedCanvasRun } from '#io/canvas-runs/canvas-run-store.ts';
@@ -18,6 +19,7 @@ import type { ResultStore } from '#io/results/result-store.ts';
 import { showsResult } from '#operator/controllers/workflow/workflow-settings.ts';
 import { finishedStatus, observeSteps, SHOWN_BYTES, stateOfRecord } from '#operator/sent-canvases/recorded-run.ts';
 import { translateRecord, type ReadingContext } from '#operator/sent-canvases/recorded-run.ts';
+import { titleInMessage } from '#operator/sent-canvases/intake/read-canvas.ts';
 
 export interface CanvasRunSources extends ReadingContext {
   readonly store: RedisCanvasRunStore;
@@ -46,7 +48,7 @@ export class CombinedCanvasRunReader implements CanvasRunReader {
     const page = [...all.values()].sort((one, other) => oldestFirst(other, one)).slice(0, limit);
     const names = page.flatMap(({ name, run }) => (run === undefined ? name : []));
     const records = (await store.records.read(names, 'WithMessage')).filter((each) => each !== undefined);
-    const wanted = records.filter(({ name, id }) => `${name} ${id}`.toLowerCase().includes(smallWith));
+    const wanted = smallWith === '' ? records : records.filter((each) => searchTextOf(each).includes(smallWith));
     const shown = new Map(await Promise.all(wanted.map(async (each) => [each.name, await this.#show(each)] as const)));
     const listed = page.flatMap(({ name, atMs, run = shown.get(name)?.run }) =>
       run ? [{ atMs, run: withMutableSpecOnly(run) }] : [],
@@ -112,4 +114,10 @@ export class CombinedCanvasRunReader implements CanvasRunReader {
     };
     return { run, stored: state.stored };
   }
+}
+
+/** The parts of a record that can contain an id. Reading them is much cheaper than deriving the run's status. */
+function searchTextOf({ name, id, message }: RunRecord): string {
+  const title = message.includes(titleHeader) ? (titleInMessage(message) ?? '') : '';
+  return `${name} ${id} ${title}`.toLowerCase();
 }

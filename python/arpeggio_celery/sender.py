@@ -22,7 +22,7 @@ from .effects import Effects
 from .far_future import require_within_reach
 from .messages import Messages
 from .result_tree import WORKFLOW_ATTRIBUTE, results_of
-from .shared_with_operator import IGNORED_RESULTS_HEADER, MAX_ELEMENTS
+from .shared_with_operator import IGNORED_RESULTS_HEADER, MAX_ELEMENTS, MAX_TITLE_LENGTH, TITLE_HEADER
 from .steps import OWN_OPTION, Call, Given, Options, StepReader, calls_in
 from .unsupported import UnsupportedCanvas
 from .wire import written
@@ -44,7 +44,8 @@ class Sender:
     def send(self, sig: canvas.Signature, args: tuple[Any, ...], kwargs: Options, options: Options) -> Any:
         """Returns Celery's results, or None for a canvas without a task."""
         app, of_call = self._app, {**sig.options, **options}
-        settings = _settings_in(of_call)
+        settings = dict(_settings_in(of_call))
+        title_header = _title_header(settings.pop('title', None))
         steps = StepReader(app).read(sig, Given(args, kwargs, options))
         calls = list(calls_in(steps, with_handlers=True))
         if not calls:
@@ -53,7 +54,7 @@ class Sender:
         self._check_app(of_call)
         for call in calls:
             self._check_call(call)
-            if self._may_fall_back and of_call.get(OWN_OPTION) is None:
+            if self._may_fall_back and not _insists_on_arpeggio(of_call):
                 require_within_reach(call)
         self._queue.require_reader(of_call.get('producer'))
         messages = Messages(app, self._effects)
@@ -65,7 +66,7 @@ class Sender:
         messages.announce(only_first=bool(plan))
         # A GroupResult subscribes to its members when it is made, which must be before they can end.
         results = results_of(app, steps)
-        message = self._queue.message_for(written(steps), settings, _headers_of_run(calls))
+        message = self._queue.message_for(written(steps), settings, {**_headers_of_run(calls), **title_header})
         if not (rule and plan and self._direct.send(rule, plan, message, messages.has_client_id, of_call)):
             if plan and messages.has_receivers():
                 messages.announce()
@@ -120,6 +121,20 @@ def _headers_of_run(calls: list[Call]) -> Options:
         if any(ids):
             headers[IGNORED_RESULTS_HEADER] = [str(each) for each in ids if each]
     return headers
+
+
+def _insists_on_arpeggio(options: Mapping[str, Any]) -> bool:
+    """Whether the caller gave the option `arpeggio`. A title alone changes nothing about how a canvas runs."""
+    value = options.get(OWN_OPTION)
+    return value is not None and not (isinstance(value, Mapping) and set(value) == {'title'})
+
+
+def _title_header(title: object) -> Options:
+    """Accepts any value, such as a model or a lazy translation, because a title must not keep a canvas from running."""
+    if title is None:
+        return {}
+    # RabbitMQ limits the size of headers, and they must be UTF-8. One more character marks a title as cut.
+    return {TITLE_HEADER: str(title)[: MAX_TITLE_LENGTH + 1].encode(errors='replace').decode()}
 
 
 def _require_json(serializer: str, owner: str) -> None:

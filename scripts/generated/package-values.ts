@@ -9,6 +9,7 @@ import { inFlightKeyPrefix } from '#core/connection/amqp-broker.ts';
 import { maxUncollapsedGroupSize } from '#core/from-celery/collapse-groups.ts';
 import { RULE_CACHE_MS } from '#core/sent-canvases/direct-rule.ts';
 import { canvasHeader, ignoredResultsHeader, preparedOption } from '#core/sent-canvases/step-claim.ts';
+import { titleHeader } from '#core/resources/workflow/run-title.ts';
 import { BrokerKeys } from '#io/brokers/broker-keys.ts';
 import { toPythonLiteral } from './launcher-values.ts';
 import { luaOfPackage } from './lua-scripts.ts';
@@ -26,9 +27,11 @@ const values: Readonly<Record<string, unknown>> = {
   KEY_HEADER: keyHeader,
   STEP_ID_HEADER: stepIdHeader,
   CANVAS_HEADER: canvasHeader,
+  TITLE_HEADER: titleHeader,
   IGNORED_RESULTS_HEADER: ignoredResultsHeader,
   RESERVED_HEADERS: [...reservedHeaders],
   PREPARED_OPTION: preparedOption,
+  MAX_TITLE_LENGTH: limits.titleCharacters,
   MAX_ELEMENTS: limits.smallRunSteps,
   MAX_CANVAS_BYTES: limits.smallRunBytes,
   MAX_GROUP_SIZE: maxUncollapsedGroupSize,

@@ -10,6 +10,7 @@ import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
 import { headerFields } from '#core/celery/headers/client-headers.ts';
 import type { TaskMessageDraft } from '#core/celery/task-message.ts';
 import { runTask } from '#core/from-celery/classify-canvas-message.ts';
+import { cleanTitle, titleHeader } from '#core/resources/workflow/run-title.ts';
 import type { Publication } from '#io/brokers/broker.ts';
 import { runningTaskId } from '#worker/tasks/running-task-id.ts';
 import {
@@ -37,10 +38,12 @@ type Draft = Omit<TaskMessageDraft, 'deliveryTag'>;
 
 export function messageOf(sending: Sending, context: MessageContext): ClientMessage {
   const draft = draftOf(sending, context);
+  const title = cleanTitle(sending.run.title);
   const isForOperator = draft.task === runTask;
   // The parent id tells the operator that a canvas may borrow the permit of the run that waits for it.
   const parentId = (isForOperator ? runningTaskId() : undefined) ?? null;
   const headers = new Map([...encodeNamed(sending.trace ?? {}), ...(draft.headers ?? [])]);
+  if (title !== undefined) headers.set(titleHeader, stringifyJson(title));
   const complete = { ...draft, headers, parentId, deliveryTag: randomUUID(), origin: 'arpeggio-client' };
   return {
     queue: draft.queue,
@@ -57,12 +60,17 @@ export function messageOf(sending: Sending, context: MessageContext): ClientMess
  */
 function draftOf({ id, what, run }: Sending, context: MessageContext): Draft {
   if ('template' in what) {
-    const kwargsText = objectOf(new Map([...encodeNamed(run), ['parameters', what.parameters]]));
+    const kwargsText = objectOf(new Map([...runArgumentsOf(run), ['parameters', what.parameters]]));
     return { id, task: runTask, queue: context.canvasQueue, argsText: stringifyJson([what.template]), kwargsText };
   }
   const isPlain = isSingleTask(what) && Object.keys(run).length === 0 && what.options.cache === undefined;
   const queue = isPlain ? what.options.queue : undefined;
   return queue === undefined ? runDraft(what, { id, run }, context) : { id, queue, ...taskDraft(what, context) };
+}
+
+/** The title is sent as a header. */
+function runArgumentsOf({ title: _, ...settings }: Sending['run']): ReturnType<typeof encodeNamed> {
+  return encodeNamed(settings);
 }
 
 function taskDraft({ task, args, kwargs, options }: CanvasNode, context: MessageContext): Omit<Draft, 'id' | 'queue'> {
@@ -98,7 +106,7 @@ function runDraft(
       `the canvas is larger than ${limits.sentCanvasBytes / 2 ** 20} MiB as JSON; store large values elsewhere ` +
         'and pass references to them',
     );
-  const [kwargs, last] = [encodeNamed(run), finallyText(what, servesHighestFirst)];
+  const [kwargs, last] = [runArgumentsOf(run), finallyText(what, servesHighestFirst)];
   if (last !== undefined) kwargs.set('finally', last);
   return {
     id: isSingle ? randomUUID() : id,

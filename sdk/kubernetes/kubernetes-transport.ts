@@ -55,7 +55,8 @@ class KubernetesTransport implements Transport {
 
   async send(sending: Sending): Promise<void> {
     const object = await this.#objectOf(sending);
-    const metadata = { ...object.metadata, annotations: traceAnnotationsOf((name) => sending.trace?.[name]) };
+    const annotations = { ...object.metadata.annotations, ...traceAnnotationsOf((name) => sending.trace?.[name]) };
+    const metadata = { ...object.metadata, annotations };
     await createObject(this.#client, resources.workflows, { ...object, metadata }, 'Strict');
   }
 
@@ -111,7 +112,8 @@ class KubernetesTransport implements Transport {
     const identity = { name: workflowName(id), namespace: this.#namespace };
     if ('template' in what) {
       const template = { name: what.template, parameters: parseJson(what.parameters) };
-      return objectOf(identity, { ...readRunArguments({ ...run }), template });
+      const { title, ...settings } = run;
+      return objectOf({ ...identity, title }, { ...readRunArguments(settings), template });
     }
     if (hasOption(what, 'taskId'))
       throw new TypeError(

@@ -53,11 +53,15 @@ async function runCheck(about: string, check: () => Promise<Omit<Finding, 'about
 
 const maxAffectedShown = 5;
 
-function print({ terminal }: Invocation, { about, state, sentence, command, affects = [] }: Finding): void {
+function print(
+  { terminal }: Invocation,
+  { about, state, sentence, command, affects = [], titles = {} }: Finding,
+): void {
+  const label = (name: string): string => (titles[name] === undefined ? name : `${name} (${plainLine(titles[name])})`);
   const word = terminal.style(colours[state], `${marks[state]} ${state.padEnd(7)}`);
-  terminal.out(`${word}  ${about}: ${plainLine(sentence)}\n`);
+  terminal.out(`${word}  ${label(about)}: ${plainLine(sentence)}\n`);
   const more = affects.length > maxAffectedShown ? ` and ${affects.length - maxAffectedShown} more` : '';
   if (affects.length > 0)
-    terminal.out(`            Affects: ${affects.slice(0, maxAffectedShown).join(', ')}${more}\n`);
+    terminal.out(`            Affects: ${affects.slice(0, maxAffectedShown).map(label).join(', ')}${more}\n`);
   if (command !== undefined) terminal.out(`            Try: ${plainLine(command)}\n`);
 }

@@ -12,6 +12,8 @@ export interface Finding extends Why {
   readonly state: 'Good' | 'Bad' | 'Unknown' | 'Note';
   /** The other objects that the same cause affects. */
   readonly affects?: readonly string[];
+  /** The title or shape of the runs in `about` and `affects` whose names do not say what they do. */
+  readonly titles?: Readonly<Record<string, string>>;
 }
 
 export function findingOfApiError(about: string, error: unknown): Finding {

@@ -12,6 +12,7 @@ import { observedRunOf } from '#core/why/doctor/run-troubles.ts';
 import { findTroubles, type Finding as Found, type Subject } from '#core/why/doctor/troubles.ts';
 import { whyWorkflow } from '#core/why/runs/why-workflow.ts';
 import { conditionOf, pluralize, waitingIn } from '#core/why/why.ts';
+import { describeRun, headingOf } from '#core/resources/workflow/run-title.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import { isSet, type Invocation } from '../invocation.ts';
@@ -56,9 +57,10 @@ export async function objectFindings(call: Invocation): Promise<readonly Finding
     const runs = workflows(namespace)?.map((workflow) => observedRunOf(workflow, context));
     const seen = { ...context, runs, schedules: schedules(namespace), templates: templates(namespace) };
     const all = withFailedRuns(findTroubles(seen), workflows(namespace)?.flatMap(failureOf) ?? [], Date.now());
+    const runsByName = new Map(workflows(namespace)?.map((workflow) => [workflow.metadata.name, workflow]));
     const namespaceSuffix = isSet(call, 'allNamespaces') ? ` in ${namespace}` : '';
     return [
-      ...truncateFailures(all).map((each) => findingOf(each, namespaceSuffix)),
+      ...truncateFailures(all).map((each) => findingOf(each, namespaceSuffix, runsByName)),
       ...unknownDepths(context.queues, all, namespaceSuffix),
       ...unknownMemoryLimits(context.queues, namespaceSuffix),
     ];
@@ -118,16 +120,24 @@ function truncateFailures(all: readonly Found[]): readonly Found[] {
   return [...all.slice(0, all.indexOf(first)), { ...first, why }];
 }
 
-function findingOf(found: Found, namespaceSuffix: string): Finding {
+function findingOf(found: Found, namespaceSuffix: string, runsByName: ReadonlyMap<string, Workflow>): Finding {
   const { why, level, sufferers } = found;
   // The other causes that block a run are separate findings.
   const { others: _, ...own } = why;
   const state = why.cause === 'MaxRunning' ? 'Good' : level === undefined ? 'Bad' : 'Note';
+  const titles = [found, ...sufferers].flatMap((subject) => {
+    const run = subject.kind === 'Workflow' ? runsByName.get(subject.name) : undefined;
+    const heading = run && headingOf(subject.name, describeRun(run));
+    return heading === undefined
+      ? []
+      : [[nameOf(subject) + (subject === found ? namespaceSuffix : ''), heading] as const];
+  });
   return {
     about: nameOf(found) + namespaceSuffix,
     state,
     ...own,
     ...(sufferers.length === 0 ? {} : { affects: sufferers.map(nameOf) }),
+    ...(titles.length === 0 ? {} : { titles: Object.fromEntries(titles) }),
   };
 }
 

@@ -2,6 +2,7 @@
 // the data API and the status of the Workflow.
 import { decodeTaskId, run48Of } from '#core/base/task-id.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
+import { positionsInSpec } from '#core/canvas/spec-positions.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
 import { isSet, type Invocation } from '../invocation.ts';
 import { taskPages, type WorkflowTask } from '../runs/read-run.ts';
@@ -25,6 +26,7 @@ export interface LoggedTask {
 export interface LogSelection {
   readonly wanted: TaskLogFilter;
   readonly tasks: readonly LoggedTask[];
+  /** In a sent canvas, this returns the position of the step. */
   readonly pathOf: (taskId: string) => string | undefined;
   /** Some selected tasks may be missing: the data API did not list them all, and neither does the status. */
   readonly isPartial: boolean;
@@ -41,6 +43,7 @@ export async function selectLogs(
   const known = withStatus(listed, workflow, step);
   if (step !== undefined && known.length === 0) throw await noSuchStep(call, workflow, step);
   const tasks = known.filter(({ hasFailed }) => !onlyFailed || hasFailed);
+  const positionOf = positionsInSpec(workflow.spec);
   const paths = new Map(known.map((task) => [task.step, task.path]));
   const ids = tasks.flatMap(({ taskId }) => (taskId === undefined ? [] : [taskId]));
   const wanted: TaskLogFilter = {
@@ -50,7 +53,10 @@ export async function selectLogs(
     ...(onlyFailed ? { ids: new Set(ids) } : {}),
     ...(isSet(call, 'all') ? { isAll: true } : {}),
   };
-  const pathOf = (taskId: string): string | undefined => paths.get(stepOfTaskId(taskId, wanted) ?? -1);
+  const pathOf = (taskId: string): string | undefined => {
+    const path = paths.get(stepOfTaskId(taskId, wanted) ?? -1);
+    return path && (positionOf(path) ?? path);
+  };
   return { wanted, tasks, pathOf, isPartial: !isWhole && !isStatusComplete(workflow, step, onlyFailed) };
 }
 

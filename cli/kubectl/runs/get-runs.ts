@@ -2,23 +2,34 @@ import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import { formatWhyOnOneLine } from '#core/why/combine-explanations.ts';
 import { whyWorkflow } from '#core/why/runs/why-workflow.ts';
 import type { WhyContext } from '#core/why/why.ts';
+import { abbreviateShape } from '#core/canvas/plan-shape.ts';
+import { describeRun } from '#core/resources/workflow/run-title.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import { resources } from '#io/kube/resource.ts';
-import type { Invocation } from '../invocation.ts';
+import { Unusable } from '../../exit-code.ts';
+import { isSet, textOption, type Invocation } from '../invocation.ts';
 import { ageOf } from '../fleet/queues.ts';
 import { printObjectList } from '../fleet/list-objects.ts';
-import { findWorkflow, listRuns } from '../find-objects.ts';
+import { findWorkflow } from '../find-objects.ts';
 import { pluginExitCodes } from '../plugin-exit-codes.ts';
 import { outputFormatOf, printObjects } from '../print-objects.ts';
 import type { Column } from '../table.ts';
 import { readRunDetails } from './read-run.ts';
 import { renderRunView, formatRunDuration } from './run-view.ts';
+import { reportNoRuns, searchRuns, showShapes } from './search-runs.ts';
 
 /**
  * The `kubectl arpeggio get` command: shows each named run as a tree, or a table of all runs with what they wait for.
  */
 export async function getRuns(call: Invocation): Promise<number> {
-  if (call.words.length === 0) return showRuns(call);
+  const isGrouped = isSet(call, 'byShape');
+  if (call.words.length === 0) return isGrouped ? showShapes(call) : showRuns(call);
+  if (isGrouped || textOption(call, 'search') !== undefined)
+    throw new Unusable(`--search and --by-shape apply to the list of all runs; remove ${call.words.join(' ')}`);
+  return showNamedRuns(call);
+}
+
+async function showNamedRuns(call: Invocation): Promise<number> {
   const workflows: Workflow[] = [];
   for (const name of call.words) workflows.push(await findWorkflow(call, name));
   const objects = workflows as readonly (Workflow & KubeObject)[];
@@ -39,7 +50,8 @@ const maxCanvasRunsInTable = 500;
 /** The newest run comes last, next to the prompt. */
 async function showRuns(call: Invocation): Promise<number> {
   const isTable = (outputFormatOf(call) ?? 'wide') === 'wide';
-  const { runs, hasMore } = await listRuns(call, { maxRuns: isTable ? maxCanvasRunsInTable : Infinity });
+  const { runs, hasMore } = await searchRuns(call, isTable ? maxCanvasRunsInTable : Infinity);
+  if (isTable && runs.length === 0 && textOption(call, 'search') !== undefined) return reportNoRuns(call);
   const code = await printObjectList<Workflow & KubeObject>(call, resources.workflows, runs, runColumns);
   if (hasMore)
     call.terminal.err(
@@ -57,9 +69,20 @@ export function runColumns(contextIn: (namespace: string) => WhyContext, nowMs: 
     { title: 'FAILED', of: ({ status }) => status?.failed },
     { title: 'TOOK', of: ({ status }) => (status === undefined ? undefined : formatRunDuration(status, nowMs)) },
     { title: 'AGE', of: ({ metadata }) => ageOf(metadata.creationTimestamp, nowMs) },
+    { title: 'TITLE', of: titleCellOf },
+    { title: 'SHAPE', of: (workflow) => describeRun(workflow).shape, isWide: true },
     {
       title: 'WHY',
       of: (workflow) => formatWhyOnOneLine(whyWorkflow(workflow, contextIn(workflow.metadata.namespace))),
     },
   ];
+}
+
+/** Leaves space for the column WHY. `-o wide` has the whole shape. */
+const maxShapeLengthInTable = 60;
+
+/** A run without a title is shown by its shape. */
+function titleCellOf(workflow: Workflow): string {
+  const { title, shape = '' } = describeRun(workflow);
+  return title ?? abbreviateShape(shape, maxShapeLengthInTable);
 }

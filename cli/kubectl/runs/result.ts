@@ -1,6 +1,10 @@
 // The `kubectl arpeggio result` command: prints the return value of a run, or of one of its steps, as JSON on stdout.
 import { plainJson } from '#core/base/plain-text.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
+import { defined } from '#core/base/defined.ts';
+import { positionsInSpec } from '#core/canvas/spec-positions.ts';
+import type { PositionOf } from '#core/canvas/step-position.ts';
+import { describeFailedElement } from '#core/workflow/status/failure-text.ts';
 import { Unusable } from '../../exit-code.ts';
 import type { Invocation } from '../invocation.ts';
 import { findWorkflow } from '../find-objects.ts';
@@ -50,12 +54,13 @@ async function resultOfStep(call: Invocation, workflow: Workflow, step: string):
   if (tasks.length + rows.length === 0) throw await noSuchStep(call, workflow, step);
   if (rows.some(({ task }) => task === undefined))
     throw new Unusable(`${step} is a map with several steps for each item; name one of them`);
+  const positionOf = positionsInSpec(workflow.spec);
   // A map has no tasks before it starts, or if it has no items.
   const absent = rows.find((row) => row.progress !== '0/0' && !tasks.some((task) => belongsToRow(task, row)));
-  if (absent !== undefined) throw noResultError(absent);
+  if (absent !== undefined) throw noResultError(absent, positionOf);
   // The result of a map is a list, even with one member.
   const isList = tasks.length !== 1 || tasks.some(({ member }) => member !== undefined);
-  const ids = tasks.map((task) => (isList && task.state === 'PassedOver' ? null : resultIdOf(task)));
+  const ids = tasks.map((task) => (isList && task.state === 'PassedOver' ? null : resultIdOf(task, positionOf)));
   const { namespace } = workflow.metadata;
   const values = await Promise.all(ids.map(async (id) => (id === null ? null : storedResult(call, namespace, id))));
   return isList ? values : values[0];
@@ -88,16 +93,23 @@ const unfinishedStates: ReadonlySet<string> = new Set([
   'Retrying',
 ]);
 
-function resultIdOf(task: WorkflowTask): string {
-  if (task.state !== 'Succeeded' || task.taskId === undefined) throw noResultError(task);
+function resultIdOf(task: WorkflowTask, positionOf: PositionOf): string {
+  if (task.state !== 'Succeeded' || task.taskId === undefined) throw noResultError(task, positionOf);
   return task.taskId;
 }
 
 function noResultError(
-  task: Pick<WorkflowTask, 'path' | 'state' | 'member' | 'itemPath' | 'errorType' | 'errorMessage'>,
+  task: Pick<WorkflowTask, 'path' | 'state' | 'member' | 'itemPath' | 'errorType' | 'errorMessage'> & {
+    readonly task?: string;
+  },
+  positionOf: PositionOf,
 ): Unusable {
   const { path, state, member, itemPath, errorType, errorMessage } = task;
-  const who = member === undefined ? path : `member ${itemPath?.join('.') ?? member} of ${path}`;
+  const step =
+    positionOf(path) === undefined
+      ? path
+      : describeFailedElement({ path, ...defined({ task: task.task }) }, positionOf);
+  const who = member === undefined ? step : `member ${itemPath?.join('.') ?? member} of ${step}`;
   if (unfinishedStates.has(state)) return new Unusable(`${who} has no result yet: it is ${state}`);
   if (state === 'Succeeded') return new Unusable(`${who} has succeeded, but the data API does not list its tasks`);
   if (errorType === undefined) return new Unusable(`${who} has no result: it is ${state}`);

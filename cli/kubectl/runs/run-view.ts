@@ -9,6 +9,7 @@ import { flattenWhy } from '#core/why/combine-explanations.ts';
 import { whyWorkflow } from '#core/why/runs/why-workflow.ts';
 import type { WhyContext, Why } from '#core/why/why.ts';
 import { graphOf } from '#core/canvas/graph-element.ts';
+import { describeRun } from '#core/resources/workflow/run-title.ts';
 import { markOf } from '../../show/shown-state.ts';
 import type { Terminal } from '../../show/terminal.ts';
 import { withClusterFlags, type ClusterTarget } from '../suggested-commands.ts';
@@ -38,7 +39,9 @@ export function renderRunView(
   const { metadata, status = {} } = workflow;
   const state = status.state ?? 'Pending';
   const { colour } = markOf(state);
-  const head = [style('bold', metadata.name), style(colour, state), ...summaryParts(workflow, nowMs)].join('  ');
+  const { title } = describeRun(workflow);
+  const parts = [style(colour, state), ...summaryParts(workflow, nowMs), ...(title === undefined ? [] : [title])];
+  const head = [style('bold', metadata.name), ...parts].join('  ');
   const why = whyLines(withClusterFlags(destination, whyWorkflow(workflow, around)), style);
   const spec = parseWorkflowSpec(workflow.spec);
   if (!spec.ok) return [head, ...why];

@@ -3,6 +3,8 @@
 import { truncateText } from '#core/base/truncate.ts';
 import { defined } from '#core/base/defined.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
+import { positionsInSpec } from '#core/canvas/spec-positions.ts';
+import { positionOrPath, type PositionOf } from '#core/canvas/step-position.ts';
 import { Unusable } from '../../exit-code.ts';
 import { failureRows, type FailureRow } from '../../show/failure-rows.ts';
 import type { Invocation } from '../invocation.ts';
@@ -14,8 +16,8 @@ import { taskPages } from './read-run.ts';
 
 const failedStates: ReadonlySet<string> = new Set(['Failed', 'Lost', 'Continued']);
 
-const columns: readonly Column<FailureRow>[] = [
-  { title: 'STEP', of: ({ path }) => path },
+const columnsWith = (positionOf: PositionOf): readonly Column<FailureRow>[] => [
+  { title: 'STEP', of: ({ path }) => positionOrPath(path, positionOf) },
   { title: 'TASK', of: ({ task }) => task },
   { title: 'ITEM', of: ({ item, itemPath }) => itemPath?.join('.') ?? item },
   { title: 'VALUE', of: ({ value }) => value },
@@ -29,6 +31,7 @@ export async function showFailures(call: Invocation): Promise<number> {
   const taskRows = await rowsOfTasks(call, workflow);
   const rows = [...rowsOfElements(workflow), ...taskRows];
   if (printValue(call, rows)) return pluginExitCodes.Succeeded;
+  const columns = columnsWith(positionsInSpec(workflow.spec));
   if (rows.length === 0) call.terminal.err(`nothing has failed in ${workflow.metadata.name}\n`);
   else printTable(isWide ? rows : rows.map(withShortValue), columns, { terminal: call.terminal, isWide });
   return pluginExitCodes.Succeeded;

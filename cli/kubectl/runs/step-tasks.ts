@@ -1,5 +1,7 @@
 // Resolves the STEP argument of `kubectl arpeggio logs` and `result` to the tasks of that step, through the data API.
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
+import { functionNameOf } from '#core/base/task-name.ts';
+import { describeRun } from '#core/resources/workflow/run-title.ts';
 import { Unusable } from '../../exit-code.ts';
 import type { Invocation } from '../invocation.ts';
 import { taskPages, readFirstTasks, type TaskSelector, type WorkflowTask } from './read-run.ts';
@@ -10,9 +12,9 @@ interface StepIdentity {
   readonly task?: string;
 }
 
-/** A user may refer to a step by its name, its task or its path in the spec. */
+/** A user may refer to a step by its name, its task with or without the module, or its path in the spec. */
 export function matchesStep({ name, task, path }: StepIdentity, step: string): boolean {
-  return name === step || task === step || path === step || path === `spec.${step}`;
+  return [name, task, task && functionNameOf(task), path].includes(step) || path === `spec.${step}`;
 }
 
 /** Whether a task belongs to a status row: it is that row's task, or a member of its map. */
@@ -33,8 +35,10 @@ export async function* stepTasks(call: Invocation, workflow: Workflow, step: str
         paths.add(task.path);
       }
   }
-  const selections = isSelectable(step)
-    ? [{ name: step }, { task: step }, { path: step }, { path: `spec.${step}` }]
+  const { tasks = [] } = describeRun(workflow);
+  const taskNames = [...new Set([step, ...tasks.filter((task) => functionNameOf(task) === step)])];
+  const selections = taskNames.every(isSelectable)
+    ? [{ name: step }, ...taskNames.map((task) => ({ task })), { path: step }, { path: `spec.${step}` }]
     : [{}];
   for (const fields of selections) yield* select(fields, (task) => matchesStep(task, step));
   // A map has a different name and path from its tasks, so the selectors above miss them.

@@ -16,6 +16,7 @@ import type { KubeObject } from '#io/kube/object.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
 import { readObject } from '#io/kube/verbs.ts';
 import { plainLine } from '#core/base/plain-text.ts';
+import { describeRun, headingOf } from '#core/resources/workflow/run-title.ts';
 import type { Invocation } from '../invocation.ts';
 import { findObject, kinds, readWhyContext, type Kind } from '../find-objects.ts';
 import { pluginExitCodes } from '../plugin-exit-codes.ts';
@@ -47,7 +48,9 @@ type Explainer = (object: KubeObject, context: WhyContext, call: Invocation) => 
 const explainers: Readonly<Record<Kind, Explainer>> = {
   workflow: async (object, context, call) => {
     const workflow = object as Workflow & KubeObject;
-    return whyWithStep(call, workflow, { ...context, stoppingPods: await stoppingPodsOf(call, workflow) });
+    const why = await whyWithStep(call, workflow, { ...context, stoppingPods: await stoppingPodsOf(call, workflow) });
+    const heading = headingOf(workflow.metadata.name, describeRun(workflow));
+    return heading === undefined ? why : { ...why, sentence: `${heading}: ${why.sentence}` };
   },
   schedule: async (object, context, call) => {
     const schedule = object as CronWorkflow & KubeObject;

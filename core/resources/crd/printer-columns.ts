@@ -1,6 +1,7 @@
 // The columns that `kubectl get` shows for each of Arpeggio's kinds: the `additionalPrinterColumns` of the CRDs.
 import { costCells } from '../../cost/cost-columns.ts';
 import type { ResourceKind } from '../api-group.ts';
+import { titleAnnotation } from '../workflow/run-title.ts';
 
 /** A column of `kubectl get`. With priority 1, it appears only with `-o wide`. */
 export interface PrinterColumn {
@@ -23,6 +24,8 @@ const conditionPath = (type: string, field: 'reason' | 'message') =>
 
 const text = (name: string, jsonPath: string, description: string) =>
   ({ name, type: 'string', jsonPath, description }) as const;
+
+const titlePath = `.metadata.annotations.${titleAnnotation.replaceAll('.', '\\.')}`;
 
 const costs = costCells.map(
   ([name, unit, part, description]) =>
@@ -212,6 +215,8 @@ export const printerColumns: Readonly<Record<ResourceKind, readonly PrinterColum
       priority: 1,
     },
     ...costs,
+    { ...text('Title', titlePath, 'The title that the sender gave the run.'), priority: 1 },
+    { ...text('Shape', '.status.shape', 'The tasks of the run in their order.'), priority: 1 },
     {
       name: 'Message',
       type: 'string',

@@ -33,6 +33,8 @@ const pastFailureSchema = z.strictObject({
 export const pastWorkflowSchema = z
   .strictObject({
     workflow: text('The name that the Workflow had.'),
+    title: text('The title that the sender gave the run.').exactOptional(),
+    shape: text('The tasks of the run in their order, as in status.shape of a Workflow.').exactOptional(),
     state: text('How the Workflow ended, such as Succeeded, Failed, Cancelled or DeadlineExceeded.'),
     message: text('How the Workflow ended, in a sentence.'),
     startedAt: timestamp().describe('When the Workflow started.').exactOptional(),

@@ -2,6 +2,7 @@
 // resubmit a run.
 import { withoutTemplateCopy } from '../templates/without-template-copy.ts';
 import type { Workflow } from './workflow.ts';
+import { titleAnnotation } from './run-title.ts';
 
 /** Spec fields that control one particular run, and so are not copied. */
 const perRunFields = new Set(['suspend', 'cancel', 'retryFailed', 'retryItems', 'noCache']);
@@ -11,8 +12,14 @@ export function copyOfRun({ metadata, spec }: Pick<Workflow, 'metadata' | 'spec'
   const { namespace, labels } = metadata;
   const naming = name === undefined ? { generateName: `${stemOf(metadata.name)}-` } : { name };
   const kept = Object.entries(withoutTemplateCopy({ ...(spec as object) })).filter(([key]) => !perRunFields.has(key));
+  const title = metadata.annotations?.[titleAnnotation];
   return {
-    metadata: { ...naming, namespace, ...(labels === undefined ? {} : { labels: labelsOfCopy(labels) }) },
+    metadata: {
+      ...naming,
+      namespace,
+      ...(labels === undefined ? {} : { labels: labelsOfCopy(labels) }),
+      ...(title === undefined ? {} : { annotations: { [titleAnnotation]: title } }),
+    },
     spec: Object.fromEntries(kept),
   };
 }

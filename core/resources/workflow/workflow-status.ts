@@ -101,6 +101,19 @@ export const workflowStatusSchema = z
       .max(512)
       .exactOptional()
       .describe('The step that is running now: its name if it has one, otherwise its task.'),
+    shape: z
+      .string()
+      .max(limits.shapeCharacters)
+      .exactOptional()
+      .describe(
+        'The tasks of the run in their order, such as "fetch → [resize] → notify". Tasks that run in parallel ' +
+          'are in brackets. A long shape is abbreviated.',
+      ),
+    tasks: z
+      .array(z.string().max(255))
+      .max(limits.statusTaskNames)
+      .exactOptional()
+      .describe('The full names of the tasks, each once. A long list is truncated.'),
     startedAt: timestamp().exactOptional().describe('When the operator started the Workflow.'),
     finishedAt: timestamp()
       .exactOptional()

@@ -1,5 +1,6 @@
 import { stepAt, type Plan, type PlanStep } from '#core/canvas/plan.ts';
 import { continuationOf } from '#core/canvas/continuation.ts';
+import { positionOrPath, positionsInPlan } from '#core/canvas/step-position.ts';
 import type { RunView } from '../evaluate/run-view.ts';
 import { forEachTaskSlot, slotOf } from '../state/layout.ts';
 import { slotStateAt } from '../state/slots.ts';
@@ -27,7 +28,7 @@ export function describeEndedChains({ plan, state, evaluation }: RunView): strin
         : '';
     if (did === '') return;
     count += 1;
-    first ??= `task ${step.task} (${formatPath(step, member)}) ${did}`;
+    first ??= `task ${step.task} (${formatPath(plan, step, member)}) ${did}`;
   });
   return first === undefined || count === 1 ? first : `${first}, and so did ${count - 1} more`;
 }
@@ -36,6 +37,7 @@ function hasUnconditional(plan: Plan, steps: readonly number[]): boolean {
   return steps.some((step) => stepAt(plan, step).when === undefined);
 }
 
-function formatPath({ path, map }: PlanStep, member: number): string {
-  return map === -1 ? path : `${path}, member ${member}`;
+function formatPath(plan: Plan, { path, map }: PlanStep, member: number): string {
+  const position = positionOrPath(path, positionsInPlan(plan));
+  return map === -1 ? position : `${position}, member ${member}`;
 }

@@ -1,5 +1,6 @@
 // Formats the failure of a step as a sentence for the message of a Workflow's `Succeeded` condition.
 import type { StepFailure } from '#core/resources/workflow/workflow-status.ts';
+import type { PositionOf } from '#core/canvas/step-position.ts';
 
 /** Readable replacements for Celery exception messages that say too little, by exception type. */
 const readableMessages = new Map<string, (failure: StepFailure) => string>([
@@ -27,18 +28,24 @@ function celeryNameHint(task: string): string {
 }
 
 /** Says which step failed, with what error, and after how many attempts. */
-export function describeStepFailure(failure: StepFailure): string {
+export function describeStepFailure(failure: StepFailure, positionOf?: PositionOf): string {
   const { type, attempt = 0 } = failure;
   const tries = attempt === 0 ? '' : ` (attempt ${attempt + 1})`;
   const reason = reasonOf(failure);
-  return `${describeFailedElement(failure)} failed with ${type}${tries}${reason === '' ? '' : `: ${reason}`}`;
+  return `${describeFailedElement(failure, positionOf)} failed with ${type}${tries}${reason === '' ? '' : `: ${reason}`}`;
 }
 
-/** Names the element as its author would search for it: `spec.chain[2]: train, task train_model for item 3`. */
-export function describeFailedElement(failure: Omit<StepFailure, 'type'>): string {
+/**
+ * Names the element as its author would search for it: `spec.chain[2]: train, task train_model for item 3`, or in a
+ * sent canvas `task train_model for item 3 (step 3)`.
+ */
+export function describeFailedElement(failure: Omit<StepFailure, 'type' | 'step'>, positionOf?: PositionOf): string {
   const { path, name, task } = failure;
   const text = [...(name === undefined ? [] : [name]), ...(task === undefined ? [] : [`task ${task}`])].join(', ');
-  return `${path}${text === '' ? '' : `: ${text}`}${describeItem(failure)}`;
+  const position = positionOf?.(path);
+  if (position === undefined) return `${path}${text === '' ? '' : `: ${text}`}${describeItem(failure)}`;
+  if (text === '') return `${position === '' ? 'the canvas' : position}${describeItem(failure)}`;
+  return `${text}${describeItem(failure)}${position === '' ? '' : ` (${position})`}`;
 }
 
 function describeItem({ item, items = 1, itemPath = [] }: Pick<StepFailure, 'item' | 'items' | 'itemPath'>): string {

@@ -3,11 +3,13 @@
 import { limits } from '#core/base/limits.ts';
 import type { TaskStep } from '#core/canvas/plan.ts';
 import type { HandlerStatus } from '#core/resources/workflow/workflow-status.ts';
+import type { PositionOf } from '#core/canvas/step-position.ts';
 import type { RunView, RunDisplayView } from '../evaluate/run-view.ts';
 import { failureAt } from '../evaluate/failed-member.ts';
 import type { RunIdentity } from '../publish/message.ts';
 import { displayError, displayErrorText } from '../state/display-error.ts';
 import { taskStatusFieldsOf, type TaskSlot } from './step-rows.ts';
+import { describeFailedElement } from './failure-text.ts';
 
 /** The number of failed handlers, and the first few of them. */
 export interface FailedHandlers {
@@ -44,10 +46,14 @@ export function formatFailedHandlerColumn({ count, few: [first] }: FailedHandler
  * Names the failed handlers in the message about a run's end. It includes only the type of an error, because the
  * message may contain what a user passed.
  */
-export function describeFailedHandlers(handlers: readonly HandlerStatus[] = []): string | undefined {
+export function describeFailedHandlers(
+  handlers: readonly HandlerStatus[] = [],
+  positionOf?: PositionOf,
+): string | undefined {
   const [first, ...others] = handlers.filter(({ type }) => type !== undefined);
   if (first === undefined) return undefined;
-  return `${first.path}: task ${first.task} failed with ${first.type ?? ''}${others.length === 0 ? '' : ', and others failed'}`;
+  const handler = describeFailedElement({ path: first.path, task: first.task }, positionOf);
+  return `${handler} failed with ${first.type ?? ''}${others.length === 0 ? '' : ', and others failed'}`;
 }
 
 function handlerRow(run: RunIdentity, view: RunDisplayView, handler: TaskSlot): HandlerStatus {

@@ -1,3 +1,4 @@
+import { positionsInPlan } from '#core/canvas/step-position.ts';
 import { describeFailedElement } from './failure-text.ts';
 import { forEachTaskSlot } from '../state/layout.ts';
 import type { LastErrors } from '../decide/observation.ts';
@@ -23,7 +24,7 @@ export function describeNextAttempt(
   const { path, name, task } = step;
   const named = name === undefined ? {} : { name };
   const items = step.map === -1 ? {} : itemsAt(view, step, member);
-  const element = describeFailedElement({ step: step.index, path, ...named, task, ...items });
+  const element = describeFailedElement({ path, ...named, task, ...items }, positionsInPlan(view.plan));
   const last = lastErrors?.get(at);
   const how = last?.attempt === attempt - 1 ? ` failed with ${displayErrorText(last.failure, view)}, and` : '';
   return `${element}${how} will be retried at ${dueAt} (attempt ${attempt + 1})`;

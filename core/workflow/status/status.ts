@@ -9,6 +9,8 @@ import type { LostStatus, StepStatus, WorkflowStatus } from '#core/resources/wor
 import { causeFields, type QueueCause } from '#core/why/runs/cause-in-status.ts';
 import { combineWhys } from '#core/why/combine-explanations.ts';
 import { withCacheStatus, type CacheObservations } from '#core/cache/cache-status.ts';
+import { planShapeOf } from '#core/canvas/plan-shape.ts';
+import { positionsInPlan } from '#core/canvas/step-position.ts';
 import type { RunView } from '../evaluate/run-view.ts';
 import { rootIdOf, type RunIdentity } from '../publish/message.ts';
 import { describeNextAttempt } from './next-attempt.ts';
@@ -84,6 +86,7 @@ function baseStatusOf(report: RunReport, context: StatusContext): WorkflowStatus
   const verdict = verdictOf({
     ...report,
     ...roundOf(identity),
+    positionOf: positionsInPlan(view.plan),
     cause: combineWhys(causes),
     evaluation,
     summary: { ...summary, ...located },
@@ -102,6 +105,7 @@ function baseStatusOf(report: RunReport, context: StatusContext): WorkflowStatus
     failed,
     held,
     step: plainLine(step ?? ''),
+    ...planShapeOf(view.plan),
     steps: steps.map((row) => ({ ...row, ...waitOf(row, report, context) })),
     failures: [...failures],
     handlers: [...handlers],

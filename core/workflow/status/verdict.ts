@@ -6,6 +6,7 @@ import type { LostStatus, WorkflowStatus } from '#core/resources/workflow/workfl
 import { causeText } from '#core/why/runs/cause-in-status.ts';
 import { describeUnresponsiveWorker } from '#core/why/runs/unresponsive-worker.ts';
 import type { Cause } from '#core/why/why.ts';
+import type { PositionOf } from '#core/canvas/step-position.ts';
 import type { Cancelled } from '../state/advance.ts';
 import { endingOf } from '../evaluate/ending.ts';
 import type { Evaluation } from '../evaluate/evaluation.ts';
@@ -25,6 +26,8 @@ export interface VerdictInput {
   readonly summary: Summary;
   readonly cancelled: Cancelled;
   readonly suspended: boolean;
+  /** Default: steps are named by their paths. */
+  readonly positionOf?: PositionOf;
   /** The value of `spec.deadline`, which counts from the beginning of the run. */
   readonly deadlineMs?: number | undefined;
   /** The latest round, and when it began, in milliseconds since the run began. Default: the first one. */
@@ -65,10 +68,15 @@ function inProgressVerdict(input: VerdictInput): Verdict {
   if (input.cancelled !== '' && evaluation.stage === 'Running') return waiting('Cancelling', cancellingText(input));
   if (input.suspended && input.cancelled === '')
     return waiting('Suspended', `${progressText(input)}; spec.suspend is true`);
-  if (blocked !== undefined) return waiting(blocked.reason, `${blocked.path}: ${blocked.message}`);
+  if (blocked !== undefined) return waiting(blocked.reason, blockedText(blocked, input));
   if (evaluation.stage === 'Finalizing')
     return waiting('Finalizing', `${outcomeText(input)}; ${handlersText(input)}${workerText(input)}`);
   return waiting('Running', `${progressText(input)}${stoppingText(input)}${timerText(input)}${workerText(input)}`);
+}
+
+/** The message names the task, which is enough for a sent canvas. */
+function blockedText({ path, message }: NonNullable<VerdictInput['blocked']>, { positionOf }: VerdictInput): string {
+  return positionOf?.(path) === undefined ? `${path}: ${message}` : message;
 }
 
 function stoppingText({ evaluation, summary }: VerdictInput): string {
@@ -101,7 +109,7 @@ function handlersText(input: VerdictInput): string {
   const [first, ...others] = input.summary.handlers.filter(({ state }) => inProgressStates.has(state));
   if (first === undefined) return `handlers are running${timerText(input)}`;
   const more = others.length === 0 ? '' : ` and ${others.length} more`;
-  return `waiting for ${first.path}: task ${first.task}, ${first.state}${more}${timerText(input)}`;
+  return `waiting for ${describeFailedElement({ path: first.path, task: first.task }, input.positionOf)}, ${first.state}${more}${timerText(input)}`;
 }
 
 function cancellingText(input: VerdictInput): string {
@@ -122,7 +130,7 @@ export function describeDataLoss({ times, sentAgain, runAgain }: LostStatus): st
 
 function ended(input: VerdictInput): Verdict {
   const { state, reason } = endingOf(input.evaluation.states[0] ?? 'Waiting', input.cancelled);
-  const handlers = describeFailedHandlers(input.summary.handlers);
+  const handlers = describeFailedHandlers(input.summary.handlers, input.positionOf);
   const message = [outcomeText(input), input.summary.endedChains, handlers]
     .filter((part) => part !== undefined)
     .join('; ');
@@ -141,7 +149,7 @@ function outcomeText(input: VerdictInput): string {
   }
   if (why === undefined) return `${succeeded} of ${total} tasks had succeeded when ${cancelText(input)}`;
   const others = failed > 1 ? `; ${failed} tasks failed in all` : '';
-  return `${describeStepFailure(why)}${others}`;
+  return `${describeStepFailure(why, input.positionOf)}${others}`;
 }
 
 function cancelText(input: VerdictInput): string {
@@ -149,7 +157,7 @@ function cancelText(input: VerdictInput): string {
   const when = cancelled === 'DeadlineExceeded' ? deadlineText(input) : 'the run was cancelled';
   if (summary.stopped === undefined) return when;
   const did = summary.stopped.type === 'Cancelled' ? 'was waiting for a worker' : 'was running';
-  return `${when}, while ${describeFailedElement(summary.stopped)} ${did}`;
+  return `${when}, while ${describeFailedElement(summary.stopped, input.positionOf)} ${did}`;
 }
 
 /**

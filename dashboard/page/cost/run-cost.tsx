@@ -12,6 +12,7 @@ import { Loading } from '../parts/notice.tsx';
 import { tryGraphOf } from '../workflow/graph/try-graph.ts';
 import type { PastRun } from '../workflow/history/past-runs.ts';
 import { CostTable } from './cost-table.tsx';
+import { StepPosition } from '../workflow/step-position.tsx';
 
 const REFRESH_MS = 3_000;
 
@@ -80,7 +81,7 @@ interface StepTitleProps {
 
 /** Names a step as the graph does. Its path in the spec distinguishes several calls of the same task. */
 function StepTitle({ step, task, element }: StepTitleProps) {
-  const stepPath = element?.path ?? `step ${step}`;
+  const stepPath = element === undefined ? `step ${step}` : <StepPosition path={element.path} />;
   return (
     <>
       {element?.name ?? task} <span className="costs-place faint">{element?.name === undefined ? stepPath : task}</span>

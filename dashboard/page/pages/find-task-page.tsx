@@ -14,6 +14,7 @@ import { Loading, ProblemNotice } from '../parts/notice.tsx';
 import { resultCommand } from '../text/task-commands.ts';
 import { WaitingTaskSearch } from '../waiting/waiting-task-search.tsx';
 import { AttemptOutput } from '../workflow/logs/attempt-output.tsx';
+import { RunLink } from '../parts/run-link.tsx';
 
 interface FoundResult {
   readonly namespace: string;
@@ -98,12 +99,7 @@ function StoredResult({ id, namespace, result }: FoundResult & { readonly id: st
         facts={[
           ['Namespace', namespace],
           ['State', state],
-          [
-            'Workflow',
-            workflow === undefined ? undefined : (
-              <a href={pageHref('workflow', { namespace, name: workflow })}>{workflow}</a>
-            ),
-          ],
+          ['Workflow', workflow === undefined ? undefined : <RunLink namespace={namespace} name={workflow} />],
           ['Worker', worker],
           ['Attempts', <a href={pageHref('tasks', {}, { q: id })}>In the list of tasks</a>],
           ['Ended', doneTime === undefined ? undefined : <RelativeTime time={doneTime} />],

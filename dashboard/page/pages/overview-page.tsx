@@ -1,6 +1,7 @@
 // The dashboard's start page. It lists the problems that need attention, one entry for each root cause, followed by
 // task activity and the number of Workflows in each state.
 import { useContext, useMemo } from 'react';
+import { shortRunName } from '#core/resources/workflow/run-title.ts';
 import { pageHref } from '../address/routes.ts';
 import { useObservable } from '../connection/observable.ts';
 import { DefinitionsContext, type Definitions } from '../connection/definitions.tsx';
@@ -95,7 +96,8 @@ function AttentionList({ troubles, definitions }: AttentionListProps) {
   );
 }
 
-function AttentionEntry({ state, kind, name, namespace, why, href, since, sufferers }: Omit<AttentionItem, 'key'>) {
+function AttentionEntry(item: Omit<AttentionItem, 'key'>) {
+  const { state, kind, name, heading, namespace, why, href, since, sufferers } = item;
   const more = sufferers.length - MAX_AFFECTED_LINKS;
   return (
     <li>
@@ -103,10 +105,10 @@ function AttentionEntry({ state, kind, name, namespace, why, href, since, suffer
       <div>
         <p>
           <a className="subject" href={href}>
-            {name}
+            {heading ?? name}
           </a>{' '}
           <span className="faint">
-            {kind} in {namespace}
+            {heading === undefined ? kind : `${kind} ${shortRunName(name)}`} in {namespace}
           </span>
         </p>
         <Diagnosis why={why} />
@@ -116,7 +118,10 @@ function AttentionEntry({ state, kind, name, namespace, why, href, since, suffer
             {sufferers.slice(0, MAX_AFFECTED_LINKS).map((each, at) => (
               <span key={`${each.kind} ${each.name}`}>
                 {at === 0 ? '' : ', '}
-                {each.kind.toLowerCase()} <a href={each.href}>{each.name}</a>
+                {each.kind.toLowerCase()}{' '}
+                <a href={each.href}>
+                  {each.heading === undefined ? each.name : `${each.heading} (${shortRunName(each.name)})`}
+                </a>
               </span>
             ))}
             {more > 0 ? ` and ${more.toLocaleString('en')} more` : ''}

@@ -1,5 +1,7 @@
 // The dashboard's Past runs page: a searchable list of ended runs from the run history, including those whose Workflow
 // was deleted.
+import { useMemo } from 'react';
+import { describeStoredRun, type RunDescription } from '#core/resources/workflow/run-title.ts';
 import { pageHref, hrefWithQuery, type Route } from '../address/routes.ts';
 import { replaceQuery } from '../address/use-route.ts';
 import { useNamespaces } from '../connection/namespace.ts';
@@ -13,6 +15,8 @@ import { ElapsedTime } from '../parts/elapsed-time.tsx';
 import { VirtualTable, type Column } from '../parts/virtual-table.tsx';
 import { readPastRuns, type PastRun } from '../workflow/history/past-runs.ts';
 import { pastRunSelectorOf } from '../workflow/history/past-run-selectors.ts';
+import { GroupingChips, isGroupedByShape, ShapeTable } from '../workflow/shape-table.tsx';
+import { RunCell } from '../parts/run-link.tsx';
 
 const periodLabels = { '24h': 'A day', '168h': 'A week', '': 'All that are kept' } as const;
 const DEFAULT_PERIOD = '168h';
@@ -32,27 +36,19 @@ export function PastRunsPage({ route }: { readonly route: Route }) {
         <h1 id="title">Past runs</h1>
         <SearchField
           label="Filter past runs"
-          hint="Name, state, task, queue, error…"
+          hint="Task, title, name, state, error…"
           value={q}
           onChange={(text) => {
             replaceQuery(route, { q: text });
           }}
         />
       </header>
-      <nav className="chips" aria-label="Since when">
-        {Object.entries(periodLabels).map(([key, label]) => (
-          <a
-            key={key}
-            className="chip"
-            href={hrefWithQuery(route, { since: key === '' ? 'all' : key })}
-            aria-current={period === key ? 'true' : undefined}
-          >
-            {label}
-          </a>
-        ))}
-      </nav>
+      <div className="list-filters">
+        <PeriodChips route={route} period={period} />
+        <GroupingChips route={route} />
+      </div>
       {value !== undefined ? (
-        <PastRunTable runs={value.runs} />
+        <PastRunTable route={route} all={value.runs} />
       ) : problem === undefined ? (
         <Loading what="past runs" />
       ) : (
@@ -63,13 +59,48 @@ export function PastRunsPage({ route }: { readonly route: Route }) {
   );
 }
 
-function PastRunTable({ runs }: { readonly runs: readonly PastRun[] }) {
+function PeriodChips({ route, period }: { readonly route: Route; readonly period: string }) {
+  return (
+    <nav className="chips" aria-label="Since when">
+      {Object.entries(periodLabels).map(([key, label]) => (
+        <a
+          key={key}
+          className="chip"
+          href={hrefWithQuery(route, { since: key === '' ? 'all' : key })}
+          aria-current={period === key ? 'true' : undefined}
+        >
+          {label}
+        </a>
+      ))}
+    </nav>
+  );
+}
+
+function PastRunTable({ route, all }: { readonly route: Route; readonly all: readonly PastRun[] }) {
+  const { shape } = route.query;
+  const runs = useMemo(() => {
+    const described = all.map((run) => ({ ...run, description: describeStoredRun(run) }));
+    return described.filter(({ description }) => shape === undefined || description.shape === shape);
+  }, [all, shape]);
+  const grouped = useMemo(
+    () =>
+      runs.map(({ metadata: { namespace }, state, startedAt, finishedAt, duration, description }) => ({
+        ...description,
+        namespace,
+        state,
+        startedAt,
+        finishedAt,
+        duration,
+      })),
+    [runs],
+  );
   if (runs.length === 0)
     return (
       <Notice title="No such run">
         <p>Runs are listed here for 30 days after they end, unless the administrator has set a shorter retention.</p>
       </Notice>
     );
+  if (isGroupedByShape(route)) return <ShapeTable route={route} runs={grouped} />;
   return (
     <VirtualTable
       label="Past runs"
@@ -82,18 +113,18 @@ function PastRunTable({ runs }: { readonly runs: readonly PastRun[] }) {
   );
 }
 
-const columns: readonly Column<PastRun>[] = [
+const columns: readonly Column<PastRun & { readonly description: RunDescription }>[] = [
   { key: 'state', title: 'State', cell: ({ state }) => <StateLabel state={state} /> },
   {
     key: 'name',
     title: 'Workflow',
-    cell: ({ metadata: { namespace, name }, workflow }) => (
-      <>
-        <a className="row-link" href={pageHref('pastRun', { namespace, name })}>
-          {workflow}
-        </a>
-        <span className="faint">{namespace}</span>
-      </>
+    cell: ({ metadata: { namespace, name }, workflow, description }) => (
+      <RunCell
+        name={workflow}
+        namespace={namespace}
+        href={pageHref('pastRun', { namespace, name })}
+        run={description}
+      />
     ),
   },
   { key: 'why', title: 'How it ended', cell: ({ message }) => message },

@@ -1,12 +1,13 @@
 // The dashboard's Schedules page: a list of CronWorkflows with their next and last run, and buttons to suspend them or
-// start a run now.
+// start a run now, followed by the entries of the pools' Celery beats.
 import type { ReactNode } from 'react';
 import type { CronWorkflow } from '#core/resources/schedules/cron-workflow.ts';
+import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
 import { ActionButtons } from '../actions/action-buttons.tsx';
 import { startAction, suspendAction } from '../actions/schedule-actions.ts';
 import { pageHref } from '../address/routes.ts';
 import { useNamespaces } from '../connection/namespace.ts';
-import { listPath, parseLosslessJson, readAll } from '../connection/request.ts';
+import { arpeggioPath, listPath, parseLosslessJson, readAll, readJson } from '../connection/request.ts';
 import { useMayChange } from '../connection/session.ts';
 import { useRemote } from '../connection/use-remote.ts';
 import { RelativeTime } from '../parts/relative-time.tsx';
@@ -15,6 +16,9 @@ import { Loading, Notice, ProblemNotice } from '../parts/notice.tsx';
 import { StateLabel } from '../parts/state-icon.tsx';
 import { VirtualTable, type Column } from '../parts/virtual-table.tsx';
 import { toSentenceCase } from '../text/state-styles.ts';
+import { lists } from '../connection/live-lists.ts';
+import { useObservable } from '../connection/observable.ts';
+import { PoolBeat } from '../pool/pool-beat.tsx';
 
 const REFRESH_MS = 5_000;
 const COMMAND = 'kubectl get acwf -A';
@@ -91,6 +95,9 @@ function readSchedules(namespace: string, signal: AbortSignal): Promise<readonly
 
 export function SchedulesPage() {
   const namespaces = useNamespaces();
+  const beatPools = (useObservable(lists).pools ?? []).filter(
+    ({ hasBeat, namespace }) => hasBeat === true && namespaces.includes(namespace),
+  );
   const { value, problem, reload } = useRemote(
     `schedules ${namespaces.join(' ')}`,
     async (signal) => (await Promise.all(namespaces.map((namespace) => readSchedules(namespace, signal)))).flat(),
@@ -104,18 +111,53 @@ export function SchedulesPage() {
       {problem === undefined ? null : <ProblemNotice problem={problem} retry={reload} command={COMMAND} />}
       {value === undefined ? (
         problem === undefined && <Loading what="schedules" />
-      ) : (
+      ) : value.length === 0 && beatPools.length > 0 ? null : (
         <ScheduleTable rows={value} reload={reload} />
+      )}
+      {beatPools.length === 0 ? null : (
+        <div className="beats">
+          {beatPools.map(({ uid, namespace, name }) => (
+            <BeatOfPool key={uid} namespace={namespace} name={name} />
+          ))}
+        </div>
       )}
     </section>
   );
+}
+
+/** Reads the pool, because the live list omits the entries of its beat. */
+function BeatOfPool({ namespace, name }: { readonly namespace: string; readonly name: string }) {
+  const path = arpeggioPath('workerpools', namespace, name);
+  const { value, problem, reload } = useRemote(path, (signal) => readJson<WorkerPool>(path, signal), {
+    everyMs: REFRESH_MS,
+  });
+  if (value === undefined)
+    return problem === undefined ? (
+      <Loading what={`the beat of ${name}`} />
+    ) : (
+      <ProblemNotice
+        problem={problem}
+        retry={reload}
+        command={`kubectl get workerpools.arpeggio.dev ${name} -n ${namespace} -o yaml`}
+      />
+    );
+  const title = (
+    <>
+      Celery beat of pool <a href={pageHref('pool', { namespace, name })}>{name}</a>{' '}
+      <span className="faint">{namespace}</span>
+    </>
+  );
+  return <PoolBeat pool={value} title={title} />;
 }
 
 function ScheduleTable({ rows, reload }: { readonly rows: readonly CronWorkflow[]; readonly reload: () => void }) {
   if (rows.length === 0)
     return (
       <Notice title="No schedules yet">
-        <p>A CronWorkflow starts a workflow on a schedule. Celery beat entries are shown on the page of their pool.</p>
+        <p>
+          A CronWorkflow starts a workflow on a schedule. The entries of Celery beat appear here if a WorkerPool runs
+          it, with spec.celery.beat.
+        </p>
         <CopyCommand command="kubectl explain acwf.spec" />
       </Notice>
     );

@@ -21,6 +21,7 @@ import { Traceback } from '../tasks/traceback.tsx';
 import { stateStyleOf } from '../text/state-styles.ts';
 import { WaitingTaskSearch } from '../waiting/waiting-task-search.tsx';
 import { AttemptOutput } from '../workflow/logs/attempt-output.tsx';
+import { RunLink } from '../parts/run-link.tsx';
 
 const REFRESH_MS = 3_000;
 
@@ -86,7 +87,7 @@ function AttemptActions({ attempt }: { readonly attempt: TaskAttempt }) {
 function AttemptFacts({ attempt }: { readonly attempt: TaskAttempt }) {
   const { metadata, task, queue, pod, pool, image, workflow, retries, startTime, endTime, dueTime } = attempt;
   const { namespace } = metadata;
-  const link = (page: 'queue' | 'pool' | 'workflow' | 'task', name: string | undefined) =>
+  const link = (page: 'queue' | 'pool' | 'task', name: string | undefined) =>
     name === undefined ? undefined : <a href={pageHref(page, { namespace, name })}>{name}</a>;
   const times = Object.entries({ Began: startTime, Ended: endTime, Due: dueTime });
   return (
@@ -104,7 +105,7 @@ function AttemptFacts({ attempt }: { readonly attempt: TaskAttempt }) {
       <DetailList
         facts={[
           ['Merged into', link('task', attempt.mergedInto)],
-          ['Workflow', link('workflow', workflow)],
+          ['Workflow', workflow && <RunLink namespace={metadata.namespace} name={workflow} />],
           ['Queue', link('queue', queue)],
           ['Pool', link('pool', pool)],
           ['Pod', pod === undefined ? undefined : <a href={pageHref('tasks', {}, { pod })}>{pod}</a>],

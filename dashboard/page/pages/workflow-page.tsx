@@ -13,6 +13,7 @@ import { RunFailures } from '../workflow/failures.tsx';
 import { readRunWithProgress } from '../workflow/read-progress.ts';
 import { RunTabs } from '../workflow/run-tabs.tsx';
 import { WorkflowHeader } from '../workflow/workflow-header.tsx';
+import { StepPositions } from '../workflow/step-position.tsx';
 
 /**
  * The polling interval of a running Workflow. A change of its row in the live list also reloads it, but steps can
@@ -39,19 +40,21 @@ export function WorkflowPage({ route }: { readonly route: RouteOf<'workflow'> })
   const { workflow, lag } = value;
   const { failures = [], failed = 0, steps, state, startedAt, finishedAt } = workflow.status ?? {};
   return (
-    <section className="page page-run" aria-labelledby="title">
-      <WorkflowHeader workflow={workflow} row={row} reload={reload} />
-      {lag === undefined ? null : <p className="faint">These numbers may be a few minutes old: {lag.message}</p>}
-      <RunFailures
-        namespace={namespace}
-        failures={failures}
-        count={failed}
-        about={{ workflow: name, from: startedAt, to: finishedAt }}
-        steps={steps}
-        isBrief={route.query['view'] !== undefined || state === 'Succeeded'}
-      />
-      <RunTabs route={route} workflow={workflow} />
-    </section>
+    <StepPositions spec={workflow.spec}>
+      <section className="page page-run" aria-labelledby="title">
+        <WorkflowHeader workflow={workflow} row={row} reload={reload} />
+        {lag === undefined ? null : <p className="faint">These numbers may be a few minutes old: {lag.message}</p>}
+        <RunFailures
+          namespace={namespace}
+          failures={failures}
+          count={failed}
+          about={{ workflow: name, from: startedAt, to: finishedAt }}
+          steps={steps}
+          isBrief={route.query['view'] !== undefined || state === 'Succeeded'}
+        />
+        <RunTabs route={route} workflow={workflow} />
+      </section>
+    </StepPositions>
   );
 }
 

@@ -24,6 +24,8 @@ import {
 import { displayStateOf } from '../text/state-styles.ts';
 import { MAX_CANVAS_RUNS, useRunRows, type RunRows } from '../workflow/canvas-runs.ts';
 import { useLiveRows } from '../workflow/read-progress.ts';
+import { GroupingChips, isGroupedByShape, ShapeTable } from '../workflow/shape-table.tsx';
+import { RunCell, ShapeText } from '../parts/run-link.tsx';
 
 const columns: readonly Column<WorkflowRow>[] = [
   { key: 'state', title: 'State', cell: (row) => <StateLabel state={displayStateOf(row)} /> },
@@ -39,10 +41,10 @@ export function WorkflowsPage({ route }: { readonly route: Route }) {
   const filter = workflowFilterOf(route.query);
   const { rows: workflows, ...inRedis } = useRunRows(filter.searchText);
   const searchText = useDeferredValue(filter.searchText);
-  const { standing } = filter;
+  const { standing, shape } = filter;
   const found = useMemo(
-    () => filterWorkflows(workflows ?? [], { searchText, standing }),
-    [workflows, searchText, standing],
+    () => filterWorkflows(workflows ?? [], { searchText, standing, shape }),
+    [workflows, searchText, standing, shape],
   );
   const rows = useLiveRows(found.rows);
   const { choice, buttons } = useRowSelection(rows, { kind: 'workflows', noun: 'run', actionsOf: workflowRowActions });
@@ -52,25 +54,26 @@ export function WorkflowsPage({ route }: { readonly route: Route }) {
         <h1 id="title">Workflows</h1>
         <SearchField
           label="Filter workflows"
-          hint="Name, state, label, cause…"
+          hint="Task, title, name, state, cause…"
           value={filter.searchText}
-          onChange={(q) => {
-            replaceQuery(route, { q });
-          }}
+          onChange={(q) => replaceQuery(route, { q })}
         />
       </header>
-      <CategoryTabs route={route} standing={standing} counts={found.counts} />
+      <div className="list-filters">
+        <CategoryTabs route={route} standing={standing} counts={found.counts} />
+        <GroupingChips route={route} />
+      </div>
       {workflows === undefined ? (
         <Loading what="workflows" />
       ) : found.rows.length === 0 ? (
         <NoWorkflows isFiltered={workflows.length > 0 || searchText !== '' || standing !== undefined} route={route} />
+      ) : isGroupedByShape(route) ? (
+        <ShapeTable route={route} runs={found.rows} />
       ) : (
         <VirtualTable
           label="Workflows"
           kind="workflows"
-          columns={columns}
-          rows={rows}
-          choice={choice}
+          {...{ columns, rows, choice }}
           keyOf={uidOf}
           heights={[44, 84]}
         />
@@ -123,22 +126,15 @@ function CategoryTabs({ route, standing, counts }: CategoryTabsProps) {
   );
 }
 
-function WorkflowLink({ namespace, name, labels }: WorkflowRow) {
-  return (
-    <>
-      <a className="row-link" href={pageHref('workflow', { namespace, name })}>
-        {name}
-      </a>
-      <span className="faint" title={labels.join('\n')}>
-        {namespace}
-      </span>
-    </>
-  );
+function WorkflowLink(row: WorkflowRow) {
+  const { namespace, name, labels } = row;
+  return <RunCell {...{ namespace, name, labels }} href={pageHref('workflow', { namespace, name })} run={row} />;
 }
 
-function StatusText({ state, why, step }: WorkflowRow) {
-  const text = why ?? step ?? '';
-  return why === undefined || state === 'Succeeded' ? text && <span className="faint">{text}</span> : text;
+function StatusText(row: WorkflowRow) {
+  const { name, why, step } = row;
+  if (why !== undefined) return why;
+  return step === undefined ? <ShapeText name={name} run={row} /> : <span className="faint">{step}</span>;
 }
 
 /** A run that succeeded gets no progress bar, so that the others stand out. */
@@ -158,7 +154,7 @@ function NoWorkflows({ isFiltered, route }: { readonly isFiltered: boolean; read
     return (
       <Notice title="No workflow matches">
         <p>
-          <a href={hrefWithQuery(route, { q: '', show: '' })}>Show all workflows</a>
+          <a href={hrefWithQuery(route, { q: '', show: '', shape: '' })}>Show all workflows</a>
         </p>
       </Notice>
     );

@@ -11,19 +11,22 @@ interface ObjectHeaderProps {
   readonly listHref: string;
   readonly namespace: string;
   readonly name: string;
+  /** The name of the object, if `name` is a title. */
+  readonly objectName?: string | undefined;
   readonly state: string;
   /** The diagnosis: what is wrong, or why tasks are waiting. */
   readonly why?: Why | undefined;
   readonly children: ReactNode;
 }
 
-export function ObjectHeader({ list, listHref, namespace, name, state, why, children }: ObjectHeaderProps) {
+export function ObjectHeader({ list, listHref, namespace, name, objectName, state, why, children }: ObjectHeaderProps) {
   return (
     <header className="run-head">
       <div className="title-row">
         <div>
           <p className="crumbs">
             <a href={listHref}>{list}</a> / {namespace}
+            {objectName === undefined ? null : ` / ${objectName}`}
           </p>
           <h1 id="title">{name}</h1>
         </div>

@@ -1,5 +1,6 @@
-// The section of a pool's page about Celery beat: whether it is sending, and the last run, next run and missed runs of
-// each periodic task.
+// The section about a pool's Celery beat, on its page and on the Schedules page: whether it is sending, and the last
+// run, next run and missed runs of each periodic task.
+import type { ReactNode } from 'react';
 import type { BeatEntry } from '#core/resources/worker-pool/beat-status.ts';
 import type { Condition } from '#core/resources/condition.ts';
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
@@ -7,12 +8,18 @@ import { describeBeatFailures } from '#core/why/pools/beat-trouble.ts';
 import { RelativeTime } from '../parts/relative-time.tsx';
 
 /** Renders nothing for a pool without `celery.beat`. */
-export function PoolBeat({ pool: { spec, status = {} } }: { readonly pool: WorkerPool }) {
+export function PoolBeat({
+  pool: { spec, status = {} },
+  title = 'Beat',
+}: {
+  readonly pool: WorkerPool;
+  readonly title?: ReactNode;
+}) {
   if (spec.celery?.beat === undefined) return null;
   const { entries = [], entryCount = 0 } = status.beat ?? {};
   return (
     <>
-      <h2>Beat</h2>
+      <h2>{title}</h2>
       <BeatCondition conditions={status.conditions} />
       <BeatTable entries={entries} />
       {entryCount > entries.length ? <p className="faint">{`${entries.length} of ${entryCount} entries`}</p> : null}

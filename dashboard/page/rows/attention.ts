@@ -4,6 +4,8 @@ import type { ResourceKind } from '#core/resources/api-group.ts';
 import { hasFailed, withFailedRuns, type RunOutcome } from '#core/why/doctor/failed-runs.ts';
 import { findTroubles, type Finding, type ObservedNamespace, type Subject } from '#core/why/doctor/troubles.ts';
 import type { ObservedRun, Why } from '#core/why/why.ts';
+import { defined } from '#core/base/defined.ts';
+import { headingOf } from '#core/resources/workflow/run-title.ts';
 import type { WorkflowRow } from '../../messages.ts';
 import { pageHref } from '../address/routes.ts';
 import { displayStateOf, stateStyleOf } from '../text/state-styles.ts';
@@ -17,6 +19,8 @@ export interface ObjectLink {
   readonly kind: string;
   readonly name: string;
   readonly href: string;
+  /** What a run does, if its name does not say so. */
+  readonly heading?: string;
 }
 
 /** One root cause that blocks work, or a run that failed. */
@@ -56,10 +60,9 @@ export function attentionItemsOf(snapshot: ClusterSnapshot, nowMs: number): read
     const found = findTroubles(seen).filter(({ level, why }) => level !== 'Warning' || urgentWarnings.has(why.cause));
     const runsByName = new Map(rows.map((row) => [row.name, row]));
     return withFailedRuns(found, rows.filter(hasFailed).map(outcomeOf), nowMs).map((finding) => {
-      const run = finding.kind === 'Workflow' ? runsByName.get(finding.name) : undefined;
       const queue =
         finding.kind === 'TaskQueue' ? queuesIn.get(namespace)?.find(({ name }) => name === finding.name) : undefined;
-      return entryOf(finding, namespace, run, queue?.oldestSince);
+      return entryOf(finding, namespace, runsByName, queue?.oldestSince);
     });
   });
   return all.sort((a, b) => rankOf(a) - rankOf(b));
@@ -77,18 +80,20 @@ function outcomeOf(row: WorkflowRow): RunOutcome {
 function entryOf(
   finding: Finding,
   namespace: string,
-  run: WorkflowRow | undefined,
+  runsByName: ReadonlyMap<string, WorkflowRow>,
   since: string | undefined,
 ): AttentionItem {
   const { root, why, level, sufferers } = finding;
+  const runOf = ({ kind, name }: Subject) => (kind === 'Workflow' ? runsByName.get(name) : undefined);
+  const run = runOf(finding);
   return {
-    ...objectLinkOf(finding, namespace),
+    ...objectLinkOf(finding, namespace, run),
     key: `${namespace} ${root}`,
     namespace,
     state: (run && displayStateOf(run)) ?? (level === 'Chosen' ? 'Paused' : 'InTrouble'),
     why: sanitiseWhy(why),
     since: run === undefined ? since : (run.finishedAt ?? run.startedAt ?? run.createdAt),
-    sufferers: sufferers.map((subject) => objectLinkOf(subject, namespace)),
+    sufferers: sufferers.map((subject) => objectLinkOf(subject, namespace, runOf(subject))),
   };
 }
 
@@ -112,7 +117,12 @@ const linkBuilders: Readonly<
   Workflow: ['Workflow', (at) => pageHref('workflow', at)],
 };
 
-function objectLinkOf({ kind, name }: Subject, namespace: string): ObjectLink {
+function objectLinkOf({ kind, name }: Subject, namespace: string, run: WorkflowRow | undefined): ObjectLink {
   const [kindLabel, hrefOf] = linkBuilders[kind];
-  return { kind: kindLabel, name, href: hrefOf({ namespace, name }) };
+  return {
+    kind: kindLabel,
+    name,
+    href: hrefOf({ namespace, name }),
+    ...defined({ heading: run && headingOf(name, run) }),
+  };
 }

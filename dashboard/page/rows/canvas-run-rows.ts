@@ -1,6 +1,7 @@
 // Helpers that add CanvasRuns (runs without a Workflow object) to the dashboard's list of Workflows: which namespaces
 // to query, with which selectors, and how to merge the rows.
 import { canvasRunListSelectors } from '#core/queue-contents/select-canvas-runs.ts';
+import { textSelectorsOf } from '#core/queue-contents/run-search.ts';
 import type { QueueRow, WorkflowRow } from '../../messages.ts';
 import { newestFirst } from './row-store.ts';
 
@@ -16,18 +17,12 @@ export function namespacesWithCanvasRuns(
   return namespaces.filter((namespace) => eligible.has(namespace));
 }
 
-/** Characters that a value in a field selector cannot contain. */
-const reservedCharacters = /[,=!()\\]+/;
-
 /**
  * The field selectors for a search text: one each for live, failed and succeeded runs. They can match too many runs, so
  * the page filters again.
  */
 export function canvasRunSelectors(searchText: string): readonly string[] {
-  const includedTerms = searchText.split(/\s+/).filter((word) => !word.startsWith('-'));
-  const texts = includedTerms
-    .flatMap((word) => word.split(reservedCharacters))
-    .flatMap((piece) => (piece === '' ? [] : [`text=${piece}`]));
+  const texts = textSelectorsOf(searchText);
   return canvasRunListSelectors.map((selector) => [selector, ...texts].join());
 }
 

@@ -1,4 +1,6 @@
 // Filters the dashboard's list of Workflows by search text and by state category, and counts the runs in each category.
+import { searchMatcherOf } from '#core/queue-contents/run-search.ts';
+import { searchTermsOf } from '#core/resources/workflow/run-title.ts';
 import type { WorkflowRow } from '../../messages.ts';
 import { hasEnded, stateStyleOf } from '../text/state-styles.ts';
 
@@ -24,44 +26,33 @@ export function runCategoryOf({ state, isHeldUp = false }: Pick<WorkflowRow, 'st
 export interface WorkflowFilter {
   readonly searchText: string;
   readonly standing?: RunCategory | undefined;
+  readonly shape?: string | undefined;
 }
 
 export function workflowFilterOf(query: Readonly<Record<string, string>>): WorkflowFilter {
   const standing = runCategories.find((name) => name === query['show']);
-  return { searchText: query['q'] ?? '', standing };
+  return { searchText: query['q'] ?? '', standing, shape: query['shape'] };
 }
 
 /**
  * Returns the rows that match the filter, and for each category the number of rows that match the search text alone.
- * Every word must occur in the name, namespace, state, step, cause or a label. A word with a leading minus must not
- * occur.
+ * Every word must occur in the name, title, shape, tasks, namespace, state, step, cause or a label. A word with a
+ * leading minus must not occur.
  */
 export function filterWorkflows(
   rows: readonly WorkflowRow[],
-  { searchText, standing }: WorkflowFilter,
+  { searchText, standing, shape }: WorkflowFilter,
 ): { readonly rows: readonly WorkflowRow[]; readonly counts: Readonly<Record<RunCategory, number>> } {
-  const matches = matcherOf(searchText);
+  const matches = searchMatcherOf(searchText);
   const counts = { waiting: 0, running: 0, failed: 0, succeeded: 0, cancelled: 0 };
   const shown = rows.filter((row) => {
-    if (!matches(row)) return false;
+    if ((shape !== undefined && row.shape !== shape) || (searchText !== '' && !matches(searchedText(row))))
+      return false;
     const category = runCategoryOf(row);
     counts[category] += 1;
     return standing === undefined || category === standing;
   });
   return { rows: shown, counts };
-}
-
-function matcherOf(searchText: string): (row: WorkflowRow) => boolean {
-  const tests = searchText
-    .toLowerCase()
-    .split(/\s+/)
-    .filter((word) => word !== '' && word !== '-')
-    .map((word) => (word.startsWith('-') ? { text: word.slice(1), isWanted: false } : { text: word, isWanted: true }));
-  if (tests.length === 0) return () => true;
-  return (row) => {
-    const text = searchedText(row);
-    return tests.every((test) => text.includes(test.text) === test.isWanted);
-  };
 }
 
 /** Rows are immutable, so the search text of each is built only once. */
@@ -71,7 +62,7 @@ function searchedText(row: WorkflowRow): string {
   const cached = searchTexts.get(row);
   if (cached !== undefined) return cached;
   const { name, namespace, state, step = '', why = '', labels } = row;
-  const text = [name, namespace, state, step, why, ...labels].join('\n').toLowerCase();
+  const text = [name, namespace, state, step, why, ...labels, ...searchTermsOf(row)].join('\n').toLowerCase();
   searchTexts.set(row, text);
   return text;
 }

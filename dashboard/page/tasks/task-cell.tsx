@@ -1,5 +1,5 @@
 import { useNamespaces } from '../connection/namespace.ts';
-import { TruncateStart } from '../parts/truncate-start.tsx';
+import { TaskName } from '../parts/task-name.tsx';
 
 interface TaskCellProps {
   readonly task: string;
@@ -15,8 +15,8 @@ interface TaskCellProps {
 export function TaskCell({ task, namespace, href }: TaskCellProps) {
   return (
     <>
-      <a className="row-link" href={href} title={task}>
-        <TruncateStart name={task} />
+      <a className="row-link" href={href} aria-label={task}>
+        <TaskName task={task} />
       </a>
       {useNamespaces().length > 1 ? <span className="faint">{namespace}</span> : null}
     </>

@@ -3,7 +3,7 @@
 import type { ReactNode } from 'react';
 import { pageHref } from '../address/routes.ts';
 import type { Remote } from '../connection/use-remote.ts';
-import { TruncateStart } from '../parts/truncate-start.tsx';
+import { TaskName } from '../parts/task-name.tsx';
 import { Loading } from '../parts/notice.tsx';
 import { ElapsedTime } from '../parts/elapsed-time.tsx';
 import { formatCount } from '../text/counts.ts';
@@ -140,7 +140,7 @@ function OverviewCard({ title, href, list: { value, problem }, count, none, entr
           {entries.slice(0, MAX_CARD_ENTRIES).map((entry) => (
             <li key={entry.href}>
               <a className="row-link" href={entry.href}>
-                <TruncateStart name={entry.task} />
+                <TaskName task={entry.task} />
               </a>
               {entry.figure}
               <span className="faint">{entry.detail}</span>

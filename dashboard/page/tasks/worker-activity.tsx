@@ -5,6 +5,7 @@ import { pageHref } from '../address/routes.ts';
 import { ElapsedTime } from '../parts/elapsed-time.tsx';
 import { useCurrentTasks, type CurrentTask } from '../workflow/current-tasks.ts';
 import { useTaskList, type TaskWorker } from './task-lists.ts';
+import { RunLink } from '../parts/run-link.tsx';
 
 /** What a worker pod is running. */
 export interface WorkerActivity {
@@ -76,11 +77,10 @@ export function RunningTasksCell({
 }
 
 function WorkflowStepLink({ namespace, step }: { readonly namespace: string; readonly step: CurrentTask }) {
-  const href = pageHref('workflow', { namespace, name: step.workflow }, { step: step.path });
   return (
     <>
       {' of '}
-      <a href={href}>{step.workflow}</a>
+      <RunLink namespace={namespace} name={step.workflow} query={{ step: step.path }} />
     </>
   );
 }

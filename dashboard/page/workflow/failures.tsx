@@ -5,6 +5,7 @@ import { StateIcon } from '../parts/state-icon.tsx';
 import { AttemptOutput } from './logs/attempt-output.tsx';
 import { formatItemIndex } from './tasks/item-index.ts';
 import type { LoggedAttempt } from './logs/log-panel.tsx';
+import { useStepPosition } from './step-position.tsx';
 
 interface RunFailuresProps {
   readonly namespace: string;
@@ -53,11 +54,12 @@ export function RunFailures({ namespace, failures, count, steps = [], isBrief = 
 
 function FailureHeadline(failure: StepFailure) {
   const { name, task, path, type, message } = failure;
-  const title = name ?? task ?? path;
+  const position = useStepPosition(path);
+  const title = name ?? task ?? position;
   return (
     <>
       <strong>{title}</strong> <span className="faint">{failedItems(failure)}</span> {type}
-      {message === undefined ? null : `: ${title === path ? withoutPath(message, path) : message}`}
+      {message === undefined ? null : `: ${title === position ? withoutPath(message, path) : message}`}
     </>
   );
 }
@@ -85,9 +87,10 @@ interface FailureProps {
 
 function Failure({ namespace, failure, queue, about }: FailureProps) {
   const { task, name, path, item, items = 1, attempt, type, message, taskId, worker } = failure;
+  const position = useStepPosition(path);
   const facts = [
     ...(name === undefined ? [] : [task]),
-    path,
+    position,
     ...(item === undefined ? [] : [`${items > 1 ? 'items' : 'item'} ${failedItems(failure)}`]),
     ...(attempt === undefined ? [] : [`attempt ${attempt + 1}`]),
     ...(worker === undefined ? [] : [`in ${worker}`]),
@@ -95,7 +98,7 @@ function Failure({ namespace, failure, queue, about }: FailureProps) {
   return (
     <article className="failure">
       <h3>
-        <StateIcon state="Failed" isAlone /> {name ?? task ?? path}
+        <StateIcon state="Failed" isAlone /> {name ?? task ?? position}
       </h3>
       <p className="error-text">
         <strong>{type}</strong>

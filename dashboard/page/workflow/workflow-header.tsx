@@ -3,6 +3,7 @@
 import { isCanvasRun } from '#core/resources/queue-contents/is-canvas-run.ts';
 import type { WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
+import { describeRun, headingOf } from '#core/resources/workflow/run-title.ts';
 import type { WorkflowRow } from '../../messages.ts';
 import { ActionButtons } from '../actions/action-buttons.tsx';
 import { workflowActions } from '../actions/workflow-actions.ts';
@@ -27,6 +28,7 @@ interface WorkflowHeaderProps {
 export function WorkflowHeader({ workflow, row, reload }: WorkflowHeaderProps) {
   const { metadata, status = {} } = workflow;
   const counts = countsOf(status);
+  const heading = headingOf(metadata.name, describeRun(workflow));
   const mayChange = useMayChange(isCanvasRun(workflow) ? 'canvasRuns' : 'workflows', metadata.namespace);
   return (
     <header className="run-head">
@@ -34,9 +36,10 @@ export function WorkflowHeader({ workflow, row, reload }: WorkflowHeaderProps) {
         <div>
           <p className="crumbs">
             <a href={pageHref('workflows', {})}>Workflows</a> / {metadata.namespace}
+            {heading === undefined ? null : ` / ${metadata.name}`}
             {isCanvasRun(workflow) ? ' · stored in Redis, without a Workflow object' : null}
           </p>
-          <h1 id="title">{metadata.name}</h1>
+          <h1 id="title">{heading ?? metadata.name}</h1>
         </div>
         {mayChange ? <ActionButtons actions={workflowActions(workflow)} done={reload} /> : null}
       </div>

@@ -6,6 +6,7 @@ import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import { queuesBlocking } from '#core/why/doctor/run-troubles.ts';
 import { isRunBlocked } from '#core/why/runs/cause-in-status.ts';
 import { whyWorkflow } from '#core/why/runs/why-workflow.ts';
+import { describeRun } from '#core/resources/workflow/run-title.ts';
 import type { WorkflowRow } from '../../messages.ts';
 import { rowMetadataOf, rowSentenceOf } from './row-fields.ts';
 
@@ -20,6 +21,7 @@ export function workflowRow(workflow: Workflow): WorkflowRow {
   const why = state === 'Succeeded' ? undefined : rowSentenceOf(whyWorkflow(workflow).sentence);
   return {
     ...rowMetadataOf(workflow),
+    ...describeRun(workflow),
     state,
     ...blockedFieldsOf(status),
     done,

@@ -4,6 +4,8 @@ import { defined } from '#core/base/defined.ts';
 import { runUidOf } from '#core/resources/sent-canvases/run-uid.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import type { WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
+import type { Plan } from '#core/canvas/plan.ts';
+import { planShapeOf } from '#core/canvas/plan-shape.ts';
 import { keyOf } from '#io/kube/object.ts';
 import type { Requeue } from '../../control/controller.ts';
 import type { ControllerDeps } from '../controller-deps.ts';
@@ -50,7 +52,8 @@ export class UndrivenStatusWriter {
     return undefined;
   }
 
-  async wait(workflow: Workflow, why: StartDelay): Promise<Requeue | undefined> {
+  /** With a `plan`, status also shows the tasks that the run is going to have. */
+  async wait(workflow: Workflow, why: StartDelay, plan?: Plan): Promise<Requeue | undefined> {
     this.#deps.admission.release(keyOf(workflow));
     const { finishedAt } = workflow.status ?? {};
     if (finishedAt !== undefined && why.reason === 'OperatorFull') this.#events.recordRoundWaits(workflow, why.message);
@@ -58,19 +61,25 @@ export class UndrivenStatusWriter {
     // old status until the new round starts.
     if (finishedAt !== undefined || (why.reason === 'Pending' && !showsObstacle(workflow)))
       return { requeueAfterMs: why.againMs };
-    return this.#writeWaiting(workflow, why);
+    return this.#writeWaiting(workflow, plan?.sent === undefined ? why : withoutSpecPath(why), plan);
   }
 
-  async #writeWaiting(workflow: Workflow, why: StartDelay): Promise<Requeue | undefined> {
+  async #writeWaiting(workflow: Workflow, why: StartDelay, plan: Plan | undefined): Promise<Requeue | undefined> {
     const { state, home } = workflow.status ?? {};
     const end = home === undefined ? neverStartedStatus(workflow, why, this.#deps) : undefined;
-    if (end !== undefined) return this.finish(workflow, end);
-    const status = waitingStatus(workflow, why, this.#deps);
+    const shape = plan && planShapeOf(plan);
+    if (end !== undefined) return this.finish(workflow, { ...end, ...shape });
+    const status = { ...waitingStatus(workflow, why, this.#deps), ...shape };
     this.#shownUids.set(keyOf(workflow), runUidOf(workflow));
     const due = await this.#deps.writer.writeIfDue(workflow, status, () => status);
     if (due.written && state === undefined) this.#events.recordChange(workflow, status);
     return { requeueAfterMs: Math.min(why.againMs, due.again?.requeueAfterMs ?? Infinity) };
   }
+}
+
+/** The sender of a canvas never saw its spec, and the message names the task. */
+function withoutSpecPath(why: StartDelay): StartDelay {
+  return { ...why, message: why.message.replace(/^spec\S*: /, '') };
 }
 
 /** Whether status gives a reason for not starting that is outdated once the connection is being opened. */

@@ -12,6 +12,8 @@ import { describeFailedHandlers } from '#core/workflow/status/handler-rows.ts';
 import { workerLostExceptions } from '#core/workflow/decide/observe-result.ts';
 import { unservedQueueAdvice } from '#core/why/queues/queue-cause.ts';
 import { describeDataLoss } from '#core/workflow/status/verdict.ts';
+import { positionsInSpec } from '#core/canvas/spec-positions.ts';
+import type { PositionOf } from '#core/canvas/step-position.ts';
 import type { EventRecorder } from '#io/kube/event-recorder.ts';
 import { resources } from '#io/kube/resource.ts';
 import { settingsOf, ttlMsOf } from './workflow-settings.ts';
@@ -81,12 +83,12 @@ const eventRules: readonly ((
     return tool === undefined ? undefined : { type: 'Warning', reason: 'RunsAgainAfterTtl', message };
   },
   // One event for all failed handlers. Status shows how many there are.
-  ({ failedHandler: previous }, next) =>
+  ({ failedHandler: previous }, next, { spec }) =>
     next.failedHandler !== undefined && previous === undefined
       ? {
           type: 'Warning',
           reason: 'HandlerFailed',
-          message: describeFailedHandlers(next.handlers) ?? next.failedHandler,
+          message: describeFailedHandlers(next.handlers, positionsInSpec(spec)) ?? next.failedHandler,
         }
       : undefined,
   (previous, next) => {
@@ -178,7 +180,7 @@ export class WorkflowEvents {
     this.#record(workflow, {
       type: 'Warning',
       reason: condition.reason as WorkflowReason,
-      message: describeFailure(next),
+      message: describeFailure(next, positionsInSpec(workflow.spec)),
     });
   }
 
@@ -192,11 +194,14 @@ export class WorkflowEvents {
  * Names only the type of an error and the cause of a worker's death. The error's message may contain user data, and
  * many people can read Events.
  */
-function describeFailure({ failures = [], conditions, progress = '', ...status }: WorkflowStatus): string {
+function describeFailure(
+  { failures = [], conditions, progress = '', ...status }: WorkflowStatus,
+  positionOf: PositionOf,
+): string {
   const [first] = failures;
   if (first === undefined) return conditions?.[0]?.message ?? `the run ended at progress ${progress}`;
   const where = first.worker === undefined ? '' : ` on ${first.worker}`;
-  return `${describeFailedElement(first)} failed with ${first.type}${where}${describeDeathCause(first)}${describeRound(status)}`;
+  return `${describeFailedElement(first, positionOf)} failed with ${first.type}${where}${describeDeathCause(first)}${describeRound(status)}`;
 }
 
 function describeDeathCause({ type, message = '' }: StepFailure): string {

@@ -121,7 +121,7 @@ export class WorkflowController implements Controller {
     const { plan, outline } = planned.value;
     if (outline === undefined) return this.#undriven.finish(workflow, emptyStatus(workflow, plan, this.#deps));
     const home = this.#admittedHomeOf(workflow, outline);
-    if ('reason' in home) return this.#undriven.wait(workflow, home);
+    if ('reason' in home) return this.#undriven.wait(workflow, home, plan);
     const [driver] = await Promise.all([
       this.#beginInEngine(key, workflow, { planned: planned.value, ...home }),
       this.#deps.history.prepare(workflow, plan, home.connection.ref.name),

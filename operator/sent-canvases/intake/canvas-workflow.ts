@@ -11,6 +11,7 @@ import { canvasDefaults } from '#core/resources/task-queue/queue-canvases.ts';
 import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
 import { baggageHeader, traceAnnotationsOf } from '#core/telemetry/trace.ts';
 import { ignoredResultsIn } from '#core/sent-canvases/step-claim.ts';
+import { titleAnnotationOf, titleHeader } from '#core/resources/workflow/run-title.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import { apiVersionOf, resources } from '#io/kube/resource.ts';
 import { workflowNameOf } from '#io/sent-canvases/run-names.ts';
@@ -108,6 +109,7 @@ export function buildWorkflow(
         ...(decodeResultExpiry(expiry) === undefined ? {} : { [annotations.resultExpires]: expiry }),
         ...(bytes < limits.largeCanvasBytes ? {} : { [annotations.largeBytes]: String(bytes) }),
         ...ignoredResultsAnnotation(headers),
+        ...titleAnnotationOf(decodeString(headers.get(titleHeader))),
         ...trace,
         ...(stamps === undefined || stamps.length > maxAnnotationLength ? {} : { [stampsAnnotation]: stamps }),
       },

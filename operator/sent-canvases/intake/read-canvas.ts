@@ -3,7 +3,7 @@
 // worker thread.
 import { isParseable } from '#core/base/count-json-values.ts';
 import { entries, topLevelSpan } from '#core/base/json-span.ts';
-import { stringifyJson } from '#core/base/json-text.ts';
+import { stringifyJson, type JsonText } from '#core/base/json-text.ts';
 import { limits } from '#core/base/limits.ts';
 import type { Result } from '#core/base/result.ts';
 import type { Canvas } from '#core/canvas/element.ts';
@@ -22,6 +22,8 @@ import type { TemplateCall } from '#core/resources/templates/resolve-template.ts
 import { isSmallCanvas } from '#core/sent-canvases/choose-driver.ts';
 import { declaredOptionsFor } from '#core/sent-canvases/direct-rule.ts';
 import { ignoredResultsIn } from '#core/sent-canvases/step-claim.ts';
+import { decodeString } from '#core/celery/signature.ts';
+import { titleHeader } from '#core/resources/workflow/run-title.ts';
 import type { BrokerTraits } from '#io/brokers/operator-broker.ts';
 import { decompressedText } from '#io/compression/decompress.ts';
 import { packCanvas, referenceTo, salted } from '#io/compression/packed-canvas.ts';
@@ -135,9 +137,17 @@ const noIds: IdsInCanvas = { ids: [], queues: [] };
 
 /** How long the client of a canvas keeps results, if the message's headers say so. The body is not parsed. */
 export function resultExpiryIn(text: string): ResultExpiry | undefined {
+  return decodeResultExpiry(headerIn(text, resultExpiresHeader)?.slice(1, -1));
+}
+
+/** The title that the client gave the canvas. The body is not parsed. */
+export function titleInMessage(text: string): string | undefined {
+  return decodeString(headerIn(text, titleHeader));
+}
+
+function headerIn(text: string, name: string): JsonText | undefined {
   const span = topLevelSpan(text, 'headers');
-  const header = span && entries(text.slice(span[0], span[1]))?.get(resultExpiresHeader);
-  return decodeResultExpiry(header?.slice(1, -1));
+  return span && entries(text.slice(span[0], span[1]))?.get(name);
 }
 
 function inflate(type: string, body: string): string | undefined {

@@ -11,6 +11,7 @@ import { byUrgency, MEMBERS_PAGE_SIZE, MAX_UNCOLLAPSED_MEMBERS } from './collaps
 import { layOutColumns } from './dependency-layout.ts';
 import { DependencyGraph } from './dependency-graph.tsx';
 import { headerPathOf, type ElementStatus } from './element-statuses.ts';
+import { TaskName } from '../../parts/task-name.tsx';
 
 interface GraphProps {
   readonly element: GraphElement;
@@ -193,7 +194,9 @@ function MapBox(props: GraphProps) {
       </BoxHeader>
       {children.length === 0 ? (
         <a className="task" href={hrefOf(path)} aria-current={chosen === path ? 'true' : undefined}>
-          <span className="task-name">{label.replace(/^map /, '')}</span>
+          <span className="task-name">
+            <TaskName task={label.replace(/^map /, '')} />
+          </span>
         </a>
       ) : (
         children.map((child) => <Graph key={child.path} {...props} element={child} />)
@@ -262,7 +265,9 @@ function Task({ element, standings, chosen, hrefOf }: GraphProps) {
   return (
     <a className={`task task-${tone}`} href={hrefOf(path)} aria-current={chosen === path ? 'true' : undefined}>
       <StateIcon state={state} />
-      <span className="task-name">{name ?? label}</span>
+      <span className="task-name">
+        <TaskName task={name ?? label} />
+      </span>
       <span className="task-state">
         {cached === undefined ? (describeCacheWait(standing) ?? word) : 'Cached'}
         {attempt === undefined ? '' : `, attempt ${attempt + 1}`}

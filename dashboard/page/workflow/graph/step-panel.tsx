@@ -14,6 +14,7 @@ import type { ElementStatus } from './element-statuses.ts';
 import { StepOutput } from './step-output.tsx';
 import { useTimingDetails } from '../tasks/task-times.tsx';
 import { useIsRunFinal } from '../use-is-run-final.ts';
+import { StepPosition } from '../step-position.tsx';
 
 interface StepPanelProps {
   readonly workflow: Workflow;
@@ -44,7 +45,7 @@ function detailsOf(
 ): readonly Detail[] {
   return [
     ['Task', name === undefined ? undefined : label],
-    ['Path', path],
+    ['Path', <StepPosition path={path} />],
     ['After', dependsOn?.join(', ')],
     ['Settings', details.join(', ')],
     ...(row === undefined ? [] : executionDetailsOf(row)),

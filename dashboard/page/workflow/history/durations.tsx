@@ -9,6 +9,7 @@ import { useRemote } from '../../connection/use-remote.ts';
 import { Loading, Notice, ProblemNotice } from '../../parts/notice.tsx';
 import { formatTimeSpan } from '../../text/format-time.ts';
 import { readEarlierRuns, type PastRun } from './past-runs.ts';
+import { StepPosition } from '../step-position.tsx';
 
 /** The Durations tab. Its data comes from the run history, which has a run only once it has ended. */
 export function DurationsView({ workflow }: { readonly workflow: Workflow }) {
@@ -84,7 +85,7 @@ function StepRow({ step, earlier, fraction }: StepRowProps) {
   return (
     <tr>
       <th scope="row">
-        {name ?? task ?? path}
+        {name ?? task ?? <StepPosition path={path} />}
         {members === undefined ? null : <span className="faint"> × {members.toLocaleString('en')}</span>}
         {cached === undefined ? null : <span className="faint"> {cached.toLocaleString('en')} cached</span>}
         <span className="bar" aria-hidden="true">

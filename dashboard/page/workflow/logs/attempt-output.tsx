@@ -33,7 +33,7 @@ export function AttemptOutput({ taskId, isOpen = false, hasTraceback = false, ..
         <ResultSection namespace={namespace} taskId={taskId} state={state} isWhole={hasTraceback} onRead={setStored} />
       </Collapsible>
       <Collapsible title="Log" isOpen={isOpen}>
-        <LogPanel key={`${worker} ${taskId}`} {...attempt} taskId={taskId} />
+        <LogPanel key={`${worker} ${taskId}`} {...attempt} taskId={taskId} shownTraceback={stored?.traceback} />
       </Collapsible>
     </div>
   );

@@ -16,6 +16,7 @@ import { StoredLogs, LogStoreLink, readStoredTaskLogs } from './stored-logs.tsx'
 import { describeEmptySearch, podsServing, searchLogs, type LogSearch, type PodLog } from './log-search.ts';
 import { linesOfTask } from './task-log-lines.ts';
 import { readLogContainingTask, formatLogLine } from './pod-log.ts';
+import { withoutRepeatedTraceback } from './repeated-traceback.ts';
 
 export interface LoggedAttempt {
   readonly namespace: string;
@@ -29,7 +30,11 @@ export interface LoggedAttempt {
   readonly about?: Pick<LogLinkContext, 'workflow' | 'from' | 'to'> | undefined;
 }
 
-type LogRequest = LoggedAttempt & { readonly taskId: string };
+interface LogRequest extends LoggedAttempt {
+  readonly taskId: string;
+  /** The traceback that the page shows above the log, which need not repeat it. */
+  readonly shownTraceback?: string | undefined;
+}
 
 interface LoadedLogs extends Omit<LogSearch, 'searchedPods'> {
   /** The message to show if no pod has a log. */
@@ -90,16 +95,19 @@ interface LogsProps extends LoadedLogs {
 }
 
 function Logs({ found, kept, pod, isKept, ...rest }: LogsProps) {
-  const { taskId } = rest.request;
+  const { taskId, shownTraceback } = rest.request;
   const isInPodLog = (log: TaskLogFields): boolean =>
     log.taskId === taskId && found.some((each) => each.pod === log.pod && each.log.includes(taskId));
+  const stored = kept
+    .filter((log) => addsToPodLog(log, isInPodLog(log)))
+    .map((log) => ({ ...log, text: withoutRepeatedTraceback(log.text, shownTraceback) }));
   return (
     <>
-      <StoredLogs logs={kept.filter((log) => addsToPodLog(log, isInPodLog(log)))} />
+      <StoredLogs logs={stored} />
       {found.map((each) => (
         <Fragment key={each.pod}>
           {pod === undefined ? <p className="faint">Found in {each.pod}</p> : null}
-          <LogLines {...each} taskId={taskId} />
+          <LogLines {...each} {...{ taskId, shownTraceback }} />
         </Fragment>
       ))}
       {found.length > 0 || isKept ? null : <NoLog {...rest} kept={kept} pod={pod} />}
@@ -157,7 +165,7 @@ async function readPods(
   return { found: [], problem: log.kind === 'Missing' ? undefined : log, emptyMessage };
 }
 
-function LogLines({ pod, log, taskId }: PodLog & { readonly taskId: string }) {
+function LogLines({ pod, log, taskId, shownTraceback }: PodLog & Pick<LogRequest, 'taskId' | 'shownTraceback'>) {
   const [showsFullLog, setShowsFullLog] = useState(false);
   const taskLines = linesOfTask(log, taskId);
   const lines = showsFullLog ? log.split('\n') : taskLines;
@@ -168,7 +176,12 @@ function LogLines({ pod, log, taskId }: PodLog & { readonly taskId: string }) {
           None of the last {LOG_LINES.toLocaleString('en')} lines of {pod} mentions this task.
         </p>
       ) : (
-        <pre tabIndex={0}>{lines.slice(-2_000).map(formatLogLine).join('\n')}</pre>
+        <pre tabIndex={0}>
+          {withoutRepeatedTraceback(
+            lines.slice(-2_000).map(formatLogLine).join('\n'),
+            showsFullLog ? undefined : shownTraceback,
+          )}
+        </pre>
       )}
       <label className="check">
         <input

@@ -14,6 +14,7 @@ import { argumentDetails } from '../spec-view.tsx';
 import { useTimingDetails } from './task-times.tsx';
 import { useIsRunFinal } from '../use-is-run-final.ts';
 import { formatItemIndex } from './item-index.ts';
+import { StepPosition } from '../step-position.tsx';
 
 interface TaskPanelProps {
   readonly workflow: Workflow;
@@ -63,7 +64,7 @@ function TaskDetails({ workflow, task }: { readonly workflow: Workflow; readonly
       )}
       <DetailList
         facts={[
-          ['Path', path],
+          ['Path', <StepPosition path={path} />],
           ['Item', formatItemIndex(member, task.itemPath)],
           ...argumentDetails(workflow, path),
           ['Attempt', attempt + 1],

@@ -10,6 +10,8 @@ import type { RunTask } from './run-task.ts';
 import { useRunTasks } from './run-tasks.ts';
 import { DurationCell } from './task-times.tsx';
 import { formatItemIndex } from './item-index.ts';
+import { TaskName } from '../../parts/task-name.tsx';
+import { StepPosition } from '../step-position.tsx';
 
 interface TasksViewProps {
   readonly route: RouteOf<'workflow'>;
@@ -84,7 +86,7 @@ function StateChips({ route }: { readonly route: RouteOf<'workflow'> }) {
       ))}
       {path === undefined ? null : (
         <a className="chip" aria-current="true" href={hrefWithQuery(route, { path: '' })}>
-          {path} <span aria-label="Show all steps">×</span>
+          <StepPosition path={path} /> <span aria-label="Show all steps">×</span>
         </a>
       )}
     </nav>
@@ -97,13 +99,21 @@ const columnsWith = (route: RouteOf<'workflow'>): readonly Column<RunTask>[] => 
     key: 'name',
     title: 'Task',
     cell: ({ metadata, name, task, member, itemPath }) => (
-      <a className="row-link" href={hrefWithQuery(route, { task: metadata.name, step: '' })}>
-        {name ?? task}
+      <a className="row-link task-link" href={hrefWithQuery(route, { task: metadata.name, step: '' })}>
+        <TaskName task={name ?? task} />
         {member === undefined ? null : <span className="faint"> {formatItemIndex(member, itemPath)}</span>}
       </a>
     ),
   },
-  { key: 'path', title: 'Path', cell: ({ path }) => <span className="clip faint">{path}</span> },
+  {
+    key: 'path',
+    title: 'Path',
+    cell: ({ path }) => (
+      <span className="faint">
+        <StepPosition path={path} />
+      </span>
+    ),
+  },
   { key: 'why', title: 'Error', cell: errorOf },
   { key: 'waited', title: 'Waited', cell: (task) => <DurationCell task={task} part="waitedMs" /> },
   { key: 'took', title: 'Ran', cell: (task) => <DurationCell task={task} part="ranMs" /> },
