@@ -477,6 +477,22 @@ def test_settings_of_the_run_go_beside_the_canvas(app):
         (a | b).apply_async(arpeggio='no')
 
 
+def test_a_title_is_a_header_of_the_canvas_and_no_setting(app):
+    a, b, *_ = signatures(app)
+    for title in (None, 7, 'long \ud800' * 100):
+        (a | b).apply_async(arpeggio={'title': title})
+    untitled, number, long = taken(app, app.canvases)
+    assert 'arpeggio_title' not in untitled.headers
+    assert (number.headers['arpeggio_title'], number.payload[1]) == ('7', {'as_celery': True})
+    assert long.headers['arpeggio_title'] == ('long ?' * 100)[:121]
+
+
+def test_a_title_does_not_keep_a_canvas_from_falling_back_to_celery(app):
+    a, b, *_ = signatures(app)
+    (a | b).apply_async(countdown=500 * 86400, arpeggio={'title': 'in two years'})
+    assert natively_sent(app) == ['a']
+
+
 def test_a_canvas_that_is_longer_than_the_operator_reads_is_not_sent(app):
     limits = (Path(__file__).parents[2] / 'core/base/limits.ts').read_text()
     max_mib = int(re.search(r'sentCanvasBytes: (\d+) \* 1024 \* 1024', limits)[1])

@@ -1,12 +1,16 @@
 // Part of `kubectl arpeggio why`: explains that a task is with a worker that has stopped responding, and suggests
 // deleting its pod or checking its node.
 import type { WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
+import { noPositions, positionOrPath, type PositionOf } from '#core/canvas/step-position.ts';
 import type { Cause } from '../why.ts';
 
 type UnresponsiveWorker = NonNullable<WorkflowStatus['silentWorker']>;
 
-export function describeUnresponsiveWorker({ path, pod, node, since, againAt }: UnresponsiveWorker): string {
-  const who = `${path} is held by the worker in pod ${pod} on node ${node}, which has not responded since ${since}`;
+export function describeUnresponsiveWorker(
+  { path, pod, node, since, againAt }: UnresponsiveWorker,
+  positionOf: PositionOf = noPositions,
+): string {
+  const who = `${positionOrPath(path, positionOf)} is held by the worker in pod ${pod} on node ${node}, which has not responded since ${since}`;
   if (againAt === undefined)
     return (
       `${who}; the node is still reported as ready: if the worker does not recover, delete the pod to run the ` +
@@ -22,10 +26,10 @@ export function describeUnresponsiveWorker({ path, pod, node, since, againAt }: 
  * The command sets a short grace period, because a hung worker does not stop when asked to, and its pod would stay for
  * the whole `drainTimeout`.
  */
-export function unresponsiveWorkerCause(worker: UnresponsiveWorker, namespace: string): Cause {
+export function unresponsiveWorkerCause(worker: UnresponsiveWorker, namespace: string, positionOf?: PositionOf): Cause {
   const command =
     worker.againAt === undefined
       ? `kubectl delete pod ${worker.pod} -n ${namespace} --grace-period=1`
       : `kubectl get node ${worker.node}`;
-  return { cause: 'WorkerSilent', sentence: describeUnresponsiveWorker(worker), command };
+  return { cause: 'WorkerSilent', sentence: describeUnresponsiveWorker(worker, positionOf), command };
 }

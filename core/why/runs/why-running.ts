@@ -2,6 +2,7 @@
 // worker, a timer, a limit or another run), and mentions tasks that have already failed.
 import type { WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
+import { positionsInSpec } from '#core/canvas/spec-positions.ts';
 import { pluginCommand } from '../suggested-commands.ts';
 import { withPodsAhead } from '../pools/pods-ahead.ts';
 import { valueStoreProblem } from '../queues/queue-trouble.ts';
@@ -46,7 +47,7 @@ function withFailures({ workflow: { metadata }, status }: RunningWorkflow, why: 
 function causeFromStatus(run: RunningWorkflow, context: WhyContext): Why | undefined {
   const { workflow, status, message } = run;
   if (status.silentWorker !== undefined)
-    return unresponsiveWorkerCause(status.silentWorker, workflow.metadata.namespace);
+    return unresponsiveWorkerCause(status.silentWorker, workflow.metadata.namespace, positionsInSpec(workflow.spec));
   const lacksContext = context.queues === undefined || context.pools === undefined;
   // The queue alone may reveal the cause, and is preferred because it also gives a command.
   const shown =

@@ -99,8 +99,8 @@ function timerText({ nextDueAt, nextAttempt }: VerdictInput): string {
   return nextDueAt === undefined ? '' : `; no task is due before ${nextDueAt}`;
 }
 
-function workerText({ cause, silentWorker }: VerdictInput): string {
-  if (silentWorker !== undefined) return `; ${describeUnresponsiveWorker(silentWorker)}`;
+function workerText({ cause, silentWorker, positionOf }: VerdictInput): string {
+  if (silentWorker !== undefined) return `; ${describeUnresponsiveWorker(silentWorker, positionOf)}`;
   return cause === undefined ? '' : causeText(cause);
 }
 

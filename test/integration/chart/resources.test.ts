@@ -369,7 +369,7 @@ describe('status', () => {
     expect(await columns('awf')).toEqual([
       [
         ...['NAME', 'STATE', 'PROGRESS', 'FAILED', 'STEP', 'FAILED-HANDLER', 'DURATION', 'AGE', 'EXPECTED-END'],
-        ...['SLOT-SECONDS', 'SLOT-IDLE', 'GPU-SECONDS', 'GPU-IDLE', 'MESSAGE'],
+        ...['SLOT-SECONDS', 'SLOT-IDLE', 'GPU-SECONDS', 'GPU-IDLE', 'TITLE', 'SHAPE', 'MESSAGE'],
       ],
       ['train', 'Succeeded', '1/1', '0', 'a', 'clean', '1.2s', age, 'm'],
       ['tune', 'Running', '3/8 40%', '0', 'a', age], // the rest is not known, and blank

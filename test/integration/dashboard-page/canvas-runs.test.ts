@@ -77,14 +77,20 @@ const stateOf = async (id: string): Promise<string | undefined> =>
   ((await lab.cluster.api.call('GET', pathOf(`/${id}`))).body as Partial<CanvasRun>).status?.state;
 
 /** Sends a chain of gates as a Celery client does, and resolves to its id when its run is in this state. */
-async function send(gates: readonly string[], state: string, id: string = randomUUID()): Promise<string> {
+async function send(
+  gates: readonly string[],
+  state: string,
+  id: string = randomUUID(),
+  title?: string,
+): Promise<string> {
   const call = { kwargs: {}, options: {}, subtask_type: null, immutable: true };
   const tasks = gates.map((gate) => ({ ...call, task: 'gate', args: [gate] }));
   const chain = { ...call, task: 'celery.chain', args: [], kwargs: { tasks }, subtask_type: 'chain' };
   const texts = { argsText: stringifyJson([chain]), kwargsText: stringifyJson({}) };
+  const headers = new Map(title === undefined ? [] : [['arpeggio_title', stringifyJson(title)]]);
   await redis.lpush(
     'uploads',
-    encodeTaskMessage({ id, task: 'arpeggio.run', queue: 'uploads', deliveryTag: id, ...texts }),
+    encodeTaskMessage({ id, task: 'arpeggio.run', queue: 'uploads', deliveryTag: id, headers, ...texts }),
   );
   await poll(() => stateOf(id)).toBe(state);
   return id;
@@ -179,6 +185,20 @@ describe('kubectl arpeggio', () => {
     expect(lab.calls('held')).toHaveLength(1);
   });
 
+  test('finds a run by its title and tasks, and both stay when it gets its Workflow and when it is past', async () => {
+    const id = await send(['first', 'first', 'first'], 'Succeeded', randomUUID(), 'Order 123456');
+    const found = (await viewer.arpeggio('get', '--search', 'order 123456 → gate')).stdout.trim().split('\n');
+    expect(found.slice(1)).toEqual([expect.stringMatching(`^canvas-${id} .* Order 123456 `)]);
+    expect((await viewer.arpeggio('get', '--by-shape')).stdout).toMatch(/^1 +0 +0 +0% .* gate → gate → gate$/m);
+    expect((await viewer.arpeggio('why', id)).stdout).toBe('Order 123456: 3 of 3 tasks succeeded\n');
+    const wide = (...words: string[]) => viewer.kubectl(['get', ...words, '-n', 'site', '-o', 'wide']);
+    const columns = /Order 123456 +gate → gate → gate/;
+    expect(await wide('canvasrun', id)).toMatch(columns);
+    await poll(() => wide('pastworkflows', '--field-selector=text=123456')).toMatch(columns);
+    await editor.arpeggio('promote', id);
+    await poll(() => wide('workflows', `canvas-${id}`)).toMatch(columns);
+  });
+
   test('gives an ended run its Workflow, which has the result', async () => {
     const id = await send(['first'], 'Succeeded');
     expect((await editor.arpeggio('promote', id)).stdout).toBe(`canvas-${id} now has a Workflow object\n`);
@@ -199,7 +219,9 @@ test('the dashboard lists a run without a Workflow, draws it, cancels and retrie
     token: editor.token,
     address: '#/workflows',
   });
-  await page.getByRole('link', { name: `canvas-${id}` }).waitFor();
+  await page.getByRole('link', { name: 'By shape' }).click();
+  await page.getByRole('link', { name: 'gate → gate', exact: true }).click();
+  expect(await page.getByRole('link', { name: `canvas-${id}` }).innerText()).toBe('gate → gate');
   await page.getByRole('link', { name: `canvas-${id}` }).click();
   await page.getByRole('region', { name: 'Graph' }).getByText('gate').nth(1).waitFor();
   await page.getByRole('button', { name: 'Cancel' }).click();

@@ -229,6 +229,10 @@ describe('the other pages', () => {
     const cells = page.getByRole('row').filter({ hasText: 'nightly' }).getByRole('cell');
     await cells.first().waitFor();
     expect((await cells.allInnerTexts()).join('|')).toMatch(/^every 1d\|2 h.* ago\|in 5 h.*\|7\|2, last 2 h.* ago$/);
+    await page.getByRole('link', { name: 'Schedules' }).click();
+    await page.getByRole('heading', { name: /^Celery beat of pool timed/ }).waitFor();
+    await cells.first().waitFor();
+    expect(await page.getByText('No schedules yet').count()).toBe(0);
   });
 
   test('a dead letter is sent again, and a task is found by its id', async () => {

@@ -190,6 +190,7 @@ async function fill(page: Page): Promise<TourObjects> {
   const more = [
     ['', 'Overview', main.getByText(/no WorkerPool serves/)],
     ['workflows', 'Workflows', main.getByText(/no WorkerPool serves/)],
+    ['workflows?group=shape', 'Workflows', main.getByRole('link', { name: `[${task}]`, exact: true }).first()],
     [`workflows/${namespace}/${name}-twice`, `${name}-twice`, main.getByText('2 tasks failed')],
     ['queues', 'Queues', main.getByText(/no WorkerPool serves/)],
     ['tasks', 'Tasks', main.getByText(/books are closed/)],

@@ -139,6 +139,14 @@ test.each([
   });
 });
 
+test('a title is sent as a header, so that workers can still drive the run, and becomes an annotation in YAML', () => {
+  const canvas = chain(list.s(), list.s());
+  const facts = { canvasQueue: 'workflows', servesHighestFirst: false, nowMs: 0 };
+  const { draft } = messageOf({ id: 'a', what: contentsOf(canvas, '').node, run: { title: 'Order\n7' } }, facts);
+  expect([draft.kwargsText, draft.headers?.get('arpeggio_title')]).toEqual(['{}', '"Order 7"']);
+  expect(canvas.toYaml({ title: 'Order 7' })).toMatch(/annotations:\s+{?\s*"?arpeggio.dev\/title"?: "?Order 7/);
+});
+
 const wrong = (value: unknown): never => value as never;
 
 test.each<[string, () => unknown]>([
