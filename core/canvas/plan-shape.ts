@@ -68,7 +68,7 @@ function describeSteps(plan: Plan, tasks: readonly string[]): string {
 export function abbreviateShape(shape: string, maxLength: number): string {
   if (shape.length <= maxLength) return shape;
   const gap = ' … ';
-  const tail = truncateStart(shape, Math.floor((maxLength - gap.length) / 2)).replace(/^.*?(?:→|,) /, '');
-  const head = truncateText(shape, maxLength - gap.length - tail.length).replace(/(?: →|,)[^→,]*$/, '');
+  const tail = truncateStart(shape, Math.floor((maxLength - gap.length) / 2)).replace(/^.*?(?:→|,) |^ /, '');
+  const head = truncateText(shape, maxLength - gap.length - tail.length).replace(/(?: →|,)[^→,]*$| $/, '');
   return `${head}${gap}${tail}`;
 }

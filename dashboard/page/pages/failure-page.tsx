@@ -64,7 +64,7 @@ function Failure({ failure, reload }: { readonly failure: TaskFailure; readonly 
           taskId={example.taskId}
           worker={example.pod}
           state={example.state}
-          hasTraceback={traceback !== undefined}
+          shownTraceback={traceback}
           isOpen
         />
       )}

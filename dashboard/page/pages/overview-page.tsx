@@ -11,7 +11,7 @@ import { RelativeTime } from '../parts/relative-time.tsx';
 import { Loading, Notice } from '../parts/notice.tsx';
 import { StateIcon } from '../parts/state-icon.tsx';
 import { Diagnosis } from '../parts/diagnosis.tsx';
-import { attentionItemsOf, type AttentionItem } from '../rows/attention.ts';
+import { attentionItemsOf, type AttentionItem, type ObjectLink } from '../rows/attention.ts';
 import { filterWorkflows, runCategories, runCategoryLabels } from '../rows/workflow-filter.ts';
 import { TaskOverview } from '../tasks/task-overview.tsx';
 import { StrayQueues } from '../waiting/stray-queues.tsx';
@@ -120,7 +120,7 @@ function AttentionEntry(item: Omit<AttentionItem, 'key'>) {
                 {at === 0 ? '' : ', '}
                 {each.kind.toLowerCase()}{' '}
                 <a href={each.href}>
-                  {each.heading === undefined ? each.name : `${each.heading} (${shortRunName(each.name)})`}
+                  {affectedLabelOf(each, heading)}
                 </a>
               </span>
             ))}
@@ -131,4 +131,10 @@ function AttentionEntry(item: Omit<AttentionItem, 'key'>) {
       <RelativeTime time={since} />
     </li>
   );
+}
+
+/** Omits a heading that the entry already shows. */
+function affectedLabelOf({ name, heading }: ObjectLink, entryHeading: string | undefined): string {
+  if (heading === undefined) return name;
+  return heading === entryHeading ? shortRunName(name) : `${heading} (${shortRunName(name)})`;
 }

@@ -67,7 +67,7 @@ function Attempt({ attempt, problem }: { readonly attempt: TaskAttempt; readonly
           {...{ namespace, taskId, queue, state }}
           worker={pod}
           about={{ workflow: attempt.workflow, from: attempt.startTime, to: attempt.endTime }}
-          hasTraceback={traceback !== undefined}
+          shownTraceback={traceback}
           isOpen
         />
       )}

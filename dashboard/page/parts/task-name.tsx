@@ -18,3 +18,15 @@ export function TaskName({ task }: { readonly task: string }) {
     </span>
   );
 }
+
+/** Shows the whole name. If it is too long, the line breaks between the module and the function. */
+export function WrappingTaskName({ task }: { readonly task: string }) {
+  const [module, func] = splitTaskName(task);
+  return (
+    <>
+      {module}
+      <wbr />
+      {func}
+    </>
+  );
+}

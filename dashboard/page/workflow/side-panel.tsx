@@ -1,4 +1,5 @@
 import { useEffect, useRef, type ReactNode } from 'react';
+import { WrappingTaskName } from '../parts/task-name.tsx';
 
 interface SidePanelProps {
   readonly title: string;
@@ -23,7 +24,7 @@ export function SidePanel({ title, closeHref, children }: SidePanelProps) {
     >
       <header>
         <h2 id="panel" ref={heading} tabIndex={-1}>
-          {title}
+          <WrappingTaskName task={title} />
         </h2>
         <a className="close" href={closeHref} aria-label="Close">
           ×

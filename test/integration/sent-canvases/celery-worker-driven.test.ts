@@ -67,7 +67,7 @@ results = [each() for each in (
     echo.s(4) | group(invert.s(), echo.s()) | echo.s() | group(echo.s(), echo.si(0)),
     group(echo.s(1), echo.s(2)),
 )]
-results.append((echo.s(3) | echo.s()).apply_async(link=[note.s('called'), note.s('called')]))
+results.append((echo.s(3) | echo.s()).apply_async(link=[note.s('called'), note.s('called')], arpeggio={'title': 'Größe'}))
 values = [each.get(timeout=100) for each in results]
 drain()
 show([values, notes.lrange('called', 0, -1), sorted({claim for each in results for claim in claims_of(each)})])`);

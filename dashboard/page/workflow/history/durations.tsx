@@ -9,7 +9,8 @@ import { useRemote } from '../../connection/use-remote.ts';
 import { Loading, Notice, ProblemNotice } from '../../parts/notice.tsx';
 import { formatTimeSpan } from '../../text/format-time.ts';
 import { readEarlierRuns, type PastRun } from './past-runs.ts';
-import { StepPosition } from '../step-position.tsx';
+import { WrappingTaskName } from '../../parts/task-name.tsx';
+import { useStepPosition } from '../step-position.tsx';
 
 /** The Durations tab. Its data comes from the run history, which has a run only once it has ended. */
 export function DurationsView({ workflow }: { readonly workflow: Workflow }) {
@@ -81,11 +82,12 @@ interface StepRowProps {
 
 function StepRow({ step, earlier, fraction }: StepRowProps) {
   const { path, name, task, members, cached, seconds } = step;
+  const position = useStepPosition(path);
   const baseline = typicalDurationOf(step, earlier);
   return (
     <tr>
       <th scope="row">
-        {name ?? task ?? <StepPosition path={path} />}
+        <WrappingTaskName task={name ?? task ?? position} />
         {members === undefined ? null : <span className="faint"> × {members.toLocaleString('en')}</span>}
         {cached === undefined ? null : <span className="faint"> {cached.toLocaleString('en')} cached</span>}
         <span className="bar" aria-hidden="true">

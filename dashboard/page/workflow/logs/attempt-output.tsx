@@ -16,24 +16,25 @@ interface AttemptOutputProps extends LoggedAttempt {
   readonly taskId?: string | undefined;
   /** Whether the sections start expanded. */
   readonly isOpen?: boolean;
-  /** Whether the page already shows the traceback. The result section then starts collapsed, even with `isOpen`. */
-  readonly hasTraceback?: boolean;
+  /** The traceback that the page already shows. The result section then starts collapsed, even with `isOpen`. */
+  readonly shownTraceback?: string | undefined;
 }
 
 const REFRESH_MS = 5_000;
 
 /** Each section loads its data when it is first expanded. */
-export function AttemptOutput({ taskId, isOpen = false, hasTraceback = false, ...attempt }: AttemptOutputProps) {
+export function AttemptOutput({ taskId, isOpen = false, shownTraceback, ...attempt }: AttemptOutputProps) {
   const [stored, setStored] = useState<TaskResultFields>();
   if (taskId === undefined) return <p className="faint">The task was never sent to a worker.</p>;
   const { namespace, state, worker = '' } = attempt;
+  const hasTraceback = shownTraceback !== undefined;
   return (
     <div className="evidence">
       <Collapsible title={outcomeTitle(stored, state, hasTraceback)} isOpen={isOpen && !hasTraceback}>
         <ResultSection namespace={namespace} taskId={taskId} state={state} isWhole={hasTraceback} onRead={setStored} />
       </Collapsible>
       <Collapsible title="Log" isOpen={isOpen}>
-        <LogPanel key={`${worker} ${taskId}`} {...attempt} taskId={taskId} shownTraceback={stored?.traceback} />
+        <LogPanel key={`${worker} ${taskId}`} {...attempt} taskId={taskId} shownTraceback={shownTraceback ?? stored?.traceback} />
       </Collapsible>
     </div>
   );

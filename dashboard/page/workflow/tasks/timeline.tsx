@@ -10,6 +10,7 @@ import { useRunTasks } from './run-tasks.ts';
 import { describeDurations } from './task-times.tsx';
 import { timelineOf, type TimelineBar } from './timeline-model.ts';
 import { formatItemIndex } from './item-index.ts';
+import { TaskName } from '../../parts/task-name.tsx';
 
 interface TimelineViewProps {
   readonly route: RouteOf<'workflow'>;
@@ -56,8 +57,8 @@ function Bar({ route, task, from, began, to, spans }: TimelineBar & { readonly r
   return (
     <li>
       <a href={hrefWithQuery(route, { task: metadata.name, step: '' })}>
-        <span className="timeline-name clip">
-          {name ?? label} <span className="faint">{formatItemIndex(member, task.itemPath)}</span>
+        <span className="timeline-name task-link">
+          <TaskName task={name ?? label} /> <span className="faint">{formatItemIndex(member, task.itemPath)}</span>
         </span>
         <span className="timeline-track">
           {began === undefined ? (

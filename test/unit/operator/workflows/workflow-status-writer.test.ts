@@ -111,6 +111,7 @@ describe('a field that the new status lacks', () => {
       'every status has them': ['observedGeneration', 'conditions', 'state'],
       'every status of a run has these counts': ['progress', 'done', 'total', 'running', 'failed'],
       'a run writes them even when they are empty': ['step', 'steps', 'failures', 'handlers'],
+      'they describe the canvas, which never changes': ['shape', 'tasks'],
       'they identify the run': ['startedAt', 'run', 'runUid', 'round', 'rev', 'resultTaskId'],
       'it is written only before a round, and the next operator finds the run by it': ['home'],
       'they only grow': ['retried', 'lost', 'cost'],
