@@ -59,7 +59,9 @@ function print(
 ): void {
   // Runs that share a cause mostly share their title too, and it is printed once.
   const label = (name: string): string =>
-    titles[name] === undefined || (name !== about && titles[name] === titles[about]) ? name : `${name} (${plainLine(titles[name])})`;
+    titles[name] === undefined || (name !== about && titles[name] === titles[about])
+      ? name
+      : `${name} (${plainLine(titles[name])})`;
   const word = terminal.style(colours[state], `${marks[state]} ${state.padEnd(7)}`);
   terminal.out(`${word}  ${label(about)}: ${plainLine(sentence)}\n`);
   const more = affects.length > maxAffectedShown ? ` and ${affects.length - maxAffectedShown} more` : '';

@@ -118,10 +118,7 @@ function AttentionEntry(item: Omit<AttentionItem, 'key'>) {
             {sufferers.slice(0, MAX_AFFECTED_LINKS).map((each, at) => (
               <span key={`${each.kind} ${each.name}`}>
                 {at === 0 ? '' : ', '}
-                {each.kind.toLowerCase()}{' '}
-                <a href={each.href}>
-                  {affectedLabelOf(each, heading)}
-                </a>
+                {each.kind.toLowerCase()} <a href={each.href}>{affectedLabelOf(each, heading)}</a>
               </span>
             ))}
             {more > 0 ? ` and ${more.toLocaleString('en')} more` : ''}

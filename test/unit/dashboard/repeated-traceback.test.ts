@@ -9,7 +9,7 @@ const log = `${caught}\n${raised}\n${traceback('ValueError: no')}`;
 
 test('the log omits the traceback that the page shows, and keeps what the task logged itself', () => {
   expect(withoutRepeatedTraceback(log, `${traceback('ValueError: no')}\n`)).toBe(
-    `${caught}\n${raised}\n(The traceback is shown above.)`,
+    `${caught}\n${raised}\n(See the section Traceback.)`,
   );
 });
 

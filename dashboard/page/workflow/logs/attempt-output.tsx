@@ -34,7 +34,12 @@ export function AttemptOutput({ taskId, isOpen = false, shownTraceback, ...attem
         <ResultSection namespace={namespace} taskId={taskId} state={state} isWhole={hasTraceback} onRead={setStored} />
       </Collapsible>
       <Collapsible title="Log" isOpen={isOpen}>
-        <LogPanel key={`${worker} ${taskId}`} {...attempt} taskId={taskId} shownTraceback={shownTraceback ?? stored?.traceback} />
+        <LogPanel
+          key={`${worker} ${taskId}`}
+          {...attempt}
+          taskId={taskId}
+          shownTraceback={shownTraceback ?? stored?.traceback}
+        />
       </Collapsible>
     </div>
   );

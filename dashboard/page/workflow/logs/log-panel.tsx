@@ -32,7 +32,7 @@ export interface LoggedAttempt {
 
 interface LogRequest extends LoggedAttempt {
   readonly taskId: string;
-  /** The traceback that the page shows above the log, which need not repeat it. */
+  /** The traceback that the page shows beside the log, which need not repeat it. */
   readonly shownTraceback?: string | undefined;
 }
 

@@ -2,7 +2,7 @@
 // which would fill the screen a second time.
 import { startsLogRecord } from '#core/celery/log-messages.ts';
 
-const replacement = '(The traceback is shown above.)';
+const replacement = '(See the section Traceback.)';
 
 /** Tracebacks of other errors stay, such as those that the task caught and logged. */
 export function withoutRepeatedTraceback(log: string, shown: string | undefined): string {

@@ -128,12 +128,17 @@ test('the name of a map stands for its members', async () => {
 
 test('a step of a sent canvas is found without its module, and named by its position', async () => {
   const task = 'shop.tasks.square';
-  const known = clusterOf(groupOf('Succeeded', 'Failed').map((each) => ({ ...each, task })), { tasks: [task] });
+  const known = clusterOf(
+    groupOf('Succeeded', 'Failed').map((each) => ({ ...each, task })),
+    { tasks: [task] },
+  );
   const spec = { group: [{ task }, { task }], celeryCanvas: 'packed' };
   const answer = (request: KubeRequest) =>
     request.path.endsWith('/workflows/wide') ? { ...known(request), spec } : known(request);
   expect((await performed(showLogs, { words, answer, log: logOf(2) })).out).toContain(' 2nd member] line 1');
-  expect((await performed(showResult, { words, answer })).err).toContain(`task ${task} (2nd member) failed: ValueError`);
+  expect((await performed(showResult, { words, answer })).err).toContain(
+    `task ${task} (2nd member) failed: ValueError`,
+  );
 });
 
 test('a map that has not begun is not left out of a result', async () => {
