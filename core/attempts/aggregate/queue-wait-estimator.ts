@@ -6,6 +6,18 @@ import { recordFlowReading, oldestWaitingSince, type FlowReading, type QueueFlow
 interface QueueHead {
   readonly atMs: number;
   readonly sinceMs: number | 'empty' | 'unknown';
+  /** Absent unless `sinceMs` is a time. */
+  readonly messages?: HeadMessages | undefined;
+}
+
+/** The messages behind a head. Several tasks may start before the next reading, and only one of them was the oldest. */
+interface HeadMessages {
+  /** The number of messages that had left the queue before the oldest one, or have been matched with a task since. */
+  position: number;
+  lastBeganAtMs?: number;
+  /** As of the last reading with this head. */
+  flow: QueueFlow;
+  readAtMs: number;
 }
 
 /**
@@ -30,7 +42,10 @@ export class QueueWaitEstimator {
     if (waiting > 0 && this.#flow === undefined && last === 'unknown') this.#unknownArrivalAtMs = atMs;
     this.#flow = waiting === 0 ? undefined : recordFlowReading(this.#flow, reading);
     const sinceMs = this.#flow === undefined ? 'empty' : (oldestWaitingSince(this.#flow) ?? atMs);
-    this.#recordHead({ atMs, sinceMs: sinceMs === this.#unknownArrivalAtMs ? 'unknown' : sinceMs });
+    const isUnknown = sinceMs === this.#unknownArrivalAtMs;
+    this.#recordHead(
+      isUnknown ? { atMs, sinceMs: 'unknown' } : { atMs, sinceMs, messages: messagesOf(this.#flow, atMs) },
+    );
   }
 
   /**
@@ -42,16 +57,38 @@ export class QueueWaitEstimator {
     this.#recordHead({ atMs, sinceMs: 'unknown' });
   }
 
-  /** Estimates how long a task that began at this time had waited. Returns undefined if that is unknown. */
+  /** Estimates how long a task that began at this time had waited. Call it once for each task. Undefined if unknown. */
   waitedMs(beganAtMs: number): number | undefined {
-    const sinceMs = this.#heads.findLast(({ atMs }) => atMs <= beganAtMs - takenBeforeMs)?.sinceMs ?? 'unknown';
+    const { sinceMs = 'unknown', messages } =
+      this.#heads.findLast(({ atMs }) => atMs <= beganAtMs - takenBeforeMs) ?? {};
     if (sinceMs === 'unknown') return undefined;
-    return sinceMs === 'empty' ? 0 : Math.round(beganAtMs - sinceMs);
+    if (sinceMs === 'empty' || messages === undefined) return 0;
+    return Math.max(0, Math.round(beganAtMs - nextArrivalMs(messages, sinceMs, beganAtMs)));
   }
 
   #recordHead(head: QueueHead): void {
-    if (this.#heads.at(-1)?.sinceMs === head.sinceMs) return;
+    const last = this.#heads.at(-1);
+    if (last?.sinceMs === head.sinceMs) {
+      if (last.messages !== undefined && head.messages !== undefined)
+        [last.messages.flow, last.messages.readAtMs] = [head.messages.flow, head.atMs];
+      return;
+    }
     const firstNeeded = this.#heads.findLastIndex(({ atMs }) => atMs < head.atMs - historyMs);
     this.#heads = [...this.#heads.slice(Math.max(0, firstNeeded)), head];
   }
+}
+
+function messagesOf(flow: QueueFlow | undefined, readAtMs: number): HeadMessages | undefined {
+  return flow && { position: flow.points.at(-1)?.left ?? 0, flow, readAtMs };
+}
+
+/** Matches a task with the oldest message that no other task has been matched with, and returns when that arrived. */
+function nextArrivalMs(messages: HeadMessages, oldestSinceMs: number, beganAtMs: number): number {
+  const { lastBeganAtMs } = messages;
+  messages.lastBeganAtMs = beganAtMs;
+  if (lastBeganAtMs === undefined) return oldestSinceMs;
+  if (lastBeganAtMs !== beganAtMs) messages.position += 1;
+  // A message that no reading has counted arrived after the last one.
+  const arrivedAtMs = messages.flow.points.find(({ came }) => came > messages.position)?.atMs ?? messages.readAtMs;
+  return Math.max(oldestSinceMs, arrivedAtMs);
 }

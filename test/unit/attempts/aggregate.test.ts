@@ -234,6 +234,18 @@ describe('the wait in a queue', () => {
     expect(waits.waitedMs(7_010)).toBeGreaterThan(2_500);
   });
 
+  test('of a cold start is not that of the task that follows at once', () => {
+    const waits = waitsAfter([[0, 0], ...Array.from({ length: 37 }, () => [1, 0] as const), [0, 2]]);
+    expect([37_900, 37_950].map((atMs) => waits.waitedMs(atMs))).toEqual([36_900, 200]);
+  });
+
+  test('differs for tasks that arrived one by one and start together', () => {
+    const depths = [0, 1, 1, 1, 1, 1, 2, 2, 2, 2].map((waiting) => [waiting, 0] as const);
+    const waits = waitsAfter(depths);
+    expect(waits.waitedMs(10_000)).toBe(9_000);
+    expect(waits.waitedMs(10_001)).toSatisfy((ms: number) => ms > 2_500 && ms <= 4_001);
+  });
+
   test('is unknown for messages that were there before the first reading', () => {
     expect(
       waitsAfter([
