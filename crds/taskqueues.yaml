@@ -711,4 +711,102 @@ spec:
                   minimum: 0
                   maximum: 2147483647
                   format: int64
+                diagnoses:
+                  maxItems: 8
+                  type: array
+                  items:
+                    type: object
+                    properties:
+                      cause:
+                        type: string
+                        enum:
+                          - TaskOverdue
+                          - RetryStorm
+                          - TaskFailing
+                          - TaskSlower
+                          - OutOfMemory
+                          - MemoryGrowth
+                          - TaskRunsLong
+                          - KeyBurst
+                          - Burst
+                          - Draining
+                          - Overload
+                          - Undetermined
+                        description: What the operator has found. `kubectl arpeggio why queue/NAME` explains it in words.
+                      task:
+                        description: The name of the task.
+                        type: string
+                        maxLength: 255
+                      queue:
+                        description: The TaskQueue of that task. It may be another one that shares a WorkerPool with this queue.
+                        type: string
+                        maxLength: 255
+                      pool:
+                        description: The WorkerPool that ran out of memory.
+                        type: string
+                        maxLength: 255
+                      taskIds:
+                        description: The ids of the tasks that are still running, the oldest first.
+                        maxItems: 10
+                        type: array
+                        items:
+                          type: string
+                          maxLength: 255
+                      count:
+                        description: 'How many tasks are affected: running, retried, failed, killed, arrived, or waiting with one key.'
+                        type: integer
+                        minimum: 0
+                        maximum: 2147483647
+                        format: int64
+                      total:
+                        description: 'What the field `count` compares with: the slots of the pools, all recent attempts of the task, the usual number of arrivals, or all waiting tasks.'
+                        type: integer
+                        minimum: 0
+                        maximum: 2147483647
+                        format: int64
+                      since:
+                        description: When the oldest task started, the slowdown or burst began, or the first task was killed.
+                        type: string
+                        maxLength: 64
+                        format: date-time
+                      runMs:
+                        description: How long the oldest task has been running, or how long the slower task now takes on average.
+                        type: integer
+                        minimum: 0
+                        maximum: 2147483647
+                        format: int64
+                      usualMs:
+                        description: How long the task usually takes. Absent if it has never succeeded.
+                        type: integer
+                        minimum: 0
+                        maximum: 2147483647
+                        format: int64
+                      error:
+                        description: The class of the latest exception, or why the worker died.
+                        type: string
+                        maxLength: 255
+                      release:
+                        description: The image and pod template with which the task got slower.
+                        type: string
+                        maxLength: 255
+                      setting:
+                        description: The field of the WorkerPool that limits the growth of memory.
+                        type: string
+                        maxLength: 255
+                      percentOfPool:
+                        description: 'How much of the pools'' capacity this cause uses. With Undetermined: how much all tasks use.'
+                        type: integer
+                        minimum: 0
+                        maximum: 100
+                        format: int64
+                      percentOfQueue:
+                        description: How much of this queue's own work this cause is. Absent for a task of another queue.
+                        type: integer
+                        minimum: 0
+                        maximum: 100
+                        format: int64
+                    required:
+                      - cause
+                    description: One finding, with its evidence.
+                  description: Why tasks wait, as far as the attempts on the pools of this queue show it, such as a hung task, a retry storm or a slower release. The figures are updated once a minute. Absent if there is nothing to report.
               description: The observed state of the queue.

@@ -177,6 +177,7 @@ type Diagnoses = Pick<
   | 'valueStoreProblems'
   | 'redisMemory'
   | 'redisMemoryVerdicts'
+  | 'queueDiagnoses'
   | 'remembered'
 >;
 
@@ -193,6 +194,7 @@ function createDiagnoses(timers: TermOptions['timers']): Diagnoses {
     valueStoreProblems: new ConnectionFindings(),
     redisMemory: new ConnectionFindings(),
     redisMemoryVerdicts: new ConnectionFindings(),
+    queueDiagnoses: new ConnectionFindings(),
     remembered: new RememberedQueues(),
   };
 }

@@ -85,7 +85,12 @@ function setGauges(
   setRedisGauges(objects.taskQueues, (ref) => running.redisMemory.get(ref), set);
   setScheduleGauges(schedules, nowMs(), set);
   setTroubleGauges(
-    { schedules, templates: inPartition(reflectors.workflowTemplates.list()), pools: objects.workerPools },
+    {
+      schedules,
+      templates: inPartition(reflectors.workflowTemplates.list()),
+      pools: objects.workerPools,
+      queues: objects.taskQueues,
+    },
     set,
   );
 }

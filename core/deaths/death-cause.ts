@@ -39,6 +39,10 @@ export function findDeathCause(message: string): DeathCause | undefined {
   return causePattern.exec(message)?.[0];
 }
 
+export function isMemoryDeath(cause: DeathCause): boolean {
+  return /out of memory|lack of memory/.test(cause);
+}
+
 /**
  * The cause of a death as read from Redis. `Awaited`: the operator may still write it. Undefined if it cannot, because
  * the worker did not record its start time.

@@ -36,7 +36,8 @@ export const scheduleMetrics = {
     labels: ['namespace', 'kind', 'name', 'cause'],
     help:
       '1 for each problem that `kubectl arpeggio why` finds in a CronWorkflow, a WorkflowTemplate or the Celery ' +
-      'beat of a WorkerPool. Absent while there is none.',
+      'beat of a WorkerPool, and for each kind of task that causes the backlog of a TaskQueue, such as ' +
+      '`TaskOverdue` or `RetryStorm`. Absent while there is none.',
   },
   arpeggio_beat_missed_runs: {
     type: 'Gauge',

@@ -1,16 +1,17 @@
-// Exports the problems that `kubectl arpeggio why` finds in CronWorkflows, WorkflowTemplates and Celery beats as the
-// Prometheus gauge `arpeggio_trouble`, so that alerts can use them.
+// Exports the problems that `kubectl arpeggio why` finds in CronWorkflows, WorkflowTemplates, Celery beats and the
+// tasks of TaskQueues as the Prometheus gauge `arpeggio_trouble`, so that alerts can use them.
 import type { ResourceKind } from '../resources/api-group.ts';
 import { beatTroubles } from '../why/pools/beat-trouble.ts';
+import { diagnosedTroubles } from '../why/queues/why-queue.ts';
 import { scheduleTroubles } from '../why/why-schedule.ts';
 import { templateTroubles } from '../why/why-template.ts';
 import type { ObservedNamespace } from '../why/doctor/troubles.ts';
-import type { ObjectIdentity, Trouble } from '../why/why.ts';
+import type { ObjectIdentity, ObservedPool, ObservedQueue, Trouble } from '../why/why.ts';
 import type { SetGauge } from './cluster-gauges.ts';
 
 /** Covers the problems that have no gauge of their own. The objects may be from any namespace. */
 export function setTroubleGauges(
-  { schedules = [], templates = [], pools = [] }: ObservedNamespace,
+  { schedules = [], templates = [], pools = [], queues = [] }: ObservedNamespace,
   set: SetGauge,
 ): void {
   const report = (kind: ResourceKind, { namespace, name }: ObjectIdentity, troubles: readonly Trouble[]): void => {
@@ -20,4 +21,18 @@ export function setTroubleGauges(
   for (const schedule of schedules) report('CronWorkflow', schedule.metadata, scheduleTroubles(schedule));
   for (const template of templates) report('WorkflowTemplate', template.metadata, templateTroubles(template));
   for (const pool of pools) report('WorkerPool', pool.metadata, beatTroubles(pool));
+  for (const [queue, troubles] of backlogCulprits(queues, pools)) report('TaskQueue', queue.metadata, troubles);
+}
+
+function backlogCulprits(
+  queues: readonly ObservedQueue[],
+  pools: readonly ObservedPool[],
+): readonly (readonly [ObservedQueue, readonly Trouble[]])[] {
+  const poolsIn = Map.groupBy(pools, ({ metadata }) => metadata.namespace);
+  return [...Map.groupBy(queues, ({ metadata }) => metadata.namespace)].flatMap(([namespace, own]) => {
+    const context = { queues: own, pools: poolsIn.get(namespace) ?? [] };
+    return own.map(
+      (queue) => [queue, diagnosedTroubles(queue, context).filter(({ level }) => level === undefined)] as const,
+    );
+  });
 }

@@ -4,6 +4,7 @@
 import { defined } from '#core/base/defined.ts';
 import type { Condition } from '#core/resources/condition.ts';
 import type { ObjectMetadata } from '#core/resources/object-metadata.ts';
+import type { Diagnosis } from '#core/resources/task-queue/diagnoses.ts';
 import type { TaskQueueSpec, TaskQueueStatus } from '#core/resources/task-queue/task-queue.ts';
 import type { WorkerPoolSpec, WorkerPoolStatus } from '#core/resources/worker-pool/worker-pool.ts';
 
@@ -65,6 +66,7 @@ export type CauseName =
   | 'SlotsBusy'
   | 'PodsStarting'
   | 'Backlog'
+  | Exclude<Diagnosis['cause'], 'Draining' | 'Overload'>
   | 'ScheduleInvalid'
   | 'ScheduleStuck'
   | 'RunsFail'
@@ -84,7 +86,7 @@ export interface Cause extends Why {
   readonly cause: CauseName;
   /** The WorkerPool that is the cause, if one is. */
   readonly pool?: string;
-  /** The root cause key of the connection behind that pool's fault, if there is one. */
+  /** The root cause key of the connection behind that pool's fault, or of the task that is to blame. */
   readonly root?: string;
 }
 

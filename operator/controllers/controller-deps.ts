@@ -4,6 +4,7 @@ import type { Log } from '#core/base/log.ts';
 import type { Timers } from '#core/base/timers.ts';
 import type { ServerMemory } from '#core/connection/redis-memory.ts';
 import type { Telemetry } from '#core/telemetry/telemetry.ts';
+import type { PublishedDiagnoses } from '#core/why/backlog/diagnoses-in-status.ts';
 import type { KubeClient } from '#io/kube/client.ts';
 import type { EventRecorder } from '#io/kube/event-recorder.ts';
 import type { Verdict } from '../conditions/condition-list.ts';
@@ -57,6 +58,8 @@ export interface ControllerDeps {
   readonly redisMemory: ConnectionFindings<readonly ServerMemory[]>;
   /** The condition RedisMemoryAvailable of each connection's TaskQueues. */
   readonly redisMemoryVerdicts: ConnectionFindings<Verdict>;
+  /** What the attempts of tasks show about the backlogs of each connection's TaskQueues. */
+  readonly queueDiagnoses: ConnectionFindings<ReadonlyMap<string, PublishedDiagnoses>>;
   /** The engines that drive the runs, one for each connection. */
   readonly engines: EngineRegistry;
   /** Records ended runs, and estimates when live runs will end. */

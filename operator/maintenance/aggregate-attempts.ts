@@ -1,9 +1,10 @@
 // Background job that reads the attempt events that workers append to Redis when a task starts or ends, and aggregates
-// them into counts, failure groups and costs.
+// them into counts, failure groups, costs and the diagnoses of backlogs.
 import { AttemptAggregator } from '../reporting/attempts/attempt-aggregator.ts';
 import { AttemptClusterFacts } from '../reporting/attempts/attempt-cluster-facts.ts';
+import type { QueueDiagnoserDeps } from '../reporting/attempts/queue-diagnoser.ts';
 import { resultsLocationOf, type OpenConnection } from '../connections/connection-state.ts';
-import type { Job } from './job.ts';
+import type { Job, JobScope } from './job.ts';
 
 /**
  * The Redis list of attempt events holds about 20,000 events. If workers write more within this interval, it overflows
@@ -18,9 +19,16 @@ const everyMs = 1_000;
 export const aggregateAttempts: Job = (deps) => {
   const observed = new AttemptClusterFacts(deps.reflectors, deps.depths, deps.nowMs);
   const connectionsByLocation = new Map<string, Set<OpenConnection>>();
+  const scopes = new WeakMap<OpenConnection, JobScope>();
+  const diagnosing: QueueDiagnoserDeps = {
+    ...deps,
+    report: (connection, diagnoses) => scopes.get(connection)?.report(deps.queueDiagnoses, diagnoses),
+  };
   return {
     close: observed.close,
-    onConnection: ({ connection, hasEnded }) => {
+    onConnection: (scope) => {
+      const { connection, hasEnded } = scope;
+      scopes.set(connection, scope);
       const location = resultsLocationOf(connection);
       const users = connectionsByLocation.get(location) ?? new Set();
       connectionsByLocation.set(location, users.add(connection));
@@ -32,6 +40,7 @@ export const aggregateAttempts: Job = (deps) => {
           ...deps,
           ...deps.config,
           observed,
+          diagnosing,
           newToken: deps.ports.newToken,
         });
         while ((await aggregator.poll([...users])) && !hasEnded());

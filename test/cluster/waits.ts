@@ -41,8 +41,18 @@ export function testWaits(lab: EffectsLab): void {
   async function askAll(): Promise<void> {
     const words = all.map(({ name, ask = name }) => ask).join(' ');
     const printed = await shell(`kubectl arpeggio why ${words} -n ${lab.namespace} ${context}`);
-    const answers = printed.matchAll(/^(\S+): (.*)\n(?:Try: (.*)\n)?/gm);
-    latest = new Map([...answers].map(([, word = '', sentence = '', command]) => [word, { sentence, command }]));
+    const answers = [...printed.matchAll(/^(\S+): (.*)\n(?:Try: (.*)\n)?/gm)];
+    const uncertain = new Set(all.flatMap(({ name, ask = name, isUncertain }) => (isUncertain ? ask : [])));
+    latest = new Map(
+      answers.map(([, word = '', sentence = '', command], at) => {
+        const [, next, also, alsoCommand] = answers[at + 1] ?? [];
+        const hasSecondPart = uncertain.has(word) && next === 'Also';
+        return [
+          word,
+          hasSecondPart ? { sentence: `${sentence}; ${also}`, command: alsoCommand } : { sentence, command },
+        ];
+      }),
+    );
   }
 
   test.for(all)('why names the cause: $name', async ({ name, ask = name, says }, { expect }) => {

@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 import type { TaskAttempt } from '#core/attempts/show/show-attempt.ts';
 import type { TaskFailure } from '#core/attempts/show/show-failure.ts';
 import type { TaskSummary } from '#core/attempts/show/show-summary.ts';
@@ -12,6 +12,8 @@ import type { RunningDataApi } from '#data-api/data-api.ts';
 import type { RunningOperator } from '#operator/operator.ts';
 import { seedAttempts, slowerTask } from '../../tools/bench/seed-attempts.ts';
 import type { BoundProcess } from '../support/processes/bound-process.ts';
+import { runPython } from '../support/celery/celery.ts';
+import { rabbitFixture } from '../support/rabbitmq/rabbitmq.ts';
 import { readObject } from '../support/kubernetes/conditions.ts';
 import { startTestDataApi } from '../support/data-api.ts';
 import { kubectlOf } from '../support/kubernetes/kubectl.ts';
@@ -25,7 +27,7 @@ import { startWorker, type WorkerProcess } from '../support/worker-process.ts';
 
 /** Namespace `shop` has a Celery worker and `lab` a TypeScript worker, both on one database. `past` has made-up tasks. */
 
-const redis = redisFixture();
+const [redis, rabbit] = [redisFixture(), rabbitFixture()];
 const patiently = { timeout: 60_000, interval: 250 };
 let cluster: BorrowedCluster;
 let operator: RunningOperator;
@@ -80,11 +82,11 @@ afterAll(async () => {
 });
 
 /** Sends a task as a Celery client does that wants no result. */
-async function send(queue: string, task: string, args: readonly unknown[] = []): Promise<string> {
+async function send(queue: string, task: string, args: readonly unknown[] = [], db = 0): Promise<string> {
   const id = randomUUID();
   const texts = { argsText: JSON.stringify(args) as JsonText, kwargsText: '{}' as JsonText };
   await redis
-    .client()
+    .client({ db })
     .lpush(queue, encodeTaskMessage({ id, task, queue, deliveryTag: id, ignoreResult: true, ...texts }));
   return id;
 }
@@ -212,6 +214,99 @@ test('Prometheus gets each attempt by the name of its task', async () => {
   expect(text).toContain('arpeggio_task_attempts_total{namespace="lab",task="fail",outcome="failed"} 1\n');
   expect(text).toContain('arpeggio_task_attempt_run_seconds_count{namespace="shop",task="wait"} 1\n');
   expect(text).toContain('arpeggio_task_record_gaps_total{namespace="shop"} 0\n');
+});
+
+describe.concurrent('the cause of a backlog is', () => {
+  const app = new URL('celery/attempts.py', import.meta.url).pathname;
+  const slowly = { ...patiently, interval: 1_000 };
+  const kubectl = (...words: string[]): Promise<string> => kubectlOf(cluster)(words);
+
+  /** Creates the queue `celery` and the pool `cpu`, whose one pod is only simulated. */
+  async function openPool(namespace: string, db: number, queueSpec: object = {}, keys = {}): Promise<void> {
+    const space = await openTestNamespace(cluster.api, namespace, redis.url(db), keys);
+    await space.create('TaskQueue', 'celery', queueSpec);
+    await space.create('WorkerPool', 'cpu', { queues: ['celery'], image: 'app:1', replicas: 1, concurrency: 2 });
+  }
+
+  /** Returns the options with which a process stands in for the pod that has this image. */
+  async function asPod(namespace: string, image = 'app:1') {
+    type Pod = { metadata: { name: string; uid: string }; spec: { containers: { image: string }[] } };
+    const { metadata } = await vi.waitUntil(async () => {
+      const { items } = (await cluster.api.expect('GET', `/api/v1/namespaces/${namespace}/pods`)) as { items: Pod[] };
+      return items.find(({ spec }) => spec.containers[0]?.image === image);
+    }, patiently);
+    const env = { ARPEGGIO_POD_NAME: metadata.name, ARPEGGIO_POD_NAMESPACE: namespace };
+    return { podUid: metadata.uid, concurrency: 2, env };
+  }
+
+  /** Waits for the diagnosis, and returns what `why` says once `doctor` has objected with the same cause. */
+  async function untilDiagnosed(namespace: string, cause: string): Promise<string> {
+    await vi.waitFor(async () => {
+      const queue = await readObject(cluster.api, 'TaskQueue', namespace, 'celery');
+      expect(JSON.stringify(queue.status)).toContain(`"${cause}"`);
+    }, slowly);
+    return vi.waitFor(async () => {
+      const findings = JSON.parse((await plugin('doctor', '-n', namespace, '-o', 'json')).stdout) as object[];
+      expect(findings).toContainEqual(expect.objectContaining({ about: 'queue/celery', state: 'Bad', cause }));
+      const { stdout } = await plugin('why', 'queue/celery', 'pool/cpu', '-n', namespace);
+      expect(JSON.stringify([findings, stdout])).not.toMatch(/too small|--replicas|"Good","cause":"KeyLimit"/);
+      const metrics = await (await fetch(`http://127.0.0.1:${operator.metricsPort ?? 0}/metrics`)).text();
+      expect(metrics).toContain(`{namespace="${namespace}",kind="TaskQueue",name="celery",cause="${cause}"} 1`);
+      return stdout;
+    }, slowly);
+  }
+
+  test('a hung task that holds a key', async ({ expect, onTestFinished }) => {
+    await openPool('hung', 3, { perKey: { key: 'args[0]', maxInFlight: 1 } });
+    const worker = await startLaunched({ app, redisUrl: redis.url(3), pool: 'threads', ...(await asPod('hung')) });
+    onTestFinished(() => worker.stop(0).then(() => undefined));
+    await redis.client({ db: 3 }).set('open:quick', 1);
+    for (let at = 0; at < 20; at += 1) await send('celery', 'wait', ['acme', 'quick'], 3);
+    const hung = await send('celery', 'wait', ['acme', 'never'], 3);
+    const behind = await send('celery', 'wait', ['acme', 'quick'], 3);
+    const named = new RegExp(
+      `task wait ${hung} has been running for over .* usually takes .*\nTry: .* tasks show ${hung} `,
+    );
+    expect(await untilDiagnosed('hung', 'TaskOverdue')).toMatch(named);
+    expect((await plugin('why', `task/${behind}`, '-n', 'hung')).stdout).toMatch(named);
+  });
+
+  test('a retry storm, on RabbitMQ', async ({ expect, onTestFinished }) => {
+    const options = { app, redisUrl: redis.url(4), amqpUrl: rabbit.url };
+    await openPool('storm', 4, {}, { broker: rabbit.url });
+    const worker = await startLaunched({ ...options, pool: 'threads', ...(await asPod('storm')) });
+    onTestFinished(() => worker.stop(0).then(() => undefined));
+    await runPython(options, 'import attempts\nfor _ in range(30): attempts.webhook.delay()');
+    expect(await untilDiagnosed('storm', 'RetryStorm')).toMatch(
+      /task webhook keeps being retried: .*ConnectionError\('429 Too Many Requests'\).*\nTry: .* failures --task webhook/,
+    );
+    expect(await kubectl('get', 'taskqueue', 'celery', '-n', 'storm', '-o', 'yaml')).not.toContain('Too Many');
+  });
+
+  test('a slower release', async ({ expect, onTestFinished }) => {
+    const release = async (image: string, tasks: number, ms: number): Promise<WorkerProcess> => {
+      const [{ env, ...pod }, url] = [await asPod('slower', image), redis.url(5)];
+      const worker = await startWorker({
+        ...pod,
+        url,
+        tasks: new URL('tasks', import.meta.url).pathname,
+        queues: 'celery',
+        env: { ...env, ARPEGGIO_RESULTS_URL: url, ARPEGGIO_POOL: 'cpu' },
+      });
+      onTestFinished(() => worker.stop('SIGKILL').then(() => undefined));
+      for (let at = 0; at < tasks; at += 1) await send('celery', 'slow', [ms], 5);
+      return worker;
+    };
+    await openPool('slower', 5);
+    const first = await release('app:1', 20, 100);
+    await expect.poll(() => list('slower', 'tasksummaries'), slowly).toMatchObject([{ succeeded: 20 }]);
+    await first.stop('SIGTERM');
+    await kubectl('patch', 'workerpool', 'cpu', '-n', 'slower', '--type=merge', '-p', '{"spec":{"image":"app:2"}}');
+    await release('app:2', 100, 2_000);
+    expect(await untilDiagnosed('slower', 'TaskSlower')).toMatch(
+      /task slow got slower, from \d+ms to 2\S* on average, with release app:2.*\nTry: .* summary --task slow/,
+    );
+  });
 });
 
 test('the next leader counts what ended without one, and a task whose pod went is lost', async () => {

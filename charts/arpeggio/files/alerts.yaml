@@ -40,6 +40,14 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "A task in TaskQueue {{ $labels.queue }} in {{ $labels.namespace }} has waited for {{ $value | humanizeDuration }}."
+      - alert: ArpeggioTasksBlockQueue
+        expr: >-
+          max by (namespace, name, cause)
+          (max_over_time(arpeggio_trouble{kind="TaskQueue",cause=~"TaskOverdue|RetryStorm|TaskFailing|TaskSlower|OutOfMemory|MemoryGrowth"}[2m])) == 1
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "Tasks wait in TaskQueue {{ $labels.name }} in {{ $labels.namespace }} because of a problem with a task, not for lack of pods: {{ $labels.cause }}."
       - alert: ArpeggioDeadLetters
         expr: max by (namespace, queue) (arpeggio_queue_messages{state="dead"}) > 0
         for: 5m
@@ -54,6 +62,15 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "{{ $value | humanizePercentage }} of the tasks in TaskQueue {{ $labels.queue }} in {{ $labels.namespace }} fail."
+      - alert: ArpeggioTaskFailsOften
+        expr: >-
+          sum by (namespace, task) (increase(arpeggio_task_attempts_total{outcome=~"failed|lost"}[15m]))
+          / sum by (namespace, task) (increase(arpeggio_task_attempts_total{outcome=~"succeeded|failed|lost"}[15m])) > 0.1
+          and sum by (namespace, task) (increase(arpeggio_task_attempts_total{outcome=~"failed|lost"}[15m])) >= 5
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $value | humanizePercentage }} of the attempts of task {{ $labels.task }} in {{ $labels.namespace }} fail."
       - alert: ArpeggioPoolNotReady
         expr: max by (namespace, pool) (arpeggio_pool_condition{condition="Ready"}) == 0
         for: 20m

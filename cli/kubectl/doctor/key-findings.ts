@@ -1,6 +1,7 @@
 // Part of `kubectl arpeggio doctor`: explains why tasks wait in keyed queues, which are TaskQueues with `perKey` or
 // `unique`.
 import { isKeyed } from '#core/queue-contents/waiting/expected-wait.ts';
+import { explainBacklog } from '#core/why/backlog/explain-backlog.ts';
 import { keyLimitCause } from '#core/why/queues/key-waits.ts';
 import { busiestText, keyRuleWarnings } from '#core/why/queues/why-keys.ts';
 import { withCause, tasksWait, type Why } from '#core/why/why.ts';
@@ -29,7 +30,8 @@ export async function keyFindings(call: Invocation): Promise<readonly Finding[]>
 function explainHeldTasks(queue: Queue, keys: QueueKeys | undefined): readonly Why[] {
   const { parked = 0, startable = parked } = queue.status ?? {};
   const hold = startable < parked ? keyLimitCause(queue, true) : undefined;
-  if (hold === undefined) return [];
+  // The checks of the objects report a task that uses up the limit.
+  if (hold === undefined || explainBacklog(queue, hold).culprits.length > 0) return [];
   const sentence = [hold.sentence, (keys && busiestText(keys)) ?? []].flat().join('; ');
   return [withCause(tasksWait(parked - startable), { ...hold, sentence })];
 }

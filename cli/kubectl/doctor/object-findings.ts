@@ -17,6 +17,7 @@ import { isKubeError } from '#io/kube/kube-error.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import { isSet, type Invocation } from '../invocation.ts';
 import { kinds, listAll, type Kind } from '../find-objects.ts';
+import { withErrorTexts } from '../tasks/diagnosis-errors.ts';
 import { findingOfApiError, type Finding } from './finding.ts';
 
 const shortKinds: Readonly<Record<ResourceKind, Kind>> = {
@@ -34,9 +35,15 @@ type ByNamespace<T> = (namespace: string) => readonly T[] | undefined;
 export async function objectFindings(call: Invocation): Promise<readonly Finding[]> {
   const listErrors: Finding[] = [];
   const namespaces = new Set<string>();
-  const list = async <T extends KubeObject>(kind: Kind): Promise<ByNamespace<T>> => {
+  const list = async <T extends KubeObject>(
+    kind: Kind,
+    complete = (all: readonly T[]): Promise<readonly T[]> => Promise.resolve(all),
+  ): Promise<ByNamespace<T>> => {
     try {
-      const grouped = Map.groupBy(await listAll<T>(call, kinds[kind]), ({ metadata }) => metadata.namespace ?? '');
+      const grouped = Map.groupBy(
+        await complete(await listAll<T>(call, kinds[kind])),
+        ({ metadata }) => metadata.namespace ?? '',
+      );
       for (const namespace of grouped.keys()) namespaces.add(namespace);
       return (namespace) => grouped.get(namespace) ?? [];
     } catch (error) {
@@ -46,7 +53,7 @@ export async function objectFindings(call: Invocation): Promise<readonly Finding
     }
   };
   const [queues, pools, schedules, templates, workflows] = await Promise.all([
-    list<TaskQueue>('queue'),
+    list<TaskQueue>('queue', (all) => withErrorTexts(call, all)),
     list<WorkerPool>('pool'),
     list<CronWorkflow>('schedule'),
     list<WorkflowTemplate>('template'),

@@ -1,7 +1,7 @@
 // Part of `kubectl arpeggio doctor`: reports tasks whose process or pod died in the last day, and tasks that failed in
 // the last hour.
 import type { TaskFailure } from '#core/attempts/show/show-failure.ts';
-import { findDeathCause, deathErrorTypes } from '#core/deaths/death-cause.ts';
+import { findDeathCause, deathErrorTypes, isMemoryDeath } from '#core/deaths/death-cause.ts';
 import { ageText } from '#core/queue-contents/table.ts';
 import { shellQuote } from '#core/why/suggested-commands.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
@@ -49,10 +49,20 @@ function findingsOfDeaths(
     group.slice(0, 1).map(({ task, metadata: { namespace }, examples: [latest], error, lastSeenTime }) => ({
       about: `task/${task}${isAllNamespaces ? ` in ${namespace}` : ''}`,
       state: 'Note' as const,
-      sentence: `its process or pod died ${ageText(lastSeenTime, nowMs)} ago: ${latest?.error ?? error}`,
+      sentence: `its process or pod died ${ageText(lastSeenTime, nowMs)} ago: ${latest?.error ?? error}${leakAdvice(group)}`,
       command: `kubectl arpeggio tasks failures --task ${shellQuote(task)} -n ${namespace}`,
     })),
   );
+}
+
+/** A task that became a poison message has killed a worker while it ran alone, so it is no bystander. */
+function leakAdvice(deaths: readonly TaskFailure[]): string {
+  const mayBeBystander = ({ errorType, examples }: TaskFailure): boolean =>
+    errorType !== 'PoisonMessage' && isMemoryDeath(examples[0]?.error ?? '');
+  return deaths.every(mayBeBystander)
+    ? '; the task that dies is not always the one that used the memory: if memory grows from task to task, set ' +
+        'maxMemoryPerChild of the pool (celery.maxMemoryPerChild with runtime Celery)'
+    : '';
 }
 
 /**

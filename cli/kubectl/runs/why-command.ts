@@ -21,7 +21,15 @@ import type { Invocation } from '../invocation.ts';
 import { findObject, kinds, readWhyContext, type Kind } from '../find-objects.ts';
 import { pluginExitCodes } from '../plugin-exit-codes.ts';
 import { printValue } from '../print-objects.ts';
-import { whyIfTask, whyTask, whyWithStep, withKeyDetails, withWaitingNames } from '../tasks/why-waiting.ts';
+import { withErrorTexts } from '../tasks/diagnosis-errors.ts';
+import {
+  whyIfTask,
+  whyStrayQueue,
+  whyTask,
+  whyWithStep,
+  withKeyDetails,
+  withWaitingNames,
+} from '../tasks/why-waiting.ts';
 import { withClusterFlags } from '../suggested-commands.ts';
 import { Unusable } from '../../exit-code.ts';
 import { parseObjectReference } from './control-commands.ts';
@@ -30,7 +38,8 @@ import { stoppingPodsOf } from './stopping-pods.ts';
 /** Runs `why`: prints every cause, each with a suggested command. */
 export async function showWhy(call: Invocation): Promise<number> {
   const words = call.words.length === 0 ? ['@latest'] : call.words;
-  const context = await readWhyContext(call, call.cluster.namespace);
+  const listed = await readWhyContext(call, call.cluster.namespace);
+  const context = { ...listed, queues: listed.queues && (await withErrorTexts(call, listed.queues)) };
   for (const word of words) {
     const why = withClusterFlags(call, await whyOf(call, word, context));
     if (printValue(call, why)) continue;
@@ -64,7 +73,7 @@ const explainers: Readonly<Record<Kind, Explainer>> = {
   },
   template: (object) => whyTemplate(object as WorkflowTemplate & KubeObject),
   queue: async (object, context, call) => {
-    const queue = object as TaskQueue & KubeObject;
+    const [queue = object as TaskQueue & KubeObject] = await withErrorTexts(call, [object as TaskQueue & KubeObject]);
     return withKeyDetails(call, queue, await withWaitingNames(call, queue.metadata.name, whyQueue(queue, context)));
   },
   pool: (object, context) => whyPool(object as WorkerPool & KubeObject, context),
@@ -76,6 +85,8 @@ async function whyOf(call: Invocation, word: string, context: WhyContext): Promi
   try {
     return await explainers[kind](await findObject<KubeObject>(call, kind, name), context, call);
   } catch (error) {
+    const stray = kind === 'queue' && error instanceof Unusable ? await whyStrayQueue(call, name) : undefined;
+    if (stray !== undefined) return stray;
     if (kind !== 'workflow') throw error;
     const other = error instanceof Unusable && word === name ? await whyOfOtherKinds(call, name, context) : undefined;
     if (other === undefined) throw withCanvasLimitHint(error, context);

@@ -1,20 +1,26 @@
 // The parts of `kubectl arpeggio why` that query the data API. They explain a single task, and add queue positions,
 // per-key details and the names of waiting tasks to the explanation of a run or queue.
 import type { TaskAttempt } from '#core/attempts/show/show-attempt.ts';
+import { escapeSelectorValue } from '#core/attempts/show/selector-value.ts';
+import { strayLabel } from '#core/queue-contents/show-backlog.ts';
 import { isKeyed } from '#core/queue-contents/waiting/expected-wait.ts';
 import { namesText, numberText, parkedText, positionText } from '#core/queue-contents/waiting/waiting-messages.ts';
 import type { BacklogFields } from '#core/resources/queue-contents/backlog.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
+import { longTaskAmong } from '#core/why/backlog/explain-backlog.ts';
 import { parkedCauseOf, adviceForParked } from '#core/why/queues/key-waits.ts';
 import { queuesByName } from '#core/why/object-indexes.ts';
 import { combineWhys } from '#core/why/combine-explanations.ts';
 import { busiestText, keyRuleWarnings, whyCycle } from '#core/why/queues/why-keys.ts';
+import { whyStray } from '#core/why/queues/why-stray.ts';
 import { taskNotFoundText, whyAttempt, whyResult } from '#core/why/queues/why-unqueued-task.ts';
-import { whyWaitingTask } from '#core/why/queues/why-waiting-task.ts';
+import { whyWaitingTask, withLongHolder } from '#core/why/queues/why-waiting-task.ts';
 import { whyWorkflow } from '#core/why/runs/why-workflow.ts';
 import { isBlockingCause, type ObservedQueue, type WhyContext, type Why } from '#core/why/why.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
+import { listObjects } from '#io/kube/list.ts';
 import type { KubeObject } from '#io/kube/object.ts';
+import { collectionPath } from '#io/kube/resource.ts';
 import { readObject } from '#io/kube/verbs.ts';
 import { Unusable } from '../../exit-code.ts';
 import type { Invocation } from '../invocation.ts';
@@ -54,7 +60,11 @@ async function lookUpTask(call: Invocation, id: string, context: WhyContext): Pr
     return `its attempts cannot be read: ${formatCommandError(error) ?? error.message}`;
   });
   if (typeof attempt === 'object')
-    return combineWhys([whyAttempt(attempt, namespace), ...(await deadlocksOf(call, id, attempt.queue, context))]);
+    return combineWhys([
+      whyAttempt(attempt, namespace),
+      attempt.state === 'Running' ? longTaskAmong([id], context) : undefined,
+      ...(await deadlocksOf(call, id, attempt.queue, context)),
+    ]);
   if (attempt !== undefined) return waiting ?? attempt;
   const result = await readTaskResultObject(call, id);
   return result === undefined ? (waiting ?? taskNotFoundText) : whyResult(id, result);
@@ -84,15 +94,20 @@ export async function whyWithStep(call: Invocation, workflow: Workflow, context:
   if (why.cause === undefined || step?.taskId === undefined) return why;
   const found = await findWaitingTask(call, step.taskId, step.queue);
   if (typeof found !== 'object') return why;
-  const heldTask = isBlockingCause(why) ? undefined : heldTaskOf(found);
+  const heldTask = isBlockingCause(why) ? undefined : heldTaskOf(found, context);
   const held = heldTask && whyWorkflow(workflow, { ...context, heldTask });
   const withPosition = { ...why, sentence: `${why.sentence}; ${found.task} ${positionText(found)}` };
   return combineWhys([held ?? withPosition, adviceForParked(found.parked)]);
 }
 
-function heldTaskOf({ metadata: { namespace }, queue, taskId, parked }: WaitingTask): WhyContext['heldTask'] {
+function heldTaskOf(
+  { metadata: { namespace }, queue, taskId, parked }: WaitingTask,
+  context: WhyContext,
+): WhyContext['heldTask'] {
   const hold = parked && parkedCauseOf(parked, { namespace, name: queue });
-  return parked && hold && { taskId, cause: { ...hold, sentence: `in TaskQueue ${queue} ${parkedText(parked)}` } };
+  if (parked === undefined || hold === undefined) return undefined;
+  const cause = { ...hold, sentence: `in TaskQueue ${queue} ${parkedText(parked)}` };
+  return { taskId, cause: withLongHolder(cause, parked, context) };
 }
 
 /** Adds the busiest key of a keyed queue, and any problems with its keys, to an explanation. */
@@ -112,6 +127,27 @@ export async function withWaitingNames({ cluster }: Invocation, name: string, wh
   const which = counted < waiting ? `the next ${numberText(counted)} waiting tasks are` : 'the waiting tasks are';
   return { ...why, sentence: `${why.sentence}; ${which} ${namesText(tasks, counted)}` };
 }
+
+/** Explains a queue of the broker that has no TaskQueue. Returns undefined unless tasks are known to wait in it. */
+export async function whyStrayQueue({ cluster, signal }: Invocation, name: string): Promise<Why | undefined> {
+  const { client, namespace } = cluster;
+  const scope = { resource: backlogs, namespace, labelSelector: strayLabel };
+  const strays = await listObjects<BacklogFields & KubeObject>(client, scope, signal).catch(ignoreKubeError);
+  const stray = strays?.objects.find(({ queueName }) => queueName === name)?.stray;
+  if (stray === undefined) return undefined;
+  const why = whyStray(name, stray, namespace);
+  const query = { fieldSelector: `queue=${escapeSelectorValue(name)}`, limit: String(strayTasksRead) };
+  const path = collectionPath(taskViews.waiting.resource, namespace);
+  const page = await client.call({ method: 'GET', path, query, signal }).catch(ignoreKubeError);
+  const { items = [] } = JSON.parse(page ?? '{}') as { readonly items?: readonly WaitingTask[] };
+  if (items.length === 0) return why;
+  const counts = [...Map.groupBy(items, ({ task }) => task)].map(([task, { length }]) => ({ task, count: length }));
+  const names = namesText(counts.sort((one, other) => other.count - one.count).slice(0, 5), items.length);
+  const which = items.length < stray.waiting ? `the next ${numberText(items.length)}` : 'the';
+  return { ...why, sentence: `${why.sentence}; ${which} waiting tasks are ${names}` };
+}
+
+const strayTasksRead = 500;
 
 function ignoreKubeError(error: unknown): undefined {
   if (!isKubeError(error)) throw error;

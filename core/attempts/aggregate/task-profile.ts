@@ -43,6 +43,42 @@ export function withAttempts(before: TaskProfile | undefined, attempts: readonly
   };
 }
 
+/** A release with fewer successful attempts is not compared. */
+const minRuns = 3;
+
+/**
+ * Returns the release that ran the task last, and the release before it. After a rollback, that is not the order in
+ * which they were first seen. During a rollout both run the task, and the one that began later is the new one. Returns
+ * undefined while a newer release has too few attempts, because the change would be that of an earlier release.
+ */
+export function latestReleaseChange(
+  releases: readonly ReleaseTally[],
+): { readonly before: ReleaseTally; readonly after: ReleaseTally } | undefined {
+  const measured = releases.filter(({ tally }) => tally.ran.count >= minRuns).sort((a, b) => b.lastAtMs - a.lastAtMs);
+  const pairs = [...Map.groupBy(measured, ({ pool }) => pool).values()];
+  const [last, earlier] = pairs.find((ofPool) => ofPool.length > 1) ?? [];
+  if (last === undefined || earlier === undefined) return undefined;
+  const isRollout = earlier.firstAtMs > last.firstAtMs && last.lastAtMs - earlier.lastAtMs < rolloutMs(last);
+  const [after, before] = isRollout ? [earlier, last] : [last, earlier];
+  const isNewer = ({ pool, firstAtMs, lastAtMs, tally }: ReleaseTally): boolean =>
+    pool === after.pool &&
+    tally.ran.count < minRuns &&
+    firstAtMs > after.firstAtMs &&
+    after.lastAtMs - lastAtMs < rolloutMs(after);
+  if (releases.some(isNewer)) return undefined;
+  return { before, after };
+}
+
+/** How long after a new pod has finished a task an old pod may still finish its last one. */
+function rolloutMs({ tally }: ReleaseTally): number {
+  return tally.ran.maxMs + 60_000;
+}
+
+/** Names a release by its image, and by its pod template too if the other release has the same image. */
+export function releaseLabel({ image, revision }: Release, other: Release): string {
+  return image === other.image ? `${image} (${revision})` : image;
+}
+
 export interface AttemptsByTaskName {
   /** Keyed by the name under which the attempts are counted, which may be `otherTasks`. */
   readonly byName: ReadonlyMap<string, readonly EndedAttempt[]>;

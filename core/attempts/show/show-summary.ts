@@ -7,7 +7,7 @@ import type { TaskStatistics, TaskSummaryFields } from '../../resources/queue-co
 import { quantileMs, type DurationHistogram } from '../aggregate/duration-histogram.ts';
 import { bucketResolutions, attemptRetention, bucketStartOf } from '../aggregate/retention-limits.ts';
 import { addTally, countedOutcomes, emptyTally, type Tally } from '../aggregate/tally.ts';
-import type { ReleaseTally } from '../aggregate/task-profile.ts';
+import { latestReleaseChange, releaseLabel, type ReleaseTally } from '../aggregate/task-profile.ts';
 import type { TimeBucket } from '../aggregate/time-buckets.ts';
 import { safeObjectName, secondsOf, secondsText, shownRelease, taskObject, timeOf } from './task-object.ts';
 
@@ -87,45 +87,20 @@ function distributionOf(durations: DurationHistogram): TaskStatistics['runSecond
   return { count, mean: secondsOf(sumMs / count), p50, p95, max: secondsOf(maxMs) };
 }
 
-/** A release with fewer successful attempts is not compared. */
-const minRuns = 3;
-
-/**
- * Compares the running time in the release that ran the task last with that in the release before it. After a rollback,
- * that is not the order in which they were first seen. During a rollout both run the task, and the one that began later
- * is the new one. Returns undefined while a newer release has too few attempts, because the change would be that of an
- * earlier release.
- */
 function releaseChangeOf(releases: readonly ReleaseTally[]): TaskSummaryFields['sinceRelease'] {
-  const measured = releases.filter(({ tally }) => tally.ran.count >= minRuns).sort((a, b) => b.lastAtMs - a.lastAtMs);
-  const pairs = [...Map.groupBy(measured, ({ pool }) => pool).values()];
-  const [last, earlier] = pairs.find((ofPool) => ofPool.length > 1) ?? [];
-  if (last === undefined || earlier === undefined) return undefined;
-  const isRollout = earlier.firstAtMs > last.firstAtMs && last.lastAtMs - earlier.lastAtMs < rolloutMs(last);
-  const [after, before] = isRollout ? [earlier, last] : [last, earlier];
-  const isNewer = ({ pool, firstAtMs, lastAtMs, tally }: ReleaseTally): boolean =>
-    pool === after.pool &&
-    tally.ran.count < minRuns &&
-    firstAtMs > after.firstAtMs &&
-    after.lastAtMs - lastAtMs < rolloutMs(after);
-  if (releases.some(isNewer)) return undefined;
+  const change = latestReleaseChange(releases);
+  if (change === undefined) return undefined;
+  const { before, after } = change;
   const meanMs = ({ tally: { ran } }: ReleaseTally): number => ran.sumMs / ran.count;
-  const label = ({ image, revision }: ReleaseTally): string =>
-    before.image === after.image ? `${image} (${revision})` : image;
   return {
     // Workers measure whole milliseconds.
     runRatio: Number((Math.max(1, meanMs(after)) / Math.max(1, meanMs(before))).toPrecision(3)),
     beforeSeconds: secondsOf(meanMs(before)),
     afterSeconds: secondsOf(meanMs(after)),
-    before: label(before),
-    after: label(after),
+    before: releaseLabel(before, after),
+    after: releaseLabel(after, before),
     time: timeOf(after.firstAtMs),
   };
-}
-
-/** How long after a new pod has finished a task an old pod may still finish its last one. */
-function rolloutMs({ tally }: ReleaseTally): number {
-  return tally.ran.maxMs + 60_000;
 }
 
 function changeText({ sinceRelease }: TaskSummary): string | undefined {

@@ -5,7 +5,7 @@ import { plainJson } from '../../base/plain-text.ts';
 import type { Parked } from '../../resources/queue-contents/parked.ts';
 
 /** What the broker reports about a parked message. */
-export interface ParkedFacts extends Pick<Parked, 'reason' | 'ahead' | 'running' | 'survivor'> {
+export interface ParkedFacts extends Pick<Parked, 'reason' | 'ahead' | 'running' | 'holders' | 'survivor'> {
   /** The key in its stored form (see `open-key-queues.lua`). */
   readonly key: string;
   readonly maxInFlight?: number;

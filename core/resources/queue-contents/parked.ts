@@ -55,6 +55,10 @@ export const parkedSchema = z
           'value of perKey.key, such as a tenant.',
       )
       .exactOptional(),
+    holders: z
+      .array(z.string())
+      .describe('The ids of up to ten tasks in flight with the same key, if perKey.maxInFlight blocks the task.')
+      .exactOptional(),
     limit: z
       .string()
       .describe('The value of perKey.maxInFlight or perKey.rateLimit, if that limit blocks the task.')

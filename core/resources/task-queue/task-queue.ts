@@ -4,6 +4,7 @@ import { z } from 'zod';
 import type { apiVersion } from '../api-group.ts';
 import { conditionsSchema, observedGeneration } from '../condition.ts';
 import { deadLettersSchema } from './dead-letters.ts';
+import { diagnosesSchema } from './diagnoses.ts';
 import { keyedStatusFields, maxParkedSchema, perKeySchema, rateLimit, uniqueSchema } from './key-fields.ts';
 import { largeValuesSchema } from './large-values.ts';
 import { count, objectName, timestamp } from '../scalar-schemas.ts';
@@ -270,6 +271,7 @@ export const taskQueueStatusSchema = z
     workers: count()
       .exactOptional()
       .describe('Workers of WorkerPools that are online and serve the queue. Absent while it is not known.'),
+    diagnoses: diagnosesSchema.exactOptional(),
   })
   .describe('The observed state of the queue.');
 

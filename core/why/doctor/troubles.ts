@@ -53,7 +53,9 @@ export function findTroubles(seen: ObservedNamespace): readonly Finding[] {
   return [...Map.groupBy(all, ({ root }) => root).values()].flatMap((same): Finding[] => {
     // A TaskQueue knows more about its connection than a pool does, especially if Redis is full.
     const ofQueue = (cause: CauseName) => same.find(({ kind, why }) => kind === 'TaskQueue' && why.cause === cause);
-    const first = ofQueue('RedisFull') ?? ofQueue('ConnectionNotReady') ?? same[0];
+    // A task that is only a warning in its own queue may block another queue of its pool.
+    const serious = same[0]?.level === 'Warning' ? same.find(({ level }) => level === undefined) : undefined;
+    const first = ofQueue('RedisFull') ?? ofQueue('ConnectionNotReady') ?? serious ?? same[0];
     if (first === undefined) return [];
     const subjects = new Map(same.map(({ kind, name }) => [`${kind}/${name}`, { kind, name }]));
     subjects.delete(`${first.kind}/${first.name}`);

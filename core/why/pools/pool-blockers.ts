@@ -12,6 +12,7 @@ import {
   podsCommand,
   scaleCommand,
 } from '../suggested-commands.ts';
+import { queuesByName } from '../object-indexes.ts';
 import { rootCauseInMessage } from '../doctor/root-cause.ts';
 import {
   conditionOf,
@@ -67,10 +68,10 @@ export function faultCause(pool: ObservedPool, context: WhyContext): Cause | und
 }
 
 /** Returns every such reason: a quota may reject one pod while another finds no node. */
-export function faultCauses(pool: ObservedPool, { firstHand }: WhyContext): readonly Cause[] {
+export function faultCauses(pool: ObservedPool, { firstHand, queues = [] }: WhyContext): readonly Cause[] {
   const faults = firstHand === undefined ? faultsInConditions(pool) : [firstHand.faultOf(pool) ?? []].flat();
   const { name } = pool.metadata;
-  const ofPods = faults.filter(({ reason }) => reason !== 'WorkersTooOld');
+  const ofPods = faults.filter((fault) => fault.reason !== 'WorkersTooOld' && !isQueueFoundNow(fault, queues));
   return ofPods.map((fault) => ({
     cause: fault.running === 0 ? 'PoolBroken' : 'PoolCannotGrow',
     pool: name,
@@ -78,6 +79,12 @@ export function faultCauses(pool: ObservedPool, { firstHand }: WhyContext): read
     command: faultCommand(pool, fault),
     ...defined({ root: fault.reason === 'ConnectionNotReady' ? rootCauseInMessage(fault.message) : undefined }),
   }));
+}
+
+/** Whether the TaskQueues that a pool's status still reports as missing have all been created. */
+function isQueueFoundNow({ reason, message }: PoolFault, queues: readonly ObservedQueue[]): boolean {
+  const missing = reason === 'QueueNotFound' ? /no TaskQueue (.+?) in this namespace/.exec(message)?.[1] : undefined;
+  return missing?.split(', ').every((name) => queuesByName(queues, [name]).length > 0) === true;
 }
 
 /** Returns the first fault in the conditions of a pool. */

@@ -1,5 +1,6 @@
 // Implements `kubectl arpeggio why` for a WorkerPool: explains why it has the pods that it has, or none, and lists its
 // problems.
+import { taskCauses } from '../../resources/task-queue/diagnoses.ts';
 import { beatTroubles, missedRuns } from './beat-trouble.ts';
 import { queueCauseOf } from '../queues/queue-cause.ts';
 import { describeCommand, doctorCommand } from '../suggested-commands.ts';
@@ -47,16 +48,27 @@ export function poolTroubles(pool: ObservedPool, context: WhyContext = {}): read
 }
 
 function tooSmall(pool: ObservedPool, context: WhyContext): readonly Trouble[] {
-  const small = waitsOf(pool, context).filter(({ cause }) => cause.cause === 'PoolTooSmall');
+  const small = waitsOf(pool, context).filter(({ cause }) => cause.cause === 'PoolTooSmall' || cause.cause === 'Burst');
   const [first] = small;
   if (first === undefined) return [];
   const waiting = small.reduce((sum, each) => sum + each.waiting, 0);
   return [troubleOf(withCause(tasksWait(waiting), first.cause), first.cause.sentence)];
 }
 
-const queueCauses: ReadonlySet<string> = new Set(['QueuePaused', 'RateLimit', 'MaxInFlight', 'KeyLimit', 'EqualCall']);
+const queueCauses: ReadonlySet<string> = new Set([
+  'QueuePaused',
+  'RateLimit',
+  'MaxInFlight',
+  'KeyLimit',
+  'EqualCall',
+  'Undetermined',
+  ...taskCauses,
+]);
 
-/** A paused or throttled queue creates no demand, so the pool itself sees no work. */
+/**
+ * A paused or throttled queue creates no demand, so the pool itself sees no work. And a pool whose slots are taken by
+ * hung or retried tasks seems to work normally.
+ */
 function blockedByQueue(pool: ObservedPool, context: WhyContext): Why | undefined {
   const held = waitsOf(pool, context).find(({ cause }) => queueCauses.has(cause.cause));
   if (held === undefined) return undefined;

@@ -1,6 +1,7 @@
 // Diagnoses why the tasks that wait in a TaskQueue do not start: a broken connection, a pause, a limit, or pools that
-// are missing, broken or full. `kubectl arpeggio why`, the dashboard and the status of a Workflow all use this one
-// diagnosis.
+// are missing, broken or full, and which tasks use up that capacity. `kubectl arpeggio why`, the dashboard and the
+// status of a Workflow all use this one diagnosis.
+import { explainBacklog } from '../backlog/explain-backlog.ts';
 import { inFlightLimitCause, etaPermitsCause, rateLimitCause } from './queue-limits.ts';
 import { canvasLimitCause } from './canvas-limit.ts';
 import { appendCommand, pluginCommand } from '../suggested-commands.ts';
@@ -18,11 +19,16 @@ import {
   type WhyContext,
 } from '../why.ts';
 
-/**
- * Returns the main cause. Considers only the queue, its limits, and the pools that serve it. If these explain nothing,
- * the cause is `Unknown`.
- */
+/** Returns the main cause: the task that uses up the queue's capacity, or else what limits that capacity. */
 export function queueCauseOf(queue: ObservedQueue, context: WhyContext): Cause {
+  return explainBacklog(queue, constraintOf(queue, context)).main;
+}
+
+/**
+ * Returns what holds the tasks back. Considers only the queue, its limits, and the pools that serve it. If these
+ * explain nothing, the cause is `Unknown`.
+ */
+export function constraintOf(queue: ObservedQueue, context: WhyContext): Cause {
   const closed = connectionTrouble(queue) ?? pausesOf(queue, context)[0];
   if (closed !== undefined) return closed;
   if (queue.spec.canvases !== undefined)
@@ -39,7 +45,7 @@ export function queueCauseOf(queue: ObservedQueue, context: WhyContext): Cause {
 
 /** Returns everything that a person must fix before a task of this queue can start. The main cause comes first. */
 export function queueBlockersOf(queue: ObservedQueue, context: WhyContext): readonly Cause[] {
-  const first = queueCauseOf(queue, context);
+  const first = constraintOf(queue, context);
   if (!isBlockingCause(first)) return [];
   const stops = (poolsServing(queue, context) ?? []).map((pool) => poolBlockersOf(pool, context, queue));
   const ofPools = stops.every((each) => each.length > 0) ? stops.flat() : [];

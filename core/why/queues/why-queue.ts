@@ -1,10 +1,11 @@
 // Implements `kubectl arpeggio why` for a TaskQueue: explains why its tasks wait, or says that none does, and lists the
 // problems of the queue and its connection.
 import type { TaskQueueReason } from '#core/resources/reasons.ts';
+import { explainBacklog } from '../backlog/explain-backlog.ts';
 import { withBacklogWait } from './backlog-wait.ts';
 import { canvasLimitCause } from './canvas-limit.ts';
 import { leavingTroubles } from './leaving.ts';
-import { queueBlockersOf, queueCauseOf, poolFaultsOfQueue } from './queue-cause.ts';
+import { constraintOf, queueBlockersOf, queueCauseOf, poolFaultsOfQueue } from './queue-cause.ts';
 import { describeCommand, doctorCommand } from '../suggested-commands.ts';
 import { leftBehindCause, valueStoreProblem } from './queue-trouble.ts';
 import { connectionRoot, troubleOf } from '../doctor/root-cause.ts';
@@ -57,11 +58,23 @@ export function queueTroubles(queue: ObservedQueue, context: WhyContext = {}): r
   const named = [...blocked, ...own, ...heldCanvases(queue)];
   return [
     ...named,
+    ...diagnosedTroubles(queue, context),
     ...readyConditionTrouble(queue, named),
     ...lowMemory(queue),
     ...lostMessages(queue),
     ...missingKeys(queue),
     ...leavingTroubles(queue),
+  ];
+}
+
+/** Returns what the operator has found in the attempts. A finding is only a warning unless tasks wait because of it. */
+export function diagnosedTroubles(queue: ObservedQueue, context: WhyContext): readonly Trouble[] {
+  if (queue.status?.diagnoses === undefined) return [];
+  const { culprits, notes } = explainBacklog(queue, constraintOf(queue, context));
+  const fact = tasksWait(waitingIn(queue) ?? 0);
+  return [
+    ...culprits.map(({ root, ...cause }, at) => troubleOf(at === 0 ? withCause(fact, cause) : cause, root)),
+    ...notes.map(({ root, ...cause }): Trouble => ({ ...troubleOf(cause, root), level: 'Warning' })),
   ];
 }
 

@@ -3,6 +3,7 @@
 import type { WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import { positionsInSpec } from '#core/canvas/spec-positions.ts';
+import { longTaskAmong } from '../backlog/explain-backlog.ts';
 import { pluginCommand } from '../suggested-commands.ts';
 import { withPodsAhead } from '../pools/pods-ahead.ts';
 import { valueStoreProblem } from '../queues/queue-trouble.ts';
@@ -89,6 +90,11 @@ function explainSteps(run: RunningWorkflow, context: WhyContext): Why | undefine
   if (unstored !== undefined && !isBlockingCause(wait?.cause))
     return withCause(`${does}, and large results of its queue cannot be stored`, unstored);
   if (wait !== undefined) return explainWait(`${does}, and `, wait, context);
+  const long = longTaskAmong(
+    running.map(({ taskId }) => taskId),
+    context,
+  );
+  if (long?.cause === 'TaskOverdue') return withCause(does, long);
   return { sentence: does, command: pluginCommand('logs', run.workflow.metadata, '--follow') };
 }
 

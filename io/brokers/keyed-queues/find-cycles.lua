@@ -8,30 +8,14 @@
 
 --include read-parked.lua
 
-local MAX_CYCLES, MAX_WORKERS, MAX_HOLDERS, MAX_BLOCKED_KEYS = 5, 500, 2000, 50
+local MAX_CYCLES, MAX_BLOCKED_KEYS = 5, 50
 -- Limits of the search: messages and bytes over all keys, duplicates of one primary, and members of one exclusion group
 -- (`exclusion-groups.lua`).
 local MAX_MESSAGES, MAX_BYTES, MAX_MERGED, MAX_EXCLUSION_MEMBERS = 2000, 4 * 1024 * 1024, 20, 100
 
-local keyQueues, call, cycles = openParked(ARGV[1], ARGV[2]).keyQueues, redis.call, {}
+local parked = openParked(ARGV[1], ARGV[2])
+local keyQueues, call, cycles = parked.keyQueues, redis.call, {}
 local base, messagesLeft, bytesLeft = keyQueues.base, MAX_MESSAGES, MAX_BYTES
-
--- Returns the ids of the tasks that hold permits, by key, and the names of their deduplication groups.
-local function readHolders()
-  local idsByKey, groupNames, count = {}, {}, 0
-  for _, worker in ipairs(call('ZRANGE', base .. 'workers', 0, MAX_WORKERS - 1)) do
-    if count >= MAX_HOLDERS then break end
-    for _, permit in ipairs(call('HVALS', base .. 'places$' .. worker)) do
-      local key, attempt, name = unpack(cjson.decode(permit))
-      key = keyQueues.plainKeyOf(key)
-      idsByKey[key] = idsByKey[key] or {}
-      table.insert(idsByKey[key], string.match(attempt, '^(.*)%.%d+$') or '')
-      if type(name) == 'string' then groupNames[#groupNames + 1] = name end
-      count = count + 1
-    end
-  end
-  return idsByKey, groupNames
-end
 
 -- Returns, for each of the ids, the first of these messages that descends from it.
 local function descendantsOf(ids, entryIds)
@@ -90,7 +74,7 @@ local function checkGroup(name)
 end
 
 if keyQueues.count() == 0 then return cycles end
-local idsByKey, groupNames = readHolders()
+local idsByKey, groupNames = parked.readHolders()
 local blockedKeys = call('ZRANGE', base .. 'full', 0, MAX_BLOCKED_KEYS - 1)
 for _, key in ipairs(blockedKeys) do
   local ids = idsByKey[keyQueues.plainKeyOf(key)]

@@ -6,6 +6,7 @@
 
 local function openParked(prefix, queue)
   local call, format, RANK = redis.call, string.format, 2 ^ 44
+  local MAX_WORKERS, MAX_HOLDERS, MAX_SHOWN_HOLDERS = 500, 2000, 10
   local rule, time = call('HGET', prefix .. 'RULES_KEY', queue), call('TIME')
   local keyQueues = openKeyQueues(prefix, queue, rule, time)
   local base, nowUs = keyQueues.base, time[1] * 1000000 + time[2]
@@ -27,13 +28,37 @@ local function openParked(prefix, queue)
     end
   end
 
+  -- Returns the ids of the tasks that hold permits, by key, and the names of their deduplication groups.
+  function parked.readHolders()
+    local idsByKey, groupNames, count = {}, {}, 0
+    for _, worker in ipairs(call('ZRANGE', base .. 'workers', 0, MAX_WORKERS - 1)) do
+      if count >= MAX_HOLDERS then break end
+      for _, permit in ipairs(call('HVALS', base .. 'places$' .. worker)) do
+        local key, attempt, name = unpack(cjson.decode(permit))
+        key = keyQueues.plainKeyOf(key)
+        idsByKey[key] = idsByKey[key] or {}
+        table.insert(idsByKey[key], string.match(attempt, '^(.*)%.%d+$') or '')
+        if type(name) == 'string' then groupNames[#groupNames + 1] = name end
+        count = count + 1
+      end
+    end
+    return idsByKey, groupNames
+  end
+
+  local holdersByKey
+  local function holdersOf(key)
+    holdersByKey = holdersByKey or parked.readHolders()
+    local ids = holdersByKey[keyQueues.plainKeyOf(key)]
+    return ids and {unpack(ids, 1, math.min(#ids, MAX_SHOWN_HOLDERS))}
+  end
+
   local function factsInKeyQueue(key, ahead)
     local running = keyQueues.runningOf(key)
     local facts = {reason = 'Turn', ahead = ahead, running = running}
     if key == '' then return facts end
     local startUs = intervalUs > 0 and keyQueues.lastStartOf(key) + intervalUs or 0
     if maxInFlight > 0 and running >= maxInFlight then
-      facts.reason, facts.maxInFlight = 'MaxInFlight', maxInFlight
+      facts.reason, facts.maxInFlight, facts.holders = 'MaxInFlight', maxInFlight, holdersOf(key)
     elseif startUs > nowUs then
       facts.reason, facts.soonestMs = 'RateLimit', (startUs - nowUs + ahead * intervalUs) / 1000
     end

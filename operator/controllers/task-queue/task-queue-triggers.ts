@@ -28,6 +28,7 @@ export function subscribeTaskQueueTriggers(
     deps.canvasQueueLimits.subscribe((key) => running.enqueue(key)),
     brokerFacts.subscribe((ref) => enqueueOfConnection(deps, running, ref)),
     deps.redisMemoryVerdicts.subscribe((ref) => enqueueOfConnection(deps, running, ref)),
+    deps.queueDiagnoses.subscribe((ref) => enqueueDiagnosed(deps, running, ref)),
     valueStoreProblems.subscribe((ref) => enqueueOfConnection(deps, running, ref)),
     reflectors.taskQueues.subscribe(({ key, object, previous }) => {
       running.enqueue(key);
@@ -57,6 +58,13 @@ function isSameGeneration(pool: WorkerPool | undefined, previous: WorkerPool | u
 
 function enqueueOfConnection({ reflectors }: ControllerDeps, running: RunningController, ref: ConnectionRef): void {
   for (const queue of queuesOf(reflectors, ref)) running.enqueue(keyOf(queue));
+}
+
+/** Enqueues the queues that have diagnoses, or had some. */
+function enqueueDiagnosed(deps: ControllerDeps, running: RunningController, ref: ConnectionRef): void {
+  const diagnosed = deps.queueDiagnoses.get(ref);
+  for (const queue of queuesOf(deps.reflectors, ref))
+    if (queue.status?.diagnoses !== undefined || diagnosed?.has(queue.metadata.name)) running.enqueue(keyOf(queue));
 }
 
 function enqueueByQueueName(

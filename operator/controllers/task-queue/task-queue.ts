@@ -3,6 +3,7 @@
 import { defined } from '#core/base/defined.ts';
 import type { TaskQueue, TaskQueueStatus } from '#core/resources/task-queue/task-queue.ts';
 import { findRouteConflict } from '#core/routing/route-conflicts.ts';
+import { diagnosesInStatus } from '#core/why/backlog/diagnoses-in-status.ts';
 import { leftBehindText } from '#core/why/queues/left-behind.ts';
 import { formatWhyOnOneLine } from '#core/why/combine-explanations.ts';
 import { conditionOf } from '#core/why/why.ts';
@@ -125,6 +126,7 @@ function statusOf(
     ...(movedFrom.length === 0 ? {} : { movedFrom: [...movedFrom] }),
     ...(conditions.length === 0 ? {} : { conditions: [...conditions] }),
     ...numbers,
+    ...diagnosesInStatus(deps.queueDiagnoses.get(ref)?.get(queue.metadata.name)?.diagnoses, numbers),
   };
 }
 

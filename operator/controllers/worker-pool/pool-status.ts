@@ -25,7 +25,9 @@ export function buildPoolStatus(
 ): WorkerPoolStatus {
   const { metadata, status } = pool;
   const { replicas = 0 } = pass.deployment?.status ?? {};
-  const known = withoutStaleSettingsSafe(status?.conditions, pool.spec.runtime);
+  // Without a new verdict the old one stays, but it must not ask for a TaskQueue that has been created since.
+  const current = status?.conditions?.filter(({ reason }) => reason !== 'QueueNotFound' || pass.problem !== undefined);
+  const known = withoutStaleSettingsSafe(current, pool.spec.runtime);
   const judgedAt = { generation: metadata.generation, now: formatConditionTime(nowMs) };
   const verdicts = verdictsOf(pool, pass, nowMs);
   const isReady = verdicts.some((each) => each.type === 'Ready' && each.status === 'True');

@@ -13,6 +13,7 @@ import type { OpenConnection } from '../../connections/connection-state.ts';
 import { CostAggregator, costScopesOf, type CostAggregatorDeps } from '../cost/cost-aggregator.ts';
 import { readNamespaceUid } from '../../observed/namespace-uids.ts';
 import { NonReportingWorkers } from './non-reporting-workers.ts';
+import { QueueDiagnoser, type QueueDiagnoserDeps } from './queue-diagnoser.ts';
 import type { AttemptClusterFacts } from './attempt-cluster-facts.ts';
 
 export interface AttemptAggregatorOptions extends CostAggregatorDeps {
@@ -22,6 +23,8 @@ export interface AttemptAggregatorOptions extends CostAggregatorDeps {
   /** The groups of namespaces that may share one attempt record. */
   readonly sharedConnections: readonly (readonly string[])[];
   readonly recordsMaxAgeMs?: number;
+  /** Without it, backlogs are not diagnosed. */
+  readonly diagnosing?: QueueDiagnoserDeps;
 }
 
 type Sweep = Required<Pick<AggregationPassContext, 'swept' | 'noticed'>>;
@@ -41,6 +44,9 @@ export class AttemptAggregator {
   /** The namespaces in which no worker is known. They cost no Redis command. */
   readonly #withoutWorkers = new Set<string>();
   readonly #nonReporting = new Map<string, NonReportingWorkers>();
+  readonly #diagnosers = new Map<string, QueueDiagnoser>();
+  /** Whether the last pass left events unread, so that attempts may seem to be running although they have ended. */
+  #isBehind = false;
   #listeningSinceMs: number | undefined;
   #sweptAtMs = 0;
   #hasWarned = false;
@@ -81,6 +87,7 @@ export class AttemptAggregator {
         "the workers' task events could not be read from Redis",
       );
       [this.#listeningSinceMs, this.#hasWarned] = [undefined, true];
+      this.#withdrawDiagnoses(users);
       return false;
     }
   }
@@ -109,14 +116,18 @@ export class AttemptAggregator {
     this.#costs.onCharged({ costs, gaps }, due.nowMs);
     for (const [namespace, byName] of ended) {
       this.#withoutWorkers.delete(namespace);
-      for (const [task, attempts] of byName) telemetry?.attemptsEnded(namespace, task, attempts);
+      for (const [task, attempts] of byName) {
+        telemetry?.attemptsEnded(namespace, task, attempts);
+        this.#diagnosers.get(namespace)?.attempts.add(task, attempts, due.nowMs);
+      }
     }
+    this.#isBehind = hasMore;
     for (const namespace of new Set(users.map(({ ref }) => ref.namespace)))
       telemetry?.recordRead(namespace, gaps.filter((gap) => ['', namespace].includes(gap.namespace)).length);
     return hasMore;
   }
 
-  /** Checks the workers that have written no events. */
+  /** Checks the workers that have written no events, and diagnoses the queues. */
   async #sweep(users: readonly OpenConnection[]): Promise<Sweep> {
     const [nowMs, swept, noticed] = [this.#options.nowMs(), [] as string[], [] as RecordGap[]];
     if (Math.abs(nowMs - this.#sweptAtMs) < sweepIntervalMs) return { swept, noticed };
@@ -124,6 +135,7 @@ export class AttemptAggregator {
     for (const namespace of new Set(users.map(({ ref }) => ref.namespace))) {
       const workers = await this.#workersOf(namespace, users);
       if (workers.some((worker) => this.#judge(namespace, users, worker) !== undefined)) swept.push(namespace);
+      await this.#diagnose(namespace, users, workers);
       const reporting = new Set(workers.map(({ podUid }) => podUid));
       const notReporting = this.#options.observed
         .leasesOf(namespace, users)
@@ -135,6 +147,23 @@ export class AttemptAggregator {
         noticed.push({ cause: 'OldWorker', fromMs: sinceMs - sweepIntervalMs, untilMs: nowMs, namespace });
     }
     return { swept, noticed };
+  }
+
+  async #diagnose(
+    namespace: string,
+    users: readonly OpenConnection[],
+    workers: readonly TrackedWorker[],
+  ): Promise<void> {
+    const { diagnosing } = this.#options;
+    if (diagnosing === undefined) return;
+    const diagnoser = this.#diagnosers.get(namespace) ?? new QueueDiagnoser(diagnosing);
+    this.#diagnosers.set(namespace, diagnoser);
+    const own = users.filter(({ ref }) => ref.namespace === namespace);
+    await diagnoser.diagnose(own, this.#isBehind ? [] : workers, () => this.#storeOf(namespace, users));
+  }
+
+  #withdrawDiagnoses(users: readonly OpenConnection[]): void {
+    for (const user of users) this.#options.diagnosing?.report(user, undefined);
   }
 
   async #workersOf(namespace: string, users: readonly OpenConnection[]): Promise<readonly TrackedWorker[]> {

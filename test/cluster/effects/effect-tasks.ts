@@ -20,6 +20,11 @@ export async function mark(...args: unknown[]): Promise<string> {
   return step;
 }
 
+/** Keeps its slot. It never succeeds, so it has no usual running time by which it would count as hung. */
+export async function occupy(...args: unknown[]): Promise<void> {
+  await sleep(markOf(args).holdMs);
+}
+
 /** As `mark`, but the first call never comes to its end by itself: somebody must kill its worker. */
 export async function mark_after_death(...args: unknown[]): Promise<string> {
   const { run, step } = markOf(args);

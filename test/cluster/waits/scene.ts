@@ -14,6 +14,8 @@ export interface Situation {
   readonly says: RegExp;
   /** Default: the command ends the wait. `Shows`: it gives evidence for a person. `None`: nothing has to be done. */
   readonly command?: 'Shows' | 'None';
+  /** The cause is not known, so the answer has a second part, whose command ends the wait. */
+  readonly isUncertain?: true;
   /** Tasks of a plain client wait, and no Workflow does. */
   readonly isOfClient?: true;
 }
@@ -73,6 +75,6 @@ export async function untilQueue(lab: EffectsLab, name: string, numbers: object)
 export async function occupy(lab: EffectsLab, queue: string): Promise<void> {
   // Limits count only tasks that begin after the operator has stored them.
   await untilQueue(lab, queue, { waiting: 0 });
-  await lab.send(queue, 1, { task: 'mark', kwargs: { run: 'occupied', step: queue, holdMs: forEverMs } });
+  await lab.send(queue, 1, { task: 'occupy', kwargs: { run: 'occupied', step: queue, holdMs: forEverMs } });
   await untilQueue(lab, queue, { inFlight: 1 });
 }

@@ -48,6 +48,12 @@ function ofPool(name: string, spec: object, says: RegExp, shape: Shape = 'task')
   return { name, arrange, says, ...(shape === 'client' ? { ask: `pool/${name}`, isOfClient: true } : {}) };
 }
 
+/** A task that has never ended holds the only slot. */
+function ofBusyPool(name: string, spec: object, advice: string, shape: Shape = 'task'): Situation {
+  const says = new RegExp(`waits: task occupy .* hung or just long.*; if that running time is normal, ${advice}`);
+  return { ...ofPool(name, spec, says, shape), isUncertain: true };
+}
+
 /** A task waits in a queue without workers, and then the queue changes and gets a pool. */
 function moved(name: string, change: object, shape: Shape): Situation {
   const arrange = async (lab: EffectsLab): Promise<void> => {
@@ -120,12 +126,12 @@ export const situations: readonly Situation[] = [
     /mark waits: WorkerPool resting is paused; mark waits at position 1 in TaskQueue resting; its start time cannot be estimated$/,
   ),
   ofPool('off', { replicas: 0 }, /waits: WorkerPool off has no pods, because its spec.replicas is 0/, 'map'),
-  ofPool('busy-at-limit', fromZero, /mark waits: WorkerPool busy-at-limit is too small/),
-  ofPool('busy-fixed', { replicas: 1 }, /1 task waits: WorkerPool busy-fixed is too small/, 'client'),
-  ofPool(
+  ofBusyPool('busy-at-limit', fromZero, 'WorkerPool busy-at-limit is too small'),
+  ofBusyPool('busy-fixed', { replicas: 1 }, 'WorkerPool busy-fixed is too small', 'client'),
+  ofBusyPool(
     'busy-patient',
     { autoscaling: { maxReplicas: 2, tasksPerSlot: 9 } },
-    /busy-patient are busy, and its autoscaling\.tasksPerSlot/,
+    'all slots of WorkerPool busy-patient are busy, and its autoscaling.tasksPerSlot',
   ),
   ofPool('typo', { queues: ['typo', 'absent'] }, /WorkerPool typo cannot run its pods: there is no TaskQueue absent/),
   {
@@ -201,11 +207,11 @@ export const situations: readonly Situation[] = [
     name: 'draining',
     arrange: async (lab, name) => {
       await lab.apply(queueOf(name), celeryPool(name, { drainTimeout: '10m' }));
-      await lab.applyCanvas(name, { task: 'mark', queue: name, kwargs: { step: 'a', holdMs: forEverMs } });
+      await lab.applyCanvas(name, { task: 'occupy', queue: name, kwargs: { holdMs: forEverMs } });
       await untilQueue(lab, name, { inFlight: 1 });
       await lab.apply(celeryPool(name, { drainTimeout: '10m' }, { RELEASE: '2' }));
     },
-    says: /^mark is running in pod draining-\S+, which will shut down when the task has ended$/,
+    says: /^occupy is running in pod draining-\S+, which will shut down when the task has ended$/,
     command: 'None',
   },
 ];

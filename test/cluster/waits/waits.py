@@ -24,6 +24,11 @@ def mark(*_args, step, holdMs=0, **_kwargs):
     return step
 
 
+@app.task(name='occupy')
+def occupy(*_args, holdMs, **_kwargs):
+    time.sleep(holdMs / 1000)
+
+
 @app.task(name='later', bind=True)
 def later(self, **_kwargs):
     raise self.retry(countdown=3600)

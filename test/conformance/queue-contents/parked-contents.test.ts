@@ -80,8 +80,8 @@ describe('a search', () => {
     await expect
       .poll(async () => tend().then(() => searchAll(waiting).then(factsOf)))
       .toEqual({
-        a2: { reason: 'MaxInFlight', key: '=a', ahead: 0, running: 1, maxInFlight: 1 },
-        a3: { reason: 'MaxInFlight', key: '=a', ahead: 1, running: 1, maxInFlight: 1 },
+        a2: { reason: 'MaxInFlight', key: '=a', ahead: 0, running: 1, maxInFlight: 1, holders: ['a1'] },
+        a3: { reason: 'MaxInFlight', key: '=a', ahead: 1, running: 1, maxInFlight: 1, holders: ['a1'] },
         b2: {
           reason: 'RateLimit',
           key: '=b',
@@ -89,7 +89,7 @@ describe('a search', () => {
           running: 0,
           soonestMs: expect.closeTo(3_600_000, -6) as number,
         },
-        p2: { reason: 'MaxInFlight', key: '?', ahead: 0, running: 1, maxInFlight: 1 },
+        p2: { reason: 'MaxInFlight', key: '?', ahead: 0, running: 1, maxInFlight: 1, holders: ['p1'] },
         c1: { reason: 'Turn', key: '=c', ahead: 0, running: 0 },
         n1: { reason: 'Turn', key: '', ahead: 0, running: 0 },
       });

@@ -48,6 +48,12 @@ def retry(self):
     raise self.retry(exc=KeyError('later'), countdown=3600)
 
 
+@app.task(name='webhook', bind=True, max_retries=None)
+def webhook(self):
+    time.sleep(0.5)
+    raise self.retry(exc=ConnectionError('429 Too Many Requests'), countdown=3)
+
+
 @app.task(name='large')
 def large(*_):
     return 'x' * 100_000

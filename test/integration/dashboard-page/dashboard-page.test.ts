@@ -316,11 +316,14 @@ describe('with a pool whose only worker is busy', () => {
   });
   afterAll(() => worker?.stop('SIGKILL'));
 
-  test('the list of pools says that it is too small, and that of workers what runs', async () => {
+  test('the list of pools does not blame its size without evidence, and that of workers what runs', async () => {
     const page = await open('#/pools');
     const row = page.getByRole('row').filter({ hasText: name });
-    await row.getByText('Too small', { exact: true }).waitFor();
-    await row.getByText(/\d tasks wait: WorkerPool \S+ is too small: it is limited to 1 pod/).waitFor();
+    // After 20 seconds, the task that has never ended is named.
+    await row
+      .getByText(/\d tasks wait: (WorkerPool .* the cause is not known yet|task hold .* hung or just long)/)
+      .waitFor();
+    expect(await row.getByText('Too small', { exact: true }).count()).toBe(0);
     await page.getByRole('link', { name: 'Workers' }).click();
     await row.getByText('hold of crowd').getByRole('link', { name: 'crowd' }).click();
     await page.getByRole('heading', { name: 'crowd' }).waitFor();

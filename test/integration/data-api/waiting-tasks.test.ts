@@ -156,6 +156,9 @@ describe('a queue without a TaskQueue', () => {
     expect(ofQueue).toHaveLength(3);
     expect(why).toContain(`astray astray-1 waits at position 2 in queue natvie; ${note}`);
     expect(doctor).toContain(note);
+    expect(await said('why', 'queue/natvie')).toMatch(
+      /^3 tasks wait in queue natvie .* waiting tasks are astray \(3\)\n/,
+    );
     expect(doctor.match(/Note +queue \S+:/g)).toEqual(['Note     queue natvie:', 'Note     queue routed:']);
     expect(dry).toContain('no matching task is waiting in a TaskQueue');
     await said('tasks', 'drop', '--task', 'astray');

@@ -100,6 +100,16 @@ const rows: readonly Row[] = [
     labels: ofQueue,
   },
   {
+    alert: 'ArpeggioTasksBlockQueue',
+    // A storm of retries with a countdown leaves the queue empty now and then.
+    fires: { 'arpeggio_trouble{namespace="a",kind="TaskQueue",name="q",cause="RetryStorm"}': '1x86 stale 1x13' },
+    silent: {
+      'arpeggio_trouble{namespace="a",kind="TaskQueue",name="q",cause="TaskRunsLong"}': '1x100',
+      'arpeggio_trouble{namespace="a",kind="TaskQueue",name="q",cause="TaskOverdue"}': '_x87 1x13',
+    },
+    labels: { namespace: 'a' },
+  },
+  {
     alert: 'ArpeggioDeadLetters',
     fires: { [`arpeggio_queue_messages{${queue},state="dead"}`]: '1x100' },
     silent: { [`arpeggio_queue_messages{${queue},state="waiting"}`]: '1x100' },
@@ -116,6 +126,21 @@ const rows: readonly Row[] = [
       [`arpeggio_tasks_total{${queue},outcome="retried"}`]: '0+9x100',
     },
     labels: ofQueue,
+  },
+  {
+    alert: 'ArpeggioTaskFailsOften',
+    fires: {
+      'arpeggio_task_attempts_total{namespace="a",task="busy",outcome="succeeded"}': '0+9000x100',
+      'arpeggio_task_attempts_total{namespace="a",task="pay",outcome="succeeded"}': '0+7x100',
+      'arpeggio_task_attempts_total{namespace="a",task="pay",outcome="failed"}': '0+3x100',
+    },
+    silent: {
+      'arpeggio_task_attempts_total{namespace="a",task="pay",outcome="succeeded"}': '0+95x100',
+      'arpeggio_task_attempts_total{namespace="a",task="pay",outcome="failed"}': '0+5x100',
+      'arpeggio_task_attempts_total{namespace="a",task="pay",outcome="retried"}': '0+90x100',
+      'arpeggio_task_attempts_total{namespace="a",task="rare",outcome="failed"}': '0x77 1x22',
+    },
+    labels: { namespace: 'a' },
   },
   {
     alert: 'ArpeggioPoolNotReady',

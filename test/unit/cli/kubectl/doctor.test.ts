@@ -198,3 +198,14 @@ test.each([
 ])('exits with 0 only if it knows that all is well: $says', async ({ given, code, says }) => {
   expect(await examineAsTenant(given)).toMatchObject({ code, out: expect.stringMatching(says) as string });
 });
+
+test('a task that ran out of memory beside others is not called the culprit', async () => {
+  const examples = [{ error: "WorkerLost('out of memory (limit 1Gi): the worker restarted')" }];
+  const metadata = { name: 'f', namespace: 'ml' };
+  const failure = { metadata, task: 'mail', errorType: 'WorkerLost', examples, lastSeenTime: '2020-01-01T00:00:00Z' };
+  const answer = ({ path }: KubeRequest): object => {
+    if (/apiservices|reviews/.test(path)) throw new KubeError('Forbidden', 'you may not');
+    return listOf(path.endsWith('/taskfailures') ? [failure] : []);
+  };
+  expect((await performed(runDoctor, { answer })).out).toMatch(/task\/mail: .* set maxMemoryPerChild/);
+});

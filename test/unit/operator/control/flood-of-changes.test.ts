@@ -56,6 +56,7 @@ async function aCluster(waiting = 0) {
     canvasQueueLimits: silent,
     canvasRuns: emptyCanvasRunRegistry(reflectors.workflows),
     redisMemoryVerdicts: silent,
+    queueDiagnoses: silent,
     runCosts: { statusCostOf: () => undefined },
     connections: { subscribe, get: () => ({ state: 'Opening' }), listReady: () => [] },
     engines: { engines: () => [], onOpen: () => undefined, reroute: () => 0, keepOnly: () => undefined },

@@ -1,0 +1,287 @@
+import { describe, expect, test } from 'vitest';
+import type { EndedAttempt } from '#core/attempts/aggregate/recorded-attempt.ts';
+import { countAttempt, emptyTally, type Tally } from '#core/attempts/aggregate/tally.ts';
+import { withAttempts } from '#core/attempts/aggregate/task-profile.ts';
+import { showParked } from '#core/queue-contents/waiting/parked-facts.ts';
+import { diagnosesSchema, type Diagnosis } from '#core/resources/task-queue/diagnoses.ts';
+import { setTroubleGauges } from '#core/telemetry/trouble-gauges.ts';
+import { withReading, type BacklogTrend } from '#core/why/backlog/backlog-trend.ts';
+import { diagnoseQueue } from '#core/why/backlog/diagnose-queue.ts';
+import { diagnosesInStatus, publishDiagnoses } from '#core/why/backlog/diagnoses-in-status.ts';
+import { RecentAttempts } from '#core/why/backlog/recent-attempts.ts';
+import type { TaskHistory } from '#core/why/backlog/task-history.ts';
+import { flattenWhy, formatWhyOnOneLine } from '#core/why/combine-explanations.ts';
+import { findTroubles } from '#core/why/doctor/troubles.ts';
+import { whyPool } from '#core/why/pools/why-pool.ts';
+import { whyQueue } from '#core/why/queues/why-queue.ts';
+import { whyWaitingTask } from '#core/why/queues/why-waiting-task.ts';
+import { whyWorkflow } from '#core/why/runs/why-workflow.ts';
+import type { CauseName } from '#core/why/why.ts';
+import { queueHealth } from '../../../dashboard/page/rows/queue-pool-health.ts';
+import { poolRow } from '../../../dashboard/server/rows/pool-row.ts';
+import { queueRow } from '../../../dashboard/server/rows/queue-row.ts';
+import { atMaxReplicas, condition, pool, queue, ready, workflow } from '../../support/fixtures/why-objects.ts';
+
+/** Times are in seconds before now. */
+const nowMs = Date.parse('2026-12-23T08:30:30Z');
+const ago = (seconds: number): number => nowMs - seconds * 1_000;
+
+interface Runs {
+  readonly task?: string;
+  readonly queue?: string;
+  readonly from: number;
+  readonly to?: number;
+  readonly every: number;
+  /** Several values take turns. */
+  readonly seconds: number | readonly number[];
+  readonly state?: EndedAttempt['state'];
+  readonly error?: string;
+  readonly image?: string;
+  readonly id?: string;
+}
+
+function attemptsOf({ task = 'render', queue = 'gpu', from, to = 0, every, seconds, ...runs }: Runs): EndedAttempt[] {
+  const durations = [seconds].flat();
+  return Array.from({ length: Math.ceil((from - to) / every) }, (_, at) => {
+    const endedAtMs = Math.round(ago(from - at * every));
+    return {
+      id: runs.id ?? `${task}-${from}-${at}`,
+      task,
+      queue,
+      retries: 0,
+      beganAtMs: endedAtMs - (durations[at % durations.length] ?? 0) * 1_000,
+      endedAtMs,
+      at: { pod: 'big-1', pool: 'big', revision: 'r', image: runs.image ?? 'app:1' },
+      state: runs.state ?? 'Succeeded',
+      error: runs.error,
+      waitedMs: undefined,
+      isWaitEstimated: false,
+      untilMs: undefined,
+    };
+  });
+}
+
+function historyOf(attempts: readonly EndedAttempt[]): TaskHistory {
+  const byMinute = Map.groupBy(attempts, ({ endedAtMs }) => endedAtMs - (endedAtMs % 60_000));
+  const minutes = [...byMinute].map(([startMs, ended]): readonly [number, Tally] => {
+    const tally = emptyTally();
+    for (const attempt of ended) countAttempt(tally, attempt);
+    return [startMs, tally];
+  });
+  return { minutes, releases: withAttempts(undefined, attempts).releases };
+}
+
+/** How many tasks wait, and have been taken, so many seconds ago. */
+type Depths = (seconds: number) => readonly [waiting: number, taken: number];
+const growing =
+  (since: number, takenPerSecond = 2): Depths =>
+  (seconds) => [Math.max(0, since - seconds), Math.round((600 - seconds) * takenPerSecond)];
+const atOnce =
+  (since: number, count: number): Depths =>
+  (seconds) =>
+    seconds > since ? [0, 0] : [count - (since - seconds), since - seconds];
+const stuck: Depths = (seconds) => [seconds > 300 ? 0 : 3, 0];
+
+interface Scene {
+  readonly runs?: readonly Runs[];
+  /** The ages of running attempts. */
+  readonly running?: readonly (readonly [task: string, seconds: number, queue?: string])[];
+  readonly depths?: Depths;
+  readonly slots?: number;
+  readonly busiestKey?: number;
+  /** When this operator became the leader. */
+  readonly leadsSince?: number;
+  readonly spec?: object;
+  readonly status?: object;
+  readonly pool?: Parameters<typeof pool>[1];
+}
+
+function namespaceOf({
+  runs = [],
+  running = [],
+  depths = growing(120),
+  slots = 2,
+  leadsSince = 3_600,
+  ...scene
+}: Scene) {
+  const recent = new RecentAttempts();
+  const histories = new Map<string, TaskHistory>();
+  const ended = runs.flatMap(attemptsOf).sort((one, other) => one.endedAtMs - other.endedAtMs);
+  for (const [task, attempts] of Map.groupBy(ended, (each) => each.task)) {
+    histories.set(task, historyOf(attempts));
+    const seen = attempts.filter(({ endedAtMs }) => endedAtMs > ago(leadsSince));
+    recent.add(task, seen, nowMs);
+  }
+  recent.prune(nowMs);
+  let trend: BacklogTrend | undefined;
+  for (let seconds = Math.min(600, leadsSince); seconds >= 0; seconds -= 5) {
+    const [waiting, taken] = depths(seconds);
+    trend = withReading(trend, { atMs: ago(seconds), waiting, taken, isServed: true });
+  }
+  const found = diagnoseQueue({
+    queue: 'gpu',
+    nowMs,
+    slots,
+    running: running.map(([task, seconds, from = 'gpu'], at) => {
+      return { id: `id${at}`, task, queue: from, pool: 'big', beganAtMs: ago(seconds) };
+    }),
+    loads: recent.loads,
+    deaths: recent.deaths,
+    trends: new Map([['gpu', trend!]]),
+    histories,
+    busiestKey: scene.busiestKey,
+    memorySettingOf: () => 'celery.maxMemoryPerChild',
+  });
+  const counts = { waiting: depths(0)[0], workers: 1, inFlight: running.length, ...scene.status };
+  const status = { ...counts, ...diagnosesInStatus(publishDiagnoses(undefined, found, nowMs).diagnoses, counts) };
+  diagnosesSchema.parse(status.diagnoses ?? []);
+  const pods = { replicas: 2, readyReplicas: 2, slots: { busy: slots, free: 0 }, conditions: [ready, atMaxReplicas] };
+  return { queues: [queue('gpu', status, scene.spec)], pools: [pool('big', { ...pods, ...scene.pool })] } as const;
+}
+
+const usual: Runs = { from: 900, to: 120, every: 0.5, seconds: [0.18, 0.2, 0.22] };
+const steady: Runs = { from: 900, every: 0.5, seconds: [0.9, 1, 1.1] };
+const tooMany = "ConnectionError('429 for ann@example.com')";
+const storm: Runs = { task: 'webhook', from: 120, every: 0.25, seconds: 0.5, state: 'Retried', error: tooMany };
+const killed = { state: 'Lost', error: "WorkerLost('out of memory (limit 256Mi): the worker restarted')" } as const;
+const freeSlots = { slots: { busy: 1, free: 3 }, conditions: [ready] };
+const heldByKey = {
+  spec: { perKey: { key: 'kwargs.tenant', maxInFlight: 1 } },
+  status: { parked: 3, startable: 0 },
+  depths: stuck,
+  pool: freeSlots,
+  slots: 4,
+};
+
+interface Row extends Scene {
+  readonly is: string;
+  readonly cause: CauseName | undefined;
+  readonly says: readonly string[];
+  /** The first command. More pods or a higher limit are advised only where `patch` is expected. */
+  readonly command: string | undefined;
+  readonly alsoPods?: true;
+}
+
+// oxfmt-ignore
+const rows: readonly Row[] = [
+  { is: 'more tasks arrive than the pool can run', runs: [steady], cause: 'PoolTooSmall', says: ['too small'], command: 'patch' },
+  { is: 'the backlog is ten seconds old', runs: [steady], depths: growing(10), cause: 'Undetermined', says: ['not known yet'], command: '--state running' },
+  { is: 'the workers report no attempts', cause: 'Undetermined', says: ['not known yet'], command: '--state running' },
+  { is: 'the operator has just restarted', runs: [steady], leadsSince: 10, cause: 'Undetermined', says: ['not known yet'], command: '--state running' },
+  { is: 'both slots hang', runs: [usual], running: [['render', 780], ['render', 700]], depths: stuck, cause: 'TaskOverdue', says: ['task render id0 has been running for over 13m', 'usually takes 2', '2 of 2 slots'], command: 'tasks show id0 -n ml' },
+  { is: 'both slots hang, and the operator has just restarted', runs: [usual], running: [['render', 780], ['render', 700]], leadsSince: 5, cause: 'TaskOverdue', says: ['13m'], command: 'tasks show id0' },
+  { is: 'a hung task holds a key', ...heldByKey, runs: [usual], running: [['render', 300]], cause: 'TaskOverdue', says: ['over 5m', 'perKey.maxInFlight'], command: 'tasks show id0' },
+  { is: 'a hung task uses up maxInFlight', spec: { maxInFlight: 1 }, runs: [usual], running: [['render', 300]], pool: freeSlots, cause: 'TaskOverdue', says: ['(maxInFlight)'], command: 'tasks show id0' },
+  { is: 'a task of another queue hangs on the pool', runs: [{ ...usual, task: 'sync', queue: 'cpu' }], running: [['sync', 300, 'cpu'], ['sync', 200, 'cpu']], cause: 'TaskOverdue', says: ['of TaskQueue cpu, which shares the pool'], command: 'tasks show id0' },
+  { is: 'one of fifty slots hangs', runs: [{ from: 900, every: 0.2, seconds: 10 }], running: [['render', 300]], slots: 50, cause: 'PoolTooSmall', says: ['too small', 'also: task render id0'], command: 'patch' },
+  { is: 'a task hangs, and none waits', runs: [usual], running: [['render', 300]], depths: () => [0, 0], cause: undefined, says: ['no tasks are waiting', 'probably hung'], command: undefined },
+  { is: 'a task hangs in a paused queue', spec: { paused: true }, runs: [usual], running: [['render', 300]], cause: 'QueuePaused', says: ['is paused', 'probably hung'], command: 'resume' },
+  { is: 'tasks without a history run long', running: [['train', 780], ['train', 700]], depths: stuck, cause: 'TaskRunsLong', says: ['never succeeded', 'not known whether', 'if that running time is normal'], command: 'tasks show id0', alsoPods: true },
+  { is: 'a task without a history holds a key', ...heldByKey, running: [['train', 300]], cause: 'KeyLimit', says: ['also: task train id0'], command: 'keys' },
+  { is: 'long tasks take their usual time', runs: [{ from: 3_000, to: 300, every: 300, seconds: 600 }], running: [['render', 500], ['render', 300]], depths: stuck, cause: 'PoolTooSmall', says: ['too small'], command: 'patch' },
+  { is: 'a task runs as long as it rarely has', runs: [usual, { from: 2_000, to: 1_999, every: 1, seconds: 400 }], running: [['render', 300], ['render', 200]], depths: stuck, cause: 'TaskRunsLong', says: ['not known whether'], command: 'tasks show', alsoPods: true },
+  { is: 'a task is retried without end', runs: [storm], cause: 'RetryStorm', says: ['task webhook keeps being retried', 'with ConnectionError;'], command: 'tasks failures --task webhook -n ml' },
+  { is: 'retries use up a rate limit', spec: { rateLimit: '4/s' }, status: { rateOut: '4/s' }, runs: [{ ...storm, seconds: 0 }, { ...steady, every: 2 }], cause: 'RetryStorm', says: ['a rate of 4/s'], command: 'tasks failures' },
+  { is: 'a rate limit holds healthy tasks back', spec: { rateLimit: '2/s' }, status: { rateOut: '2/s' }, runs: [usual, { ...steady, from: 120 }], cause: 'RateLimit', says: ['a rate of 2/s'], command: 'patch' },
+  { is: 'retries wait for their countdown', runs: [{ ...storm, to: 40 }], depths: () => [0, 0], cause: undefined, says: ['keeps being retried'], command: undefined },
+  { is: 'a storm has ended', runs: [{ ...storm, from: 400, to: 200 }, steady], cause: 'PoolTooSmall', says: ['too small'], command: 'patch' },
+  { is: 'a few tasks are retried', runs: [steady, { ...storm, task: 'render', every: 5 }], cause: 'PoolTooSmall', says: ['too small'], command: 'patch' },
+  { is: 'calls time out and fail', runs: [{ ...usual, to: 240 }, { from: 210, every: 15, seconds: 30, state: 'Failed', error: 'ReadTimeout()' }], running: [['render', 25], ['render', 22]], cause: 'TaskFailing', says: ['ReadTimeout'], command: 'tasks failures' },
+  { is: 'a third of the tasks fail in their usual time', runs: [steady, { ...steady, every: 1, state: 'Failed', error: 'KeyError()' }], cause: 'PoolTooSmall', says: ['too small', 'keeps failing'], command: 'patch' },
+  { is: 'a release is ten times slower', runs: [usual, { from: 120, every: 1, seconds: 2, image: 'app:2' }], cause: 'TaskSlower', says: ['from 200ms to 2s', 'release app:2'], command: 'tasks summary --task render' },
+  { is: 'a release is a third slower', runs: [{ ...steady, to: 120 }, { from: 120, every: 0.67, seconds: [1.2, 1.35, 1.5], image: 'app:2' }], cause: 'TaskSlower', says: ['release app:2'], command: 'tasks summary' },
+  { is: 'a dependency got slow without a release', runs: [usual, { from: 120, every: 1, seconds: 2 }], cause: 'TaskSlower', says: ['no release explains'], command: 'tasks summary' },
+  { is: 'a dependency got slow some minutes after a release', runs: [{ ...usual, to: 500 }, { ...usual, from: 500, image: 'app:2' }, { from: 120, every: 1, seconds: 2, image: 'app:2' }], cause: 'TaskSlower', says: ['no release explains'], command: 'tasks summary' },
+  { is: 'a dependency got slow a minute after a release', runs: [{ ...usual, to: 180 }, { ...usual, from: 180, image: 'app:2' }, { from: 120, every: 1, seconds: 2, image: 'app:2' }], cause: 'TaskSlower', says: ['no release explains'], command: 'tasks summary' },
+  { is: "a task's own rate limit leaves the slots idle", runs: [{ from: 900, every: 2, seconds: 0.5 }], cause: 'Undetermined', says: ['rate_limit'], command: 'tasks summary' },
+  { is: 'running times vary widely', runs: [{ from: 900, every: 1, seconds: [0.1, 0.2, 9, 0.3, 0.1, 4, 0.2, 0.1, 0.5, 0.1, 0.2, 12, 0.1] }], depths: growing(120, 0.5), cause: 'PoolTooSmall', says: ['too small'], command: 'patch' },
+  { is: 'one task was slow', runs: [steady, { from: 3, to: 2, every: 1, seconds: 15 }], cause: 'PoolTooSmall', says: ['too small'], command: 'patch' },
+  { is: 'a burst arrives', runs: [{ from: 60, every: 1, seconds: 2 }], depths: atOnce(60, 1_000), cause: 'Burst', says: ['a burst of 1,000 tasks', 'mostly run render'], command: 'patch' },
+  { is: 'arrivals have tripled', runs: [{ ...steady, to: 120, every: 2 }, { ...steady, from: 120 }], cause: 'Burst', says: ['are usual'], command: 'patch' },
+  { is: 'a burst slows its tasks a little', runs: [{ ...steady, to: 60 }, { from: 60, every: 0.7, seconds: 1.4 }], depths: atOnce(60, 1_000), cause: 'Burst', says: ['a burst', 'got slower'], command: 'patch' },
+  { is: 'one key has sent a burst', spec: { perKey: { key: 'kwargs.tenant' } }, runs: [steady], depths: atOnce(60, 1_000), busiestKey: 930, cause: 'KeyBurst', says: ['one key has 930 of the 940'], command: 'keys gpu' },
+  { is: 'an old backlog is shrinking', runs: [steady], leadsSince: 60, depths: (seconds) => [100 + seconds, 600 - seconds], status: { rateIn: '60/m', rateOut: '2/s' }, cause: 'Backlog', says: ['shrinking'], command: undefined },
+  { is: 'memory grows until pods are killed', runs: [steady, { from: 500, every: 200, seconds: 1, ...killed }], cause: 'MemoryGrowth', says: ['3 tasks in WorkerPool big', 'limit 256Mi', 'celery.maxMemoryPerChild'], command: 'edit workerpools' },
+  { is: 'one task needs too much memory, and its pool crashes', runs: [steady, { from: 100, every: 40, seconds: 1, id: 'hog', ...killed }], pool: { readyReplicas: 0, conditions: [condition('Ready', 'False', 'ContainerCrashing', 'it crashes')] }, cause: 'PoolBroken', says: ['it crashes', 'needs more memory'], command: 'logs' },
+  { is: 'a task hangs, one is retried and one got slower', slots: 4, runs: [usual, { from: 120, every: 2, seconds: 2, image: 'app:2' }, storm, { ...usual, task: 'sync' }], running: [['sync', 100]], cause: 'RetryStorm', says: ['webhook keeps', 'sync id0', 'render got slower'], command: 'tasks failures' },
+  { is: 'the pool starts from zero', runs: [usual], pool: { replicas: 1, readyReplicas: 0, slots: { busy: 0, free: 0 } }, status: { workers: 0 }, cause: 'PodsStarting', says: ['is starting'], command: 'get pods' },
+];
+
+describe.each(rows)('if $is', ({ cause, says, command, alsoPods, ...scene }) => {
+  const seen = namespaceOf(scene);
+  const [[own], [serving]] = [seen.queues, seen.pools];
+  const why = whyQueue(own, seen);
+
+  test('why names the cause with its evidence', () => {
+    expect(why.cause).toBe(cause);
+    for (const words of says) expect(formatWhyOnOneLine(why)).toContain(words);
+    expect(why.command).toEqual(command && expect.stringContaining(command));
+    expect(JSON.stringify(own.status)).not.toContain('example.com');
+  });
+
+  test('no other view contradicts it, or advises capacity that would not help', () => {
+    const run = workflow('Running', '', { steps: [{ id: 1, path: 'spec', queue: 'gpu', state: 'Queued' }] });
+    const found = findTroubles(seen);
+    const all = [why, whyPool(serving, seen), whyWorkflow(run, seen), ...found.map((each) => each.why)];
+    const advisesCapacity = all.flatMap(flattenWhy).some((each) => each.command?.includes('patch') === true);
+    expect(advisesCapacity).toBe(command === 'patch' || alsoPods === true);
+    expect(whyWorkflow(run, seen).cause).toBe(cause);
+    expect(queueHealth(queueRow(own), { queues: [queueRow(own)], pools: [poolRow(serving)] }).why).toEqual(why);
+    const alerted: unknown[] = [];
+    setTroubleGauges(seen, (_name, labels) => alerted.push(Reflect.get(labels, 'cause')));
+    const isDueToTask = /^(Task|Retry|Memory|KeyBurst)/.test(cause ?? '');
+    expect(alerted[0]).toBe(isDueToTask ? cause : undefined);
+    if (isDueToTask) expect(found.find(({ level }) => level === undefined)?.why.cause).toBe(cause);
+  });
+});
+
+describe('beside a hung task that holds one key', () => {
+  const seen = namespaceOf({ ...heldByKey, runs: [usual], running: [['render', 300]] });
+  const whyOf = (facts: Parameters<typeof showParked>[0]) =>
+    whyWaitingTask(
+      { queue: 'gpu', task: 'render', taskId: 'x', position: 1, bytes: 1, parked: showParked(facts) },
+      seen,
+      'ml',
+    );
+
+  test('a task of that key names it', () => {
+    expect(whyOf({ reason: 'MaxInFlight', key: '=acme', ahead: 0, holders: ['id0'] })).toMatchObject({
+      cause: 'TaskOverdue',
+      command: 'kubectl arpeggio tasks show id0 -n ml',
+    });
+  });
+
+  test.each([{ reason: 'MaxInFlight', holders: ['healthy'] }, { reason: 'RateLimit' }, { reason: 'Turn' }] as const)(
+    'a task of another key does not: %j',
+    (facts) => {
+      const parked = { ...facts, key: '=globex', ahead: 0 } as Parameters<typeof showParked>[0];
+      expect(JSON.stringify(whyOf(parked))).not.toContain('id0');
+    },
+  );
+
+  test('its Workflow says that it is probably hung', () => {
+    const steps = [{ id: 1, path: 'spec', task: 'render', queue: 'gpu', state: 'Running', taskId: 'id0' }];
+    expect(whyWorkflow(workflow('Running', '', { steps }), seen).sentence).toContain('probably hung');
+  });
+});
+
+test('new figures reach the status once a minute, and new findings at once', () => {
+  const stormOf = (count: number): Diagnosis[] => [{ cause: 'RetryStorm', task: 'x'.repeat(999), count }];
+  const first = publishDiagnoses(undefined, stormOf(10), 0);
+  expect(diagnosesSchema.safeParse(first.diagnoses).success).toBe(true);
+  expect(publishDiagnoses(first, stormOf(20), 59_000)).toBe(first);
+  expect(publishDiagnoses(first, stormOf(20), 60_000).diagnoses).toMatchObject([{ count: 20 }]);
+  expect(publishDiagnoses(first, [...stormOf(20), { cause: 'Overload' }], 1).diagnoses).toHaveLength(2);
+});
+
+test('nobody is told to create a TaskQueue that exists', () => {
+  const missing = condition(
+    'Ready',
+    'False',
+    'QueueNotFound',
+    'there is no TaskQueue gpu in this namespace: create it',
+  );
+  const pools = [pool('big', { conditions: [missing] })];
+  expect(findTroubles({ pools, queues: [] })).toHaveLength(1);
+  expect(findTroubles({ pools, queues: [queue('gpu', { waiting: 0 })] })).toEqual([]);
+});
