@@ -245,7 +245,8 @@ export const workerPoolReadyReasons = {
     "The image's Celery, kombu or redis-py lacks a feature that Arpeggio needs to start the worker; the " +
     'message names it.',
   RedisMissing: "The image has Celery but not its Redis client. Install 'celery[redis]' with pip.",
-  PoolMissing: 'The image cannot load spec.celery.pool, for example because gevent or eventlet is not installed.',
+  PoolMissing:
+    'The image cannot load spec.celery.pool, for example because gevent, eventlet or greenlet is not installed.',
   DevicesUnknown:
     'accelerator.perTask assigns GPUs to tasks and needs the UUIDs of the NVIDIA MIG devices, but nvidia-smi ' +
     'does not list them.',

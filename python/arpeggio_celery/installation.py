@@ -25,6 +25,8 @@ EMBEDDED_MARK = 'arpeggio_is_embedded'
 COMPOSITES = (canvas._chain, canvas.group, canvas._chord)
 # Calls from these modules continue a running canvas. That has no `arpeggio=False` if its client lacks this package.
 MACHINERY = ('celery.app.', 'celery.backends.', 'celery.worker.', 'arpeggio_celery.', 'arpeggio_launcher.')
+# These only pass a call on. The second moves it from an event loop to a thread.
+FORWARDERS = (canvas.__name__, 'arpeggio_launcher.coroutines.blocking_calls')
 # A signature with one of these options is part of a canvas that Celery is already running.
 OF_NATIVE_CANVAS = ('chain', 'chord', 'replaced_task_nesting')
 
@@ -115,7 +117,7 @@ def _is_new_canvas(sig: canvas.Signature, of_call: Mapping[str, Any]) -> bool:
 
 
 def _is_from_machinery(frame: FrameType | None) -> bool:
-    """Whether Celery or Arpeggio is the caller. No argument shows that. Frames of `celery.canvas` are skipped."""
-    while frame is not None and frame.f_globals.get('__name__') == canvas.__name__:
+    """Whether Celery or Arpeggio is the caller. No argument shows that."""
+    while frame is not None and frame.f_globals.get('__name__') in FORWARDERS:
         frame = frame.f_back
     return frame is not None and str(frame.f_globals.get('__name__')).startswith(MACHINERY)

@@ -16,8 +16,6 @@ from typing import Any, Callable, Iterator, Mapping
 from celery import Celery, Task
 from celery.exceptions import Ignore, Reject, Retry, SoftTimeLimitExceeded
 
-from .borrowed_app import replaced
-
 Stubs = Mapping[str, Callable[..., Any]]
 
 
@@ -54,27 +52,38 @@ class Recorder:
     @contextlib.contextmanager
     def around_tasks(self) -> Iterator[None]:
         """Wraps the tasks as they are now, so a test may patch them between two advances of the clock."""
+        from arpeggio_launcher.coroutines.tasks import enable_coroutines
+        from arpeggio_local.task_attributes import keep_attributes
+
         tasks = self._app.tasks
         with contextlib.ExitStack() as undo:
             for name in [name for name in self.stubs if name not in tasks]:
                 self._app.task(name=name, shared=False, lazy=False)(_of_another_app)
                 undo.callback(tasks.pop, name)
-            for name, task in tasks.items():
-                if name.startswith('celery.'):
-                    continue
+            own = [task for name, task in tasks.items() if not name.startswith('celery.')]
+            for task in own:
+                undo.callback(keep_attributes(task))
                 # Wrap inside `autoretry_for`, so that it also applies to a stub.
                 inner = '_orig_run' if getattr(task.run, '__wrapped__', 0) == vars(task).get('_orig_run') else 'run'
-                undo.enter_context(replaced(task, inner, self._stubbed(name, getattr(task, inner))))
-                undo.enter_context(replaced(task, 'run', self._recording(task, task.run)))
+                setattr(task, inner, self._stubbed(task, getattr(task, inner)))
+            enable_coroutines(self._app, 'prefork')  # Inside the recording, which needs the awaited value.
+            for task in own:
+                task.run = self._recording(task, task.run)
             yield
 
-    def _stubbed(self, name: str, own: Callable[..., Any]) -> Callable[..., Any]:
+    def _stubbed(self, task: Task, own: Callable[..., Any]) -> Callable[..., Any]:
+        from arpeggio_launcher.coroutines.tasks import awaiting, wait_in
+
+        def stub(*args: Any, **kwargs: Any) -> Any:
+            return self.stubs[task.name](*args, **kwargs)
+
         @functools.wraps(own)
         def stubbed(*args: Any, **kwargs: Any) -> Any:
             is_overdue, self._is_overdue = self._is_overdue, False
             if is_overdue:
                 raise SoftTimeLimitExceeded
-            return self.stubs.get(name, own)(*args, **kwargs)
+            call = awaiting(task, stub, wait_in('prefork')) if task.name in self.stubs else own
+            return call(*args, **kwargs)
 
         return stubbed
 

@@ -3,11 +3,12 @@ internals that it relies on.
 
 `run_worker.py` applies them at startup. If a release lacks one of these names, the worker does not start, and its pool
 reports `CeleryUnsupported`. Of several wrappers in one `wrap`, the first is called first. `step_replacements.py` has
-the patches that `arpeggio run` needs too.
+the patches that `arpeggio run` needs too, and `coroutines/blocking_calls.py` those of the pool `asyncio`.
 
 Some attributes of individual objects are patched elsewhere:
 - each task's `run` (`task_wrappers.py`), and its own `__call__` and `before_start`
   (`request_placeholders/around_tasks.py`, `unique/primary_calls.py`, `sent_canvases/step_endings.py`)
+- the function and the hooks of an `async def` task (`coroutines/tasks.py`)
 - `store_result` of an app's own result store, and `run` of `celery.accumulate` (`results/second_result_store.py`)
 - the consumer's `on_task_request` and `qos` (`on_rabbitmq/intake.py`), and its `timer` while the handler of a task is
   created (`eta_schedule/early_messages.py`)

@@ -1,4 +1,4 @@
-"""Wraps the app's tasks for Workflows and `unique`, and installs `arpeggio_celery` if the pool has
+"""Wraps the app's tasks for `async def`, Workflows and `unique`, and installs `arpeggio_celery` if the pool has
 a queue for canvases.
 
 This runs once in each interpreter that imports the tasks: the main process, and each spawned child.
@@ -10,12 +10,17 @@ from celery import Celery
 
 import arpeggio_celery
 
+from .coroutines.tasks import enable_coroutines
 from .large_values.sources import results_reader
+from .settings.pool_type import type_of
 from .step_replacements import enable_steps
 from .worker_parts import WorkerParts
 
 
 def wrap_tasks(parts: WorkerParts, app: Celery) -> None:
+    # A pool class of the app may await coroutines by itself.
+    if parts.pod.pool_in_spec != 'prefork' or type_of(app.conf.worker_pool):
+        enable_coroutines(app, parts.pod.pool_type)
     parts.primary_calls.watch_all_tasks(app)
     enable_steps(app, parts.values, results_reader(parts.servers.connect_to_results(), parts.servers.results_prefix))
     if parts.second_store:

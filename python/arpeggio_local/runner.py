@@ -23,6 +23,7 @@ from kombu.utils.json import loads
 
 from arpeggio_launcher.attempts.observer import AttemptObserver
 from arpeggio_launcher.attempts.step_ids import is_carrier_id, is_of_workflow, replaced_step_of
+from arpeggio_launcher.coroutines.tasks import enable_coroutines
 from arpeggio_launcher.endings.conclusion import Conclusion
 from arpeggio_launcher.endings.ending import brief
 from arpeggio_launcher.endings.request_hook import RequestHook
@@ -128,6 +129,7 @@ class Runner:
             task.acks_late = True
             if name in self._with_own_store:
                 use_store_of_app(task)
+        enable_coroutines(app, 'prefork')
         enable_steps(app, values, read_results)
         for name, task in self._tasks.items():
             task.__trace__ = trace.build_tracer(name, task, app.loader, HOSTNAME, app=app)

@@ -6,9 +6,11 @@ from typing import Callable
 
 from celery import Task
 
+from arpeggio_launcher.coroutines.tasks import HOOKS
+
 from .result_backend import LocalBackend
 
-OF_TASK = ('acks_late', 'run', 'before_start', '__trace__')
+OF_TASK = ('acks_late', 'run', '_orig_run', *HOOKS, '__trace__', 'arpeggio_is_coroutine')
 OF_CLASS = ('__call__', 'backend')
 
 

@@ -11,6 +11,8 @@ from typing import Any
 from celery import Celery, signals
 from celery.worker.worker import WorkController
 
+from arpeggio_launcher.coroutines.tasks import enable_coroutines
+
 from .debugging import stop_at_exceptions
 from .job_request import HOSTNAME
 from .output import capture_logs
@@ -59,5 +61,6 @@ def start_spawned(settings: dict[str, Any]) -> tuple[Celery, Runner]:
 
 def _runner_of(app: Celery, settings: dict[str, Any]) -> Runner:
     if settings['stopsAtExceptions']:
+        enable_coroutines(app, 'prefork')  # First, so that the debugger sees the exceptions of coroutines too.
         stop_at_exceptions(app)
     return Runner(app, lets_through=(Terminating,))

@@ -1,16 +1,12 @@
-import { once } from 'node:events';
-import { connect, createServer, type AddressInfo } from 'node:net';
 import { join } from 'node:path';
-import { pipeline } from 'node:stream';
 import { AwsClient } from 'aws4fetch';
 import { expect, test } from 'vitest';
 import { REPOSITORY } from '../../tools/cluster/folders.ts';
 import { CELERY_APP_IMAGE, WORKER_IMAGE } from '../../tools/cluster/images.ts';
-import { slotOf } from '../../tools/cluster/slot.ts';
-import { readState } from '../../tools/cluster/state.ts';
 import { expireResults } from '../support/runs/expire-results.ts';
 import { startObjectStore } from '../support/servers/object-store.ts';
 import { patiently, poolOf, queueOf, type EffectsLab } from './effects-lab.ts';
+import { openWayFromPods } from './way-from-pods.ts';
 
 const MIB = 1024 ** 2;
 
@@ -106,14 +102,4 @@ async function passValues(lab: EffectsLab, keys: Readonly<Record<string, string>
   });
   expect(status).toMatchObject({ state: 'Succeeded', result: [[MIB, 2 * MIB]] });
   return status.run;
-}
-
-/** The server listens on the loopback address. Pods reach this machine at its end of the cluster's virtual cable. */
-async function openWayFromPods(folder: string, server: URL): Promise<{ origin: string; close: () => void }> {
-  const { hostAddress } = slotOf(readState(folder)!.slot!);
-  const relay = createServer((socket) => {
-    pipeline(socket, connect(Number(server.port), server.hostname), socket, () => undefined);
-  });
-  await once(relay.listen(0, hostAddress), 'listening');
-  return { origin: `http://${hostAddress}:${(relay.address() as AddressInfo).port}`, close: () => void relay.close() };
 }

@@ -3,6 +3,7 @@ import { afterAll, afterEach, beforeAll, describe } from 'vitest';
 import { CELERY_NAMESPACE } from '../../tools/demo/celery-app.ts';
 import { stopFullLevel } from '../../tools/cluster/teardown.ts';
 import { startRegistry, type Registry } from '../support/release/image-registry.ts';
+import { testAsyncTasks } from './async-tasks.ts';
 import { testBrokenReleases } from './broken-releases.ts';
 import { testCeleryApp, testCeleryAppAtRest, testCeleryAppWithoutOperator, testCeleryPage } from './celery-app.ts';
 import { testCeleryPoolFields } from './celery-pool-fields.ts';
@@ -116,6 +117,8 @@ withArpeggio('on both nodes', () => {
   lane('releases that cannot start', () => testBrokenReleases(labOf('releases')));
   lane('from an image to pools', () => testInit(new EffectsLab(() => stage, 'django')));
   lane('deduplication', () => testDeduplication(tidyLabOf('unique')));
+  lane('async def tasks on Redis', () => testAsyncTasks(labOf('async-redis'), 'Redis'));
+  lane('async def tasks on RabbitMQ', () => testAsyncTasks(labOf('async-rabbitmq'), 'RabbitMQ'));
   lane('the manual', () => testCeleryPage(celeryApp));
 });
 

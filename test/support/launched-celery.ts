@@ -18,7 +18,7 @@ export type LaunchOptions = CeleryOptions & {
   /** Default: celery. */
   readonly queues?: readonly string[];
   /** Default: prefork. */
-  readonly pool?: 'prefork' | 'threads' | 'gevent' | 'eventlet' | 'solo';
+  readonly pool?: 'prefork' | 'threads' | 'gevent' | 'eventlet' | 'solo' | 'asyncio';
   /** Default: 1. */
   readonly concurrency?: number;
   /** The UID of the pod's namespace. Default: empty. */

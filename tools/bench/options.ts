@@ -17,7 +17,7 @@ export const usage = `npm run bench -- [options]
   --flood N            flood: TaskQueues, with the other objects in proportion (default 400; 4000 is ten times that)
   --schedules N        schedules: CronWorkflows that are due at one moment (default 10000)
   --scale              also the rows that take minutes
-  --no-peer            leave Celery, asynq and BullMQ out
+  --no-peer            leave Celery, asynq, BullMQ and taskiq out
   --against COMMIT     also run that commit, in turns with this checkout, and show the ratio to it
   --rounds N           turns of each side in a comparison; the table shows the median (default 3)
   --deadline SECONDS   a row fails after this time (default 900, or 3600 for those of --scale; more for larger runs)

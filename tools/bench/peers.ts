@@ -7,6 +7,7 @@ import type { BenchOptions } from './bench-options.ts';
 import { installBullMq, startBullMqPeer } from './bullmq-peer.ts';
 import { startCeleryPeer } from './celery-peer.ts';
 import type { PeerName, Peers } from './row.ts';
+import { installTaskiq, startTaskiqPeer } from './taskiq-peer.ts';
 
 interface PeerKind<Peer> {
   /** The peer's version and configuration, for the line above the results table. */
@@ -19,6 +20,7 @@ export const peerKinds: { readonly [Name in PeerName]: PeerKind<Peers[Name]> } =
   Celery: { label: 'Celery 5.7.0 (prefork, 2 processes)', install: () => celeryPython({}), start: startCeleryPeer },
   asynq: { label: 'asynq 0.26.0', install: installAsynq, start: startAsynqPeer },
   BullMQ: { label: 'BullMQ 6.9.0', install: installBullMq, start: startBullMqPeer },
+  taskiq: { label: 'taskiq 0.13.0', install: installTaskiq, start: startTaskiqPeer },
 };
 
 /** For each peer that cannot be installed, the reason. */

@@ -24,6 +24,15 @@ export function treeResidentMb(pid: number): number {
   return children.reduce((sum, child) => sum + treeResidentMb(Number(child)), residentMb(pid));
 }
 
+/** The resident memory of a process, and the pages that its children do not share with it. */
+export function treeUniqueMb(pid: number): number {
+  const children = readFileSync(`/proc/${pid}/task/${pid}/children`, 'latin1').split(' ').filter(Boolean);
+  const privateKb = children
+    .flatMap((child) => [...readFileSync(`/proc/${child}/smaps_rollup`, 'latin1').matchAll(/^Private_\w+:\s+(\d+)/gm)])
+    .reduce((sum, [, kb]) => sum + Number(kb), 0);
+  return residentMb(pid) + (privateKb * 1024) / 1e6;
+}
+
 /** The CPU time of the live threads of a process. The scheduler counts in nanoseconds, and only the time in which a thread ran. */
 export function cpuMicros(pid: number): number {
   const times = readThreadFiles(pid, 'schedstat').map((text) => Number(text.split(' ')[0]));

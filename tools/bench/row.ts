@@ -6,15 +6,21 @@ import type { Bench } from './bench.ts';
 import type { BullMqPeer } from './bullmq-peer.ts';
 import type { CeleryPeer } from './celery-peer.ts';
 import type { MeasureRounds, Values } from './rounds.ts';
+import type { TaskiqPeer } from './taskiq-peer.ts';
 
 export type { Values } from './rounds.ts';
 
 /** The other task queues with which Arpeggio is compared. */
-export type Peers = { readonly Celery: CeleryPeer; readonly asynq: AsynqPeer; readonly BullMQ: BullMqPeer };
+export type Peers = {
+  readonly Celery: CeleryPeer;
+  readonly asynq: AsynqPeer;
+  readonly BullMQ: BullMqPeer;
+  readonly taskiq: TaskiqPeer;
+};
 
 export type PeerName = keyof Peers;
 
-export const peerNames: readonly PeerName[] = ['Celery', 'asynq', 'BullMQ'];
+export const peerNames: readonly PeerName[] = ['Celery', 'asynq', 'BullMQ', 'taskiq'];
 
 /** One measured quantity, and one line of the results table. */
 export type Figure = {

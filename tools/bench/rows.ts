@@ -2,6 +2,7 @@
 // order matters.
 import type { Row } from './row.ts';
 import { aheadRow } from './rows/ahead.ts';
+import { asyncTasksRow } from './rows/async-tasks.ts';
 import { behindRow } from './rows/behind.ts';
 import { brokerRow } from './rows/brokers.ts';
 import { celeryPoolRow } from './rows/celery-pool.ts';
@@ -50,6 +51,7 @@ export const rows: readonly Row[] = [
   brokerRow('Redis'),
   brokerRow('RabbitMQ'),
   celeryPoolRow,
+  asyncTasksRow,
   smallCanvasesRow,
   smallChainsRow,
   redisMemoryRow,

@@ -13,6 +13,7 @@ const pythonWith = async (requirements: readonly string[]): Promise<string> =>
 const providers: Readonly<Record<ProvisionName, () => Promise<unknown>>> = {
   Kubernetes: async () => (await import('../cluster/binary.ts')).controlPlaneBinary(),
   asynq: async () => (await import('../bench/asynq-peer.ts')).installAsynq(),
+  taskiq: async () => (await import('../bench/taskiq-peer.ts')).installTaskiq(),
   'the newest Celery': async () => (await celery()).celeryPython({}),
   'the peers of our cron': async () => {
     await pythonWith((await celery()).cronLibraries);

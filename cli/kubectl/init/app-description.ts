@@ -54,6 +54,11 @@ export const appDescriptionSchema = z.object({
   hasDjangoBeat: z.boolean(),
   /** The names of problematic settings, keyed by the reasons that `troublesOf` and `noticesOf` explain. */
   settings: z.record(z.string(), z.array(z.string())),
+  /** The tasks that are `async def`. */
+  coroutineTasks: z.array(z.string()),
+  /** The tasks whose `async def` is behind a decorator or a class of the app. */
+  wrappedCoroutineTasks: z.array(z.string()),
+  hasGreenlet: z.boolean(),
   gpuModules: z.array(z.string()),
   /** Whether Python finds packages through the image's HOME. */
   needsHome: z.boolean(),

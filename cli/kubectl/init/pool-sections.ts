@@ -23,9 +23,11 @@ const pools: Readonly<Record<string, string>> = {
   gevent: 'gevent',
   eventlet: 'eventlet',
   solo: 'solo',
+  asyncio: 'asyncio',
 };
 const separatePoolsComment =
   'CHOOSE: queues that need different nodes or pod sizes belong in separate pools: use --pool-per-queue.';
+const maxNamedTasks = 3;
 const defaultConcurrency = 2;
 const defaultMaxReplicas = 4;
 // These comments ask the user about what the image does not reveal: how its worker is started, and what the app's
@@ -64,6 +66,7 @@ export function poolSections(
         ...kept.map((each) => keepComments[each]),
         ...entrypointComments(found),
         ...(pool === undefined ? [workerOptionsComment] : []),
+        ...coroutineComments(app, pool),
         customStartComment,
         ...aboutBeat,
       ],
@@ -92,6 +95,30 @@ export function poolSections(
     },
     app.gpuModules.length === 0 ? verifySection : { comments: gpuComments(app.gpuModules) },
   ];
+}
+
+/** The pool is only suggested, because it changes how the app's other tasks run: in threads, and without time limits. */
+function coroutineComments(app: AppDescription, pool: string | undefined): readonly string[] {
+  const { coroutineTasks, wrappedCoroutineTasks, hasGreenlet } = app;
+  if (pool === 'asyncio') return [];
+  const advice = `set celery.pool to asyncio, ${hasGreenlet ? '' : 'add greenlet to the image, '}and raise concurrency`;
+  const isRefused = pool === 'gevent' || pool === 'eventlet';
+  const purpose = isRefused ? `The pool ${pool} cannot run them, so` : 'To run many at once in one process,';
+  const wrapped = 'If that only runs the coroutine, as asyncio.run does, you can remove it: pools await coroutines.';
+  return [
+    ...aboutTasks(coroutineTasks, (names) => `CHOOSE: the app has async def tasks (${names}). ${purpose} ${advice}.`),
+    ...aboutTasks(
+      isRefused ? [] : wrappedCoroutineTasks,
+      (names) =>
+        `The app wraps async def functions in its own decorator or task class (${names}). ${wrapped} ` +
+        `To run many at once in one process, also ${advice}.`,
+    ),
+  ];
+}
+
+function aboutTasks(tasks: readonly string[], comment: (names: string) => string): readonly string[] {
+  const more = tasks.length > maxNamedTasks ? ` and ${tasks.length - maxNamedTasks} more` : '';
+  return tasks.length === 0 ? [] : [comment(tasks.slice(0, maxNamedTasks).join(', ') + more)];
 }
 
 function gpuComments(modules: readonly string[]): readonly string[] {

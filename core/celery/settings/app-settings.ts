@@ -129,6 +129,11 @@ const workingWithCaveats: readonly SettingVerdict[] = [
     "The pool's `celery.maxTasksPerChild` and `celery.maxMemoryPerChild` take precedence, as Celery's " +
       'command-line options do.',
   ),
+  works(
+    'task_time_limit task_soft_time_limit',
+    'They apply in the same pool types as in Celery, and to [`async def` tasks](async-tasks.md). In the pool ' +
+      '`asyncio`, other tasks have no limits.',
+  ),
   works('worker_direct', 'The queue is named after the pod, so it has no consumer once that pod is deleted.'),
   works('worker_state_db', 'The file is lost with the pod, unless it is on a volume.'),
   works('beat_scheduler', "A pool's beat [does not support RedBeat](beat.md)."),
@@ -168,7 +173,7 @@ const workingUnchanged: readonly SettingVerdict[] = [
     task_default_exchange_type task_default_routing_key task_default_delivery_mode task_default_priority
     task_queue_max_priority task_inherit_parent_priority task_create_missing_queues task_create_missing_queue_type
     task_create_missing_queue_exchange_type task_protocol task_serializer task_compression task_publish_retry
-    task_send_sent_event task_annotations task_time_limit task_soft_time_limit task_track_started
+    task_send_sent_event task_annotations task_track_started
     task_retry_on_worker_lost task_store_errors_even_if_ignored task_allow_error_cb_on_chord_header
     task_remote_tracebacks task_repr_maxlevels task_always_eager task_eager_propagates task_store_eager_result`),
   works(`worker_pool_start_method worker_pool_putlocks worker_pool_restarts worker_proc_alive_timeout worker_lost_wait

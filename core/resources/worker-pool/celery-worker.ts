@@ -37,10 +37,10 @@ export const celeryWorkerSchema = z
           'from the working directory of the image.',
       ),
     pool: z
-      .enum(['prefork', 'threads', 'gevent', 'eventlet', 'solo'])
+      .enum(['prefork', 'threads', 'gevent', 'eventlet', 'solo', 'asyncio'])
       .default('prefork')
       .describe(
-        'How the worker runs tasks in parallel, as in celery worker --pool. prefork uses processes, threads uses threads, and solo runs one task at a time. gevent and eventlet use greenlets, and must be installed in the image.',
+        'How the worker runs tasks in parallel, as in celery worker --pool. prefork uses processes, threads uses threads, and solo runs one task at a time. gevent and eventlet use greenlets, and must be installed in the image. asyncio runs async def tasks on one event loop and other tasks in threads, and needs greenlet in the image.',
       ),
     command: z
       .array(z.string().min(1).max(1024))

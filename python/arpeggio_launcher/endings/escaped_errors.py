@@ -1,4 +1,4 @@
-"""Fails a task whose exception escapes Celery's tracer in the pools threads, gevent, eventlet and solo.
+"""Fails a task whose exception escapes Celery's tracer in any pool but prefork.
 
 That is any exception that is not an `Exception`, and any error while storing a failure. Only prefork reports these to
 the request. The other pools drop them, and the task would keep its slot and its message forever.
@@ -46,7 +46,7 @@ def end_whatever_escapes(
     def report(outcome: Any) -> None:
         if isinstance(outcome, Escaped) and isinstance(request, WatchedRequest):
             _end(request, outcome)
-            if pod.pool_type != 'threads':  # As in Celery, a thread cannot end the worker.
+            if pod.pool_type not in ('threads', 'asyncio'):  # As in Celery, a thread cannot end the worker.
                 _shut_down_if_requested(outcome.error)
         elif on_return:  # For a task with its own Strategy, a failure is what tracing returns for one.
             on_return((1, storable(outcome.info), 0.0) if isinstance(outcome, Escaped) else outcome)

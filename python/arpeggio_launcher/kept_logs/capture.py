@@ -15,6 +15,7 @@ from typing import Any, Callable
 from billiard.process import current_process
 from celery.utils.threads import get_ident
 
+from ..coroutines.owner import current_owner
 from ..pod import Pod
 from .slots import Slot, Slots, label_of
 
@@ -75,6 +76,8 @@ class Capture:
         index = getattr(current_process(), 'index', None)
         is_child = self._pod.pool_type == 'prefork' and index is not None
         self._context_id = int if is_child or self._pod.pool_type == 'solo' else get_ident
+        if self._pod.pool_type == 'asyncio':
+            self._context_id = current_owner
         all_slots = range(slots.count)
         self._numbers = all_slots[SLOTS_OF_PROCESS * (index or 0) :][:SLOTS_OF_PROCESS] if is_child else all_slots
 

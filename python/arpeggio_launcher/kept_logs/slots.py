@@ -89,6 +89,9 @@ class Slot:
 class Slots:
     def __init__(self, memory: mmap.mmap) -> None:
         self._memory = memory
+        # Otherwise reading the headers would load the unused ring buffers too.
+        with contextlib.suppress(AttributeError, OSError):  # Python 3.7 has no `madvise`.
+            memory.madvise(mmap.MADV_RANDOM)
         self.count = len(memory) // SLOT_BYTES
         self._counter = itertools.count()
 

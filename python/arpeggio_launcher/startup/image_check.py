@@ -3,11 +3,15 @@
 If not, the pod exits with a one-sentence explanation.
 """
 
+import os
 import sys
+from importlib import import_module
 from typing import NoReturn
 
 from ..pod_status import refuse
 from ..shared_with_operator import NEWEST_CELERY, OLDEST_CELERY
+
+ASYNCIO_POOL_MODULE = 'arpeggio_launcher.coroutines.pool'
 
 
 def require_python() -> None:
@@ -19,6 +23,8 @@ def require_python() -> None:
 
 def import_celery(pool_type: str) -> None:
     """Imports Celery, and lets gevent or eventlet patch Python before anything imports a client of a server."""
+    if pool_type == 'asyncio':
+        os.environ.pop('USE_FAST_LOCALS', None)  # With it, Celery would keep one request for each thread.
     try:
         import celery
     except ImportError as error:
@@ -31,8 +37,11 @@ def import_celery(pool_type: str) -> None:
         refuse('CeleryTooOld', f'the image has Celery {celery.__version__}: {OLDEST_CELERY} or later is needed')
     try:
         celery.maybe_patch_concurrency(['', '--pool', pool_type])
+        if pool_type == 'asyncio':
+            import_module('greenlet')
     except ImportError as error:
         refuse('PoolMissing', f'spec.celery.pool is {pool_type}, and the image cannot load it: {error}')
+    import_module('celery.concurrency').ALIASES['asyncio'] = ASYNCIO_POOL_MODULE + ':TaskPool'
     try:
         import kombu  # noqa: F401
         import redis  # noqa: F401

@@ -42,6 +42,7 @@ def print_description(name: str) -> NoReturn:
 
 def describe(app: Celery) -> dict[str, Any]:
     """The fields of `AppDescription` in `cli/kubectl/init/app-description.ts`. None of them holds a password."""
+    from ..coroutines.detection import may_return_coroutine, returns_coroutine
     from .app_locks import lock_of
     from .app_routes import AppRoutes
     from .sample_call import sample_call_of
@@ -54,6 +55,8 @@ def describe(app: Celery) -> dict[str, Any]:
     scheduler = None if str(scheduler).startswith('celery.beat') else scheduler
     locks = {name: lock_of(app.tasks[name]) for name in routes.tasks}
     calls = (sample_call_of(app.tasks[name]) for name in routes.tasks if not name.startswith('celery.'))
+    own = dict(sorted(app.tasks.items()))
+    coroutines = [name for name in own if returns_coroutine(own[name])]
     return {
         'defaultQueue': routes.default_queue,
         'queues': [_queue_fields(name, routes.queue_named(name)) for name in names],
@@ -72,6 +75,9 @@ def describe(app: Celery) -> dict[str, Any]:
         'hasDjangoBeat': has_django_beat,
         'virtualenvPython': sys.executable if sys.prefix != sys.base_prefix else None,
         'settings': _notices_of(app),
+        'coroutineTasks': coroutines,
+        'wrappedCoroutineTasks': [name for name in own if may_return_coroutine(own[name]) and name not in coroutines],
+        'hasGreenlet': find_spec('greenlet') is not None,
         'gpuModules': [name for name in GPU_MODULES if name in sys.modules],
     }
 

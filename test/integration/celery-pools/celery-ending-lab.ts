@@ -68,6 +68,7 @@ export class EndingLab {
       CELERY_BROKER_URL: through(this.toBroker, rabbit?.server.url ?? redis.url(db)),
       CELERY_RESULT_BACKEND: this.#place.canLoseResults ? through(this.toResults, redis.url(db)) : redis.url(db),
       NOTES_URL: redis.url(db),
+      POOL_TYPE: this.#place.pool,
       OWN_SETTINGS: JSON.stringify(this.#place.settings ?? {}),
     };
     this.#worker = await (isNative ? this.#startNative(env) : this.#startPod(env));

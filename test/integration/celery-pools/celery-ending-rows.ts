@@ -1,4 +1,4 @@
-export const poolTypes = ['prefork', 'threads', 'gevent', 'eventlet', 'solo'] as const;
+export const poolTypes = ['prefork', 'threads', 'gevent', 'eventlet', 'solo', 'asyncio'] as const;
 export type PoolType = (typeof poolTypes)[number];
 
 /** What became of a task. */
@@ -123,9 +123,9 @@ function byTimeLimits(pool: PoolType): readonly EndingRow[] {
   const hard = { name: 'the hard time limit', task: 'hard limit' };
   const softRow = {
     ...soft,
-    ...(pool === 'prefork' ? { ...limited, inPool: failed('SoftTimeLimitExceeded') } : unlimited),
+    ...(pool === 'prefork' || pool === 'asyncio' ? { ...limited, inPool: failed('SoftTimeLimitExceeded') } : unlimited),
   };
-  if (pool !== 'prefork' && pool !== 'gevent') return [softRow, { ...hard, ...unlimited }];
+  if (!['prefork', 'gevent', 'asyncio'].includes(pool)) return [softRow, { ...hard, ...unlimited }];
   // Prefork reports the limit twice. For a task that goes back, Celery itself calls the errback once each time.
   const errbacks = pool === 'prefork' ? 2 : 1;
   const inPool = failed('TimeLimitExceeded', { errbacks });

@@ -103,7 +103,7 @@ async function killWorker({ lab, isNative, ends }: Worker): Promise<void> {
 async function askForShutdown({ lab, pool, isNative, ends, hasFreeSlots }: Worker): Promise<void> {
   await lab.send('WorkerShutdown', { way: 'WorkerShutdown' });
   await ends({ WorkerShutdown: isNative && pool !== 'prefork' ? withoutResult : failed('WorkerLostError') });
-  if (pool === 'prefork' || pool === 'threads') await hasFreeSlots('after WorkerShutdown');
+  if (['prefork', 'threads', 'asyncio'].includes(pool)) await hasFreeSlots('after WorkerShutdown');
   else if (!isNative) await lab.startAgain();
   // With eventlet, Celery may hang in this shutdown.
   else if (pool !== 'eventlet') await lab.untilEnded();
@@ -111,7 +111,7 @@ async function askForShutdown({ lab, pool, isNative, ends, hasFreeSlots }: Worke
 
 // What a worker that acknowledges early makes of an ending does not depend on its broker.
 const workers = poolTypes.flatMap((pool) => [
-  { pool, broker: 'Redis' as const, isNative: true, name: 'celery worker' },
+  ...(pool === 'asyncio' ? [] : [{ pool, broker: 'Redis' as const, isNative: true, name: 'celery worker' }]),
   { pool, broker: 'Redis' as const, isNative: false, name: 'a pool' },
   { pool, broker: 'RabbitMQ' as const, isNative: false, name: 'a pool' },
 ]);

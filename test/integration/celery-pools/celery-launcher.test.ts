@@ -129,6 +129,7 @@ test.each([
   ],
   ['json:loads resolves to a function, not a Celery app; set spec.celery.app', { app: '/tmp/json:loads' }],
   ['PoolMissing: spec.celery.pool is gevent, and the image cannot load it', { pool: 'gevent' as const }],
+  ["is asyncio, and the image cannot load it: No module named 'greenlet'", { pool: 'asyncio' as const }],
 ])('what keeps a worker from starting is its last line: %s', async (sentence, wrong) => {
   const pod = await launchCelery({ app, redisUrl: redis.url(), podUid: 'wrong', ...wrong });
   await once(pod.child, 'close');

@@ -108,6 +108,18 @@ def end(task: Task, way: str, detail: Any = None, times: int = PATIENCE) -> str:
     return 'value'
 
 
+async def end_as_coroutine(task: Task, way: str, detail: Any = None, times: int = PATIENCE) -> str:
+    """Raises on the loop, sleeps so that it can be cancelled, and polls in a thread."""
+    if way in ('wait', 'meet', 'Retry'):
+        return await asyncio.to_thread(end, task, way, detail, times)
+    if way not in ('sleep', 'revoke itself', 'terminate itself'):
+        return end(task, way, detail, times)
+    end(task, way, 0, times)
+    await asyncio.sleep(detail if int(notes.hget('runs', task.request.id)) <= times else 0)
+    return 'value'
+
+
+function = end_as_coroutine if os.environ.get('POOL_TYPE') == 'asyncio' else end
 ASKS_FOR_REQUEUES = {'reject_on_worker_lost': True, 'acks_on_failure_or_timeout': False}
 for name, options in {
     'plain': {},
@@ -119,7 +131,7 @@ for name, options in {
     'early without limit': ASKS_FOR_REQUEUES,
     'late without limit': {**ASKS_FOR_REQUEUES, 'acks_late': True},
 }.items():
-    app.task(name=name, bind=True, Request=OwnRequest, **options)(end)
+    app.task(name=name, bind=True, Request=OwnRequest, **options)(function)
 
 
 @app.task(name='errback')

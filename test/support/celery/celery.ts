@@ -68,7 +68,7 @@ export type CeleryOptions = {
 export type CeleryWorkerOptions = CeleryOptions & {
   readonly queues: readonly string[];
   /** Default: prefork. */
-  readonly pool?: 'prefork' | 'threads' | 'solo';
+  readonly pool?: 'prefork' | 'threads' | 'solo' | 'gevent';
   /** Default: 2. */
   readonly concurrency?: number;
   /** Settings at the end of the command line, such as `task.acks_late=true`. */
@@ -160,6 +160,9 @@ export const withGreenPools: readonly string[] = [
   ...['gevent==26.9.0', 'eventlet==0.41.4', 'greenlet==3.5.6', 'django==5.2.20', 'numpy==2.4.6'],
 ];
 
+/** The oldest release for the oldest Python, with what the pool `asyncio` needs. */
+export const withOldestGreenlet: readonly string[] = [...withOldestPython('5.2.7'), 'greenlet==3.1.1'];
+
 /** The newest release with Django's result store. */
 export const withDjangoResults: readonly string[] = [
   ...releases['5.7.0'],
@@ -202,6 +205,7 @@ export async function provideCelery(): Promise<void> {
     await pythonWith(requirements, NEWEST_PYTHON);
   await celeryPython({ release: '5.6.3', pythonVersion: NEWEST_PYTHON });
   await celeryPython({ release: '5.2.7', pythonVersion: OLDEST_PYTHON });
+  await pythonWith(withOldestGreenlet, OLDEST_PYTHON);
 }
 
 /** The packages of `examples/celery-app`. */

@@ -34,6 +34,9 @@ const shop: AppDescription = {
   beatScheduler: null,
   hasDjangoBeat: false,
   settings: {},
+  coroutineTasks: [],
+  wrappedCoroutineTasks: [],
+  hasGreenlet: false,
   gpuModules: [],
   needsHome: false,
   virtualenvPython: null,
@@ -125,6 +128,19 @@ describe('what init prints', () => {
     expect(comments({})).toMatch(/-P gevent.* set celery\.pool to that value/);
     expect(comments({ pool: 'gevent' })).not.toContain('-P gevent');
     expect(comments({})).toMatch(/If you start your worker with another command.* add minReplicas: 1/s);
+  });
+
+  test.each([
+    { app: { coroutineTasks: ['a', 'b', 'c', 'd'] }, says: 'async def tasks (a, b, c and 1 more). To run many' },
+    { app: { coroutineTasks: ['a'] }, says: 'set celery.pool to asyncio, add greenlet to the image, and raise' },
+    {
+      app: { coroutineTasks: ['a'], pool: 'gevent', hasGreenlet: true },
+      says: 'The pool gevent cannot run them, so set celery.pool to asyncio, and raise',
+    },
+    { app: { wrappedCoroutineTasks: ['a'] }, says: 'in its own decorator or task class (a)' },
+  ])('suggests the pool asyncio: $says', ({ app, says }) => {
+    expect(printed(app).text.replaceAll(/\n *# /g, ' ')).toContain(says);
+    expect(printed({}).text).not.toContain('asyncio');
   });
 
   test('gives canvases another queue if the app has one of the usual name', () => {

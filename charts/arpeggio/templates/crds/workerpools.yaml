@@ -141,7 +141,7 @@ spec:
                       description: The Celery app in the image, as passed to celery -A, such as proj or proj.celery:app. It is imported from the working directory of the image.
                     pool:
                       default: prefork
-                      description: How the worker runs tasks in parallel, as in celery worker --pool. prefork uses processes, threads uses threads, and solo runs one task at a time. gevent and eventlet use greenlets, and must be installed in the image.
+                      description: How the worker runs tasks in parallel, as in celery worker --pool. prefork uses processes, threads uses threads, and solo runs one task at a time. gevent and eventlet use greenlets, and must be installed in the image. asyncio runs async def tasks on one event loop and other tasks in threads, and needs greenlet in the image.
                       type: string
                       enum:
                         - prefork
@@ -149,6 +149,7 @@ spec:
                         - gevent
                         - eventlet
                         - solo
+                        - asyncio
                     command:
                       description: The command that starts the Python in which Celery is installed, such as [/app/.venv/bin/python] or [poetry, run, python]. The default is python.
                       minItems: 1

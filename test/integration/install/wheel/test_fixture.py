@@ -1,3 +1,4 @@
+import asyncio
 import logging
 import os
 import sys
@@ -300,3 +301,29 @@ def test_the_app_is_as_before_and_its_own_broker_and_store_got_nothing(arpeggio)
         queue = connection.SimpleQueue('celery')
         assert (queue.qsize(), queue.get(timeout=1).headers['id']) == (1, own.id)
     assert arpeggio.run({'task': 'fetch'}, app).result == 'real'
+
+
+@task(autoretry_for=(OSError,), bind=True)
+async def doubled(self, number):
+    await asyncio.sleep(0)
+    if not self.request.retries:
+        raise OSError('once')
+    return 2 * number
+
+
+def test_coroutine_tasks_and_stubs_are_awaited_also_from_an_async_test(arpeggio):
+    async def shout(value):
+        return f'{value}!'
+
+    async def within_a_loop():
+        return arpeggio.run(spec, app=app, tasks={'echo': shout})
+
+    spec, before = {'chain': [{'task': 'doubled', 'args': [2]}, {'task': 'echo'}]}, dict(vars(doubled))
+    for run in (arpeggio.run(spec, app=app, tasks={'echo': shout}), asyncio.run(within_a_loop())):
+        assert [(call.outcome, call.result) for call in run.calls] == [
+            ('Retried', None),
+            ('Succeeded', 4),
+            ('Succeeded', '4!'),
+        ]
+    assert vars(doubled).keys() - before.keys() <= {'_exec_options', '_default_request'}
+    assert doubled._orig_run == before['_orig_run']

@@ -1,0 +1,250 @@
+"""The Celery pool `asyncio`: runs many coroutine tasks on one event loop, and ordinary tasks in threads.
+
+Celery's tracer is synchronous. For a coroutine task it runs in a greenlet on one of a few tracer threads, and that
+greenlet is paused while the coroutine runs on the loop. So a running task holds no thread, and signals, hooks and the
+result store never block the loop.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import contextlib
+import ctypes
+import functools
+import os
+import queue
+import sys
+import threading
+import time
+from concurrent.futures import ThreadPoolExecutor
+from dataclasses import dataclass
+from typing import Any, Callable, Coroutine
+
+from celery import Task
+from celery.concurrency.base import BasePool
+from greenlet import getcurrent, greenlet
+
+from ..pod_status import log
+from ..replacing import missing_targets, replace_all
+from ..startup.image_check import refuse_release
+from .blocking_calls import replacements_for_blocking_calls
+from .call import CoroutineCall
+from .owner import context_for_coroutine
+from .suspension import SuspendableCoroutine, create_task
+
+TRACER_THREADS = 4
+MAX_TASK_THREADS = 32
+# A step of a coroutine is reported when it has run for so many checks, which are a second apart.
+BLOCKED_CHECKS = 2
+M_ARENA_MAX = -8
+
+_loop = asyncio.new_event_loop()
+# The jobs that have begun, by the greenlets that trace them. Each thread is a greenlet too.
+_running: dict[object, _Job] = {}
+
+
+@dataclass(eq=False)
+class _Job:
+    task: Task
+    name: str
+    trace: Callable[[], Any]
+    # Celery's callbacks for the request.
+    options: dict[str, Any]
+    soft_limit: float | None
+    hard_limit: float | None
+    began_at: float = 0
+    call: CoroutineCall | None = None
+    is_terminated: bool = False
+    has_timed_out: bool = False
+
+    def is_coroutine(self) -> bool:
+        return bool(getattr(self.task, 'arpeggio_is_coroutine', False))
+
+    def run(self) -> None:
+        self.began_at = time.monotonic()
+        # As with gevent, the number in place of a process id is what `terminate_job` gets.
+        self.options['accept_callback'](id(self), self.began_at)
+        if self.is_terminated:
+            return
+        outcome = self.trace()
+        if self.has_timed_out and not self.is_terminated:
+            self.options['timeout_callback'](False, self.hard_limit)
+        else:
+            self.options['callback'](outcome)
+
+    def start_call(self, call: CoroutineCall) -> None:
+        self.call, elapsed = call, time.monotonic() - self.began_at
+        call.start(_loop, *(limit - elapsed if limit else None for limit in (self.soft_limit, self.hard_limit)))
+        if self.is_terminated:
+            call.stop()
+
+    def end_call(self, call: CoroutineCall) -> None:
+        self.call = None
+        self.has_timed_out = self.has_timed_out or call.has_reached_hard_limit
+        if call.has_reached_soft_limit:
+            self.options['timeout_callback'](True, self.soft_limit)
+            self.soft_limit = None
+
+    def cancel(self) -> None:
+        self.is_terminated = True
+        _loop.call_soon_threadsafe(lambda: self.call.stop() if self.call else None)
+
+    def terminate(self, _signal: object) -> None:
+        """Celery calls this after `terminate_job`, which has done the work."""
+
+
+class _TracerThread:
+    """A greenlet can only continue in the thread that started it."""
+
+    def __init__(self) -> None:
+        self.switches: queue.SimpleQueue[Callable[[], object]] = queue.SimpleQueue()
+        self.is_busy = False
+        threading.Thread(target=self._serve, name='tracer', daemon=True).start()
+
+    def load(self) -> int:
+        return self.switches.qsize() + self.is_busy
+
+    def start(self, run: Callable[[], None]) -> None:
+        self.switches.put(lambda: _TracerGreenlet(run, self).switch())
+
+    def _serve(self) -> None:
+        while True:
+            switch = self.switches.get()
+            self.is_busy = True
+            switch()
+            self.is_busy = False
+            del switch
+
+
+class _TracerGreenlet(greenlet):
+    def __init__(self, run: Callable[[], None], thread: _TracerThread) -> None:
+        super().__init__(run)
+        self._thread = thread
+
+    def resume_soon(self) -> None:
+        self._thread.switches.put(self.switch)
+
+
+def wait_on_shared_loop(task: Task, coroutine: Coroutine[Any, Any, Any]) -> Any:
+    """Pauses the calling greenlet if it is a tracer, and otherwise blocks its thread."""
+    caller = getcurrent()
+    if isinstance(caller, _TracerGreenlet):
+        pause, resume = caller.parent.switch, caller.resume_soon
+    else:
+        ended = threading.Event()
+        pause, resume = ended.wait, ended.set
+    job = _running.get(caller)
+    call = CoroutineCall(coroutine, job.name if job else task.name, on_end=resume)
+    start = functools.partial(job.start_call, call) if job else functools.partial(call.start, _loop, None, None)
+    _loop.call_soon_threadsafe(start, context=context_for_coroutine())
+    pause()
+    if job:
+        job.end_call(call)
+    return call.result()
+
+
+class TaskPool(BasePool):
+    body_can_be_buffer = True
+    signal_safe = False
+
+    def on_start(self) -> None:
+        # Only now, so that these wrappers are called before those of the app and of `arpeggio_celery`.
+        replacements = list(replacements_for_blocking_calls())
+        missing = missing_targets(replacements)
+        if missing:
+            refuse_release(f'has no {", ".join(missing)}, which the pool asyncio needs')
+        replace_all(replacements)
+        _share_one_heap()
+        self._is_stopping = False
+        self._tracers = [_TracerThread() for _ in range(min(self.limit, TRACER_THREADS))]
+        self._threads = ThreadPoolExecutor(min(self.limit, MAX_TASK_THREADS), thread_name_prefix='task')
+        loop_thread = threading.Thread(target=_run_loop, name='event loop', daemon=True)
+        loop_thread.start()
+        threading.Thread(target=_report_blocked_loop, args=(loop_thread,), name='loop watch', daemon=True).start()
+
+    def on_apply(self, target: Callable[..., Any], args: Any, kwargs: dict[str, Any], **options: Any) -> _Job:
+        name, task_id = args[:2]
+        soft, hard = (options.get(key) or self.options.get(key) for key in ('soft_timeout', 'timeout'))
+        trace = functools.partial(target, *args, **kwargs)
+        job = _Job(self.app.tasks[name], f'{name}[{task_id}]', trace, options, soft, hard)
+        if job.is_coroutine():
+            self._start_in_greenlet(job)
+        else:
+            self._threads.submit(self._run_in_thread, job)
+        return job
+
+    def terminate_job(self, pid: int, signal: object = None) -> None:
+        for job in [each for each in list(_running.values()) if id(each) == pid]:
+            if not (job.call or job.is_coroutine()):
+                raise NotImplementedError(f'{job.name} runs in a thread, which cannot be terminated')
+            job.cancel()
+
+    def on_stop(self) -> None:
+        """Waits for the tasks that have begun. The messages of the others return to their queues."""
+        self._is_stopping = True
+        while _running:
+            time.sleep(0.02)
+
+    def on_terminate(self) -> None:
+        self._is_stopping = True
+        for job in list(_running.values()):
+            job.cancel()
+        while any(job.call for job in list(_running.values())) and _loop_responds():
+            time.sleep(0.02)
+
+    def _start_in_greenlet(self, job: _Job) -> None:
+        min(self._tracers, key=_TracerThread.load).start(functools.partial(self._run, job))
+
+    def _run_in_thread(self, job: _Job) -> None:
+        """A task behind a decorator is known as a coroutine from its first call on, which may have come meanwhile."""
+        (self._start_in_greenlet if job.is_coroutine() else self._run)(job)
+
+    def _run(self, job: _Job) -> None:
+        _running[getcurrent()] = job  # Before the check, so that `on_stop` cannot miss a job that passes it.
+        try:
+            if not self._is_stopping:
+                job.run()
+        except NotImplementedError:
+            pass  # It was terminated while it waited for a thread, and Celery has announced that.
+        except BaseException as error:
+            log(f'Celery could not handle the start or the end of {job.name}: {error!r}')
+        finally:
+            del _running[getcurrent()]
+
+
+def _share_one_heap() -> None:
+    """glibc gives each thread its own heap. That only wastes memory for threads that take turns under the GIL."""
+    if 'MALLOC_ARENA_MAX' not in os.environ:
+        with contextlib.suppress(AttributeError, OSError):
+            ctypes.CDLL(None).mallopt(M_ARENA_MAX, 1)
+
+
+def _run_loop() -> None:
+    asyncio.set_event_loop(_loop)
+    _loop.set_task_factory(create_task)
+    while True:  # Other tasks still need the loop when one of them has stopped it.
+        try:
+            _loop.run_forever()
+        except (SystemExit, KeyboardInterrupt) as error:
+            log(f'an asyncio task raised {error!r}; the event loop continues')
+
+
+def _loop_responds() -> bool:
+    responded = threading.Event()
+    _loop.call_soon_threadsafe(responded.set)
+    return responded.wait(BLOCKED_CHECKS)
+
+
+def _report_blocked_loop(loop_thread: threading.Thread) -> None:
+    seen, checks = None, 0
+    while True:
+        time.sleep(1)
+        step = SuspendableCoroutine.running
+        seen, checks = step, checks + 1 if step is seen else 0
+        if step and checks == BLOCKED_CHECKS:
+            job, frame = _running.get(step[0]), sys._current_frames()[loop_thread.ident or 0]
+            log(
+                f'{job.name if job else "a background task"} has blocked the event loop for {BLOCKED_CHECKS} s, '
+                f'at {os.path.basename(frame.f_code.co_filename)}:{frame.f_lineno}, and all other coroutines wait: '
+                'await the call, move it to asyncio.to_thread, or define the task with def'
+            )

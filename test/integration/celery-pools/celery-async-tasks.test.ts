@@ -1,0 +1,165 @@
+// `async def` tasks in real workers of each pool type. `celery-endings.test.ts` has the endings of the pool `asyncio`.
+import { describe, test, vi, type TestContext } from 'vitest';
+import { trafficRulesOf } from '#core/resources/task-queue/traffic-rules-of.ts';
+import { encodeTrafficRules } from '#core/traffic/traffic-rules.ts';
+import { BrokerKeys } from '#io/brokers/broker-keys.ts';
+import { CeleryWorkflows } from '../../support/celery/celery-workflows.ts';
+import { runPython, withGreenPools, withOldestGreenlet } from '../../support/celery/celery.ts';
+import { startLocalCelery } from '../../support/celery/local-celery.ts';
+import { inFlightPrefixOf, startLaunched, type LaunchOptions } from '../../support/launched-celery.ts';
+import { NEWEST_PYTHON, OLDEST_PYTHON } from '../../support/python/interpreters.ts';
+import { rabbitFixture } from '../../support/rabbitmq/rabbitmq.ts';
+import { redisFixture } from '../../support/redis/fixture.ts';
+
+const app = new URL('../celery/async_tasks.py', import.meta.url).pathname;
+const [redis, rabbit] = [redisFixture(), rabbitFixture()];
+const patience = { timeout: 90_000, interval: 100 };
+const pythons = {
+  [OLDEST_PYTHON]: { pythonVersion: OLDEST_PYTHON, requirements: withOldestGreenlet },
+  [NEWEST_PYTHON]: { pythonVersion: NEWEST_PYTHON, requirements: withGreenPools },
+};
+let databases = 0;
+
+type Kind = Partial<LaunchOptions> & { readonly python: keyof typeof pythons; readonly broker: string };
+
+/** A worker with its own queue and database, and a client of the same Python. */
+async function open({ onTestFinished }: TestContext, { python, broker, ...more }: Kind) {
+  const db = ++databases;
+  const queue = `async-${db}`;
+  const amqpUrl = broker === 'RabbitMQ' ? rabbit.url : undefined;
+  const options = { app, redisUrl: redis.url(db), amqpUrl, env: { QUEUE: queue }, ...pythons[python] };
+  const pod = await startLaunched({ ...options, podUid: queue, queues: [queue], args: ['--without-mingle'], ...more });
+  onTestFinished(() => pod.stop(0));
+  let log = '';
+  for (const stream of [pod.child.stdout, pod.child.stderr])
+    stream?.on('data', (chunk: Buffer) => (log += String(chunk)));
+  const evaluate = async (expression: string): Promise<unknown> => {
+    const source = `import json\nfrom async_tasks import *\nprint(json.dumps(${expression}))`;
+    const printed = await runPython(options, source).catch((error: unknown) => {
+      throw new Error(pod.output(), { cause: error });
+    });
+    return JSON.parse(printed);
+  };
+  return { ...options, pod, queue, evaluate, client: redis.client({ db }), log: () => log };
+}
+
+const basics = {
+  loops: 1,
+  ordinary: true,
+  retries: 2,
+  replaced: 3,
+  widened: 13,
+  mapped: [3, 7],
+  failed: ['ValueError', true],
+  wrapped: [true, ['own class', false], ['own decorator', false], false, true],
+  softLimit: ['SoftTimeLimitExceeded', true],
+  softLimitCaught: [2, true],
+};
+const canvas = {
+  chain: [
+    { group: [{ task: 'replaced', args: [2] }, { task: 'flaky' }] },
+    { task: 'total' },
+    { task: 'add', args: [5] },
+  ],
+};
+
+describe.concurrent.for([
+  { python: NEWEST_PYTHON, broker: 'Redis' },
+  { python: OLDEST_PYTHON, broker: 'RabbitMQ' },
+] as const)('the pool asyncio on Python $python and $broker', (kind) => {
+  test('runs a hundred coroutines at once, each with its own request, and never blocks its loop', async (context) => {
+    const { expect } = context;
+    const { evaluate, log } = await open(context, { ...kind, pool: 'asyncio', concurrency: 100 });
+    expect(await evaluate('[basics(), among_many(100)]'), log().slice(-6_000)).toEqual([
+      basics,
+      {
+        mixedUp: [],
+        threads: expect.toSatisfy((count: number) => count < 50) as number,
+        orchestrated: [4, 'SUCCESS', 3, 3, [1, 2]],
+        hardLimit: ['TimeLimitExceeded', true],
+        terminated: ['TaskRevokedError', true],
+        waitsOnLoop: [],
+        hog: null,
+        stubborn: 'TimeLimitExceeded',
+        bystander: ['PROGRESS', null, 'TaskRevokedError'],
+      },
+    ]);
+    expect(log().match(/meet\[(\S+)\]: I am \1/g)).toHaveLength(100);
+    expect(log()).toMatch(/hog\[\S+\] has blocked the event loop for 2 s, at async_tasks\.py:\d+/);
+    expect(log()).toMatch(/stubborn\[\S+\] still runs 5 s after it was cancelled/);
+    expect(log()).not.toMatch(/never awaited|never retrieved|could not handle/);
+  });
+
+  test('runs Workflows, keeps the limit of a key, and finishes its tasks before it stops', async (context) => {
+    const { expect } = context;
+    const worker = await open(context, { ...kind, pool: 'asyncio', concurrency: 10 });
+    const { pod, queue, client, amqpUrl } = worker;
+    const workflows = await CeleryWorkflows.open(worker.redisUrl, queue, amqpUrl ? { amqp: rabbit.address } : {});
+    context.onTestFinished(() => workflows.close());
+    expect((await workflows.run(canvas)).result, pod.output()).toBe('10');
+
+    const rules = trafficRulesOf({ perKey: { key: 'kwargs.tenant', maxInFlight: 2 } }) ?? {};
+    const prefix = amqpUrl ? inFlightPrefixOf({ amqpUrl }) : '';
+    await client.hset(new BrokerKeys(prefix).traffic, queue, encodeTrafficRules(rules));
+    // The worker reads the rules when it renews its lease.
+    const lease = `${prefix}arp:w:${queue}.1`;
+    await client.del(lease);
+    await vi.waitFor(async () => expect(await client.exists(lease)).toBe(1), patience);
+    const send = (names: string) =>
+      `[gated.apply_async([n], {'tenant': n[0]}, task_id=n).id for n in '${names}'.split()]`;
+    await worker.evaluate(send('a1 a2 a3 b1'));
+    const begun = async () => (await client.lrange('begun', 0, -1)).toSorted();
+    await vi.waitFor(async () => expect(await begun()).toEqual(['a1', 'a2', 'b1']), patience);
+
+    const stopped = pod.stop(patience.timeout);
+    await vi.waitFor(() => expect(pod.output()).toContain('Warm shutdown'), patience);
+    await client.set('open', '');
+    await stopped;
+    const stored = await client.exists(['a1', 'a2', 'b1'].map((id) => `celery-task-meta-${id}`));
+    expect([pod.child.exitCode, stored, await begun()], pod.output()).toEqual([0, 3, ['a1', 'a2', 'b1']]);
+  });
+});
+
+test.concurrent.for([
+  { pool: 'prefork', python: OLDEST_PYTHON, broker: 'Redis', stop: 'terminated()', error: 'TaskRevokedError' },
+  { pool: 'prefork', python: NEWEST_PYTHON, broker: 'RabbitMQ', stop: 'terminated()', error: 'TaskRevokedError' },
+  {
+    pool: 'threads',
+    python: NEWEST_PYTHON,
+    broker: 'Redis',
+    stop: 'limited(time_limit=3)',
+    error: 'TimeLimitExceeded',
+  },
+  { pool: 'solo', python: OLDEST_PYTHON, broker: 'Redis', stop: 'limited(time_limit=3)', error: 'TimeLimitExceeded' },
+] as const)('$pool runs coroutines on a lasting loop: Python $python, $broker', async (kind, context) => {
+  const { evaluate, pod } = await open(context, kind);
+  context.expect(await evaluate(`[basics(), ${kind.stop}]`), pod.output()).toEqual([basics, [kind.error, true]]);
+});
+
+test.concurrent.for(['gevent', 'eventlet'] as const)('%s refuses them, and runs other tasks', async (pool, context) => {
+  const { evaluate } = await open(context, { pool, python: NEWEST_PYTHON, broker: 'Redis' });
+  const outcomes = await evaluate('[repr(add.delay().get(90, propagate=False)), outcome_of(ordinary.delay())]');
+  const refusal = `add is an async def task, which the pool ${pool} cannot run: set spec.celery.pool to asyncio`;
+  context.expect(outcomes).toEqual([context.expect.stringContaining(refusal), true]);
+});
+
+test.concurrent('with canvasQueue, the pool asyncio sends the canvases of its tasks to the operator', async (context) => {
+  const kind = { pool: 'asyncio', python: NEWEST_PYTHON, broker: 'Redis' } as const;
+  const { evaluate, client, pod } = await open(context, { ...kind, settings: { canvasQueue: 'workflows' } });
+  const rules = { isPaused: false, takesCanvases: true };
+  await client.hset(new BrokerKeys('').traffic, 'workflows', encodeTrafficRules(rules));
+  const senders = 'send_canvas, send_canvas_from_thread, report_waits';
+  const outcomes = await evaluate(`[outcome_of(each.delay()) for each in (${senders})]`);
+  context.expect([outcomes, await client.llen('workflows')], pod.output()).toEqual([[null, null, []], 2]);
+});
+
+test.concurrent('arpeggio run awaits them', async ({ expect, onTestFinished }) => {
+  const redisUrl = redis.url(0);
+  const local = await startLocalCelery({ app, redisUrl, concurrency: 1 });
+  onTestFinished(() => local.stop());
+  const workflows = CeleryWorkflows.overLocal(redisUrl, local);
+  onTestFinished(() => workflows.close());
+  expect((await workflows.run(canvas)).result, local.output()).toBe('10');
+  const limited = await workflows.run({ task: 'linger', args: [true], softTimeLimit: '3s' });
+  expect(limited.result, local.output()).toBe('2');
+});
