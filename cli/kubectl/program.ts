@@ -15,6 +15,7 @@ import {
 import { openCluster } from './cluster.ts';
 import { complete, completionScript } from './shell-completion.ts';
 import { formatCommandError } from './format-error.ts';
+import { missingOperatorNotice, readOperatorPresences } from './operator-presence.ts';
 import { pluginExitCodes } from './plugin-exit-codes.ts';
 import type { Subcommand } from './subcommand.ts';
 import { subcommands } from './subcommands.ts';
@@ -64,8 +65,14 @@ async function runSubcommand(subcommand: Subcommand, call: Omit<Invocation, 'clu
     },
     signal: call.signal,
   });
+  const invocation = { ...call, cluster };
   try {
-    return await action({ ...call, cluster });
+    if (subcommand.showsOperatorNotice !== true) {
+      // On stderr, because scripts parse stdout.
+      for (const line of missingOperatorNotice(invocation, await readOperatorPresences(invocation)))
+        call.terminal.err(`${line}\n`);
+    }
+    return await action(invocation);
   } finally {
     await cluster.client.close();
   }
@@ -79,7 +86,7 @@ export function buildProgram(terminal: Pick<Terminal, 'out' | 'err'>, dispatch: 
   for (const option of clusterOptions) program.addOption(option);
   program
     .description('Inspect and control Arpeggio runs, queues and worker pools, and find out why they are waiting')
-    .option('-A, --all-namespaces', 'use all namespaces (for commands that list objects, and for unschedule)')
+    .option('-A, --all-namespaces', 'use all namespaces (for commands that list objects, and for leave and unschedule)')
     .option('--no-color', 'no colours (also: NO_COLOR=1)')
     .version(version(), '-v, --version')
     .configureHelp({ showGlobalOptions: true })

@@ -4,6 +4,7 @@
 import { defined } from '#core/base/defined.ts';
 import type { Condition } from '#core/resources/condition.ts';
 import type { ObjectMetadata } from '#core/resources/object-metadata.ts';
+import type { Diagnosis } from '#core/resources/task-queue/diagnoses.ts';
 import type { TaskQueueSpec, TaskQueueStatus } from '#core/resources/task-queue/task-queue.ts';
 import type { WorkerPoolSpec, WorkerPoolStatus } from '#core/resources/worker-pool/worker-pool.ts';
 
@@ -59,11 +60,13 @@ export type CauseName =
   | 'MaxParked'
   | 'RedisNearlyFull'
   | 'RedisFull'
+  | 'QueueSharedByApps'
   | 'PoolCannotGrow'
   | 'PoolTooSmall'
   | 'SlotsBusy'
   | 'PodsStarting'
   | 'Backlog'
+  | Exclude<Diagnosis['cause'], 'Draining' | 'Overload'>
   | 'ScheduleInvalid'
   | 'ScheduleStuck'
   | 'RunsFail'
@@ -83,7 +86,7 @@ export interface Cause extends Why {
   readonly cause: CauseName;
   /** The WorkerPool that is the cause, if one is. */
   readonly pool?: string;
-  /** The root cause key of the connection behind that pool's fault, if there is one. */
+  /** The root cause key of the connection behind that pool's fault, or of the task that is to blame. */
   readonly root?: string;
 }
 
@@ -103,6 +106,7 @@ export interface ObservedQueue {
     | 'paused'
     | 'maxInFlight'
     | 'rateLimit'
+    | 'leaving'
     | 'etaWaitsIn'
     | 'canvases'
     | 'routes'
@@ -115,7 +119,9 @@ export interface ObservedQueue {
 /** The fields of a WorkerPool that the diagnoses read. */
 export interface ObservedPool {
   readonly metadata: ObjectIdentity;
-  readonly spec: Pick<WorkerPoolSpec, 'queues' | 'paused' | 'replicas' | 'autoscaling'>;
+  readonly spec: Pick<WorkerPoolSpec, 'queues' | 'paused' | 'replicas' | 'autoscaling'> & {
+    readonly celery?: { readonly app: string };
+  };
   readonly status?: Pick<
     WorkerPoolStatus,
     'conditions' | 'replicas' | 'readyReplicas' | 'slots' | 'beat' | 'ahead' | 'keyRulesVersion'
@@ -146,6 +152,8 @@ export interface WhyContext {
   readonly runs?: readonly ObservedRun[] | undefined;
   /** Without it, no expected time is mentioned, because that time may have passed. */
   readonly nowMs?: number | undefined;
+  /** The namespaces for which no operator is running, so that the status of their objects is old. */
+  readonly staleNamespaces?: readonly string[] | undefined;
   /** The names of worker pods that Kubernetes has asked to stop. */
   readonly stoppingPods?: readonly string[] | undefined;
   /** A task of a run that is blocked by its key or by an equal task, whatever the other tasks of its queue wait for. */

@@ -3,11 +3,12 @@ internals that it relies on.
 
 `run_worker.py` applies them at startup. If a release lacks one of these names, the worker does not start, and its pool
 reports `CeleryUnsupported`. Of several wrappers in one `wrap`, the first is called first. `step_replacements.py` has
-the patches that `arpeggio run` needs too.
+the patches that `arpeggio run` needs too, and `coroutines/blocking_calls.py` those of the pool `asyncio`.
 
 Some attributes of individual objects are patched elsewhere:
 - each task's `run` (`task_wrappers.py`), and its own `__call__` and `before_start`
   (`request_placeholders/around_tasks.py`, `unique/primary_calls.py`, `sent_canvases/step_endings.py`)
+- the function and the hooks of an `async def` task (`coroutines/tasks.py`)
 - `store_result` of an app's own result store, and `run` of `celery.accumulate` (`results/second_result_store.py`)
 - the consumer's `on_task_request` and `qos` (`on_rabbitmq/intake.py`), and its `timer` while the handler of a task is
   created (`eta_schedule/early_messages.py`)
@@ -30,6 +31,7 @@ from .connections.changing_servers import ChangingServers
 from .connections.sentinel_failover import SentinelFailover
 from .consuming.message_origin import record_origin
 from .consuming.running_tasks import keep_running_jobs
+from .dead_letters.unknown_task import name_pool_in_result
 from .endings.escaped_errors import end_whatever_escapes
 from .eta_schedule.early_messages import EarlyMessages, remember_if_kept
 from .eta_schedule.entries import EntriesOnRedis
@@ -104,6 +106,7 @@ def _in_every_worker(parts: WorkerParts) -> Iterator[Replacement]:
 def _for_the_record_of_attempts(parts: WorkerParts) -> Iterator[Replacement]:
     on_unknown = (parts.failed_messages.keep_unknown, parts.attempts.record_unknown)
     yield wrap('celery.worker.consumer:Consumer.on_unknown_task', *on_unknown)
+    yield wrap('celery.backends.base:Backend._get_result_meta', functools.partial(name_pool_in_result, parts.pod))
     yield wrap('celery.app.task:Task.replace', parts.record.open_parts.close_replaced)
     if hasattr(control, '_revoke'):
         revocations = OwnRevocations(parts.withdrawals)

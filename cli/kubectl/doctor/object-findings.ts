@@ -11,11 +11,13 @@ import { hasEnded } from '#core/why/runs/has-ended.ts';
 import { observedRunOf } from '#core/why/doctor/run-troubles.ts';
 import { findTroubles, type Finding as Found, type Subject } from '#core/why/doctor/troubles.ts';
 import { whyWorkflow } from '#core/why/runs/why-workflow.ts';
-import { conditionOf, pluralize } from '#core/why/why.ts';
+import { conditionOf, pluralize, waitingIn } from '#core/why/why.ts';
+import { describeRun, headingOf } from '#core/resources/workflow/run-title.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import { isSet, type Invocation } from '../invocation.ts';
 import { kinds, listAll, type Kind } from '../find-objects.ts';
+import { withErrorTexts } from '../tasks/diagnosis-errors.ts';
 import { findingOfApiError, type Finding } from './finding.ts';
 
 const shortKinds: Readonly<Record<ResourceKind, Kind>> = {
@@ -33,9 +35,15 @@ type ByNamespace<T> = (namespace: string) => readonly T[] | undefined;
 export async function objectFindings(call: Invocation): Promise<readonly Finding[]> {
   const listErrors: Finding[] = [];
   const namespaces = new Set<string>();
-  const list = async <T extends KubeObject>(kind: Kind): Promise<ByNamespace<T>> => {
+  const list = async <T extends KubeObject>(
+    kind: Kind,
+    complete = (all: readonly T[]): Promise<readonly T[]> => Promise.resolve(all),
+  ): Promise<ByNamespace<T>> => {
     try {
-      const grouped = Map.groupBy(await listAll<T>(call, kinds[kind]), ({ metadata }) => metadata.namespace ?? '');
+      const grouped = Map.groupBy(
+        await complete(await listAll<T>(call, kinds[kind])),
+        ({ metadata }) => metadata.namespace ?? '',
+      );
       for (const namespace of grouped.keys()) namespaces.add(namespace);
       return (namespace) => grouped.get(namespace) ?? [];
     } catch (error) {
@@ -45,7 +53,7 @@ export async function objectFindings(call: Invocation): Promise<readonly Finding
     }
   };
   const [queues, pools, schedules, templates, workflows] = await Promise.all([
-    list<TaskQueue>('queue'),
+    list<TaskQueue>('queue', (all) => withErrorTexts(call, all)),
     list<WorkerPool>('pool'),
     list<CronWorkflow>('schedule'),
     list<WorkflowTemplate>('template'),
@@ -56,21 +64,41 @@ export async function objectFindings(call: Invocation): Promise<readonly Finding
     const runs = workflows(namespace)?.map((workflow) => observedRunOf(workflow, context));
     const seen = { ...context, runs, schedules: schedules(namespace), templates: templates(namespace) };
     const all = withFailedRuns(findTroubles(seen), workflows(namespace)?.flatMap(failureOf) ?? [], Date.now());
+    const runsByName = new Map(workflows(namespace)?.map((workflow) => [workflow.metadata.name, workflow]));
     const namespaceSuffix = isSet(call, 'allNamespaces') ? ` in ${namespace}` : '';
     return [
-      ...truncateFailures(all).map((each) => findingOf(each, namespaceSuffix)),
+      ...truncateFailures(all).map((each) => findingOf(each, namespaceSuffix, runsByName)),
+      ...unknownDepths(context.queues, all, namespaceSuffix),
       ...unknownMemoryLimits(context.queues, namespaceSuffix),
     ];
   });
   return [...listErrors.toSorted((a, b) => a.about.localeCompare(b.about)), ...found];
 }
 
-/** Reports connections whose Redis memory limit is unknown, so that there will be no warning before Redis is full. */
+/** Reports queues whose tasks the operator has not counted, unless a problem of the queue already explains that. */
+function unknownDepths(
+  queues: readonly TaskQueue[] | undefined,
+  found: readonly Found[],
+  namespaceSuffix: string,
+): readonly Finding[] {
+  const broken = found.filter(({ level }) => level === undefined).flatMap((each) => [each, ...each.sufferers]);
+  const explained = new Set(broken.map(nameOf));
+  const [first, ...affects] = (queues ?? [])
+    .filter((queue) => waitingIn(queue) === undefined && queue.metadata.deletionTimestamp === undefined)
+    .map(({ metadata: { name } }) => nameOf({ kind: 'TaskQueue', name }))
+    .filter((name) => !explained.has(name));
+  if (first === undefined) return [];
+  const sentence = 'the operator has not counted its waiting tasks, so it is not known whether any are blocked';
+  return [{ about: first + namespaceSuffix, state: 'Unknown', sentence, ...(affects.length === 0 ? {} : { affects }) }];
+}
+
+/** Reports connections whose Redis has no known memory limit, so that there will be no warning before it is full. */
 function unknownMemoryLimits(queues: readonly TaskQueue[] | undefined, namespaceSuffix: string): readonly Finding[] {
   return [...Map.groupBy(queues ?? [], ({ spec }) => spec.connection)].flatMap(([connection, mainCause]): Finding[] => {
     const [memory] = mainCause.flatMap((queue) => conditionOf(queue, 'RedisMemoryAvailable') ?? []);
     if (memory?.status !== 'Unknown') return [];
-    return [{ about: `connection ${connection}${namespaceSuffix}`, state: 'Unknown', sentence: memory.message }];
+    const state = memory.reason === 'NoMemoryLimit' ? 'Note' : 'Unknown';
+    return [{ about: `connection ${connection}${namespaceSuffix}`, state, sentence: memory.message }];
   });
 }
 
@@ -99,16 +127,24 @@ function truncateFailures(all: readonly Found[]): readonly Found[] {
   return [...all.slice(0, all.indexOf(first)), { ...first, why }];
 }
 
-function findingOf(found: Found, namespaceSuffix: string): Finding {
+function findingOf(found: Found, namespaceSuffix: string, runsByName: ReadonlyMap<string, Workflow>): Finding {
   const { why, level, sufferers } = found;
   // The other causes that block a run are separate findings.
   const { others: _, ...own } = why;
   const state = why.cause === 'MaxRunning' ? 'Good' : level === undefined ? 'Bad' : 'Note';
+  const titles = [found, ...sufferers].flatMap((subject) => {
+    const run = subject.kind === 'Workflow' ? runsByName.get(subject.name) : undefined;
+    const heading = run && headingOf(subject.name, describeRun(run));
+    return heading === undefined
+      ? []
+      : [[nameOf(subject) + (subject === found ? namespaceSuffix : ''), heading] as const];
+  });
   return {
     about: nameOf(found) + namespaceSuffix,
     state,
     ...own,
     ...(sufferers.length === 0 ? {} : { affects: sufferers.map(nameOf) }),
+    ...(titles.length === 0 ? {} : { titles: Object.fromEntries(titles) }),
   };
 }
 

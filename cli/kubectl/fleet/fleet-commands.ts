@@ -56,10 +56,21 @@ export const fleetCommands: readonly Subcommand[] = [
     load: async () => (await import('./dead-letters.ts')).handleDeadLetters,
   },
   {
+    usage: 'leave',
+    summary:
+      'prepare to uninstall Arpeggio: make clients run canvases natively, wait for live runs, return scheduled ' +
+      'and keyed messages to their queues, and list what the uninstall ends',
+    options: [
+      ['--timeout <duration>', 'how long to wait before naming the unfinished work and failing; default: 10m'],
+      ['--undo', 'stay with Arpeggio: remove spec.leaving from the TaskQueues'],
+    ],
+    load: async () => (await import('./leave.ts')).leave,
+  },
+  {
     usage: 'unschedule [queues...]',
     summary:
-      'prepare to uninstall Arpeggio: return scheduled messages and those in per-key queues to their broker ' +
-      'queues, and remove perKey and unique; default: all queues',
+      'prepare a downgrade: return scheduled messages and those in per-key queues to their broker queues, and ' +
+      'remove perKey and unique; default: all queues. Before an uninstall, use leave',
     options: [],
     names: 'queue',
     load: async () => (await import('./unschedule.ts')).unschedule,
@@ -68,6 +79,7 @@ export const fleetCommands: readonly Subcommand[] = [
     usage: 'top',
     summary: 'show the busiest pools, the fullest queues and the active runs on one screen',
     options: [],
+    showsOperatorNotice: true,
     load: async () => (await import('./top.ts')).showTop,
   },
   {

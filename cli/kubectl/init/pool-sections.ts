@@ -23,9 +23,11 @@ const pools: Readonly<Record<string, string>> = {
   gevent: 'gevent',
   eventlet: 'eventlet',
   solo: 'solo',
+  asyncio: 'asyncio',
 };
 const separatePoolsComment =
   'CHOOSE: queues that need different nodes or pod sizes belong in separate pools: use --pool-per-queue.';
+const maxNamedTasks = 3;
 const defaultConcurrency = 2;
 const defaultMaxReplicas = 4;
 // These comments ask the user about what the image does not reveal: how its worker is started, and what the app's
@@ -38,6 +40,12 @@ const customStartComment =
   'nautobot-server, set celery.app to a module that does the same initialization.';
 const workerPingComment =
   'If the app checks that a worker is running before it sends a task (inspect, ping), add minReplicas: 1.';
+
+/** Left out for an app that may need a GPU, where a pod without work is expensive. */
+const verifySection: SpecSection = {
+  comments: ['Starts one pod after each change, even without work, so that a broken release shows at once.'],
+  fields: { verifyTemplate: true },
+};
 
 /** Returns the spec of a pool that serves these TaskQueues. */
 export function poolSections(
@@ -58,6 +66,7 @@ export function poolSections(
         ...kept.map((each) => keepComments[each]),
         ...entrypointComments(found),
         ...(pool === undefined ? [workerOptionsComment] : []),
+        ...coroutineComments(app, pool),
         customStartComment,
         ...aboutBeat,
       ],
@@ -84,12 +93,35 @@ export function poolSections(
         'resources: { requests: { cpu: 500m, memory: 512Mi } }',
       ],
     },
-    { comments: gpuComments(app.gpuModules) },
+    app.gpuModules.length === 0 ? verifySection : { comments: gpuComments(app.gpuModules) },
   ];
 }
 
+/** The pool is only suggested, because it changes how the app's other tasks run: in threads, and without time limits. */
+function coroutineComments(app: AppDescription, pool: string | undefined): readonly string[] {
+  const { coroutineTasks, wrappedCoroutineTasks, hasGreenlet } = app;
+  if (pool === 'asyncio') return [];
+  const advice = `set celery.pool to asyncio, ${hasGreenlet ? '' : 'add greenlet to the image, '}and raise concurrency`;
+  const isRefused = pool === 'gevent' || pool === 'eventlet';
+  const purpose = isRefused ? `The pool ${pool} cannot run them, so` : 'To run many at once in one process,';
+  const wrapped = 'If that only runs the coroutine, as asyncio.run does, you can remove it: pools await coroutines.';
+  return [
+    ...aboutTasks(coroutineTasks, (names) => `CHOOSE: the app has async def tasks (${names}). ${purpose} ${advice}.`),
+    ...aboutTasks(
+      isRefused ? [] : wrappedCoroutineTasks,
+      (names) =>
+        `The app wraps async def functions in its own decorator or task class (${names}). ${wrapped} ` +
+        `To run many at once in one process, also ${advice}.`,
+    ),
+  ];
+}
+
+function aboutTasks(tasks: readonly string[], comment: (names: string) => string): readonly string[] {
+  const more = tasks.length > maxNamedTasks ? ` and ${tasks.length - maxNamedTasks} more` : '';
+  return tasks.length === 0 ? [] : [comment(tasks.slice(0, maxNamedTasks).join(', ') + more)];
+}
+
 function gpuComments(modules: readonly string[]): readonly string[] {
-  if (modules.length === 0) return [];
   return [
     `CHOOSE: the app imports ${modules.join(' and ')}. If these tasks need a GPU, add`,
     'accelerator: { count: 1 }',

@@ -2,6 +2,10 @@
 import { plainJson } from '#core/base/plain-text.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import type { StepStatus } from '#core/resources/workflow/workflow-status.ts';
+import { defined } from '#core/base/defined.ts';
+import { positionsInSpec } from '#core/canvas/spec-positions.ts';
+import type { PositionOf } from '#core/canvas/step-position.ts';
+import { describeFailedElement } from '#core/workflow/status/failure-text.ts';
 import { Unusable } from '../../exit-code.ts';
 import type { Invocation } from '../invocation.ts';
 import { findWorkflow } from '../find-objects.ts';
@@ -55,12 +59,13 @@ async function resultOfStep(call: Invocation, workflow: Workflow, step: string):
   if (composite !== undefined) throw new Unusable(`${step} ${describeComposite(composite)}`);
   if (tasks.length === 0 && call.options['pass'] !== undefined)
     throw new Unusable(`${step} has no such pass; kubectl arpeggio get shows how many it has had`);
+  const positionOf = positionsInSpec(workflow.spec);
   // A map has no tasks before it starts, or if it has no items.
   const absent = rows.find((row) => row.progress !== '0/0' && !tasks.some((task) => belongsToRow(task, row)));
-  if (absent !== undefined) throw noResultError(absent);
+  if (absent !== undefined) throw noResultError(absent, positionOf);
   // The result of a map is a list, even with one member.
   const isList = tasks.length !== 1 || tasks.some(({ member }) => member !== undefined);
-  const ids = tasks.map((task) => (isList && task.state === 'PassedOver' ? null : resultIdOf(task)));
+  const ids = tasks.map((task) => (isList && task.state === 'PassedOver' ? null : resultIdOf(task, positionOf)));
   const { namespace } = workflow.metadata;
   const values = await Promise.all(ids.map(async (id) => (id === null ? null : storedResult(call, namespace, id))));
   return isList ? values : values[0];
@@ -111,16 +116,23 @@ const unfinishedStates: ReadonlySet<string> = new Set([
   'Retrying',
 ]);
 
-function resultIdOf(task: WorkflowTask): string {
-  if (task.state !== 'Succeeded' || task.taskId === undefined) throw noResultError(task);
+function resultIdOf(task: WorkflowTask, positionOf: PositionOf): string {
+  if (task.state !== 'Succeeded' || task.taskId === undefined) throw noResultError(task, positionOf);
   return task.taskId;
 }
 
 function noResultError(
-  task: Pick<WorkflowTask, 'path' | 'state' | 'member' | 'itemPath' | 'errorType' | 'errorMessage'>,
+  task: Pick<WorkflowTask, 'path' | 'state' | 'member' | 'itemPath' | 'errorType' | 'errorMessage'> & {
+    readonly task?: string;
+  },
+  positionOf: PositionOf,
 ): Unusable {
   const { path, state, member, itemPath, errorType, errorMessage } = task;
-  const who = member === undefined ? path : `member ${itemPath?.join('.') ?? member} of ${path}`;
+  const step =
+    positionOf(path) === undefined
+      ? path
+      : describeFailedElement({ path, ...defined({ task: task.task }) }, positionOf);
+  const who = member === undefined ? step : `member ${itemPath?.join('.') ?? member} of ${step}`;
   if (unfinishedStates.has(state)) return new Unusable(`${who} has no result yet: it is ${state}`);
   if (state === 'Succeeded') return new Unusable(`${who} has succeeded, but the data API does not list its tasks`);
   if (errorType === undefined) return new Unusable(`${who} has no result: it is ${state}`);

@@ -4,6 +4,7 @@ import { z } from 'zod';
 import type { apiVersion } from '../api-group.ts';
 import { conditionsSchema, observedGeneration } from '../condition.ts';
 import { deadLettersSchema } from './dead-letters.ts';
+import { diagnosesSchema } from './diagnoses.ts';
 import { keyedStatusFields, maxParkedSchema, perKeySchema, rateLimit, uniqueSchema } from './key-fields.ts';
 import { largeValuesSchema } from './large-values.ts';
 import { count, objectName, timestamp } from '../scalar-schemas.ts';
@@ -85,6 +86,14 @@ export const taskQueueSpecSchema = z
       .describe(
         'If true, workers do not consume from this queue. Running tasks continue, and new tasks wait. Pods ' +
           'that have no other work may be removed.',
+      ),
+    leaving: z
+      .boolean()
+      .exactOptional()
+      .describe(
+        'If true, the queue is prepared for uninstalling Arpeggio. Clients run new canvases natively, while ' +
+          'those already sent continue. perKey and unique are not enforced, etaWaitsIn counts as Worker, and the ' +
+          'messages that they kept in Redis return to the queue. kubectl arpeggio leave sets this field.',
       ),
     maxInFlight: z
       .int()
@@ -262,6 +271,7 @@ export const taskQueueStatusSchema = z
     workers: count()
       .exactOptional()
       .describe('Workers of WorkerPools that are online and serve the queue. Absent while it is not known.'),
+    diagnoses: diagnosesSchema.exactOptional(),
   })
   .describe('The observed state of the queue.');
 

@@ -1,5 +1,6 @@
 // Implements `kubectl arpeggio why` for a WorkerPool: explains why it has the pods that it has, or none, and lists its
 // problems.
+import { taskCauses } from '../../resources/task-queue/diagnoses.ts';
 import { beatTroubles, missedRuns } from './beat-trouble.ts';
 import { queueCauseOf } from '../queues/queue-cause.ts';
 import { describeCommand, doctorCommand } from '../suggested-commands.ts';
@@ -7,6 +8,8 @@ import { queuesByName } from '../object-indexes.ts';
 import { withPredictions } from './pods-ahead.ts';
 import { slotsText, startingPodsCause } from './pool-capacity.ts';
 import { deliberateStops, faultCauses, tooOldWorkers } from './pool-blockers.ts';
+import { sharedQueueTroubles } from './shared-queues.ts';
+import { isStale, unknownWithoutOperator } from '../stale-status.ts';
 import { troubleOf } from '../doctor/root-cause.ts';
 import { combineWhys, warningsOf, combineSeriousTroubles } from '../combine-explanations.ts';
 import { withCause, conditionOf, pluralize, tasksWait, waitingIn } from '../why.ts';
@@ -35,20 +38,37 @@ export function poolTroubles(pool: ObservedPool, context: WhyContext = {}): read
   const stops = [...deliberateStops(pool), ...faultCauses(pool, context), ...tooOldWorkers(pool)];
   const own = stops.map(({ root, ...cause }) => troubleOf(cause, root));
   const ofPods = own.length > 0 ? own : tooSmall(pool, context);
-  return [...ofPods, ...beatTroubles(pool), ...unsafeSetting(pool), ...missedRuns(pool)];
+  return [
+    ...ofPods,
+    ...beatTroubles(pool),
+    ...unsafeSetting(pool),
+    ...missedRuns(pool),
+    ...sharedQueueTroubles(pool, context),
+  ];
 }
 
 function tooSmall(pool: ObservedPool, context: WhyContext): readonly Trouble[] {
-  const small = waitsOf(pool, context).filter(({ cause }) => cause.cause === 'PoolTooSmall');
+  const small = waitsOf(pool, context).filter(({ cause }) => cause.cause === 'PoolTooSmall' || cause.cause === 'Burst');
   const [first] = small;
   if (first === undefined) return [];
   const waiting = small.reduce((sum, each) => sum + each.waiting, 0);
   return [troubleOf(withCause(tasksWait(waiting), first.cause), first.cause.sentence)];
 }
 
-const queueCauses: ReadonlySet<string> = new Set(['QueuePaused', 'RateLimit', 'MaxInFlight', 'KeyLimit', 'EqualCall']);
+const queueCauses: ReadonlySet<string> = new Set([
+  'QueuePaused',
+  'RateLimit',
+  'MaxInFlight',
+  'KeyLimit',
+  'EqualCall',
+  'Undetermined',
+  ...taskCauses,
+]);
 
-/** A paused or throttled queue creates no demand, so the pool itself sees no work. */
+/**
+ * A paused or throttled queue creates no demand, so the pool itself sees no work. And a pool whose slots are taken by
+ * hung or retried tasks seems to work normally.
+ */
 function blockedByQueue(pool: ObservedPool, context: WhyContext): Why | undefined {
   const held = waitsOf(pool, context).find(({ cause }) => queueCauses.has(cause.cause));
   if (held === undefined) return undefined;
@@ -84,6 +104,7 @@ function unsafeSetting(pool: ObservedPool): readonly Trouble[] {
 function describeWorkingPool(pool: ObservedPool, context: WhyContext): Why {
   const { name } = pool.metadata;
   const { replicas = 0, slots } = pool.status ?? {};
+  if (isStale(pool.metadata, context)) return unknownWithoutOperator(`whether WorkerPool ${name} has work`);
   if (replicas === 0) return { sentence: `there is no work for WorkerPool ${name}, so it has no pods` };
   const busy = slots === undefined ? '' : `, and ${slotsText(pool)}`;
   return (

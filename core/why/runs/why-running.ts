@@ -2,6 +2,8 @@
 // worker, a timer, a limit or another run), and mentions tasks that have already failed.
 import type { WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
+import { positionsInSpec } from '#core/canvas/spec-positions.ts';
+import { longTaskAmong } from '../backlog/explain-backlog.ts';
 import { pluginCommand } from '../suggested-commands.ts';
 import { withPodsAhead } from '../pools/pods-ahead.ts';
 import { valueStoreProblem } from '../queues/queue-trouble.ts';
@@ -46,7 +48,7 @@ function withFailures({ workflow: { metadata }, status }: RunningWorkflow, why: 
 function causeFromStatus(run: RunningWorkflow, context: WhyContext): Why | undefined {
   const { workflow, status, message } = run;
   if (status.silentWorker !== undefined)
-    return unresponsiveWorkerCause(status.silentWorker, workflow.metadata.namespace);
+    return unresponsiveWorkerCause(status.silentWorker, workflow.metadata.namespace, positionsInSpec(workflow.spec));
   const lacksContext = context.queues === undefined || context.pools === undefined;
   // The queue alone may reveal the cause, and is preferred because it also gives a command.
   const shown =
@@ -88,6 +90,11 @@ function explainSteps(run: RunningWorkflow, context: WhyContext): Why | undefine
   if (unstored !== undefined && !isBlockingCause(wait?.cause))
     return withCause(`${does}, and large results of its queue cannot be stored`, unstored);
   if (wait !== undefined) return explainWait(`${does}, and `, wait, context);
+  const long = longTaskAmong(
+    running.map(({ taskId }) => taskId),
+    context,
+  );
+  if (long?.cause === 'TaskOverdue') return withCause(does, long);
   return { sentence: does, command: pluginCommand('logs', run.workflow.metadata, '--follow') };
 }
 

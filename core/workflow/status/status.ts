@@ -15,6 +15,8 @@ import { failureAt, failedWithin } from '#core/workflow/evaluate/failed-member.t
 import type { RunDisplayView } from '#core/workflow/evaluate/run-view.ts';
 import { currentSlotOf, forEachCurrentSlotOf } from '#core/workflow/state/passes.ts';
 import { ticksAt, slotStateAt } from '#core/workflow/state/slots.ts';
+import { planShapeOf } from '#core/canvas/plan-shape.ts';
+import { positionsInPlan } from '#core/canvas/step-position.ts';
 import type { RunView } from '../evaluate/run-view.ts';
 import { rootIdOf, type RunIdentity } from '../publish/message.ts';
 import { describeNextAttempt } from './next-attempt.ts';
@@ -89,12 +91,14 @@ function baseStatusOf(report: RunReport, context: StatusContext): WorkflowStatus
   const nextDueAt = nextDueAtOf(view, summary, context);
   const causes = causesOf(report, summary);
   const cancelled = state.cancelled;
+  const located = withTaskLocations(summary, report, context.previous);
   const verdict = verdictOf({
     ...report,
     ...roundOf(identity),
+    positionOf: positionsInPlan(view.plan),
     cause: combineWhys(causes),
     evaluation,
-    summary,
+    summary: { ...summary, ...located },
     cancelled,
     nextDueAt,
     waitingFor,
@@ -102,7 +106,7 @@ function baseStatusOf(report: RunReport, context: StatusContext): WorkflowStatus
   });
   const result = verdict.status === 'True' && context.showResult ? resultForStatus(view) : undefined;
   const { step, done, total, running, failed, held, failedHandler } = summary;
-  const { steps, failures, handlers, notStopped } = withTaskLocations(summary, report, context.previous);
+  const { steps, failures, handlers, notStopped } = located;
   return {
     ...verdictStatus(verdict, context, begunAtMs),
     done,
@@ -111,6 +115,7 @@ function baseStatusOf(report: RunReport, context: StatusContext): WorkflowStatus
     failed,
     held,
     step: plainLine(step ?? ''),
+    ...planShapeOf(view.plan),
     steps: steps.map((row) => ({ ...row, ...waitOf(row, report, context) })),
     failures: [...failures],
     handlers: [...handlers],

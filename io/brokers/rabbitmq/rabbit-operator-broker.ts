@@ -58,12 +58,11 @@ const traits: BrokerTraits = {
 /** RabbitMQ cannot be searched, so `find` assumes that any message may be in a queue that is not empty. */
 export function operatorBrokerOnRabbit(options: RabbitOperatorBrokerOptions): RabbitOperatorBroker {
   const { transport, redisBroker, client, prefix, resultPrefix, management } = options;
-  const keys = new BrokerKeys(prefix);
+  const [keys, absent] = [new BrokerKeys(prefix), new AbsentMessages()];
   const workers = openRabbitWorkers({ transport, client, prefix, settleMs: options.settleMs });
   const queues = new DeclaredQueues(options);
   const sender = new ReliableSender(queues);
   const lists = new QueueLists({ client, prefix });
-  const absent = new AbsentMessages();
   const left = new Republisher({ transport, client, keys });
   const parking = new OperatorParking({ ...options, queues });
   const thenSend = async (returned: Promise<number>): Promise<number> => {
@@ -96,6 +95,7 @@ export function operatorBrokerOnRabbit(options: RabbitOperatorBrokerOptions): Ra
     maintainKeyQueues: (queue) => parking.maintain(queue),
     readdress: async (queue) => (await left.send()) + (await sendLists({ client, lists, sender }, queue)),
     prepare: (declaration) => queues.declare(declaration),
+    deleteIfIdle: (queue, condition) => transport.deleteIfIdle(queue, condition),
     readQueueFacts: management && ((names) => readQueueFacts(management, names)),
     contentsOf: (queue) => contentsOnRabbit(options, queue),
     openCanvases: () => new RabbitCanvases({ transport, questions: workers.questions, client, prefix }),

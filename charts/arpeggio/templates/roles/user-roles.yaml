@@ -19,6 +19,11 @@ rules:
   - apiGroups: [data.arpeggio.dev]
     resources: [pooltrends, queuetrends, workflowprogresses]
     verbs: [get]
+  # The operator's heartbeat, by which the plugin and the dashboard say that status is out of date.
+  - apiGroups: [coordination.k8s.io]
+    resources: [leases]
+    resourceNames: [arpeggio-heartbeat]
+    verbs: [get, list]
   # The data API shows these only to those who may also get pods/log, as view may.
   - apiGroups: [data.arpeggio.dev]
     resources: [tasklogs]
@@ -71,4 +76,8 @@ rules:
   - apiGroups: [arpeggio.dev]
     resources: [taskqueues, workerpools]
     verbs: [create, update, patch, delete, deletecollection]
+  # For kubectl arpeggio leave. The patch is accepted only for a TaskQueue with spec.leaving.
+  - apiGroups: [data.arpeggio.dev]
+    resources: [backlogs]
+    verbs: [patch]
 {{- end }}
