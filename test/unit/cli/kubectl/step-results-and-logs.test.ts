@@ -163,3 +163,16 @@ test('logs -f --failed shows a task that fails later, from its first line', asyn
   });
   expect(said).toMatchObject({ code: 1, out: '[cpu-1 group[0]] line 0\nTraceback of square:\nat square\n' });
 });
+
+test.each([
+  { pass: '2', says: '1\n' },
+  { pass: '3', says: 'model has no such pass' },
+  { pass: '0', says: '--pass must be the number of a pass' },
+])('the result of a repeat with --pass $pass', async ({ pass, says }) => {
+  const body = { path: 'spec.chain[0].repeat.body', task: 'square', state: 'Succeeded' };
+  const passes = groupOf('Succeeded', 'Succeeded').map((task, nth) => ({ ...task, ...body, pass: String(nth + 1) }));
+  const steps = [{ path: 'spec.chain[0]', name: 'model', state: 'Succeeded', pass: 2, maxPasses: 9 }, body];
+  const answer = clusterOf(passes, { steps });
+  const { out, err } = await performed(showResult, { words: ['wide', 'model'], options: { pass }, answer });
+  expect(out + err).toContain(says);
+});

@@ -50,6 +50,20 @@ export interface ExpectedCall {
 
 export type ReferenceState = 'Succeeded' | 'Failed' | 'Continued' | 'PassedOver' | 'Cancelled' | 'Skipped';
 
+export interface ReferenceOptions {
+  /** Returns the recorded end of a task. `isNever` says that it cannot be called, and fails for that reason. */
+  readonly endOf: (step: number, member: number, isNever: boolean) => RecordedEnd;
+  readonly isCancelled: boolean;
+  /** Whether the members of a map were determined. A cancel may have come first. */
+  readonly hasMembers: (step: number, member: number) => boolean;
+  /** The item indexes of each chunk, if the cache has regrouped the items. The model validates them. */
+  readonly chunksOf?: (step: number, member: number) => readonly (readonly number[])[] | undefined;
+  /** Whether the record says that an element aborted. The model checks that it had to. */
+  readonly hasGivenUp?: (step: number, member: number) => boolean;
+  /** Whether anything in an element began. A cancel may have come first. */
+  readonly hasBegun?: (step: number, member: number) => boolean;
+}
+
 export interface Reference {
   /** By `step/member`. */
   readonly calls: ReadonlyMap<string, ExpectedCall>;

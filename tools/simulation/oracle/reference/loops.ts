@@ -1,6 +1,7 @@
 // The rules of loops and waits in the reference model.
-import type { Loop } from '../../canvas/canvas.ts';
+import type { Loop, Wait } from '../../canvas/canvas.ts';
 import type { RecordedEnd, ReferenceState } from './expectation.ts';
+import type { Outcome, Scope } from './outcomes.ts';
 
 export interface EndedPass {
   readonly nth: number;
@@ -33,8 +34,14 @@ function stateByRules(kind: Loop['kind'], isLast: boolean, holds: boolean | unde
   return kind === 'repeat' && holds === undefined ? 'Succeeded' : 'Failed';
 }
 
+export function outcomeOfWait(wait: Wait, end: RecordedEnd, { isStopped = false }: Scope): Outcome {
+  const state = stateOfWait(end, isStopped);
+  const value = state === 'Succeeded' ? (wait.value ?? 'a rejected wait') : 'null';
+  return { state, value, listed: value, called: [] };
+}
+
 /** A wait without an end was cancelled, or an enclosing element aborted. */
-export function stateOfWait({ state, wasTried }: RecordedEnd, isAborted: boolean): ReferenceState {
+function stateOfWait({ state, wasTried }: RecordedEnd, isAborted: boolean): ReferenceState {
   if (state === 'Open') return isAborted && wasTried !== true ? 'Skipped' : 'Cancelled';
   return state === 'Succeeded' ? state : 'Failed';
 }

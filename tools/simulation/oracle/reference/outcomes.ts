@@ -1,6 +1,6 @@
 // The scope in which the reference model interprets an element, the outcome that it gets, and the rules for both.
 import { elements } from '#core/base/json-span.ts';
-import type { MapElement, Task } from '../../canvas/canvas.ts';
+import type { Argument, MapElement, Task } from '../../canvas/canvas.ts';
 import type { RecordedEnd, ReferenceState, MapParallelWait } from './expectation.ts';
 import type { FailureVerdict } from './failure-limits.ts';
 
@@ -89,4 +89,12 @@ export function triggersErrbacks(state: ReferenceState): boolean {
 
 export function stepIn(key: string): number {
   return Number(key.slice(0, key.indexOf('/')));
+}
+
+/** Resolves a reference with the latest outcome of its name. */
+export function argumentText(argument: Argument, named: ReadonlyMap<string, Outcome>): string {
+  if (typeof argument === 'string') return argument;
+  const { name, before = '', after = '' } = argument;
+  const outcome = named.get(name);
+  return `${before}${outcome !== undefined && isDone(outcome.state) ? outcome.value : 'null'}${after}`;
 }

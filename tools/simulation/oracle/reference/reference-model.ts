@@ -4,21 +4,20 @@
 import {
   isLoopElement,
   type Loop,
-  type Wait,
   everyElement,
   childrenOf,
-  type Argument,
   type Canvas,
   type Element,
   type MapElement,
   type Task,
 } from '../../canvas/canvas.ts';
 import { Chunks } from './chunks.ts';
-import { keyOf, type ExpectedCall, type RecordedEnd, type Reference, type ReferenceState } from './expectation.ts';
+import { keyOf, type ExpectedCall, type Reference, type ReferenceOptions, type ReferenceState } from './expectation.ts';
 import { failedState, hasFailed, allowedFailures, stoppedState } from './failure-limits.ts';
 import { assertSame } from '../violation.ts';
-import { stateAfterPass, stateOfWait } from './loops.ts';
+import { outcomeOfWait, stateAfterPass } from './loops.ts';
 import {
+  argumentText,
   type Scope,
   type Outcome,
   skipped,
@@ -33,20 +32,6 @@ import {
   triggersErrbacks,
   stepIn,
 } from './outcomes.ts';
-
-export interface ReferenceOptions {
-  /** Returns the recorded end of a task. `isNever` says that it cannot be called, and fails for that reason. */
-  readonly endOf: (step: number, member: number, isNever: boolean) => RecordedEnd;
-  readonly isCancelled: boolean;
-  /** Whether the members of a map were determined. A cancel may have come first. */
-  readonly hasMembers: (step: number, member: number) => boolean;
-  /** The item indexes of each chunk, if the cache has regrouped the items. The model validates them. */
-  readonly chunksOf?: (step: number, member: number) => readonly (readonly number[])[] | undefined;
-  /** Whether the record says that an element aborted. The model checks that it had to. */
-  readonly hasGivenUp?: (step: number, member: number) => boolean;
-  /** Whether anything in an element began. A cancel may have come first. */
-  readonly hasBegun?: (step: number, member: number) => boolean;
-}
 
 /**
  * Interprets the canvas one element at a time, without a plan. The outcome of each task is taken from the record,
@@ -223,16 +208,11 @@ class Interpreter {
   }
 
   #loopOrWait(element: Element, scope: Scope): Outcome {
-    if (element.kind === 'wait') return this.#wait(element, scope);
+    if (element.kind === 'wait')
+      return outcomeOfWait(element, this.#options.endOf(this.#stepOf(element), scope.member, false), scope);
     if (isLoopElement(element) && this.#options.hasMembers(this.#stepOf(element), scope.member))
       return this.#loop(element, scope);
     return { ...skipped, state: scope.isStopped === true ? 'Skipped' : 'Cancelled' };
-  }
-
-  #wait(wait: Wait, { member, isStopped = false }: Scope): Outcome {
-    const state = stateOfWait(this.#options.endOf(this.#stepOf(wait), member, false), isStopped);
-    const value = state === 'Succeeded' ? (wait.value ?? 'a rejected wait') : 'null';
-    return { state, value, listed: value, called: [] };
   }
 
   #loop(loop: Loop, scope: Scope): Outcome {
@@ -429,16 +409,9 @@ class Interpreter {
     { items }: Scope,
     incoming: readonly string[],
   ): Pick<ExpectedCall, 'args' | 'kwargs' | 'items'> {
-    const args = task.args.map((argument) => this.#argument(argument));
-    const kwargs = this.#argument(task.kwargs);
+    const args = task.args.map((argument) => argumentText(argument, this.#named));
+    const kwargs = argumentText(task.kwargs, this.#named);
     return { args: [...incoming, ...args], kwargs, ...(items === undefined ? {} : { items }) };
-  }
-
-  #argument(argument: Argument): string {
-    if (typeof argument === 'string') return argument;
-    const { name, before = '', after = '' } = argument;
-    const outcome = this.#named.get(name);
-    return `${before}${outcome !== undefined && isDone(outcome.state) ? outcome.value : 'null'}${after}`;
   }
 
   /**
