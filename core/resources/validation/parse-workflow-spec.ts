@@ -126,8 +126,7 @@ function checkElement(fields: Fields, path: string, context: ElementContext, isS
   for (const key of ['link', 'linkError']) checkHandlers(fields[key], `${path}.${key}`, context);
   const kind = kindOf(fields, path, context);
   checkMaxFailures(fields, path, kind, walk);
-  if (context.isInHandler) refuseMemberFields(fields, path, walk);
-  if (context.isInHandler && spot.order !== handlerOrder) refuseInHandler(fields, path, walk);
+  if (context.isInHandler) refuseInHandler(fields, path, context);
   if (kind !== undefined) checkAttempts(fields, path, context, kind);
 }
 
@@ -158,7 +157,10 @@ function checkRetryOfElement(
   else countMembers(checkElementRetry(fields, path, walk) * (members + 2) - members, path, walk);
 }
 
-function refuseInHandler(fields: Fields, path: string, walk: SpecWalk): void {
+function refuseInHandler(fields: Fields, path: string, { walk, spot }: ElementContext): void {
+  refuseMemberFields(fields, path, walk);
+  // On a handler itself, these are already reported as unknown fields.
+  if (spot.order === handlerOrder) return;
   for (const key of ['repeat', 'wait', 'finally'])
     if (fields[key] !== undefined)
       addProblem(walk, `${path}.${key}`, 'is not supported within link and linkError; make it a step instead');
