@@ -4,6 +4,7 @@ import { errorText } from '#core/base/error-text.ts';
 import { parseDurationMs } from '#core/base/duration.ts';
 import { nearestWord } from '#core/base/nearest-word.ts';
 import { defined } from '#core/base/defined.ts';
+import type { SignalContent } from '#core/workflow/signals/signal-request.ts';
 import { Unusable } from './exit-code.ts';
 
 const outputs = ['json', 'text', 'status', 'failures'] as const;
@@ -35,6 +36,8 @@ export interface RunCommand {
   readonly name: string | undefined;
   /** The values of template parameters, each as `NAME=VALUE`. */
   readonly parameters?: readonly string[];
+  /** The answers to `wait` steps, from `--signal` and `--fail-signal`. */
+  readonly signals?: readonly SignalContent[];
   /** The scheduled day or time for which a CronWorkflow runs. */
   readonly at?: string;
   /** Runs tasks with `cache` even if a result is cached. */
@@ -87,6 +90,8 @@ const runOptions = {
   pdb: flag,
   name: { ...text, short: 'n' },
   parameter: { ...many, short: 'p' },
+  signal: many,
+  'fail-signal': many,
   at: text,
   from: text,
   'cache-file': text,
@@ -165,11 +170,24 @@ function parseRunCommand(argv: readonly string[]): Command {
     name: values.name,
     ...(values.parameter === undefined ? {} : { parameters: values.parameter }),
     ...defined({ at: values.at, cacheFile: values['cache-file'], noCache: values['no-cache'] || undefined }),
+    ...signalsOf(values.signal, values['fail-signal']),
     concurrency: wholeNumber('--concurrency', values.concurrency),
     output: oneOf('--output', values.output, outputs) ?? 'json',
     isQuiet: values.quiet === true,
     timeoutMs: durationMs('--timeout', values.timeout),
   };
+}
+
+/** Each option is `NAME=TEXT`, or `NAME` alone. */
+function signalsOf(sent: readonly string[] = [], failed: readonly string[] = []): Pick<RunCommand, 'signals'> {
+  const parts = (option: string): (string | undefined)[] => option.split(/=(.*)/s);
+  const signals = [
+    ...sent.map(parts).map(([signal = '', value]) => ({ signal, ...defined({ text: value }) })),
+    ...failed.map(parts).map(([signal = '', reason]) => ({ signal, fail: reason || 'failed by --fail-signal' })),
+  ];
+  const repeated = signals.find(({ signal }, at) => signals.findIndex((each) => each.signal === signal) < at);
+  if (repeated !== undefined) throw new Unusable(`the signal ${repeated.signal} is given twice; remove one`);
+  return signals.length === 0 ? {} : { signals };
 }
 
 function parseCheckCommand(argv: readonly string[]): Command {

@@ -32,6 +32,9 @@ Options
       --pdb               stop in Python's debugger when a task raises an exception; breakpoint() always stops
   -n, --name NAME         the Workflow, WorkflowTemplate or CronWorkflow to run, if the file has several
   -p, --parameter N=V     the value of a template's parameter: text, or JSON for other types; may be repeated
+      --signal NAME=V     the value for the step wait: NAME, each time that it is due; may be repeated; without it,
+                          a terminal asks
+      --fail-signal N=R   fail that step instead, with the reason R
       --at TIME           the time for which a CronWorkflow runs: 2027-01-31T02:30 in its zone, also with Z or an offset;
                           a date selects the first scheduled time on that day; default: the latest scheduled time
       --from FILE         continue a run saved by kubectl arpeggio pull: only the tasks that did not succeed run

@@ -9884,7 +9884,7 @@ spec:
                       - path
                       - since
                 signals:
-                  description: The latest 32 signals that the run accepted, oldest first, without their values.
+                  description: The latest 32 signals that the run accepted, oldest first.
                   maxItems: 32
                   type: array
                   items:
@@ -9906,6 +9906,10 @@ spec:
                         maxLength: 64
                         format: date-time
                         description: When it was accepted.
+                      choice:
+                        description: The value, if the step has `enum` or the type boolean, and status may show results.
+                        type: string
+                        maxLength: 80
                       note:
                         description: The sender's note.
                         type: string

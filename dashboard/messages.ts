@@ -27,6 +27,7 @@ export interface Session {
         | 'waitingTasks'
         | 'runningTasks'
         | 'schedules'
+        | 'signals'
         | 'newWorkflows',
         readonly string[]
       >

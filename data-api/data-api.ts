@@ -23,6 +23,7 @@ import { RecentlyDeleted } from './contents/recently-deleted.ts';
 import { withRecordedStarts } from './contents/recorded-starts.ts';
 import { RunGateway } from './contents/run-gateway.ts';
 import type { ServedResource } from './contents/served-resource.ts';
+import { Signals } from './contents/signals.ts';
 import { TaskResults } from './contents/task-results.ts';
 import { trendResources } from './contents/trends.ts';
 import { WorkflowNames } from './contents/workflow-names.ts';
@@ -95,6 +96,7 @@ function servedResources(history: HistoryDeps & { readonly gateway: QueueGateway
     new PastWorkflows(history),
     new CanvasRuns(canvasRuns),
     new CacheEntries(gateway),
+    new Signals(gateway, runs),
   ];
   const counts = [new Backlogs(gateway), new KeyBacklogs(gateway)];
   return [...tasks, ...counts, ...ofRuns, ...trendResources(client, gateway), ...attemptResources(client, contents)];

@@ -2,10 +2,10 @@
 // their results.
 import { AsyncResult } from './async-result.ts';
 import { Client } from './client.ts';
-import { ResultUnavailable, TaskFailed, TimeoutError } from './result-errors.ts';
+import { ResultUnavailable, SignalRefused, TaskFailed, TimeoutError } from './result-errors.ts';
 import { shareInstanceOf } from './dual-package-instanceof.ts';
 
-const classes = { AsyncResult, Client, ResultUnavailable, TaskFailed, TimeoutError };
+const classes = { AsyncResult, Client, ResultUnavailable, SignalRefused, TaskFailed, TimeoutError };
 for (const [name, kind] of Object.entries(classes)) shareInstanceOf(kind, name);
 
 export { AsyncResult, type GetOptions, type Progress } from './async-result.ts';
@@ -24,5 +24,7 @@ export { Client } from './client.ts';
 export type { BrokerOptions, ClientOptions, KubernetesOptions } from './client-options.ts';
 export { chain, chord, group, map } from './composites.ts';
 export type { RemoteTask, RemoteTasks } from './remote-task.ts';
-export { ResultUnavailable, TaskFailed, TimeoutError } from './result-errors.ts';
+export { ResultUnavailable, SignalRefused, TaskFailed, TimeoutError } from './result-errors.ts';
+export type { SignalOptions } from './send-signal.ts';
+export type { SignalReceipt } from './transport.ts';
 export type { WorkflowObject, WorkflowOptions } from './workflow-object.ts';

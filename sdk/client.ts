@@ -15,7 +15,8 @@ import { isSingleTask } from './canvas-node.ts';
 import type { OutputOf, Step, Takes } from './canvas-types.ts';
 import type { ClientOptions } from './client-options.ts';
 import { RemoteTask, type AnyFunction, type RemoteTaskOf, type RemoteTasks } from './remote-task.ts';
-import type { Transport } from './transport.ts';
+import { sendSignal, type SignalOptions } from './send-signal.ts';
+import type { SignalReceipt, Transport } from './transport.ts';
 
 /** The default options for every call of a task. They exclude `taskId`, which identifies a single call. */
 type TaskDefaults = Omit<CallOptions, 'taskId'>;
@@ -73,6 +74,18 @@ export class Client {
       throw new TypeError(`the parameters are ${formatValue(parameters)}; give an object without NaN and Infinity`);
     const sending = { what: { template, parameters: text }, run: checkedRun(run) };
     return (await this.#send(sending, checkedCall(defined({ taskId })).taskId)) as AsyncResult<Value>;
+  }
+
+  /**
+   * Gives a value to the step `wait: name` of a run. `run` is the name of a Workflow, or the id of the result that
+   * `submit` returned. Rejects with `SignalRefused` if the signal did not count.
+   */
+  async signal(run: string, name: string, value?: unknown, options: SignalOptions = {}): Promise<SignalReceipt> {
+    assertNonEmptyString(run, 'the run');
+    assertNonEmptyString(name, 'the name of the signal');
+    const sending = sendSignal(this.#open, { run, name, value, options });
+    this.#pendingSends.add(sending);
+    return sending.finally(() => this.#pendingSends.delete(sending));
   }
 
   /** The result with this id. As in Celery, an unknown id is `PENDING`. */

@@ -1,4 +1,4 @@
-// The errors with which `AsyncResult.get` rejects.
+// The errors with which `AsyncResult.get` and `Client.signal` reject.
 import type { Failure } from './transport.ts';
 
 /** A task or canvas has failed, or was revoked. */
@@ -30,4 +30,9 @@ export class ResultUnavailable extends Error {
   constructor(id: string, why: string) {
     super(`the result of ${id} cannot be read: ${why}`);
   }
+}
+
+/** A signal did not count. The message says why. */
+export class SignalRefused extends Error {
+  override readonly name = 'SignalRefused';
 }

@@ -20,6 +20,25 @@ export interface Sending {
   readonly trace?: Readonly<Record<string, unknown>>;
 }
 
+/** A request to signal a run. */
+export interface SignalSending {
+  /** The id of its message, if it is sent through the broker. */
+  readonly id: string;
+  readonly run: string;
+  readonly name: string;
+  readonly value: JsonText;
+  /** The options of the signal, such as `note`. */
+  readonly fields: ReadonlyMap<string, JsonText>;
+}
+
+/** The reply to a signal that counted. */
+export interface SignalReceipt {
+  /** `Duplicate` if an equal signal was accepted before. */
+  readonly outcome: 'Accepted' | 'Duplicate';
+  /** Whether the step is not due yet. The signal is kept until it is. */
+  readonly isEarly: boolean;
+}
+
 /** The error of a task. */
 export interface Failure {
   readonly type: string;
@@ -61,6 +80,8 @@ export interface Results {
 /** A connection to Arpeggio, through the broker or the Kubernetes API. */
 export interface Transport extends Results {
   send(request: Sending): Promise<void>;
+  /** Resolves to undefined if the reply comes later, as the result of the signal's id. Throws `SignalRefused`. */
+  signal(request: SignalSending): Promise<SignalReceipt | undefined>;
   /** Rejects if a server is unreachable, or rejects the account. */
   check(): Promise<void>;
   close(): Promise<void>;

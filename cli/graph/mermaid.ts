@@ -23,7 +23,7 @@ class Drawing {
 
   draw(element: GraphElement): Endpoints {
     const members = element.children.filter(({ role }) => !handlerRoles.has(role));
-    const ends = element.template === undefined ? this.#body(element, members) : this.#box(element, members);
+    const ends = element.template === undefined ? this.#bodyWithRetry(element, members) : this.#box(element, members);
     for (const handler of element.children.filter(({ role }) => handlerRoles.has(role))) {
       const isSingleTask = handler.kind === 'task' && handler.children.length === 0;
       const entries = isSingleTask ? [this.#node(handler.label, ['([', '])'])] : this.draw(handler).entries;
@@ -33,11 +33,17 @@ class Drawing {
     return ends;
   }
 
+  #bodyWithRetry(element: GraphElement, members: readonly GraphElement[]): Endpoints {
+    const drawBody = (): Endpoints => this.#body(element, members);
+    return isRetriedComposite(element) ? this.#subgraph(titleOf(element), drawBody) : drawBody();
+  }
+
   #body(element: GraphElement, members: readonly GraphElement[]): Endpoints {
     switch (element.kind) {
       case 'task':
-      case 'wait':
         return this.#single(titleOf(element), ['[', ']']);
+      case 'wait':
+        return this.#single(titleOf(element), ['{{', '}}']);
       case 'chain':
         return this.#sequence(members.map((member) => () => this.draw(member)));
       case 'group':
@@ -48,18 +54,29 @@ class Drawing {
           ...members.filter(({ role }) => role === 'body').map((body) => () => this.draw(body)),
         ]);
       case 'map':
-      case 'repeat':
         return this.#box(element, members);
+      case 'repeat':
+        return this.#repeat(element, members);
     }
   }
 
-  /** A map, or the copy of a template. */
+  /** A map, a repeat, or the copy of a template. */
   #box(element: GraphElement, members: readonly GraphElement[]): Endpoints {
     const title = titleOf(element);
     if (members.length === 0) return this.#single(title, ['[[', ']]']);
-    const id = this.#nextId();
-    this.lines.push(`  subgraph ${id}["${escaped(title)}"]`);
-    const ends = this.#sequence(members.map((member) => () => this.draw(member)));
+    return this.#subgraph(title, () => this.#sequence(members.map((member) => () => this.draw(member))));
+  }
+
+  /** Draws the body once, with an arrow from its end back to its start. */
+  #repeat(element: GraphElement, members: readonly GraphElement[]): Endpoints {
+    const ends = this.#box(element, members);
+    this.lines.push(`  ${ends.exits[0]} -. again .-> ${ends.entries[0]}`);
+    return ends;
+  }
+
+  #subgraph(title: string, drawContents: () => Endpoints): Endpoints {
+    this.lines.push(`  subgraph ${this.#nextId()}["${escaped(title)}"]`);
+    const ends = drawContents();
     this.lines.push('  end');
     return ends;
   }
@@ -119,6 +136,11 @@ class Drawing {
     this.#nodeCount += 1;
     return `s${this.#nodeCount}`;
   }
+}
+
+/** A chain, group or chord has no label of its own, so it needs a box to show what its `retry` covers. */
+function isRetriedComposite({ isRetried, kind }: GraphElement): boolean {
+  return isRetried === true && (kind === 'chain' || kind === 'group' || kind === 'chord');
 }
 
 /** The label of a node. It omits the element's role and dependencies, because the arrows show them. */

@@ -9,7 +9,7 @@ const runCommands: readonly Subcommand[] = [
   {
     usage: 'get [names...]',
     summary: 'show runs: all in a table, one as a tree with the state of each step',
-    options: [outputFlag],
+    options: [['--waiting', 'only the runs that wait for a signal'], outputFlag],
     names: 'workflow',
     load: async () => (await import('./runs/get-runs.ts')).getRuns,
   },
@@ -139,6 +139,19 @@ const controlCommands: readonly Subcommand[] = [
     options: followFlags,
     names: 'workflow',
     load: async () => (await import('./runs/control-commands.ts')).resumeObjects,
+  },
+  {
+    usage: 'signal [name] [signal] [value]',
+    summary: 'give a value to the wait step of a run, as text or JSON; get --waiting lists such runs',
+    options: [
+      ['--note <text>', 'a comment that stays with the run, beside your name'],
+      ['--fail <reason>', 'fail the step with SignalRejected, instead of giving a value'],
+      ['--item <index>', 'for a step within a map: the index of the item, such as 3, or 3.0 within nested maps'],
+      ['--pass <number>', 'for a step within repeat or retry: the pass that you mean; default: the current one'],
+      ...followFlags,
+    ],
+    names: 'workflow',
+    load: async () => (await import('./runs/signal.ts')).signalRun,
   },
   {
     usage: 'promote [names...]',

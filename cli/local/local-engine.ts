@@ -33,6 +33,7 @@ export interface LocalEngineOptions {
 /** The engine of a local run, with the in-memory broker and stores that it uses. */
 export interface LocalEngine {
   readonly engine: RunEngine;
+  readonly store: MemoryRunStore;
   readonly broker: LocalBroker;
   readonly chords: MemoryChordCounter;
   readonly results: MemoryResultStore;
@@ -74,9 +75,10 @@ export async function openLocalEngine(options: LocalEngineOptions): Promise<Loca
     capacityOf: () => slots,
     payloadLimits: { ...defaultPayloadLimits, byReference: 'AlsoFinal' },
     isLeading: () => true,
+    pollsSignals: false,
     ...(sweepIntervalMs === undefined ? {} : { sweepIntervalMs }),
   });
   await engine.open();
   const [values, joins] = [new MemoryValueStore(cache.values), new MemoryJoinCounter(store)];
-  return { engine, broker, results, chords: new MemoryChordCounter(), values, joins };
+  return { engine, store, broker, results, chords: new MemoryChordCounter(), values, joins };
 }

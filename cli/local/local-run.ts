@@ -11,6 +11,9 @@ import { decodeResultMeta } from '#core/celery/results/result-meta.ts';
 import type { WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
 import { rootIdOf } from '#core/workflow/publish/message.ts';
 import { statusOf } from '#core/workflow/status/status.ts';
+import type { SignalReply } from '#core/workflow/signals/accept-signal.ts';
+import { localRequestOf, type SignalContent } from '#core/workflow/signals/signal-request.ts';
+import { deliverSignal } from '#io/runs/deliver-signal.ts';
 import type { RunDriver } from '#operator/engine/driver/run-driver.ts';
 import type { RunSettings } from '#operator/engine/ports/run-settings.ts';
 import { reportOf } from '#operator/engine/driver/run-report.ts';
@@ -82,6 +85,20 @@ export class LocalRun {
   /** Changes the settings that may change while the run is in progress. */
   configure(changed: Partial<Pick<RunSettings, 'cancel' | 'suspended' | 'retryFailed' | 'retryItems'>>): void {
     this.#driver.configure({ ...this.settings, ...changed });
+  }
+
+  get hasWaits(): boolean {
+    return this.#driver.run.plan.hasWaits === true;
+  }
+
+  async signal(content: SignalContent): Promise<SignalReply> {
+    const { key, plan } = this.#driver.run;
+    const reply = await deliverSignal(this.#options.local.store, { key, plan }, localRequestOf(plan, content));
+    if (reply.ok && reply.outcome === 'Accepted') {
+      this.#driver.run.markSignalled();
+      this.#driver.schedule();
+    }
+    return reply;
   }
 
   /** Returns the status as `kubectl get workflow -o yaml` would show it, without the fields that only a cluster has. */

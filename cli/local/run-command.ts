@@ -37,6 +37,8 @@ import type { JobBegin } from './python/python-job.ts';
 import { queueNamesIn } from './queue-names.ts';
 import { RunClock } from './run-clock.ts';
 import { reportRunOutcome } from './run-report.ts';
+import { RunSignals } from './run-signals.ts';
+import { assertValidAnswers } from './local-signals.ts';
 import { openTaskModules } from './task-modules.ts';
 import { taskLog } from './task-log.ts';
 import { logBackgroundError } from './log-background-error.ts';
@@ -60,6 +62,7 @@ interface PreparedRun {
 interface RunRef {
   display: RunDisplay;
   run?: LocalRun;
+  signals?: RunSignals;
 }
 
 interface Session {
@@ -127,17 +130,24 @@ async function runToEnd(session: Session): Promise<ExitCode> {
   const ended = Promise.withResolvers<undefined>();
   const onChange = (): void => {
     stage.display.show();
+    stage.signals?.check();
     if (stage.run?.hasEnded === true) ended.resolve(undefined);
   };
   const run = await LocalRun.begin({ local: workers.local, queues, workflow, nowMs: clock.nowMs, onChange });
   const shown = { terminal, workflow, see: () => snapshotOf(run) };
   const display = new PausableDisplay(() => createRunDisplay(command, shown), terminal.isLive);
-  Object.assign(stage, { run, display });
-  const onCancel = (): void => workers.python?.revokeSent();
+  const asking = { terminal, display, yieldTerminal: () => yieldTerminal(session, undefined) };
+  const signals = new RunSignals({ ...asking, run, answers: command.signals ?? [] });
+  Object.assign(stage, { run, display, signals });
+  const onCancel = (): void => {
+    signals.stop();
+    workers.python?.revokeSent();
+  };
   const cancelling = new RunCanceller({ run, display, terminal, timeoutMs: command.timeoutMs, onCancel });
   workers.start();
   onChange();
   const pythonError = await workers.waitUntilDone(ended.promise, (text) => display.say(text));
+  signals.stop();
   display.end();
   cancelling.end();
   if (pythonError !== undefined) {
@@ -155,7 +165,7 @@ async function runToEnd(session: Session): Promise<ExitCode> {
   });
 }
 
-/** Hands the terminal to a debugger prompt, and pauses the clock of the run until it is taken back. */
+/** Hands the terminal to a prompt, such as a debugger's, and pauses the clock of the run until it is taken back. */
 async function yieldTerminal(
   { stage, clock, terminal }: Pick<Session, 'stage' | 'clock' | 'terminal'>,
   task: JobBegin | undefined,
@@ -212,6 +222,7 @@ function workflowToRun(checked: CheckResult, command: RunCommand, terminal: Term
   const { name } = workflow.manifest;
   if (workflow.spec.suspend === true)
     throw new Unusable(`Workflow ${name} has suspend: true, but a local run cannot be resumed; remove that field`);
+  assertValidAnswers(workflow.spec, command.signals ?? []);
   if (workflow.firing !== undefined && !command.isQuiet)
     terminal.err(`${describeScheduledTime(name, workflow.firing)}\n`);
   return workflow;

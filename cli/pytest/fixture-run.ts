@@ -2,17 +2,19 @@
 // while the pytest process executes the tasks.
 import { pathToFileURL } from 'node:url';
 import { errorText } from '#core/base/error-text.ts';
-import { parseJson } from '#core/base/json-text.ts';
+import { parseJson, type JsonText } from '#core/base/json-text.ts';
 import { decodeTaskId } from '#core/base/task-id.ts';
 import { planOf } from '#core/canvas/compile.ts';
 import { normalise } from '#core/canvas/normalise.ts';
 import type { WorkflowSpec } from '#core/resources/workflow/workflow.ts';
+import type { SignalContent } from '#core/workflow/signals/signal-request.ts';
 import { formatTaskNames, nearestTask } from '../check/check-tasks.ts';
 import { routedQueueOf } from '../check/routed-queue.ts';
 import type { LocalCache } from '../local/local-cache.ts';
 import { openLocalEngine, type LocalEngine } from '../local/local-engine.ts';
 import { LocalQueues } from '../local/local-queues.ts';
 import { LocalRun } from '../local/local-run.ts';
+import { assertValidAnswers, testSignalOf } from '../local/local-signals.ts';
 import type { RequestHandlers } from '../local/python/link-server.ts';
 import { createStoreHandlers } from '../local/python/store-handlers.ts';
 import { queueNamesIn } from '../local/queue-names.ts';
@@ -31,6 +33,7 @@ export interface StartRunRequest {
   readonly standIns: readonly string[];
   readonly durations: Readonly<Record<string, string | number>>;
   readonly parameters: string;
+  readonly signals: Readonly<Record<string, JsonText>>;
   readonly name?: string;
   readonly at?: string;
   readonly startAtMs?: number;
@@ -39,6 +42,7 @@ export interface StartRunRequest {
 
 export type RunAction =
   | { readonly does: 'settle' | 'finish' | 'cancel' | 'suspend' | 'resume' | 'retryFailed' | 'retryItems' }
+  | { readonly does: 'signal'; readonly name: string; readonly value: JsonText; readonly options: object }
   | { readonly does: 'advance'; readonly by: string | number };
 
 interface FixtureRunParts {
@@ -57,10 +61,10 @@ export class FixtureRun {
   readonly #warnings: string[] = [];
   #error: string | undefined;
 
-  private constructor(parts: FixtureRunParts) {
+  private constructor(parts: FixtureRunParts, signals: readonly SignalContent[]) {
     const { run, clock, worker } = parts;
     this.#parts = parts;
-    this.#tested = new EngineRun({ run, clock, runner: worker });
+    this.#tested = new EngineRun({ run, clock, runner: worker, answers: signals });
     this.answers = {
       ...createStoreHandlers({ ...parts, differsFromSystemClock: () => true }),
       ...worker.answers,
@@ -78,6 +82,8 @@ export class FixtureRun {
     const clock = new VirtualClock(startAtMs);
     const { workflow, queues: declared } = workflowOf(request, startAtMs);
     const { spec } = workflow;
+    const signals = Object.entries(request.signals).map(([name, value]) => testSignalOf(name, value));
+    assertValidAnswers(spec, signals);
     const durationsMs = new Map(Object.entries(request.durations).map(([task, time]) => [task, msOf(time)]));
     const queues = new LocalQueues(declared.map(routedQueueOf), queueNamesIn(spec), spec.defaultQueue, () => true);
     const engine = { clock, cache, log: silentLog, slots: concurrency, sweepIntervalMs: testSweepIntervalMs };
@@ -85,13 +91,16 @@ export class FixtureRun {
     const worker = new TestWorker({ local, queues, clock, concurrency, durationsMs });
     const uid = `a5e7a5e7-${nth.toString(16).padStart(4, '0')}-4000-8000-000000000000`;
     const run = await LocalRun.begin({ local, queues, workflow, nowMs: clock.nowMs, uid, onChange: () => undefined });
-    return new FixtureRun({ local, queues, clock, worker, run });
+    return new FixtureRun({ local, queues, clock, worker, run }, signals);
   }
 
   /** Starts the action and returns immediately. pytest then polls for jobs until it gets none. */
   applyAction(action: RunAction): void {
-    const perform = async (): Promise<void> =>
-      action.does === 'advance' ? this.#tested.clock.advance(action.by) : this.#tested[action.does]();
+    const perform = async (): Promise<void> => {
+      if (action.does === 'signal')
+        return this.#tested.sendSignal(testSignalOf(action.name, action.value, action.options));
+      return action.does === 'advance' ? this.#tested.clock.advance(action.by) : this.#tested[action.does]();
+    };
     this.#error = undefined;
     void perform()
       .catch((error: unknown) => (this.#error = errorText(error)))

@@ -3,6 +3,7 @@
 import { plainLine } from '#core/base/plain-text.ts';
 import { formatDuration } from '#core/base/format-duration.ts';
 import type { GraphElement } from '#core/canvas/graph-element.ts';
+import { describePass } from '#core/workflow/status/describe-pass.ts';
 import { describeCacheUse } from '#core/cache/describe-cache-use.ts';
 import { formatLogLine, type LogEntry } from './log-line.ts';
 import type { RunDisplay, RunSnapshot } from './run-display.ts';
@@ -58,7 +59,7 @@ export class LineDisplay implements RunDisplay {
     for (const element of this.#elements) {
       const shown = states.get(element.path);
       if (shown === undefined || unprintedStates.has(shown.state) || isUntriggeredHandler(element, shown)) continue;
-      const stateKey = [shown.state, shown.attempt, shown.progress].join(' ');
+      const stateKey = [shown.state, shown.attempt, shown.progress, shown.pass].join(' ');
       if (this.#lastPrinted.get(element.path) === stateKey) continue;
       this.#lastPrinted.set(element.path, stateKey);
       this.#options.terminal.err(`${this.#formatLine(element, shown)}\n`);
@@ -76,7 +77,7 @@ export class LineDisplay implements RunDisplay {
       `${formatLabel(element)}  ${terminal.style('dim', element.path)}`,
       ...(shown.attempt === undefined ? [] : [`attempt ${shown.attempt + 1}`]),
       ...(shown.progress === undefined ? [] : [shown.progress]),
-      ...[describeCacheUse(shown) ?? []].flat(),
+      ...[describeCacheUse(shown) ?? [], describePass(shown) ?? []].flat(),
       ...(isEnded(shown.state) && since !== undefined ? [formatDuration(now - since)] : []),
       ...(shown.message === undefined ? [] : [shown.message]),
     ];
@@ -99,10 +100,11 @@ function formatLabel({ name, label }: GraphElement): string {
   return plainLine(name === undefined ? label : `${label} (${name})`);
 }
 
-/** Returns the elements whose states are printed: tasks, maps and handlers. */
+/** Returns the elements whose states are printed: tasks, maps, waits, loops and handlers. */
 function shownElements(element: GraphElement): readonly GraphElement[] {
   const below = element.children.flatMap(shownElements);
-  return element.kind === 'task' || element.kind === 'map' ? [element, ...below] : below;
+  const isComposite = element.kind === 'chain' || element.kind === 'group' || element.kind === 'chord';
+  return isComposite && element.isRetried !== true ? below : [element, ...below];
 }
 
 /** Whether this is a callback or errback that was never triggered. Printing it as skipped would be misleading. */

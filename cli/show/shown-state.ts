@@ -1,4 +1,5 @@
 // Collects the state of each element of a run for display on a terminal, and maps each state to a symbol and a colour.
+import { defined } from '#core/base/defined.ts';
 import { plainLine } from '#core/base/plain-text.ts';
 import type { WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
 import type { CacheFields } from '#core/cache/describe-cache-use.ts';
@@ -9,6 +10,8 @@ export interface ShownState extends CacheFields {
   readonly attempt?: number;
   /** The progress of a map, or the progress that a task reports, such as `12/100`. */
   readonly progress?: string;
+  readonly pass?: number;
+  readonly maxPasses?: number;
   readonly message?: string;
 }
 
@@ -23,7 +26,11 @@ export function shownStates(
   { steps = [], handlers = [], failures = [] }: WorkflowStatus,
 ): ReadonlyMap<string, ShownState> {
   const shown = new Map<string, ShownState>(elements);
-  for (const { path, ...row } of [...steps, ...handlers] as readonly Row[]) shown.set(path, row);
+  for (const { path, ...row } of [...steps, ...handlers] as readonly Row[]) {
+    // A map or wait with `retry` has two rows, of which the first has its pass.
+    const { pass, maxPasses } = shown.get(path) ?? {};
+    shown.set(path, { ...defined({ pass, maxPasses }), ...row });
+  }
   for (const { path, type, message } of failures) {
     const known = shown.get(path) ?? { state: 'Failed' };
     shown.set(path, {
@@ -49,6 +56,7 @@ const marks: Readonly<Record<string, { readonly mark: string; readonly tone: Ton
   Queued: { mark: '◌', tone: 'busy' },
   Retrying: { mark: '↻', tone: 'busy' },
   Scheduled: { mark: '◷', tone: 'busy' },
+  WaitingForSignal: { mark: '◷', tone: 'busy' },
   Held: { mark: '◌', tone: 'quiet' },
   Waiting: { mark: '○', tone: 'quiet' },
 };

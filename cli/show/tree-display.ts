@@ -1,5 +1,6 @@
 // Shows the progress of a run on an interactive terminal, as a tree of its elements that is redrawn in place.
 import { formatElementRow, type GraphElement } from '#core/canvas/graph-element.ts';
+import { describePass } from '#core/workflow/status/describe-pass.ts';
 import { describeCacheUse } from '#core/cache/describe-cache-use.ts';
 import { fittingRows, type TreeRow } from '../graph/tree-rows.ts';
 import { LiveArea } from './live-area.ts';
@@ -80,7 +81,7 @@ function formatRow(
   const { mark, colour } = markOf(shown.state);
   const details = [
     ...(shown.progress === undefined ? [] : [shown.progress]),
-    ...[describeCacheUse(shown) ?? []].flat(),
+    ...[describeCacheUse(shown) ?? [], describePass(shown) ?? []].flat(),
     ...(shown.attempt === undefined ? [] : [`attempt ${shown.attempt + 1}`]),
     ...(shown.message === undefined ? [] : [terminal.style('red', shown.message)]),
   ];

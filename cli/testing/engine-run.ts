@@ -1,10 +1,20 @@
 // Implements `TestedRun`, the object through which a test inspects and controls a workflow. It advances the virtual
 // clock from timer to timer, and waits after each for the engine and the tasks to become idle.
 import { decodeValue } from '#worker/tasks/values/typed-value.ts';
+import { encodeValue } from '#worker/tasks/values/encode-value.ts';
+import type { SignalContent } from '#core/workflow/signals/signal-request.ts';
 import type { LocalRun } from '../local/local-run.ts';
+import { answerDueSignals, testSignalOf } from '../local/local-signals.ts';
 import { msOf } from './virtual-sleep.ts';
 import type { RecordingRunner } from './recording-runner.ts';
-import type { TestClock, TestedCall, TestedFailure, TestedHandler, TestedRun } from './tested-run.ts';
+import type {
+  TestClock,
+  TestedCall,
+  TestedFailure,
+  TestedHandler,
+  TestedRun,
+  TestSignalOptions,
+} from './tested-run.ts';
 import { yieldToEventLoop, type VirtualClock } from './virtual-clock.ts';
 
 /** The run counts as idle after this many event loop iterations without activity. */
@@ -15,6 +25,8 @@ const maxRunMs = 366 * 24 * 3_600_000;
 export interface EngineRunParts {
   readonly run: LocalRun;
   readonly clock: VirtualClock;
+  /** The signals that are sent whenever their step is due. */
+  readonly answers: readonly SignalContent[];
   /** `calls` is optional, because the pytest fixture records its calls in Python. */
   readonly runner: Pick<RecordingRunner, 'whenIdle' | 'isIdle'> & Partial<Pick<RecordingRunner, 'calls'>>;
 }
@@ -25,9 +37,11 @@ export class EngineRun implements TestedRun {
   readonly #run: LocalRun;
   readonly #clock: VirtualClock;
   readonly #runner: EngineRunParts['runner'];
+  readonly #answers: EngineRunParts['answers'];
   #result: unknown;
 
-  constructor({ run, clock, runner }: EngineRunParts) {
+  constructor({ run, clock, runner, answers }: EngineRunParts) {
+    this.#answers = answers;
     this.#run = run;
     this.#clock = clock;
     this.#runner = runner;
@@ -104,6 +118,16 @@ export class EngineRun implements TestedRun {
     return this.#configure({ suspended: false });
   }
 
+  async signal(name: string, value?: unknown, options: TestSignalOptions = {}): Promise<void> {
+    return this.sendSignal(testSignalOf(name, encodeValue(value ?? null), options));
+  }
+
+  async sendSignal(content: SignalContent): Promise<void> {
+    const reply = await this.#run.signal(content);
+    if (!reply.ok) throw new Error(reply.message);
+    await this.settle();
+  }
+
   retryFailed(): Promise<void> {
     return this.#retry(false);
   }
@@ -124,6 +148,7 @@ export class EngineRun implements TestedRun {
       await yieldToEventLoop();
       const { events } = this.#clock;
       if (events !== seen || !this.#runner.isIdle) quiet = 0;
+      else if (quiet === idleIterations - 1 && (await answerDueSignals(this.#run, this.#answers))) quiet = 0;
       seen = events;
     }
     const text = await this.#run.resultText();

@@ -3,6 +3,8 @@
 import { queueNamesIn } from '../local/queue-names.ts';
 import { LocalQueues } from '../local/local-queues.ts';
 import { LocalRun } from '../local/local-run.ts';
+import { assertValidAnswers, testSignalOf } from '../local/local-signals.ts';
+import { encodeValue } from '#worker/tasks/values/encode-value.ts';
 import { openLocalEngine } from '../local/local-engine.ts';
 import { openLocalWorker } from '../local/local-worker.ts';
 import { routedQueueOf } from '../check/routed-queue.ts';
@@ -40,6 +42,10 @@ export async function startWorkflow(workflow: GivenWorkflow, options: TestOption
   const tasks = { known: new Set(infos.keys()), missing: 'the option "tasks" does not have' };
   const tested = readWorkflow(workflow, { ...tasks, name, parameters: options.parameters, firing });
   const { spec } = tested.workflow;
+  const answers = Object.entries(options.signals ?? {}).map(([key, value]) =>
+    testSignalOf(key, encodeValue(value ?? null)),
+  );
+  assertValidAnswers(spec, answers);
   const runner = new RecordingRunner(registry, clock);
   const queues = new LocalQueues(tested.queues.map(routedQueueOf), queueNamesIn(spec), spec.defaultQueue);
   const cache = contentsOf(options.cache);
@@ -66,7 +72,7 @@ export async function startWorkflow(workflow: GivenWorkflow, options: TestOption
     newId: () => `00000000-0000-4000-8000-${String((ids += 1)).padStart(12, '0')}`,
   }).start();
   const run = await LocalRun.begin({ local, queues, workflow: tested.workflow, nowMs, uid, onChange: () => undefined });
-  const tester = new EngineRun({ run, clock, runner });
+  const tester = new EngineRun({ run, clock, runner, answers });
   await tester.settle();
   return tester;
 }

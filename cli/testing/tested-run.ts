@@ -30,10 +30,22 @@ export interface TestOptions {
    * `startAt`.
    */
   readonly at?: string | undefined;
+  /** Values for `wait` steps, by the name of the signal. Each is sent whenever its step is due. */
+  readonly signals?: Readonly<Record<string, unknown>> | undefined;
   /** Maximum number of concurrent tasks. Default: 1,000. */
   readonly concurrency?: number | undefined;
   /** Workflows that get the same cache share the results of tasks that have `cache`. Default: a new, empty cache. */
   readonly cache?: TestCache | undefined;
+}
+
+export interface TestSignalOptions {
+  readonly note?: string | undefined;
+  /** Fails the step with `SignalRejected` and this message. The value must then be undefined. */
+  readonly fail?: string | undefined;
+  /** For a step within maps: the index of its item in each, the outermost first. */
+  readonly item?: readonly number[] | undefined;
+  /** For a step within `repeat` or `retry`: the pass, from 1. Default: the current one. */
+  readonly pass?: number | undefined;
 }
 
 /** One call of a task. */
@@ -119,6 +131,8 @@ export interface TestedRun {
   /** Like `suspend: true` in the spec: tasks that become due are not sent. */
   suspend(): Promise<void>;
   resume(): Promise<void>;
+  /** Sends a signal to the step `wait: name`, as a user who is allowed to. Rejects if the signal is refused. */
+  signal(name: string, value?: unknown, options?: TestSignalOptions): Promise<void>;
   /**
    * Like incrementing `retryFailed` in the spec: once the workflow has ended, its failed and cancelled tasks run again.
    */

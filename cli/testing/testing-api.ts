@@ -15,4 +15,5 @@ export type {
   TestedHandler,
   TestedRun,
   TestOptions,
+  TestSignalOptions,
 } from './tested-run.ts';

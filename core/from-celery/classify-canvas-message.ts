@@ -1,5 +1,5 @@
 // Decides what the operator does with a message from a canvas queue (a TaskQueue to which Celery clients send whole
-// canvases): run the canvas that it carries, start a WorkflowTemplate, or reject it with a result that the Celery
+// canvases): run the canvas that it carries, start a WorkflowTemplate, signal a run, or reject it with a result that the Celery
 // client sees.
 import { defined } from '#core/base/defined.ts';
 import { JsonPart, parseLosslessJson } from '#core/base/json-part.ts';
@@ -15,6 +15,7 @@ import type { TaskMessage } from '#core/celery/task-message.ts';
 import type { TemplateCall } from '#core/resources/templates/resolve-template.ts';
 import { readRunArguments } from './options/run-arguments.ts';
 import { headerSizeCheck } from './options/message-options.ts';
+import { signalCallOf, signalRefused, signalTask, type SignalCall } from './signal-call.ts';
 import { templateCallOf } from './template-call.ts';
 import { translateCanvas, type TranslateOptions, type Translation } from './translate-canvas.ts';
 import { Untranslatable } from './untranslatable.ts';
@@ -27,6 +28,7 @@ export const runTask = 'arpeggio.run';
 export type CanvasVerdict =
   | { readonly verdict: 'Run'; readonly canvas: Canvas; readonly translation: Translation }
   | { readonly verdict: 'Template'; readonly call: TemplateCall; readonly caller: TemplateCaller }
+  | { readonly verdict: 'Signal'; readonly call: SignalCall }
   | { readonly verdict: 'End'; readonly status: 'FAILURE' | 'REVOKED'; readonly exception: CeleryException };
 
 export interface CanvasContext extends Pick<TranslateOptions, 'taskQueueOf' | 'declaredOf' | 'servesHighestFirst'> {
@@ -37,9 +39,10 @@ export interface CanvasContext extends Pick<TranslateOptions, 'taskQueueOf' | 'd
 
 export function classifyCanvasMessage(message: TaskMessage, { nowMs, ...context }: CanvasContext): CanvasVerdict {
   const { task, expires } = message;
-  if (task !== runTask) return ended('FAILURE', celeryException('NotRegistered', task));
+  if (task !== runTask && task !== signalTask) return ended('FAILURE', celeryException('NotRegistered', task));
   if (expires !== null && msOf(expires) <= nowMs)
     return ended('REVOKED', celeryException('TaskRevokedError', 'expired'));
+  if (task === signalTask) return classifySignal(message, nowMs);
   const args = JsonPart.of(message.argsText).items() ?? [];
   const misuse = misuseOf(message, args);
   if (misuse !== undefined) return refused(`${misuse}; write send_task('${runTask}', [canvas])`);
@@ -47,6 +50,11 @@ export function classifyCanvasMessage(message: TaskMessage, { nowMs, ...context 
   return name === undefined
     ? classifyCanvas(message, args[0], { nowMs, ...context })
     : classifyTemplateCall(name, message, { nowMs, ...context });
+}
+
+function classifySignal(message: TaskMessage, nowMs: number): CanvasVerdict {
+  const call = signalCallOf(message, nowMs);
+  return call.ok ? { verdict: 'Signal', call: call.value } : ended('FAILURE', signalRefused(call.error));
 }
 
 /** The caller's headers are stored in an annotation, and all annotations of an object are limited to 256 KiB. */

@@ -20,7 +20,7 @@ import { stepDurations } from './step-durations.ts';
  * The part of the record that lists show. Stored as JSON, which other versions also read: add fields, but never change
  * their meaning.
  */
-export interface PastSummary extends Omit<PastWorkflowFields, 'failures' | 'steps' | 'spec'> {
+export interface PastSummary extends Omit<PastWorkflowFields, 'failures' | 'steps' | 'signals' | 'spec'> {
   readonly uid: string;
   /** The run id (`run48`), if it differs from the start of the UID. */
   readonly run?: string;
@@ -32,6 +32,7 @@ export interface PastSummary extends Omit<PastWorkflowFields, 'failures' | 'step
 export interface PastDetails {
   readonly failures: readonly PastFailure[];
   readonly steps: readonly PastStep[];
+  readonly signals?: NonNullable<PastWorkflowFields['signals']>;
   readonly spec?: unknown;
 }
 
@@ -90,6 +91,7 @@ export function pastDetails({ workflow: { spec }, status, view, times }: EndedRu
       return { path, type, ...defined({ name, task, member, taskId, message, pool, worker }) };
     }),
     steps: stepDurations(view, times),
+    ...defined({ signals: status.signals }),
     ...(text === undefined || text.length > recordLimits.specCharacters ? {} : { spec }),
   };
 }

@@ -45,6 +45,7 @@ export function showPastWorkflow(
     ...summary,
     ...defined({ cost: details === undefined && cost ? withoutSteps(cost) : cost }),
     ...defined({ failures: details && [...details.failures], steps: details && [...details.steps] }),
+    ...defined({ signals: details?.signals }),
     ...(details?.spec === undefined ? {} : { spec: details.spec }),
   };
 }

@@ -22,7 +22,9 @@ const forbiddenPatterns = [
  */
 export function roleFor(verb: string, resource: string, group = 'arpeggio.dev'): string | undefined {
   const roles = group.endsWith('arpeggio.dev') ? userRoles : builtInRoles;
-  return roles.find(([, each, verbs]) => each === resource && verbs.split(' ').includes(verb))?.[0];
+  const role = roles.find(([, each, verbs]) => each === resource && verbs.split(' ').includes(verb))?.[0];
+  // Kubernetes has no role for signals, so users are bound to the chart's own.
+  return role === 'signal' ? 'arpeggio-signal' : role;
 }
 
 /**

@@ -35,4 +35,5 @@ export const userRoles: readonly (readonly [role: string, resource: string, verb
   ['edit', 'cacheentries', 'delete deletecollection'],
   ['admin', 'taskqueues', 'create update patch delete deletecollection'],
   ['admin', 'workerpools', 'create update patch delete deletecollection'],
+  ['signal', 'signals', 'create'],
 ];

@@ -50,6 +50,7 @@ export type CauseName =
   | (typeof blockingCauses)[number]
   | 'MaxParallel'
   | 'SameCall'
+  | 'AwaitingSignal'
   | 'MaxInFlight'
   | 'MaxRunning'
   | 'CanvasQueueFull'

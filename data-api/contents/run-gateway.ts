@@ -75,13 +75,13 @@ export class RunGateway {
     const known = this.#snapshots.get(namespace, name);
     const served = known === undefined || freshness === 'Now' ? undefined : await this.#fromCache(known, freshness);
     if (served !== undefined) return served;
-    const workflow = (await this.#findExisting({ namespace, name })) ?? (await this.#findPast({ namespace, name }));
+    const workflow = (await this.findExisting({ namespace, name })) ?? (await this.#findPast({ namespace, name }));
     if (workflow === undefined) return undefined;
     return this.#readRun(withOutlinedSpec(workflow), known?.identity.uid === runUidOf(workflow) ? known : undefined);
   }
 
   /** A promoted run leaves the CanvasRun store only after its Workflow exists, so the store is read first. */
-  async #findExisting(ref: ObjectRef): Promise<Workflow | undefined> {
+  async findExisting(ref: ObjectRef): Promise<Workflow | undefined> {
     // An unavailable Redis must not hide the Workflows of other connections.
     const inRedis = ref.name.startsWith('canvas-')
       ? await this.#canvasRuns.find(ref).catch(() => undefined)

@@ -1,9 +1,10 @@
 // The interface that each resource of the data API implements, such as DeadLetters or WorkflowTasks: its names, verbs,
-// schema and columns, and its list, get, delete and patch operations.
+// schema and columns, and its list, get, create, delete and patch operations.
 import type { ApiObject } from '#core/queue-contents/api-object.ts';
 import type { Requirement } from '#core/queue-contents/selector.ts';
 import type { Column } from '#core/queue-contents/table.ts';
 import type { OpenApiSchema } from '#core/resources/crd/open-api-schema.ts';
+import type { Caller } from '#io/kube/caller.ts';
 import type { Verb } from '../serving/api-path.ts';
 
 /** The parameters of a request for a collection. */
@@ -47,6 +48,8 @@ export interface ServedResource<Item extends ApiObject = ApiObject> {
   list(selection: Selection): Promise<Page<Item>>;
   /** Undefined if there is no such object. */
   get(ref: ObjectRef): Promise<Item | undefined>;
+  /** `body` is valid JSON. It is passed as text, so that numbers keep their digits. */
+  create?(namespace: string, body: string, caller: Caller): Promise<Item>;
   /** Resolves to whether the object existed. */
   remove?(ref: ObjectRef): Promise<boolean>;
   /** Removes many objects at once. Default: `remove` for each. */

@@ -35,6 +35,7 @@ function gvkOf({ kind }: ServedResource): object {
 
 const methods: readonly (readonly [method: string, ofAll: Verb, ofOne: Verb])[] = [
   ['get', 'list', 'get'],
+  ['post', 'create', 'create'],
   ['patch', 'patch', 'patch'],
   ['delete', 'deletecollection', 'delete'],
 ];
@@ -56,7 +57,7 @@ function pathsOf(served: ServedResource): readonly (readonly [string, object])[]
       verbs.filter(([, verb]) => served.verbs.includes(verb)).map(([method, verb]) => [method, operation(verb)]),
     );
   const ofAll = methods.filter(([method]) => method !== 'patch').map(([method, verb]) => [method, verb] as const);
-  const ofOne = methods.map(([method, , verb]) => [method, verb] as const);
+  const ofOne = methods.filter(([method]) => method !== 'post').map(([method, , verb]) => [method, verb] as const);
   return [
     [collection, operationsFor(ofAll)],
     [`${collection}/{name}`, operationsFor(ofOne)],

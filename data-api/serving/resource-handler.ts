@@ -1,4 +1,4 @@
-// The data API's generic handler for get, list, delete and patch requests. It calls the matching `ServedResource`, and
+// The data API's generic handler for get, list, create, delete and patch requests. It calls the matching `ServedResource`, and
 // formats the response by Kubernetes conventions: as an object, a list, a `Table` or a `Status`.
 import { sanitizeObject } from '#core/queue-contents/sanitize-object.ts';
 import { parseSelector, type Requirement } from '#core/queue-contents/selector.ts';
@@ -19,6 +19,7 @@ export async function handleResourceRequest(
 ): Promise<ApiResponse> {
   const { verb, namespace, name, subresource } = target;
   if (subresource !== undefined || !served.verbs.includes(verb)) throw notAllowed(target, served);
+  if (verb === 'create') return createOne(request, target, served);
   if (name === undefined) return handleCollection(request, target, served);
   const ref = { namespace: namespace ?? '', name };
   if (verb === 'delete') return deleteOne(request, served, ref);
@@ -101,6 +102,15 @@ function tableFor(
     return { kind: 'PartialObjectMetadata', apiVersion: 'meta.k8s.io/v1', metadata: item.metadata };
   };
   return tableOf(items, columns, { metadata, objectOf, nowMs: Date.now() });
+}
+
+async function createOne(request: ApiRequest, target: RequestTarget, served: ServedResource): Promise<ApiResponse> {
+  const { namespace, name } = target;
+  if (served.create === undefined || namespace === undefined || name !== undefined)
+    throw new ApiFailure('MethodNotAllowed', `${served.plural} are created by a POST to their list in a namespace`);
+  if (isDryRun(request)) throw new ApiFailure('BadRequest', `${served.plural} do not support a dry run`);
+  parseBody(request.body);
+  return { code: 201, body: sanitized(await served.create(namespace, request.body, request.caller), served) };
 }
 
 async function deleteOne(request: ApiRequest, served: ServedResource, ref: ObjectRef): Promise<ApiResponse> {

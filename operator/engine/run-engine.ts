@@ -240,7 +240,7 @@ export class RunEngine {
     this.#notResumed?.delete(key.uid);
     this.#unloaded.delete(key.uid);
     this.#scheduledTasks.markChanged(driver);
-    if (run.plan.hasWaits !== true) return;
+    if (run.plan.hasWaits !== true || this.ports.pollsSignals === false) return;
     const wake = (): void => {
       run.markSignalled();
       driver.schedule();

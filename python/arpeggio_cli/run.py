@@ -7,11 +7,11 @@ from __future__ import annotations
 
 import warnings
 from datetime import datetime, timedelta
-from typing import Any, Callable, NamedTuple, Union
+from typing import Any, Callable, NamedTuple, Sequence, Union
 
 import pytest
 from celery import Celery
-from kombu.utils.json import loads
+from kombu.utils.json import dumps, loads
 
 from .borrowed_app import embedded
 from .calls import Call, Recorder, Stubs, time_of
@@ -111,6 +111,21 @@ class Run:
 
     def resume(self) -> None:
         self._move('resume')
+
+    def signal(
+        self,
+        name: str,
+        value: Any = None,
+        *,
+        note: str | None = None,
+        fail: str | None = None,
+        item: Sequence[int] | None = None,
+        pass_number: int | None = None,
+    ) -> None:
+        """Sends a signal to the step `wait: name`, as a user who may. Raises WorkflowError if it is refused."""
+        __tracebackhide__ = True
+        options = {'note': note, 'fail': fail, 'item': item, 'pass': pass_number}
+        self._move('signal', name=name, value=dumps(value), options=options)
 
     def retry_failed(self) -> None:
         """After the end, runs again what has failed or was cancelled."""

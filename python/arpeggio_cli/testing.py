@@ -57,6 +57,7 @@ class Workflows:
         tasks: Mapping[Any, Callable[..., Any]] | None = None,
         durations: Mapping[Any, Duration] | None = None,
         parameters: Mapping[str, Any] | None = None,
+        signals: Mapping[str, Any] | None = None,
         name: str | None = None,
         at: str | date | None = None,
         start_at: datetime | None = None,
@@ -68,7 +69,8 @@ class Workflows:
 
         `workflow` is a path, YAML text, or a dictionary with the object or only its spec. `app` is the Celery app, its
         module as for `celery -A`, or by default the current one. `tasks` has stubs, and `durations` sets how
-        long tasks take; the keys of both are tasks or their names.
+        long tasks take; the keys of both are tasks or their names. `signals` has values for `wait` steps, which
+        are sent whenever the step is due.
         """
         __tracebackhide__ = True
         loaded = app_with_tasks(app)
@@ -86,6 +88,7 @@ class Workflows:
             'standIns': list(stubs),
             'durations': {name_of(task): duration_for_engine(time) for task, time in (durations or {}).items()},
             'parameters': dumps(dict(parameters or {})),
+            'signals': {signal: dumps(value) for signal, value in (signals or {}).items()},
             'cache': cache and cache.name,
             **{key: value for key, value in options.items() if value is not None},
         }

@@ -10,8 +10,8 @@ import { RedisBroker } from '#io/brokers/redis/redis-broker.ts';
 import { RedisResultStore } from '#io/results/redis/redis-result-store.ts';
 import type { BrokerOptions } from '../client-options.ts';
 import { parseStoredResult } from '../parse-stored-result.ts';
-import type { ResultSnapshot, Sending, Transport } from '../transport.ts';
-import { messageOf, type ClientMessage } from './client-message.ts';
+import type { ResultSnapshot, Sending, SignalSending, Transport } from '../transport.ts';
+import { messageOf, signalMessageOf, type ClientMessage } from './client-message.ts';
 import { ClientRedis } from './client-redis.ts';
 import { DirectSender } from './direct-sender.ts';
 import { CallBatcher } from '#io/redis/call-batcher.ts';
@@ -71,6 +71,10 @@ class BrokerTransport implements Transport {
     const facts = { canvasQueue: this.#canvasQueue, servesHighestFirst: this.#rabbit !== undefined, nowMs: Date.now() };
     const message = messageOf(sending, facts);
     if (!message.isForOperator || !(await this.#direct.send(message))) await this.#publish(message);
+  }
+
+  async signal(sending: SignalSending): Promise<undefined> {
+    await this.#publish(signalMessageOf(sending, this.#canvasQueue));
   }
 
   async #publish(message: ClientMessage): Promise<void> {

@@ -10,6 +10,7 @@ import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
 import { headerFields } from '#core/celery/headers/client-headers.ts';
 import type { TaskMessageDraft } from '#core/celery/task-message.ts';
 import { runTask } from '#core/from-celery/classify-canvas-message.ts';
+import { signalTask } from '#core/from-celery/signal-call.ts';
 import type { Publication } from '#io/brokers/broker.ts';
 import { runningTaskId } from '#worker/tasks/running-task-id.ts';
 import {
@@ -20,7 +21,7 @@ import {
   wirePriority,
   type CanvasNode,
 } from '../canvas-node.ts';
-import type { Sending } from '../transport.ts';
+import type { Sending, SignalSending } from '../transport.ts';
 
 export interface MessageContext {
   readonly canvasQueue: string;
@@ -49,6 +50,14 @@ export function messageOf(sending: Sending, context: MessageContext): ClientMess
     isForOperator,
     draft: complete,
   };
+}
+
+/** Builds the `arpeggio.signal` message, which the operator reads from the queue for canvases. */
+export function signalMessageOf({ id, run, name, value, fields }: SignalSending, queue: string): ClientMessage {
+  const argsText = arrayOf([stringifyJson(run), stringifyJson(name), value]);
+  const draft = { id, task: signalTask, queue, argsText, kwargsText: objectOf(fields), origin: 'arpeggio-client' };
+  const text = encodeTaskMessage({ ...draft, deliveryTag: randomUUID() });
+  return { queue, priority: 0, text, isForOperator: true, draft };
 }
 
 /**

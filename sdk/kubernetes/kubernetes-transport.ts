@@ -1,7 +1,8 @@
 // The client's Kubernetes transport, for programs without access to the broker. It creates a Workflow for each task or
 // canvas, and reads results from the Workflow's status and the data API.
 import { defined } from '#core/base/defined.ts';
-import { parseJson } from '#core/base/json-text.ts';
+import { objectOf as jsonObjectOf } from '#core/base/json-span.ts';
+import { parseJson, stringifyJson } from '#core/base/json-text.ts';
 import { decodeTaskId } from '#core/base/task-id.ts';
 import { readRunArguments } from '#core/from-celery/options/run-arguments.ts';
 import { taskQueueName } from '#core/from-celery/app/task-queue-name.ts';
@@ -13,6 +14,7 @@ import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import { traceAnnotationsOf } from '#core/telemetry/trace.ts';
 import { hasEnded } from '#core/why/runs/has-ended.ts';
 import { KubeClient } from '#io/kube/client.ts';
+import { createSignal } from '#io/kube/create-signal.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
 import { loadKubeconfig } from '#io/kube/kubeconfig/load-kubeconfig.ts';
 import type { KubeObject } from '#io/kube/object.ts';
@@ -22,7 +24,8 @@ import { unknownOption } from '../call-options.ts';
 import { hasOption } from '../canvas-node.ts';
 import type { KubernetesOptions } from '../client-options.ts';
 import { parseStoredResult } from '../parse-stored-result.ts';
-import type { ResultSnapshot, Sending, Transport } from '../transport.ts';
+import { SignalRefused } from '../result-errors.ts';
+import type { ResultSnapshot, Sending, SignalReceipt, SignalSending, Transport } from '../transport.ts';
 import { objectOf, workflowOf, type TaskQueueOf, type WorkflowObject } from '../workflow-object.ts';
 import { readTask, readWorkflow } from './workflow-result.ts';
 
@@ -57,6 +60,18 @@ class KubernetesTransport implements Transport {
     const object = await this.#objectOf(sending);
     const metadata = { ...object.metadata, annotations: traceAnnotationsOf((name) => sending.trace?.[name]) };
     await createObject(this.#client, resources.workflows, { ...object, metadata }, 'Strict');
+  }
+
+  async signal({ run, name, value, fields }: SignalSending): Promise<SignalReceipt> {
+    const all = new Map([
+      ...fields,
+      ['workflow', stringifyJson(run)],
+      ['signal', stringifyJson(name)],
+      ['value', value],
+    ]);
+    const reply = await createSignal(this.#client, this.#namespace, jsonObjectOf(all));
+    if (!reply.ok) throw new SignalRefused(reply.error);
+    return reply.value;
   }
 
   async read(id: string): Promise<ResultSnapshot> {

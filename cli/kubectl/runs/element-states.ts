@@ -111,7 +111,17 @@ function countedAs(
 }
 
 /** In order of precedence: if any member has one of these states, the first match is the combined state. */
-const statePrecedence = ['Failed', 'Lost', 'Cancelled', 'Running', 'Retrying', 'Queued', 'Scheduled', 'Held'];
+const statePrecedence = [
+  'Failed',
+  'Lost',
+  'Cancelled',
+  'Running',
+  'Retrying',
+  'Queued',
+  'Scheduled',
+  'Held',
+  'WaitingForSignal',
+];
 const successStates: ReadonlySet<string> = new Set(['Succeeded', 'Continued', 'PassedOver']);
 
 export function combineStates(states: readonly string[]): string {

@@ -4,7 +4,7 @@ import { whyWorkflow } from '#core/why/runs/why-workflow.ts';
 import type { WhyContext } from '#core/why/why.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import { resources } from '#io/kube/resource.ts';
-import type { Invocation } from '../invocation.ts';
+import { isSet, type Invocation } from '../invocation.ts';
 import { ageOf } from '../fleet/queues.ts';
 import { printObjectList } from '../fleet/list-objects.ts';
 import { findWorkflow, listRuns } from '../find-objects.ts';
@@ -13,11 +13,13 @@ import { outputFormatOf, printObjects } from '../print-objects.ts';
 import type { Column } from '../table.ts';
 import { readRunDetails } from './read-run.ts';
 import { renderRunView, formatRunDuration } from './run-view.ts';
+import { showWaitingRuns } from './waiting-runs.ts';
 
 /**
  * The `kubectl arpeggio get` command: shows each named run as a tree, or a table of all runs with what they wait for.
  */
 export async function getRuns(call: Invocation): Promise<number> {
+  if (isSet(call, 'waiting')) return showWaitingRuns(call);
   if (call.words.length === 0) return showRuns(call);
   const workflows: Workflow[] = [];
   for (const name of call.words) workflows.push(await findWorkflow(call, name));

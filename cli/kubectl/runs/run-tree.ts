@@ -3,6 +3,7 @@
 import { formatDuration } from '#core/base/format-duration.ts';
 import { plainLine } from '#core/base/plain-text.ts';
 import { formatElementRow, type GraphElement } from '#core/canvas/graph-element.ts';
+import { describePass } from '#core/workflow/status/describe-pass.ts';
 import { describeCacheUse } from '#core/cache/describe-cache-use.ts';
 import { fittingRows, type TreeRow } from '../../graph/tree-rows.ts';
 import { markOf } from '../../show/shown-state.ts';
@@ -17,7 +18,15 @@ export interface RunTreeOptions {
 }
 
 const maxLabelWidth = 56;
-const urgency: Readonly<Record<string, number>> = { Failed: 4, Lost: 4, Running: 3, Retrying: 3, Queued: 2, Held: 1 };
+const urgency: Readonly<Record<string, number>> = {
+  Failed: 4,
+  Lost: 4,
+  WaitingForSignal: 3,
+  Running: 3,
+  Retrying: 3,
+  Queued: 2,
+  Held: 1,
+};
 
 /** Returns the lines of the tree. */
 export function renderRunTree(
@@ -57,6 +66,7 @@ function detailsOf(shown: ObservedElement, skipCause: string | undefined): reado
     ...unsuccessfulCountsOf(shown),
     attempt === 0 ? undefined : `attempt ${attempt + 1}`,
     spentMs === undefined ? undefined : formatDuration(spentMs),
+    describePass(shown),
     describeCacheUse(shown),
     shown.waitsFor === undefined ? stateExplanations[shown.state]?.(shown) : undefined,
     shown.state === 'Skipped' ? skipCause : undefined,

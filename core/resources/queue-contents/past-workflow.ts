@@ -1,6 +1,7 @@
 // The schema of a PastWorkflow in the data API: the history record of an ended run, which outlives its Workflow.
 import { z } from 'zod';
 import { costSchema } from '../workflow/cost.ts';
+import { signalStatusSchema } from '../workflow/workflow-status-rows.ts';
 import { count, timestamp } from '../scalar-schemas.ts';
 
 const text = (description: string) => z.string().describe(description);
@@ -56,6 +57,10 @@ export const pastWorkflowSchema = z
     steps: z
       .array(pastStepSchema)
       .describe('How long each step took. A large Workflow shows only some steps. Lists leave this field out.')
+      .exactOptional(),
+    signals: z
+      .array(signalStatusSchema)
+      .describe('Who signalled the run, as in status.signals of the Workflow. Lists leave this field out.')
       .exactOptional(),
     spec: z
       .unknown()

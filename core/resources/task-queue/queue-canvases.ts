@@ -21,7 +21,7 @@ export const canvasesSchema = z.strictObject({
     .describe(
       'How many canvases from this queue may run at once. Further messages wait in the queue. To prevent ' +
         'deadlock, each running canvas may have one child canvas (sent by its tasks) running beyond the limit. ' +
-        'Runs that only wait for a countdown or an eta do not count. Without this field, all canvases start ' +
+        'Runs that only wait for a countdown, an eta or a signal do not count. Without this field, all canvases start ' +
         `immediately, but at most ${canvasDefaults.maxRunning} unfinished ones have a Workflow object ` +
         `(${canvasDefaults.maxRunningWithWorkflowAfter} if workflowAfter is set). The others get their Workflow ` +
         'later.',

@@ -34,6 +34,7 @@ const signalItem = () =>
 
 /** The maximum length of `status.waitingFor` and of `status.signals`. */
 export const maxWaitRows = 32;
+export const maxChoiceLength = 80;
 
 export const waitingForSchema = z.strictObject({
   signal: signalName().describe('The name of the signal.'),
@@ -51,6 +52,11 @@ export const signalStatusSchema = z.strictObject({
   sender: z.string().max(253).describe('Who sent it.'),
   verified: z.boolean().describe('Whether Kubernetes authenticated the sender. False for a signal through the broker.'),
   at: timestamp().describe('When it was accepted.'),
+  choice: z
+    .string()
+    .max(maxChoiceLength)
+    .exactOptional()
+    .describe('The value, if the step has `enum` or the type boolean, and status may show results.'),
   note: z.string().max(1024).exactOptional().describe("The sender's note."),
   rejected: z.boolean().exactOptional().describe('True if the sender made the step fail.'),
   item: signalItem(),

@@ -202,7 +202,7 @@ export const workflowStatusSchema = z
       .array(signalStatusSchema)
       .max(maxWaitRows)
       .exactOptional()
-      .describe(`The latest ${maxWaitRows} signals that the run accepted, oldest first, without their values.`),
+      .describe(`The latest ${maxWaitRows} signals that the run accepted, oldest first.`),
     lost: lostStatusSchema
       .exactOptional()
       .describe('The work that was repeated because Redis lost data. Absent if no data was lost.'),

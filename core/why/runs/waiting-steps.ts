@@ -24,7 +24,9 @@ export interface StepActivity {
  * the queue decides where the two differ. A step that neither runs nor waits has left its queue.
  */
 export function stepActivitiesOf(status: WorkflowStatus, context: WhyContext): readonly StepActivity[] {
-  const rows: readonly StepSummary[] = [...(status.steps ?? []), ...(status.handlers ?? [])];
+  // The row of a loop says `Running` while the steps within it wait.
+  const steps = (status.steps ?? []).filter(({ maxPasses }) => maxPasses === undefined);
+  const rows: readonly StepSummary[] = [...steps, ...(status.handlers ?? [])];
   return rows.flatMap((row): StepActivity[] => {
     if (row.state === 'Queued' || row.state === 'Held') return [{ row, runs: false, cause: waitOf(row, context) }];
     if (row.state !== 'Running' && row.state !== 'Retrying') return [];

@@ -13,6 +13,7 @@ import { combineWhys } from '../combine-explanations.ts';
 import { blockersOfRun, stepActivitiesOf } from './waiting-steps.ts';
 import { listQueuesCommand, noQueueCommand, queueNamed, routeConflictCommand } from './why-routing.ts';
 import { whyRunning } from './why-running.ts';
+import { whyAwaitingSignal } from './why-signal.ts';
 import { withCause, conditionOf, pluralize, type WhyContext, type Why } from '../why.ts';
 import { mayRunAgain } from './next-round.ts';
 
@@ -34,7 +35,7 @@ export function whyWorkflow(workflow: Workflow, around: WhyContext = {}): Why {
   );
   const needsWorkers =
     status.finishedAt === undefined && condition.status === 'Unknown' && condition.reason !== 'Cancelling';
-  return combineWhys([why, ...(needsWorkers ? blockersOfRun(status, around) : [])]);
+  return combineWhys([why, ...(needsWorkers ? [...blockersOfRun(status, around), whyAwaitingSignal(workflow)] : [])]);
 }
 
 /**
@@ -91,10 +92,7 @@ const suggestDoctor = ({ message, workflow }: ExplainInput): Why => ({
 const explainers: Readonly<Record<WorkflowReason, (input: ExplainInput) => Why>> = {
   Pending: suggestDoctor,
   Running: ({ workflow, status, message, around }) => whyRunning({ workflow, status, message }, around),
-  WaitingForSignal: ({ message, status, workflow: { metadata } }) => ({
-    sentence: message,
-    command: pluginCommand('signal', metadata, `${status.waitingFor?.[0]?.signal ?? 'NAME'} VALUE`),
-  }),
+  WaitingForSignal: ({ message, workflow }) => whyAwaitingSignal(workflow) ?? { sentence: message },
   Finalizing: explainFinalizing,
   Suspended: ({ workflow: { metadata }, status }) => ({
     sentence: `the run is suspended; ${status.done ?? 0} of ${pluralize(status.total ?? 0, 'task')} done`,

@@ -2,9 +2,12 @@
 
 import { defined } from '#core/base/defined.ts';
 import { msOf } from '#core/base/iso-date.ts';
+import { parseJson, type JsonText } from '#core/base/json-text.ts';
 import { plainLine, plainText } from '#core/base/plain-text.ts';
-import { stepAt, type Plan, enclosingMapsOf } from '#core/canvas/plan.ts';
-import { maxWaitRows } from '#core/resources/workflow/workflow-status-rows.ts';
+import { truncateText } from '#core/base/truncate.ts';
+import { stepAt, type Plan, type PlanStep, enclosingMapsOf } from '#core/canvas/plan.ts';
+import { textOfValue } from '#core/resources/templates/parameters.ts';
+import { maxChoiceLength, maxWaitRows } from '#core/resources/workflow/workflow-status-rows.ts';
 import type { WaitingFor, SignalStatus } from '#core/resources/workflow/workflow-status.ts';
 import type { RunView } from '#core/workflow/evaluate/run-view.ts';
 import { expiryTicksOf } from '#core/workflow/evaluate/visit-wait.ts';
@@ -36,11 +39,11 @@ export function waitingRowsOf({ plan, state, evaluation }: RunView, timeText: Ti
 /** The run deletes the signals of earlier passes and rounds, so their rows are carried over from the last status. */
 export function signalRowsOf(
   { plan, state }: RunView,
-  timeText: TimeText,
+  { timeText, showResult }: { readonly timeText: TimeText; readonly showResult: boolean },
   shown: readonly SignalStatus[] = [],
 ): readonly SignalStatus[] {
   const latest = [...(state.signals ?? [])].sort(([, one], [, other]) => one.atMs - other.atMs).slice(-maxWaitRows);
-  const stored = latest.map(([key, { sender, verified, atMs, note, failure, round }]): SignalStatus => {
+  const stored = latest.map(([key, { value, sender, verified, atMs, note, failure, round }]): SignalStatus => {
     const address = addressOfSignal(key);
     const step = stepAt(plan, address.step);
     return {
@@ -49,6 +52,7 @@ export function signalRowsOf(
       verified,
       at: timeText(atMs),
       ...defined({
+        choice: showResult && failure === undefined ? choiceOf(step, value) : undefined,
         note: note && plainText(note),
         rejected: failure === undefined ? undefined : true,
         round: round === 0 ? undefined : round,
@@ -60,6 +64,12 @@ export function signalRowsOf(
     [...shown, ...stored].map((row) => [[row.signal, row.at, row.item, row.pass, row.round].join('/'), row]),
   );
   return [...rows.values()].sort((one, other) => msOf(one.at) - msOf(other.at)).slice(-maxWaitRows);
+}
+
+/** A value that the spec itself lists is shown, so that a yes can be told from a no. Any other value is data. */
+function choiceOf(step: PlanStep, value: JsonText): string | undefined {
+  const isChoice = step.kind === 'Wait' && (step.type === 'boolean' || step.enum !== undefined);
+  return isChoice ? truncateText(plainLine(textOfValue(parseJson(value))), maxChoiceLength) : undefined;
 }
 
 /** Splits the positions of a step's member into its items, and the pass of the innermost loop. */

@@ -129,13 +129,9 @@ function baseStatusOf(report: RunReport, context: StatusContext): WorkflowStatus
   };
 }
 
-function signalFields(
-  view: RunView,
-  waitingFor: readonly WaitingFor[],
-  { timeText, previous }: StatusContext,
-): WorkflowStatus {
+function signalFields(view: RunView, waitingFor: readonly WaitingFor[], context: StatusContext): WorkflowStatus {
   if (view.plan.hasWaits !== true) return {};
-  const signals = signalRowsOf(view, timeText, previous?.signals);
+  const signals = signalRowsOf(view, context, context.previous?.signals);
   return {
     ...(waitingFor.length === 0 ? {} : { waitingFor: [...waitingFor] }),
     ...(signals.length === 0 ? {} : { signals: [...signals] }),

@@ -12,6 +12,7 @@ import { ElapsedTime } from '../parts/elapsed-time.tsx';
 import { Durations } from '../workflow/history/durations.tsx';
 import { RunFailures } from '../workflow/failures.tsx';
 import type { PastRun } from '../workflow/history/past-runs.ts';
+import { SignalList } from '../workflow/signals/run-signals.tsx';
 
 export function PastRunPage({ route }: { readonly route: RouteOf<'pastRun'> }) {
   const { namespace, name } = route.parameters;
@@ -42,6 +43,7 @@ export function PastRunPage({ route }: { readonly route: RouteOf<'pastRun'> }) {
           ['Took', <ElapsedTime from={startedAt} to={finishedAt} />],
         ]}
       />
+      <SignalList signals={value.signals} />
       <RunFailures
         namespace={namespace}
         failures={failures.map((failure, step) => ({ step, ...failure }))}

@@ -12,6 +12,7 @@ import { readRun } from '../workflow/canvas-runs.ts';
 import { RunFailures } from '../workflow/failures.tsx';
 import { readRunWithProgress } from '../workflow/read-progress.ts';
 import { RunTabs } from '../workflow/run-tabs.tsx';
+import { RunSignals } from '../workflow/signals/run-signals.tsx';
 import { WorkflowHeader } from '../workflow/workflow-header.tsx';
 
 /**
@@ -42,6 +43,7 @@ export function WorkflowPage({ route }: { readonly route: RouteOf<'workflow'> })
     <section className="page page-run" aria-labelledby="title">
       <WorkflowHeader workflow={workflow} row={row} reload={reload} />
       {lag === undefined ? null : <p className="faint">These numbers may be a few minutes old: {lag.message}</p>}
+      <RunSignals workflow={workflow} reload={reload} />
       <RunFailures
         namespace={namespace}
         failures={failures}

@@ -67,11 +67,11 @@ async function startRun({ metadata: { namespace, name } }: WorkflowTemplate, par
 interface ParameterFieldProps {
   readonly parameter: Parameter;
   readonly text: string;
-  readonly problem: string | undefined;
+  readonly problem?: string | undefined;
   readonly change: (text: string) => void;
 }
 
-function ParameterField({ parameter, text, problem, change }: ParameterFieldProps) {
+export function ParameterField({ parameter, text, problem, change }: ParameterFieldProps) {
   const id = useId();
   const { name, type, description = '' } = parameter;
   const control = {

@@ -65,6 +65,11 @@ const rules: readonly Rule[] = [
     parameters: writeParameters,
   },
   {
+    methods: ['POST'],
+    path: pathPattern(`/apis/${dataApiGroupVersion}/namespaces/${segment}/signals`),
+    parameters: [],
+  },
+  {
     methods: ['PATCH', 'DELETE'],
     path: pathPattern(`${dataApiResources}(?:/${segment})?`),
     parameters: [...listParameters, ...writeParameters],

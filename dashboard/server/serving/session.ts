@@ -25,6 +25,7 @@ const changePermissions: Readonly<Record<keyof NonNullable<Session['mayChange']>
   runningTasks: { group: dataApiGroup, resource: 'runningtasks', verb: 'delete' },
   schedules: { ...listPermissionOf('workflows'), resource: 'cronworkflows', verb: 'patch' },
   newWorkflows: { ...listPermissionOf('workflows'), verb: 'create' },
+  signals: { group: dataApiGroup, resource: 'signals', verb: 'create' },
   letters: { group: dataApiGroup, resource: 'deadletters', verb: 'patch' },
 };
 

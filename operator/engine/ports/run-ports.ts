@@ -72,6 +72,8 @@ export interface RunPorts {
    * notifications can use a longer one.
    */
   readonly sweepIntervalMs?: number;
+  /** False if every signal is sent from this process, whose sender then wakes the run. Default: true. */
+  readonly pollsSignals?: boolean;
   /**
    * Approximate limit on the characters of results that this engine's runs have received and not processed yet.
    * Default: `limits.unprocessedResultBytes`.

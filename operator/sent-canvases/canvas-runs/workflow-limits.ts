@@ -12,9 +12,10 @@ export interface LiveWorkflowCounts {
   readonly running: number;
 }
 
-/** A run that only waits for a countdown, an eta or its `limit` needs no worker, so it does not count as running. */
+/** A run that only waits for a countdown, an eta, its `limit` or a signal needs no worker, so it does not count as running. */
 export function isRunning(workflow: Workflow): boolean {
-  return isLive(workflow) && workflow.status?.nextDueAt === undefined && workflow.status?.state !== 'WaitingForLimit';
+  const { nextDueAt, state } = workflow.status ?? {};
+  return isLive(workflow) && nextDueAt === undefined && state !== 'WaitingForLimit' && state !== 'WaitingForSignal';
 }
 
 /**

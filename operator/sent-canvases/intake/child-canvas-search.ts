@@ -1,6 +1,7 @@
 // Searches a full canvas queue (a TaskQueue to which Celery clients send whole canvases) for child canvases: those that
 // tasks of the queue's own runs have sent. They must start despite the limit, because a parent that waits for its child
-// would otherwise deadlock the queue. The search is throttled in time and memory.
+// would otherwise deadlock the queue. Signals pass the limit too, because they start no run. The search is throttled in time and memory.
+import { signalTask } from '#core/from-celery/signal-call.ts';
 import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
 import {
   CANVAS_BATCH_SIZE,
@@ -16,6 +17,7 @@ import { wireNameOf } from '../../observed/task-queues.ts';
 import type { ControllerDeps } from '../../controllers/controller-deps.ts';
 import { PermitLoans } from './permit-loans.ts';
 import { parentRunsOf } from './parent-runs.ts';
+import { textHeaderIn } from './read-canvas.ts';
 
 /**
  * A search pauses for this multiple of the time that it took, so all searches use at most a fifth of the operator's
@@ -30,8 +32,8 @@ type Deps = Pick<ControllerDeps, 'engines' | 'canvasRuns' | 'reflectors' | 'time
 
 interface ChildCanvas {
   readonly message: FoundMessage;
-  /** The names of the runs whose permit it may borrow. */
-  readonly lenders: readonly string[];
+  /** The names of the runs whose permit it may borrow. Undefined for a signal, which needs no permit. */
+  readonly lenders: readonly string[] | undefined;
 }
 
 /** The incremental search of one queue. */
@@ -91,6 +93,10 @@ export class ChildCanvasSearch {
     const chosen: FoundMessage[] = [];
     for (const [text, { message, lenders }] of this.#found) {
       if (chosen.length >= Math.min(maxCount, CANVAS_BATCH_SIZE)) break;
+      if (lenders === undefined) {
+        chosen.push(message);
+        continue;
+      }
       const activeLenders = lenders.filter(isRunActive);
       const lender = activeLenders.find((name) => this.#permitLoans.isFree(name));
       if (activeLenders.length === 0) this.forget(text);
@@ -140,9 +146,10 @@ export class ChildCanvasSearch {
     const { text } = message;
     const onSkipped = (): void => void (this.#hasSkipped = true);
     const parents = parentRunsOf(text, namespace, this.#deps, onSkipped).filter(({ queue }) => queue === name);
-    if (parents.length === 0) return;
+    const isSignal = text.includes(signalTask) && textHeaderIn(text, 'task') === signalTask;
+    if (parents.length === 0 && !isSignal) return;
     this.forget(text);
-    this.#found.set(text, { message, lenders: parents.map((run) => run.name) });
+    this.#found.set(text, { message, lenders: isSignal ? undefined : parents.map((run) => run.name) });
     this.#foundBytes += text.length;
   }
 

@@ -12,11 +12,13 @@ import { decodeTaskMessage } from '#core/celery/decode-task-message.ts';
 import { celeryException, type CeleryException } from '#core/celery/results/exception.ts';
 import { decodeResultExpiry, resultExpiresHeader, type ResultExpiry } from '#core/celery/results/result-expiry.ts';
 import { sendersOf } from '#core/celery/senders.ts';
+import { decodeString } from '#core/celery/signature.ts';
 import type { TaskMessage } from '#core/celery/task-message.ts';
 import type { DeclaredOptions } from '#core/from-celery/app/declared-options.ts';
 import { hidesArguments, redactHiddenSteps } from '#core/from-celery/spec/hidden-arguments.ts';
 import { idsInCanvas, type IdsInCanvas } from '#core/from-celery/ids-in-canvas.ts';
 import { canvasError, classifyCanvasMessage, type CanvasVerdict } from '#core/from-celery/classify-canvas-message.ts';
+import type { SignalCall } from '#core/from-celery/signal-call.ts';
 import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
 import type { TemplateCall } from '#core/resources/templates/resolve-template.ts';
 import { isSmallCanvas } from '#core/sent-canvases/choose-driver.ts';
@@ -33,9 +35,10 @@ import { withCaller } from './template-caller.ts';
 /** Messages longer than this are parsed in a thread. A shorter one takes about as long as starting the thread. */
 const longMessageLength = 512 * 1024;
 
-/** What becomes of a message: a Workflow, a final result for its client, or a dead letter. */
+/** What becomes of a message: a Workflow, a signal, a final result for its client, or a dead letter. */
 export type ParsedCanvas =
   | AcceptedCanvas
+  | { readonly is: 'Signal'; readonly id: string; readonly call: SignalCall }
   | { readonly is: 'End'; readonly id: string; readonly end: CanvasRejection }
   | { readonly is: 'Unreadable'; readonly error: DecodeError };
 
@@ -135,9 +138,13 @@ const noIds: IdsInCanvas = { ids: [], queues: [] };
 
 /** How long the client of a canvas keeps results, if the message's headers say so. The body is not parsed. */
 export function resultExpiryIn(text: string): ResultExpiry | undefined {
+  return decodeResultExpiry(textHeaderIn(text, resultExpiresHeader));
+}
+
+/** Reads a header whose value is a string, without parsing the body. */
+export function textHeaderIn(text: string, name: string): string | undefined {
   const span = topLevelSpan(text, 'headers');
-  const header = span && entries(text.slice(span[0], span[1]))?.get(resultExpiresHeader);
-  return decodeResultExpiry(header?.slice(1, -1));
+  return decodeString(span && entries(text.slice(span[0], span[1]))?.get(name));
 }
 
 function inflate(type: string, body: string): string | undefined {
@@ -150,6 +157,7 @@ function readDecoded(message: Result<TaskMessage, DecodeError>, text: string, fa
   try {
     const read =
       argsText.length > limits.sentCanvasBytes ? tooLongFailure : translateMessage(message.value, text, facts);
+    if ('verdict' in read && read.verdict === 'Signal') return { is: 'Signal', id, call: read.call };
     return 'wanted' in read ? { is: 'Workflow', id, ...read } : { is: 'End', id, end: read };
   } catch (error) {
     const why = error instanceof RangeError ? 'it is nested too deeply or too large' : String(error);
@@ -174,7 +182,7 @@ function translateMessage(
       return optionsOf(task);
     },
   });
-  if (judged.verdict === 'End') return judged;
+  if (judged.verdict === 'End' || judged.verdict === 'Signal') return judged;
   if (judged.verdict === 'Template') {
     const wanted = withCaller(buildWorkflow(message, { spec: {}, bytes: 0 }, queue), judged.caller);
     return { wanted, call: judged.call, warnings: [], tasks: [] };

@@ -36,7 +36,7 @@ async function readOrWait(
   if (oversizedId !== undefined) return rejectOversized(oversizedId);
   if (isRevoked === true) {
     const { reading } = await readWithDeclaredOptions(text, { options: {}, silent: 0 }, context);
-    return reading.is === 'Workflow' ? revokedCanvas(reading.id) : reading;
+    return asRevoked(reading);
   }
   const result = await ports.taskOptions.readWith(
     (maxAgeMs) => declaredTasks(maxAgeMs, context),
@@ -48,6 +48,10 @@ async function readOrWait(
   const failures = probePools(answer.unanswered?.apps ?? [], context);
   if (failures === undefined) return undefined;
   return withWarning(reading, { undeclared, failures, silent: result.silent });
+}
+
+function asRevoked(reading: ParsedCanvas): ParsedCanvas {
+  return reading.is === 'Workflow' || reading.is === 'Signal' ? revokedCanvas(reading.id) : reading;
 }
 
 interface MissingRoutes {

@@ -35,6 +35,7 @@ import {
 } from './read-canvas.ts';
 import { readWithRoutes } from './read-with-routes.ts';
 import { parentRunsOf } from './parent-runs.ts';
+import { takeSignal } from './take-signal.ts';
 import { withTemplate } from './with-template.ts';
 
 /**
@@ -82,7 +83,7 @@ export async function takeCanvases(
   { deps, storedNames, createAttempts, recordedWarnings, remaining, ...ports }: IntakeContext,
 ): Promise<readonly TakeOutcome[]> {
   const readings = await readBatch(waiting, { queue, deps, ports }, remaining.isEngineFull);
-  const take = async (reading: ParsedCanvas | undefined, message: WaitingMessage): Promise<TakeOutcome> => {
+  const take = async (reading: ParsedWithoutSignal | undefined, message: WaitingMessage): Promise<TakeOutcome> => {
     if (reading === undefined) return 'Deferred';
     if (reading.is === 'Unreadable') return refuseUnreadable(ports, { waiting: message, error: reading.error });
     const name = `${queue.metadata.namespace}/${workflowNameOf(reading.id)}`;
@@ -98,12 +99,15 @@ export async function takeCanvases(
   };
   // Runs get the permits of a limit in the order in which their Workflows were created.
   let lastLimited: Promise<unknown> = Promise.resolve();
-  const taking = waiting.map((message, at) => {
-    if (!mayHaveLimit(readings[at], queue, deps)) return take(readings[at], message);
-    const taken = lastLimited.then(() => take(readings[at], message));
+  const taking: Promise<TakeOutcome>[] = [];
+  const begin = (reading: ParsedCanvas | undefined, message: WaitingMessage): Promise<TakeOutcome> => {
+    if (reading?.is === 'Signal') return afterEarlier(taking, () => takeSignal(reading, { message, ports, deps }));
+    if (!mayHaveLimit(reading, queue, deps)) return take(reading, message);
+    const taken = lastLimited.then(() => take(reading, message));
     lastLimited = taken;
     return taken;
-  });
+  };
+  for (const [at, message] of waiting.entries()) taking.push(begin(readings[at], message));
   // After a failure the next pass reads the same messages, so this pass must have finished completely.
   await Promise.allSettled(taking);
   return Promise.all(taking);
@@ -114,6 +118,17 @@ function mayHaveLimit(reading: ParsedCanvas | undefined, { metadata }: TaskQueue
   const { wanted, call } = reading;
   const template = call && deps.reflectors.workflowTemplates.get(`${metadata.namespace}/${call.template.name}`);
   return [(wanted as Workflow).spec, call, template?.spec].some((spec) => Object.hasOwn(spec ?? {}, 'limit'));
+}
+
+type ParsedWithoutSignal = Exclude<ParsedCanvas, { is: 'Signal' }>;
+
+/** A signal waits for the messages before it, which may start its run or be an earlier signal for the same step. */
+async function afterEarlier(
+  earlier: readonly Promise<TakeOutcome>[],
+  take: () => Promise<TakeOutcome>,
+): Promise<TakeOutcome> {
+  const outcomes = await Promise.all(earlier);
+  return outcomes.includes('Deferred') || outcomes.includes('EngineFull') ? 'Deferred' : take();
 }
 
 async function reportRejection(

@@ -156,6 +156,7 @@ describe('the session', () => {
         runningTasks: ['shop'],
         schedules: ['shop'],
         newWorkflows: ['shop'],
+        signals: [],
       },
     });
     const { namespaces, mayChange } = (await (await call('viewer', '/api/session')).json()) as {
@@ -174,6 +175,7 @@ describe('the session', () => {
       runningTasks: [],
       schedules: [],
       newWorkflows: [],
+      signals: [],
     });
   });
 });

@@ -2,6 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { workflowNameOf } from '#io/sent-canvases/run-names.ts';
 import type { RunningOperator } from '#operator/operator.ts';
 import { REPOSITORY } from '../../../tools/cluster/folders.ts';
 import { until } from '../../../tools/cluster/kube-api.ts';
@@ -323,6 +324,59 @@ on_upload(other).get(timeout=100)
 show([notes.llen(event['file']) for event in (first, other)])`);
     expect(shown).toEqual([1, 1]);
   });
+
+  testOfEngine(
+    'send_task signals a run, also through a full queue, and the sender learns whether it counted',
+    async () => {
+      await space.create('TaskQueue', 'narrow', { canvases: { maxRunning: 1 } });
+      await space.create('WorkflowTemplate', 'order', {
+        group: [
+          { wait: 'paid', type: 'integer' },
+          { task: 'held', args: ['order'] },
+        ],
+      });
+      await space.create('Workflow', 'guarded', { wait: 'approved', verifiedOnly: true });
+      await until(
+        'the guarded run waits',
+        60_000,
+        async () => (await space.workflowStatus('guarded')).state === 'WaitingForSignal',
+      );
+      const shown = await python(`
+send = lambda task, args, kwargs={}, **more: app.send_task(f'arpeggio.{task}', args, kwargs, queue='narrow', **more)
+run = send('run', ['order'], task_id='order/1')
+blocked = send('run', [echo.s(1)])
+replies = [send('signal', *each) for each in (
+    (['order/1', 'paid', 'forty'],),
+    (['order/1', 'paid', 40], {'note': 'webhook', 'sender': 'billing'}),
+    (['order/1', 'paid', 40],),
+    (['order/1', 'paid', 41],),
+    (['order/2', 'paid', 40],),
+    (['guarded', 'approved'],),
+    (['order/1'],),
+)]
+replies = [each.get(timeout=100, propagate=False) for each in replies]
+state = blocked.state
+notes.set('order:open', 1)
+show([[repr(each) if isinstance(each, Exception) else each['outcome'] for each in replies], state, run.get(timeout=100)])`);
+      const refused = (says: string): unknown => expect.stringMatching(new RegExp(`^SignalRefused.*${says}`));
+      expect(shown).toEqual([
+        [
+          refused('must be an integer'),
+          'Accepted',
+          'Duplicate',
+          refused(''),
+          refused('there is no run'),
+          refused('verified'),
+          refused('was given 1 arguments'),
+        ],
+        'PENDING',
+        [40, null],
+      ]);
+      await expect
+        .poll(async () => (await space.workflowStatus(workflowNameOf('order/1'))).signals)
+        .toMatchObject([{ signal: 'paid', sender: 'billing', verified: false, note: 'webhook' }]);
+    },
+  );
 
   test('a canvas that a task starts goes through Arpeggio, as a child of that task', async () => {
     const [root, name, first, ...families] = (await python(`

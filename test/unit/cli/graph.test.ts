@@ -127,3 +127,22 @@ test('dependsOn is named in the tree, and gives the arrows in Mermaid', () => {
     's2 --> s5',
   ]);
 });
+
+test('Mermaid draws a wait as a hexagon, a repeat with an arrow back, and a box around what retry covers', () => {
+  const repeat = { body: { chain: [{ task: 'draft' }, { wait: 'review' }] }, until: 'result', maxTimes: 5 };
+  const spec = { chain: [{ repeat }, { chain: [{ task: 'publish' }], retry: { maxRetries: 2 } }] };
+  expect(renderMermaid(graphOf(specOf(spec))).split(/\n */)).toEqual([
+    'flowchart TD',
+    'subgraph s1["repeat  [until result, maxTimes=5]"]',
+    's2["draft"]',
+    's3{{"wait review"}}',
+    's2 --> s3',
+    'end',
+    's3 -. again .-> s2',
+    'subgraph s4["chain  [retry=2]"]',
+    's5["publish"]',
+    'end',
+    's3 --> s5',
+    '',
+  ]);
+});

@@ -8,7 +8,17 @@ import { retrySchema } from '#core/resources/workflow/retry.ts';
 import { summariseProblems } from '#core/resources/validation/spec-problem.ts';
 import { runFields } from '#core/resources/workflow/workflow.ts';
 
-const pages = ['workflows', 'maps', 'conditions', 'repeat', 'retries', 'failures', 'cache', 'streams-and-arrays']
+const pages = [
+  'workflows',
+  'maps',
+  'conditions',
+  'repeat',
+  'retries',
+  'failures',
+  'signals',
+  'cache',
+  'streams-and-arrays',
+]
   .map((name) => readFileSync(new URL(`../../../docs/write/${name}.md`, import.meta.url), 'utf8'))
   .join('\n');
 const snippets = [...pages.matchAll(/^```yaml\n([\s\S]*?)^```$/gm)].map(([, text = '']) => text);

@@ -458,7 +458,7 @@ spec:
                   type: object
                   properties:
                     maxRunning:
-                      description: How many canvases from this queue may run at once. Further messages wait in the queue. To prevent deadlock, each running canvas may have one child canvas (sent by its tasks) running beyond the limit. Runs that only wait for a countdown or an eta do not count. Without this field, all canvases start immediately, but at most 100 unfinished ones have a Workflow object (1000 if workflowAfter is set). The others get their Workflow later.
+                      description: How many canvases from this queue may run at once. Further messages wait in the queue. To prevent deadlock, each running canvas may have one child canvas (sent by its tasks) running beyond the limit. Runs that only wait for a countdown, an eta or a signal do not count. Without this field, all canvases start immediately, but at most 100 unfinished ones have a Workflow object (1000 if workflowAfter is set). The others get their Workflow later.
                       type: integer
                       minimum: 1
                       maximum: 10000

@@ -71,4 +71,17 @@ rules:
   - apiGroups: [arpeggio.dev]
     resources: [taskqueues, workerpools]
     verbs: [create, update, patch, delete, deletecollection]
+---
+# A signal may be an approval, so edit does not include it: whoever starts runs cannot also approve them.
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  name: {{ $name }}-signal
+  labels:
+    {{- include "arpeggio.labels" . | nindent 4 }}
+    rbac.authorization.k8s.io/aggregate-to-admin: "true"
+rules:
+  - apiGroups: [data.arpeggio.dev]
+    resources: [signals]
+    verbs: [create]
 {{- end }}

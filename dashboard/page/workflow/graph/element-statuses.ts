@@ -39,7 +39,7 @@ const notStartedStates: ReadonlySet<string> = new Set(['Waiting', 'Skipped', 'Pa
 const skippedStates: ReadonlySet<string> = new Set(['Skipped', 'PassedOver']);
 const failedStates: ReadonlySet<string> = new Set(['Failed', 'Lost', 'Continued']);
 const finishedStates: ReadonlySet<string> = new Set(['Succeeded', 'Failed', 'Lost', 'Continued', 'Cancelled']);
-const activeStates: ReadonlySet<string> = new Set(['Running', 'Retrying', 'Queued']);
+const activeStates: ReadonlySet<string> = new Set(['Running', 'Retrying', 'Queued', 'WaitingForSignal']);
 const handlerRoles: ReadonlySet<string> = new Set(['link', 'linkError', 'finally']);
 
 /**
@@ -47,7 +47,9 @@ const handlerRoles: ReadonlySet<string> = new Set(['link', 'linkError', 'finally
  * ones first, and only counts the others. Those counts are exact for a group that contains all the unlisted tasks.
  */
 export function elementStatusesOf(root: GraphElement, status: WorkflowStatus): ReadonlyMap<string, ElementStatus> {
-  const rows = new Map<string, StepStatus>((status.steps ?? []).map((row) => [row.path, row]));
+  const rows = new Map<string, StepStatus>();
+  // A map or wait with `retry` has two rows, of which the first has its pass.
+  for (const row of status.steps ?? []) rows.set(row.path, { ...rows.get(row.path), ...row });
   const handlerState = handlerStates(status);
   const tallies = new Map<string, Tally>();
   const abortedPaths = new Set(
@@ -137,7 +139,7 @@ function elementStatusOf(
       ? { state: stateInsideMap(parentState) }
       : { state: row.state, counts: leafTally(row), row };
   const counts = elementTally.unlisted === 0 ? elementTally : withUnlistedTasks(elementTally, rest);
-  return { state: row?.state ?? stateOf(counts), ...(kind === 'task' ? {} : { counts }), ...listed };
+  return { state: row?.state ?? stateOf(counts), ...(kind === 'task' || kind === 'wait' ? {} : { counts }), ...listed };
 }
 
 /** The state of an element inside a map. Once the map has started, it differs for each item. */
@@ -185,7 +187,7 @@ function tally(element: GraphElement, listed: ListedSteps, found: Map<string, Ta
 }
 
 function isLeaf({ kind }: GraphElement): boolean {
-  return kind === 'task' || kind === 'map';
+  return kind === 'task' || kind === 'map' || kind === 'wait';
 }
 
 function leafTally(row: Pick<StepStatus, 'state' | 'progress' | 'taskId' | 'failed' | 'cancelled'> | undefined): Tally {

@@ -1,7 +1,8 @@
-// Draws the canvas of a run as nested boxes, with a component for each kind of element (task, chain, group, chord, map)
+// Draws the canvas of a run as nested boxes, with a component for each kind of element (such as task, chain, map and repeat)
 // and the state of each. The Graph tab of a run's page uses it.
 import { useMemo, useState } from 'react';
 import type { GraphElement } from '#core/canvas/graph-element.ts';
+import { describePass } from '#core/workflow/status/describe-pass.ts';
 import { ProgressBar } from '../../parts/progress-bar.tsx';
 import { describeElementLimits, describeMapMember } from '../../text/graph-labels.ts';
 import { formatProgress } from '../../text/counts.ts';
@@ -53,10 +54,35 @@ export function Graph(props: GraphProps) {
   );
 }
 
+/** An element with `retry` gets a box around it, which shows the current pass. A `repeat` has such a box anyway. */
 function Body(props: GraphProps) {
   const { element } = props;
+  if (element.kind !== 'repeat' && element.isRetried !== true) return <Contents {...props} />;
+  const standing = props.standings.get(element.path);
+  const isRepeat = element.kind === 'repeat';
+  return (
+    <div className="box box-loop">
+      <BoxHeader
+        standing={standing && { state: standing.state }}
+        title={element.name ?? (isRepeat ? 'repeat' : 'retried if it fails')}
+        element={{ ...element, bounds: {} }}
+      >
+        <span className="faint">{describePass(standing?.row ?? {})}</span>
+      </BoxHeader>
+      {isRepeat ? <p className="box-notes">{element.details.join(', ')}</p> : null}
+      {isRepeat ? (
+        element.children.map((child) => <Graph key={child.path} {...props} element={child} />)
+      ) : (
+        <Contents {...props} />
+      )}
+    </div>
+  );
+}
+
+function Contents(props: GraphProps) {
+  const { element } = props;
   if (element.template !== undefined) return <TemplateBox {...props} />;
-  if (element.kind === 'task') return <Task {...props} />;
+  if (element.kind === 'task' || element.kind === 'wait') return <Task {...props} />;
   if (element.kind === 'map') return <MapBox {...props} />;
   if (element.kind === 'group') return <Group {...props} members={element.children} />;
   if (element.kind === 'chord') return <Chord {...props} />;

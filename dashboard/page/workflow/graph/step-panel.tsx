@@ -39,11 +39,11 @@ export function StepPanel({ workflow, element, standing, closeHref }: StepPanelP
 }
 
 function detailsOf(
-  { path, label, name, dependsOn, details }: GraphElement,
+  { path, kind, label, name, dependsOn, details }: GraphElement,
   row: StepStatus | undefined,
 ): readonly Detail[] {
   return [
-    ['Task', name === undefined ? undefined : label],
+    [kind === 'wait' ? 'Step' : 'Task', name === undefined ? undefined : label],
     ['Path', path],
     ['After', dependsOn?.join(', ')],
     ['Settings', details.join(', ')],

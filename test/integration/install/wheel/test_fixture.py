@@ -300,3 +300,16 @@ def test_the_app_is_as_before_and_its_own_broker_and_store_got_nothing(arpeggio)
         queue = connection.SimpleQueue('celery')
         assert (queue.qsize(), queue.get(timeout=1).headers['id']) == (1, own.id)
     assert arpeggio.run({'task': 'fetch'}, app).result == 'real'
+
+
+def test_signals(arpeggio):
+    spec = {'chain': [{'wait': 'amount', 'type': 'integer', 'waitLimit': '48h'}, {'task': 'add', 'args': [1]}]}
+    assert arpeggio.run(spec, app, signals={'amount': 2}).result == 3
+    assert [each.type for each in arpeggio.run(spec, app).failures] == ['WaitLimitExceeded']
+    run = arpeggio.start(spec, app)
+    run.clock.advance('47h')
+    with pytest.raises(WorkflowError, match='must be an integer'):
+        run.signal('amount', 'many')
+    assert run.state == 'WaitingForSignal'
+    run.signal('amount', 4, note='counted')
+    assert (run.state, run.result) == ('Succeeded', 5)

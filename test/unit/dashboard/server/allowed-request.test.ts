@@ -36,6 +36,8 @@ describe('passed on', () => {
     [`DELETE ${shop}/cronworkflows/a`, false],
     [`PUT ${shop}/workflows/a`, false],
     [`POST ${shop}/taskqueues`, false],
+    ['POST /apis/data.arpeggio.dev/v1alpha1/namespaces/shop/signals', true],
+    ['POST /apis/data.arpeggio.dev/v1alpha1/namespaces/shop/deadletters', false],
     [`GET /apis/arpeggioXdev/v1alpha1/namespaces/shop/workflows`, false],
     ['GET /version', false],
   ])('%s: %s', (request, isAllowed) => {

@@ -1,0 +1,92 @@
+// The dialog that sends a signal to a run with the user's own token, so that Kubernetes names the user as its sender.
+import { useState, type SyntheticEvent } from 'react';
+import { defined } from '#core/base/defined.ts';
+import type { SignalFields } from '#core/resources/queue-contents/signal.ts';
+import type { Parameter } from '#core/resources/templates/parameters.ts';
+import { runnableSpec } from '#core/resources/templates/template-steps.ts';
+import type { Workflow, WorkflowSpec } from '#core/resources/workflow/workflow.ts';
+import type { WaitingFor } from '#core/resources/workflow/workflow-status.ts';
+import { signalCommand, signalTitleOf } from '#core/why/runs/why-signal.ts';
+import { shellQuote } from '#core/why/suggested-commands.ts';
+import { Dialog } from '../../actions/action-buttons.tsx';
+import { asProblem } from '../../connection/problem.ts';
+import { dataPath, request } from '../../connection/request.ts';
+import { CopyCommand } from '../../parts/copy-command.tsx';
+import { ParameterField } from '../../templates/template-form.tsx';
+import { specPartAt } from '../spec-text.ts';
+
+interface SignalFormProps {
+  readonly workflow: Workflow;
+  readonly awaited: WaitingFor;
+  readonly close: () => void;
+}
+
+type Answer = Pick<SignalFields, 'text' | 'fail' | 'note'>;
+
+const noteField: Parameter = { name: 'Note', type: 'string', default: '', description: 'It stays with the run.' };
+
+export function SignalForm({ workflow, awaited, close }: SignalFormProps) {
+  const [[text, note], setTexts] = useState(['', '']);
+  const [problem, setProblem] = useState('');
+  const [isBusy, setBusy] = useState(false);
+  const answer = defined({ text: text || undefined, note: note || undefined });
+  const send = (sent: Answer, event?: SyntheticEvent): void => {
+    event?.preventDefault();
+    setBusy(true);
+    postSignal(workflow, awaited, sent)
+      .then(close, (error: unknown) => setProblem(asProblem(error).message))
+      .finally(() => setBusy(false));
+  };
+  const reject = (): void => send({ fail: note || 'rejected in the dashboard', ...defined({ note: answer.note }) });
+  return (
+    <Dialog title={`Send ${signalTitleOf(awaited)} to ${workflow.metadata.name}`} close={close}>
+      <form onSubmit={(event) => send(answer, event)} className="signal-form">
+        <ParameterField parameter={valueFieldOf(workflow, awaited)} text={text} change={(to) => setTexts([to, note])} />
+        <ParameterField parameter={noteField} text={note} change={(to) => setTexts([text, to])} />
+        {problem === '' ? null : (
+          <p className="refused" role="alert">
+            {problem}
+          </p>
+        )}
+        <CopyCommand command={commandOf(workflow, awaited, answer)} label="The same in a terminal" />
+        <footer>
+          <button type="button" onClick={close}>
+            Leave it
+          </button>
+          <button type="button" className="danger" disabled={isBusy} onClick={reject}>
+            Fail the step
+          </button>
+          <button type="submit" className="main" disabled={isBusy}>
+            Send
+          </button>
+        </footer>
+      </form>
+    </Dialog>
+  );
+}
+
+function valueFieldOf({ spec }: Workflow, { path }: WaitingFor): Parameter {
+  const { type, enum: choices } = specPartAt(runnableSpec(spec as WorkflowSpec), path) as Partial<Parameter>;
+  const isFree = type === undefined && choices === undefined;
+  const optional = isFree ? { default: '', description: 'Or any JSON. Without a value, the result is null.' } : {};
+  return { name: 'Value', type: type ?? 'string', ...defined({ enum: choices }), ...optional };
+}
+
+function commandOf({ metadata }: Workflow, awaited: WaitingFor, { text, note }: Answer): string {
+  const value = text === undefined ? [] : [...(text.startsWith('-') ? ['--'] : []), text];
+  return signalCommand(
+    metadata,
+    awaited,
+    [...(note === undefined ? [] : ['--note', note]), ...value].map(shellQuote).join(' '),
+  );
+}
+
+/** The uid, item and pass are those that the user saw, so that a page that is out of date approves nothing else. */
+async function postSignal({ metadata }: Workflow, { signal, item, pass }: WaitingFor, answer: Answer): Promise<void> {
+  const { namespace, name: workflow, uid } = metadata;
+  await request(dataPath('signals', namespace), {
+    method: 'POST',
+    headers: { 'content-type': 'application/json' },
+    body: JSON.stringify({ workflow, uid, signal, item, pass, ...answer }),
+  });
+}

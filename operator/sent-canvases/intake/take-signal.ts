@@ -1,0 +1,115 @@
+// Takes an `arpeggio.signal` message from a canvas queue, delivers it to its run, and stores the reply as the result of
+// the message. Anybody who can publish to the broker can send one, so its sender counts as unverified.
+import { isoOf } from '#core/base/iso-date.ts';
+import { stringifyJson } from '#core/base/json-text.ts';
+import { fail, ok, type Result } from '#core/base/result.ts';
+import { truncateText } from '#core/base/truncate.ts';
+import { encodeException } from '#core/celery/results/exception.ts';
+import { resultTtlSeconds } from '#core/celery/results/result-expiry.ts';
+import { decodeResultMeta, encodeResultMeta } from '#core/celery/results/result-meta.ts';
+import { signalRefused, type SignalCall } from '#core/from-celery/signal-call.ts';
+import type { SignalReceipt } from '#core/resources/queue-contents/signal.ts';
+import type { Workflow } from '#core/resources/workflow/workflow.ts';
+import type { WaitingMessage } from '#io/brokers/canvas-broker.ts';
+import { keyOf } from '#io/kube/object.ts';
+import { resources } from '#io/kube/resource.ts';
+import { readObject } from '#io/kube/verbs.ts';
+import { RunStoreUnavailable } from '#io/runs/run-store.ts';
+import type { ConnectionRef, OpenConnection } from '../../connections/connection-state.ts';
+import type { ControllerDeps } from '../../controllers/controller-deps.ts';
+import { isAboutToStart, runNamesOf, signalWorkflow } from '../../controllers/workflow/signal-workflow.ts';
+import type { CanvasPorts } from './canvas-ports.ts';
+import { textHeaderIn } from './read-canvas.ts';
+
+export interface SignalContext {
+  readonly message: WaitingMessage;
+  readonly ports: CanvasPorts;
+  readonly deps: Pick<ControllerDeps, 'canvasRuns' | 'client' | 'connections' | 'log' | 'nowMs'>;
+}
+
+/** How long after a run was created a signal stays in its queue, until the operator has begun the run. */
+const startTimeoutMs = 30_000;
+const maxSenderLength = 253;
+
+/** `Deferred` leaves the message in its queue. */
+export async function takeSignal(
+  { id, call }: { readonly id: string; readonly call: SignalCall },
+  context: SignalContext,
+): Promise<'Stored' | 'Rejected' | 'Deferred'> {
+  const { message, ports, deps } = context;
+  // A message that is read again must not count for a later pass of a loop.
+  const [earlier] = await ports.results.read([id]);
+  const stored = decodeResultMeta(earlier ?? '');
+  const reply = stored.ok && stored.value.status === 'SUCCESS' ? 'Answered' : await deliver(call, context);
+  if (reply === 'Deferred') return reply;
+  if (reply !== 'Answered') await storeReply(id, reply, context);
+  await message.remove();
+  if (reply === 'Answered' || reply.ok) return 'Stored';
+  // Many clients never read a result.
+  deps.log.warn({ ...ports.connection.ref, taskId: truncateText(id, 255), why: reply.error }, 'a signal was refused');
+  return 'Rejected';
+}
+
+async function deliver(
+  { signal, sender: given }: SignalCall,
+  context: SignalContext,
+): Promise<Result<SignalReceipt, string> | 'Deferred'> {
+  const { message, ports, deps } = context;
+  const { namespace } = ports.connection.ref;
+  const workflow = await findRun(runNamesOf(signal), context);
+  if (workflow === undefined) return fail(`there is no run ${signal.workflow} in namespace ${namespace}`);
+  if (isReachableSoon(workflow, deps)) return 'Deferred';
+  const sender = truncateText(given ?? textHeaderIn(message.text, 'origin') ?? 'unknown', maxSenderLength);
+  try {
+    const reply = await signalWorkflow(workflow, {
+      signal,
+      sender: { sender, groups: [], verified: false },
+      connect: (ref) => Promise.resolve(openConnectionOf(ref, context)),
+    });
+    return reply.ok ? ok({ outcome: reply.outcome, isEarly: reply.isEarly }) : fail(reply.message);
+  } catch (error) {
+    // The failure of another connection's Redis must not block this queue.
+    if (!(error instanceof RunStoreUnavailable) || homeOf(workflow) === ports.connection.ref.name) throw error;
+    return fail(`${error.message}; it is not known whether the signal counted, so send the same signal again`);
+  }
+}
+
+/** Whether the run is about to begin, or its connection is being opened. */
+function isReachableSoon(workflow: Workflow, deps: SignalContext['deps']): boolean {
+  const [{ namespace, creationTimestamp }, name] = [workflow.metadata, homeOf(workflow)];
+  if (isAboutToStart(workflow)) return deps.nowMs() - Date.parse(creationTimestamp) < startTimeoutMs;
+  return name !== undefined && deps.connections.get({ namespace, name }).state === 'Opening';
+}
+
+function homeOf({ status }: Workflow): string | undefined {
+  return status?.home?.connection;
+}
+
+/** The cache of Workflows may lack one that was just created, so the API server has the last word. */
+async function findRun(names: readonly string[], { ports, deps }: SignalContext): Promise<Workflow | undefined> {
+  const refs = names.map((name) => ({ namespace: ports.connection.ref.namespace, name }));
+  const known = refs.map((metadata) => deps.canvasRuns.workflowAt(keyOf({ metadata }))).find(Boolean);
+  if (known !== undefined) return known;
+  const read = await Promise.all(refs.map((ref) => readObject<Workflow>(deps.client, resources.workflows, ref)));
+  return read.find(Boolean);
+}
+
+function openConnectionOf(ref: ConnectionRef, { deps }: SignalContext): Result<OpenConnection, string> {
+  const found = deps.connections.get(ref);
+  return found.state === 'Ready' ? ok(found.connection) : fail(`connection ${ref.name} is not ready`);
+}
+
+async function storeReply(
+  id: string,
+  reply: Result<SignalReceipt, string>,
+  { ports, deps }: SignalContext,
+): Promise<void> {
+  const resultText = reply.ok ? stringifyJson(reply.value) : encodeException(signalRefused(reply.error));
+  const text = encodeResultMeta({
+    id,
+    status: reply.ok ? 'SUCCESS' : 'FAILURE',
+    resultText,
+    dateDone: isoOf(deps.nowMs()),
+  });
+  await ports.results.store([{ id, text, isForWorkers: true, expiresSeconds: resultTtlSeconds(text, undefined) }]);
+}

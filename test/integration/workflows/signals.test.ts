@@ -1,0 +1,196 @@
+// Signals from their senders' side, with a real API server, data API, operator, worker and browser.
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
+import type { PastWorkflowFields } from '#core/resources/queue-contents/past-workflow.ts';
+import type { RunningDataApi } from '#data-api/data-api.ts';
+import type { RunningOperator } from '#operator/operator.ts';
+import { bundlePage } from '../../../scripts/page-bundle.ts';
+import { Client, SignalRefused } from '../../../sdk/client-api.ts';
+import { tokenIn } from '../../../tools/cluster/service-account.ts';
+import { openDashboardPage, startBrowser } from '../../support/dashboard/dashboard-page.ts';
+import { startTestDashboard } from '../../support/dashboard/dashboard-server.ts';
+import { startTestDataApi } from '../../support/data-api.ts';
+import { buildPlugin, pluginOf, type Plugin } from '../../support/kubernetes/kubectl-plugin.ts';
+import { kubectlOf, type Kubectl } from '../../support/kubernetes/kubectl.ts';
+import { startTestOperator } from '../../support/operator.ts';
+import { builtOnce } from '../../support/vitest/built-once.ts';
+import { openWorkflowLab, type WorkflowLab } from '../../support/workflow-lab.ts';
+
+let lab: WorkflowLab;
+let operator: RunningOperator;
+let dataApi: RunningDataApi;
+let kubectl: Kubectl;
+let plugin: Plugin;
+let client: Client;
+
+const here = ['-n', 'signals'];
+const approver = 'system:serviceaccount:signals:approver';
+const signOff = { wait: 'sign-off', type: 'boolean' };
+
+beforeAll(async () => {
+  lab = await openWorkflowLab('signals');
+  operator = await startTestOperator(lab.chart);
+  dataApi = await startTestDataApi(lab.cluster, '127.7.1.155');
+  kubectl = kubectlOf(lab.cluster);
+  plugin = pluginOf(lab.cluster, await buildPlugin());
+  for (const name of ['approver', 'editor']) await kubectl(['create', 'serviceaccount', name, ...here]);
+  const bind = (role: string, ...subjects: string[]) =>
+    kubectl(['create', 'rolebinding', role, `--clusterrole=${role}`, ...subjects, ...here]);
+  await bind('arpeggio-signal', '--user=ann', '--serviceaccount=signals:approver');
+  await bind('view', '--serviceaccount=signals:approver');
+  await bind('edit', '--serviceaccount=signals:editor');
+  const kubeconfig = await lab.cluster.asServiceAccount('signals', 'approver');
+  client = new Client({ kubernetes: { kubeconfig, namespace: 'signals' } });
+});
+afterAll(async () => {
+  await client.close();
+  await dataApi.stop();
+  await operator.stop();
+  await lab.stop();
+});
+
+/** Runs the plugin's `signal`, and returns its exit code and output. */
+async function signal(...words: string[]): Promise<string> {
+  const { code, stdout, stderr } = await plugin('signal', ...words, ...here);
+  return `${code} ${stdout}${stderr}`.trim();
+}
+
+const outcomeOf = (sending: Promise<{ readonly outcome: string }>): Promise<string> =>
+  sending.then(
+    ({ outcome }) => outcome,
+    (error: unknown) => (error instanceof SignalRefused ? `Refused: ${error.message}` : Promise.reject(error as Error)),
+  );
+
+test('an early signal is kept, the first one wins, and wrong ones are refused at once', async () => {
+  await lab.space.create('Workflow', 'early', { chain: [{ task: 'gate', args: ['early'] }, signOff] });
+  expect(await signal('early', 'sign-off', 'true')).toMatch(/^0 .*kept until its step is due/);
+  expect(await signal('early', 'sign-off', 'true')).toMatch(/^0 .*accepted before/);
+  expect(await signal('early', 'sign-off', 'false')).toMatch(/^2 error: /);
+  expect(await outcomeOf(client.signal('early', 'sign-off', 'yes'))).toMatch(/^Refused.*must be true or false/);
+  expect(await outcomeOf(client.signal('early', 'sign-of', true))).toMatch(/^Refused.*sign-off/);
+  expect(await outcomeOf(client.signal('late', 'sign-off', true))).toMatch(/^Refused: there is no run late/);
+  lab.open('early');
+  expect((await lab.untilState('early', 'Succeeded')).result).toBe(true);
+  expect(await outcomeOf(client.signal('early', 'sign-off', true))).toBe('Duplicate');
+  expect(await outcomeOf(client.signal('early', 'sign-off', false))).toMatch(/^Refused/);
+});
+
+test('the plugin lists and explains a waiting run, and can fail its step', async () => {
+  await lab.space.create('Workflow', 'doubtful', { ...signOff, waitLimit: '48h' });
+  await lab.untilState('doubtful', 'WaitingForSignal');
+  expect((await plugin('get', '--waiting', ...here)).stdout).toMatch(
+    /^NAME.*\ndoubtful +sign-off +boolean +\S+ +(47h|48h|1d|2d).*\n$/,
+  );
+  expect((await plugin('why', 'doubtful', ...here)).stdout).toContain(
+    'kubectl arpeggio signal doubtful -n signals sign-off VALUE',
+  );
+  expect(await signal('doubtful', 'sign-off', '--fail', 'wrong data', '--wait')).toMatch(/^1 /);
+  const { failures, signals } = await lab.untilState('doubtful', 'Failed');
+  expect(failures).toMatchObject([
+    { type: 'SignalRejected', message: expect.stringContaining('wrong data') as string },
+  ]);
+  expect(signals).toMatchObject([{ rejected: true }]);
+});
+
+test('of signals that race a timeout or a cancel, exactly those that were accepted count', async () => {
+  const races = [0, 1, 2, 3].flatMap((at) => [`timeout-${at}`, `cancel-${at}`]);
+  await Promise.all(
+    races.map(async (name, at) => {
+      const isTimeout = name.startsWith('timeout');
+      await lab.space.create('Workflow', name, { wait: 'pick', ...(isTimeout && { waitLimit: `${1 + at * 80}ms` }) });
+      const [outcomes] = await Promise.all([
+        Promise.all([1, 2].map((value) => outcomeOf(client.signal(name, 'pick', value)))),
+        isTimeout ? undefined : lab.patch(name, { cancel: true }),
+      ]);
+      const { state, result, signals = [] } = await lab.untilStatus(name, ({ finishedAt }) => finishedAt !== undefined);
+      const accepted = [1, 2].filter((value) => outcomes[value - 1] === 'Accepted');
+      expect(accepted.length, name).toBeLessThan(2);
+      expect(signals, name).toHaveLength(accepted.length);
+      if (isTimeout || accepted.length === 0)
+        expect([state === 'Succeeded', result], name).toEqual([accepted.length === 1, accepted[0]]);
+    }),
+  );
+});
+
+test('a signal that was accepted while no operator ran counts when one returns', async () => {
+  await lab.space.create('Workflow', 'patient', { wait: 'model', type: 'string' });
+  await lab.untilState('patient', 'WaitingForSignal');
+  await operator.stop();
+  const said = await signal('patient', 'model', '1.10').finally(async () => {
+    operator = await startTestOperator(lab.chart);
+  });
+  expect(said).toBe('0 patient: the signal model was accepted');
+  expect((await lab.untilState('patient', 'Succeeded')).result).toBe('1.10');
+});
+
+test('only those with the permission and the group approve, and the past run says who did', async () => {
+  await lab.space.create('Workflow', 'release', { ...signOff, groups: ['release-managers'] });
+  await lab.space.create('TaskQueue', 'workflows', { canvases: {} });
+  const approving = ['release', 'sign-off', 'true', '--note', 'metrics fine'];
+  const manager = '--as-group=release-managers';
+  expect(await signal(...approving, '--as=system:serviceaccount:signals:editor', manager)).toMatch(
+    /^2 .*the role arpeggio-signal/,
+  );
+  expect(await signal(...approving, '--as=ann')).toMatch(/^2 .*release-managers/);
+  const byBroker = new Client({ broker: lab.redis.url, results: lab.redis.url });
+  onTestFinished(() => byBroker.close());
+  expect(await outcomeOf(byBroker.signal('release', 'sign-off', true))).toMatch(/^Refused.*verified/);
+  const posting = ['create', '--raw', '/apis/data.arpeggio.dev/v1alpha1/namespaces/signals/signals', '-f', '-'];
+  const forged = { workflow: 'release', signal: 'sign-off', value: true, sender: 'ann' };
+  expect(await kubectl.refused(posting, forged)).toContain('a signal has no field sender');
+
+  expect(await signal(...approving, '--as=ann', manager)).toMatch(/^0 /);
+  await lab.untilState('release', 'Succeeded');
+  await lab.delete('release');
+  const past = JSON.parse(
+    await kubectl(['get', 'pastworkflow', 'release', '-o', 'json', ...here]),
+  ) as PastWorkflowFields;
+  const at = expect.stringMatching(/^\d{4}-/) as string;
+  expect(past.signals).toMatchObject([
+    { signal: 'sign-off', sender: 'ann', verified: true, choice: 'true', note: 'metrics fine', at },
+  ]);
+});
+
+test('the dashboard shows who waits and the passes of a loop, and signals as its user', async () => {
+  const body = { chain: [{ task: 'echo', args: ['draft'], immutable: true }, signOff] };
+  const review = { name: 'review', repeat: { body, until: 'result', maxTimes: 5 } };
+  await lab.space.create('Workflow', 'article', {
+    chain: [review, { chain: [{ task: 'echo' }], retry: { maxRetries: 2 } }],
+  });
+  const pageFolder = await builtOnce('page', bundlePage);
+  const [dashboard, browser] = await Promise.all([startTestDashboard(lab.cluster, pageFolder), startBrowser()]);
+  onTestFinished(async () => {
+    await browser.close();
+    await dashboard.stop();
+  });
+  const open = async (user: string, address: string) => {
+    const token = tokenIn(await lab.cluster.asServiceAccount('signals', user));
+    return openDashboardPage(browser, { url: `${dashboard.url}/`, token, address });
+  };
+  const editor = await open('editor', '#/workflows/signals/article');
+  await editor.getByText('You need the role arpeggio-signal').waitFor();
+
+  const page = await open('approver', '#/workflows?show=waiting');
+  await page.getByRole('link', { name: 'article', exact: true }).click();
+  const [graph, signals] = ['Graph', 'Signals'].map((name) => page.getByRole('region', { name }));
+  await graph!.getByText('pass 1 of at most 5').waitFor();
+  await page.getByRole('button', { name: 'Send signal' }).click();
+  await page.getByLabel('Value').selectOption('false');
+  await page.getByLabel('Note').fill('<b>shorter</b>');
+  await page.getByRole('button', { name: 'Send', exact: true }).click();
+  await graph!.getByText('pass 2 of at most 5').waitFor();
+  await signals!.getByText(`was answered with false by ${approver}`).waitFor();
+  await signals!.getByText('<b>shorter</b>').waitFor();
+  await signals!.getByText('sign-off (pass 2)').waitFor();
+
+  // A form that was opened for one pass does not approve the next.
+  await page.getByRole('button', { name: 'Send signal' }).click();
+  await client.signal('article', 'sign-off', false, { pass: 2 });
+  await lab.untilStatus('article', ({ waitingFor }) => waitingFor?.[0]?.pass === 3);
+  await page.getByLabel('Value').selectOption('true');
+  await page.getByRole('button', { name: 'Send', exact: true }).click();
+  await page.getByRole('dialog').getByRole('alert').waitFor();
+  expect(await signal('article', 'sign-off', 'true', '--pass', '3', '--wait')).toMatch(/^0 /);
+  await page.goto(`${dashboard.url}/#/past-runs/signals/article`);
+  await page.getByRole('heading', { name: 'How long each step took' }).waitFor();
+  await signals!.getByText('<b>shorter</b>').waitFor();
+});
