@@ -28,6 +28,7 @@ export interface Session {
         | 'waitingTasks'
         | 'runningTasks'
         | 'schedules'
+        | 'signals'
         | 'newWorkflows',
         readonly string[]
       >

@@ -37,4 +37,5 @@ export const userRoles: readonly (readonly [role: string, resource: string, verb
   ['admin', 'taskqueues', 'create update patch delete deletecollection'],
   ['admin', 'workerpools', 'create update patch delete deletecollection'],
   ['admin', 'backlogs', 'patch'],
+  ['signal', 'signals', 'create'],
 ];

@@ -51,6 +51,7 @@ export type CauseName =
   | (typeof blockingCauses)[number]
   | 'MaxParallel'
   | 'SameCall'
+  | 'AwaitingSignal'
   | 'MaxInFlight'
   | 'MaxRunning'
   | 'CanvasQueueFull'

@@ -17,11 +17,13 @@ import type { Column } from '../table.ts';
 import { readRunDetails } from './read-run.ts';
 import { renderRunView, formatRunDuration } from './run-view.ts';
 import { reportNoRuns, searchRuns, showShapes } from './search-runs.ts';
+import { showWaitingRuns } from './waiting-runs.ts';
 
 /**
  * The `kubectl arpeggio get` command: shows each named run as a tree, or a table of all runs with what they wait for.
  */
 export async function getRuns(call: Invocation): Promise<number> {
+  if (isSet(call, 'waiting')) return showWaitingRuns(call);
   const isGrouped = isSet(call, 'byShape');
   if (call.words.length === 0) return isGrouped ? showShapes(call) : showRuns(call);
   if (isGrouped || textOption(call, 'search') !== undefined)

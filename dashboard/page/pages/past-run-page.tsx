@@ -14,6 +14,7 @@ import { Durations } from '../workflow/history/durations.tsx';
 import { RunFailures } from '../workflow/failures.tsx';
 import type { PastRun } from '../workflow/history/past-runs.ts';
 import { StepPositions } from '../workflow/step-position.tsx';
+import { SignalList } from '../workflow/signals/run-signals.tsx';
 
 export function PastRunPage({ route }: { readonly route: RouteOf<'pastRun'> }) {
   const { namespace, name } = route.parameters;
@@ -48,6 +49,7 @@ export function PastRunPage({ route }: { readonly route: RouteOf<'pastRun'> }) {
             ['Took', <ElapsedTime from={startedAt} to={finishedAt} />],
           ]}
         />
+        <SignalList signals={value.signals} />
         <RunFailures
           namespace={namespace}
           failures={failures.map((failure, step) => ({ step, ...failure }))}

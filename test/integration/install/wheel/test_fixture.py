@@ -327,3 +327,16 @@ def test_coroutine_tasks_and_stubs_are_awaited_also_from_an_async_test(arpeggio)
         ]
     assert vars(doubled).keys() - before.keys() <= {'_exec_options', '_default_request'}
     assert doubled._orig_run == before['_orig_run']
+
+
+def test_signals(arpeggio):
+    spec = {'chain': [{'wait': 'amount', 'type': 'integer', 'waitLimit': '48h'}, {'task': 'add', 'args': [1]}]}
+    assert arpeggio.run(spec, app, signals={'amount': 2}).result == 3
+    assert [each.type for each in arpeggio.run(spec, app).failures] == ['WaitLimitExceeded']
+    run = arpeggio.start(spec, app)
+    run.clock.advance('47h')
+    with pytest.raises(WorkflowError, match='must be an integer'):
+        run.signal('amount', 'many')
+    assert run.state == 'WaitingForSignal'
+    run.signal('amount', 4, note='counted')
+    assert (run.state, run.result) == ('Succeeded', 5)

@@ -36,6 +36,8 @@ describe('passed on', () => {
     [`DELETE ${shop}/cronworkflows/a`, false],
     [`PUT ${shop}/workflows/a`, false],
     [`POST ${shop}/taskqueues`, false],
+    ['POST /apis/data.arpeggio.dev/v1alpha1/namespaces/shop/signals', true],
+    ['POST /apis/data.arpeggio.dev/v1alpha1/namespaces/shop/deadletters', false],
     [`GET /apis/arpeggioXdev/v1alpha1/namespaces/shop/workflows`, false],
     ['GET /apis/coordination.k8s.io/v1/namespaces/shop/leases?fieldSelector=a', true],
     ['PATCH /apis/coordination.k8s.io/v1/namespaces/shop/leases/a', false],
