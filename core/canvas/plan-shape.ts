@@ -53,7 +53,12 @@ function describeSteps(plan: Plan, tasks: readonly string[]): string {
       case 'Chord':
         return sequence([parallel(step.header), describe(step.body)]);
       case 'Map':
-        return parallel([step.each]);
+        if (step.loop === undefined) return parallel([step.each]);
+        return step.loop.kind === 'Repeat' ? `repeat(${describe(step.each)})` : describe(step.each);
+      case 'Wait':
+        return `wait(${step.signal})`;
+      case 'LoopTest':
+        return '';
     }
   };
   function describe(index: number): string {

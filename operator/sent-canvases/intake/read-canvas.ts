@@ -3,7 +3,7 @@
 // worker thread.
 import { isParseable } from '#core/base/count-json-values.ts';
 import { entries, topLevelSpan } from '#core/base/json-span.ts';
-import { stringifyJson, type JsonText } from '#core/base/json-text.ts';
+import { stringifyJson } from '#core/base/json-text.ts';
 import { limits } from '#core/base/limits.ts';
 import type { Result } from '#core/base/result.ts';
 import type { Canvas } from '#core/canvas/element.ts';

@@ -19,6 +19,11 @@ describe('the shape of a run', () => {
     [{ group: [{ chain: [fetch, resize] }, notify] }, '[fetch → resize, notify]'],
     [{ ...fetch, link: [resize], linkError: [notify], finally: [notify] }, 'fetch → resize'],
     [{ chain: [{ ...fetch, name: 'photos' }, notify] }, 'photos → notify'],
+    [
+      { chain: [{ repeat: { body: fetch, maxTimes: 3 } }, { wait: 'ok' }, notify] },
+      'repeat(fetch) → wait(ok) → notify',
+    ],
+    [{ chain: [fetch, notify], retry: { maxRetries: 2 } }, 'fetch → notify'],
     [{ chain: [{ task: 'a.sync' }, { task: 'b.sync' }] }, 'a.sync → b.sync'],
     [{ chain: [{ task: 'red\u001b[31m\nline' }] }, 'red line'],
   ])('of %j is %s', (spec, shape) => {
