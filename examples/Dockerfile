@@ -15,3 +15,4 @@ COPY scheduled/*.ts /app/tasks/scheduled/
 COPY fragile/*.ts /app/tasks/fragile/
 COPY steered/*.ts /app/tasks/steered/
 COPY upload-server/*.ts /app/tasks/upload-server/
+COPY model-release/*.ts /app/tasks/model-release/

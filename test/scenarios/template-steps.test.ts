@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { runWorkflow } from '#cli/testing/testing-api.ts';
+import { runWorkflow, startWorkflow } from '#cli/testing/testing-api.ts';
 
 /** Templates as steps, from YAML text through the engine, as `arpeggio run` and the fixtures run them. */
 
@@ -120,6 +120,32 @@ test('a template can be repeated, and can repeat as often as a parameter says', 
     { tasks },
   );
   expect(run).toMatchObject({ state: 'Succeeded', result: 9 });
+});
+
+test('each use of a template has a signal of its own, also in a map', async () => {
+  const run = await runWorkflow(
+    file({
+      ask: '{ parameters: [{ name: within, type: string, default: 1h }], wait: ok, type: integer, waitLimit: { $parameter: within } }',
+      main: `{ group: [{ template: { name: ask } }, { name: legal, template: { name: ask } },
+        { map: { range: 2, each: { name: item, template: { name: ask } } } },
+        { name: late, template: { name: ask, parameters: { within: 1m } }, onFailure: Continue }] }`,
+    }),
+    { tasks, signals: { 'ask.ok': 1, 'legal.ok': 2, 'item.ok': 3 } },
+  );
+  expect(run).toMatchObject({ state: 'Succeeded', result: [1, 2, [3, 3], null] });
+});
+
+test("a cancel reaches the tasks of a template, and runs the template's finally", async () => {
+  const run = await startWorkflow(
+    file({
+      slow: '{ chain: [{ task: give, countdown: 1h }], finally: [{ task: list }] }',
+      main: '{ chain: [{ template: { name: slow } }, { task: fail }] }',
+    }),
+    { tasks },
+  );
+  await run.cancel();
+  await run.clock.advance('2h');
+  expect([run.state, ...run.calls.map(({ task }) => task)]).toEqual(['Cancelled', 'list']);
 });
 
 test.each([

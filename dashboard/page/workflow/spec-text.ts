@@ -3,11 +3,12 @@
 import { dump } from 'js-yaml';
 import { fieldsOf } from '#core/base/json-fields.ts';
 import { stringifyJson } from '#core/base/json-text.ts';
+import { runnableSpec } from '#core/resources/templates/template-steps.ts';
 
-/** The part of a spec at a path such as `spec.chain[1].group[0]`. */
+/** The part of a spec at a path such as `spec.chain[1].group[0]`, which may lead into the copy of a template. */
 export function specPartAt(spec: unknown, path: string): Readonly<Record<string, unknown>> {
   const keys = path.match(/\w+/g)?.slice(1) ?? [];
-  return keys.reduce((part, key) => fieldsOf(part[key]), fieldsOf(spec));
+  return keys.reduce((part, key) => fieldsOf(part[key]), fieldsOf(runnableSpec(fieldsOf(spec))));
 }
 
 /**

@@ -3,8 +3,7 @@
 import { useMemo } from 'react';
 import { truncateText } from '#core/base/truncate.ts';
 import { stringifyJson } from '#core/base/json-text.ts';
-import { runnableSpec } from '#core/resources/templates/template-steps.ts';
-import type { Workflow, WorkflowSpec } from '#core/resources/workflow/workflow.ts';
+import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import { pluralOfRun } from '#core/why/suggested-commands.ts';
 import { CopyCommand } from '../parts/copy-command.tsx';
 import type { Detail } from '../parts/detail-list.tsx';
@@ -37,7 +36,7 @@ export function SpecView({ workflow }: { readonly workflow: Workflow }) {
 
 /** The arguments that the spec gives a step. They do not include the result of the previous step. */
 export function argumentDetails({ spec }: Workflow, path: string): readonly Detail[] {
-  const { args, kwargs } = specPartAt(runnableSpec(spec as WorkflowSpec), path);
+  const { args, kwargs } = specPartAt(spec, path);
   return [
     ['Args', args === undefined ? undefined : <Value value={args} />],
     ['Kwargs', kwargs === undefined ? undefined : <Value value={kwargs} />],

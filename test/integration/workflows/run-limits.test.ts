@@ -20,9 +20,12 @@ let redis: Redis;
 let kubectl: Kubectl;
 let plugin: Plugin;
 
+/** With this little memory, the operator unloads a wide run that waits for a signal. */
+const start = () => startTestOperator(lab.chart, { environment: { ARPEGGIO_MEMORY_BYTES: String(128 * 2 ** 20) } });
+
 beforeAll(async () => {
   lab = await openWorkflowLab('run-limits');
-  operator = await startTestOperator(lab.chart);
+  operator = await start();
   redis = redisClient(lab.redis.url);
   kubectl = kubectlOf(lab.cluster);
   plugin = pluginOf(lab.cluster, await buildPlugin());
@@ -64,7 +67,7 @@ describe('a limit', () => {
     for (const name of ['y-cancelled', 'x-second', 'w-third']) await release(name, 'acme');
     await release('other-key', 'globex');
     await redis.flushall();
-    operator = await startTestOperator(lab.chart);
+    operator = await start();
     await lab.untilCalled('other-key');
     lab.open('other-key');
     for (const name of ['y-cancelled', 'x-second', 'w-third']) await lab.untilState(name, 'WaitingForLimit');
@@ -110,6 +113,18 @@ describe('a limit', () => {
     for (const gate of ['old-finally', 'new']) lab.open(gate);
     await lab.untilState('new', 'Succeeded');
     expect([(await read('old')).status?.state, lab.calls('skipped')]).toEqual(['Cancelled', []]);
+  });
+
+  test('is held while a template step waits for a signal, and such a run can be replaced', async () => {
+    const wide = { map: { task: 'echo', range: 100_000 } };
+    await kubectl(applying, template('approval', { chain: [{ wait: 'sign-off' }, wide] }));
+    await lab.space.create('Workflow', 'asking', { chain: [{ template: { name: 'approval' } }], limit: { name: 'ask' } });
+    const { waitingFor } = await lab.untilState('asking', 'WaitingForSignal');
+    expect(waitingFor?.map(({ signal }) => signal)).toEqual(['approval.sign-off']);
+    expect((await lab.space.run('polite', { task: 'echo', limit: { name: 'ask', overlap: 'Skip' } })).state).toBe('Skipped');
+    await lab.space.create('Workflow', 'urgent', { task: 'echo', limit: { name: 'ask', overlap: 'Replace' } });
+    await lab.untilState('urgent', 'Succeeded', 30_000);
+    expect((await read('asking')).status?.state).toBe('Cancelled');
   });
 
   test('holds for sent canvases, in the order of their messages, and for the runs of a schedule', async () => {

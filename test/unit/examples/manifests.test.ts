@@ -2,6 +2,9 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { loadAll } from 'js-yaml';
 import { describe, expect, test } from 'vitest';
 import { parseWorkflowSpec } from '#core/resources/validation/parse-workflow-spec.ts';
+import type { Fields } from '#core/resources/validation/spec-walk.ts';
+import { parseTemplate } from '#core/resources/templates/parse-template.ts';
+import { resolveSpec } from '#core/resources/templates/resolve-template.ts';
 import { taskQueueSpecSchema } from '#core/resources/task-queue/task-queue.ts';
 import { workerPoolSpecSchema } from '#core/resources/worker-pool/worker-pool.ts';
 import { loadTasks } from '#worker/tasks/load-tasks.ts';
@@ -24,6 +27,7 @@ const files = [
   'examples/queues-with-limits.yaml',
   'examples/rabbitmq-queues.yaml',
   'examples/celery-app/beat.yaml',
+  'examples/model-release/pools.yaml',
   ...celeryFolders.map((folder) => `${folder}/pools.yaml`),
   ...folders.map((folder) => `${folder}/workflow.yaml`),
 ];
@@ -56,11 +60,14 @@ function celeryTasksIn(folder: string): ReadonlySet<string> {
 describe('what is shown to users', () => {
   test('is more than a few', () => expect(all.length).toBeGreaterThan(12));
 
-  test.each(all)('$where: $name is accepted as it stands', ({ manifest }) => {
+  test.each(all)('$where: $name is accepted as it stands', ({ where, manifest }) => {
+    const templateNamed = (name: string) =>
+      all.find((each) => each.where === where && each.name === `WorkflowTemplate ${name}`)?.manifest;
     if (manifest.kind === 'TaskQueue') expect(taskQueueSpecSchema.safeParse(manifest.spec).error).toBeUndefined();
     else if (manifest.kind === 'WorkerPool')
       expect(workerPoolSpecSchema.safeParse(manifest.spec).error).toBeUndefined();
-    else expect(parseWorkflowSpec(manifest.spec)).toMatchObject({ ok: true });
+    else if (manifest.kind === 'WorkflowTemplate') expect(parseTemplate(manifest.spec)).toMatchObject({ ok: true });
+    else expect(resolveSpec(manifest.spec as Fields, templateNamed)).toMatchObject({ ok: true });
   });
 
   test.each(folders.filter((folder) => !celeryFolders.includes(folder)))(
@@ -80,7 +87,7 @@ describe('what is shown to users', () => {
     expect(parseWorkflowSpec(patched)).toMatchObject({ ok: true });
   });
 
-  test.each(fromFiles.filter(({ manifest }) => manifest.kind === 'Workflow'))(
+  test.each(fromFiles.filter(({ manifest }) => manifest.kind.startsWith('Workflow')))(
     '$where: every task it names is one that a module of the examples has',
     async ({ where, manifest }) => {
       const folder = celeryFolders.find((each) => where.startsWith(`${each}/`));
