@@ -12,7 +12,7 @@ interface LimitedWorkflow {
 export class PermitChecker {
   readonly #world: WorldContext;
   readonly #maxRunning: number;
-  /** By UID, in the order of creation. */
+  /** By UID, in the order of the queue. */
   readonly #workflows = new Map<string, LimitedWorkflow>();
 
   constructor(world: WorldContext, maxRunning: number) {
@@ -21,18 +21,23 @@ export class PermitChecker {
   }
 
   onWorkflowWritten(type: string, object: StoredObject): void {
-    const { oracle, timeline } = this.#world;
+    const { oracle } = this.#world;
     const workflow = object as unknown as LimitedWorkflow;
     const { uid } = workflow.metadata;
     const before = this.#workflows.get(uid);
-    if (type === 'DELETED') this.#workflows.delete(uid);
-    else this.#workflows.set(uid, workflow);
-    // With `Replace`, the operator cancels runs as a user would.
-    const known = oracle.cases.find((each) => each.uid === uid);
-    if (known !== undefined && workflow.spec.cancel === true)
-      known.cancelRequestedAtMs = Math.min(known.cancelRequestedAtMs, timeline.nowMs);
-    if (before !== undefined && !isInProgress(before) && isInProgress(workflow))
+    // A change before the ticket is recorded moves a run to the end of the queue.
+    if (type === 'DELETED' || !('ticket' in (workflow.status ?? {}) || isInProgress(workflow))) this.#workflows.delete(uid);
+    if (type !== 'DELETED') this.#workflows.set(uid, workflow);
+    if (workflow.spec.cancel === true) this.#recordCancel(uid);
+    if (isInProgress(workflow) && !isInProgress(before))
       oracle.guard(() => this.#checkStart(workflow));
+  }
+
+  /** With `Replace`, the operator cancels runs as a user would. */
+  #recordCancel(uid: string): void {
+    const { oracle, timeline } = this.#world;
+    const known = oracle.cases.find((each) => each.uid === uid);
+    if (known !== undefined) known.cancelRequestedAtMs = Math.min(known.cancelRequestedAtMs, timeline.nowMs);
   }
 
   #checkStart(started: LimitedWorkflow): void {
@@ -47,14 +52,12 @@ export class PermitChecker {
   }
 }
 
-function isInProgress({ status }: LimitedWorkflow): boolean {
+function isInProgress(workflow: LimitedWorkflow | undefined): boolean {
+  const { status } = workflow ?? {};
   return status?.home !== undefined && status.finishedAt === undefined;
 }
 
-/** A run that may yet be skipped, or whose position an edit may have changed before it was recorded, is due nothing. */
-function awaitsFirstStart({ spec, status }: LimitedWorkflow): boolean {
-  const isWaiting = status !== undefined && 'ticket' in status && status.home === undefined;
-  return isWaiting && status.finishedAt === undefined && Object.keys(spec).every((key) => !editedKeys.includes(key));
+/** A run without a ticket may yet be skipped, so it is due nothing. */
+function awaitsFirstStart({ spec, status = {} }: LimitedWorkflow): boolean {
+  return 'ticket' in status && status.home === undefined && status.finishedAt === undefined && spec.cancel !== true;
 }
-
-const editedKeys = ['cancel', 'suspend', 'retryFailed'];
