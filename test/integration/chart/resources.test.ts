@@ -90,7 +90,7 @@ describe('the CRDs', () => {
       says: ['to wait for, by name. See kubectl explain workflow.spec.chain.dependsOn.'],
     },
     { what: 'workflow.spec.map.each.map', says: ['every item of a list. See kubectl explain workflow.spec.map.'] },
-    { what: 'workflow.spec.chain.retry', says: ['Retries the task if it fails', 'escalateTo', 'onLost'] },
+    { what: 'workflow.spec.chain.retry', says: ['Runs the task or element again if it fails', 'escalateTo', 'onLost'] },
     { what: 'workflow.spec.finally', says: ['Tasks that run once at the very end', '-required-'] },
     { what: 'workflow.status.state', says: ['The reason of the condition Succeeded'] },
     { what: 'wp.spec.accelerator', says: ['Devices each pod gets', 'nvidia.com/gpu.product'] },

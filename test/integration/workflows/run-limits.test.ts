@@ -118,10 +118,15 @@ describe('a limit', () => {
   test('is held while a template step waits for a signal, and such a run can be replaced', async () => {
     const wide = { map: { task: 'echo', range: 100_000 } };
     await kubectl(applying, template('approval', { chain: [{ wait: 'sign-off' }, wide] }));
-    await lab.space.create('Workflow', 'asking', { chain: [{ template: { name: 'approval' } }], limit: { name: 'ask' } });
+    await lab.space.create('Workflow', 'asking', {
+      chain: [{ template: { name: 'approval' } }],
+      limit: { name: 'ask' },
+    });
     const { waitingFor } = await lab.untilState('asking', 'WaitingForSignal');
     expect(waitingFor?.map(({ signal }) => signal)).toEqual(['approval.sign-off']);
-    expect((await lab.space.run('polite', { task: 'echo', limit: { name: 'ask', overlap: 'Skip' } })).state).toBe('Skipped');
+    expect((await lab.space.run('polite', { task: 'echo', limit: { name: 'ask', overlap: 'Skip' } })).state).toBe(
+      'Skipped',
+    );
     await lab.space.create('Workflow', 'urgent', { task: 'echo', limit: { name: 'ask', overlap: 'Replace' } });
     await lab.untilState('urgent', 'Succeeded', 30_000);
     expect((await read('asking')).status?.state).toBe('Cancelled');

@@ -26,11 +26,11 @@ export class PermitChecker {
     const { uid } = workflow.metadata;
     const before = this.#workflows.get(uid);
     // A change before the ticket is recorded moves a run to the end of the queue.
-    if (type === 'DELETED' || !('ticket' in (workflow.status ?? {}) || isInProgress(workflow))) this.#workflows.delete(uid);
+    if (type === 'DELETED' || !('ticket' in (workflow.status ?? {}) || isInProgress(workflow)))
+      this.#workflows.delete(uid);
     if (type !== 'DELETED') this.#workflows.set(uid, workflow);
     if (workflow.spec.cancel === true) this.#recordCancel(uid);
-    if (isInProgress(workflow) && !isInProgress(before))
-      oracle.guard(() => this.#checkStart(workflow));
+    if (isInProgress(workflow) && !isInProgress(before)) oracle.guard(() => this.#checkStart(workflow));
   }
 
   /** With `Replace`, the operator cancels runs as a user would. */
