@@ -3,7 +3,8 @@ import { limits } from '#core/base/limits.ts';
 import { plainLine } from '#core/base/plain-text.ts';
 import { functionNameOf } from '#core/base/task-name.ts';
 import { truncateStart, truncateText } from '#core/base/truncate.ts';
-import { stepAt, type Plan, type PlanStep } from './plan.ts';
+import type { Loop } from './element.ts';
+import { stepAt, type Plan, type PlanStep, type TaskStep } from './plan.ts';
 
 export interface PlanShape {
   /** Such as `fetch → [resize] → notify`. */
@@ -39,13 +40,16 @@ function describeSteps(plan: Plan, tasks: readonly string[]): string {
   // The module stays if it is all that distinguishes two tasks of the run.
   const labelOf = (task: string): string =>
     byFunction.get(functionNameOf(task))?.length === 1 ? functionNameOf(task) : task;
+  const taskLabel = ({ name, task }: TaskStep): string => name ?? labelOf(task);
   const sequence = (parts: readonly string[]): string => parts.filter((part) => part !== '').join(arrow);
   const parallel = (members: readonly number[]): string =>
     members.length === 0 ? '' : `[${[...new Set(members.map(describe))].join(', ')}]`;
+  // A retry does not change what a run is for.
+  const loop = ({ kind }: Loop, pass: string): string => (kind === 'Repeat' ? `repeat(${pass})` : pass);
   const body = (step: PlanStep): string => {
     switch (step.kind) {
       case 'Task':
-        return step.name ?? labelOf(step.task);
+        return taskLabel(step);
       case 'Chain':
         return sequence(step.members.map(describe));
       case 'Group':
@@ -53,8 +57,7 @@ function describeSteps(plan: Plan, tasks: readonly string[]): string {
       case 'Chord':
         return sequence([parallel(step.header), describe(step.body)]);
       case 'Map':
-        if (step.loop === undefined) return parallel([step.each]);
-        return step.loop.kind === 'Repeat' ? `repeat(${describe(step.each)})` : describe(step.each);
+        return step.loop === undefined ? parallel([step.each]) : loop(step.loop, describe(step.each));
       case 'Wait':
         return `wait(${step.signal})`;
       case 'LoopTest':

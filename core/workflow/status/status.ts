@@ -86,20 +86,18 @@ function baseStatusOf(report: RunReport, context: StatusContext): WorkflowStatus
   const reports = context.showResult ? report.reports : noReports;
   const shown = { ...view, areDiscreet: !context.showResult };
   const summary = summarise(identity, shown, reports);
-  const { evaluation, state } = view;
   const waitingFor = waitingRowsOf(view, context.timeText);
   const nextDueAt = nextDueAtOf(view, summary, context);
   const causes = causesOf(report, summary);
-  const cancelled = state.cancelled;
   const located = withTaskLocations(summary, report, context.previous);
   const verdict = verdictOf({
     ...report,
     ...roundOf(identity),
     positionOf: positionsInPlan(view.plan),
     cause: combineWhys(causes),
-    evaluation,
+    evaluation: view.evaluation,
     summary: { ...summary, ...located },
-    cancelled,
+    cancelled: view.state.cancelled,
     nextDueAt,
     waitingFor,
     nextAttempt: describeNextAttempt(shown, nextDueAt, report.lastErrors),

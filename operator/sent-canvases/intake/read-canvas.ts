@@ -24,7 +24,6 @@ import type { TemplateCall } from '#core/resources/templates/resolve-template.ts
 import { isSmallCanvas } from '#core/sent-canvases/choose-driver.ts';
 import { declaredOptionsFor } from '#core/sent-canvases/direct-rule.ts';
 import { ignoredResultsIn } from '#core/sent-canvases/step-claim.ts';
-import { decodeString } from '#core/celery/signature.ts';
 import { titleHeader } from '#core/resources/workflow/run-title.ts';
 import type { BrokerTraits } from '#io/brokers/operator-broker.ts';
 import { decompressedText } from '#io/compression/decompress.ts';
