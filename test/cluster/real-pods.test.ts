@@ -16,6 +16,7 @@ import { fromRelease } from './from-release.ts';
 import { testInit } from './init.ts';
 import { testFailingPods, testInstalling } from './installing.ts';
 import { testLargeValues } from './large-values.ts';
+import { testModelRelease } from './model-release.ts';
 import { testNewPassword } from './new-password.ts';
 import { testGpuPools, testPoolFields } from './pool-fields.ts';
 import { testKeptDeadLetters, testQueueContents } from './queue-contents.ts';
@@ -125,5 +126,6 @@ withArpeggio('on both nodes', () => {
 // Every namespace notices these, so nothing runs beside them.
 withArpeggio('while the operator is scaled to zero', () => testCeleryAppWithoutOperator(celeryApp));
 withArpeggio('when the operator is killed', () => testKilledOperator(tidyLabOf('new-leader')));
+withArpeggio('when the operator is killed twice', () => testModelRelease(tidyLabOf('model-release')));
 
 withArpeggio('in the end', () => testCeleryAppAtRest(celeryApp));
