@@ -79,3 +79,8 @@ export type Diagnosis = z.output<typeof diagnosisSchema>;
 export function isTrend({ cause }: Diagnosis): boolean {
   return trendCauses.some((name) => name === cause);
 }
+
+/** Whether a task is retried without an exception, as are Celery's `chord_unlock` and other tasks that poll. */
+export function isPolling({ cause, error = '' }: Diagnosis): boolean {
+  return cause === 'RetryStorm' && /^Retry(?:\(|$)/.test(error);
+}

@@ -1,7 +1,7 @@
 // Puts one entry of `status.diagnoses` into words, with its evidence and the command that shows more.
 import { formatDuration } from '../../base/format-duration.ts';
 import { numberText } from '../../queue-contents/waiting/waiting-messages.ts';
-import type { Diagnosis } from '../../resources/task-queue/diagnoses.ts';
+import { isPolling, type Diagnosis } from '../../resources/task-queue/diagnoses.ts';
 import { editCommand, pluginCommand, shellQuote } from '../suggested-commands.ts';
 import { pluralize, type Cause, type ObservedQueue } from '../why.ts';
 
@@ -24,17 +24,18 @@ function tasksCommand(view: string, { task = '' }: Diagnosis, { namespace }: Que
   return `kubectl arpeggio tasks ${view} --task ${shellQuote(task)} -n ${namespace}`;
 }
 
-function longTask(diagnosis: Diagnosis, queue: Queue, verdict: string): ReturnType<Describer> {
+function longTask(diagnosis: Diagnosis, queue: Queue, verdict: (subject: string) => string): ReturnType<Describer> {
   const { taskIds: [id = ''] = [], runMs = 0, usualMs, since = '', count = 1, total = 1 } = diagnosis;
   const usual =
     usualMs === undefined
-      ? 'and its usual time is not known, because it has never succeeded'
+      ? 'and its usual time is not known, because no success is on record'
       : `but usually takes ${formatDuration(usualMs)}`;
   const holders = count === 1 ? 'it holds' : `it and ${count - 1} more like it hold`;
+  const subject = count === 1 ? 'it is' : 'they are';
   return {
     sentence:
       `${taskText(diagnosis, queue, id)} has been running for over ${formatDuration(runMs)} (since ${since}), ` +
-      `${usual}; ${holders} ${count} of ${pluralize(total, 'slot')}, and ${verdict}`,
+      `${usual}; ${holders} ${count} of ${pluralize(total, 'slot')}, and ${verdict(subject)}`,
     command: `kubectl arpeggio tasks show ${shellQuote(id)} -n ${queue.namespace}`,
   };
 }
@@ -49,15 +50,20 @@ function killedText({ pool, count = 1, since = '', error = '' }: Diagnosis): str
 }
 
 const describers: Readonly<Record<Exclude<Diagnosis['cause'], 'Draining' | 'Overload'>, Describer>> = {
-  TaskOverdue: (diagnosis, queue) => longTask(diagnosis, queue, 'is probably hung'),
-  TaskRunsLong: (diagnosis, queue) => longTask(diagnosis, queue, 'it is not known whether it is hung or just long'),
-  RetryStorm: (diagnosis, queue) => ({
-    sentence:
-      `${taskText(diagnosis, queue)} keeps being retried: ${attemptsText(diagnosis)} ended in a retry, the latest ` +
-      `with ${diagnosis.error ?? 'an error'}; fix that error or retry less often, because more pods or higher ` +
-      'limits would only send more retries',
-    command: tasksCommand('failures', diagnosis, queue),
-  }),
+  TaskOverdue: (diagnosis, queue) => longTask(diagnosis, queue, (subject) => `${subject} probably hung`),
+  TaskRunsLong: (diagnosis, queue) =>
+    longTask(diagnosis, queue, (subject) => `it is not known whether ${subject} hung or just long`),
+  RetryStorm: (diagnosis, queue) => {
+    const advice = isPolling(diagnosis)
+      ? 'without an error, as if it polls; give its retries a longer countdown'
+      : `with ${diagnosis.error ?? 'an error'}; fix that error or retry less often`;
+    return {
+      sentence:
+        `${taskText(diagnosis, queue)} keeps being retried: ${attemptsText(diagnosis)} ended in a retry, the latest ` +
+        `${advice}, because more pods or higher limits would only send more retries`,
+      command: tasksCommand('failures', diagnosis, queue),
+    };
+  },
   TaskFailing: (diagnosis, queue) => ({
     sentence:
       `${taskText(diagnosis, queue)} keeps failing: ${attemptsText(diagnosis)} failed or lost their worker, the ` +
@@ -91,7 +97,8 @@ const describers: Readonly<Record<Exclude<Diagnosis['cause'], 'Draining' | 'Over
     return {
       sentence:
         `${killedText(diagnosis)}; no task died twice, and ${taskText(diagnosis, queue)} usually succeeds, so ` +
-        `memory probably grows from task to task, and another task may be the one that leaks: ${advice}`,
+        `memory probably grows from task to task, and another task may be the one that leaks: ${advice}; ` +
+        'if only some large inputs need that memory, raise the memory limit instead',
       command:
         pool === undefined
           ? tasksCommand('failures', diagnosis, queue)

@@ -4,7 +4,7 @@
 import { quantileMs } from '../../attempts/aggregate/duration-histogram.ts';
 import { defined } from '../../base/defined.ts';
 import { secondsTimeOf } from '../../base/iso-date.ts';
-import { diagnosisLimits, type Diagnosis } from '../../resources/task-queue/diagnoses.ts';
+import { diagnosisLimits, isPolling, type Diagnosis } from '../../resources/task-queue/diagnoses.ts';
 import { arrivalsOf, isShrinking, observationMs, observedForMs, type BacklogTrend } from './backlog-trend.ts';
 import { totalsSince, type AttemptTotals, type MemoryDeath, type Mishap, type TaskLoad } from './recent-attempts.ts';
 import { meanMsOf, noHistory, slowdownOf, usualRateOf, usualTimesOf, type TaskHistory } from './task-history.ts';
@@ -79,7 +79,9 @@ export function diagnoseQueue(evidence: QueueEvidence): readonly Diagnosis[] {
   ].sort((one, other) => (other.percentOfPool ?? 0) - (one.percentOfPool ?? 0));
   const trend = evidence.trends.get(evidence.queue);
   if (trend === undefined || trend.latest.waiting === 0) {
-    const own = found.filter(({ cause, queue }) => causesWithoutBacklog.has(cause) && queue === evidence.queue);
+    const own = found.filter(
+      (each) => causesWithoutBacklog.has(each.cause) && !isPolling(each) && each.queue === evidence.queue,
+    );
     return own.slice(0, diagnosisLimits.diagnoses);
   }
   const largest = found.slice(0, diagnosisLimits.diagnoses - 2);

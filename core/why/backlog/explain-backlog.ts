@@ -55,6 +55,8 @@ function blamedOf(
   constraint: Cause,
   queue: ObservedQueue,
 ): readonly Diagnosis[] {
+  // Slots are free, and in a healthy queue a few tasks wait for a moment too.
+  if (constraint.cause === 'Backlog' && trend?.cause === 'Undetermined' && trend.percentOfPool === undefined) return [];
   // A pool that works at full load is somewhat slower, because its tasks compete for CPU and for what they call.
   const isDueToBurst = ({ cause, release, runMs = 0, usualMs = 0 }: Diagnosis): boolean =>
     trend?.cause === 'Burst' && cause === 'TaskSlower' && release === undefined && runMs < 2 * usualMs;

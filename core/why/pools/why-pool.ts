@@ -72,12 +72,21 @@ const queueCauses: ReadonlySet<string> = new Set([
 function blockedByQueue(pool: ObservedPool, context: WhyContext): Why | undefined {
   const held = waitsOf(pool, context).find(({ cause }) => queueCauses.has(cause.cause));
   if (held === undefined) return undefined;
-  const hasPods = (pool.status?.replicas ?? 0) > 0;
-  const pods = hasPods ? describeWorkingPool(pool, context).sentence : `WorkerPool ${pool.metadata.name} has no pods`;
+  const pods = describePodsBeside(held.cause, pool, context);
   return withCause(
     `${pods}; ${held.waiting === 0 ? 'no tasks are being consumed' : tasksWait(held.waiting)}`,
     held.cause,
   );
+}
+
+/** Does not call a pool normal whose slots a faulty task may hold. */
+function describePodsBeside({ cause }: Cause, pool: ObservedPool, context: WhyContext): string {
+  const { metadata, status: { replicas = 0, slots } = {} } = pool;
+  if (replicas === 0) return `WorkerPool ${metadata.name} has no pods`;
+  const isDueToTask = taskCauses.some((name) => name === cause);
+  return isDueToTask && slots !== undefined && !isStale(metadata, context)
+    ? `WorkerPool ${metadata.name} has ${slotsText(pool)}`
+    : describeWorkingPool(pool, context).sentence;
 }
 
 /** Returns the pool's queues that have waiting tasks or are paused, with their causes. */

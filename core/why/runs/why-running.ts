@@ -3,6 +3,7 @@
 import type { WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import { positionsInSpec } from '#core/canvas/spec-positions.ts';
+import { positionOrPath } from '#core/canvas/step-position.ts';
 import { longTaskAmong } from '../backlog/explain-backlog.ts';
 import { pluginCommand } from '../suggested-commands.ts';
 import { withPodsAhead } from '../pools/pods-ahead.ts';
@@ -108,14 +109,17 @@ function worstWait(run: RunningWorkflow, all: readonly StepActivity[]): Wait | u
   const waits = all.filter((each): each is Wait => each.cause !== undefined);
   const known = waits.filter(({ cause }) => cause.cause !== 'Unknown');
   const worst = known.find(({ cause }) => isBlockingCause(cause)) ?? known.find(({ row }) => row.state === 'Queued');
-  return worst ?? limitOfRun(run, all) ?? known[0] ?? limitOfMap(all) ?? waits[0];
+  return worst ?? limitOfRun(run, all) ?? known[0] ?? limitOfMap(run, all) ?? waits[0];
 }
 
-function limitOfMap(all: readonly StepActivity[]): Wait | undefined {
+function limitOfMap({ workflow: { spec } }: RunningWorkflow, all: readonly StepActivity[]): Wait | undefined {
   const limited = all.find(({ row }) => row.heldBack !== undefined);
   if (limited === undefined) return undefined;
   const { path, heldBack = 0 } = limited.row;
-  const sentence = `${path}.map.maxParallel is reached, so ${pluralize(heldBack, 'member')} of the map cannot start yet`;
+  const positionOf = positionsInSpec(spec);
+  const limit =
+    positionOf(path) === undefined ? `${path}.map.maxParallel` : `maxParallel of ${positionOrPath(path, positionOf)}`;
+  const sentence = `${limit} is reached, so ${pluralize(heldBack, 'member')} of the map cannot start yet`;
   return { ...limited, cause: { cause: 'MaxParallel', sentence } };
 }
 

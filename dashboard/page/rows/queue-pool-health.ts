@@ -76,6 +76,7 @@ const poolStates: Readonly<Record<string, string | undefined>> = {
   PoolBroken: 'Stuck',
   PoolCannotGrow: 'PartlyStuck',
   PoolTooSmall: 'TooSmall',
+  Burst: 'TooSmall',
 };
 
 export function poolHealth(row: PoolRow, { queues, pools }: ClusterLists): Health {

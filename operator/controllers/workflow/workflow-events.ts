@@ -13,7 +13,7 @@ import { workerLostExceptions } from '#core/workflow/decide/observe-result.ts';
 import { unservedQueueAdvice } from '#core/why/queues/queue-cause.ts';
 import { describeDataLoss } from '#core/workflow/status/verdict.ts';
 import { positionsInSpec } from '#core/canvas/spec-positions.ts';
-import type { PositionOf } from '#core/canvas/step-position.ts';
+import { positionOrPath, type PositionOf } from '#core/canvas/step-position.ts';
 import type { EventRecorder } from '#io/kube/event-recorder.ts';
 import { resources } from '#io/kube/resource.ts';
 import { settingsOf, ttlMsOf } from './workflow-settings.ts';
@@ -66,9 +66,13 @@ const eventRules: readonly ((
     state === 'QueueMoved' && previous.state !== state
       ? { type: 'Warning', reason: state, message: conditions?.find(({ type }) => type === 'Succeeded')?.message ?? '' }
       : undefined,
-  ({ silentWorker: previous }, { silentWorker }) =>
+  ({ silentWorker: previous }, { silentWorker }, { spec }) =>
     silentWorker !== undefined && silentWorker.pod !== previous?.pod
-      ? { type: 'Warning', reason: 'WorkerSilent', message: describeUnresponsiveWorker(silentWorker) }
+      ? {
+          type: 'Warning',
+          reason: 'WorkerSilent',
+          message: describeUnresponsiveWorker(silentWorker, positionsInSpec(spec)),
+        }
       : undefined,
   (previous, { lost }) =>
     lost !== undefined && lost.times > (previous.lost?.times ?? 0)
@@ -108,10 +112,13 @@ function describeStuckPool(pool: string): string {
   return `tasks wait for WorkerPool ${pool}, which has no working pod; see the condition Succeeded for the cause`;
 }
 
-function describeUnresponsiveWorker({ path, pod, node, since }: NonNullable<WorkflowStatus['silentWorker']>): string {
+function describeUnresponsiveWorker(
+  { path, pod, node, since }: NonNullable<WorkflowStatus['silentWorker']>,
+  positionOf: PositionOf,
+): string {
   return (
-    `${path} is held by the worker in pod ${pod} on node ${node}, which has not responded since ${since}; if the ` +
-    'node stops responding too, the task runs again a minute later'
+    `${positionOrPath(path, positionOf)} is held by the worker in pod ${pod} on node ${node}, which has not ` +
+    `responded since ${since}; if the node stops responding too, the task runs again a minute later`
   );
 }
 

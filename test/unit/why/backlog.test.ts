@@ -143,6 +143,7 @@ const usual: Runs = { from: 900, to: 120, every: 0.5, seconds: [0.18, 0.2, 0.22]
 const steady: Runs = { from: 900, every: 0.5, seconds: [0.9, 1, 1.1] };
 const tooMany = "ConnectionError('429 for ann@example.com')";
 const storm: Runs = { task: 'webhook', from: 120, every: 0.25, seconds: 0.5, state: 'Retried', error: tooMany };
+const polling: Runs = { ...storm, task: 'celery.chord_unlock', error: "Retry('Task can be retried', None, 1)" };
 const killed = { state: 'Lost', error: "WorkerLost('out of memory (limit 256Mi): the worker restarted')" } as const;
 const freeSlots = { slots: { busy: 1, free: 3 }, conditions: [ready] };
 const heldByKey = {
@@ -176,7 +177,7 @@ const rows: readonly Row[] = [
   { is: 'one of fifty slots hangs', runs: [{ from: 900, every: 0.2, seconds: 10 }], running: [['render', 300]], slots: 50, cause: 'PoolTooSmall', says: ['too small', 'also: task render id0'], command: 'patch' },
   { is: 'a task hangs, and none waits', runs: [usual], running: [['render', 300]], depths: () => [0, 0], cause: undefined, says: ['no tasks are waiting', 'probably hung'], command: undefined },
   { is: 'a task hangs in a paused queue', spec: { paused: true }, runs: [usual], running: [['render', 300]], cause: 'QueuePaused', says: ['is paused', 'probably hung'], command: 'resume' },
-  { is: 'tasks without a history run long', running: [['train', 780], ['train', 700]], depths: stuck, cause: 'TaskRunsLong', says: ['never succeeded', 'not known whether', 'if that running time is normal'], command: 'tasks show id0', alsoPods: true },
+  { is: 'tasks without a history run long', running: [['train', 780], ['train', 700]], depths: stuck, cause: 'TaskRunsLong', says: ['no success is on record', 'not known whether they are hung', 'if that running time is normal'], command: 'tasks show id0', alsoPods: true },
   { is: 'a task without a history holds a key', ...heldByKey, running: [['train', 300]], cause: 'KeyLimit', says: ['also: task train id0'], command: 'keys' },
   { is: 'long tasks take their usual time', runs: [{ from: 3_000, to: 300, every: 300, seconds: 600 }], running: [['render', 500], ['render', 300]], depths: stuck, cause: 'PoolTooSmall', says: ['too small'], command: 'patch' },
   { is: 'a task runs as long as it rarely has', runs: [usual, { from: 2_000, to: 1_999, every: 1, seconds: 400 }], running: [['render', 300], ['render', 200]], depths: stuck, cause: 'TaskRunsLong', says: ['not known whether'], command: 'tasks show', alsoPods: true },
@@ -184,6 +185,9 @@ const rows: readonly Row[] = [
   { is: 'retries use up a rate limit', spec: { rateLimit: '4/s' }, status: { rateOut: '4/s' }, runs: [{ ...storm, seconds: 0 }, { ...steady, every: 2 }], cause: 'RetryStorm', says: ['a rate of 4/s'], command: 'tasks failures' },
   { is: 'a rate limit holds healthy tasks back', spec: { rateLimit: '2/s' }, status: { rateOut: '2/s' }, runs: [usual, { ...steady, from: 120 }], cause: 'RateLimit', says: ['a rate of 2/s'], command: 'patch' },
   { is: 'retries wait for their countdown', runs: [{ ...storm, to: 40 }], depths: () => [0, 0], cause: undefined, says: ['keeps being retried'], command: undefined },
+  { is: 'polling fills the pool', runs: [polling], cause: 'RetryStorm', says: ['without an error', 'a longer countdown'], command: 'tasks failures' },
+  { is: 'a task is retried, and others wait for a moment beside free slots', runs: [storm], depths: growing(5), pool: freeSlots, status: { rateOut: '4/s' }, cause: 'Backlog', says: ['also: task webhook keeps being retried'], command: undefined },
+  { is: 'a task is retried, and a backlog lasts beside free slots', runs: [storm], pool: freeSlots, status: { rateOut: '4/s' }, cause: 'RetryStorm', says: ['keeps being retried'], command: 'tasks failures' },
   { is: 'a storm has ended', runs: [{ ...storm, from: 400, to: 200 }, steady], cause: 'PoolTooSmall', says: ['too small'], command: 'patch' },
   { is: 'a few tasks are retried', runs: [steady, { ...storm, task: 'render', every: 5 }], cause: 'PoolTooSmall', says: ['too small'], command: 'patch' },
   { is: 'calls time out and fail', runs: [{ ...usual, to: 240 }, { from: 210, every: 15, seconds: 30, state: 'Failed', error: 'ReadTimeout()' }], running: [['render', 25], ['render', 22]], cause: 'TaskFailing', says: ['ReadTimeout'], command: 'tasks failures' },
@@ -231,8 +235,13 @@ describe.each(rows)('if $is', ({ cause, says, command, alsoPods, ...scene }) => 
     setTroubleGauges(seen, (_name, labels) => alerted.push(Reflect.get(labels, 'cause')));
     const isDueToTask = /^(Task|Retry|Memory|KeyBurst)/.test(cause ?? '');
     expect(alerted[0]).toBe(isDueToTask ? cause : undefined);
+    if (isDueToTask) expect(whyPool(serving, seen).sentence).not.toContain('running normally');
     if (isDueToTask) expect(found.find(({ level }) => level === undefined)?.why.cause).toBe(cause);
   });
+});
+
+test('a task that polls is no trouble while nothing waits', () => {
+  expect(findTroubles(namespaceOf({ runs: [polling], depths: () => [0, 0] }))).toEqual([]);
 });
 
 describe('beside a hung task that holds one key', () => {

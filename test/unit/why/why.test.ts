@@ -84,6 +84,17 @@ describe('why a Workflow', () => {
     });
   });
 
+  test('waits for itself: maxParallel of a map in a sent canvas', () => {
+    const spec = { chain: [{ task: 'list' }, { map: { task: 'load', range: 9 } }], celeryCanvas: 'packed' };
+    const steps = [
+      { id: 2, path: 'spec.chain[1]', task: 'load', state: 'Running', progress: '2/9', heldBack: 5, queue: 'gpu' },
+    ];
+    const context = { queues: [queue('gpu', { waiting: 0, inFlight: 2 })], pools: [small] };
+    expect(whyWorkflow(workflow('Running', '', { steps, running: 2 }, spec), context).sentence).toContain(
+      'more tasks wait: maxParallel of step 2 is reached',
+    );
+  });
+
   test('waits for itself: spec.maxParallel', () => {
     const steps = [{ id: 1, path: 'spec.group[0]', task: 'load', state: 'Held', queue: 'gpu' }];
     const limited = workflow('Running', '', { steps, held: 3, running: 2 }, { maxParallel: 2 });

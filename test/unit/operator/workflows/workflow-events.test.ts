@@ -63,6 +63,14 @@ describe('events of a Workflow', () => {
       ],
     },
     {
+      why: 'a worker of a sent canvas that fell silent, with the position of the step',
+      spec: { chain: [{ task: 'load' }, { task: 'train' }], celeryCanvas: 'packed' },
+      next: { silentWorker: silent },
+      tells: [
+        'Warning WorkerSilent: step 1 is held by the worker in pod w-1 on node n, which has not responded since 2027-01-01T00:00:00Z; if the node stops responding too, the task runs again a minute later',
+      ],
+    },
+    {
       why: 'that its tasks go back soon is told by the status alone',
       shown: { silentWorker: silent },
       next: { silentWorker: { ...silent, againAt: '2027-01-01T00:02:00Z' } },
