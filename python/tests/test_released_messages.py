@@ -37,3 +37,17 @@ def test_a_broken_connection_does_not_end_a_long_task_that_was_passed_on(done_se
     held.remove(message, done_seconds)
     held.mark_acks_unconfirmed()
     assert in_flight.prolonged == over
+
+
+@pytest.mark.parametrize(
+    ('is_shutdown', 'connection', 'acks'), [(True, 'open', 1), (True, None, 0), (False, 'open', 0)]
+)
+def test_a_pending_acknowledgement_reaches_rabbitmq_only_in_a_shutdown(is_shutdown, connection, acks):
+    held = HeldMessages(InFlightRecord(), 10)
+    message = Message(b'', channel=SimpleNamespace(connection=connection))
+    message.record_tag = 'short.0'
+    held.expect(SimpleNamespace(message=message), returns=False)
+    held.settle_expected(is_shutdown)
+    sent = []
+    held.acknowledge(lambda *args: sent.append(args), message)
+    assert len(sent) == acks

@@ -105,11 +105,18 @@ class HeldMessages:
         if getattr(request.message, 'record_tag', None):
             self._expected[request.message] = returns
 
-    def settle_expected(self) -> None:
-        """When the connection breaks, kombu may drop the calls that wait in its loop, acknowledgements included."""
+    def settle_expected(self, is_shutdown: bool) -> None:
+        """When the connection breaks, kombu may drop the calls that wait in its loop, acknowledgements included.
+
+        In a shutdown kombu still makes those calls, and they must reach RabbitMQ: a plain Celery worker would run the
+        redelivered message again.
+        """
         for message, returns in list(self._expected.items()):
+            is_released = (message.record_tag or '').endswith(RELEASED)
+            may_acknowledge = is_shutdown and not returns and not is_released and message.channel.connection is not None
             self._settle(message, _fail_without_connection, returns)
-            message.is_settled = True
+            if not may_acknowledge:
+                message.is_settled = True
 
     def _settle(self, message: Message, notify_rabbitmq: Callable[[], None], returns: bool) -> None:
         self._expected.pop(message, None)

@@ -94,7 +94,7 @@ class RabbitIntake(Intake):
 
     def settle_broken_connection(self, on_close: Callable[..., Any], consumer: Consumer) -> Any:
         self.held.mark_acks_unconfirmed()
-        self.held.settle_expected()
+        self.held.settle_expected(is_shutting_down())
         in_work = self._in_work()
         closed = on_close(consumer)
         for request in in_work:
