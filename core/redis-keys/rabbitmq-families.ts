@@ -21,6 +21,15 @@ export const rabbitFamilies: readonly KeyFamily[] = [
     lingerSeconds: 7 * days,
   },
   {
+    keys: ['arp:unpark-lock:<queue>'],
+    holds: 'Which process is returning the messages of per-key queues to RabbitMQ',
+    owner: 'a TaskQueue',
+    lifetime: '15 s',
+    cap: 'one for each queue',
+    deletedBy: 'Redis',
+    lingerSeconds: 15,
+  },
+  {
     keys: ['arp:back', 'arp:unparked:<queue>'],
     holds: 'Messages waiting to be republished to RabbitMQ',
     owner: 'a message',

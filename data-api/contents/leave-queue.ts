@@ -1,6 +1,5 @@
 // Applies a TaskQueue's `spec.leaving` to its broker, for `kubectl arpeggio leave`, which repeats the request until
 // nothing remains. A running operator does most of this too, but the command must work without one.
-import { setTimeout as sleep } from 'node:timers/promises';
 import type { BacklogFields } from '#core/resources/queue-contents/backlog.ts';
 import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
 import { trafficRulesOf } from '#core/resources/task-queue/traffic-rules-of.ts';
@@ -13,9 +12,6 @@ import type { OpenQueue } from './queue-gateway.ts';
 
 /** How long one request spends on each kind of message. The API server waits only a minute for a response. */
 const MOVE_BUDGET_MS = 5_000;
-/** How long the operator gets to begin returning parked messages. */
-const OPERATOR_GRACE_MS = 5_000;
-const POLL_INTERVAL_MS = 250;
 
 /** Idempotent. Throws `BrokerUnavailable`. */
 export async function leaveQueue(
@@ -35,17 +31,23 @@ export async function leaveQueue(
 /** They are only counted: without the state of their pods, a requeue might run a task twice at once. */
 async function countDeadWorkers({ wireName, connection: { broker } }: OpenQueue): Promise<number> {
   const { taken = [] } = await broker.readDepths({ queues: [wireName], podUids: [] });
-  const holders = taken.flatMap(({ queue, podUid, incarnation }) => (queue === wireName ? `${podUid}.${incarnation}` : []));
+  const holders = taken.flatMap(({ queue, podUid, incarnation }) =>
+    queue === wireName ? `${podUid}.${incarnation}` : [],
+  );
   const areAlive = await Promise.all([...new Set(holders)].map((holder) => broker.records.hasLease(holder)));
   return areAlive.filter((isAlive) => !isAlive).length;
 }
 
 /** Resolves to whether every client falls back at its next check. On Redis the removed rules already say so. */
-async function closeCanvasQueue(client: KubeClient, { namespace, name, wireName, connection }: OpenQueue): Promise<boolean> {
+async function closeCanvasQueue(
+  client: KubeClient,
+  { namespace, name, wireName, connection }: OpenQueue,
+): Promise<boolean> {
   const { records } = await canvasRunStoreOnRedis(client, connection);
   await records.setRule({ name, queueName: wireName }, 'Leaving');
   const confirm = async (): Promise<boolean> => {
-    const { metadata, spec, status } = (await readObject<TaskQueue>(client, resources.taskQueues, { namespace, name })) ?? {};
+    const { metadata, spec, status } =
+      (await readObject<TaskQueue>(client, resources.taskQueues, { namespace, name })) ?? {};
     // Only the operator's status counts the canvases that it has fetched and not yet started.
     const isHolding = status?.observedGeneration === metadata?.generation && (status?.waiting ?? 0) > 0;
     return spec?.leaving === true && !isHolding;
@@ -60,19 +62,10 @@ async function returnScheduled({ wireName, contents, connection: { broker } }: O
     if ((await broker.schedule.releaseAll()) > 0) return;
 }
 
-/**
- * Leaves the work to an operator that is doing it: two processes that return messages to RabbitMQ at once would send
- * some twice.
- */
 async function returnParked({ wireName, contents, connection: { broker } }: OpenQueue): Promise<void> {
-  const before = await contents.parked.count();
-  if (before === undefined) return;
-  for (let waitedMs = 0; waitedMs < OPERATOR_GRACE_MS; waitedMs += POLL_INTERVAL_MS) {
-    await sleep(POLL_INTERVAL_MS);
-    const now = await contents.parked.count();
-    if (now === undefined || now.parked < before.parked) return;
-  }
+  if ((await contents.parked.count()) === undefined) return;
   const endsAtMs = performance.now() + MOVE_BUDGET_MS;
   while ((await broker.maintainKeyQueues(wireName)).hasWorkLeft) if (performance.now() > endsAtMs) return;
-  await broker.readdress(wireName);
+  // `readdress` takes no lock, so it would duplicate messages that the operator is still returning.
+  if ((await contents.parked.count()) === undefined) await broker.readdress(wireName);
 }

@@ -148,6 +148,11 @@ export class BrokerKeys {
     return `${this.#prefix}arp:unparked:${queue}`;
   }
 
+  /** With RabbitMQ: the process that is publishing the messages of `unparked`. Has a TTL. */
+  unparkLock(queue: string): string {
+    return `${this.#prefix}arp:unpark-lock:${queue}`;
+  }
+
   /** With RabbitMQ: how to declare each queue, by its name. A queue without special settings has no entry. */
   get queueDeclarations(): string {
     return `${this.#prefix}arp:wishes`;

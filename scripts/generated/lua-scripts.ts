@@ -190,6 +190,7 @@ const constants: Readonly<Record<string, number | string>> = {
   SCHEDULE_KEY: keys.schedule,
   SCHEDULE_OFF_KEY: `${keys.schedule}off`,
   SCHEDULE_QUEUES_KEY: `${keys.schedule}queues`,
+  UNPARK_LOCK_KEY: keys.unparkLock(''),
   UNPARKED_KEY: keys.unparked(''),
   WAKE_LIST_KEY: keys.wakeList(''),
 

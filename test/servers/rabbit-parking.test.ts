@@ -90,7 +90,7 @@ async function lab(
     new BrokerKeys(prefix),
     { broker, ofOperator, read, tendUntil, setRule, parkUnacknowledged },
   ];
-  return { ...operator, queue, client, keys, transport, textOf, publish, send, worker };
+  return { ...operator, queue, client, prefix, books, keys, transport, textOf, publish, send, worker };
 }
 
 async function claimAll(worker: RabbitConsumer, count: number): Promise<readonly Delivery[]> {
@@ -182,6 +182,20 @@ describe.concurrent.each(['classic', 'quorum'] as const)('a %s queue with rules 
 });
 
 describe.concurrent('parking', () => {
+  test('two processes that return the messages of one queue at once send each only once', async () => {
+    const { queue, broker, books, client, prefix, transport, send, tendUntil, setRule, read } = await lab();
+    const other = operatorBrokerOnRabbit({ transport: connect(), redisBroker: books, client, prefix, settleMs: 0 });
+    ends.push(() => other.close());
+    await send(numbered(20));
+    await tendUntil({ parked: 20 });
+    await setRule(false);
+    await until(async () => {
+      await Promise.all([broker, other].map((each) => each.maintainKeyQueues(queue)));
+      expect((await read()).keyedQueues).toEqual(new Set());
+    });
+    expect((await transport.waiting([queue])).get(queue)).toBe(20);
+  });
+
   test.each([
     ['count if the queue has them', { maxPriority: 5 }, 'a3 a4 a2 a1', false],
     ['count if its TaskQueue has them too', { maxPriority: 5 }, 'a3 a4 a2 a1', true],

@@ -54,6 +54,13 @@ test('a canvas is refused from the moment at which its queue takes none, and sen
   expect(await admin.llen('workflows')).toBe(2);
 });
 
+test('a queue that is leaving refuses canvases and names the way back, while single tasks are still sent', async () => {
+  await admin.hset('arp:traffic:direct:workflows', 'leaving', 1);
+  await expect(canvasOf(1).delay()).rejects.toThrow('kubectl arpeggio leave --undo opens it again');
+  await app.task('a', { queue: 'free' }).delay();
+  expect([await admin.llen('workflows'), await admin.llen('free')]).toEqual([0, 1]);
+});
+
 test('a refusal concerns no other call of the same moment', async () => {
   await admin.del('arp:traffic');
   await admin.set('taken', 'by a text');

@@ -86,7 +86,8 @@ afterAll(async () => {
 });
 
 const sendKeyed = "for _ in range(4): expect_three(add.apply_async((1, 2), queue='keyed'), 1)";
-const sendChain = "print(arpeggio_celery.workflow_name((add.s(1, 1) | add.s(1)).apply_async(arpeggio={'deadline': 600})))";
+const sendChain =
+  "print(arpeggio_celery.workflow_name((add.s(1, 1) | add.s(1)).apply_async(arpeggio={'deadline': 600})))";
 
 test('without an operator nothing falls back until leave, which returns messages and names unread canvases', async () => {
   await onBoth(async ({ python, backlog }) => {
@@ -106,13 +107,15 @@ test('without an operator nothing falls back until leave, which returns messages
     expect(await backlog('work')).toMatchObject({ scheduled: 0 });
     await expect.poll(() => client.get('test:calls'), within).toBe('4');
     const strict = `arpeggio_celery.install(app, fallback=False)\n${sendChain}`;
-    await expect(python('current', strict)).rejects.toThrow(/UnsupportedCanvas: `kubectl arpeggio leave` has closed/);
-    await expect(python('released', strict)).rejects.toThrow(/Unsupported\w*: no TaskQueue/);
+    await Promise.all([
+      expect(python('current', strict)).rejects.toThrow(/UnsupportedCanvas: `kubectl arpeggio leave` has closed/),
+      expect(python('released', strict)).rejects.toThrow(/Unsupported\w*: no TaskQueue/),
+    ]);
     expect(await leave('--undo')).toMatchObject({ code: 0 });
   });
 }, 240_000);
 
-test('after leaving under load, a plain celery worker finishes all work', async () => {
+test('after leaving under load, a plain celery worker finishes all work once', async () => {
   operator ??= await startTestOperator(cluster.chart);
   const clients = ['current', 'released'] as const;
   const loads: Promise<unknown>[] = [];
@@ -163,9 +166,7 @@ test('after leaving under load, a plain celery worker finishes all work', async 
       return ids.filter((_id, at) => (JSON.parse(metas[at] ?? '{}') as { result?: unknown }).result !== 3);
     };
     await expect.poll(unfinished, within).toEqual([]);
-    // Delivery is at least once, and a plain worker does not recognise a copy as a pool's worker does.
-    const [calls, expected] = await client.mget('test:calls', 'test:expected');
-    expect(Number(calls)).toBeGreaterThanOrEqual(Number(expected));
+    expect(await client.get('test:calls')).toBe(await client.get('test:expected'));
   });
 }, 240_000);
 

@@ -1,6 +1,7 @@
 // The operator's side of keyed queues (`perKey` or `unique`) on RabbitMQ. For each such queue it runs a parker, which
 // moves messages from RabbitMQ into per-key queues in Redis. When those options are removed, it sends the messages
 // back.
+import { randomUUID } from 'node:crypto';
 import { processTimers } from '../../../process-timers.ts';
 import type { BrokerDepths, KeyQueuesDepth } from '../../broker-depths.ts';
 import { BrokerKeys } from '../../broker-keys.ts';
@@ -26,6 +27,7 @@ export interface OperatorParkingOptions extends UnparkPorts {
 export class OperatorParking {
   readonly #options: OperatorParkingOptions;
   readonly #parkers = new Map<string, { readonly parker: QueueParker; readonly wanted: { untilMs: number } }>();
+  readonly #id = randomUUID();
   #isClosed = false;
 
   constructor(options: OperatorParkingOptions) {
@@ -35,7 +37,7 @@ export class OperatorParking {
   /** See `OperatorBroker.maintainKeyQueues`. */
   async maintain(queue: string): ReturnType<OperatorBroker['maintainKeyQueues']> {
     const { redisBroker } = this.#options;
-    const sent = await unparkBatch(this.#options, queue);
+    const sent = await unparkBatch(this.#options, queue, this.#id);
     if (sent === 'Lined') {
       this.#keepParking(queue);
       const [reading, failure] = [await redisBroker.maintainKeyQueues(queue), this.#parkers.get(queue)?.parker.failure];
@@ -46,7 +48,7 @@ export class OperatorParking {
     // messages.
     await this.#parkers.get(queue)?.parker.close();
     if (sent > 0 || (await redisBroker.maintainKeyQueues(queue)).hasWorkLeft) return { hasWorkLeft: true };
-    return { hasWorkLeft: (await unparkBatch(this.#options, queue)) !== 0 };
+    return { hasWorkLeft: (await unparkBatch(this.#options, queue, this.#id)) !== 0 };
   }
 
   /** RabbitMQ's counts as they would be without the parker. */

@@ -7,15 +7,22 @@
 -- - request.prefix: the prefix of all keys.
 -- - request.endings: the suffixes of a queue's Redis lists, one for each priority.
 -- - request.queue: optional. Without it, the script only returns the names of the queues that have messages to return.
+-- - request.holder: with `queue`, identifies the caller. A batch is locked for its caller, because the operator and the
+--   data API may return the messages of one queue at the same time.
 --
 -- Returns one of these words, and then the messages of the batch, the oldest first:
 -- - Lined: the queue has `perKey` or `unique` again, so there is no batch.
 -- - First: the batch is new. It is empty until the per-key queues are empty, since the oldest messages leave them last.
+-- - Locked: another caller is publishing a batch, so there is none for this one.
 -- - Again: an earlier call has returned this batch too, so it may have been published already.
+
+--include ../../../redis/bounded-writes.lua
 
 local BATCH_SIZE, BATCH_BYTES = 500, 2 * 1024 * 1024
 -- How long a queue is watched. A worker may requeue a message from a per-key queue long after those were deleted.
 local WATCHED_SECONDS = 7 * 86400
+-- RabbitMQ confirms a batch within this time.
+local LOCK_MS = 15000
 
 local request, call = cjson.decode(ARGV[1]), redis.call
 local prefix, queue = request.prefix, request.queue
@@ -40,13 +47,18 @@ if not queue then
   return found
 end
 
-local sending = prefix .. 'UNPARKED_KEY' .. queue
+local sending, lock = prefix .. 'UNPARKED_KEY' .. queue, prefix .. 'UNPARK_LOCK_KEY' .. queue
 -- In both directions the removal comes first, because a full Redis lets a script continue once it has written.
 if isKeyed(queue) then
   for _ = 1, call('LLEN', sending) do call('RPUSH', prefix .. queue, call('RPOP', sending)) end
   return {'Lined'}
 end
-if call('EXISTS', sending) == 1 then return {'Again', unpack(call('LRANGE', sending, 0, BATCH_SIZE - 1))} end
+if call('EXISTS', sending) == 1 then
+  if (call('GET', lock) or request.holder) ~= request.holder then return {'Locked'} end
+  allowBoundedWrites(lock)
+  call('SET', lock, request.holder, 'PX', LOCK_MS)
+  return {'Again', unpack(call('LRANGE', sending, 0, BATCH_SIZE - 1))}
+end
 local reply, bytes = {'First'}, 0
 if call('SISMEMBER', prefix .. 'KEYED_QUEUES_KEY', queue) == 1 then return reply end
 for _, list in ipairs(listsOf(queue)) do
@@ -57,5 +69,8 @@ for _, list in ipairs(listsOf(queue)) do
     reply[#reply + 1], bytes = text, bytes + #text
   end
 end
-if #reply > 1 then call('ZADD', prefix .. 'PARKED_QUEUES_KEY', 'NX', call('TIME')[1], queue) end
+if #reply > 1 then
+  call('ZADD', prefix .. 'PARKED_QUEUES_KEY', 'NX', call('TIME')[1], queue)
+  call('SET', lock, request.holder, 'PX', LOCK_MS)
+end
 return reply

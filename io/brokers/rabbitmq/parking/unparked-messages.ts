@@ -1,5 +1,6 @@
 // Publishes messages from the per-key queues in Redis back to RabbitMQ after their TaskQueue's `perKey` and `unique`
-// were removed (`unpark.lua`). The operator calls it. A message leaves Redis only after RabbitMQ has confirmed it.
+// were removed (`unpark.lua`). The operator and the data API call it. A message leaves Redis only after RabbitMQ has
+// confirmed it.
 import type { Redis } from 'ioredis';
 import { entries, objectOf } from '#core/base/json-span.ts';
 import { markAsRepublished } from '#core/celery/amqp-message.ts';
@@ -29,10 +30,15 @@ export async function queuesToUnpark({ client, prefix }: UnparkPorts): Promise<r
 
 /**
  * Publishes one batch of unparked messages to RabbitMQ. Resolves to their number, or to `Lined` if the queue has key
- * rules. Those that RabbitMQ does not accept stay for the next call. Throws `BrokerUnavailable`.
+ * rules. Those that RabbitMQ does not accept stay for the next call. Nothing is published while another `holder` is
+ * publishing a batch. Throws `BrokerUnavailable`.
  */
-export async function unparkBatch({ client, prefix, queues }: UnparkPorts, queue: string): Promise<number | 'Lined'> {
-  const request = JSON.stringify({ prefix, endings, queue });
+export async function unparkBatch(
+  { client, prefix, queues }: UnparkPorts,
+  queue: string,
+  holder: string,
+): Promise<number | 'Lined'> {
+  const request = JSON.stringify({ prefix, endings, queue, holder });
   const [kind, ...texts] = (await withBrokerErrors(unpark.run(client, [], [request]))) as readonly string[];
   if (kind === 'Lined') return kind;
   if (texts.length === 0) return 0;
