@@ -119,7 +119,7 @@ export interface ObservedQueue {
 /** The fields of a WorkerPool that the diagnoses read. */
 export interface ObservedPool {
   readonly metadata: ObjectIdentity;
-  readonly spec: Pick<WorkerPoolSpec, 'queues' | 'paused' | 'replicas' | 'autoscaling'> & {
+  readonly spec: Pick<WorkerPoolSpec, 'queues' | 'paused' | 'replicas' | 'autoscaling' | 'image'> & {
     readonly celery?: { readonly app: string };
   };
   readonly status?: Pick<

@@ -32,7 +32,7 @@ function observedPoolOf({ metadata, spec, status = {} }: WorkerPool): ObservedPo
   const beat = failed.length === 0 ? undefined : { entryCount: failed.length, entries: [...failed] };
   return {
     metadata: identityOf(metadata),
-    spec: { queues, ...defined({ paused, autoscaling, replicas: spec.replicas, celery }) },
+    spec: { queues, ...defined({ paused, autoscaling, replicas: spec.replicas, celery, image: celery && spec.image }) },
     status: defined({ conditions, replicas, readyReplicas, slots, beat, ahead, keyRulesVersion }),
   };
 }

@@ -29,6 +29,20 @@ test.each([
 });
 
 test.each([
+  { app: 'tasks', image: 'registry.example/acme/blog:1', warns: true },
+  { app: 'config.celery', image: 'registry.example/other/shop:1', warns: true },
+  { app: 'tasks', image: 'mirror:5000/acme/shop:2@sha256:0', warns: false },
+  { app: 'tasks', image: 'acme/shop-gpu', warns: false },
+  { app: 'shop.tasks', image: 'registry.example/acme/reports:1', warns: false },
+])('a second pool of an app named $app with the image $image: one warning is $warns', ({ app, image, warns }) => {
+  const whole = [serving('a', app, { image: 'registry.example/acme/shop:1' }), serving('b', app, { image })];
+  for (const pools of [whole, whole.map((each) => poolRow(each).seen)]) {
+    const found = findTroubles({ queues, pools }).filter(({ why }) => why.cause === 'QueueSharedByApps');
+    expect(found.map(({ why }) => why.sentence.includes(`b (app ${app} in ${image})`))).toEqual(warns ? [true] : []);
+  }
+});
+
+test.each([
   {
     name: 'b',
     says: /^warning: .*TaskQueue default \(celery .*: a \(app shop\), b \(app blog\)\..*task_default_queue/,
