@@ -1,7 +1,7 @@
 // Keeps the lists of Workflows, queues, pools and workers up to date from the server's change stream (Server-Sent
 // Events). It reconnects with exponential backoff, and disconnects while the tab is hidden.
 import type { Change, Topic } from '../../messages.ts';
-import { RowStore } from '../rows/row-store.ts';
+import { RowStore, withoutCounts } from '../rows/row-store.ts';
 import { Observable } from './observable.ts';
 import { EventStreamReader } from './event-stream.ts';
 import { asProblem, type Problem } from './problem.ts';
@@ -25,11 +25,19 @@ const store = new RowStore();
 export const lists = new Observable(store.lists());
 export const connection = new Observable<Connection>({ phase: 'Connecting' });
 
+/** Whether it is known that no operator is running, so that all status is old. */
+export const isOperatorMissing = new Observable(false);
+isOperatorMissing.subscribe(publishLists);
+
+function publishLists(): void {
+  lists.set(isOperatorMissing.get() ? withoutCounts(store.lists()) : store.lists());
+}
+
 /** Subscribes to the changes of a namespace, or of all if it is empty. Returns the function that unsubscribes. */
 export function subscribeToCluster(namespace: string): () => void {
   const stopped = new AbortController();
   store.clear();
-  lists.set(store.lists());
+  publishLists();
   connection.set({ phase: 'Connecting' });
   void streamWithReconnect(namespace, stopped.signal);
   return () => {
@@ -70,7 +78,7 @@ async function readStream(namespace: string, stopped: AbortSignal): Promise<Prob
       connection.set({ phase: 'Live', heardAtMs: Date.now() });
       if (changes.length === 0) continue;
       store.apply(changes);
-      lists.set(store.lists());
+      publishLists();
     }
     return asProblem(undefined);
   } catch (error) {

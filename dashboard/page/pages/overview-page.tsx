@@ -5,9 +5,10 @@ import { shortRunName } from '#core/resources/workflow/run-title.ts';
 import { pageHref } from '../address/routes.ts';
 import { useObservable } from '../connection/observable.ts';
 import { DefinitionsContext, type Definitions } from '../connection/definitions.tsx';
-import { lists } from '../connection/live-lists.ts';
+import { isOperatorMissing, lists } from '../connection/live-lists.ts';
 import { useMinute } from '../connection/use-now.ts';
 import { RelativeTime } from '../parts/relative-time.tsx';
+import { CopyCommand } from '../parts/copy-command.tsx';
 import { Loading, Notice } from '../parts/notice.tsx';
 import { StateIcon } from '../parts/state-icon.tsx';
 import { Diagnosis } from '../parts/diagnosis.tsx';
@@ -65,6 +66,7 @@ interface AttentionListProps {
  * Reports that all is well only after the schedules and templates have loaded, and lists those that could not be read.
  */
 function AttentionList({ troubles, definitions }: AttentionListProps) {
+  const isStatusOld = useObservable(isOperatorMissing);
   const readErrors = definitions?.unread.map((text) => (
     <p key={text} className="faint">
       {text}
@@ -85,6 +87,13 @@ function AttentionList({ troubles, definitions }: AttentionListProps) {
       </>
     );
   if (definitions === undefined) return <Loading what="schedules and templates" />;
+  if (isStatusOld)
+    return (
+      <Notice title="The operator needs you">
+        <p>Until it runs again, it is not known whether tasks are waiting, or whether anything else is wrong.</p>
+        <CopyCommand command="kubectl arpeggio doctor -A" />
+      </Notice>
+    );
   return (
     <Notice title="Nothing needs you">
       <p>

@@ -11,6 +11,17 @@ export const unloadedLists: LiveLists = {
   workers: undefined,
 };
 
+/** Removes the counts and decisions that only a running operator keeps current, so that pages show them as unknown. */
+export function withoutCounts({ queues, pools, ...others }: LiveLists): LiveLists {
+  return {
+    ...others,
+    queues: queues?.map(
+      ({ waiting: _w, held: _h, inFlight: _f, oldestSince: _o, inPerSecond: _in, outPerSecond: _out, ...row }) => row,
+    ),
+    pools: pools?.map(({ busy: _b, decision: _d, decidedAt: _at, ...row }) => row),
+  };
+}
+
 /**
  * Stores rows by UID, and exposes them as sorted arrays. Only the arrays of changed topics are rebuilt, so the others
  * keep their identity.

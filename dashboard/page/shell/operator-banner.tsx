@@ -1,11 +1,12 @@
 // A banner above every page of the dashboard while no operator is running, because the status on the page is then old.
+import { useEffect } from 'react';
 import {
   describeMissingOperator,
   heartbeatSelector,
   presencesOf,
   type Heartbeat,
 } from '#core/resources/operator-heartbeat.ts';
-import { lists } from '../connection/live-lists.ts';
+import { isOperatorMissing, lists } from '../connection/live-lists.ts';
 import { useObservable } from '../connection/observable.ts';
 import { request } from '../connection/request.ts';
 import { useRemote } from '../connection/use-remote.ts';
@@ -18,6 +19,7 @@ export function OperatorBanner() {
   const { value } = useRemote(namespace, (signal) => readNotice(namespace ?? '', signal), {
     everyMs: REFRESH_INTERVAL_MS,
   });
+  useEffect(() => isOperatorMissing.set(value !== undefined), [value]);
   if (value === undefined) return null;
   return (
     <p className="lost" role="alert">
