@@ -18,14 +18,14 @@ const timeoutMs = 3_000;
 
 /**
  * Reads the heartbeat of the selected namespace, or with `-A` of all. Empty if that fails, as it does for a role that
- * lacks the permission: nothing is known then.
+ * lacks the permission: nothing is known then. The age is by the API server's clock, because the user's may be wrong.
  */
 export async function readOperatorPresences(call: Invocation): Promise<readonly OperatorPresence[]> {
   const where = isSet(call, 'allNamespaces') ? {} : { namespace: call.cluster.namespace };
   const scope = { resource: resources.leases, fieldSelector: heartbeatSelector, ...where };
   const signal = AbortSignal.any([call.signal, AbortSignal.timeout(timeoutMs)]);
   return listObjects<Heartbeat & KubeObject>(call.cluster.client, scope, signal).then(
-    ({ objects }) => presencesOf(objects, Date.now()),
+    ({ objects }) => presencesOf(objects, call.cluster.client.lastResponseAtMs ?? Date.now()),
     () => [],
   );
 }

@@ -36,6 +36,7 @@ export class KubeClient {
   readonly #limiter = new CallLimiter(sharedCallLimit);
   #pools: ConnectionPools | undefined;
   #isClosed = false;
+  #lastDate: string | undefined;
 
   /** `warn` receives the `Warning` headers of the API server's responses. */
   constructor(
@@ -46,6 +47,15 @@ export class KubeClient {
     this.#telemetry = telemetry;
     this.#warn = warn;
     this.#credentials = credentials;
+  }
+
+  /**
+   * The server's time at its latest response, rounded up because the `Date` header has whole seconds. Undefined if that
+   * response had none.
+   */
+  get lastResponseAtMs(): number | undefined {
+    const atMs = Date.parse(this.#lastDate ?? '');
+    return Number.isNaN(atMs) ? undefined : atMs + 1_000;
   }
 
   /** Makes one call and resolves to the body of the response. After a 401 it tries once more with new credentials. */
@@ -111,6 +121,7 @@ export class KubeClient {
       throw asKubeError(request, error);
     }
     this.#telemetry.apiResponded(request.method, response.statusCode);
+    this.#lastDate = response.headers['date']?.toString();
     for (const text of parseWarningHeader(response.headers['warning'])) this.#warn(text);
     if (response.statusCode < 300) return response;
     const body = await response.body.text().catch(() => '');

@@ -7,7 +7,7 @@ import { isKubeError } from '#io/kube/kube-error.ts';
 export interface Finding extends Why {
   readonly about: string;
   /**
-   * `Unknown`: the user may not read it, or a server does not report it. `Note`: worth knowing, but nothing is broken.
+   * `Unknown`: the user may not read it, or it is not reported yet. `Note`: worth knowing, but nothing is broken.
    */
   readonly state: 'Good' | 'Bad' | 'Unknown' | 'Note';
   /** The other objects that the same cause affects. */

@@ -84,6 +84,8 @@ function unknownDepths(
   const broken = found.filter(({ level }) => level === undefined).flatMap((each) => [each, ...each.sufferers]);
   const explained = new Set(broken.map(nameOf));
   const [first, ...affects] = (queues ?? [])
+    // `leave` deletes RabbitMQ's queue for canvases, which then has no count.
+    .filter(({ spec }) => spec.leaving !== true || spec.canvases === undefined)
     .filter((queue) => waitingIn(queue) === undefined && queue.metadata.deletionTimestamp === undefined)
     .map(({ metadata: { name } }) => nameOf({ kind: 'TaskQueue', name }))
     .filter((name) => !explained.has(name));
@@ -92,13 +94,15 @@ function unknownDepths(
   return [{ about: first + namespaceSuffix, state: 'Unknown', sentence, ...(affects.length === 0 ? {} : { affects }) }];
 }
 
-/** Reports connections whose Redis has no known memory limit, so that there will be no warning before it is full. */
+/**
+ * Reports connections whose Redis has no known memory limit, so that there will be no warning before it is full. It is
+ * only a note: a managed Redis may never report its limit, and `doctor` could then never pass.
+ */
 function unknownMemoryLimits(queues: readonly TaskQueue[] | undefined, namespaceSuffix: string): readonly Finding[] {
   return [...Map.groupBy(queues ?? [], ({ spec }) => spec.connection)].flatMap(([connection, mainCause]): Finding[] => {
     const [memory] = mainCause.flatMap((queue) => conditionOf(queue, 'RedisMemoryAvailable') ?? []);
     if (memory?.status !== 'Unknown') return [];
-    const state = memory.reason === 'NoMemoryLimit' ? 'Note' : 'Unknown';
-    return [{ about: `connection ${connection}${namespaceSuffix}`, state, sentence: memory.message }];
+    return [{ about: `connection ${connection}${namespaceSuffix}`, state: 'Note', sentence: memory.message }];
   });
 }
 

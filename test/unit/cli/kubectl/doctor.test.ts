@@ -170,8 +170,13 @@ test('tasks that their keys hold are counted, and are no fault, also for somebod
 });
 
 /** A cluster without faults, as a user sees it who may not read the operator's pods. */
-function examineAsTenant({ heartbeatAgeMs = 0, status = {}, allowed = true }): ReturnType<typeof performed> {
-  const spec = { renewTime: new Date(Date.now() - heartbeatAgeMs).toISOString(), leaseDurationSeconds: 45 };
+function examineAsTenant({
+  heartbeatAgeMs = 0,
+  status = {},
+  allowed = true,
+  nowMs = Date.now(),
+}): ReturnType<typeof performed> {
+  const spec = { renewTime: new Date(nowMs - heartbeatAgeMs).toISOString(), leaseDurationSeconds: 45 };
   const conditions = [{ type: 'Ready', status: 'True', reason: 'Ready', message: '' }];
   const metadata = { name: 'mail', namespace: 'ml' };
   const queue = { metadata, spec: { connection: 'main' }, status: { conditions, waiting: 0, ...status } };
@@ -181,7 +186,7 @@ function examineAsTenant({ heartbeatAgeMs = 0, status = {}, allowed = true }): R
     if (path.endsWith('/leases')) return listOf([{ metadata, spec }]);
     return listOf(path.endsWith('/taskqueues') ? [queue] : []);
   };
-  return performed(runDoctor, { answer });
+  return performed(runDoctor, { answer, nowMs });
 }
 
 const memoryIs = (reason: string) => ({
@@ -190,9 +195,11 @@ const memoryIs = (reason: string) => ({
 
 test.each([
   { given: {}, code: 0, says: /Good +operator: is running/ },
+  // The user's clock is an hour ahead.
+  { given: { nowMs: Date.now() - 3_600_000 }, code: 0, says: /Good +operator: is running, and/ },
   { given: { allowed: false }, code: 0, says: /Note +your rights/ },
   { given: { status: memoryIs('NoMemoryLimit') }, code: 0, says: /Note +connection main/ },
-  { given: { status: memoryIs('MemoryLimitUnknown') }, code: 1, says: /Unknown +connection main/ },
+  { given: { status: memoryIs('MemoryLimitUnknown') }, code: 0, says: /Note +connection main/ },
   { given: { status: { waiting: undefined } }, code: 1, says: /Unknown +queue\/mail: the operator has not counted/ },
   { given: { heartbeatAgeMs: 120_000 }, code: 1, says: /Bad +operator: no operator is running .* 2m\w* old/ },
 ])('exits with 0 only if it knows that all is well: $says', async ({ given, code, says }) => {

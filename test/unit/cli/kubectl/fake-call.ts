@@ -10,10 +10,15 @@ interface StandIn {
   readonly answer: (request: KubeRequest) => object | undefined;
   /** The log of every pod. */
   readonly log?: readonly string[];
+  /** The API server's time. */
+  readonly nowMs?: number;
 }
 
 /** Runs a command in the namespace `ml` of a made-up cluster. */
-export async function performed(perform: CommandHandler, { words = [], options = {}, answer, log = [] }: StandIn) {
+export async function performed(
+  perform: CommandHandler,
+  { words = [], options = {}, answer, log = [], nowMs }: StandIn,
+) {
   const said = { out: '', err: '' };
   const client = {
     call: async (request: KubeRequest) => {
@@ -22,6 +27,7 @@ export async function performed(perform: CommandHandler, { words = [], options =
       return Promise.resolve(JSON.stringify(found));
     },
     watch: () => log,
+    lastResponseAtMs: nowMs,
   };
   const terminal = {
     out: (text: string) => (said.out += text),
