@@ -63,7 +63,7 @@ function fileAt(path: string): SourceFile {
 
 /** Throws if the string looks like a path, because a string is always read as YAML text. */
 function yamlOf(given: string): string {
-  if (!/^[^\n:{]+\.(ya?ml|json)$/.test(given)) return given;
+  if (!/^[^\n:{]{1,4096}\.(ya?ml|json)$/.test(given)) return given;
   throw new Error(
     `${given} looks like a path, but a string is read as YAML text; pass a URL instead: new URL('${given}', ` +
       'import.meta.url)',

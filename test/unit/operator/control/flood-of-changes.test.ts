@@ -57,6 +57,7 @@ async function aCluster(waiting = 0) {
     canvasRuns: emptyCanvasRunRegistry(reflectors.workflows),
     redisMemoryVerdicts: silent,
     queueDiagnoses: silent,
+    partition: { onGain: () => () => undefined },
     runCosts: { statusCostOf: () => undefined },
     connections: { subscribe, get: () => ({ state: 'Opening' }), listReady: () => [] },
     engines: { engines: () => [], onOpen: () => undefined, reroute: () => 0, keepOnly: () => undefined },
