@@ -1,8 +1,7 @@
 // Forecasts which tasks of one run will become due when, and in which queues, from its timers and the timings of
 // earlier runs. Pools with `startAhead` use the forecast to start pods before the tasks arrive.
-import { isLoop } from '#core/canvas/plan.ts';
 import { outermostOf } from '../../canvas/prerequisites.ts';
-import { stepAt, type Plan, type PlanStep, type TaskStep } from '../../canvas/plan.ts';
+import { isLoop, stepAt, type Plan, type PlanStep, type TaskStep } from '../../canvas/plan.ts';
 import { lowerMedianOf } from '../../history/step-times.ts';
 import { forEachSlot } from '../../workflow/state/layout.ts';
 import { readSlot } from '../../workflow/state/slots.ts';

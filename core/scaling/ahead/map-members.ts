@@ -1,10 +1,10 @@
 // Helpers with which the forecast of a run (which tasks become due when, for `startAhead`) handles steps inside maps:
 // how many of their members are active or wait for a timer, and how many can start at once.
-import { distanceFromCurrentPass } from '#core/workflow/state/passes.ts';
 import { prerequisitesOf } from '../../canvas/prerequisites.ts';
-import { stepAt, type MapStep, type Plan, type PlanStep } from '../../canvas/plan.ts';
+import { stepAt, type MapStep, type Plan, type PlanStep, type TaskStep } from '../../canvas/plan.ts';
 import { staticItemCountOf } from '../../history/run-shape.ts';
 import { forEachTaskSlot } from '../../workflow/state/layout.ts';
+import { distanceFromCurrentPass, forEachCurrentSlotOf } from '../../workflow/state/passes.ts';
 import { retriesAt, slotStateAt, tickMs, ticksAt } from '../../workflow/state/slots.ts';
 import type { TimelineRun } from './run-timeline.ts';
 
@@ -27,27 +27,59 @@ export interface BegunMembers {
 /**
  * Returns, by step, the members of those steps within maps that have a member which no longer waits for other steps.
  */
-export function begunMembersOf({ plan, state, states }: TimelineRun): ReadonlyMap<number, BegunMembers> {
+export function begunMembersOf(run: TimelineRun): ReadonlyMap<number, BegunMembers> {
+  const { plan, state, states } = run;
   const begun = new Map<number, BegunMembers>();
   if (state.maps.size === 0) return begun;
   forEachTaskSlot(plan, state.maps, ({ index, map }, member, slot) => {
     if (map === -1 || (states[slot] ?? 'Waiting') === 'Waiting') return;
     if (distanceFromCurrentPass(plan, state, { step: index, member }) > 0) return;
-    const members = begun.get(index) ?? { active: 0, timers: new Map<string, MemberTimers>() };
-    begun.set(index, members);
+    const members = membersIn(begun, index);
     if (states[slot] !== 'Active') return;
-    if (slotStateAt(state.slots, slot) === 'Scheduled') addTimer(members, state.slots, slot);
+    if (slotStateAt(state.slots, slot) === 'Scheduled')
+      addTimer(members, { slot, ticks: ticksAt(state.slots, slot), tasks: 1 }, retriesAt(state.slots, slot) > 0);
     else members.active += 1;
   });
+  if (plan.hasLoops === true) addNextPasses(run, begun);
   return begun;
 }
 
-function addTimer({ timers }: BegunMembers, slots: Uint8Array, slot: number): void {
-  const ticks = ticksAt(slots, slot);
-  const key = `${Math.floor((ticks * tickMs) / 1_000)}${retriesAt(slots, slot) > 0 ? 'r' : ''}`;
+/** The entry of a step, which is added if it is missing. */
+function membersIn(begun: Map<number, BegunMembers>, step: number): BegunMembers {
+  const members = begun.get(step) ?? { active: 0, timers: new Map<string, MemberTimers>() };
+  begun.set(step, members);
+  return members;
+}
+
+/** Adds the first tasks of each pass that waits for the pause of its `repeat`, or the backoff of its `retry`. */
+function addNextPasses({ plan, state, states }: TimelineRun, begun: Map<number, BegunMembers>): void {
+  for (const test of plan.steps.filter(({ kind }) => kind === 'LoopTest')) {
+    forEachCurrentSlotOf(plan, state, test, (_test, _member, at) => {
+      if (states[at] !== 'Waiting' || slotStateAt(state.slots, at) !== 'Scheduled') return;
+      for (const step of firstTasksOfPass(plan, test)) {
+        const ticks = ticksAt(state.slots, at) + Math.ceil((step.countdownMs ?? 0) / tickMs);
+        const innerMaps = mapsAround(plan, step).filter(({ index }) => index > test.parent);
+        const isCounted = innerMaps.every(({ over }) => over.from !== 'Input');
+        const tasks = isCounted ? maxConcurrentMembers(innerMaps) : 1;
+        addTimer(membersIn(begun, step.index), { slot: step.index, ticks, tasks }, false);
+      }
+    });
+  }
+}
+
+/** The tasks that are certain to be due when a pass of the loop with this test begins. */
+function firstTasksOfPass(plan: Plan, { parent: loop, index: test }: PlanStep): readonly TaskStep[] {
+  const isFirst = (step: PlanStep): boolean =>
+    step.index === loop ||
+    (step.when === undefined && prerequisitesOf(plan, step).length === 0 && isFirst(stepAt(plan, step.parent)));
+  return plan.steps.slice(loop + 1, test).flatMap((step) => (step.kind === 'Task' && isFirst(step) ? [step] : []));
+}
+
+function addTimer({ timers }: BegunMembers, { slot, ticks, tasks }: MemberTimers, isRetry: boolean): void {
+  const key = `${Math.floor((ticks * tickMs) / 1_000)}${isRetry ? 'r' : ''}`;
   const known = timers.get(key) ?? { slot, ticks, tasks: 0 };
   known.ticks = Math.min(known.ticks, ticks);
-  known.tasks += 1;
+  known.tasks += tasks;
   timers.set(key, known);
 }
 
