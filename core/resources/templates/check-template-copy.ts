@@ -15,7 +15,7 @@ export function checkTemplateCopy(spec: Fields, walk: SpecWalk): void {
     walk,
     'spec.template',
     copied === undefined
-      ? 'cannot be combined with task, chain, group, chord or map; give either a template or an element'
+      ? 'cannot be combined with task, chain, group, chord, map, repeat or wait; give either a template or an element'
       : 'was changed after the template was copied into the spec, so the steps still have the old values; remove ' +
           `template.resolved and ${copied.join(', ')}`,
   );
