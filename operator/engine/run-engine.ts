@@ -264,6 +264,8 @@ export class RunEngine {
   /** A method of its own, so that the closures cannot retain the driver. */
   #watchedWhileUnloaded(key: RunKey, head: RunHead, onWake: () => void): WatchedRun {
     const wake = (): void => {
+      // `begin` watches the run again. One that cannot be recovered must not stay watched.
+      this.#signals.forget(key.uid);
       if (this.#unloaded.delete(key.uid)) onWake();
     };
     return { key, head: () => head, wake };

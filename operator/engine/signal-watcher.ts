@@ -23,8 +23,10 @@ export interface WatchedRun {
   readonly wake: () => void;
 }
 
+type WatcherPorts = Pick<RunPorts, 'store' | 'clock' | 'log' | 'isLeading'>;
+
 export class SignalWatcher {
-  readonly #ports: Pick<RunPorts, 'store' | 'clock' | 'log'>;
+  readonly #ports: WatcherPorts;
   /** By UID. The run that was checked longest ago comes first. */
   readonly #runs = new Map<string, WatchedRun>();
   #urgentChecks = 0;
@@ -32,7 +34,7 @@ export class SignalWatcher {
   #isPolling = false;
   #stopWatchingServer: (() => void) | undefined;
 
-  constructor(ports: Pick<RunPorts, 'store' | 'clock' | 'log'>) {
+  constructor(ports: WatcherPorts) {
     this.#ports = ports;
   }
 
@@ -61,13 +63,10 @@ export class SignalWatcher {
 
   async #poll(): Promise<void> {
     try {
-      if (this.#runs.size === 0) return;
+      // Each notice is returned once, so a former leader must leave them to its successor.
+      if (this.#runs.size === 0 || !this.#ports.isLeading()) return;
       for (const uid of await this.#ports.store.takeSignalled()) this.#runs.get(uid)?.wake();
-      this.#polls += 1;
-      const urgent = Math.min(this.#urgentChecks, urgentChecksPerPoll);
-      this.#urgentChecks -= urgent;
-      for (let left = Math.max(urgent, Number(this.#polls % pollsPerCheck === 0)); left > 0; left -= 1)
-        await this.#checkNext();
+      await this.#checkRuns();
     } catch (error) {
       // Redis may have removed notices from the set, although its reply did not arrive.
       if (this.#urgentChecks === 0 && this.#runs.size > 0)
@@ -79,13 +78,26 @@ export class SignalWatcher {
     }
   }
 
-  async #checkNext(): Promise<void> {
+  async #checkRuns(): Promise<void> {
+    this.#polls += 1;
+    const urgent = Math.min(this.#urgentChecks, urgentChecksPerPoll);
+    this.#urgentChecks -= urgent;
+    for (let left = urgent; left > 0; left -= 1) await this.#checkNext();
+    if (urgent > 0 || this.#polls % pollsPerCheck !== 0) return;
+    // Data that is deleted from a running server shows only here, and the other runs are probably lost too.
+    if (await this.#checkNext()) this.#urgentChecks = this.#runs.size;
+  }
+
+  /** Wakes the next run if the store differs from what the engine knows. Returns whether the store has lost data. */
+  async #checkNext(): Promise<boolean> {
     const [run] = this.#runs.values();
-    if (run === undefined) return;
+    if (run === undefined) return false;
     this.#runs.delete(run.key.uid);
     this.#runs.set(run.key.uid, run);
     const known = run.head();
     const stored = await this.#ports.store.read(run.key);
-    if (stored === undefined || stored.head.rev < known.rev || stored.head.signalled !== known.signalled) run.wake();
+    const isLost = stored === undefined || stored.head.rev < known.rev;
+    if (isLost || stored.head.signalled !== known.signalled) run.wake();
+    return isLost;
   }
 }

@@ -159,7 +159,7 @@ export function messageFor(
     return plain(taskIdOf(run, own), call, marked, due.clientId);
   }
   // A client may delete what is stored under a client id, with `forget()`.
-  if (!slot.given && staysStored(slot.state, failed.failure))
+  if (!slot.given && staysStored(slot.state, failed.failure) && !mayHaveExpired(view, slot, due.nowMs))
     return carried(run, { errback, own, storedId: failedId }, common);
   const id = carrierIdOf(run, { ...failed, attempt: slot.attempt });
   return { ...carried(run, { errback, own, storedId: id }, common), prerequisite: { id, failure: failed.failure } };
@@ -219,8 +219,19 @@ function staysStored(state: SlotState, failure: Failure): boolean {
   return state !== 'Cancelled' && isStoredByWorker(state, failure);
 }
 
+/** A little less than the day for which results are stored by default. */
+const resultLifetimeMs = 23 * 3_600_000;
+
+/**
+ * Whether the result of a task that has ended may have expired. The errback of a group is due only when all its members
+ * have ended, and a `wait` among them can outlast any `result_expires`.
+ */
+function mayHaveExpired({ plan, state }: Pick<RunView, 'plan' | 'state'>, { atTicks }: Slot, nowMs: number): boolean {
+  return plan.hasWaits === true || nowMs - (state.begunAtMs + atTicks * tickMs) > resultLifetimeMs;
+}
+
 /*
- * A carrier reads the failure from the result store. Where no worker stored it, or where it may be replaced, the engine
+ * A carrier reads the failure from the result store. Where no worker stored it, or where it may be gone, the engine
  * stores it under the carrier id of the failed attempt. The task's own id is unsafe: a SUCCESS there, from a late
  * worker or with a result that was too large, would make the carrier publish the failed task again.
  */

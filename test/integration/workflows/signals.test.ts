@@ -12,6 +12,7 @@ import { startTestDataApi } from '../../support/data-api.ts';
 import { buildPlugin, pluginOf, type Plugin } from '../../support/kubernetes/kubectl-plugin.ts';
 import { kubectlOf, type Kubectl } from '../../support/kubernetes/kubectl.ts';
 import { startTestOperator } from '../../support/operator.ts';
+import { redisClient } from '../../support/runs/run-stores.ts';
 import { builtOnce } from '../../support/vitest/built-once.ts';
 import { openWorkflowLab, type WorkflowLab } from '../../support/workflow-lab.ts';
 
@@ -120,6 +121,25 @@ test('a signal that was accepted while no operator ran counts when one returns',
   });
   expect(said).toBe('0 patient: the signal model was accepted');
   expect((await lab.untilState('patient', 'Succeeded')).result).toBe('1.10');
+});
+
+test('earlier results outlive a wait during which every key of the run that can expire does', async () => {
+  const model = { task: 'echo', args: ['weights'], name: 'model' };
+  const publish = { task: 'echo', immutable: true, args: [{ $result: 'model' }] };
+  await lab.space.create('Workflow', 'lasting', { chain: [model, signOff, publish] });
+  const { run = '' } = await lab.untilState('lasting', 'WaitingForSignal');
+  const redis = redisClient(lab.redis.url);
+  onTestFinished(() => redis.disconnect());
+  const parts = [await lab.uidOf('lasting'), run, run.slice(0, 8)];
+  const keys = (await redis.keys('*')).filter((key) => parts.some((part) => key.includes(part)));
+  const ttls = await Promise.all(keys.map((key) => redis.ttl(key)));
+  const expiring = keys.filter((_, at) => ttls[at] !== -1);
+  expect(expiring).toContainEqual(expect.stringContaining('celery-task-meta-'));
+  await operator.stop();
+  await redis.del(expiring).finally(async () => (operator = await startTestOperator(lab.chart)));
+  await client.signal('lasting', 'sign-off', true);
+  const { result, lost } = await lab.untilState('lasting', 'Succeeded');
+  expect([JSON.stringify(result), lost]).toEqual([expect.stringContaining('weights'), undefined]);
 });
 
 test('only those with the permission and the group approve, and the past run says who did', async () => {

@@ -50,3 +50,26 @@ test('a run whose state stays hastens the scans for a minute only', async () => 
   expect(scannedAtMs.map((ms) => (ms - firstMs) / 1_000)).toEqual([0, 10, 20, 30, 40, 50, 60, 360]);
   expect(bench.logged).toEqual([]);
 });
+
+test('the values of a run stay however long it waits for a signal, and go a week after its end', async () => {
+  const uid = '0a1b2c3d-0000-4000-8000-000000000000';
+  const longAgo = new Date(0).toISOString();
+  const workflow = { metadata: { uid, creationTimestamp: longAgo }, spec: { wait: 'ok' }, status: {} };
+  const candidates = new Set<string>();
+  const canvasRuns = { selectUnknownUids: (uids: string[]) => (uids.forEach((each) => candidates.add(each)), []) };
+  const reflectors = { workflows: { list: () => [workflow], subscribe: () => () => undefined } };
+  const bench = jobHarnessOf(
+    { deleteStaleValues },
+    { reflectors, canvasRuns, config: {}, nowMs: () => 30 * 86_400_000 },
+  );
+  const results = { smembers: () => Promise.resolve([uid]) };
+  const connection = { ref: { namespace: 'ml', name: 'arpeggio' }, settings, results };
+  bench.open(connection);
+  workflow.status = { state: 'WaitingForSignal', startedAt: longAgo };
+  await bench.clock.advance(10_000);
+  expect([...candidates]).toEqual([]);
+  workflow.status = { state: 'Succeeded', startedAt: longAgo, finishedAt: longAgo };
+  await bench.clock.advance(300_000);
+  bench.end();
+  expect([[...candidates], bench.logged]).toEqual([[uid], []]);
+});
