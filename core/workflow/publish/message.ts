@@ -158,8 +158,7 @@ export function messageFor(
     const marked = { ...common, headers: new Map([...(common.headers ?? []), ...headers]) };
     return plain(taskIdOf(run, own), call, marked, due.clientId);
   }
-  // A client may delete what is stored under a client id, with `forget()`.
-  if (!slot.given && staysStored(slot.state, failed.failure) && !mayHaveExpired(view, slot, due.nowMs))
+  if (staysStored(slot, failed.failure) && !mayHaveExpired(view, slot, due.nowMs))
     return carried(run, { errback, own, storedId: failedId }, common);
   const id = carrierIdOf(run, { ...failed, attempt: slot.attempt });
   return { ...carried(run, { errback, own, storedId: id }, common), prerequisite: { id, failure: failed.failure } };
@@ -213,10 +212,11 @@ export function isStoredByWorker(state: SlotState, failure: Failure): boolean {
 
 /**
  * Whether the failure stays stored under the task's own id. REVOKED may not: when a message was delivered twice, one
- * copy may be revoked and the other may succeed, and SUCCESS replaces REVOKED.
+ * copy may be revoked and the other may succeed, and SUCCESS replaces REVOKED. And a client may delete
+ * what is stored under a client id, with `forget()`.
  */
-function staysStored(state: SlotState, failure: Failure): boolean {
-  return state !== 'Cancelled' && isStoredByWorker(state, failure);
+function staysStored({ state, given }: Slot, failure: Failure): boolean {
+  return given !== true && state !== 'Cancelled' && isStoredByWorker(state, failure);
 }
 
 /** A little less than the day for which results are stored by default. */
