@@ -51,7 +51,8 @@ export const runFamilies: readonly KeyFamily[] = [
       'The header of a run (one execution of a Workflow or canvas), its state in 8 bytes per step, and its ' +
       'messages that are not yet sent to the broker',
     owner: 'a run',
-    lifetime: 'until its Workflow is deleted, and at most 7 days after its end',
+    lifetime:
+      'until its Workflow is deleted, and at most 7 days after its end. A header with the signals of a run that has not started is kept for 30 days',
     cap: '[the size of a run](limits.md)',
     deletedBy: 'the operator, within a minute',
     lingerSeconds: 0,

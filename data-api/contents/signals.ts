@@ -45,10 +45,10 @@ export class Signals implements ServedResource<Signal> {
   readonly verbs = ['create'] as const;
   readonly schema = toOpenApiSchema(signalSchema);
   readonly columns = [];
-  readonly #gateway: Pick<QueueGateway, 'mayShow' | 'connect'>;
+  readonly #gateway: Pick<QueueGateway, 'mayShow' | 'connect' | 'list'>;
   readonly #runs: Pick<RunGateway, 'findExisting'>;
 
-  constructor(gateway: Pick<QueueGateway, 'mayShow' | 'connect'>, runs: Pick<RunGateway, 'findExisting'>) {
+  constructor(gateway: Pick<QueueGateway, 'mayShow' | 'connect' | 'list'>, runs: Pick<RunGateway, 'findExisting'>) {
     this.#gateway = gateway;
     this.#runs = runs;
   }
@@ -68,6 +68,7 @@ export class Signals implements ServedResource<Signal> {
       signal,
       sender: { sender: user, groups, verified: true },
       connect: (ref) => this.#gateway.connect(ref),
+      taskQueues: () => this.#gateway.list(namespace),
     }).catch((error: unknown) => {
       if (!(error instanceof RunStoreUnavailable)) throw error;
       const advice = 'it is not known whether the signal counted, and it is safe to send the same signal again';

@@ -5,7 +5,10 @@
 /** How long the keys of a run are kept after its end, unless its Workflow is deleted earlier: seven days. */
 export const endedRunTtlSeconds = 7 * 24 * 3600;
 
-/** How long they are kept at most after a CanvasRun was deleted from its store. */
+/** How long the signals of a run that has not begun are kept after the last one: 30 days. */
+export const unstartedSignalsTtlSeconds = 30 * 24 * 3600;
+
+/** How long the keys of a CanvasRun are kept at most after it was deleted from its store. */
 export const droppedRunSeconds = 60;
 
 /** The names of a run's keys, under the connection's prefix. They must never change, because live runs use them. */

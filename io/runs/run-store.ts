@@ -97,3 +97,6 @@ export interface RunStore {
    */
   watchServer(onChanged: () => void): () => void;
 }
+
+/** The part of the store that `deliverSignal` needs. */
+export type SignalStore = Pick<RunStore, 'read' | 'nowMs' | 'storeSignal'>;

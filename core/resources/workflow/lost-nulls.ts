@@ -18,13 +18,16 @@ const balancedBrackets = (depth: number): string =>
   `${open}(${part}${depth === 0 ? '' : `|${balancedBrackets(depth - 1)}`})*${close}`;
 
 /** Matches a key with the value null inside the arguments of tasks. The JSON must not contain escaped quotes. */
-const nullWithin = (keys: string): string => `"(${keys})":${open}(${part}|${balancedBrackets(2)}|${open})*:null`;
+const nullWithin = (keys: string, start = open): string =>
+  `"(${keys})":${start}(${part}|${balancedBrackets(2)}|${open})*:null`;
 export const lostNullPattern = nullWithin('args|kwargs|over');
 
 /** Like `buildKeptArgumentsExpression`, for the values of template parameters, which are under `valuesKey`. */
 export function buildKeptValuesExpression(valuesKey: 'parameters' | 'default'): string {
   const lacksKey = `has(object.metadata.annotations) && ${key} in object.metadata.annotations && !${annotation}.contains('"${valuesKey}":')`;
-  return `(${lacksKey}) || ${buildKeptArgumentsExpression(nullWithin(valuesKey))}`;
+  // A list under `parameters` declares those of a template. Only an object has values.
+  const pattern = nullWithin(valuesKey, valuesKey === 'parameters' ? '[{]' : open);
+  return `(${lacksKey}) || ${buildKeptArgumentsExpression(pattern)}`;
 }
 
 /** The CEL expression that is true when `kubectl apply` dropped no argument from a Workflow. */

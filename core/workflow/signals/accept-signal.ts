@@ -19,7 +19,7 @@ import { initialState } from '#core/workflow/state/initial-state.ts';
 import { currentPassOf } from '#core/workflow/state/passes.ts';
 import { slotStateAt, ticksSince, readSlot } from '#core/workflow/state/slots.ts';
 import { type SignalAddress, slotOfSignal, signalKeyOf, type Signal } from './signal.ts';
-import type { SignalWrite } from './store-signal.ts';
+import { targetOf, type SignalWrite } from './store-signal.ts';
 
 export interface SignalRequest {
   readonly name: string;
@@ -36,6 +36,8 @@ export interface SignalRequest {
   readonly item?: readonly number[];
   /** The pass of the innermost loop around the step, from 1. Default: the current one. */
   readonly pass?: number;
+  /** For a redelivered signal: the `targetOf` its earlier delivery. It counts for no other pass or round. */
+  readonly target?: string;
 }
 
 export interface SignalRefusal {
@@ -182,6 +184,8 @@ function decideAt(target: Target, request: SignalRequest): SignalDecision {
   const isEarly = at === undefined || slotStateAt(slots, at) === 'Waiting';
   const key = signalKeyOf(address);
   const signal = signalOf(request, { atMs: nowMs, round: head.round });
+  if (request.target !== undefined && request.target !== targetOf({ key, signal }))
+    return { reply: staleRedelivery(request.name) };
   const first = stored.signals?.get(key);
   if (first !== undefined) return { reply: replyToSecond(target.step, first, signal, isEarly) };
   const refusal = checkTime(target, at) ?? (isEarly ? checkEarly(target, request, at) : undefined);
@@ -189,6 +193,13 @@ function decideAt(target: Target, request: SignalRequest): SignalDecision {
   // A step gets its slot when a map or loop is expanded, which makes the slots longer.
   const guard = at === undefined ? { slotsBytes: slots.length } : { at, state: slotStateAt(slots, at) };
   return { reply: { ok: true, outcome: 'Accepted', isEarly }, write: { key, signal, guard } };
+}
+
+function staleRedelivery(name: string): SignalRefusal {
+  return refuse(
+    'TooLate',
+    `signal ${name} was redelivered after its pass or round had ended; status.signals shows whether it counted for that one`,
+  );
 }
 
 function signalOf(

@@ -13,6 +13,11 @@ export interface SignalWrite {
   readonly guard: { readonly at: number; readonly state: SlotState } | { readonly slotsBytes: number };
 }
 
+/** Identifies the step, item, pass and round for which a signal counts. */
+export function targetOf({ key, signal }: Pick<SignalWrite, 'key' | 'signal'>): string {
+  return `${key}/${signal.round}`;
+}
+
 /** Returns undefined if the run has changed, and the sender must decide again. `store-signal.lua` has the same rules. */
 export function storeSignal(stored: StoredRun | undefined, { key, signal, guard }: SignalWrite): StoredRun | undefined {
   if (stored === undefined || stored.signals?.has(key) === true) return undefined;

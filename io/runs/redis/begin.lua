@@ -1,6 +1,8 @@
 -- Creates the stored state of a run, or returns the state if it exists. A new run gets a 48-bit run id, which its task
 -- ids will contain: the first of several candidates that no other run uses. From then on the key `slots`, with the
 -- state of each task, exists. If that key is missing, the run counts as lost, whatever else remains of it.
+-- A new run keeps the signals that were stored for it before its start (`store-signal.lua`), unless its spec has
+-- changed since.
 --
 -- KEYS: the run's head (metadata), state slots, retained results and outbox; the registry of live runs by run id; the
 -- fencing token (fence); the index of the namespace's runs; the run's references (`retention/reference.lua`); and for
@@ -21,7 +23,8 @@ local head, slots, retained, outbox = KEYS[1], KEYS[2], KEYS[3], KEYS[4]
 --include namespace-index.lua
 local fence = tonumber(redis.call('GET', KEYS[6]) or '0')
 if tonumber(ARGV[1]) < fence then return {'StaleFence', tostring(fence)} end
-local run48 = redis.call('EXISTS', slots) == 1 and redis.call('HGET', head, 'run48')
+local existing = redis.call('EXISTS', head, slots)
+local run48 = existing == 2 and redis.call('HGET', head, 'run48')
 local isNew = '0'
 if run48 then
   redis.call('HSETNX', KEYS[5], run48, ARGV[2])
@@ -38,7 +41,12 @@ else
   if not run48 then return {'Crowded'} end
   local now = redis.call('TIME')
   local ms = string.format('%.0f', now[1] * 1000 + math.floor(now[2] / 1000))
-  redis.call('DEL', head, retained, outbox)
+  local left = existing > 0 and redis.call('HMGET', head, 'rev', 'digest')
+  if left and not left[1] and left[2] == ARGV[4] then
+    redis.call('PERSIST', head)
+  else
+    redis.call('DEL', head, retained, outbox)
+  end
   redis.call('SET', slots, '')
   redis.call('HSET', head, 'uid', ARGV[2], 'run48', run48, 'rev', 0, 'round', 0, 'roundsAt', '', 'retried', 0, 'planVersion', ARGV[3],
     'digest', ARGV[4], 'cancelled', '', 'begunAtMs', ms)

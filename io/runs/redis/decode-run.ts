@@ -44,6 +44,11 @@ export function decodeStoredRun(reply: readonly unknown[]): StoredRun | undefine
   };
 }
 
+/** The state in which a run would begin at `nowMs`, with the signals that its head has so far. */
+export function unstartedRunOf(head: Readonly<Record<string, string>>, nowMs: number): StoredRun | undefined {
+  return decodeStoredRun([Object.entries({ ...head, rev: '0', begunAtMs: String(nowMs) }).flat(), Buffer.alloc(0)]);
+}
+
 /** The head's field for the signal with this key. */
 export function signalField(key: string): string {
   return `s:${key}`;

@@ -29,19 +29,20 @@ import {
   restoreRunLua,
   storeSignalLua,
 } from '../../brokers/lua-scripts.ts';
-import { endedRunTtlSeconds, run48Candidates, RunKeys } from '../run-keys.ts';
+import { endedRunTtlSeconds, run48Candidates, RunKeys, unstartedSignalsTtlSeconds } from '../run-keys.ts';
 import {
   RunStoreUnavailable,
   type BeginResponse,
   type BeginRequest,
   type RunKey,
   type RunStore,
+  type SignalStore,
 } from '../run-store.ts';
 import { advanceArguments, type AdvanceContext } from './advance-arguments.ts';
 import { restoreArguments } from './restore-arguments.ts';
 import { releaseReferences } from './retention/references.ts';
 import { watchServer } from './watch-server.ts';
-import { decodeRun48, decodeStoredRun, unfetchedFailureSlots, signalField } from './decode-run.ts';
+import { decodeRun48, decodeStoredRun, unfetchedFailureSlots, signalField, unstartedRunOf } from './decode-run.ts';
 
 const revisionBatchSize = 1_000;
 const textBatchSize = 1_000;
@@ -153,10 +154,31 @@ export class RedisRunStore implements RunStore {
     );
   }
 
-  async storeSignal({ uid }: RunKey, { key, signal, guard }: SignalWrite): Promise<boolean> {
+  storeSignal(run: RunKey, write: SignalWrite): Promise<boolean> {
+    return this.#storeSignal(run, write, []);
+  }
+
+  /** Accepts signals for a run that may not have begun yet. `begin` then finds them in the run's head. */
+  beforeStart(digest: string): SignalStore {
+    const readUnstarted = async ({ uid }: RunKey): Promise<StoredRun | undefined> => {
+      const head = await wrapRunStoreErrors(() => this.#client.hgetall(this.#keys.head(uid)));
+      return unstartedRunOf({ digest, ...head }, await this.nowMs());
+    };
+    return {
+      nowMs: () => this.nowMs(),
+      read: async (run) => (await this.read(run)) ?? readUnstarted(run),
+      storeSignal: (run, write) => this.#storeSignal(run, write, [digest, unstartedSignalsTtlSeconds]),
+    };
+  }
+
+  async #storeSignal(
+    { uid }: RunKey,
+    { key, signal, guard }: SignalWrite,
+    more: readonly ScriptArgument[],
+  ): Promise<boolean> {
     const keys = [this.#keys.head(uid), this.#keys.slots(uid), this.#keys.signalled()];
     const reliedOn = 'at' in guard ? [guard.at, slotStates[guard.state]] : ['', guard.slotsBytes];
-    const args = [signalField(key), JSON.stringify(signal), signal.round, uid, ...reliedOn];
+    const args = [signalField(key), JSON.stringify(signal), signal.round, uid, ...reliedOn, ...more];
     return Number(await this.#run(scripts.storeSignal, keys, args)) === 1;
   }
 

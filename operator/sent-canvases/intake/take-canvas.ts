@@ -10,6 +10,7 @@ import type { DecodeError } from '#core/celery/decode-error.ts';
 import { encodeException, exceptionRepr } from '#core/celery/results/exception.ts';
 import { resultTtlSeconds, type ResultExpiry } from '#core/celery/results/result-expiry.ts';
 import { encodeResultMeta } from '#core/celery/results/result-meta.ts';
+import { signalTask } from '#core/from-celery/signal-call.ts';
 import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
 import type { TemplateCall } from '#core/resources/templates/resolve-template.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
@@ -30,12 +31,13 @@ import {
   canvasFailure,
   resultExpiryIn,
   objectTooLargeFailure,
+  textHeaderIn,
   type CanvasRejection,
   type ParsedCanvas,
 } from './read-canvas.ts';
 import { readWithRoutes } from './read-with-routes.ts';
 import { parentRunsOf } from './parent-runs.ts';
-import { takeSignal } from './take-signal.ts';
+import { logRefusedSignal, takeSignal } from './take-signal.ts';
 import { withTemplate } from './with-template.ts';
 
 /**
@@ -137,9 +139,14 @@ async function reportRejection(
   context: StoreContext,
   ports: CanvasPorts,
 ): Promise<void> {
-  await failClientIdsOfMessage(context.text, end, { ports, deps: context.deps });
-  await storeRejection(id, end, ports, resultExpiryIn(context.text));
-  if (end.status === 'FAILURE') warnOfRefusal(id, end, context);
+  const { text, deps } = context;
+  const isSignal = textHeaderIn(text, 'task') === signalTask;
+  if (!isSignal) await failClientIdsOfMessage(text, end, { ports, deps });
+  await storeRejection(id, end, ports, resultExpiryIn(text));
+  if (end.status !== 'FAILURE') return;
+  const why = truncateText(plainLine(exceptionRepr(end.exception)), maxReasonLength);
+  if (isSignal) logRefusedSignal(id, why, { ports, deps });
+  else warnOfRefusal(id, why, context);
 }
 
 /** Parses the first messages, as many as fit in one batch. */
@@ -260,10 +267,9 @@ function warnOnce(
  */
 function warnOfRefusal(
   id: string,
-  { exception }: CanvasRejection,
+  why: string,
   { queue, deps, recordedWarnings }: QueueContext & Pick<IntakeContext, 'recordedWarnings'>,
 ): void {
-  const why = truncateText(plainLine(exceptionRepr(exception)), maxReasonLength);
   deps.log.warn({ taskQueue: keyOf(queue), taskId: truncateText(id, maxReasonLength), why }, 'a canvas was refused');
   if (!recordIfNew(recordedWarnings, `${keyOf(queue)} refusal `, why)) return;
   deps.events.recordEvent({

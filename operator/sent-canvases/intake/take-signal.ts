@@ -1,12 +1,14 @@
 // Takes an `arpeggio.signal` message from a canvas queue, delivers it to its run, and stores the reply as the result of
 // the message. Anybody who can publish to the broker can send one, so its sender counts as unverified.
 import { isoOf } from '#core/base/iso-date.ts';
+import { entries } from '#core/base/json-span.ts';
 import { stringifyJson } from '#core/base/json-text.ts';
 import { fail, ok, type Result } from '#core/base/result.ts';
 import { truncateText } from '#core/base/truncate.ts';
 import { encodeException } from '#core/celery/results/exception.ts';
 import { resultTtlSeconds } from '#core/celery/results/result-expiry.ts';
-import { decodeResultMeta, encodeResultMeta } from '#core/celery/results/result-meta.ts';
+import { decodeResultMeta, encodeResultMeta, readyStatuses } from '#core/celery/results/result-meta.ts';
+import { decodeString } from '#core/celery/signature.ts';
 import { signalRefused, type SignalCall } from '#core/from-celery/signal-call.ts';
 import type { SignalReceipt } from '#core/resources/queue-contents/signal.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
@@ -24,7 +26,7 @@ import { textHeaderIn } from './read-canvas.ts';
 export interface SignalContext {
   readonly message: WaitingMessage;
   readonly ports: CanvasPorts;
-  readonly deps: Pick<ControllerDeps, 'canvasRuns' | 'client' | 'connections' | 'log' | 'nowMs'>;
+  readonly deps: Pick<ControllerDeps, 'canvasRuns' | 'client' | 'connections' | 'log' | 'nowMs' | 'reflectors'>;
 }
 
 /** How long after a run was created a signal stays in its queue, until the operator has begun the run. */
@@ -36,22 +38,38 @@ export async function takeSignal(
   { id, call }: { readonly id: string; readonly call: SignalCall },
   context: SignalContext,
 ): Promise<'Stored' | 'Rejected' | 'Deferred'> {
-  const { message, ports, deps } = context;
-  // A message that is read again must not count for a later pass of a loop.
-  const [earlier] = await ports.results.read([id]);
-  const stored = decodeResultMeta(earlier ?? '');
-  const reply = stored.ok && stored.value.status === 'SUCCESS' ? 'Answered' : await deliver(call, context);
+  const { isAnswered, target } = await earlierDeliveryOf(id, context);
+  const reply = isAnswered ? 'Answered' : await deliver({ id, target, ...call }, context);
   if (reply === 'Deferred') return reply;
   if (reply !== 'Answered') await storeReply(id, reply, context);
-  await message.remove();
+  await context.message.remove();
   if (reply === 'Answered' || reply.ok) return 'Stored';
-  // Many clients never read a result.
-  deps.log.warn({ ...ports.connection.ref, taskId: truncateText(id, 255), why: reply.error }, 'a signal was refused');
+  logRefusedSignal(id, reply.error, context);
   return 'Rejected';
 }
 
+/**
+ * A redelivered message must not count for a later pass of a loop. So its result has the reply, or before that the
+ * target for which the signal was about to be stored.
+ */
+async function earlierDeliveryOf(
+  id: string,
+  { ports }: SignalContext,
+): Promise<{ readonly isAnswered: boolean; readonly target?: string | undefined }> {
+  const [text] = await ports.results.read([id]);
+  const stored = decodeResultMeta(text ?? '');
+  if (!stored.ok) return { isAnswered: false };
+  const { status, resultText } = stored.value;
+  return { isAnswered: readyStatuses.has(status), target: decodeString(entries(resultText)?.get('target')) };
+}
+
+/** Many clients never read a result. */
+export function logRefusedSignal(id: string, why: string, { ports, deps }: Omit<SignalContext, 'message'>): void {
+  deps.log.warn({ ...ports.connection.ref, taskId: truncateText(id, 255), why }, 'a signal was refused');
+}
+
 async function deliver(
-  { signal, sender: given }: SignalCall,
+  { id, target, signal, sender: given }: SignalCall & { readonly id: string; readonly target: string | undefined },
   context: SignalContext,
 ): Promise<Result<SignalReceipt, string> | 'Deferred'> {
   const { message, ports, deps } = context;
@@ -60,16 +78,23 @@ async function deliver(
   if (workflow === undefined) return fail(`there is no run ${signal.workflow} in namespace ${namespace}`);
   if (isReachableSoon(workflow, deps)) return 'Deferred';
   const sender = truncateText(given ?? textHeaderIn(message.text, 'origin') ?? 'unknown', maxSenderLength);
+  let connection: string | undefined;
   try {
     const reply = await signalWorkflow(workflow, {
       signal,
       sender: { sender, groups: [], verified: false },
-      connect: (ref) => Promise.resolve(openConnectionOf(ref, context)),
+      connect: (ref) => {
+        connection = ref.name;
+        return Promise.resolve(openConnectionOf(ref, context));
+      },
+      taskQueues: () => Promise.resolve(deps.reflectors.taskQueues.group(namespace)),
+      target,
+      saveTarget: (next) => storeTarget(id, next, context),
     });
     return reply.ok ? ok({ outcome: reply.outcome, isEarly: reply.isEarly }) : fail(reply.message);
   } catch (error) {
     // The failure of another connection's Redis must not block this queue.
-    if (!(error instanceof RunStoreUnavailable) || homeOf(workflow) === ports.connection.ref.name) throw error;
+    if (!(error instanceof RunStoreUnavailable) || connection === ports.connection.ref.name) throw error;
     return fail(`${error.message}; it is not known whether the signal counted, so send the same signal again`);
   }
 }
@@ -97,6 +122,11 @@ async function findRun(names: readonly string[], { ports, deps }: SignalContext)
 function openConnectionOf(ref: ConnectionRef, { deps }: SignalContext): Result<OpenConnection, string> {
   const found = deps.connections.get(ref);
   return found.state === 'Ready' ? ok(found.connection) : fail(`connection ${ref.name} is not ready`);
+}
+
+async function storeTarget(id: string, target: string, { ports }: SignalContext): Promise<void> {
+  const text = encodeResultMeta({ id, status: 'STARTED', resultText: stringifyJson({ target }), dateDone: null });
+  await ports.results.store([{ id, text, expiresSeconds: resultTtlSeconds(text, undefined) }]);
 }
 
 async function storeReply(

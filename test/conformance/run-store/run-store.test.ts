@@ -1,8 +1,12 @@
 import type { Redis } from 'ioredis';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { Destination } from '#core/workflow/state/destination.ts';
+import type { JsonText } from '#core/base/json-text.ts';
+import { planOf } from '#core/canvas/compile.ts';
+import { normalise } from '#core/canvas/normalise.ts';
+import { deliverSignal } from '#io/runs/deliver-signal.ts';
 import { RedisRunStore } from '#io/runs/redis/redis-run-store.ts';
-import { endedRunTtlSeconds, RunKeys } from '#io/runs/run-keys.ts';
+import { endedRunTtlSeconds, RunKeys, unstartedSignalsTtlSeconds } from '#io/runs/run-keys.ts';
 import { startRedis, type RunningRedis } from '../../support/redis.ts';
 import { openMemoryRunStore, openRedisRunStore, redisClient } from '../../support/runs/run-stores.ts';
 import { beginRun, newUid, outbox, push, request, shard, succeeded } from '../../support/runs/run-requests.ts';
@@ -105,6 +109,36 @@ describe('what the run store leaves in Redis', () => {
       expect(left).toBeLessThanOrEqual(7 * 24 * 3600);
     }
   });
+
+  test.each([
+    { digest: 'd1', adopted: 1 },
+    { digest: 'of another spec', adopted: 0 },
+  ])(
+    'keeps signals for a run that has not begun, which adopts $adopted with the digest $digest',
+    async ({ digest, adopted }) => {
+      const [own, prefix] = [client(), `early-${adopted}-`];
+      const store = new RedisRunStore({ client: own, prefix });
+      const run = { uid: newUid(), run48: '' };
+      const plan = planOf(normalise({ wait: 'ok' }));
+      const send = (value: string, given = digest) =>
+        deliverSignal(
+          store.beforeStart(given),
+          { key: run, plan, digest: given },
+          { name: 'ok', value: value as JsonText, sender: 'ann', groups: [], verified: true },
+        );
+      expect(await send('1')).toEqual({ ok: true, outcome: 'Accepted', isEarly: true });
+      expect(await send('2')).toMatchObject({ refusal: 'Conflict' });
+      expect(await send('1', 'edited')).toMatchObject({
+        message: expect.stringContaining('spec was changed') as string,
+      });
+      const head = new RunKeys(prefix).head(run.uid);
+      expect(await own.ttl(head)).toBeGreaterThan(unstartedSignalsTtlSeconds - 60);
+      expect(await store.read(run)).toBeUndefined();
+      await beginRun(store, run.uid);
+      expect([(await store.read(run))?.signals?.size ?? 0, await own.ttl(head)]).toEqual([adopted, -1]);
+      expect(await send('1', 'edited')).toMatchObject({ ok: false });
+    },
+  );
 
   test('has no end any more when a run that had ended begins a new round', async () => {
     const own = client();

@@ -1,5 +1,8 @@
 // Signals from their senders' side, with a real API server, data API, operator, worker and browser.
+import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
+import { stringifyJson } from '#core/base/json-text.ts';
+import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
 import type { PastWorkflowFields } from '#core/resources/queue-contents/past-workflow.ts';
 import type { RunningDataApi } from '#data-api/data-api.ts';
 import type { RunningOperator } from '#operator/operator.ts';
@@ -22,6 +25,7 @@ let dataApi: RunningDataApi;
 let kubectl: Kubectl;
 let plugin: Plugin;
 let client: Client;
+let byBroker: Client;
 
 const here = ['-n', 'signals'];
 const approver = 'system:serviceaccount:signals:approver';
@@ -29,21 +33,27 @@ const signOff = { wait: 'sign-off', type: 'boolean' };
 
 beforeAll(async () => {
   lab = await openWorkflowLab('signals');
-  operator = await startTestOperator(lab.chart);
-  dataApi = await startTestDataApi(lab.cluster, '127.7.1.155');
   kubectl = kubectlOf(lab.cluster);
-  plugin = pluginOf(lab.cluster, await buildPlugin());
-  for (const name of ['approver', 'editor']) await kubectl(['create', 'serviceaccount', name, ...here]);
+  [operator, dataApi, plugin] = await Promise.all([
+    startTestOperator(lab.chart),
+    startTestDataApi(lab.cluster, '127.7.1.155'),
+    buildPlugin().then((built) => pluginOf(lab.cluster, built)),
+  ]);
   const bind = (role: string, ...subjects: string[]) =>
     kubectl(['create', 'rolebinding', role, `--clusterrole=${role}`, ...subjects, ...here]);
-  await bind('arpeggio-signal', '--user=ann', '--serviceaccount=signals:approver');
-  await bind('view', '--serviceaccount=signals:approver');
-  await bind('edit', '--serviceaccount=signals:editor');
+  await Promise.all([
+    ...['approver', 'editor'].map((name) => kubectl(['create', 'serviceaccount', name, ...here])),
+    bind('arpeggio-signal', '--user=ann', '--serviceaccount=signals:approver'),
+    bind('view', '--serviceaccount=signals:approver'),
+    bind('edit', '--serviceaccount=signals:editor'),
+    lab.space.create('TaskQueue', 'workflows', { canvases: {} }),
+  ]);
+  byBroker = new Client({ broker: lab.redis.url, results: lab.redis.url });
   const kubeconfig = await lab.cluster.asServiceAccount('signals', 'approver');
   client = new Client({ kubernetes: { kubeconfig, namespace: 'signals' } });
 });
 afterAll(async () => {
-  await client.close();
+  await Promise.all([client.close(), byBroker.close()]);
   await dataApi.stop();
   await operator.stop();
   await lab.stop();
@@ -65,7 +75,7 @@ test('an early signal is kept, the first one wins, and wrong ones are refused at
   await lab.space.create('Workflow', 'early', { chain: [{ task: 'gate', args: ['early'] }, signOff] });
   expect(await signal('early', 'sign-off', 'true')).toMatch(/^0 .*kept until its step is due/);
   expect(await signal('early', 'sign-off', 'true')).toMatch(/^0 .*accepted before/);
-  expect(await signal('early', 'sign-off', 'false')).toMatch(/^2 error: /);
+  expect(await outcomeOf(client.signal('early', 'sign-off', false))).toMatch(/^Refused.*the first one counts/);
   expect(await outcomeOf(client.signal('early', 'sign-off', 'yes'))).toMatch(/^Refused.*must be true or false/);
   expect(await outcomeOf(client.signal('early', 'sign-of', true))).toMatch(/^Refused.*sign-off/);
   expect(await outcomeOf(client.signal('late', 'sign-off', true))).toMatch(/^Refused: there is no run late/);
@@ -73,6 +83,58 @@ test('an early signal is kept, the first one wins, and wrong ones are refused at
   expect((await lab.untilState('early', 'Succeeded')).result).toBe(true);
   expect(await outcomeOf(client.signal('early', 'sign-off', true))).toBe('Duplicate');
   expect(await outcomeOf(client.signal('early', 'sign-off', false))).toMatch(/^Refused/);
+});
+
+test('a signal for a run that waits for its limit is kept through a restart', async () => {
+  const spec = { chain: [{ task: 'echo' }, signOff, { wait: 'amount' }], limit: { name: 'one' } };
+  await lab.space.create('Workflow', 'holder', { wait: 'model', type: 'string', limit: spec.limit });
+  await lab.space.create('Workflow', 'queued', spec);
+  await Promise.all([lab.untilState('holder', 'WaitingForSignal'), lab.untilState('queued', 'WaitingForLimit')]);
+  expect(await client.signal('queued', 'sign-off', true)).toEqual({ outcome: 'Accepted', isEarly: true });
+  expect(await outcomeOf(client.signal('queued', 'sign-off', true))).toBe('Duplicate');
+  expect(await outcomeOf(byBroker.signal('queued', 'sign-off', false))).toMatch(/^Refused.*the first one counts/);
+  expect(await outcomeOf(byBroker.signal('queued', 'amount', 40))).toBe('Accepted');
+
+  // The holder's signal is accepted while no operator runs.
+  await operator.stop();
+  const said = await signal('holder', 'model', '1.10').finally(async () => {
+    operator = await startTestOperator(lab.chart);
+  });
+  expect(said).toBe('0 holder: the signal model was accepted');
+  expect((await lab.untilState('holder', 'Succeeded')).result).toBe('1.10');
+  expect(await lab.untilState('queued', 'Succeeded')).toMatchObject({
+    result: 40,
+    signals: [
+      { signal: 'sign-off', sender: approver, verified: true },
+      { signal: 'amount', verified: false },
+    ],
+  });
+});
+
+test('a redelivered message counts only for the pass of its first delivery', async () => {
+  await lab.space.create('Workflow', 'looping', { repeat: { body: signOff, maxTimes: 2 } });
+  await lab.untilState('looping', 'WaitingForSignal');
+  const [id, redis, listener] = [randomUUID(), redisClient(lab.redis.url), redisClient(lab.redis.url)];
+  onTestFinished(() => [redis, listener].forEach((each) => each.disconnect()));
+  const [key, results] = [`celery-task-meta-${id}`, [] as string[]];
+  await listener.on('message', (_, text: string) => results.push(text)).subscribe(key);
+  const argsText = stringifyJson(['looping', 'sign-off', true]);
+  const message = encodeTaskMessage({
+    id,
+    task: 'arpeggio.signal',
+    queue: 'workflows',
+    deliveryTag: id,
+    argsText,
+    kwargsText: stringifyJson({}),
+  });
+  await redis.lpush('workflows', message);
+  await lab.untilStatus('looping', ({ waitingFor }) => waitingFor?.[0]?.pass === 2);
+  await expect.poll(() => results.at(-1), { timeout: 30_000 }).toContain('Accepted');
+
+  // What an operator leaves that crashes just before it stores the reply.
+  await redis.multi().set(key, results[0]!).lpush('workflows', message).exec();
+  await expect.poll(() => results.at(-1), { timeout: 30_000 }).toContain('was redelivered');
+  expect(await outcomeOf(client.signal('looping', 'sign-off', false))).toBe('Accepted');
 });
 
 test('the plugin lists and explains a waiting run, and can fail its step', async () => {
@@ -112,17 +174,6 @@ test('of signals that race a timeout or a cancel, exactly those that were accept
   );
 });
 
-test('a signal that was accepted while no operator ran counts when one returns', async () => {
-  await lab.space.create('Workflow', 'patient', { wait: 'model', type: 'string' });
-  await lab.untilState('patient', 'WaitingForSignal');
-  await operator.stop();
-  const said = await signal('patient', 'model', '1.10').finally(async () => {
-    operator = await startTestOperator(lab.chart);
-  });
-  expect(said).toBe('0 patient: the signal model was accepted');
-  expect((await lab.untilState('patient', 'Succeeded')).result).toBe('1.10');
-});
-
 test('earlier results outlive a wait during which every key of the run that can expire does', async () => {
   const model = { task: 'echo', args: ['weights'], name: 'model' };
   const publish = { task: 'echo', immutable: true, args: [{ $result: 'model' }] };
@@ -144,15 +195,12 @@ test('earlier results outlive a wait during which every key of the run that can 
 
 test('only those with the permission and the group approve, and the past run says who did', async () => {
   await lab.space.create('Workflow', 'release', { ...signOff, groups: ['release-managers'] });
-  await lab.space.create('TaskQueue', 'workflows', { canvases: {} });
   const approving = ['release', 'sign-off', 'true', '--note', 'metrics fine'];
   const manager = '--as-group=release-managers';
   expect(await signal(...approving, '--as=system:serviceaccount:signals:editor', manager)).toMatch(
     /^2 .*the role arpeggio-signal/,
   );
   expect(await signal(...approving, '--as=ann')).toMatch(/^2 .*release-managers/);
-  const byBroker = new Client({ broker: lab.redis.url, results: lab.redis.url });
-  onTestFinished(() => byBroker.close());
   expect(await outcomeOf(byBroker.signal('release', 'sign-off', true))).toMatch(/^Refused.*verified/);
   const posting = ['create', '--raw', '/apis/data.arpeggio.dev/v1alpha1/namespaces/signals/signals', '-f', '-'];
   const forged = { workflow: 'release', signal: 'sign-off', value: true, sender: 'ann' };

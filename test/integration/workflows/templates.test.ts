@@ -65,7 +65,10 @@ const echoing = (name: string, version = 1, more: object = {}) =>
 describe('kubectl apply', () => {
   const withParameter = (parameter: object) => ({ parameters: [{ name: 'v', ...parameter }], task: 'echo' });
 
+  const losingNull = { chain: [{ template: { name: 'a', parameters: { v: { a: null } } } }] };
+
   test.each([
+    [losingNull, 'tasks would not receive the null values in template.parameters'],
     [withParameter({ type: 'int' }), 'supported values'],
     [withParameter({ type: 'integer', default: '1' }), 'each entry of enum of v must have its type, integer'],
     [withParameter({ type: 'integer', enum: [1, 1.5] }), 'each entry of enum of v must have its type, integer'],
@@ -90,6 +93,7 @@ describe('kubectl apply', () => {
   });
 
   test.each([
+    [losingNull, 'tasks would not receive the null values in template.parameters'],
     [{ template: { name: 'a' }, task: 'echo' }, 'give either a template or an element'],
     [
       { template: { name: 'a', parameters: { v: { a: null } } } },

@@ -50,6 +50,9 @@ spec:
     - expression: >-
         {{ include "arpeggio.keptDefaultsExpression" . }}
       message: kubectl apply leaves out keys that are null, so tasks would not receive the null values in a parameter's default; use kubectl create, or kubectl apply --server-side
+    - expression: >-
+        {{ include "arpeggio.keptValuesExpression" . }}
+      message: kubectl apply leaves out keys that are null, so tasks would not receive the null values in template.parameters; remove the key, or use kubectl create or kubectl apply --server-side
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

@@ -29,7 +29,7 @@ spec:
         request.operation != 'CREATE' || {{ include "arpeggio.keptArgumentsExpression" . }}
       message: kubectl apply leaves out keys that are null, so tasks would not receive the null values in args, kwargs and over; use kubectl create, or kubectl apply --server-side
     - expression: >-
-        request.operation != 'CREATE' || !has(object.spec.template) || {{ include "arpeggio.keptValuesExpression" . }}
+        request.operation != 'CREATE' || {{ include "arpeggio.keptValuesExpression" . }}
       message: kubectl apply leaves out keys that are null, so tasks would not receive the null values in template.parameters; remove the key, or use kubectl create or kubectl apply --server-side
 ---
 apiVersion: admissionregistration.k8s.io/v1

@@ -15,11 +15,11 @@ const { queue } = canvasParseContext;
 const mib = 2 ** 20;
 
 /** Takes messages that read as given, and returns what became of them. */
-async function taking(readings: readonly ParsedCanvas[]) {
+async function taking(readings: readonly ParsedCanvas[], text = '') {
   const [events, logged, remaining]: [object[], object[], ParsedCanvas[]] = [[], [], [...readings]];
   const deps = {
     events: { recordEvent: (event: object) => events.push(event) },
-    log: { warn: (fields: object) => logged.push(fields) },
+    log: { warn: (fields: object, msg: string) => logged.push({ ...fields, msg }) },
     nowMs: () => 0,
     canvasRuns: { has: () => false, hasRunNamed: () => Promise.resolve(false) },
     reflectors: { workflows: { expected: { add: () => undefined } } },
@@ -31,11 +31,12 @@ async function taking(readings: readonly ParsedCanvas[]) {
     storedNames: new Set(),
     createAttempts: new Set(),
     recordedWarnings: new Set(),
+    connection: { ref: {} },
     results: new MemoryResultStore(),
     reader: { forget: () => undefined },
     taskOptions: { readWith: () => Promise.resolve({ reading: { reading: remaining.shift(), undeclared: [] } }) },
   } as unknown as IntakeContext;
-  const message: WaitingMessage = { text: '', remove: () => Promise.resolve(), deadLetter: () => Promise.resolve() };
+  const message: WaitingMessage = { text, remove: () => Promise.resolve(), deadLetter: () => Promise.resolve() };
   const taken = await takeCanvases(
     queue,
     readings.map(() => message),
@@ -56,6 +57,15 @@ test('a refused canvas is logged each time, and shown once as an Event', async (
   expect(taken).toEqual(['Rejected', 'Rejected']);
   expect(logged).toMatchObject([{ taskId: 'sent' }, { taskId: 'sent' }]);
   expect(events).toMatchObject([{ reason: 'CanvasRefused', message: expect.stringContaining('countdown') as string }]);
+});
+
+test('a malformed signal is logged as a signal, and not shown as a refused canvas', async () => {
+  const text = runMessage(sig('a')).replace('arpeggio.run', 'arpeggio.signal');
+  expect(await taking([readCanvas(text, canvasParseContext)], text)).toMatchObject({
+    taken: ['Rejected'],
+    events: [],
+    logged: [{ msg: 'a signal was refused', why: expect.stringContaining('write [run, name]') as string }],
+  });
 });
 
 test('a canvas whose Workflow may have been created does not start without it when the quota is used up', async () => {
