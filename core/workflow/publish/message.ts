@@ -158,8 +158,7 @@ export function messageFor(
     const marked = { ...common, headers: new Map([...(common.headers ?? []), ...headers]) };
     return plain(taskIdOf(run, own), call, marked, due.clientId);
   }
-  // A client may delete what is stored under a client id, with `forget()`.
-  if (!slot.given && staysStored(slot.state, failed.failure))
+  if (staysStored(slot, failed.failure) && !mayHaveExpired(view, slot, due.nowMs))
     return carried(run, { errback, own, storedId: failedId }, common);
   const id = carrierIdOf(run, { ...failed, attempt: slot.attempt });
   return { ...carried(run, { errback, own, storedId: id }, common), prerequisite: { id, failure: failed.failure } };
@@ -213,14 +212,26 @@ export function isStoredByWorker(state: SlotState, failure: Failure): boolean {
 
 /**
  * Whether the failure stays stored under the task's own id. REVOKED may not: when a message was delivered twice, one
- * copy may be revoked and the other may succeed, and SUCCESS replaces REVOKED.
+ * copy may be revoked and the other may succeed, and SUCCESS replaces REVOKED. And a client may delete
+ * what is stored under a client id, with `forget()`.
  */
-function staysStored(state: SlotState, failure: Failure): boolean {
-  return state !== 'Cancelled' && isStoredByWorker(state, failure);
+function staysStored({ state, given }: Slot, failure: Failure): boolean {
+  return given !== true && state !== 'Cancelled' && isStoredByWorker(state, failure);
+}
+
+/** A little less than the day for which results are stored by default. */
+const resultLifetimeMs = 23 * 3_600_000;
+
+/**
+ * Whether the result of a task that has ended may have expired. The errback of a group is due only when all its members
+ * have ended, and a `wait` among them can outlast any `result_expires`.
+ */
+function mayHaveExpired({ plan, state }: Pick<RunView, 'plan' | 'state'>, { atTicks }: Slot, nowMs: number): boolean {
+  return plan.hasWaits === true || nowMs - (state.begunAtMs + atTicks * tickMs) > resultLifetimeMs;
 }
 
 /*
- * A carrier reads the failure from the result store. Where no worker stored it, or where it may be replaced, the engine
+ * A carrier reads the failure from the result store. Where no worker stored it, or where it may be gone, the engine
  * stores it under the carrier id of the failed attempt. The task's own id is unsafe: a SUCCESS there, from a late
  * worker or with a result that was too large, would make the carrier publish the failed task again.
  */
