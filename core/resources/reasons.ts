@@ -343,6 +343,8 @@ export const settingsSafeReasons = {
     'names it.',
   CeleryUntested:
     'The image has a newer Celery version than Arpeggio is tested with. The status of the condition is Unknown.',
+  TimeLimitsIgnored:
+    'Tasks that are not async def have time limits, which the pool asyncio cannot enforce; the message names them.',
   PoolTypeDiffers:
     "No setting is unsafe. The workers use the app's worker_pool instead of the prefork pool in the spec.",
   SettingsDormant:

@@ -75,6 +75,14 @@ def test_other_tasks_are_not_wrapped():
     assert (vars(task), vars(type(task))) == before
 
 
+def test_a_task_may_be_registered_again_through_its_proxy():
+    app = Celery(set_as_current=False)
+    proxy = app.task(name='work', shared=False)(running_loop)
+    app.tasks['former name'] = proxy
+    enable_coroutines(app, 'prefork')
+    assert isinstance(proxy.apply().get(), int)
+
+
 @pytest.mark.filterwarnings('ignore:.*fork:DeprecationWarning')
 def test_the_loop_lasts_between_tasks_and_does_not_cross_a_fork():
     app, task = app_with(running_loop)

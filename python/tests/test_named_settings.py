@@ -118,6 +118,25 @@ def test_attributes_of_a_task_count_as_settings_do(pod_with, of_task, options, n
     assert start(app_with({}, **of_task), pod_with(options, broker=REDIS, results=REDIS)) == named
 
 
+@pytest.mark.parametrize(
+    ('pool', 'settings', 'of_task', 'named'),
+    [
+        ('asyncio', {}, {'soft_time_limit': 5}, ['pay']),
+        ('asyncio', {'task_time_limit': 5}, {}, ['pay']),
+        ('asyncio', {}, {}, None),
+        ('prefork', {}, {'time_limit': 5}, None),
+    ],
+)
+def test_time_limits_that_the_pool_asyncio_cannot_enforce_are_named(pod_with, pool, settings, of_task, named):
+    app = app_with(settings, **of_task)
+
+    @app.task(shared=False, time_limit=5)
+    async def fetch():
+        pass
+
+    assert start(app, pod_with({'pool': pool}, broker=REDIS, results=REDIS)).get('TimeLimitsIgnored') == named
+
+
 def test_a_newer_celery_is_named_with_the_new_settings_that_the_app_uses(pod_with, monkeypatch):
     monkeypatch.setattr(celery, 'VERSION', (5, 10, 0))
     monkeypatch.setattr(celery, '__version__', '5.10.0')

@@ -100,7 +100,7 @@ export function poolSections(
 /** The pool is only suggested, because it changes how the app's other tasks run: in threads, and without time limits. */
 function coroutineComments(app: AppDescription, pool: string | undefined): readonly string[] {
   const { coroutineTasks, wrappedCoroutineTasks, hasGreenlet } = app;
-  if (pool === 'asyncio') return [];
+  if (pool === 'asyncio') return hasGreenlet ? [] : ['CHOOSE: the pool asyncio needs greenlet. Add it to the image.'];
   const advice = `set celery.pool to asyncio, ${hasGreenlet ? '' : 'add greenlet to the image, '}and raise concurrency`;
   const isRefused = pool === 'gevent' || pool === 'eventlet';
   const purpose = isRefused ? `The pool ${pool} cannot run them, so` : 'To run many at once in one process,';

@@ -132,7 +132,7 @@ const workingWithCaveats: readonly SettingVerdict[] = [
   works(
     'task_time_limit task_soft_time_limit',
     'They apply in the same pool types as in Celery, and to [`async def` tasks](async-tasks.md). In the pool ' +
-      '`asyncio`, other tasks have no limits.',
+      '`asyncio`, other tasks have no limits, and `SettingsSafe` names them with the reason `TimeLimitsIgnored`.',
   ),
   works('worker_direct', 'The queue is named after the pod, so it has no consumer once that pod is deleted.'),
   works('worker_state_db', 'The file is lost with the pod, unless it is on a volume.'),

@@ -8,6 +8,9 @@ const messages = {
   CeleryUntested: (releases) =>
     `Celery ${releases.join(', ')} is newer than ${celeryReleases.newest}, the last release with which pools ` +
     `are tested: test your tasks, upgrade Arpeggio, or install Celery ${celeryReleases.newest}`,
+  TimeLimitsIgnored: (tasks) =>
+    `the time limits of ${tasks.join(', ')} have no effect, because the pool asyncio runs tasks that are not ` +
+    'async def in threads: define them with async def, or route them to a pool with prefork',
   PoolTypeDiffers: (types) =>
     `the app's worker_pool overrides spec.celery.pool, as in Celery, so the workers run ${types.join(', ')}: ` +
     'set spec.celery.pool to that value, or remove worker_pool from the app',

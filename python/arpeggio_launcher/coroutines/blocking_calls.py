@@ -13,11 +13,13 @@ import time
 from concurrent.futures import ThreadPoolExecutor
 from typing import Any, Callable, Iterator
 
-from celery import exceptions, states
+from celery import current_app, exceptions, states
 from celery.result import AsyncResult, ResultSet
 
 from ..replacing import Replacement, change, wrap
 from ..user_app.signatures import signature_of
+from .django_connections import close_connections
+from .owner import own_stacks
 from .suspension import Uninterruptible, can_suspend, suspend_until
 
 # Celery's default `broker_pool_limit` is 10, so more threads would wait for a connection.
@@ -27,7 +29,6 @@ RUN_IN_THREAD = {
     'celery.app.base:Celery': ('send_task',),
     'celery.app.control:Control': ('broadcast',),
     'celery.app.task:Task': (
-        'apply',
         'apply_async',
         'delay',
         'retry',
@@ -51,13 +52,26 @@ _threads = ThreadPoolExecutor(MAX_THREADS, thread_name_prefix='celery-call')
 def replacements_for_blocking_calls() -> Iterator[Replacement]:
     for owner, names in RUN_IN_THREAD.items():
         yield from (change(f'{owner}.{name}', _in_thread) for name in names)
+    yield change('celery.app.task:Task.apply', _in_own_thread)
     for name in ('get', 'wait'):
         yield wrap(f'celery.result:AsyncResult.{name}', _poll_for_result)
+        yield wrap(f'celery.result:EagerResult.{name}', _allow_within_task)
     yield wrap('celery.result:ResultSet.join', _join_by_polling)
     yield wrap('celery.result:ResultSet.join_native', _join_by_polling)
 
 
-def _in_thread(function: Callable[..., Any]) -> Callable[..., Any]:
+def _in_own_thread(function: Callable[..., Any]) -> Callable[..., Any]:
+    """For a call that lasts as long as a task. In the shared threads it would hold up the calls that it waits for."""
+    with_own_stacks = own_stacks()(function)
+
+    @functools.wraps(function)
+    def call(*args: Any, **kwargs: Any) -> Any:
+        return (_in_thread(with_own_stacks, is_long=True) if can_suspend() else function)(*args, **kwargs)
+
+    return call
+
+
+def _in_thread(function: Callable[..., Any], is_long: bool = False) -> Callable[..., Any]:
     """`arpeggio_celery` inspects who sends a canvas, and skips the frames of this module."""
 
     @functools.wraps(function)
@@ -66,12 +80,29 @@ def _in_thread(function: Callable[..., Any]) -> Callable[..., Any]:
             return function(*args, **kwargs)
         loop = asyncio.get_running_loop()
         ended = Uninterruptible(loop=loop)
-        running = _threads.submit(contextvars.copy_context().run, functools.partial(function, *args, **kwargs))
+        threads = ThreadPoolExecutor(1, thread_name_prefix='celery-call') if is_long else _threads
+        running = threads.submit(contextvars.copy_context().run, _call_and_close, function, args, kwargs)
+        if is_long:
+            threads.shutdown(wait=False)
         running.add_done_callback(lambda _: loop.call_soon_threadsafe(ended.set_result, None))
         suspend_until(ended)
         return running.result()
 
     return call
+
+
+def _call_and_close(function: Callable[..., Any], args: tuple[Any, ...], kwargs: dict[str, Any]) -> Any:
+    """A result store, a signal or an eager task may have used Django's database."""
+    try:
+        return function(*args, **kwargs)
+    finally:
+        close_connections(current_app)
+
+
+def _allow_within_task(get: Callable[..., Any], result: AsyncResult, *args: Any, **kwargs: Any) -> Any:
+    if not can_suspend():
+        return get(result, *args, **kwargs)
+    return get(result, *args, **{**kwargs, 'disable_sync_subtasks': False})
 
 
 def _poll_for_result(get: Callable[..., Any], result: AsyncResult, *args: Any, **kwargs: Any) -> Any:
@@ -104,7 +135,7 @@ def _join_by_polling(join: Callable[..., Any], results: ResultSet, *args: Any, *
         return join(results, *args, **kwargs)
     options = _options_of(join, results, args, kwargs)
     if options.get('on_message'):
-        return _in_thread(join)(results, **options)
+        return _in_own_thread(join)(results, **options)
     return (join if join.__name__ == 'join' else ResultSet.join)(results, **options)
 
 

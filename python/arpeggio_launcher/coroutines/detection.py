@@ -50,7 +50,7 @@ def layers_of(function: Any) -> Iterator[Any]:
 
 
 def own_calls_of(task: Task) -> list[Callable[..., Any]]:
-    classes = type(task).__mro__
+    classes = task.__class__.__mro__  # The app may have registered a proxy of the task.
     return [vars(each)['__call__'] for each in classes[: classes.index(Task)] if '__call__' in vars(each)]
 
 

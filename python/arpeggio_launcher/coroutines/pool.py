@@ -29,7 +29,7 @@ from ..replacing import missing_targets, replace_all
 from ..startup.image_check import refuse_release
 from .blocking_calls import replacements_for_blocking_calls
 from .call import CoroutineCall
-from .owner import context_for_coroutine
+from .owner import context_for_coroutine, keep_stacks_by_owner
 from .suspension import SuspendableCoroutine, create_task
 
 TRACER_THREADS = 4
@@ -41,6 +41,10 @@ M_ARENA_MAX = -8
 _loop = asyncio.new_event_loop()
 # The jobs that have begun, by the greenlets that trace them. Each thread is a greenlet too.
 _running: dict[object, _Job] = {}
+
+
+def _is_coroutine(task: Task) -> bool:
+    return bool(getattr(task, 'arpeggio_is_coroutine', False))
 
 
 @dataclass(eq=False)
@@ -56,9 +60,10 @@ class _Job:
     call: CoroutineCall | None = None
     is_terminated: bool = False
     has_timed_out: bool = False
+    is_overrun_reported: bool = False
 
     def is_coroutine(self) -> bool:
-        return bool(getattr(self.task, 'arpeggio_is_coroutine', False))
+        return _is_coroutine(self.task)
 
     def run(self) -> None:
         self.began_at = time.monotonic()
@@ -154,13 +159,17 @@ class TaskPool(BasePool):
         if missing:
             refuse_release(f'has no {", ".join(missing)}, which the pool asyncio needs')
         replace_all(replacements)
+        keep_stacks_by_owner(self.app.tasks.values())
         _share_one_heap()
-        self._is_stopping = False
+        if sys.version_info < (3, 10) and any(map(_is_coroutine, self.app.tasks.values())):
+            _adopt_loop_of_imports()
+        self._is_stopping = self._has_reported_waiting = False
+        self._for_threads: set[_Job] = set()
         self._tracers = [_TracerThread() for _ in range(min(self.limit, TRACER_THREADS))]
         self._threads = ThreadPoolExecutor(min(self.limit, MAX_TASK_THREADS), thread_name_prefix='task')
         loop_thread = threading.Thread(target=_run_loop, name='event loop', daemon=True)
         loop_thread.start()
-        threading.Thread(target=_report_blocked_loop, args=(loop_thread,), name='loop watch', daemon=True).start()
+        threading.Thread(target=_watch, args=(loop_thread,), name='loop watch', daemon=True).start()
 
     def on_apply(self, target: Callable[..., Any], args: Any, kwargs: dict[str, Any], **options: Any) -> _Job:
         name, task_id = args[:2]
@@ -170,6 +179,8 @@ class TaskPool(BasePool):
         if job.is_coroutine():
             self._start_in_greenlet(job)
         else:
+            self._for_threads.add(job)
+            self._report_waiting_once(job)
             self._threads.submit(self._run_in_thread, job)
         return job
 
@@ -192,12 +203,22 @@ class TaskPool(BasePool):
         while any(job.call for job in list(_running.values())) and _loop_responds():
             time.sleep(0.02)
 
+    def _report_waiting_once(self, job: _Job) -> None:
+        is_waiting = self.limit > MAX_TASK_THREADS and len(self._for_threads) > MAX_TASK_THREADS
+        if is_waiting and not self._has_reported_waiting:
+            self._has_reported_waiting = True
+            log(
+                f'{job.name} waits for one of the {MAX_TASK_THREADS} threads for tasks that are not async def, and '
+                'holds a slot meanwhile, so autoscaling adds no pod for it: route such tasks to another pool'
+            )
+
     def _start_in_greenlet(self, job: _Job) -> None:
         min(self._tracers, key=_TracerThread.load).start(functools.partial(self._run, job))
 
     def _run_in_thread(self, job: _Job) -> None:
         """A task behind a decorator is known as a coroutine from its first call on, which may have come meanwhile."""
         (self._start_in_greenlet if job.is_coroutine() else self._run)(job)
+        self._for_threads.discard(job)
 
     def _run(self, job: _Job) -> None:
         _running[getcurrent()] = job  # Before the check, so that `on_stop` cannot miss a job that passes it.
@@ -219,6 +240,16 @@ def _share_one_heap() -> None:
             ctypes.CDLL(None).mallopt(M_ARENA_MAX, 1)
 
 
+def _adopt_loop_of_imports() -> None:
+    """Before Python 3.10, a lock or a client that the app has created at import is bound to the main thread's loop."""
+    global _loop
+    with contextlib.suppress(RuntimeError):  # The app has called `asyncio.run`, which leaves no loop.
+        imported = asyncio.get_event_loop()
+        if not imported.is_closed():
+            asyncio.set_event_loop(_loop)
+            _loop = imported
+
+
 def _run_loop() -> None:
     asyncio.set_event_loop(_loop)
     _loop.set_task_factory(create_task)
@@ -235,10 +266,26 @@ def _loop_responds() -> bool:
     return responded.wait(BLOCKED_CHECKS)
 
 
-def _report_blocked_loop(loop_thread: threading.Thread) -> None:
+def _report_overruns() -> None:
+    """The pool's condition cannot name a limit that a message sets, or a task whose wrapper runs the coroutine."""
+    for job in list(_running.values()):
+        limit = job.soft_limit or job.hard_limit
+        if not limit or not job.began_at or job.is_overrun_reported or job.is_coroutine():
+            continue
+        if time.monotonic() - job.began_at > limit:
+            job.is_overrun_reported = True
+            log(
+                f'{job.name} has exceeded its time limit of {limit} s, but runs in a thread, which cannot be stopped: '
+                'define the task with async def, or route it to a pool with prefork'
+            )
+
+
+def _watch(loop_thread: threading.Thread) -> None:
+    """Reports tasks that block the loop or outlast a limit."""
     seen, checks = None, 0
     while True:
         time.sleep(1)
+        _report_overruns()
         step = SuspendableCoroutine.running
         seen, checks = step, checks + 1 if step is seen else 0
         if step and checks == BLOCKED_CHECKS:

@@ -7,10 +7,8 @@ see a value or an exception. Other tasks are not touched.
 from __future__ import annotations
 
 import asyncio
-import contextlib
 import functools
 import inspect
-import sys
 from typing import Any, Callable, Coroutine, NoReturn
 
 from celery import Celery, Task
@@ -19,6 +17,7 @@ from celery.app.task import Context
 from celery.exceptions import ImproperlyConfigured
 
 from . import detection
+from .django_connections import own_query_thread
 from .owner import is_within_coroutine_task
 
 # Runs a coroutine of a task to its end, and returns its value.
@@ -57,10 +56,8 @@ def awaiting(task: Task, function: Callable[..., Any], wait: Wait) -> Callable[.
         if not inspect.iscoroutine(value) or not _is_called_by_celery(task, args):
             return value
         task.arpeggio_is_coroutine = True
-        try:
+        with own_query_thread(task.app):
             return wait(task, value)
-        finally:
-            _check_django_connections()
 
     return call_and_await
 
@@ -72,7 +69,7 @@ def _adapt(task: Task, wait: Wait) -> None:
             setattr(task, name, _awaiting_hook(task, getattr(task, name), wait))
     if not detection.class_passes_value_on(task):
         # The class probably runs the coroutine. It is awaited here only if the class returns it.
-        type(task).__call__ = awaiting(task, type(task).__call__, wait)
+        task.__class__.__call__ = awaiting(task, task.__class__.__call__, wait)
         return
     name = '_orig_run' if '_orig_run' in vars(task) else 'run'
     _await_inside_pydantic(task, getattr(task, name), wait)
@@ -91,7 +88,10 @@ def _awaiting_hook(task: Task, hook: Callable[..., Any], wait: Wait) -> Callable
     @functools.wraps(hook)
     def call_and_await(*args: Any, **kwargs: Any) -> Any:
         coroutine = hook(*args, **kwargs)
-        return coroutine if _can_await() else wait(task, coroutine)
+        if _can_await():
+            return coroutine
+        with own_query_thread(task.app):
+            return wait(task, coroutine)
 
     return call_and_await
 
@@ -115,18 +115,3 @@ def _refuse(pool_type: str, task: Task, coroutine: Coroutine[Any, Any, Any]) -> 
         f'{task.name} is an async def task, which the pool {pool_type} cannot run: '
         'set spec.celery.pool to asyncio, or route the task to a pool with asyncio, prefork, threads or solo'
     )
-
-
-def _check_django_connections() -> None:
-    """Django's async queries run in a thread of asgiref, whose broken connections Celery would never close."""
-    adapter = getattr(sys.modules.get('asgiref.sync'), 'SyncToAsync', None)
-    executor = getattr(adapter, 'single_thread_executor', None)
-    if executor and executor._threads and 'django.db' in sys.modules:
-        with contextlib.suppress(RuntimeError):  # The interpreter is exiting.
-            executor.submit(_close_broken_connections)
-
-
-def _close_broken_connections() -> None:
-    for connection in sys.modules['django.db'].connections.all():
-        if connection.errors_occurred:
-            connection.close_if_unusable_or_obsolete()

@@ -14,6 +14,7 @@ from celery import Celery, Task
 from celery.app.defaults import _TO_NEW_KEY, _TO_OLD_KEY, DEFAULTS
 from celery.app.utils import Settings
 
+from ..coroutines.detection import may_return_coroutine
 from ..pod import Pod
 from ..pod_status import log
 from ..shared_with_operator import KNOWN_SETTINGS, NEWEST_CELERY, REPLACED_SETTINGS
@@ -51,6 +52,7 @@ def notices_of(app: Celery, pod: Pod, replaced: set[str], app_acks_late: bool) -
     found = {
         'SettingsDormant': set(_dormant_in(app, app_acks_late)) if pod.acks_late else set(),
         'PoolTypeDiffers': {pod.pool_type} if is_other_pool else set(),
+        'TimeLimitsIgnored': set(_limited_in_threads(app)) if pod.pool_type == 'asyncio' else set(),
         'CeleryUntested': {celery.__version__} if is_newer else set(),
         'SettingsUnknown': unknown,
         'SettingsReplaced': replaced,
@@ -71,6 +73,8 @@ def log_notices(notices: Mapping[str, list[str]]) -> None:
         log(f'{name} reruns tasks only if the app itself sets task_acks_late, although the pool acknowledges late')
     for name in notices.get('PoolTypeDiffers', []):
         log(f"the app's worker_pool overrides spec.celery.pool, as in Celery: the worker runs {name}")
+    for name in notices.get('TimeLimitsIgnored', []):
+        log(f'the time limits of {name} have no effect: it is not async def, so the pool asyncio runs it in a thread')
     for name in notices.get('OptionRefused', []):
         log(f'the worker has the option {name}, which conflicts with its WorkerPool; remove the option')
     for release in notices.get('CeleryUntested', []):
@@ -122,6 +126,13 @@ def _present_name(key: str, namespace: str | None) -> str:
     return key
 
 
+def _limited_in_threads(app: Celery) -> Iterator[str]:
+    for name, task in app.tasks.items():
+        limits = (task.time_limit, task.soft_time_limit, app.conf.task_time_limit, app.conf.task_soft_time_limit)
+        if any(limits) and not name.startswith('celery.') and not may_return_coroutine(task):
+            yield name
+
+
 def _dormant_in(app: Celery, app_acks_late: bool) -> Iterator[str]:
     for name, task in app.tasks.items():
         if name.startswith('celery.') or not task.acks_late or is_late_in_app(task, app_acks_late):
@@ -147,6 +158,6 @@ def is_late_in_app(task: Task, app_acks_late: bool) -> bool:
 
     The pool sets its value on Celery's base class, so Celery has not copied the app's setting into the task classes.
     """
-    classes = type(task).__mro__
+    classes = task.__class__.__mro__
     is_own = any('acks_late' in vars(owner) for owner in (task, *classes[: classes.index(Task)]))
     return bool(task.acks_late if is_own else app_acks_late)

@@ -37,10 +37,12 @@ def import_celery(pool_type: str) -> None:
         refuse('CeleryTooOld', f'the image has Celery {celery.__version__}: {OLDEST_CELERY} or later is needed')
     try:
         celery.maybe_patch_concurrency(['', '--pool', pool_type])
-        if pool_type == 'asyncio':
-            import_module('greenlet')
+        if pool_type == 'asyncio' and not hasattr(import_module('greenlet').greenlet, 'gr_context'):
+            raise ImportError('its greenlet is older than 0.4.17')
     except ImportError as error:
-        refuse('PoolMissing', f'spec.celery.pool is {pool_type}, and the image cannot load it: {error}')
+        package = 'greenlet' if pool_type == 'asyncio' else pool_type
+        problem = f'spec.celery.pool is {pool_type}, and the image cannot load it: {error}'
+        refuse('PoolMissing', f'{problem}; add a current {package} to the image')
     import_module('celery.concurrency').ALIASES['asyncio'] = ASYNCIO_POOL_MODULE + ':TaskPool'
     try:
         import kombu  # noqa: F401

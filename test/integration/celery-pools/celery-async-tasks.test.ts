@@ -76,6 +76,7 @@ describe.concurrent.for([
         mixedUp: [],
         threads: expect.toSatisfy((count: number) => count < 50) as number,
         orchestrated: [4, 'SUCCESS', 3, 3, [1, 2]],
+        applied: [0, 1, 2, 3, 4, 5, 6, 7, 8, 9],
         hardLimit: ['TimeLimitExceeded', true],
         terminated: ['TaskRevokedError', true],
         waitsOnLoop: [],
@@ -87,6 +88,8 @@ describe.concurrent.for([
     expect(log().match(/meet\[(\S+)\]: I am \1/g)).toHaveLength(100);
     expect(log()).toMatch(/hog\[\S+\] has blocked the event loop for 2 s, at async_tasks\.py:\d+/);
     expect(log()).toMatch(/stubborn\[\S+\] still runs 5 s after it was cancelled/);
+    expect(log()).toMatch(/overrun\[\S+\] has exceeded its time limit of 1 s, but runs in a thread/);
+    expect(log().match(/waits for one of the 32 threads/g)).toHaveLength(1);
     expect(log()).not.toMatch(/never awaited|never retrieved|could not handle/);
   });
 
@@ -151,6 +154,15 @@ test.concurrent('with canvasQueue, the pool asyncio sends the canvases of its ta
   const senders = 'send_canvas, send_canvas_from_thread, report_waits';
   const outcomes = await evaluate(`[outcome_of(each.delay()) for each in (${senders})]`);
   context.expect([outcomes, await client.llen('workflows')], pod.output()).toEqual([[null, null, []], 2]);
+});
+
+test.concurrent("Django's queries of coroutines run side by side, and their connections are closed", async (context) => {
+  const djangoApp = new URL('../celery/async_django.py', import.meta.url).pathname;
+  const options = { app: djangoApp, redisUrl: redis.url(++databases), ...pythons[NEWEST_PYTHON] };
+  const pod = await startLaunched({ ...options, podUid: 'django', pool: 'asyncio', concurrency: 10 });
+  context.onTestFinished(() => pod.stop(0));
+  const printed = await runPython(options, 'from async_django import report; print(report())');
+  context.expect(printed, pod.output()).toBe('5 opened, 0 open');
 });
 
 test.concurrent('arpeggio run awaits them', async ({ expect, onTestFinished }) => {

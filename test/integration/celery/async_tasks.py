@@ -23,6 +23,9 @@ span = contextvars.ContextVar('span', default=None)
 waits_on_loop: list[str] = []
 ended: list[str] = []
 arrived: dict[str, int] = {}
+# Before Python 3.10, it binds to a loop here.
+all_arrived = asyncio.Event()
+has_orchestrated = threading.Event()
 
 
 @functools.lru_cache(None)
@@ -89,8 +92,9 @@ async def meet(self, count):
 
     self.update_state(state='PROGRESS')
     arrived['meet'] = arrived.get('meet', 0) + 1
-    while arrived['meet'] < count:
-        await asyncio.sleep(0.05)
+    if arrived['meet'] == count:
+        all_arrived.set()
+    await all_arrived.wait()
     in_thread = asyncio.get_running_loop().run_in_executor(
         None, contextvars.copy_context().run, lambda: self.request.id
     )
@@ -128,10 +132,34 @@ async def orchestrate():
     async def in_child():
         return chain(add.s(1), add.s(2)).delay().get(timeout=90)
 
+    has_orchestrated.set()
     one = add.delay(4)
     values = [one.get(timeout=90), app.AsyncResult(one.id).state, *await asyncio.gather(in_child())]
     values.append(chord([add.s(1), add.s(2)], total.s())().get(timeout=90))
     return [*values, group(add.s(1), add.s(2))().get(timeout=90)]
+
+
+@app.task(name='send_when_all_run', bind=True)
+async def send_when_all_run(self, count):
+    arrived['eager'] = arrived.get('eager', 0) + 1
+    while arrived['eager'] < count:
+        await asyncio.sleep(0.05)
+    return add.delay(int(self.request.id)).get(timeout=90)
+
+
+@app.task(name='apply_many')
+async def apply_many(count):
+    async def apply_one(number):
+        return send_when_all_run.apply([count], task_id=str(number)).get()
+
+    return await asyncio.gather(*map(apply_one, range(count)))
+
+
+@app.task(name='overrun')
+def overrun():
+    """Holds its thread until a task that was sent later has begun."""
+    has_orchestrated.wait(90)
+    time.sleep(4)
 
 
 @app.task(name='send_canvas')
@@ -283,11 +311,14 @@ def terminated():
 def among_many(count):
     results = [meet.delay(count) for _ in range(count)]
     outcomes = list(map(outcome_of, results))
+    for _ in range(33):
+        overrun.apply_async(time_limit=1)
     bystander, deaf = linger.delay(), stubborn.apply_async(time_limit=3)
     return {
         'mixedUp': [each for result, each in zip(results, outcomes) if each['ids'] != [result.id]],
         'threads': max(each['threads'] for each in outcomes),
         'orchestrated': outcome_of(orchestrate.delay()),
+        'applied': outcome_of(apply_many.delay(10)),
         'hardLimit': limited(time_limit=3),
         'terminated': terminated(),
         'waitsOnLoop': outcome_of(report_waits.delay()),

@@ -27,7 +27,8 @@ const harmless: Readonly<Record<string, string>> = {
   // A depth is unknown only while the connection is broken, which the condition Ready says.
   'WorkerPool ScalingLimited': 'WithinBounds TooFewReplicas NotAutoscaled UnknownDepth',
   'WorkerPool PodsSchedulable': 'AllScheduled NoPods',
-  'WorkerPool SettingsSafe': 'AllSafe PoolTypeDiffers SettingsDormant SettingsUnknown SettingsReplaced',
+  'WorkerPool SettingsSafe':
+    'AllSafe TimeLimitsIgnored PoolTypeDiffers SettingsDormant SettingsUnknown SettingsReplaced',
   'WorkerPool BeatSending': 'Sending BeatStarting',
 };
 /** For these `why` has words of its own, which say more than the message. */
