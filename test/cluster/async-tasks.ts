@@ -2,8 +2,11 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, test } from 'vitest';
 import { REPOSITORY } from '../../tools/cluster/folders.ts';
 import { CELERY_APP_IMAGE } from '../../tools/cluster/images.ts';
+import { withGreenPools, withOldestGreenlet } from '../support/celery/celery.ts';
+import { NEWEST_PYTHON, OLDEST_PYTHON } from '../support/python/interpreters.ts';
 import { rabbitFixture } from '../support/rabbitmq/rabbitmq.ts';
 import { patiently, poolOf, queueOf, type EffectsLab } from './effects-lab.ts';
+import { mountPython, type MountedPython } from './other-pythons.ts';
 import { openWayFromPods } from './way-from-pods.ts';
 
 const slots = 20;
@@ -30,34 +33,53 @@ export function testAsyncTasks(lab: EffectsLab, broker: 'Redis' | 'RabbitMQ'): v
   // Nothing may use the broker when it goes.
   afterAll(() => lab.kubectl('delete', 'workflow,workerpool,taskqueue', '--all'));
 
-  test(`async def tasks on ${broker} end once, with a rollout in the middle`, async ({ expect }) => {
-    const poolAt = (release: string) =>
-      poolOf('async', 'async', {
-        runtime: 'Celery',
-        image: CELERY_APP_IMAGE,
-        celery: { app: 'async_rollout', pool: 'asyncio' },
-        concurrency: slots,
-        replicas: 1,
-        volumes: [{ name: 'tasks', mountPath: '/own', configMap: { name: 'tasks' } }],
-        env: [
-          { name: 'PYTHONPATH', value: '/own' },
-          { name: 'RELEASE', value: release },
-        ],
-      });
-    await lab.apply(queueOf('async'), poolAt('old'));
-    await lab.applyCanvas('rollout', { map: { task: 'hold', range: 2 * slots, queue: 'async' } });
-    await lab.untilMarks('rollout', slots);
-    const [old] = await lab.podsOf('async');
+  // Each Python starts in a rollout, and each finishes its tasks in one.
+  test(`async def tasks on ${broker} end once, with rollouts between the oldest and the newest Python`, async ({
+    expect,
+  }) => {
+    const oldest = await mountPython(lab, OLDEST_PYTHON, withOldestGreenlet);
+    const newest = await mountPython(lab, NEWEST_PYTHON, withGreenPools);
+    const releases = { first: oldest, second: newest, third: oldest };
+    await lab.apply(queueOf('async'));
+    await lab.applyCanvas('rollout', { map: { task: 'hold', range: 3 * slots, queue: 'async' } });
 
-    // The old pod's coroutines wait until it is shutting down.
-    await lab.apply(poolAt('new'));
-    const oldLog = () => lab.kubectl('logs', old?.metadata.name ?? '', '--tail=50');
-    await expect.poll(oldLog, { ...patiently, interval: 1_000 }).toContain('Warm shutdown');
-    await lab.open('rollout');
+    let previous: { release: string; pod: string } | undefined;
+    for (const [at, [release, python]] of Object.entries(releases).entries()) {
+      await lab.apply(poolAt(release, python));
+      if (previous !== undefined) {
+        // The coroutines of the previous pod wait until it is shutting down.
+        const { pod } = previous;
+        const log = () => lab.kubectl('logs', pod, '--tail=50');
+        await expect.poll(log, { ...patiently, interval: 1_000 }).toContain('Warm shutdown');
+        await lab.open(`rollout:${previous.release}`);
+      }
+      await lab.untilMarks('rollout', (at + 1) * slots);
+      const current = (await lab.podsOf('async')).find(({ metadata }) => metadata.deletionTimestamp === undefined);
+      previous = { release, pod: current?.metadata.name ?? '' };
+    }
+    await lab.open('rollout:third');
 
     const { state, result } = await lab.untilOver('rollout');
     expect(state).toBe('Succeeded');
-    expect((result as string[]).toSorted()).toEqual(['new', 'old'].flatMap((each) => Array<string>(slots).fill(each)));
-    expect(await lab.marksOf('rollout')).toHaveLength(2 * slots);
+    const ranIn = [`first ${OLDEST_PYTHON}`, `second ${NEWEST_PYTHON}`, `third ${OLDEST_PYTHON}`];
+    expect((result as string[]).toSorted()).toEqual(ranIn.flatMap((each) => Array<string>(slots).fill(each)));
+    expect(await lab.marksOf('rollout')).toHaveLength(3 * slots);
+  });
+}
+
+function poolAt(release: string, { command, packages, volumes }: MountedPython): ReturnType<typeof poolOf> {
+  return poolOf('async', 'async', {
+    runtime: 'Celery',
+    image: CELERY_APP_IMAGE,
+    celery: { app: 'async_rollout', pool: 'asyncio', command },
+    concurrency: slots,
+    replicas: 1,
+    volumes: [{ name: 'tasks', mountPath: '/own', configMap: { name: 'tasks' } }, ...volumes],
+    env: [
+      { name: 'PYTHONPATH', value: `/own:${packages}` },
+      // The interpreter would look below the folder in which it was installed.
+      { name: 'PYTHONTZPATH', value: '/usr/share/zoneinfo' },
+      { name: 'RELEASE', value: release },
+    ],
   });
 }
