@@ -724,8 +724,9 @@ spec:
                           - RetryStorm
                           - TaskFailing
                           - TaskSlower
+                          - TaskLoop
+                          - Contention
                           - OutOfMemory
-                          - MemoryGrowth
                           - TaskRunsLong
                           - KeyBurst
                           - Burst
@@ -753,13 +754,13 @@ spec:
                           type: string
                           maxLength: 255
                       count:
-                        description: 'How many tasks are affected: running, retried, failed, killed, arrived, or waiting with one key.'
+                        description: 'How many tasks are affected: running, retried, failed, killed, arrived, waiting, or in the latest generation of a loop. With Contention: the number of pods.'
                         type: integer
                         minimum: 0
                         maximum: 2147483647
                         format: int64
                       total:
-                        description: 'What the field `count` compares with: the slots of the pools, all recent attempts of the task, the usual number of arrivals, or all waiting tasks.'
+                        description: 'What the field `count` compares with: the slots of the pools, all recent attempts of the task, the usual number of arrivals, all waiting tasks, the successes of a killed task, or the earlier value.'
                         type: integer
                         minimum: 0
                         maximum: 2147483647
@@ -777,6 +778,18 @@ spec:
                         format: int64
                       usualMs:
                         description: How long the task usually takes. Absent if it has never succeeded.
+                        type: integer
+                        minimum: 0
+                        maximum: 2147483647
+                        format: int64
+                      perHour:
+                        description: 'With Contention: how many tasks succeed in an hour.'
+                        type: integer
+                        minimum: 0
+                        maximum: 2147483647
+                        format: int64
+                      usualPerHour:
+                        description: 'With Contention: how many succeeded with fewer pods.'
                         type: integer
                         minimum: 0
                         maximum: 2147483647

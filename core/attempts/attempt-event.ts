@@ -14,6 +14,8 @@ export interface AttemptEvent {
    * the task replaces the step.
    */
   readonly stepId?: string;
+  /** The `parent_id` of the message: the task that sent it, if one did. */
+  readonly parentId?: string;
   readonly task: string;
   readonly queue: string;
   /** The worker's Celery nodename, which ends with the name of its pod. */

@@ -101,7 +101,8 @@ function parseEvent(value: unknown): AttemptEvent | undefined {
     const atMs = integerOf(fields[key]);
     if (atMs !== undefined) event[key] = atMs;
   }
-  for (const key of ['stepId', 'mergedInto'] as const) if (fields[key] !== undefined) event[key] = textOf(fields[key]);
+  for (const key of ['stepId', 'parentId', 'mergedInto'] as const)
+    if (fields[key] !== undefined) event[key] = textOf(fields[key]);
   if (fields['error'] !== undefined) event.error = textOf(fields['error'], eventLimits.errorCharacters);
   return event;
 }

@@ -3,6 +3,7 @@
 import type { BacklogFields } from '../resources/queue-contents/backlog.ts';
 import { dataApiGroupVersion } from '../resources/queue-contents/data-api-group.ts';
 import type { Stray } from '../resources/queue-contents/stray.ts';
+import type { Requirement } from './selector.ts';
 import type { TaskQueue } from '../resources/task-queue/task-queue.ts';
 import type { ApiObject } from './api-object.ts';
 import type { Column } from './table.ts';
@@ -25,9 +26,20 @@ export function showBacklog({ metadata }: TaskQueue, fields: BacklogFields): Bac
   };
 }
 
+/** Returns the name of a stray queue's Backlog. */
+export function strayBacklogName(queueName: string): string {
+  return `stray:${queueName.replaceAll(/[^\w.-]/g, '_')}`;
+}
+
+/** Returns the stray queues that a field selector names. Only names that `strayBacklogName` leaves unchanged work. */
+export function strayQueuesNamedBy(fields: readonly Requirement[]): readonly string[] {
+  const named = fields.find(({ key, operator }) => key === 'metadata.name' && operator === 'In');
+  return named?.values.slice(0, 1).flatMap((name) => /^stray:([\w.-]{1,255})$/.exec(name)?.[1] ?? []) ?? [];
+}
+
 /** Builds the Backlog of a stray queue. No TaskQueue can have its name, so deleting it cannot purge a TaskQueue. */
 export function showStrayBacklog(namespace: string, queueName: string, stray: Stray): Backlog {
-  const name = `stray:${queueName.replaceAll(/[^\w.-]/g, '_')}`;
+  const name = strayBacklogName(queueName);
   return {
     apiVersion: dataApiGroupVersion,
     kind: 'Backlog',

@@ -8,6 +8,7 @@ import {
   showBacklog,
   showStrayBacklog,
   strayLabel,
+  strayQueuesNamedBy,
   type Backlog,
 } from '#core/queue-contents/show-backlog.ts';
 import { busiestKeys } from '#core/queue-contents/waiting/busiest-keys.ts';
@@ -49,7 +50,8 @@ export class Backlogs implements ServedResource<Backlog> {
   async list({ namespace, labels, fields }: Selection): Promise<Page<Backlog>> {
     const [items, warnings]: [Backlog[], string[]] = [[], []];
     if (labels.some(({ key, operator }) => key === strayLabel && ['Exists', 'In'].includes(operator))) {
-      const strays = await findStrayQueues(this.#gateway, await this.#gateway.list(namespace), warnings);
+      const taskQueues = await this.#gateway.list(namespace);
+      const strays = await findStrayQueues(this.#gateway, taskQueues, warnings, strayQueuesNamedBy(fields));
       const isWanted = ({ metadata: { name, namespace: home, labels: own } }: Backlog): boolean =>
         isSelected(own, labels) && isSelected({ 'metadata.name': name, 'metadata.namespace': home }, fields);
       const all = strays.map((each) => showStrayBacklog(each.namespace, each.name, each.stray));

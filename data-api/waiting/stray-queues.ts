@@ -5,6 +5,7 @@ import { nearestWord } from '#core/base/nearest-word.ts';
 import { ignoreScanDeniedAnnotation } from '#core/connection/scan-annotation.ts';
 import type { Stray } from '#core/resources/queue-contents/stray.ts';
 import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
+import { BrokerUnavailable } from '#io/brokers/broker.ts';
 import type { OtherQueues } from '#io/brokers/queue-contents.ts';
 import type { OpenConnection } from '#operator/connections/connection-state.ts';
 import type { OpenQueue, QueueGateway } from '../contents/queue-gateway.ts';
@@ -22,12 +23,13 @@ const wireNameOf = ({ metadata, spec }: TaskQueue): string => spec.queueName ?? 
 /**
  * Searches the brokers that these TaskQueues use. `taskQueues` must be complete for their namespaces. Adds a warning
  * wherever the search was incomplete. A connection that does not work is skipped, because its TaskQueues already report
- * that.
+ * that. A broker that cannot list its queues is asked only for those in `named`.
  */
 export async function findStrayQueues(
   gateway: QueueGateway,
   taskQueues: readonly TaskQueue[],
   warnings: string[],
+  named: readonly string[] = [],
 ): Promise<readonly StrayQueue[]> {
   const found: StrayQueue[] = [];
   const endsAtMs = performance.now() + SEARCH_TIMEOUT_MS;
@@ -39,7 +41,7 @@ export async function findStrayQueues(
           ? 'the TaskQueues of a namespace in sharedConnections cannot be read'
           : 'the search timed out';
       warnings.push(`namespace ${namespace} was not checked for broker queues that have no TaskQueue: ${why}`);
-    } else found.push(...(await straysIn(gateway, { namespace, own, others }, warnings)));
+    } else found.push(...(await straysIn(gateway, { namespace, own, others, named }, warnings)));
   }
   return found;
 }
@@ -48,11 +50,12 @@ interface NamespaceQueues {
   readonly namespace: string;
   readonly own: readonly TaskQueue[];
   readonly others: readonly TaskQueue[];
+  readonly named: readonly string[];
 }
 
 async function straysIn(
   gateway: QueueGateway,
-  { namespace, own, others }: NamespaceQueues,
+  { namespace, own, others, named }: NamespaceQueues,
   warnings: string[],
 ): Promise<StrayQueue[]> {
   // Two Secrets may refer to one database, so a name counts as known whatever its connection.
@@ -64,7 +67,11 @@ async function straysIn(
     if (!opened.ok) continue;
     const connection = opened.value;
     const { broker, ref } = connection;
-    const { queues, ...gap } = (await broker.otherQueues?.(known)) ?? { queues: [] };
+    const { queues, ...gap } = await (broker.otherQueues?.(known) ??
+      countNamed(
+        connection,
+        named.filter((name) => !known.has(name)),
+      ));
     warnings.push(...warningsOf(connection, gap));
     for (const { name, waiting } of queues) {
       known.add(name);
@@ -73,6 +80,17 @@ async function straysIn(
     }
   }
   return found;
+}
+
+async function countNamed({ broker }: OpenConnection, names: readonly string[]): Promise<OtherQueues> {
+  const queues: { name: string; waiting: number }[] = [];
+  try {
+    for (const name of names) queues.push({ name, waiting: await broker.contentsOf(name).waiting.count() });
+    return { queues: queues.filter(({ waiting }) => waiting > 0) };
+  } catch (error) {
+    if (error instanceof BrokerUnavailable) return { queues: [], unseen: error.message };
+    throw error;
+  }
 }
 
 function warningsOf(

@@ -283,6 +283,15 @@ describe.concurrent('the cause of a backlog is', () => {
     expect(await kubectl('get', 'taskqueue', 'celery', '-n', 'storm', '-o', 'yaml')).not.toContain('Too Many');
   });
 
+  test('a task that sends itself twice', async ({ onTestFinished, expect }) => {
+    const options = { app, redisUrl: redis.url(6) };
+    await openPool('loop', 6);
+    const worker = await startLaunched({ ...options, pool: 'threads', ...(await asPod('loop')) });
+    onTestFinished(() => worker.stop(0).then(() => undefined));
+    await send('celery', 'poll', [], 6);
+    expect(await untilDiagnosed('loop', 'TaskLoop')).toMatch(/task poll sends itself more than once/);
+  });
+
   test('a slower release', async ({ expect, onTestFinished }) => {
     const release = async (image: string, tasks: number, ms: number): Promise<WorkerProcess> => {
       const [{ env, ...pod }, url] = [await asPod('slower', image), redis.url(5)];

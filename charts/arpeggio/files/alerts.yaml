@@ -43,7 +43,7 @@ groups:
       - alert: ArpeggioTasksBlockQueue
         expr: >-
           max by (namespace, name, cause)
-          (max_over_time(arpeggio_trouble{kind="TaskQueue",cause=~"TaskOverdue|RetryStorm|TaskFailing|TaskSlower|OutOfMemory|MemoryGrowth"}[2m])) == 1
+          (max_over_time(arpeggio_trouble{kind="TaskQueue",cause=~"TaskOverdue|RetryStorm|TaskFailing|TaskSlower|TaskLoop|Contention|OutOfMemory"}[2m])) == 1
         for: 5m
         labels: { severity: warning }
         annotations:

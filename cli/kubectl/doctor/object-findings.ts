@@ -70,6 +70,7 @@ export async function objectFindings(call: Invocation): Promise<readonly Finding
       ...truncateFailures(all).map((each) => findingOf(each, namespaceSuffix, runsByName)),
       ...unknownDepths(context.queues, all, namespaceSuffix),
       ...unknownMemoryLimits(context.queues, namespaceSuffix),
+      ...unlistedQueues(context.queues, namespace, namespaceSuffix),
     ];
   });
   return [...listErrors.toSorted((a, b) => a.about.localeCompare(b.about)), ...found];
@@ -106,6 +107,23 @@ function unknownMemoryLimits(queues: readonly TaskQueue[] | undefined, namespace
   });
 }
 
+/** Reports connections on which stray queues cannot be found. Only queues on RabbitMQ have `MessagesKept`. */
+function unlistedQueues(
+  queues: readonly TaskQueue[] | undefined,
+  namespace: string,
+  namespaceSuffix: string,
+): readonly Finding[] {
+  const onRabbit = (queues ?? []).filter((queue) => conditionOf(queue, 'MessagesKept') !== undefined);
+  return [...new Set(onRabbit.map(({ spec }) => spec.connection))].map((connection) => ({
+    about: `connection ${connection}${namespaceSuffix}`,
+    state: 'Note',
+    sentence:
+      'queues without a TaskQueue cannot be listed on RabbitMQ, so tasks may wait unseen in one; if tasks are ' +
+      'missing, find their queue with rabbitmqctl list_queues, or ask for it by name',
+    command: `kubectl arpeggio why queue/NAME -n ${namespace}`,
+  }));
+}
+
 /** Empty unless the run has failed and no retry was requested. */
 function failureOf(workflow: Workflow): readonly RunOutcome[] {
   const { metadata, status: { state = '', finishedAt } = {} } = workflow;
@@ -135,7 +153,13 @@ function findingOf(found: Found, namespaceSuffix: string, runsByName: ReadonlyMa
   const { why, level, sufferers } = found;
   // The other causes that block a run are separate findings.
   const { others: _, ...own } = why;
-  const state = why.cause === 'MaxRunning' ? 'Good' : level === undefined ? 'Bad' : 'Note';
+  const ofLevel = level === undefined ? 'Bad' : 'Note';
+  const state =
+    why.cause === 'MaxRunning'
+      ? 'Good'
+      : why.cause === 'Undetermined' && found.kind === 'TaskQueue'
+        ? 'Unknown'
+        : ofLevel;
   const titles = [found, ...sufferers].flatMap((subject) => {
     const run = subject.kind === 'Workflow' ? runsByName.get(subject.name) : undefined;
     const heading = run && headingOf(subject.name, describeRun(run));

@@ -60,7 +60,8 @@ function leakAdvice(deaths: readonly TaskFailure[]): string {
   const mayBeBystander = ({ errorType, examples }: TaskFailure): boolean =>
     errorType !== 'PoisonMessage' && isMemoryDeath(examples[0]?.error ?? '');
   return deaths.every(mayBeBystander)
-    ? '; the task that dies is not always the one that used the memory: if memory grows from task to task, set ' +
+    ? "; if some inputs need that memory, raise the pool's memory limit; but the task that dies is not always " +
+        'the one that used the memory: if memory grows from task to task, set ' +
         'maxMemoryPerChild of the pool (celery.maxMemoryPerChild with runtime Celery)'
     : '';
 }

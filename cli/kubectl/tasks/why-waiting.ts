@@ -2,7 +2,7 @@
 // per-key details and the names of waiting tasks to the explanation of a run or queue.
 import type { TaskAttempt } from '#core/attempts/show/show-attempt.ts';
 import { escapeSelectorValue } from '#core/attempts/show/selector-value.ts';
-import { strayLabel } from '#core/queue-contents/show-backlog.ts';
+import { strayBacklogName, strayLabel } from '#core/queue-contents/show-backlog.ts';
 import { isKeyed } from '#core/queue-contents/waiting/expected-wait.ts';
 import { namesText, numberText, parkedText, positionText } from '#core/queue-contents/waiting/waiting-messages.ts';
 import type { BacklogFields } from '#core/resources/queue-contents/backlog.ts';
@@ -131,7 +131,8 @@ export async function withWaitingNames({ cluster }: Invocation, name: string, wh
 /** Explains a queue of the broker that has no TaskQueue. Returns undefined unless tasks are known to wait in it. */
 export async function whyStrayQueue({ cluster, signal }: Invocation, name: string): Promise<Why | undefined> {
   const { client, namespace } = cluster;
-  const scope = { resource: backlogs, namespace, labelSelector: strayLabel };
+  const fieldSelector = `metadata.name=${strayBacklogName(name)}`;
+  const scope = { resource: backlogs, namespace, labelSelector: strayLabel, fieldSelector };
   const strays = await listObjects<BacklogFields & KubeObject>(client, scope, signal).catch(ignoreKubeError);
   const stray = strays?.objects.find(({ queueName }) => queueName === name)?.stray;
   if (stray === undefined) return undefined;
@@ -140,7 +141,8 @@ export async function whyStrayQueue({ cluster, signal }: Invocation, name: strin
   const path = collectionPath(taskViews.waiting.resource, namespace);
   const page = await client.call({ method: 'GET', path, query, signal }).catch(ignoreKubeError);
   const { items = [] } = JSON.parse(page ?? '{}') as { readonly items?: readonly WaitingTask[] };
-  if (items.length === 0) return why;
+  // RabbitMQ cannot list the tasks, so the command that does would show nothing.
+  if (items.length === 0) return { ...why, command: `kubectl get taskqueues -n ${namespace}` };
   const counts = [...Map.groupBy(items, ({ task }) => task)].map(([task, { length }]) => ({ task, count: length }));
   const names = namesText(counts.sort((one, other) => other.count - one.count).slice(0, 5), items.length);
   const which = items.length < stray.waiting ? `the next ${numberText(items.length)}` : 'the';

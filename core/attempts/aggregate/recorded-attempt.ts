@@ -19,6 +19,8 @@ export interface BegunAttempt {
   readonly id: string;
   /** As in `AttemptEvent`. Not stored once the attempt has ended. */
   readonly stepId?: string | undefined;
+  /** As in `AttemptEvent`. Not stored once the attempt has ended. */
+  readonly parentId?: string | undefined;
   readonly task: string;
   /** The name of the TaskQueue, if there is one. */
   readonly queue: string;

@@ -134,12 +134,13 @@ export function lostOutcomeOf(what: string, atMs: number, cause: DeathCause = un
 }
 
 export function endedAttempt(begun: BegunAttempt, at: AttemptPod, end: AttemptOutcome): EndedAttempt {
-  const { id, stepId, task, queue, retries, beganAtMs, waitedMs, isWaitEstimated } = begun;
+  const { id, stepId, parentId, task, queue, retries, beganAtMs, waitedMs, isWaitEstimated } = begun;
   const { state, error, untilMs } = end;
   const endedAtMs = Math.max(beganAtMs, end.endedAtMs);
   return {
     id,
     stepId,
+    parentId,
     task,
     queue,
     retries,
@@ -205,13 +206,13 @@ class WorkerAttempts {
   #begunAttemptOf(event: AttemptEvent): BegunAttempt {
     const known = this.running.get(keyOf(event));
     if (known !== undefined) return known;
-    const { id, stepId, task, retries, beganAtMs, dueAtMs } = event;
+    const { id, stepId, parentId, task, retries, beganAtMs, dueAtMs } = event;
     const isWaitEstimated = dueAtMs === undefined;
     const waitedMs = isWaitEstimated
       ? this.#cluster.estimateWaitMs(event.queue, beganAtMs)
       : Math.max(0, beganAtMs - dueAtMs);
     const queue = this.#cluster.taskQueueOf(event.queue);
-    return { id, stepId, task, queue, retries, beganAtMs, waitedMs, isWaitEstimated };
+    return { id, stepId, parentId, task, queue, retries, beganAtMs, waitedMs, isWaitEstimated };
   }
 }
 

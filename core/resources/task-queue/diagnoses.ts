@@ -12,8 +12,9 @@ export const taskCauses = [
   'RetryStorm',
   'TaskFailing',
   'TaskSlower',
+  'TaskLoop',
+  'Contention',
   'OutOfMemory',
-  'MemoryGrowth',
   'TaskRunsLong',
   'KeyBurst',
 ] as const;
@@ -40,12 +41,15 @@ const diagnosisSchema = z
       .describe('The ids of the tasks that are still running, the oldest first.'),
     count: count()
       .exactOptional()
-      .describe('How many tasks are affected: running, retried, failed, killed, arrived, or waiting with one key.'),
+      .describe(
+        'How many tasks are affected: running, retried, failed, killed, arrived, waiting, or in the latest ' +
+          'generation of a loop. With Contention: the number of pods.',
+      ),
     total: count()
       .exactOptional()
       .describe(
         'What the field `count` compares with: the slots of the pools, all recent attempts of the task, the usual ' +
-          'number of arrivals, or all waiting tasks.',
+          'number of arrivals, all waiting tasks, the successes of a killed task, or the earlier value.',
       ),
     since: timestamp()
       .exactOptional()
@@ -54,6 +58,8 @@ const diagnosisSchema = z
       .exactOptional()
       .describe('How long the oldest task has been running, or how long the slower task now takes on average.'),
     usualMs: count().exactOptional().describe('How long the task usually takes. Absent if it has never succeeded.'),
+    perHour: count().exactOptional().describe('With Contention: how many tasks succeed in an hour.'),
+    usualPerHour: count().exactOptional().describe('With Contention: how many succeeded with fewer pods.'),
     error: text().exactOptional().describe('The class of the latest exception, or why the worker died.'),
     release: text().exactOptional().describe('The image and pod template with which the task got slower.'),
     setting: text().exactOptional().describe('The field of the WorkerPool that limits the growth of memory.'),

@@ -2,7 +2,8 @@
 import { formatDuration } from '../../base/format-duration.ts';
 import { numberText } from '../../queue-contents/waiting/waiting-messages.ts';
 import { isPolling, type Diagnosis } from '../../resources/task-queue/diagnoses.ts';
-import { editCommand, pluginCommand, shellQuote } from '../suggested-commands.ts';
+import { formatRate } from '../../traffic/queue-flow.ts';
+import { pluginCommand, shellQuote } from '../suggested-commands.ts';
 import { pluralize, type Cause, type ObservedQueue } from '../why.ts';
 
 type Queue = ObservedQueue['metadata'];
@@ -35,13 +36,22 @@ function longTask(diagnosis: Diagnosis, queue: Queue, verdict: (subject: string)
   return {
     sentence:
       `${taskText(diagnosis, queue, id)} has been running for over ${formatDuration(runMs)} (since ${since}), ` +
-      `${usual}; ${holders} ${count} of ${pluralize(total, 'slot')}, and ${verdict(subject)}`,
+      `${usual}; ${holders} ${count} of ${pluralize(total, 'slot')}, and ${verdict(subject)}${deadlockHint(count, total)}`,
     command: `kubectl arpeggio tasks show ${shellQuote(id)} -n ${queue.namespace}`,
   };
 }
 
+function deadlockHint(heldSlots: number, slots: number): string {
+  if (heldSlots < slots) return '';
+  return '; a task that waits for a subtask on the same pool deadlocks once no slot is free: use a chain or a chord';
+}
+
 function attemptsText({ count = 0, total = 0 }: Diagnosis): string {
   return `${numberText(count)} of its last ${numberText(total)} attempts`;
+}
+
+function hourlyRateText(perHour: number): string {
+  return perHour < 600 ? `${perHour}/h` : formatRate(perHour / 3_600);
 }
 
 function killedText({ pool, count = 1, since = '', error = '' }: Diagnosis): string {
@@ -82,27 +92,39 @@ const describers: Readonly<Record<Exclude<Diagnosis['cause'], 'Draining' | 'Over
       command: tasksCommand('summary', diagnosis, queue),
     };
   },
-  OutOfMemory: (diagnosis, queue) => ({
+  TaskLoop: (diagnosis, queue) => ({
     sentence:
-      `${killedText(diagnosis)}; ${taskText(diagnosis, queue)} dies repeatedly or has not succeeded, so it probably ` +
-      "needs more memory: raise the pool's memory limit, or lower its concurrency",
-    command: tasksCommand('failures', diagnosis, queue),
+      `${taskText(diagnosis, queue)} sends itself more than once, so each generation is larger than the last ` +
+      `(${numberText(diagnosis.total ?? 0)} tasks sent ${numberText(diagnosis.count ?? 0)}); unless that recursion ` +
+      'ends by itself, no number of pods is enough: fix the task, then purge its waiting messages',
+    command: tasksCommand('summary', diagnosis, queue),
   }),
-  MemoryGrowth: (diagnosis, queue) => {
-    const { pool, setting } = diagnosis;
-    const advice =
-      setting === undefined
-        ? 'find the leak, or use a pool type that supports maxMemoryPerChild'
-        : `set ${setting} below the memory limit divided by the concurrency, so that a process is replaced in time`;
+  Contention: (diagnosis, queue) => {
+    const { count = 0, total = 0, runMs = 0, usualMs = 0, perHour = 0, usualPerHour = 0 } = diagnosis;
+    const figures = (pods: number, rate: number, ms: number): string =>
+      `with ${pluralize(pods, 'pod')} it ended at ${hourlyRateText(rate)} and took ${formatDuration(ms)}`;
     return {
       sentence:
-        `${killedText(diagnosis)}; no task died twice, and ${taskText(diagnosis, queue)} usually succeeds, so ` +
-        `memory probably grows from task to task, and another task may be the one that leaks: ${advice}; ` +
-        'if only some large inputs need that memory, raise the memory limit instead',
-      command:
-        pool === undefined
-          ? tasksCommand('failures', diagnosis, queue)
-          : editCommand('workerpools', { ...queue, name: pool }),
+        `more pods did not raise the throughput of ${taskText(diagnosis, queue)} ` +
+        `(${figures(total, usualPerHour, usualMs)}; ${figures(count, perHour, runMs)}), so a shared resource ` +
+        'probably limits it, such as a lock, a database or the CPU of a node: relieve that resource, or send fewer tasks',
+      command: tasksCommand('summary', diagnosis, queue),
+    };
+  },
+  OutOfMemory: (diagnosis, queue) => {
+    const { total: successes, setting } = diagnosis;
+    const ofLeak =
+      setting === undefined ? 'find the leak' : `set ${setting} below the limit divided by the concurrency`;
+    const verdict =
+      successes === undefined
+        ? "dies repeatedly or has not succeeded, so it probably needs more memory: raise the pool's memory limit, or " +
+          'lower its concurrency'
+        : `also succeeded ${pluralize(successes, 'time')}, and it is not known what used the memory: if some inputs ` +
+          "need more, raise the pool's memory limit or make the task use less; if memory grows from task to task, " +
+          ofLeak;
+    return {
+      sentence: `${killedText(diagnosis)}; ${taskText(diagnosis, queue)} ${verdict}`,
+      command: tasksCommand('failures', diagnosis, queue),
     };
   },
   KeyBurst: ({ count = 0, total = 0 }, queue) => ({
@@ -123,7 +145,8 @@ const describers: Readonly<Record<Exclude<Diagnosis['cause'], 'Draining' | 'Over
         ? 'the cause is not known yet: the backlog is new, or too few tasks have ended to tell whether more pods ' +
           'would help'
         : `the cause is not known: tasks used only ${percentOfPool} % of its slot time, so something other than ` +
-          "slots limits them, such as a task's own rate_limit in Celery",
+          "slots limits them, such as a task's own rate_limit in Celery, or processes that start slowly and are " +
+          'replaced often (maxMemoryPerChild, maxTasksPerChild, or the same settings in the app)',
     command: `kubectl arpeggio tasks ${percentOfPool === undefined ? '--state running' : 'summary'} -n ${namespace}`,
   }),
 };

@@ -1,6 +1,7 @@
-// Decides from the attempts of tasks why a queue has a backlog: tasks hang, are retried, fail slowly, got slower or run
-// out of memory, or more of them arrive. The operator writes the result to `status.diagnoses` of the TaskQueue, and
-// `explain-backlog.ts` turns it into the answer that `why`, `doctor`, the dashboard and the alerts share.
+// Decides from the attempts of tasks why a queue has a backlog: tasks hang, are retried, fail slowly, got slower, contend
+// for a resource, multiply or run out of memory, or more of them arrive. The operator writes the result to
+// `status.diagnoses` of the TaskQueue, and `explain-backlog.ts` turns it into the answer that `why`, `doctor`, the
+// dashboard and the alerts share.
 import { quantileMs } from '../../attempts/aggregate/duration-histogram.ts';
 import { defined } from '../../base/defined.ts';
 import { secondsTimeOf } from '../../base/iso-date.ts';
@@ -8,6 +9,7 @@ import { diagnosisLimits, isPolling, type Diagnosis } from '../../resources/task
 import { arrivalsOf, isShrinking, observationMs, observedForMs, type BacklogTrend } from './backlog-trend.ts';
 import { totalsSince, type AttemptTotals, type MemoryDeath, type Mishap, type TaskLoad } from './recent-attempts.ts';
 import { meanMsOf, noHistory, slowdownOf, usualRateOf, usualTimesOf, type TaskHistory } from './task-history.ts';
+import type { TaskLoop } from './task-loops.ts';
 
 export interface RunningTask {
   readonly id: string;
@@ -27,6 +29,8 @@ export interface QueueEvidence {
   readonly running: readonly RunningTask[];
   readonly loads: readonly TaskLoad[];
   readonly deaths: readonly MemoryDeath[];
+  /** By task name. */
+  readonly loops: ReadonlyMap<string, TaskLoop>;
   /** By TaskQueue. */
   readonly trends: ReadonlyMap<string, BacklogTrend>;
   /** By task name. */
@@ -58,12 +62,11 @@ const [windowsMs, minAttempts] = [[60_000, 120_000, 300_000, 900_000, 3_600_000]
 export const minBurst = 20;
 
 /** These are reported even while no task waits, because they do harm of their own. */
-const causesWithoutBacklog: ReadonlySet<Diagnosis['cause']> = new Set([
-  'TaskOverdue',
-  'RetryStorm',
-  'OutOfMemory',
-  'MemoryGrowth',
-]);
+function harmsWithoutBacklog(diagnosis: Diagnosis): boolean {
+  const { cause, count = 0, total = 0 } = diagnosis;
+  if (cause === 'TaskFailing') return count >= 20 && count >= 0.9 * total;
+  return cause === 'TaskOverdue' || cause === 'OutOfMemory' || (cause === 'RetryStorm' && !isPolling(diagnosis));
+}
 
 /** Returns the findings, the largest first. If tasks wait, the last one says how the backlog develops. */
 export function diagnoseQueue(evidence: QueueEvidence): readonly Diagnosis[] {
@@ -73,15 +76,14 @@ export function diagnoseQueue(evidence: QueueEvidence): readonly Diagnosis[] {
     ...analysis.works.flatMap((work) => [
       ...mishaps(work, 'retried', analysis),
       ...mishaps(work, 'failed', analysis),
-      ...slowdowns(work, analysis),
+      ...loopsOf(work, analysis),
+      ...longerRuns(work, analysis),
     ]),
     ...memoryDeaths(analysis),
   ].sort((one, other) => (other.percentOfPool ?? 0) - (one.percentOfPool ?? 0));
   const trend = evidence.trends.get(evidence.queue);
   if (trend === undefined || trend.latest.waiting === 0) {
-    const own = found.filter(
-      (each) => causesWithoutBacklog.has(each.cause) && !isPolling(each) && each.queue === evidence.queue,
-    );
+    const own = found.filter((each) => harmsWithoutBacklog(each) && each.queue === evidence.queue);
     return own.slice(0, diagnosisLimits.diagnoses);
   }
   const largest = found.slice(0, diagnosisLimits.diagnoses - 2);
@@ -207,6 +209,40 @@ function mishaps(work: TaskWork, mishap: Mishap, analysis: Analysis): readonly D
   return [{ cause: 'TaskFailing', ...facts, ...sharesOf(extraMs, work, analysis) }];
 }
 
+function loopsOf(work: TaskWork, analysis: Analysis): readonly Diagnosis[] {
+  const { task, queue, totals } = work;
+  const [loop, trend] = [analysis.loops.get(task), analysis.trends.get(queue)];
+  if (loop === undefined || loop.untilMs < analysis.nowMs) return [];
+  if (trend === undefined || trend.latest.waiting === 0 || isShrinking(trend)) return [];
+  const [total, count] = loop.sizes;
+  return [{ cause: 'TaskLoop', task, queue, count, total, ...sharesOf(totals.slotMs, work, analysis) }];
+}
+
+/** Contention makes a task slower too, and explains why, unless a release does. */
+function longerRuns(work: TaskWork, analysis: Analysis): readonly Diagnosis[] {
+  const { task, queue, totals, loads } = work;
+  const slower = slowdowns(work, analysis);
+  const contention = loads
+    .flatMap(({ throughput }) => throughput.contention() ?? [])
+    .find(({ now }) => isCurrent(now.atMs + 10 * now.meanMs, work, analysis.nowMs));
+  if (contention === undefined || slower.some(({ release }) => release !== undefined)) return slower;
+  const { before, now } = contention;
+  return [
+    {
+      cause: 'Contention',
+      task,
+      queue,
+      count: now.pods,
+      total: before.pods,
+      runMs: now.meanMs,
+      usualMs: before.meanMs,
+      perHour: now.perHour,
+      usualPerHour: before.perHour,
+      ...sharesOf(totals.ran.sumMs * (1 - before.meanMs / now.meanMs), work, analysis),
+    },
+  ];
+}
+
 function slowdowns(work: TaskWork, analysis: Analysis): readonly Diagnosis[] {
   const { task, queue, totals, loads, history } = work;
   const { nowMs } = analysis;
@@ -224,7 +260,7 @@ function slowdowns(work: TaskWork, analysis: Analysis): readonly Diagnosis[] {
 
 /**
  * Workers do not report their memory. But a task that needs too much dies again when it is redelivered, or never
- * succeeds, whereas a leak kills whichever task happens to run.
+ * succeeds. Otherwise a leak and a rare large input look the same: both can kill every so many tasks.
  */
 function memoryDeaths({ deaths, loads, nowMs, memorySettingOf }: Analysis): readonly Diagnosis[] {
   return [...Map.groupBy(deaths, ({ at }) => at.pool)].flatMap(([pool, ofPool]): Diagnosis[] => {
@@ -236,20 +272,21 @@ function memoryDeaths({ deaths, loads, nowMs, memorySettingOf }: Analysis): read
       loads.filter((load) => load.task === task),
       0,
     ).ran.count;
-    const isGrowth = repeated === undefined && successes > 0;
+    const mayBeLeak = repeated === undefined && successes > 0;
     // All tasks of a pod die together.
     const recent = ofPool.filter(({ endedAtMs }) => nowMs - endedAtMs <= 600_000);
     const isFrequent = new Set(recent.map(({ at, endedAtMs }) => `${at.pod} ${endedAtMs}`)).size > 1;
     return [
       {
-        cause: isGrowth ? 'MemoryGrowth' : 'OutOfMemory',
+        cause: 'OutOfMemory',
         task,
         queue,
         error,
         count: ofPool.length,
         since: secondsTimeOf(first.endedAtMs),
         percentOfPool: isFrequent ? 100 : 0,
-        ...defined({ pool: pool || undefined, setting: isGrowth ? memorySettingOf(pool) : undefined }),
+        ...defined({ pool: pool || undefined }),
+        ...(mayBeLeak ? defined({ total: successes, setting: memorySettingOf(pool) }) : {}),
       },
     ];
   });
@@ -272,7 +309,8 @@ function trendOf(trend: BacklogTrend, found: readonly Diagnosis[], analysis: Ana
     found.some((each) => each.cause === 'RetryStorm' && each.queue === name && (each.percentOfPool ?? 0) >= 50);
   const queues = [...new Set([queue, ...works.map((work) => work.queue)])].filter((name) => !isRetried(name));
   const [burst] = queues.flatMap((name) => burstIn(name, analysis) ?? []);
-  return burst ?? { cause: isShrinking(trend) ? 'Draining' : 'Overload' };
+  const depths = { count: trend.latest.waiting, total: trend.served[0]?.waiting ?? 0 };
+  return burst ?? { cause: isShrinking(trend) ? 'Draining' : 'Overload', ...depths };
 }
 
 /** Above this rate, a worker's own overhead may be what keeps its slots empty. */

@@ -2,6 +2,7 @@
 // diagnoses of what uses up that capacity. More pods or a higher limit are advised only if no task is to blame.
 import { secondsToDrain } from '../../queue-contents/waiting/expected-wait.ts';
 import { isTrend, type Diagnosis } from '../../resources/task-queue/diagnoses.ts';
+import { observationMs } from './backlog-trend.ts';
 import { describeDiagnosis } from './describe-diagnosis.ts';
 import { significantPercent } from './diagnoses-in-status.ts';
 import { waitingIn, type Cause, type CauseName, type ObservedQueue, type WhyContext } from '../why.ts';
@@ -46,7 +47,7 @@ function isStuck({ cause }: Diagnosis): boolean {
 }
 
 function leavesCapacity({ cause, percentOfPool = 100 }: Diagnosis): boolean {
-  return cause === 'TaskSlower' || percentOfPool < 75;
+  return cause === 'TaskSlower' || (percentOfPool < 75 && cause !== 'Contention' && cause !== 'TaskLoop');
 }
 
 function blamedOf(
@@ -105,6 +106,9 @@ function withConstraint(culprit: Cause, constraint: Cause): Cause {
 /** A backlog that is gone within this time needs no more pods. */
 const shortDrainSeconds = 600;
 
+/** Contention shows only once the number of pods has changed. */
+const assumption = 'this assumes that the tasks do not wait for a shared resource, such as a lock or a database';
+
 /** An operator of version 0.4.0 or older writes no trend. */
 function withTrend(constraint: Cause, trend: Diagnosis | undefined, queue: ObservedQueue): Cause {
   if (constraint.cause !== 'PoolTooSmall' || trend === undefined) return constraint;
@@ -113,13 +117,13 @@ function withTrend(constraint: Cause, trend: Diagnosis | undefined, queue: Obser
   const found = describeDiagnosis(trend, queue.metadata);
   if (found === undefined)
     return trend.cause === 'Draining' && drainsSoon(queue)
-      ? { cause: 'Backlog', pool, sentence: `${full}, but the backlog is shrinking${ratesText(queue)}` }
-      : { ...constraint, sentence: `${sentence}${ratesText(queue)}` };
+      ? { cause: 'Backlog', pool, sentence: `${full}, but the backlog is shrinking${ratesText(queue, trend)}` }
+      : { ...constraint, sentence: `${sentence}${ratesText(queue, trend)}; ${assumption}` };
   if (found.cause === 'Undetermined') return { ...found, pool, sentence: `${full}, and ${found.sentence}` };
   return {
     ...constraint,
     ...found,
-    sentence: `${found.sentence}; ${full}, and more pods would finish the burst sooner`,
+    sentence: `${found.sentence}; ${full}, and more pods would finish the burst sooner; ${assumption}`,
   };
 }
 
@@ -127,8 +131,10 @@ function drainsSoon(queue: ObservedQueue): boolean {
   return (secondsToDrain(waitingIn(queue) ?? 0, queue) ?? Infinity) <= shortDrainSeconds;
 }
 
-function ratesText({ status: { rateIn, rateOut } = {} }: ObservedQueue): string {
-  return rateIn === undefined || rateOut === undefined ? '' : ` (tasks arrive at ${rateIn}, and start at ${rateOut})`;
+function ratesText({ status: { rateIn, rateOut } = {} }: ObservedQueue, { count, total }: Diagnosis): string {
+  if (rateIn !== undefined && rateOut !== undefined) return ` (tasks arrive at ${rateIn}, and start at ${rateOut})`;
+  if (count === undefined || total === undefined) return '';
+  return ` (the backlog went from ${total} to ${count} tasks in about ${observationMs / 1_000} seconds)`;
 }
 
 /** Explains the first of these running tasks that the operator has found to run unusually long. */

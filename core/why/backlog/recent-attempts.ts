@@ -8,6 +8,8 @@ import { bucketStartOf } from '../../attempts/aggregate/retention-limits.ts';
 import { countedOutcomeOf } from '../../attempts/aggregate/tally.ts';
 import { typeOfError } from '../../attempts/error-pattern.ts';
 import { deathErrorTypes, findDeathCause, isMemoryDeath } from '../../deaths/death-cause.ts';
+import { TaskLoops, type TaskLoop } from './task-loops.ts';
+import { ThroughputByPods } from './throughput-by-pods.ts';
 
 export type Mishap = 'retried' | 'failed';
 
@@ -28,6 +30,7 @@ export interface TaskLoad {
   readonly task: string;
   /** By the start of the time slice. */
   readonly slices: Map<number, AttemptTotals>;
+  readonly throughput: ThroughputByPods;
   readonly latest: Partial<Record<Mishap, { readonly atMs: number; readonly error: string }>>;
 }
 
@@ -46,6 +49,7 @@ const overheadMs = 5;
 /** One instance serves one namespace. */
 export class RecentAttempts {
   readonly #loads = new Map<string, TaskLoad>();
+  readonly #loops = new TaskLoops();
   #deaths: MemoryDeath[] = [];
 
   get loads(): readonly TaskLoad[] {
@@ -56,6 +60,11 @@ export class RecentAttempts {
     return this.#deaths;
   }
 
+  /** By task name. */
+  get loops(): ReadonlyMap<string, TaskLoop> {
+    return this.#loops.loops;
+  }
+
   /** `task` is the name under which the attempts are counted, of which a namespace has a limited number. */
   add(task: string, attempts: readonly EndedAttempt[], nowMs: number): void {
     let load: TaskLoad | undefined;
@@ -63,12 +72,16 @@ export class RecentAttempts {
       if (attempt.state === 'Merged') continue;
       const { queue, at } = attempt;
       if (load?.queue !== queue || load.pool !== at.pool) load = this.#loadOf(queue, at.pool, task);
-      this.#count(load, attempt, Math.min(nowMs, attempt.endedAtMs));
+      const atMs = Math.min(nowMs, attempt.endedAtMs);
+      this.#count(load, attempt, atMs);
+      this.#loops.add(task, attempt, atMs);
     }
   }
 
   prune(nowMs: number): void {
-    for (const [key, { slices }] of this.#loads) {
+    this.#loops.prune(nowMs);
+    for (const [key, { slices, throughput }] of this.#loads) {
+      throughput.prune(nowMs, maxAgeMs);
       for (const [index, startMs] of [...slices.keys()].sort((one, other) => other - one).entries())
         if (index >= maxSlices || startMs < nowMs - maxAgeMs) slices.delete(startMs);
       if (slices.size === 0) this.#loads.delete(key);
@@ -78,7 +91,14 @@ export class RecentAttempts {
 
   #loadOf(queue: string, pool: string, task: string): TaskLoad {
     const key = `${queue}\n${pool}\n${task}`;
-    const load = this.#loads.get(key) ?? { queue, pool, task, slices: new Map<number, AttemptTotals>(), latest: {} };
+    const load = this.#loads.get(key) ?? {
+      queue,
+      pool,
+      task,
+      slices: new Map<number, AttemptTotals>(),
+      throughput: new ThroughputByPods(),
+      latest: {},
+    };
     this.#loads.set(key, load);
     return load;
   }
@@ -91,7 +111,10 @@ export class RecentAttempts {
     totals.slotMs += ranMs + overheadMs;
     totals.longestMs = Math.max(totals.longestMs, ranMs);
     const outcome = countedOutcomeOf(attempt.state);
-    if (outcome === 'succeeded') addDuration(totals.ran, ranMs);
+    if (outcome === 'succeeded') {
+      addDuration(totals.ran, ranMs);
+      load.throughput.add(attempt);
+    }
     if (outcome === 'succeeded' || outcome === 'other') return;
     const error = errorWithoutUserData(attempt.error ?? '');
     const { id, task, queue, at } = attempt;

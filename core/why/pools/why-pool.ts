@@ -2,6 +2,7 @@
 // problems.
 import { taskCauses } from '../../resources/task-queue/diagnoses.ts';
 import { beatTroubles, missedRuns } from './beat-trouble.ts';
+import { describeDiagnosis } from '../backlog/describe-diagnosis.ts';
 import { queueCauseOf } from '../queues/queue-cause.ts';
 import { describeCommand, doctorCommand } from '../suggested-commands.ts';
 import { queuesByName } from '../object-indexes.ts';
@@ -28,7 +29,17 @@ export function whyPool(pool: ObservedPool, context: WhyContext = {}): Why {
     (status?.conditions === undefined
       ? notReconciled
       : (blockedByQueue(pool, context) ?? withPredictions(describeWorkingPool(pool, context), pool, context)));
-  return combineWhys([why, ...warningsOf(troubles)]);
+  return combineWhys([why, ...warningsOf(troubles), ...memoryDeathsOf(pool, context)]);
+}
+
+/** The deaths are in the diagnoses of the pool's queues, whether or not tasks wait there. */
+function memoryDeathsOf({ metadata, spec }: ObservedPool, { queues = [] }: WhyContext): readonly Cause[] {
+  const found = queuesByName(queues, spec.queues).flatMap((queue) =>
+    (queue.status?.diagnoses ?? [])
+      .filter(({ cause, pool }) => cause === 'OutOfMemory' && pool === metadata.name)
+      .flatMap((diagnosis) => describeDiagnosis(diagnosis, queue.metadata) ?? []),
+  );
+  return found.slice(0, 1);
 }
 
 /**
@@ -79,12 +90,12 @@ function blockedByQueue(pool: ObservedPool, context: WhyContext): Why | undefine
   );
 }
 
-/** Does not call a pool normal whose slots a faulty task may hold. */
+/** Does not call a pool normal whose slots a faulty task may hold, or whose backlog is unexplained. */
 function describePodsBeside({ cause }: Cause, pool: ObservedPool, context: WhyContext): string {
   const { metadata, status: { replicas = 0, slots } = {} } = pool;
   if (replicas === 0) return `WorkerPool ${metadata.name} has no pods`;
-  const isDueToTask = taskCauses.some((name) => name === cause);
-  return isDueToTask && slots !== undefined && !isStale(metadata, context)
+  const mayBeDueToTask = cause === 'Undetermined' || taskCauses.some((name) => name === cause);
+  return mayBeDueToTask && slots !== undefined && !isStale(metadata, context)
     ? `WorkerPool ${metadata.name} has ${slotsText(pool)}`
     : describeWorkingPool(pool, context).sentence;
 }
@@ -116,9 +127,10 @@ function describeWorkingPool(pool: ObservedPool, context: WhyContext): Why {
   if (isStale(pool.metadata, context)) return unknownWithoutOperator(`whether WorkerPool ${name} has work`);
   if (replicas === 0) return { sentence: `there is no work for WorkerPool ${name}, so it has no pods` };
   const busy = slots === undefined ? '' : `, and ${slotsText(pool)}`;
+  const state = memoryDeathsOf(pool, context).length === 0 ? 'is running normally:' : 'has';
   return (
     startingPodsCause(pool, context) ?? {
-      sentence: `WorkerPool ${name} is running normally: ${pluralize(replicas, 'pod')} ready${busy}`,
+      sentence: `WorkerPool ${name} ${state} ${pluralize(replicas, 'pod')} ready${busy}`,
     }
   );
 }

@@ -70,9 +70,14 @@ export function queueTroubles(queue: ObservedQueue, context: WhyContext = {}): r
 /** Returns what the operator has found in the attempts. A finding is only a warning unless tasks wait because of it. */
 export function diagnosedTroubles(queue: ObservedQueue, context: WhyContext): readonly Trouble[] {
   if (queue.status?.diagnoses === undefined) return [];
-  const { culprits, notes } = explainBacklog(queue, constraintOf(queue, context));
+  const { culprits, notes, main } = explainBacklog(queue, constraintOf(queue, context));
   const fact = tasksWait(waitingIn(queue) ?? 0);
+  // A backlog that is only too new to judge is no finding.
+  const isUnexplained =
+    main.cause === 'Undetermined' &&
+    queue.status.diagnoses.some(({ cause, percentOfPool }) => cause === 'Undetermined' && percentOfPool !== undefined);
   return [
+    ...(isUnexplained ? [{ ...troubleOf(withCause(fact, main)), level: 'Warning' } as const] : []),
     ...culprits.map(({ root, ...cause }, at) => troubleOf(at === 0 ? withCause(fact, cause) : cause, root)),
     ...notes.map(({ root, ...cause }): Trouble => ({ ...troubleOf(cause, root), level: 'Warning' })),
   ];

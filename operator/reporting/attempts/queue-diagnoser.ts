@@ -105,7 +105,7 @@ export class QueueDiagnoser {
   /** Selects the queues about which attempts say something, each with the work on its pools. */
   #subjectsOf(connections: readonly OpenConnection[], running: readonly RunningTask[], nowMs: number): Subject[] {
     const { reflectors } = this.#deps;
-    const { loads, deaths } = this.attempts;
+    const { loads, deaths, loops } = this.attempts;
     const [loadsOf, runningOf] = [Map.groupBy(loads, ({ queue }) => queue), Map.groupBy(running, ({ queue }) => queue)];
     return connections.flatMap((connection) =>
       queuesOf(reflectors, connection.ref).flatMap((queue): Subject[] => {
@@ -126,6 +126,7 @@ export class QueueDiagnoser {
           running: onPools(runningOf),
           loads: onPools(loadsOf),
           deaths: deaths.filter((death) => isRelated(death.queue, death.at.pool)),
+          loops,
           trends: this.#trends,
           memorySettingOf: (pool: string) => memorySettingOf(poolNamed(pool)),
         };

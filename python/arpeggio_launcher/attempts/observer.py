@@ -69,6 +69,9 @@ class AttemptObserver:
             event = self._first_event(request.id, request.name, self._intake.queue_of(request), request.request_dict)
             if request.eta:
                 event['dueAtMs'] = int(request.eta.timestamp() * 1000)
+            parent_id = request.request_dict.get('parent_id')
+            if parent_id:
+                event['parentId'] = parent_id
             primary_id = primary_of(request.request_dict)
             if primary_id:
                 event['mergedInto'] = primary_id

@@ -54,6 +54,13 @@ def webhook(self):
     raise self.retry(exc=ConnectionError('429 Too Many Requests'), countdown=3)
 
 
+@app.task(name='poll')
+def poll():
+    time.sleep(0.2)
+    poll.delay()
+    poll.delay()
+
+
 @app.task(name='large')
 def large(*_):
     return 'x' * 100_000

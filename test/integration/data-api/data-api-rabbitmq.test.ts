@@ -51,6 +51,24 @@ test('with RabbitMQ, waiting tasks are counted and dropped, and kubectl says why
   expect(await countOf()).toBe(0);
 });
 
+test('with RabbitMQ, a queue without a TaskQueue is found by its name', async () => {
+  await transport.prepare({ queue: 'mail-v2' });
+  await transport.publish([amqpMessage('mail-v2', 'x'), amqpMessage('mail-v2', 'y'), amqpMessage('mail', 'z')]);
+  const strayNamed = (name: string): Promise<string> =>
+    inShop(
+      'get',
+      'backlogs',
+      '-l',
+      'arpeggio.dev/stray',
+      `--field-selector=metadata.name=stray:${name}`,
+      '-o',
+      'jsonpath={.items[*].stray}',
+    );
+  expect(JSON.parse(await strayNamed('mail-v2'))).toMatchObject({ waiting: 2, nearest: 'mail' });
+  expect([await strayNamed('mail'), await strayNamed('absent')]).toEqual(['', '']);
+  await transport.purge('mail');
+});
+
 test('with RabbitMQ, a dead letter is sent again by the operator', async () => {
   const { text } = amqpMessage('mail', 'c');
   const letter = { reason: 'Poison', message: '3 workers died', at: '2026-12-23T08:00:00.000Z', text };

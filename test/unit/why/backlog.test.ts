@@ -38,6 +38,10 @@ interface Runs {
   readonly error?: string;
   readonly image?: string;
   readonly id?: string;
+  /** The pods take turns. */
+  readonly pods?: number;
+  /** Returns the index of the attempt that sent this one. A negative one is not on record. */
+  readonly parentOf?: (at: number) => number;
 }
 
 function attemptsOf({ task = 'render', queue = 'gpu', from, to = 0, every, seconds, ...runs }: Runs): EndedAttempt[] {
@@ -46,12 +50,13 @@ function attemptsOf({ task = 'render', queue = 'gpu', from, to = 0, every, secon
     const endedAtMs = Math.round(ago(from - at * every));
     return {
       id: runs.id ?? `${task}-${from}-${at}`,
+      parentId: runs.parentOf && `${task}-${from}-${runs.parentOf(at)}`,
       task,
       queue,
       retries: 0,
       beganAtMs: endedAtMs - (durations[at % durations.length] ?? 0) * 1_000,
       endedAtMs,
-      at: { pod: 'big-1', pool: 'big', revision: 'r', image: runs.image ?? 'app:1' },
+      at: { pod: `big-${at % (runs.pods ?? 1)}`, pool: 'big', revision: 'r', image: runs.image ?? 'app:1' },
       state: runs.state ?? 'Succeeded',
       error: runs.error,
       waitedMs: undefined,
@@ -127,6 +132,7 @@ function namespaceOf({
     }),
     loads: recent.loads,
     deaths: recent.deaths,
+    loops: recent.loops,
     trends: new Map([['gpu', trend!]]),
     histories,
     busiestKey: scene.busiestKey,
@@ -145,6 +151,20 @@ const tooMany = "ConnectionError('429 for ann@example.com')";
 const storm: Runs = { task: 'webhook', from: 120, every: 0.25, seconds: 0.5, state: 'Retried', error: tooMany };
 const polling: Runs = { ...storm, task: 'celery.chord_unlock', error: "Retry('Task can be retried', None, 1)" };
 const killed = { state: 'Lost', error: "WorkerLost('out of memory (limit 256Mi): the worker restarted')" } as const;
+/** A global lock is held for a second, while the autoscaler goes from one pod of two slots to three. */
+const locked: readonly Runs[] = [
+  { from: 200, to: 191, every: 1, seconds: [1, 1.4, 1.8, 2, 2, 2, 2, 2, 2] },
+  { from: 191, to: 184, every: 1, seconds: 3.6, pods: 2 },
+  { from: 184, every: 1, seconds: 5.7, pods: 3 },
+];
+/** Four slots run tasks of half a second. */
+const polls: Runs = { task: 'poll', from: 130, every: 0.135, seconds: 0.5 };
+const twice = (at: number): number => Math.floor((at - 1) / 2);
+const oneInTwelve: readonly Runs[] = [
+  { task: 'export', from: 120, every: 2, seconds: 0.5 },
+  { task: 'export', from: 98, every: 24, seconds: 0.5, ...killed },
+];
+const recycled: Scene = { runs: [{ from: 200, every: 5.5, seconds: 0.11 }], slots: 1 };
 const freeSlots = { slots: { busy: 1, free: 3 }, conditions: [ready] };
 const heldByKey = {
   spec: { perKey: { key: 'kwargs.tenant', maxInFlight: 1 } },
@@ -200,12 +220,25 @@ const rows: readonly Row[] = [
   { is: "a task's own rate limit leaves the slots idle", runs: [{ from: 900, every: 2, seconds: 0.5 }], cause: 'Undetermined', says: ['rate_limit'], command: 'tasks summary' },
   { is: 'running times vary widely', runs: [{ from: 900, every: 1, seconds: [0.1, 0.2, 9, 0.3, 0.1, 4, 0.2, 0.1, 0.5, 0.1, 0.2, 12, 0.1] }], depths: growing(120, 0.5), cause: 'PoolTooSmall', says: ['too small'], command: 'patch' },
   { is: 'one task was slow', runs: [steady, { from: 3, to: 2, every: 1, seconds: 15 }], cause: 'PoolTooSmall', says: ['too small'], command: 'patch' },
+  { is: 'added pods only queue for a lock', runs: locked, slots: 6, depths: growing(180, 1), cause: 'Contention', says: ['more pods did not raise the throughput of task render', 'with 1 pod it ended at 60/m and took 1.9s; with 3 pods it ended at 60/m and took 5.7s', 'a shared resource'], command: 'tasks summary' },
+  { is: 'the pods were doubled again, and still queue for a lock', runs: [{ from: 900, to: 90, every: 1, seconds: 5.7, pods: 3 }, { from: 90, every: 1, seconds: 12, pods: 6 }], slots: 12, cause: 'Contention', says: ['with 3 pods', 'with 6 pods'], command: 'tasks summary' },
+  { is: 'added pods raised the throughput', runs: [{ from: 200, to: 184, every: 1, seconds: 2 }, { from: 184, every: 0.33, seconds: 2, pods: 3 }], slots: 6, depths: growing(180), cause: 'PoolTooSmall', says: ['too small', 'this assumes that the tasks do not wait for a shared resource', 'the backlog went from 160 to 180 tasks'], command: 'patch' },
+  { is: 'pods were added because a dependency got slow', runs: [usual, { from: 120, every: 0.55, seconds: 3.3, pods: 3 }], slots: 6, cause: 'TaskSlower', says: ['no release explains'], command: 'tasks summary' },
+  { is: 'a task sends itself twice', runs: [{ ...polls, parentOf: twice }], slots: 4, cause: 'TaskLoop', says: ['task poll sends itself more than once', '128 tasks sent 256'], command: 'tasks summary --task poll' },
+  { is: 'a task sends itself once', runs: [{ ...polls, parentOf: (at) => at - 50 }], slots: 4, cause: 'PoolTooSmall', says: ['too small'], command: 'patch' },
+  { is: 'a task fans out twice', runs: [{ ...polls, parentOf: (at) => Math.floor((at - 1) / 40) }], slots: 4, cause: 'PoolTooSmall', says: ['too small'], command: 'patch' },
+  { is: 'groups of one size follow each other', runs: [{ ...polls, parentOf: (at) => at - (at % 20) - 1 }], slots: 4, cause: 'PoolTooSmall', says: ['too small'], command: 'patch' },
+  { is: 'recursions of one depth keep arriving', runs: [{ ...polls, parentOf: (at) => (at % 63 === 0 ? -1 : at - (at % 63) + twice(at % 63)) }], slots: 4, cause: 'PoolTooSmall', says: ['too small'], command: 'patch' },
+  { is: 'one input in twelve needs too much memory', runs: oneInTwelve, depths: () => [0, 0], cause: undefined, says: ["it is not known what used the memory: if some inputs need more, raise the pool's memory limit"], command: undefined },
+  { is: 'a task now fails every time, and none waits', runs: [usual, { from: 120, every: 1, seconds: 0, state: 'Failed', error: 'OperationalError()' }], depths: () => [0, 0], cause: undefined, says: ['keeps failing', 'OperationalError'], command: undefined },
+  { is: 'each process is replaced after one task', ...recycled, cause: 'Undetermined', says: ['maxMemoryPerChild'], command: 'tasks summary' },
+  { is: 'tasks that wait for their subtasks hold every slot', running: [['report', 207], ['report', 206]], depths: stuck, cause: 'TaskRunsLong', says: ['waits for a subtask on the same pool'], command: 'tasks show id0', alsoPods: true },
   { is: 'a burst arrives', runs: [{ from: 60, every: 1, seconds: 2 }], depths: atOnce(60, 1_000), cause: 'Burst', says: ['a burst of 1,000 tasks', 'mostly run render'], command: 'patch' },
   { is: 'arrivals have tripled', runs: [{ ...steady, to: 120, every: 2 }, { ...steady, from: 120 }], cause: 'Burst', says: ['are usual'], command: 'patch' },
   { is: 'a burst slows its tasks a little', runs: [{ ...steady, to: 60 }, { from: 60, every: 0.7, seconds: 1.4 }], depths: atOnce(60, 1_000), cause: 'Burst', says: ['a burst', 'got slower'], command: 'patch' },
   { is: 'one key has sent a burst', spec: { perKey: { key: 'kwargs.tenant' } }, runs: [steady], depths: atOnce(60, 1_000), busiestKey: 930, cause: 'KeyBurst', says: ['one key has 930 of the 940'], command: 'keys gpu' },
   { is: 'an old backlog is shrinking', runs: [steady], leadsSince: 60, depths: (seconds) => [100 + seconds, 600 - seconds], status: { rateIn: '60/m', rateOut: '2/s' }, cause: 'Backlog', says: ['shrinking'], command: undefined },
-  { is: 'memory grows until pods are killed', runs: [steady, { from: 500, every: 200, seconds: 1, ...killed }], cause: 'MemoryGrowth', says: ['3 tasks in WorkerPool big', 'limit 256Mi', 'celery.maxMemoryPerChild'], command: 'edit workerpools' },
+  { is: 'memory grows until pods are killed', runs: [steady, { from: 500, every: 200, seconds: 1, ...killed }], cause: 'OutOfMemory', says: ['3 tasks in WorkerPool big', 'limit 256Mi', 'celery.maxMemoryPerChild'], command: 'tasks failures' },
   { is: 'one task needs too much memory, and its pool crashes', runs: [steady, { from: 100, every: 40, seconds: 1, id: 'hog', ...killed }], pool: { readyReplicas: 0, conditions: [condition('Ready', 'False', 'ContainerCrashing', 'it crashes')] }, cause: 'PoolBroken', says: ['it crashes', 'needs more memory'], command: 'logs' },
   { is: 'a task hangs, one is retried and one got slower', slots: 4, runs: [usual, { from: 120, every: 2, seconds: 2, image: 'app:2' }, storm, { ...usual, task: 'sync' }], running: [['sync', 100]], cause: 'RetryStorm', says: ['webhook keeps', 'sync id0', 'render got slower'], command: 'tasks failures' },
   { is: 'the pool starts from zero', runs: [usual], pool: { replicas: 1, readyReplicas: 0, slots: { busy: 0, free: 0 } }, status: { workers: 0 }, cause: 'PodsStarting', says: ['is starting'], command: 'get pods' },
@@ -233,11 +266,23 @@ describe.each(rows)('if $is', ({ cause, says, command, alsoPods, ...scene }) => 
     expect(queueHealth(queueRow(own), { queues: [queueRow(own)], pools: [poolRow(serving)] }).why).toEqual(why);
     const alerted: unknown[] = [];
     setTroubleGauges(seen, (_name, labels) => alerted.push(Reflect.get(labels, 'cause')));
-    const isDueToTask = /^(Task|Retry|Memory|KeyBurst)/.test(cause ?? '');
+    const isDueToTask = /^(Task|Retry|Contention|OutOfMemory|KeyBurst)/.test(cause ?? '');
     expect(alerted[0]).toBe(isDueToTask ? cause : undefined);
     if (isDueToTask) expect(whyPool(serving, seen).sentence).not.toContain('running normally');
     if (isDueToTask) expect(found.find(({ level }) => level === undefined)?.why.cause).toBe(cause);
   });
+});
+
+test('a pool whose tasks run out of memory is not called normal', () => {
+  const seen = namespaceOf({ runs: oneInTwelve, depths: () => [0, 0], pool: freeSlots });
+  expect(formatWhyOnOneLine(whyPool(seen.pools[0], seen))).toMatch(/^WorkerPool big has 2 pods ready.*5 tasks .* died/);
+});
+
+test('a backlog beside idle slots is a finding, and its pool is not called normal', () => {
+  const seen = namespaceOf(recycled);
+  expect(findTroubles(seen)).toMatchObject([{ name: 'gpu', why: { cause: 'Undetermined' } }]);
+  expect(whyPool(seen.pools[0], seen).sentence).not.toContain('running normally');
+  expect(findTroubles(namespaceOf({ runs: [steady], depths: growing(10) }))).toEqual([]);
 });
 
 test('a task that polls is no trouble while nothing waits', () => {

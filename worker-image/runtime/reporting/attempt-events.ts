@@ -66,6 +66,7 @@ export class AttemptEventReporter {
     const replaced = message.headers.get(replacesHeader);
     const stepId = (replaced && decodeString(replaced)) ?? attempt.stepId;
     if (stepId !== id) attempt.event.stepId = stepId;
+    if (message.parentId !== null) attempt.event.parentId = message.parentId;
     if (mergedInto !== undefined) attempt.event.mergedInto = mergedInto;
     if (message.eta !== null) attempt.event.dueAtMs = Math.floor(msOf(message.eta));
     this.#running.set(delivery, attempt);

@@ -200,6 +200,11 @@ test.each([
   { given: { allowed: false }, code: 0, says: /Note +your rights/ },
   { given: { status: memoryIs('NoMemoryLimit') }, code: 0, says: /Note +connection main/ },
   { given: { status: memoryIs('MemoryLimitUnknown') }, code: 0, says: /Note +connection main/ },
+  {
+    given: { status: { conditions: [{ type: 'MessagesKept', status: 'True', reason: 'Kept', message: '' }] } },
+    code: 0,
+    says: /Note +connection main: queues without a TaskQueue cannot be listed on RabbitMQ/,
+  },
   { given: { status: { waiting: undefined } }, code: 1, says: /Unknown +queue\/mail: the operator has not counted/ },
   { given: { heartbeatAgeMs: 120_000 }, code: 1, says: /Bad +operator: no operator is running .* 2m\w* old/ },
 ])('exits with 0 only if it knows that all is well: $says', async ({ given, code, says }) => {
