@@ -71,6 +71,24 @@ def spread(self, n):
     return self.replace(group(echo.s(each) for each in range(n)) | echo.s())
 
 
+@app.task(name='total')
+def total(numbers):
+    return sum(numbers)
+
+
+@app.task(name='double', bind=True)
+def double(self, n):
+    if self.request.retries == 0:
+        raise self.retry(countdown=0)
+    return self.replace(chord([echo.s(n), echo.s(n)], total.s()))
+
+
+@app.task(name='fail_once')
+def fail_once(key):
+    if notes.incr(key) == 1:
+        raise ValueError(key)
+
+
 @app.task(name='skip')
 def skip():
     raise Ignore

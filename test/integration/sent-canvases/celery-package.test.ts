@@ -16,6 +16,7 @@ import { rabbitFixture } from '../../support/rabbitmq/rabbitmq.ts';
 import { redisFixture } from '../../support/redis/fixture.ts';
 import { borrowCluster, type BorrowedCluster } from '../../support/shared-clusters/borrow-cluster.ts';
 import { allowDirectSending } from '../../support/celery/worker-driven-pool.ts';
+import { expectComposedWorkflow, expectLimitedCanvases } from './composition-cases.ts';
 
 const app = fileURLToPath(new URL('../celery/installed.py', import.meta.url));
 const env = { PYTHONPATH: join(REPOSITORY, 'python'), PYTHONDONTWRITEBYTECODE: '1' };
@@ -408,4 +409,13 @@ show([[[each.get(timeout=100), arpeggio_celery.workflow_name(each)] for each in 
       ]);
     },
   );
+
+  testOfEngine('a Workflow retries a chain with its finally, waits, and repeats a self-replacing task', async () => {
+    await expectComposedWorkflow(space, redis.client({ db }), python);
+  });
+
+  // `run-limits.test.ts` covers the remaining case: a queue with `workflowAfter` on Redis.
+  test.skipIf(isWorkerDriven && broker === 'Redis')('a canvas with a limit waits, is skipped or replaced', async () => {
+    await expectLimitedCanvases(python);
+  });
 });
