@@ -2,10 +2,9 @@
 // ends after 497 days, so a task with a later `eta` would become due at that point, which is too early.
 import { isoOf } from '#core/base/iso-date.ts';
 import type { Plan } from '#core/canvas/plan.ts';
-import { maxTicks, tickMs } from '../state/slots.ts';
+import { maxRunDays, maxTicks, tickMs } from '../state/slots.ts';
 
 const maxRunMs = maxTicks * tickMs;
-const maxRunDays = Math.floor(maxRunMs / 86_400_000);
 
 /** Returns the error message for the first such `eta`, or undefined if there is none. */
 export function lateEtaError({ steps }: Plan, createdAtMs: number): string | undefined {

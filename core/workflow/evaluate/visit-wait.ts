@@ -7,15 +7,24 @@ import { signalKeyOf, type Signal } from '#core/workflow/signals/signal.ts';
 import type { SlotRecord } from '#core/workflow/state/advance.ts';
 import { engineFailure, encodeFailure } from '#core/workflow/state/failure.ts';
 import { positionsOf } from '#core/workflow/state/map-instance.ts';
-import { type Slot, tickMs, slotStateAt, plainSlot, readSlot } from '#core/workflow/state/slots.ts';
+import {
+  type Slot,
+  maxRunDays,
+  maxTicks,
+  slotStateAt,
+  plainSlot,
+  readSlot,
+  ticksAfter,
+} from '#core/workflow/state/slots.ts';
 import { type ElementState, failedAs } from './element-state.ts';
 import { type Readiness, emptyState } from './readiness.ts';
 import { type EvaluationWalk, type MemberPosition, requestRecord } from './walk.ts';
 
 /** When a wait that is due times out, in ticks. Infinity if it has no limit or is not waiting. */
 export function expiryTicksOf({ waitLimitMs }: WaitStep, { state, atTicks }: Slot): number {
+  if (state !== 'Scheduled' || waitLimitMs === undefined) return Infinity;
   // The slot's time is rounded down, and a timer must not fire early.
-  return state === 'Scheduled' && waitLimitMs !== undefined ? atTicks + 1 + Math.ceil(waitLimitMs / tickMs) : Infinity;
+  return ticksAfter({ nowTicks: atTicks + 1 }, waitLimitMs);
 }
 
 /** Returns the state of a wait that has not ended. A stored signal came before any timeout or cancel, and so it counts. */
@@ -58,7 +67,11 @@ function checkLimit(walk: EvaluationWalk, step: WaitStep, at: number): void {
     walk.nextDueTicks = Math.min(walk.nextDueTicks ?? expiry, expiry);
     return;
   }
-  const message = `${step.path}: signal ${step.signal} did not arrive within its waitLimit of ${formatDuration(step.waitLimitMs ?? 0)}`;
+  const limit =
+    expiry === maxTicks
+      ? `the run's maximum duration of ${maxRunDays} days`
+      : `its waitLimit of ${formatDuration(step.waitLimitMs ?? 0)}`;
+  const message = `${step.path}: signal ${step.signal} did not arrive within ${limit}`;
   requestRecord(walk, {
     at,
     slot: plainSlot(failedAs(step), walk.nowTicks),

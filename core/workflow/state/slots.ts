@@ -57,6 +57,7 @@ export interface Slot {
 /** The unit of a run's clock. Slots hold 32 bits of it, which is 497 days. */
 export const tickMs = 10;
 export const maxTicks = 0xffffffff;
+export const maxRunDays = Math.floor((maxTicks * tickMs) / 86_400_000);
 
 /** Whole ticks from the beginning of the run to `ms`. Never below 0 or above `maxTicks`. */
 export function ticksSince(begunAtMs: number, ms: number): number {

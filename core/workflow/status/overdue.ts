@@ -9,7 +9,7 @@ import { isCancelledOrAborted } from '../state/aborted.ts';
 import type { RunState } from '../state/run-state.ts';
 import { expiresAtMs } from '../publish/expiry.ts';
 import type { RunView } from '../evaluate/run-view.ts';
-import { dueTicks, isInFlight, readSlot, tickMs, type Slot } from '../state/slots.ts';
+import { dueTicks, isInFlight, maxRunDays, maxTicks, readSlot, tickMs, ticksAfter, type Slot } from '../state/slots.ts';
 import type { StepMember } from '../state/expanded-map.ts';
 
 /**
@@ -124,8 +124,12 @@ function waitingDeadlines(step: TaskStep, slot: Slot, begunAtMs: number): readon
   const { path, waitLimitMs } = step;
   const deadlines: Deadline[] = [];
   if (waitLimitMs !== undefined) {
-    const limit = `within its waitLimit of ${waitLimitMs / 1_000} s`;
-    deadlines.push({ atTicks: later(slot, waitLimitMs), type: 'WaitLimitExceeded', ...notTaken(path, limit) });
+    const atTicks = ticksAfter({ nowTicks: slot.atTicks }, waitLimitMs);
+    const limit =
+      atTicks === maxTicks
+        ? `within the run's maximum duration of ${maxRunDays} days`
+        : `within its waitLimit of ${waitLimitMs / 1_000} s`;
+    deadlines.push({ atTicks, type: 'WaitLimitExceeded', ...notTaken(path, limit) });
   }
   const expiryMs = expiresAtMs(step, begunAtMs + slot.atTicks * tickMs);
   if (expiryMs !== undefined) {
@@ -157,6 +161,7 @@ function handlerDeadline({ path, waitLimitMs, timeLimitMs }: TaskStep, slot: Slo
   return { atTicks: later(slot, timeoutMs), by: 'Fail', type: 'HandlerTimeout', message };
 }
 
+/** Not capped at `maxTicks`: that would fail every handler at once when the run's clock has ended. */
 function later(slot: Slot, ms: number): number {
   return slot.atTicks + Math.ceil(ms / tickMs);
 }

@@ -2,6 +2,9 @@ import { describe, expect, test } from 'vitest';
 import { planOf } from '#core/canvas/compile.ts';
 import { normalise } from '#core/canvas/normalise.ts';
 import { lateEtaError } from '#core/workflow/decide/late-eta.ts';
+import { evaluate } from '#core/workflow/evaluate/evaluate.ts';
+import { encodeSlot, maxTicks, plainSlot } from '#core/workflow/state/slots.ts';
+import { aRunView } from '../../support/runs/run-view.ts';
 
 const createdAtMs = Date.parse('2027-01-01T00:00:00Z');
 const planned = (eta: string) => planOf(normalise({ chain: [{ task: 'a' }, { task: 'b', eta }] }));
@@ -19,4 +22,12 @@ describe('an eta', () => {
       'spec.chain[1].eta: 2099-01-31T08:00:00Z is more than 497 days after the Workflow was created, which is the maximum duration of a run; create the Workflow later',
     );
   });
+});
+
+test("a waitLimit that would end after the run's clock ends with it, and the failure says so", () => {
+  const { plan, state } = aRunView({ wait: 'late', waitLimit: '365d' });
+  const waiting = { ...state, slots: encodeSlot(plainSlot('Scheduled', maxTicks - 100)) };
+  const at = (nowTicks: number) => evaluate(plan, waiting, { nowTicks, judge: () => 'Holds' });
+  expect(at(maxTicks - 1).nextDueTicks).toBe(maxTicks);
+  expect(JSON.stringify(at(maxTicks))).toContain("did not arrive within the run's maximum duration of 497 days");
 });

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { maxTicks } from '#core/workflow/state/slots.ts';
 import { overdueAttempts } from '#core/workflow/status/overdue.ts';
 import { aRunView, type MemberState } from '../../support/runs/run-view.ts';
 
@@ -32,6 +33,13 @@ describe('an attempt', () => {
       slot: published,
       at: seconds(10),
       overdue: { by: 'Withdraw', type: 'WaitLimitExceeded', attempt: 0 },
+    },
+    {
+      why: "waits no longer than the run's clock lasts",
+      task: { waitLimit: '365d' },
+      slot: { state: 'Published', atTicks: maxTicks - 100 },
+      at: maxTicks,
+      overdue: { type: 'WaitLimitExceeded', limit: "within the run's maximum duration of 497 days" },
     },
     { why: 'that runs waits no more', task: { waitLimit: '10s' }, slot: running, at: seconds(99) },
     {
