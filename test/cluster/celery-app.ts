@@ -204,7 +204,7 @@ export function testCeleryAppWithoutOperator(lab: EffectsLab): void {
     for (const name of Object.keys(results))
       await page
         .getByRole('row')
-        .filter({ hasText: name })
+        .filter({ has: page.locator(`a[href$="/${name}"]`) })
         .getByText('Succeeded')
         .waitFor({ timeout: patiently.timeout });
   });
