@@ -3,11 +3,20 @@ import { namespace } from './connections.ts';
 
 export type Shown = Readonly<Record<string, unknown>>;
 
+type ListPage = { readonly items: readonly Shown[]; readonly metadata: { readonly continue?: string } };
+
 export const dataApiPath = `/apis/data.arpeggio.dev/v1alpha1/namespaces/${namespace}`;
 
 /** The objects of this kind as a list has them, which is less than `shownByDataApi` gives. */
 export async function listedByDataApi({ cluster }: WorkflowLab, plural: string): Promise<readonly Shown[]> {
-  return ((await cluster.api.expect('GET', `${dataApiPath}/${plural}`)) as { items: readonly Shown[] }).items;
+  const all: Shown[] = [];
+  // On a busy machine, a page ends at its time limit.
+  for (let query = ''; ;) {
+    const { items, metadata } = (await cluster.api.expect('GET', `${dataApiPath}/${plural}${query}`)) as ListPage;
+    all.push(...items);
+    if (!metadata.continue) return all;
+    query = `?continue=${encodeURIComponent(metadata.continue)}`;
+  }
 }
 
 /** Each object of this kind as the data API shows it when it is asked for by name, without its metadata. */
