@@ -23,7 +23,7 @@ const wireNameOf = ({ metadata, spec }: TaskQueue): string => spec.queueName ?? 
 /**
  * Searches the brokers that these TaskQueues use. `taskQueues` must be complete for their namespaces. Adds a warning
  * wherever the search was incomplete. A connection that does not work is skipped, because its TaskQueues already report
- * that. A broker that cannot list its queues is asked only for those in `named`.
+ * that. RabbitMQ is asked directly for the queues in `named`, which works without its management API.
  */
 export async function findStrayQueues(
   gateway: QueueGateway,
@@ -67,22 +67,27 @@ async function straysIn(
     if (!opened.ok) continue;
     const connection = opened.value;
     const { broker, ref } = connection;
-    const { queues, ...gap } = await (broker.otherQueues?.(known) ??
-      countNamed(
-        connection,
-        named.filter((name) => !known.has(name)),
-      ));
+    const { queues, ...gap } = await otherQueuesOf(connection, known, named);
     warnings.push(...warningsOf(connection, gap));
     for (const { name, waiting } of queues) {
       known.add(name);
-      const stray = { connection: ref.name, waiting, ...defined({ nearest: nearestWord(name, own.map(wireNameOf)) }) };
+      const nearest = nearestWord(name, own.map(wireNameOf));
+      const countOnly = broker.traits.canListWaiting ? undefined : true;
+      const stray = { connection: ref.name, waiting, ...defined({ nearest, countOnly }) };
       found.push({ namespace, name, wireName: name, connection, contents: broker.contentsOf(name), stray });
     }
   }
   return found;
 }
 
-async function countNamed({ broker }: OpenConnection, names: readonly string[]): Promise<OtherQueues> {
+async function otherQueuesOf(
+  { broker }: OpenConnection,
+  known: ReadonlySet<string>,
+  named: readonly string[],
+): Promise<OtherQueues> {
+  if (broker.otherQueues !== undefined && (named.length === 0 || broker.traits.canListWaiting))
+    return broker.otherQueues(known);
+  const names = named.filter((name) => !known.has(name));
   const queues: { name: string; waiting: number }[] = [];
   try {
     for (const name of names) queues.push({ name, waiting: await broker.contentsOf(name).waiting.count() });

@@ -107,19 +107,19 @@ function unknownMemoryLimits(queues: readonly TaskQueue[] | undefined, namespace
   });
 }
 
-/** Reports connections on which stray queues cannot be found. Only queues on RabbitMQ have `MessagesKept`. */
+/** Reports connections on which stray queues cannot be found: those to RabbitMQ without a working management API. */
 function unlistedQueues(
   queues: readonly TaskQueue[] | undefined,
   namespace: string,
   namespaceSuffix: string,
 ): readonly Finding[] {
-  const onRabbit = (queues ?? []).filter((queue) => conditionOf(queue, 'MessagesKept') !== undefined);
-  return [...new Set(onRabbit.map(({ spec }) => spec.connection))].map((connection) => ({
+  const unmanaged = (queues ?? []).filter((queue) => conditionOf(queue, 'MessagesKept')?.status === 'Unknown');
+  return [...new Set(unmanaged.map(({ spec }) => spec.connection))].map((connection) => ({
     about: `connection ${connection}${namespaceSuffix}`,
     state: 'Note',
     sentence:
-      'queues without a TaskQueue cannot be listed on RabbitMQ, so tasks may wait unseen in one; if tasks are ' +
-      'missing, find their queue with rabbitmqctl list_queues, or ask for it by name',
+      'queues without a TaskQueue cannot be listed on RabbitMQ without its management API, so tasks may wait unseen ' +
+      'in one; set a working URL in the key management of the connection Secret, or ask for a queue by name',
     command: `kubectl arpeggio why queue/NAME -n ${namespace}`,
   }));
 }

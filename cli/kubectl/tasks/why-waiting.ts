@@ -141,8 +141,7 @@ export async function whyStrayQueue({ cluster, signal }: Invocation, name: strin
   const path = collectionPath(taskViews.waiting.resource, namespace);
   const page = await client.call({ method: 'GET', path, query, signal }).catch(ignoreKubeError);
   const { items = [] } = JSON.parse(page ?? '{}') as { readonly items?: readonly WaitingTask[] };
-  // RabbitMQ cannot list the tasks, so the command that does would show nothing.
-  if (items.length === 0) return { ...why, command: `kubectl get taskqueues -n ${namespace}` };
+  if (items.length === 0) return why;
   const counts = [...Map.groupBy(items, ({ task }) => task)].map(([task, { length }]) => ({ task, count: length }));
   const names = namesText(counts.sort((one, other) => other.count - one.count).slice(0, 5), items.length);
   const which = items.length < stray.waiting ? `the next ${numberText(items.length)}` : 'the';

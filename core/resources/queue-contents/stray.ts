@@ -10,6 +10,7 @@ export const straySchema = z
       .string()
       .describe('The most similar queue name that has a TaskQueue, in case of a typo.')
       .exactOptional(),
+    countOnly: z.boolean().describe('True if the broker cannot list the messages, as with RabbitMQ.').exactOptional(),
   })
   .describe(
     'Present if the queue exists in the broker, but no TaskQueue object defines it. Arpeggio only reads such a ' +

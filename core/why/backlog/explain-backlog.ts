@@ -61,12 +61,20 @@ function blamedOf(
   // A pool that works at full load is somewhat slower, because its tasks compete for CPU and for what they call.
   const isDueToBurst = ({ cause, release, runMs = 0, usualMs = 0 }: Diagnosis): boolean =>
     trend?.cause === 'Burst' && cause === 'TaskSlower' && release === undefined && runMs < 2 * usualMs;
-  const blamed = findings.filter((each) => !isDueToBurst(each) && usesUp(each, constraint, queue));
+  const blamed = findings.filter(
+    (each) => !isDueToBurst(each) && !isBystander(each, trend, queue) && usesUp(each, constraint, queue),
+  );
   if (!waitsForSlot(constraint) || constraint.cause === 'Backlog') return blamed;
   if (blamed.length > 0) return blamed;
   const long = findings.filter(({ cause }) => cause === 'TaskRunsLong');
   if (long.reduce((sum, { percentOfPool = 0 }) => sum + percentOfPool, 0) >= 50) return long;
   return findings.filter(({ cause }) => cause === 'KeyBurst');
+}
+
+/** While slots are idle, a task of another queue delays nothing, however large its share of the used slot time is. */
+function isBystander(finding: Diagnosis, trend: Diagnosis | undefined, { metadata }: ObservedQueue): boolean {
+  const areSlotsIdle = trend?.cause === 'Undetermined' && trend.percentOfPool !== undefined;
+  return areSlotsIdle && finding.queue !== metadata.name && finding.cause !== 'OutOfMemory';
 }
 
 /** Whether a finding uses up much of what the constraint limits. */

@@ -6,7 +6,7 @@ import { shellQuote } from '../suggested-commands.ts';
 import type { Why } from '../why.ts';
 
 /** A stray queue does not count as a problem, because workers outside Arpeggio may serve it. */
-export function whyStray(queue: string, { connection, waiting, nearest }: Stray, namespace: string): Why {
+export function whyStray(queue: string, { connection, waiting, nearest, countOnly }: Stray, namespace: string): Why {
   const tasks = waiting === 1 ? '1 task waits' : `${numberText(waiting)} tasks wait`;
   const meant = nearest === undefined ? '' : ` (did the sender mean ${nearest}?)`;
   const advice =
@@ -16,6 +16,9 @@ export function whyStray(queue: string, { connection, waiting, nearest }: Stray,
     sentence:
       `${tasks} in queue ${queue} of connection ${connection}, which has no TaskQueue${meant}; unless workers ` +
       `outside Arpeggio consume that queue, ${advice}`,
-    command: `kubectl get queuedtasks -n ${namespace} --field-selector ${shellQuote(`queue=${queue}`)} -o wide`,
+    command:
+      countOnly === true
+        ? `kubectl get taskqueues -n ${namespace}`
+        : `kubectl get queuedtasks -n ${namespace} --field-selector ${shellQuote(`queue=${queue}`)} -o wide`,
   };
 }

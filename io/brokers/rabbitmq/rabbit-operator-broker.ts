@@ -14,6 +14,7 @@ import { readOldest } from '../redis/read-oldest.ts';
 import { AbsentMessages } from './absent-messages.ts';
 import type { AmqpTransport } from './amqp/amqp-transport.ts';
 import { readQueueSettings, type ManagementOptions } from './declarations/management-api.ts';
+import { otherQueuesOnRabbit } from './other-queues.ts';
 import { OperatorParking } from './parking/operator-parking.ts';
 import { asBeforeParking, queuesToUnpark } from './parking/unparked-messages.ts';
 import { factsOf } from './declarations/queue-settings.ts';
@@ -96,7 +97,7 @@ export function operatorBrokerOnRabbit(options: RabbitOperatorBrokerOptions): Ra
     readdress: async (queue) => (await left.send()) + (await sendLists({ client, lists, sender }, queue)),
     prepare: (declaration) => queues.declare(declaration),
     deleteIfIdle: (queue, condition) => transport.deleteIfIdle(queue, condition),
-    readQueueFacts: management && ((names) => readQueueFacts(management, names)),
+    ...managementReaders(management),
     contentsOf: (queue) => contentsOnRabbit(options, queue),
     openCanvases: () => new RabbitCanvases({ transport, questions: workers.questions, client, prefix }),
     findFailure: () => transport.findFailure(),
@@ -104,6 +105,16 @@ export function operatorBrokerOnRabbit(options: RabbitOperatorBrokerOptions): Ra
       await Promise.all([workers.close(), parking.close()]);
       await transport.close();
     },
+  };
+}
+
+function managementReaders(
+  management: ManagementOptions | undefined,
+): Pick<OperatorBroker, 'readQueueFacts' | 'otherQueues'> {
+  if (management === undefined) return { readQueueFacts: undefined };
+  return {
+    readQueueFacts: (names) => readQueueFacts(management, names),
+    otherQueues: (known) => otherQueuesOnRabbit(management, known),
   };
 }
 

@@ -4,7 +4,9 @@ import { afterAll, describe, expect, test } from 'vitest';
 import { readQueueSettings } from '#io/brokers/rabbitmq/declarations/management-api.ts';
 import type { QueueSettings } from '#io/brokers/rabbitmq/declarations/queue-settings.ts';
 import { openAmqp } from '#io/brokers/rabbitmq/amqp/amqp-transport.ts';
+import { otherQueuesOnRabbit } from '#io/brokers/rabbitmq/other-queues.ts';
 import { freePorts } from '../../../tools/cluster/free-port.ts';
+import { amqpMessage } from '../../support/rabbitmq/amqp-messages.ts';
 import { rabbitFixture, rabbitReleases } from '../../support/rabbitmq/rabbitmq.ts';
 
 /** What the operator reads from the management API of an old and a new server. */
@@ -48,6 +50,21 @@ describe.each(rabbitReleases)('RabbitMQ %s', (release) => {
     closing.unshift(() => feed.close());
     await expect.poll(() => feed.take(1)).toHaveLength(1);
     await expect.poll(async () => (await read('by-policy')).get('by-policy')?.unacknowledged).toBe(1);
+  });
+
+  test('finds the queues in which tasks wait and that have no TaskQueue', async () => {
+    const filled = ['mail', 'mail-v2', 'celery_delayed_3', 'replies'];
+    for (const name of [...filled, 'empty'])
+      await rabbit.manage('PUT', `/queues/VHOST/${name}`, { durable: true, auto_delete: name === 'replies' });
+    const transport = openAmqp({ address: rabbit.address, name: 'test' });
+    closing.push(() => transport.close());
+    await transport.publish(filled.map((name) => amqpMessage(name, name)));
+    const management = { address: addressOf(rabbit.managementUrl), broker: rabbit.address };
+    await expect
+      .poll(() => otherQueuesOnRabbit(management, new Set(['mail', 'by-policy'])))
+      .toEqual({ queues: [{ name: 'mail-v2', waiting: 1 }] });
+    const refused = { ...management, address: { ...management.address, username: 'ann', password: 's3cret' } };
+    expect((await otherQueuesOnRabbit(refused, new Set())).unseen).toContain('rejects the account');
   });
 
   test('says what is wrong, without a password', async () => {

@@ -285,6 +285,16 @@ test('a backlog beside idle slots is a finding, and its pool is not called norma
   expect(findTroubles(namespaceOf({ runs: [steady], depths: growing(10) }))).toEqual([]);
 });
 
+test('a backlog beside idle slots is a finding although another task of the pool keeps failing', () => {
+  const unregistered = { state: 'Failed', error: "NotRegistered('invoice')" } as const;
+  const runs: readonly Runs[] = [
+    { task: 'sms', from: 120, every: 5, seconds: 0.05 },
+    { task: 'invoice', queue: 'invoices', from: 120, every: 2, seconds: 0, ...unregistered },
+  ];
+  const causes = findTroubles(namespaceOf({ runs, slots: 4 })).map(({ why }) => why.cause);
+  expect(causes).toEqual(['Undetermined', 'TaskFailing']);
+});
+
 test('a task that polls is no trouble while nothing waits', () => {
   expect(findTroubles(namespaceOf({ runs: [polling], depths: () => [0, 0] }))).toEqual([]);
 });

@@ -14,7 +14,7 @@ import { describeConnectFailure } from '../../../server-failure.ts';
 import type { QueueSettings } from './queue-settings.ts';
 
 const REQUEST_TIMEOUT_MS = 5_000;
-const columns =
+const settingColumns =
   'name,arguments,policy,operator_policy,effective_policy_definition,messages_ready,messages_unacknowledged';
 
 /** The management API cannot be used. The message is for users, and contains no password. */
@@ -36,10 +36,8 @@ export async function readQueueSettings(
   options: ManagementOptions,
   queues: readonly string[],
 ): Promise<ReadonlyMap<string, QueueSettings>> {
-  const { vhost } = options.broker;
-  const all = `/api/queues/${encodeURIComponent(vhost)}`;
-  // Without statistics the numbers are fresh, and cost the server little.
-  const rows = (await read(options, `${all}?disable_stats=true&enable_queue_totals=true&columns=${columns}`)) as Row[];
+  const all = queuesPathOf(options);
+  const rows = await readQueues(options, settingColumns);
   const wanted = new Set(queues);
   const found = new Map<string, QueueSettings>();
   const rowsByPolicy = new Map<string, Row>();
@@ -58,6 +56,31 @@ export async function readQueueSettings(
     found.set(name, settingsOf({ ...row, ...pick(rowsByPolicy.get(policies) ?? {}, 'effective_policy_definition') }));
   }
   return found;
+}
+
+/**
+ * Lists the queues that outlive their clients, which reply queues do not. Throws `ManagementUnavailable` and nothing
+ * else.
+ */
+export async function listDurableQueues(
+  options: ManagementOptions,
+): Promise<readonly { readonly name: string; readonly waiting: number }[]> {
+  const rows = await readQueues(options, 'name,durable,auto_delete,exclusive,messages_ready');
+  return rows
+    .filter((row) => row['durable'] === true && row['auto_delete'] !== true && row['exclusive'] !== true)
+    .map((row) => ({ name: String(row['name']), waiting: settingsOf(row).ready ?? 0 }));
+}
+
+function queuesPathOf({ broker }: ManagementOptions): string {
+  return `/api/queues/${encodeURIComponent(broker.vhost)}`;
+}
+
+async function readQueues(options: ManagementOptions, columns: string): Promise<readonly Row[]> {
+  // Without statistics the numbers are fresh, and cost the server little.
+  const query = `disable_stats=true&enable_queue_totals=true&columns=${columns}`;
+  const rows = await read(options, `${queuesPathOf(options)}?${query}`);
+  if (Array.isArray(rows)) return rows as Row[];
+  throw new ManagementUnavailable(`${describeServer(options.address)} responded with no list of queues: check the URL`);
 }
 
 function settingsOf(row: Row): QueueSettings {

@@ -201,9 +201,16 @@ test.each([
   { given: { status: memoryIs('NoMemoryLimit') }, code: 0, says: /Note +connection main/ },
   { given: { status: memoryIs('MemoryLimitUnknown') }, code: 0, says: /Note +connection main/ },
   {
+    given: {
+      status: { conditions: [{ type: 'MessagesKept', status: 'Unknown', reason: 'NoManagement', message: '' }] },
+    },
+    code: 0,
+    says: /Note +connection main: queues without a TaskQueue cannot be listed on RabbitMQ without its management/,
+  },
+  {
     given: { status: { conditions: [{ type: 'MessagesKept', status: 'True', reason: 'Kept', message: '' }] } },
     code: 0,
-    says: /Note +connection main: queues without a TaskQueue cannot be listed on RabbitMQ/,
+    says: /^(?!.*cannot be listed)/s,
   },
   { given: { status: { waiting: undefined } }, code: 1, says: /Unknown +queue\/mail: the operator has not counted/ },
   { given: { heartbeatAgeMs: 120_000 }, code: 1, says: /Bad +operator: no operator is running .* 2m\w* old/ },
