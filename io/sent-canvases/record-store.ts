@@ -110,7 +110,10 @@ export interface RecordStore extends RecordReader {
    * Stores or deletes the rule by which the clients of a canvas queue send directly to workers. `Leaving` deletes it
    * too, and tells clients to send no more canvases to the queue.
    */
-  setRule(queue: { readonly name: string; readonly queueName: string }, rule: StoredRule | 'Leaving' | undefined): Promise<void>;
+  setRule(
+    queue: { readonly name: string; readonly queueName: string },
+    rule: StoredRule | 'Leaving' | undefined,
+  ): Promise<void>;
 }
 
 export interface StoredRule {

@@ -101,7 +101,11 @@ async function waitForWork(call: Invocation, timeoutMs: number): Promise<Pass> {
     const isSettled = processTimers.nowMs() >= closedAtMs + CLIENT_CACHE_MS;
     const queues = await listAll<Queue>(call, kinds.queue);
     const pass = await runPass(call, queues);
-    const [nowMs, isDone, isClosed] = [processTimers.nowMs(), pass.unfinished.length === 0, pass.queues.length === queues.length];
+    const [nowMs, isDone, isClosed] = [
+      processTimers.nowMs(),
+      pass.unfinished.length === 0,
+      pass.queues.length === queues.length,
+    ];
     closedAtMs = isClosed ? Math.min(closedAtMs, nowMs) : Infinity;
     if (isDone ? isSettled : nowMs >= endsAtMs && (isSettled || !isClosed)) return pass;
     if (isSettled && nowMs >= reportAtMs) {
@@ -115,11 +119,13 @@ async function waitForWork(call: Invocation, timeoutMs: number): Promise<Pass> {
 /** Reads in the order in which a canvas moves (queue, CanvasRun, Workflow), so that none is missed. */
 async function runPass(call: Invocation, all: readonly Queue[]): Promise<Pass> {
   const unknown: Why[] = [];
-  const orUnknown = (subject: string) => (error: unknown): readonly never[] => {
-    if (!isKubeError(error) || error.code === 'Forbidden') throw error;
-    unknown.push({ sentence: `${subject} could not be checked: ${error.message}` });
-    return [];
-  };
+  const orUnknown =
+    (subject: string) =>
+    (error: unknown): readonly never[] => {
+      if (!isKubeError(error) || error.code === 'Forbidden') throw error;
+      unknown.push({ sentence: `${subject} could not be checked: ${error.message}` });
+      return [];
+    };
   const queues: LeavingQueue[] = [];
   for (const batch of chunksOf(all, QUEUE_BATCH_SIZE)) {
     const applied = batch.map((queue) => applyLeaving(call, queue).catch(orUnknown(`TaskQueue ${keyOf(queue)}`)));
@@ -141,7 +147,9 @@ async function liveRuns(call: Invocation): Promise<readonly Why[]> {
   const scope = { resource: canvasRuns, fieldSelector: 'ended=false', ...namespace };
   const { objects } = await listObjects<Run>(call.cluster.client, scope, call.signal);
   const byKey = new Map([...objects, ...(await listAll<Run>(call, kinds.workflow))].map((run) => [keyOf(run), run]));
-  const live = sortOldestFirst([...byKey.values()]).filter((run) => run.status?.finishedAt === undefined || isRetryRequested(run));
+  const live = sortOldestFirst([...byKey.values()]).filter(
+    (run) => run.status?.finishedAt === undefined || isRetryRequested(run),
+  );
   const named = live.slice(0, MAX_RUNS_NAMED).map((run) => ({
     sentence: `run ${keyOf(run)} has not ended; wait for it, or cancel it`,
     command: pluginCommand('why', run.metadata),
@@ -151,7 +159,10 @@ async function liveRuns(call: Invocation): Promise<readonly Why[]> {
 }
 
 async function effectsOfUninstall(call: Invocation, queues: readonly LeavingQueue[]): Promise<readonly Why[]> {
-  const secretOf = ({ metadata, spec }: LeavingQueue['queue']) => ({ namespace: metadata.namespace, name: spec.connection });
+  const secretOf = ({ metadata, spec }: LeavingQueue['queue']) => ({
+    namespace: metadata.namespace,
+    name: spec.connection,
+  });
   const ofChart = new Map<string, boolean | undefined>();
   for (const { queue } of queues) {
     const metadata = secretOf(queue);
@@ -183,5 +194,7 @@ function print(call: Invocation, stream: 'out' | 'err', heading: string, items: 
   const lines = items
     .map((item) => withClusterFlags(call, item))
     .flatMap(({ sentence, command }) => [`- ${sentence}`, ...(command === undefined ? [] : [`    ${command}`])]);
-  call.terminal[stream](`${[heading, ...lines.map((line) => line.replace(/\S.*/s, (text) => plainLine(text)))].join('\n')}\n`);
+  call.terminal[stream](
+    `${[heading, ...lines.map((line) => line.replace(/\S.*/s, (text) => plainLine(text)))].join('\n')}\n`,
+  );
 }

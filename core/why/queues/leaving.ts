@@ -32,12 +32,12 @@ export function unfinishedInQueue({ queue: { metadata, spec }, backlog }: Leavin
 function unfinishedCanvases(metadata: ObjectIdentity, { waiting, acceptsCanvases }: BacklogFields): readonly Why[] {
   const name = `TaskQueue ${nameOf(metadata)}`;
   const all: readonly (Why | false)[] = [
-      waiting > 0 && {
-        sentence:
-          `${name} has ${waiting} unread ${waiting === 1 ? 'canvas' : 'canvases'}, which only the operator can ` +
-          `start; to drop them instead, run kubectl delete backlog ${metadata.name} -n ${metadata.namespace}`,
-        command: doctorCommand(metadata),
-      },
+    waiting > 0 && {
+      sentence:
+        `${name} has ${waiting} unread ${waiting === 1 ? 'canvas' : 'canvases'}, which only the operator can ` +
+        `start; to drop them instead, run kubectl delete backlog ${metadata.name} -n ${metadata.namespace}`,
+      command: doctorCommand(metadata),
+    },
     acceptsCanvases === true &&
       waiting === 0 && {
         sentence:
@@ -50,7 +50,10 @@ function unfinishedCanvases(metadata: ObjectIdentity, { waiting, acceptsCanvases
   return all.filter((each) => each !== false);
 }
 
-function unfinishedTasks(metadata: ObjectIdentity, { scheduled, parked, deadWorkers = 0 }: BacklogFields): readonly Why[] {
+function unfinishedTasks(
+  metadata: ObjectIdentity,
+  { scheduled, parked, deadWorkers = 0 }: BacklogFields,
+): readonly Why[] {
   const name = `TaskQueue ${nameOf(metadata)}`;
   const all: readonly (Why | false)[] = [
     (scheduled > 0 || parked !== undefined) && {
@@ -95,7 +98,11 @@ export function uninstallEffects({ queues, pools, schedules, isOfChart }: Remain
   ];
 }
 
-function connectionEffects(name: string, queues: readonly LeavingQueue[], isOfChart: Remains['isOfChart']): readonly Why[] {
+function connectionEffects(
+  name: string,
+  queues: readonly LeavingQueue[],
+  isOfChart: Remains['isOfChart'],
+): readonly Why[] {
   const verdicts = queues.map(({ queue }) => isOfChart(queue));
   if (verdicts.includes(false)) return [];
   const waiting = queues.reduce((sum, { backlog }) => sum + backlog.waiting, 0);

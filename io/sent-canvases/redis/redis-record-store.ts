@@ -154,7 +154,9 @@ export class RedisRecordStore implements RecordStore {
     const rule: DirectRule = { ...stored.rule, prefix, indexPrefix };
     await withBrokerErrors(Promise.all([client.sadd(directKey, name), client.expire(directKey, endedRunTtlSeconds)]));
     const fields = { rule: JSON.stringify(rule), routes: JSON.stringify(stored.routes) };
-    await withBrokerErrors(Promise.all([rules.hdel(key, 'leaving'), rules.hset(key, fields), rules.expire(key, endedRunTtlSeconds)]));
+    await withBrokerErrors(
+      Promise.all([rules.hdel(key, 'leaving'), rules.hset(key, fields), rules.expire(key, endedRunTtlSeconds)]),
+    );
   }
 
   #run(script: RedisScript, args: readonly ScriptArgument[]): Promise<unknown> {

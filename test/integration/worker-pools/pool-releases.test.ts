@@ -41,7 +41,10 @@ type Deployment = { spec: { replicas: number } };
 type Pod = { metadata: { name: string }; spec: { nodeName?: string } };
 
 async function deployment(name: string): Promise<Deployment> {
-  return (await cluster.api.expect('GET', `/apis/apps/v1/namespaces/${namespace.name}/deployments/${name}`)) as Deployment;
+  return (await cluster.api.expect(
+    'GET',
+    `/apis/apps/v1/namespaces/${namespace.name}/deployments/${name}`,
+  )) as Deployment;
 }
 async function replicas(name: string): Promise<number> {
   return (await deployment(name)).spec.replicas;
@@ -60,7 +63,6 @@ async function merge(path: string, body: object): Promise<void> {
 function pool(name: string): { kind: 'WorkerPool'; namespace: string; name: string } {
   return { kind: 'WorkerPool', namespace: namespace.name, name };
 }
-
 
 describe('a release', () => {
   const autoscaling = { maxReplicas: 1, scaleDownDelay: '1s' };

@@ -29,7 +29,9 @@ test.each([
   [undefined, [/you may not read the connection Secret ml\/arpeggio; if the chart made it/]],
   [false, []],
 ])('the effects of an uninstall are listed, if the connection is of the chart: %s', (isOfChart, ofConnection) => {
-  const schedules = [false, true].map((suspend) => ({ ...queue('nightly', {}), spec: { suspend } }) as unknown as CronWorkflow);
+  const schedules = [false, true].map(
+    (suspend) => ({ ...queue('nightly', {}), spec: { suspend } }) as unknown as CronWorkflow,
+  );
   const effects = uninstallEffects({
     queues: [leaving({ rateLimit: '1/s', paused: false }, { waiting: 4, dead: 2 })],
     pools: [pool('shop', {}, { celery: { beat: {} } })],

@@ -28,7 +28,11 @@ export async function deleteIdleQueue(
 }
 
 /** Watches as a consumer, because a count would miss each message that the operator fetches between two checks. */
-async function watchAndDelete(channel: ConfirmChannel, queue: string, { idleMs, confirm }: IdleCondition): Promise<boolean> {
+async function watchAndDelete(
+  channel: ConfirmChannel,
+  queue: string,
+  { idleMs, confirm }: IdleCondition,
+): Promise<boolean> {
   const { messageCount, consumerCount } = await channel.checkQueue(queue);
   // Another consumer would get messages that this one never sees.
   if (messageCount > 0 || consumerCount > 0) return false;
