@@ -237,7 +237,7 @@ describe('the package that npm run package makes', () => {
   });
 
   test('has classes that instanceof knows, whether require or import loaded them', async () => {
-    expect((await run(process.execPath, ['-e', twoCopies], { cwd: user, env })).stdout).toBe('5 []\n');
+    expect((await run(process.execPath, ['-e', twoCopies], { cwd: user, env })).stdout).toBe('6 []\n');
   });
 
   test('says what it needs when Node is too old', async () => {
