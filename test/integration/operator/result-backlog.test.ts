@@ -25,7 +25,10 @@ const realTime: RunPorts['clock'] = {
 };
 
 /** Ports over the real stores, of which the run store waits; `most` was read at once and not decided on. */
-function watched(mayAdvance: Promise<void>): { readonly ports: Partial<RunPorts>; readonly most: () => number } {
+function watched(
+  mayAdvance: Promise<void>,
+  mayRead?: Promise<void>,
+): { readonly ports: Partial<RunPorts>; readonly most: () => number } {
   let undecided = 0;
   let most = 0;
   const store = new RedisRunStore({ client: redis.client(), prefix: '' });
@@ -39,6 +42,7 @@ function watched(mayAdvance: Promise<void>): { readonly ports: Partial<RunPorts>
   const results = new RedisResultStore({ client: redis.client(), openSubscriber: () => redis.client(), prefix: '' });
   const read = results.read.bind(results);
   results.read = async (ids) => {
+    await mayRead;
     const texts = await read(ids);
     undecided += texts.reduce((sum, text = '') => sum + text.length, 0);
     most = Math.max(most, undecided);
@@ -66,9 +70,12 @@ test('an operator that starts fetches as much of the results that wait for it as
   const warn = (fields: object): void => {
     if (JSON.stringify(fields).includes('the buffer of received task results has been full')) isFull(undefined);
   };
-  const { ports, most } = watched(full.then());
+  // A run that is not released yet discards results when the buffer is full, which `most` would not notice.
+  const { promise: released, resolve: isReleased } = Promise.withResolvers<undefined>();
+  const { ports, most } = watched(full.then(), released);
   const engine = await world.engine({ ...ports, log: { info: () => undefined, warn } });
   const driver = await world.begin(engine, spec);
+  isReleased(undefined);
   await until('the run ends', 60_000, () => Promise.resolve(driver.run.view.evaluation.stage === 'Ended'));
   expect(most()).toBeGreaterThan(unprocessedResultBytes / 2);
   expect(most()).toBeLessThan(unprocessedResultBytes * 1.5);
