@@ -216,9 +216,10 @@ test('Prometheus gets each attempt by the name of its task', async () => {
   expect(text).toContain('arpeggio_task_record_gaps_total{namespace="shop"} 0\n');
 });
 
-describe.concurrent('the cause of a backlog is', () => {
+describe.concurrent('the cause of a backlog is', { timeout: 600_000 }, () => {
   const app = new URL('celery/attempts.py', import.meta.url).pathname;
-  const slowly = { ...patiently, interval: 1_000 };
+  // A cause needs 20 s of evidence after the worker has started, and each attempt starts the plugin twice.
+  const slowly = { timeout: 180_000, interval: 2_000 };
   const kubectl = (...words: string[]): Promise<string> => kubectlOf(cluster)(words);
 
   /** Creates the queue `celery` and the pool `cpu`, whose one pod is only simulated. */
