@@ -12,8 +12,14 @@ interface LimitedWorkflow {
 export class PermitChecker {
   readonly #world: WorldContext;
   readonly #maxRunning: number;
-  /** By UID, in the order of the queue. */
+  /** By UID. */
   readonly #workflows = new Map<string, LimitedWorkflow>();
+  /**
+   * By UID: the earliest and the latest position that a run can have in the queue. Until its ticket is recorded, its
+   * position is that of the version in the operator's cache, which may be any since its creation.
+   */
+  readonly #positions = new Map<string, { readonly earliest: number; readonly latest: number }>();
+  #writes = 0;
 
   constructor(world: WorldContext, maxRunning: number) {
     this.#world = world;
@@ -25,12 +31,18 @@ export class PermitChecker {
     const workflow = object as unknown as LimitedWorkflow;
     const { uid } = workflow.metadata;
     const before = this.#workflows.get(uid);
-    // A change before the ticket is recorded moves a run to the end of the queue.
-    if (type === 'DELETED' || !('ticket' in (workflow.status ?? {}) || isInProgress(workflow)))
-      this.#workflows.delete(uid);
-    if (type !== 'DELETED') this.#workflows.set(uid, workflow);
+    this.#recordPosition(workflow);
+    if (type === 'DELETED') this.#workflows.delete(uid);
+    else this.#workflows.set(uid, workflow);
     if (workflow.spec.cancel === true) this.#recordCancel(uid);
     if (isInProgress(workflow) && !isInProgress(before)) oracle.guard(() => this.#checkStart(workflow));
+  }
+
+  #recordPosition(workflow: LimitedWorkflow): void {
+    const known = this.#positions.get(workflow.metadata.uid);
+    if (known !== undefined && ('ticket' in (workflow.status ?? {}) || isInProgress(workflow))) return;
+    this.#writes += 1;
+    this.#positions.set(workflow.metadata.uid, { earliest: known?.earliest ?? this.#writes, latest: this.#writes });
   }
 
   /** With `Replace`, the operator cancels runs as a user would. */
@@ -42,7 +54,10 @@ export class PermitChecker {
 
   #checkStart(started: LimitedWorkflow): void {
     const all = [...this.#workflows.values()];
-    const earlier = all.slice(0, all.indexOf(started)).filter(awaitsFirstStart);
+    const { earliest = 0 } = this.#positions.get(started.metadata.uid) ?? {};
+    const earlier = all
+      .filter(({ metadata }) => (this.#positions.get(metadata.uid)?.latest ?? Infinity) < earliest)
+      .filter(awaitsFirstStart);
     const names = [...all.filter(isInProgress), ...earlier].map(({ metadata }) => metadata.name);
     this.#world.oracle.findings.assert(
       'P16',
