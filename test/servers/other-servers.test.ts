@@ -87,7 +87,10 @@ describe.each(otherServers)('on %s', (name) => {
     const counted = await writeBounded(own, [['INCR', 'full-counter']]).catch(String);
     await own.config('SET', 'maxmemory', '0');
     await own.flushall();
-    expect([outcomes[0], outcomes.at(-1), counted]).toEqual(['Stored', 'Full', [1]]);
+    expect([[...new Set(outcomes)], counted]).toEqual([['Stored', 'Full'], [1]]);
+    // The reserve excludes client buffers, which Redis measures and resizes on a timer. That can admit a few more
+    // writes after the first refusal, so the test checks the total and not the last write.
+    expect(outcomes.filter((outcome) => outcome === 'Stored').length).toBeLessThan(25);
   });
 
   const results = (): RedisResultStore =>
