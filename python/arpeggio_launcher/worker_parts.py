@@ -53,7 +53,7 @@ class WorkerParts:
         self.guard = guard
         self.settings = AppSettings(pod, servers, in_flight.name)
         self.second_store = SecondResultStore(servers, self.settings.of_results) if pod.keeps_result_store else None
-        self.full_redis = FullRedis(servers, in_flight)
+        self.full_redis = FullRedis(servers, in_flight, pod.pool_type)
         self.locked_out = LockedOut()
         self.work = WorkDone()
         self.values = _value_store_of(pod)

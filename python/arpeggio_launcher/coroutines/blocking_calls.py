@@ -15,6 +15,7 @@ from typing import Any, Callable, Iterator
 
 from celery import current_app, exceptions, states
 from celery.result import AsyncResult, ResultSet
+from greenlet import getcurrent
 
 from ..replacing import Replacement, change, wrap
 from ..user_app.signatures import signature_of
@@ -45,11 +46,15 @@ RUN_IN_THREAD = {
     'celery.backends.base:Backend': ('get_task_meta', 'forget', 'save_group', 'restore_group', 'delete_group'),
     'celery.backends.redis:RedisBackend': ('store_result',),
 }
+TRACER_STATES = (states.STARTED, states.RETRY, states.SUCCESS, states.FAILURE)
 
 _threads = ThreadPoolExecutor(MAX_THREADS, thread_name_prefix='celery-call')
+_waker = ThreadPoolExecutor(1, thread_name_prefix='tracer-waker')
+_is_storing_state = contextvars.ContextVar('arpeggio_is_storing_state', default=False)
 
 
 def replacements_for_blocking_calls() -> Iterator[Replacement]:
+    yield wrap('celery.backends.redis:RedisBackend.store_result', _mark_as_storing)
     for owner, names in RUN_IN_THREAD.items():
         yield from (change(f'{owner}.{name}', _in_thread) for name in names)
     yield change('celery.app.task:Task.apply', _in_own_thread)
@@ -58,6 +63,38 @@ def replacements_for_blocking_calls() -> Iterator[Replacement]:
         yield wrap(f'celery.result:EagerResult.{name}', _allow_within_task)
     yield wrap('celery.result:ResultSet.join', _join_by_polling)
     yield wrap('celery.result:ResultSet.join_native', _join_by_polling)
+
+
+def sleep_cooperatively(seconds: float) -> None:
+    """Pauses only the caller, if it shares its thread with other tasks: a coroutine, or the tracer of one.
+
+    A tracer that sends a message blocks its thread nevertheless. It holds one of Celery's few producers, so a tracer of
+    the same thread could wait for that forever.
+    """
+    caller = getcurrent()
+    if can_suspend():
+        _sleep(seconds)
+    elif _is_storing_state.get() and hasattr(caller, 'resume_soon'):
+        _waker.submit(_resume_at, time.monotonic() + seconds, caller.resume_soon)
+        caller.parent.switch()
+    else:
+        time.sleep(seconds)
+
+
+def _resume_at(due: float, resume: Callable[[], None]) -> None:
+    time.sleep(max(0, due - time.monotonic()))
+    resume()
+
+
+def _mark_as_storing(
+    store: Callable[..., Any], backend: object, task_id: str, result: object, state: str, *args: Any, **kwargs: Any
+) -> Any:
+    """Apps store other states from the signals of a publish, and so while they hold a producer."""
+    token = _is_storing_state.set(state in TRACER_STATES)
+    try:
+        return store(backend, task_id, result, state, *args, **kwargs)
+    finally:
+        _is_storing_state.reset(token)
 
 
 def _in_own_thread(function: Callable[..., Any]) -> Callable[..., Any]:

@@ -9,6 +9,7 @@ from typing import Any, Callable, Coroutine, Generator
 from celery.exceptions import SoftTimeLimitExceeded
 
 from ..pod_status import log
+from .memory_waits import seconds_left_of
 
 # How long a cancelled coroutine may take for its `finally` blocks, before its task ends without it.
 CLEANUP_SECONDS = 5
@@ -53,7 +54,7 @@ class CoroutineCall:
         self.task.add_done_callback(self._on_done)
         for seconds, expire in ((soft_seconds, self.raise_soft_limit), (hard_seconds, self._stop_at_hard_limit)):
             if seconds is not None:
-                self._timers.append(loop.call_later(seconds, expire))
+                self._timers.append(loop.call_later(seconds, self._expire_if_due, seconds, expire))
 
     def raise_soft_limit(self) -> None:
         if self.task and not self._is_stopped and self.task.cancel():
@@ -102,6 +103,13 @@ class CoroutineCall:
         self._is_soft_limit_pending = False
         getattr(self.task, 'uncancel', int)()  # Since Python 3.11. The task may catch the limit and continue.
         return _SoftLimitCancellation()
+
+    def _expire_if_due(self, limit: float, expire: Callable[[], None]) -> None:
+        left = seconds_left_of(limit)
+        if left > 0:
+            self._timers.append(asyncio.get_running_loop().call_later(left, self._expire_if_due, limit, expire))
+        else:
+            expire()
 
     def _stop_at_hard_limit(self) -> None:
         self.has_reached_hard_limit = not self._is_stopped

@@ -55,8 +55,8 @@ MAX_APP_COMMAND_ARGS = 4_000
 
 
 class FullRedis:
-    def __init__(self, servers: Servers, in_flight: InFlightRecord) -> None:
-        self.waits = MemoryWaits()
+    def __init__(self, servers: Servers, in_flight: InFlightRecord, pool_type: str) -> None:
+        self.waits = MemoryWaits(pool_type)
         self._in_flight = in_flight
         self._results_url = servers.results_url
         self._broker_addresses = addresses_of(servers.broker_url)

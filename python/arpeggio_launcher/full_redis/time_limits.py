@@ -1,6 +1,7 @@
 """Suspends a task's time limits while it waits for memory in a full Redis, in the pools prefork and gevent.
 
-Such a task may have succeeded already. Its limits restart from the end of its last wait.
+Such a task may have succeeded already. Its limits restart from the end of its last wait. For the limits of coroutines,
+see `coroutines/memory_waits.py`.
 """
 
 from __future__ import annotations
@@ -14,6 +15,8 @@ from typing import Any, Callable, Iterator
 
 from kombu.asynchronous import get_event_loop
 
+from ..coroutines.memory_waits import sleep_for_memory
+
 # Two processes that share a slot can only extend each other's limits.
 SLOTS = 4096
 
@@ -21,12 +24,13 @@ SLOTS = 4096
 class MemoryWaits:
     """When the latest wait of each process ends, by the monotonic clock. Forked processes share this memory."""
 
-    def __init__(self) -> None:
+    def __init__(self, pool_type: str) -> None:
+        self._pool_type = pool_type
         self._ends = memoryview(mmap.mmap(-1, SLOTS * 8)).cast('d')
 
     def sleep(self, seconds: float) -> None:
         self._ends[os.getpid() % SLOTS] = time.monotonic() + seconds
-        time.sleep(seconds)
+        sleep_for_memory(self._pool_type, seconds)
 
     def is_waiting(self) -> bool:
         """Whether a thread of this process waits."""

@@ -13,6 +13,7 @@ import { redisFixture } from '../../support/redis/fixture.ts';
 
 const app = new URL('../celery/async_tasks.py', import.meta.url).pathname;
 const [redis, rabbit] = [redisFixture(), rabbitFixture()];
+const fullRedis = redisFixture();
 const patience = { timeout: 90_000, interval: 100 };
 const pythons = {
   [OLDEST_PYTHON]: { pythonVersion: OLDEST_PYTHON, requirements: withOldestGreenlet },
@@ -154,6 +155,22 @@ test.concurrent('with canvasQueue, the pool asyncio sends the canvases of its ta
   const senders = 'send_canvas, send_canvas_from_thread, report_waits';
   const outcomes = await evaluate(`[outcome_of(each.delay()) for each in (${senders})]`);
   context.expect([outcomes, await client.llen('workflows')], pod.output()).toEqual([[null, null, []], 2]);
+});
+
+test.concurrent('in a full Redis, a coroutine waits for memory alone, and beyond its time limits', async (context) => {
+  const options = { app, redisUrl: fullRedis.url(), ...pythons[OLDEST_PYTHON] };
+  const sending = 'import json, async_tasks; print(json.dumps(async_tasks.send_for_full_redis()))';
+  const [waiting, small] = JSON.parse(await runPython(options, sending)) as [string[], string[]];
+  const client = fullRedis.client();
+  await client.config('SET', 'maxmemory', 1);
+  const pod = await startLaunched({ ...options, podUid: 'full', pool: 'asyncio', concurrency: 20 });
+  context.onTestFinished(() => pod.stop(0));
+  const statesOf = async (ids: readonly string[]) =>
+    (await client.mget(ids.map((id) => `celery-task-meta-${id}`))).map((text) => text?.match(/[A-Z]{5,}/)?.[0]);
+  await context.expect.poll(() => statesOf(small), patience).toEqual(small.map(() => 'SUCCESS'));
+  context.expect(await statesOf(waiting)).toEqual(waiting.map(() => undefined));
+  await client.config('SET', 'maxmemory', 0);
+  await context.expect.poll(() => statesOf(waiting), patience).toEqual(waiting.map(() => 'SUCCESS'));
 });
 
 test.concurrent("Django's queries of coroutines run side by side, and their connections are closed", async (context) => {

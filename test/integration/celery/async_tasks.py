@@ -212,6 +212,21 @@ async def gated(name, tenant=None):
     return name
 
 
+@app.task(name='text')
+async def text(size, seconds=0):
+    await asyncio.sleep(seconds)
+    return 'x' * size
+
+
+@app.task(name='write', bind=True, soft_time_limit=4, time_limit=5)
+async def write(self, what):
+    if what == 'progress':
+        self.update_state(state='PROGRESS', meta='x' * 50_000)
+    else:
+        redis.Redis.from_url(os.environ['CELERY_RESULT_BACKEND']).set('lock', 'x' * 50_000, nx=True)
+    await asyncio.sleep(0)
+
+
 @app.task(name='fail')
 async def fail():
     raise ValueError('no')
@@ -306,6 +321,12 @@ def terminated():
     until(lambda: result.state == 'PROGRESS')
     result.revoke(terminate=True)
     return [outcome_of(result), is_noted('cleaned', result)]
+
+
+def send_for_full_redis():
+    """The ids of tasks that must wait for memory, and of some that need none and outlast the others' time limits."""
+    waiting = [write.delay('progress'), write.delay('lock'), *(text.delay(50_000) for _ in range(8))]
+    return [[each.id for each in waiting], [text.delay(1, 6).id for _ in range(8)]]
 
 
 def among_many(count):
