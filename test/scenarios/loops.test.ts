@@ -281,6 +281,16 @@ describe('finally on an element', () => {
     expect(await run.seen()).toMatchObject({ root: 'Succeeded', status: { failedHandler: 'clean' } });
   });
 
+  test('it runs after the errbacks within its element have ended', async () => {
+    const run = await ComposedRun.begin({
+      chain: [{ chain: [{ task: 'a', linkError: [{ task: 'alert' }] }], ...clean }],
+    });
+    await run.fail();
+    expect(run.world.waiting).toHaveLength(1);
+    await run.succeed(null);
+    expect(run.world.take().task).toBe('clean');
+  });
+
   test('members that depend on an element wait for its finally', async () => {
     const run = await ComposedRun.begin({
       group: [

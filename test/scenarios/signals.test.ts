@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { SignalWatcher } from '#operator/engine/signal-watcher.ts';
+import { shown } from './cache-world.ts';
 import { ComposedRun } from './composed-run.ts';
 
 const approve = { wait: 'ok', type: 'boolean', waitLimit: '1m' };
@@ -181,6 +182,17 @@ describe('a signal belongs to', () => {
     expect((await run.seen()).status.state).toBe('WaitingForSignal');
   });
 
+  test('the items before it: retryItems needs a new approval', async () => {
+    const run = await ComposedRun.begin({ chain: [{ map: { task: 'train', range: 2, maxFailures: 1 } }, approve] });
+    await run.succeed('m1');
+    await run.fail();
+    await run.signal('ok', true);
+    expect((await run.seen()).root).toBe('Succeeded');
+    await run.configure({ retryFailed: 1, retryItems: true });
+    await run.succeed('m2');
+    expect((await run.seen()).status.state).toBe('WaitingForSignal');
+  });
+
   test('the steps before it: it stands if only later ones run again', async () => {
     const run = await waiting();
     await run.signal('ok', true);
@@ -188,6 +200,18 @@ describe('a signal belongs to', () => {
     await run.configure({ retryFailed: 1 });
     expect(run.world.take().args).toEqual([true, 'm1']);
   });
+});
+
+test('status says who signalled in each pass, also after the run has deleted those signals', async () => {
+  const run = await ComposedRun.begin({ repeat: { body: approve, maxTimes: 4 } });
+  const senders = ['ann', 'bo', 'cy', 'di'].map((sender, at) => ({ sender, verified: at % 2 === 0, pass: at + 1 }));
+  let status = shown(run.driver);
+  for (const sender of senders) {
+    await run.signal('ok', false, sender);
+    status = shown(run.driver, status);
+  }
+  expect((await run.stored()).signals?.size).toBe(2);
+  expect(status.signals).toMatchObject(senders);
 });
 
 describe('after a data loss', () => {
