@@ -806,6 +806,46 @@ spec:
                         description: The field of the WorkerPool that limits the growth of memory.
                         type: string
                         maxLength: 255
+                      memory:
+                        type: object
+                        properties:
+                          pattern:
+                            type: string
+                            enum:
+                              - Growth
+                              - OneTask
+                              - Spike
+                            description: 'Growth: memory grew from task to task. OneTask: it was steady, and one task took it over the limit. Spike: it was steady, and it is not known which task took it over the limit.'
+                          fromMiB:
+                            description: The memory of the container before it grew.
+                            type: integer
+                            minimum: 0
+                            maximum: 2147483647
+                            format: int64
+                          toMiB:
+                            type: integer
+                            minimum: 0
+                            maximum: 2147483647
+                            description: The memory of the container when the killed task began.
+                            format: int64
+                          tasks:
+                            description: How many tasks ended while memory grew.
+                            type: integer
+                            minimum: 0
+                            maximum: 2147483647
+                            format: int64
+                          grewAfter:
+                            description: The task after which memory grew most, if one stands out.
+                            type: string
+                            maxLength: 255
+                          taskId:
+                            description: 'With OneTask and Spike: the id of the killed task.'
+                            type: string
+                            maxLength: 255
+                        required:
+                          - pattern
+                          - toMiB
+                        description: 'With OutOfMemory: how the memory of the worker had developed. Absent if that is not known.'
                       percentOfPool:
                         description: 'How much of the pools'' capacity this cause uses. With Undetermined: how much all tasks use.'
                         type: integer

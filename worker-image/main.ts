@@ -20,6 +20,7 @@ import { openIsolatedRunner } from './runtime/runners/isolated-runner.ts';
 import { TaskCounters } from './runtime/reporting/task-counters.ts';
 import { logBackgroundError } from './runtime/reporting/log-failure.ts';
 import { TasksUnusable } from './runtime/runners/thread-loading.ts';
+import { Cgroup } from './runtime/cgroup.ts';
 import { TaskWorker } from './runtime/worker.ts';
 import type { WorkerPorts } from './runtime/worker-ports.ts';
 import { loadTasks } from './tasks/load-tasks.ts';
@@ -120,8 +121,9 @@ function openWorker(
       exitWithError(log, { why }, "the thread that renews the worker's lease has exited, so the worker exits"),
   });
   const localPorts = { lease, heart: lease, tally, log, onShutDown: requestShutdown, newId: randomUUID, tracing, logs };
+  const cgroup = new Cgroup();
   const worker = new TaskWorker(
-    { ...connections, ...runners, ...systemClock, ...localPorts },
+    { ...connections, ...runners, ...systemClock, ...localPorts, readMemory: () => cgroup.memory() },
     { queues, concurrency, hostname: identity.hostname, trackStarted, facts, pod: { namespace, podUid } },
   );
   const handleMissingTags = async (tags: readonly string[]): Promise<void> => {

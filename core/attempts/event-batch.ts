@@ -22,6 +22,13 @@ export interface EventBatchWriter {
   readonly startedAtMs: number;
 }
 
+/** The memory of a worker's container, with all its processes. */
+export interface MemoryReading {
+  /** Anonymous and shared memory. The file cache does not count, because the kernel reclaims it at the limit. */
+  readonly usedBytes: number;
+  readonly limitBytes: number;
+}
+
 /**
  * One element of the attempt record. Both runtimes write it as JSON, with `atMs` first. Workers of earlier versions
  * write only the array `notes`.
@@ -37,6 +44,8 @@ export interface AttemptEventBatch extends EventBatchWriter {
   readonly lostSinceMs?: number;
   /** A snapshot of all attempts that were running at `atMs`. */
   readonly running?: readonly AttemptEvent[];
+  /** Read at `atMs`. Absent without a memory limit, in batches that follow closely, and up to version 0.4.0. */
+  readonly memory?: MemoryReading;
   /** Keyed by task id. */
   readonly tracebacks?: Readonly<Record<string, string>>;
   readonly notes: readonly AttemptEvent[];
@@ -65,7 +74,11 @@ export function decodeEventBatch(text: string): AttemptEventBatch | undefined {
     atMs: number('atMs'),
     startedAtMs: number('startedAtMs'),
     serial: number('serial'),
-    ...defined({ lostSinceMs: integerOf(fields['lostSinceMs']), running: parseEvents(fields['running']) }),
+    ...defined({
+      lostSinceMs: integerOf(fields['lostSinceMs']),
+      running: parseEvents(fields['running']),
+      memory: parseMemory(fields['memory']),
+    }),
     tracebacks: Object.fromEntries(
       Object.entries(fieldsOf(fields['tracebacks'])).map(([id, each]) => [
         id,
@@ -78,6 +91,12 @@ export function decodeEventBatch(text: string): AttemptEventBatch | undefined {
 /** Extracts the name of the pod from a Celery nodename. */
 export function podNameOf(worker: string): string {
   return worker.slice(worker.lastIndexOf('@') + 1);
+}
+
+function parseMemory(value: unknown): MemoryReading | undefined {
+  const fields = fieldsOf(value);
+  const [usedBytes = 0, limitBytes = 0] = [integerOf(fields['usedBytes']), integerOf(fields['limitBytes'])];
+  return usedBytes > 0 && limitBytes > 0 ? { usedBytes, limitBytes } : undefined;
 }
 
 function parseEvents(list: unknown): readonly AttemptEvent[] | undefined {

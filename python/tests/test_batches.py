@@ -1,3 +1,5 @@
+from unittest.mock import Mock
+
 from arpeggio_launcher import shared_with_operator as shared
 from arpeggio_launcher.attempts.batches import Batches
 from arpeggio_launcher.attempts.record import Attempt
@@ -34,3 +36,11 @@ def test_a_storm_of_one_error_leaves_capacity_for_the_traceback_of_another():
     [batch] = Batches(Pod({})).make([*storm, attempt('rare', 'Raised', error='F()')], [], LATER_MS)
     assert len(batch['tracebacks']) == shared.MAX_TRACEBACKS_OF_KIND + 1
     assert 'rare' in batch['tracebacks']
+
+
+def test_memory_is_read_for_batches_only_and_not_for_each_of_a_quick_series():
+    cgroup = Mock(**{'memory.return_value': {'usedBytes': 1, 'limitBytes': 2}})
+    batches = Batches(Pod({}), cgroup)
+    assert batches.make([], [], LATER_MS - 1000) == []
+    made = [batches.make([attempt('a', 'Returned')], [], LATER_MS + ms)[0] for ms in (0, 1, 250)]
+    assert (['memory' in batch for batch in made], cgroup.memory.call_count) == ([True, False, True], 2)

@@ -1,4 +1,5 @@
 import { randomUUID } from 'node:crypto';
+import { writeFileSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 import type { TaskAttempt } from '#core/attempts/show/show-attempt.ts';
 import type { TaskFailure } from '#core/attempts/show/show-failure.ts';
@@ -12,12 +13,13 @@ import type { RunningDataApi } from '#data-api/data-api.ts';
 import type { RunningOperator } from '#operator/operator.ts';
 import { seedAttempts, slowerTask } from '../../tools/bench/seed-attempts.ts';
 import type { BoundProcess } from '../support/processes/bound-process.ts';
+import { canLimitMemory, createMemoryLimit } from '../support/processes/memory-limit.ts';
 import { runPython } from '../support/celery/celery.ts';
 import { rabbitFixture } from '../support/rabbitmq/rabbitmq.ts';
 import { readObject } from '../support/kubernetes/conditions.ts';
 import { startTestDataApi } from '../support/data-api.ts';
 import { kubectlOf } from '../support/kubernetes/kubectl.ts';
-import { startLaunched } from '../support/launched-celery.ts';
+import { launchCelery, startLaunched } from '../support/launched-celery.ts';
 import { openTestNamespace } from '../support/kubernetes/namespace.ts';
 import { startTestOperator } from '../support/operator.ts';
 import { buildPlugin, pluginOf, type Plugin } from '../support/kubernetes/kubectl-plugin.ts';
@@ -291,6 +293,58 @@ describe.concurrent('the cause of a backlog is', { timeout: 600_000 }, () => {
     onTestFinished(() => worker.stop(0).then(() => undefined));
     await send('celery', 'poll', [], 6);
     expect(await untilDiagnosed('loop', 'TaskLoop')).toMatch(/task poll sends itself more than once/);
+  });
+
+  async function untilOutOfMemory(namespace: string): Promise<string> {
+    await vi.waitFor(async () => {
+      const queue = await readObject(cluster.api, 'TaskQueue', namespace, 'celery');
+      expect(JSON.stringify(queue.status)).toContain('"OutOfMemory"');
+    }, slowly);
+    return (await plugin('why', 'queue/celery', '-n', namespace)).stdout;
+  }
+
+  /** Starts a prefork worker in 256Mi, and returns the function that ends it. */
+  async function launchLimited(namespace: string, db: number): Promise<() => Promise<void>> {
+    await openPool(namespace, db);
+    const worker = await launchCelery({ app, redisUrl: redis.url(db), ...(await asPod(namespace)), concurrency: 1 });
+    const { processesFile, remove } = createMemoryLimit(256);
+    writeFileSync(processesFile, String(worker.pid));
+    return remove;
+  }
+
+  test.runIf(canLimitMemory())('a Celery task that leaks', async ({ onTestFinished, expect }) => {
+    onTestFinished(await launchLimited('leak', 7));
+    for (let at = 0; at < 60; at += 1) await send('celery', 'leak', [4], 7);
+    expect(await untilOutOfMemory('leak')).toMatch(
+      /limit 256Mi.* memory grew from \d+Mi to 2\d\dMi over \d\d tasks, mostly after task leak, .*maxMemoryPerChild/,
+    );
+  });
+
+  test.runIf(canLimitMemory())('one large input of a Celery task', async ({ onTestFinished, expect }) => {
+    onTestFinished(await launchLimited('input', 8));
+    for (let at = 0; at < 30; at += 1) await send('celery', 'load', [4], 8);
+    const large = await send('celery', 'load', [400], 8);
+    expect(await untilOutOfMemory('input')).toMatch(
+      new RegExp(`memory was steady at \\d+Mi, and task load ${large} took it over the limit: raise`),
+    );
+  });
+
+  test.runIf(canLimitMemory())('a TypeScript task that leaks', async ({ onTestFinished, expect }) => {
+    await openPool('buffers', 9);
+    const [{ env, podUid }, url] = [await asPod('buffers'), redis.url(9)];
+    const { processesFile, remove } = createMemoryLimit(256);
+    onTestFinished(remove);
+    const join = `import fs from 'node:fs'; fs.writeFileSync('${processesFile}', String(process.pid))`;
+    const NODE_OPTIONS = `--import=data:text/javascript,${encodeURIComponent(join)}`;
+    await startWorker({
+      url,
+      podUid,
+      concurrency: 1,
+      tasks: new URL('worker/leaking-tasks.ts', import.meta.url).pathname,
+      env: { ...env, ARPEGGIO_RESULTS_URL: url, ARPEGGIO_POOL: 'cpu', ARPEGGIO_OWN_PROCESS: 'true', NODE_OPTIONS },
+    });
+    for (let at = 0; at < 70; at += 1) await send('celery', 'leak', [4], 9);
+    expect(await untilOutOfMemory('buffers')).toMatch(/memory grew from \d+Mi to 2\d\dMi .* mostly after task leak/);
   });
 
   test('a slower release', async ({ expect, onTestFinished }) => {

@@ -1,5 +1,6 @@
 // The dependencies (ports) and settings of `TaskWorker`. `worker-image/main.ts` supplies the real ones; local runs and
 // tests supply in-memory ones, and omit the optional ones.
+import type { MemoryReading } from '#core/attempts/event-batch.ts';
 import type { CeleryEvent } from '#core/celery/control/event.ts';
 import type { LogicalClock } from '#core/celery/control/logical-clock.ts';
 import type { TaskMessage } from '#core/celery/task-message.ts';
@@ -91,6 +92,8 @@ export interface WorkerPorts extends WorkerClock {
   readonly publishEvents?: PublishEvents;
   /** Writes attempt events. Absent where nobody reads them. */
   readonly writeAttemptEvents?: (write: AttemptEventWrite) => Promise<void>;
+  /** Reads the memory of the container for the batches of attempt events. Absent outside a container. */
+  readonly readMemory?: () => MemoryReading | undefined;
   /** Reads why an earlier worker died. Absent where no operator records that. */
   readonly readCause?: (incarnation: string) => Promise<StoredDeathCause>;
   /** Stores the logs of attempts. Default: none are stored. */

@@ -2,6 +2,7 @@
 // attempts are stored in Redis.
 import { jsonIn } from '../../base/json-fields.ts';
 import { attemptStates, type TaskAttemptState } from '../../resources/queue-contents/task-attempt.ts';
+import type { MemoryTrend } from './memory-history.ts';
 
 /** A release: the pods of one pod template of a pool. A field is empty if it is unknown. */
 export interface Release {
@@ -28,6 +29,8 @@ export interface BegunAttempt {
   readonly beganAtMs: number;
   readonly waitedMs: number | undefined;
   readonly isWaitEstimated: boolean;
+  /** How its worker's memory had developed when it began, if that is known. Not stored once the attempt has ended. */
+  readonly memory?: MemoryTrend | undefined;
 }
 
 export interface EndedAttempt extends BegunAttempt {

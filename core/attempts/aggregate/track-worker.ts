@@ -5,6 +5,7 @@ import { unknownCause, type DeathCause } from '../../deaths/death-cause.ts';
 import type { TaskAttemptState } from '../../resources/queue-contents/task-attempt.ts';
 import { eventLimits, type AttemptEvent, type AttemptState } from '../attempt-event.ts';
 import { podNameOf, type AttemptEventBatch } from '../event-batch.ts';
+import { memoryTrendOf, withMemoryOf, type MemoryHistory, type MemoryTrend } from './memory-history.ts';
 import {
   attemptName,
   type AttemptPod,
@@ -25,6 +26,8 @@ export interface TrackedWorker {
   readonly ended: number;
   readonly failed: number;
   readonly running: readonly BegunAttempt[];
+  /** Since the worker started. Absent if it reports no memory. */
+  readonly memory?: MemoryHistory | undefined;
   /** Whether some of its attempts are remembered as abandoned (see `late-ends.ts`). */
   readonly hasGivenUp?: true;
   /** Attempts that were lost in the worker's last restart, while the cause of its death was not known yet. */
@@ -88,21 +91,24 @@ export function trackWorker(
 ): TrackedWorkerUpdate {
   const known = withPod(before ?? newWorker(batches[0]), cluster);
   const attempts = new WorkerAttempts(known.at, known.running, cluster);
-  let { startedAtMs, serial, unexplained } = known;
+  let { startedAtMs, serial, unexplained, memory } = known;
   for (const batch of batches) {
     if (batch.startedAtMs !== startedAtMs) {
       const cause = cluster.causeOf?.(known.podUid, startedAtMs);
       const lost = attempts.abandon(Infinity, lostOutcomeOf(restartedText, batch.startedAtMs, cause));
       if (cause === undefined && lost.length > 0) unexplained = { startedAtMs, attempts: lost };
+      memory = undefined;
     } else if (batch.serial !== 0 && batch.serial <= serial) continue;
     ({ startedAtMs, serial } = batch);
-    attempts.applyBatch(batch);
+    // The reading of this batch may already include what its new attempts use.
+    attempts.applyBatch(batch, memoryTrendOf(memory));
+    memory = withMemoryOf(memory, batch, attempts.running);
   }
   const { ended, tracebacks } = attempts;
   const failed = ended.filter(({ state }) => countedOutcomeOf(state) === 'failed').length;
   const counts = { ended: known.ended + ended.length, failed: known.failed + failed };
   const running = [...attempts.running.values()].slice(0, eventLimits.inSnapshot);
-  const worker = { ...known, startedAtMs, serial, heardAtMs: nowMs, ...counts, running, unexplained };
+  const worker = { ...known, startedAtMs, serial, heardAtMs: nowMs, ...counts, running, unexplained, memory };
   return { worker, ended, tracebacks };
 }
 
@@ -134,7 +140,7 @@ export function lostOutcomeOf(what: string, atMs: number, cause: DeathCause = un
 }
 
 export function endedAttempt(begun: BegunAttempt, at: AttemptPod, end: AttemptOutcome): EndedAttempt {
-  const { id, stepId, parentId, task, queue, retries, beganAtMs, waitedMs, isWaitEstimated } = begun;
+  const { id, stepId, parentId, task, queue, retries, beganAtMs, waitedMs, isWaitEstimated, memory } = begun;
   const { state, error, untilMs } = end;
   const endedAtMs = Math.max(beganAtMs, end.endedAtMs);
   return {
@@ -147,6 +153,7 @@ export function endedAttempt(begun: BegunAttempt, at: AttemptPod, end: AttemptOu
     beganAtMs,
     waitedMs,
     isWaitEstimated,
+    memory,
     at,
     state,
     endedAtMs,
@@ -161,6 +168,7 @@ class WorkerAttempts {
   readonly tracebacks = new Map<string, string>();
   readonly #at: AttemptPod;
   readonly #cluster: ClusterFacts;
+  #memory: MemoryTrend | undefined;
 
   constructor(at: AttemptPod, running: readonly BegunAttempt[], cluster: ClusterFacts) {
     this.#at = at;
@@ -168,7 +176,8 @@ class WorkerAttempts {
     this.running = new Map(running.map((attempt) => [keyOf(attempt), attempt]));
   }
 
-  applyBatch({ notes, running, tracebacks = {}, atMs }: AttemptEventBatch): void {
+  applyBatch({ notes, running, tracebacks = {}, atMs }: AttemptEventBatch, memory: MemoryTrend | undefined): void {
+    this.#memory = memory;
     // The snapshot also reveals attempts whose `Begun` event was lost.
     for (const event of running ?? []) this.running.set(keyOf(event), this.#begunAttemptOf(event));
     for (const event of notes) {
@@ -212,7 +221,7 @@ class WorkerAttempts {
       ? this.#cluster.estimateWaitMs(event.queue, beganAtMs)
       : Math.max(0, beganAtMs - dueAtMs);
     const queue = this.#cluster.taskQueueOf(event.queue);
-    return { id, stepId, parentId, task, queue, retries, beganAtMs, waitedMs, isWaitEstimated };
+    return { id, stepId, parentId, task, queue, retries, beganAtMs, waitedMs, isWaitEstimated, memory: this.#memory };
   }
 }
 

@@ -24,6 +24,22 @@ export const diagnosisLimits = { diagnoses: 8, taskIds: 10, characters: 255 } as
 const text = () => z.string().max(diagnosisLimits.characters);
 const percent = () => z.int().min(0).max(100);
 
+const memorySchema = z
+  .strictObject({
+    pattern: z
+      .enum(['Growth', 'OneTask', 'Spike'])
+      .describe(
+        'Growth: memory grew from task to task. OneTask: it was steady, and one task took it over the limit. ' +
+          'Spike: it was steady, and it is not known which task took it over the limit.',
+      ),
+    fromMiB: count().exactOptional().describe('The memory of the container before it grew.'),
+    toMiB: count().describe('The memory of the container when the killed task began.'),
+    tasks: count().exactOptional().describe('How many tasks ended while memory grew.'),
+    grewAfter: text().exactOptional().describe('The task after which memory grew most, if one stands out.'),
+    taskId: text().exactOptional().describe('With OneTask and Spike: the id of the killed task.'),
+  })
+  .describe('With OutOfMemory: how the memory of the worker had developed. Absent if that is not known.');
+
 const diagnosisSchema = z
   .strictObject({
     cause: z
@@ -63,6 +79,7 @@ const diagnosisSchema = z
     error: text().exactOptional().describe('The class of the latest exception, or why the worker died.'),
     release: text().exactOptional().describe('The image and pod template with which the task got slower.'),
     setting: text().exactOptional().describe('The field of the WorkerPool that limits the growth of memory.'),
+    memory: memorySchema.exactOptional(),
     percentOfPool: percent()
       .exactOptional()
       .describe("How much of the pools' capacity this cause uses. With Undetermined: how much all tasks use."),

@@ -59,6 +59,49 @@ function killedText({ pool, count = 1, since = '', error = '' }: Diagnosis): str
   return `${pluralize(count, 'task')}${where} died since ${since}: ${error}`;
 }
 
+function memoryVerdict(diagnosis: Diagnosis, queue: Queue): string {
+  const { memory, setting } = diagnosis;
+  if (memory === undefined) return `${taskText(diagnosis, queue)} ${unmeasuredMemoryText(diagnosis)}`;
+  const { pattern, fromMiB = 0, toMiB, tasks = 0, grewAfter, taskId } = memory;
+  if (pattern === 'Growth') {
+    const mostly = grewAfter === undefined ? '' : `, mostly after task ${grewAfter}`;
+    const remedy =
+      setting === undefined
+        ? 'use celery.pool: prefork with celery.maxMemoryPerChild, because this pool type cannot replace a process'
+        : limitGrowthText(setting);
+    return (
+      `memory grew from ${fromMiB}Mi to ${toMiB}Mi over ${numberText(tasks)} tasks${mostly}, so a higher limit ` +
+      `would probably only delay the next kill: fix the leak, or ${remedy}`
+    );
+  }
+  const killed = taskText(diagnosis, queue, taskId);
+  const what =
+    pattern === 'OneTask'
+      ? `, and ${killed} took it over the limit`
+      : ` until ${killed} began, and that task or another one then took it over the limit`;
+  return (
+    `memory was steady at ${toMiB}Mi${what}: raise the pool's memory limit, lower its concurrency, or make ` +
+    'the task use less'
+  );
+}
+
+function unmeasuredMemoryText({ total: successes, setting }: Diagnosis): string {
+  if (successes === undefined)
+    return (
+      "dies repeatedly or has not succeeded, so it probably needs more memory: raise the pool's memory limit, or " +
+      'lower its concurrency'
+    );
+  return (
+    `also succeeded ${pluralize(successes, 'time')}, and it is not known what used the memory: if some inputs ` +
+    "need more, raise the pool's memory limit or make the task use less; if memory grows from task to task, " +
+    (setting === undefined ? 'find the leak' : limitGrowthText(setting))
+  );
+}
+
+function limitGrowthText(setting: string): string {
+  return `set ${setting} below the limit divided by the concurrency`;
+}
+
 const describers: Readonly<Record<Exclude<Diagnosis['cause'], 'Draining' | 'Overload'>, Describer>> = {
   TaskOverdue: (diagnosis, queue) => longTask(diagnosis, queue, (subject) => `${subject} probably hung`),
   TaskRunsLong: (diagnosis, queue) =>
@@ -111,22 +154,10 @@ const describers: Readonly<Record<Exclude<Diagnosis['cause'], 'Draining' | 'Over
       command: tasksCommand('summary', diagnosis, queue),
     };
   },
-  OutOfMemory: (diagnosis, queue) => {
-    const { total: successes, setting } = diagnosis;
-    const ofLeak =
-      setting === undefined ? 'find the leak' : `set ${setting} below the limit divided by the concurrency`;
-    const verdict =
-      successes === undefined
-        ? "dies repeatedly or has not succeeded, so it probably needs more memory: raise the pool's memory limit, or " +
-          'lower its concurrency'
-        : `also succeeded ${pluralize(successes, 'time')}, and it is not known what used the memory: if some inputs ` +
-          "need more, raise the pool's memory limit or make the task use less; if memory grows from task to task, " +
-          ofLeak;
-    return {
-      sentence: `${killedText(diagnosis)}; ${taskText(diagnosis, queue)} ${verdict}`,
-      command: tasksCommand('failures', diagnosis, queue),
-    };
-  },
+  OutOfMemory: (diagnosis, queue) => ({
+    sentence: `${killedText(diagnosis)}; ${memoryVerdict(diagnosis, queue)}`,
+    command: tasksCommand('failures', diagnosis, queue),
+  }),
   KeyBurst: ({ count = 0, total = 0 }, queue) => ({
     sentence:
       `one key has ${numberText(count)} of the ${numberText(total)} waiting tasks of TaskQueue ${queue.name}; the ` +

@@ -7,7 +7,8 @@ import { defined } from '../../base/defined.ts';
 import { secondsTimeOf } from '../../base/iso-date.ts';
 import { diagnosisLimits, isPolling, type Diagnosis } from '../../resources/task-queue/diagnoses.ts';
 import { arrivalsOf, isShrinking, observationMs, observedForMs, type BacklogTrend } from './backlog-trend.ts';
-import { totalsSince, type AttemptTotals, type MemoryDeath, type Mishap, type TaskLoad } from './recent-attempts.ts';
+import { memoryDeaths, type MemoryEvidence } from './memory-deaths.ts';
+import { totalsSince, type AttemptTotals, type Mishap, type TaskLoad } from './recent-attempts.ts';
 import { meanMsOf, noHistory, slowdownOf, usualRateOf, usualTimesOf, type TaskHistory } from './task-history.ts';
 import type { TaskLoop } from './task-loops.ts';
 
@@ -20,15 +21,12 @@ export interface RunningTask {
 }
 
 /** What is known about a queue, and about everything else that runs on its pools. */
-export interface QueueEvidence {
+export interface QueueEvidence extends MemoryEvidence {
   readonly queue: string;
-  readonly nowMs: number;
   /** The number of slots of the queue's pools. 0 if it is not known. */
   readonly slots: number;
   /** Workers report an attempt once it has run for a second. */
   readonly running: readonly RunningTask[];
-  readonly loads: readonly TaskLoad[];
-  readonly deaths: readonly MemoryDeath[];
   /** By task name. */
   readonly loops: ReadonlyMap<string, TaskLoop>;
   /** By TaskQueue. */
@@ -37,8 +35,6 @@ export interface QueueEvidence {
   readonly histories: ReadonlyMap<string, TaskHistory>;
   /** The number of waiting tasks of the busiest key. */
   readonly busiestKey?: number | undefined;
-  /** Returns the field of a pool that replaces a process whose memory has grown, if the pool supports one. */
-  readonly memorySettingOf: (pool: string) => string | undefined;
 }
 
 /** The attempts of one task from one queue within the time window. */
@@ -256,40 +252,6 @@ function slowdowns(work: TaskWork, analysis: Analysis): readonly Diagnosis[] {
   const shares = sharesOf(totals.ran.sumMs * (1 - usualMs / meanMsOf(recent)), work, analysis);
   const since = secondsTimeOf(sinceMs);
   return [{ cause: 'TaskSlower', task, queue, runMs, usualMs, since, ...defined({ release }), ...shares }];
-}
-
-/**
- * Workers do not report their memory. But a task that needs too much dies again when it is redelivered, or never
- * succeeds. Otherwise a leak and a rare large input look the same: both can kill every so many tasks.
- */
-function memoryDeaths({ deaths, loads, nowMs, memorySettingOf }: Analysis): readonly Diagnosis[] {
-  return [...Map.groupBy(deaths, ({ at }) => at.pool)].flatMap(([pool, ofPool]): Diagnosis[] => {
-    const repeated = ofPool.findLast((death, at) => ofPool.findIndex(({ id }) => id === death.id) < at);
-    const [first, blamed] = [ofPool[0], repeated ?? ofPool.at(-1)];
-    if (first === undefined || blamed === undefined) return [];
-    const { task, queue, cause: error } = blamed;
-    const successes = totalsSince(
-      loads.filter((load) => load.task === task),
-      0,
-    ).ran.count;
-    const mayBeLeak = repeated === undefined && successes > 0;
-    // All tasks of a pod die together.
-    const recent = ofPool.filter(({ endedAtMs }) => nowMs - endedAtMs <= 600_000);
-    const isFrequent = new Set(recent.map(({ at, endedAtMs }) => `${at.pod} ${endedAtMs}`)).size > 1;
-    return [
-      {
-        cause: 'OutOfMemory',
-        task,
-        queue,
-        error,
-        count: ofPool.length,
-        since: secondsTimeOf(first.endedAtMs),
-        percentOfPool: isFrequent ? 100 : 0,
-        ...defined({ pool: pool || undefined }),
-        ...(mayBeLeak ? defined({ total: successes, setting: memorySettingOf(pool) }) : {}),
-      },
-    ];
-  });
 }
 
 function keyBurst({ latest: { waiting } }: BacklogTrend, { busiestKey = 0, queue }: Analysis): readonly Diagnosis[] {

@@ -25,16 +25,18 @@ export function publishDiagnoses(
 }
 
 function identityOf(diagnoses: readonly Diagnosis[]): string {
-  const identities = diagnoses.map(({ cause, queue, task, taskIds, release, percentOfPool = 0, percentOfQueue = 0 }) =>
-    [
-      cause,
-      queue,
-      task,
-      taskIds,
-      release,
-      percentOfPool >= significantPercent,
-      percentOfQueue >= significantPercent,
-    ].join(),
+  const identities = diagnoses.map(
+    ({ cause, queue, task, taskIds, release, memory, percentOfPool = 0, percentOfQueue = 0 }) =>
+      [
+        cause,
+        queue,
+        task,
+        taskIds,
+        release,
+        memory?.pattern,
+        percentOfPool >= significantPercent,
+        percentOfQueue >= significantPercent,
+      ].join(),
   );
   return identities.sort().join('\n');
 }
@@ -44,9 +46,10 @@ function withinLimits(diagnosis: Diagnosis): Diagnosis {
   const limited = (value: unknown): unknown => {
     if (Array.isArray(value)) return value.map(limited);
     if (typeof value === 'number') return Math.min(2 ** 31 - 1, Math.max(0, Math.round(value) || 0));
-    return String(value).slice(0, diagnosisLimits.characters).toWellFormed();
+    if (typeof value === 'string') return value.slice(0, diagnosisLimits.characters).toWellFormed();
+    return Object.fromEntries(Object.entries(value ?? {}).map(([name, each]) => [name, limited(each)]));
   };
-  return Object.fromEntries(Object.entries(diagnosis).map(([name, value]) => [name, limited(value)])) as Diagnosis;
+  return limited(diagnosis) as Diagnosis;
 }
 
 /**

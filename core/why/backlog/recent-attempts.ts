@@ -35,7 +35,10 @@ export interface TaskLoad {
 }
 
 /** An attempt whose process or pod ran out of memory. */
-export interface MemoryDeath extends Pick<EndedAttempt, 'id' | 'task' | 'queue' | 'at' | 'endedAtMs'> {
+export interface MemoryDeath extends Pick<
+  EndedAttempt,
+  'id' | 'task' | 'queue' | 'at' | 'state' | 'endedAtMs' | 'memory'
+> {
   readonly cause: string;
 }
 
@@ -115,10 +118,13 @@ export class RecentAttempts {
       addDuration(totals.ran, ranMs);
       load.throughput.add(attempt);
     }
-    if (outcome === 'succeeded' || outcome === 'other') return;
+    // A task whose process was killed may have been requeued.
+    if (outcome === 'succeeded' || (outcome === 'other' && attempt.error === undefined)) return;
     const error = errorWithoutUserData(attempt.error ?? '');
-    const { id, task, queue, at } = attempt;
-    if (isMemoryDeath(error)) return void this.#deaths.push({ id, task, queue, at, endedAtMs: atMs, cause: error });
+    const { id, task, queue, at, state, memory } = attempt;
+    if (isMemoryDeath(error))
+      return void this.#deaths.push({ id, task, queue, at, state, memory, endedAtMs: atMs, cause: error });
+    if (outcome === 'other') return;
     const mishap = outcome === 'retried' ? 'retried' : 'failed';
     totals[mishap] += 1;
     totals[`${mishap}Ms`] += ranMs + overheadMs;

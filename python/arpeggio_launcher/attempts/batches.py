@@ -10,16 +10,20 @@ from collections import Counter
 from typing import TYPE_CHECKING, Any, Iterable
 
 from .. import shared_with_operator as shared
+from ..cgroup import Cgroup
 from ..pod import Pod
 
 if TYPE_CHECKING:
     from .record import Attempt
 
+# Urgent events can cause a batch for each task, and reading the memory must not.
+MEMORY_INTERVAL_MS = shared.EVENT_BATCH_MS // 2
+
 
 class Batches:
     """Not thread-safe: only the writer thread uses it."""
 
-    def __init__(self, pod: Pod) -> None:
+    def __init__(self, pod: Pod, cgroup: Cgroup | None = None) -> None:
         started_at_ms = int(time.time() * 1000)
         self._writer = {
             'worker': pod.node_name,
@@ -28,6 +32,8 @@ class Batches:
             'startedAtMs': started_at_ms,
         }
         self._serial = 0
+        self._cgroup = cgroup or Cgroup()
+        self._memory_at_ms = 0
         self._snapshot_at_ms = started_at_ms
         self._lost_since_ms: int | None = None
         # The number of tracebacks since the last snapshot, by task and type of error.
@@ -48,6 +54,10 @@ class Batches:
                 batches[-1]['running'] = snapshot
         if batches and self._lost_since_ms:
             batches[0]['lostSinceMs'], self._lost_since_ms = self._lost_since_ms, None
+        if batches and abs(at_ms - self._memory_at_ms) >= MEMORY_INTERVAL_MS:
+            self._memory_at_ms, memory = at_ms, self._cgroup.memory()
+            if memory:
+                batches[-1]['memory'] = memory
         return batches
 
     def record_loss(self, since_ms: int) -> None:

@@ -61,6 +61,22 @@ def poll():
     poll.delay()
 
 
+LEAKED = []
+
+
+@app.task(name='leak')
+def leak(mebibytes):
+    LEAKED.append(b'x' * (mebibytes << 20))
+    time.sleep(0.1)
+
+
+@app.task(name='load')
+def load(mebibytes):
+    data = b'x' * (mebibytes << 20)
+    time.sleep(0.1)
+    return len(data)
+
+
 @app.task(name='large')
 def large(*_):
     return 'x' * 100_000

@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { eventLimits, eventTimes } from '#core/attempts/attempt-event.ts';
 import {
   AttemptEventBatcher,
@@ -36,4 +36,13 @@ test('a storm of one error leaves room for the traceback of another', () => {
   );
   expect(Object.keys(tracebacks)).toHaveLength(eventLimits.tracebacksOfKind + 1);
   expect(tracebacks).toHaveProperty('rare');
+});
+
+test('memory is read for batches only, and not for each of a quick series', () => {
+  const readMemory = vi.fn(() => ({ usedBytes: 1, limitBytes: 2 }));
+  const batches = new AttemptEventBatcher(writer, readMemory);
+  expect(batches.make([], new Map(), 0)).toEqual([]);
+  const made = [1_000, 1_001, 1_250].flatMap((atMs) => batches.make([noted('a')], new Map(), atMs));
+  expect(made.map(({ memory }) => memory?.usedBytes)).toEqual([1, undefined, 1]);
+  expect(readMemory).toHaveBeenCalledTimes(2);
 });

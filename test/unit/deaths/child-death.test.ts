@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { Cgroup } from '#worker/runtime/cgroup.ts';
 import { ChildDeaths } from '#worker/runtime/runners/child-death.ts';
 
 const version2 = { own: '0::/\n', events: '/sys/fs/cgroup//memory.events', limit: '/sys/fs/cgroup//memory.max' };
@@ -38,4 +39,17 @@ test('a kill explains one death, and none of a task that began later', () => {
   expect(crashed(null, 'SIGSEGV').cause).toBe('signal 11 (SIGSEGV)');
   expect(exited(3, null).cause).toBe('exit code 3');
   expect([first, second].map((died) => died(null, 'SIGKILL').isOutOfMemory)).toEqual([true, false]);
+});
+
+test.for([
+  { files: version1, stat: 'rss 300\nshmem 20\ntotal_cache 600\ntotal_rss 300\ntotal_rss_huge 9\ntotal_shmem 20\n' },
+  { files: version2, stat: 'anon 300\nfile 600\nshmem 20\nanon_thp 9\ninactive_anon 7\n' },
+])('the memory of a container with a limit is read without the file cache: $files.limit', ({ files, stat }) => {
+  const memoryWith = (limit: string) => {
+    const texts = new Map([['/proc/self/cgroup', files.own]]).set(files.events, 'oom_kill 0\n').set(files.limit, limit);
+    texts.set(files.limit.replace(/[^/]+$/, 'memory.stat'), stat);
+    return new Cgroup((path) => texts.get(path) ?? '').memory();
+  };
+  expect(memoryWith('1000\n')).toEqual({ usedBytes: 320, limitBytes: 1_000 });
+  expect(memoryWith('max\n')).toBeUndefined();
 });

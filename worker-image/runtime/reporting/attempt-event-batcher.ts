@@ -2,7 +2,7 @@
 // tracebacks. Periodically a batch also has a roll call: the list of all running attempts, which corrects for lost
 // events.
 import { eventLimits, eventTimes, type AttemptEvent } from '#core/attempts/attempt-event.ts';
-import type { AttemptEventBatch, EventBatchWriter } from '#core/attempts/event-batch.ts';
+import type { AttemptEventBatch, EventBatchWriter, MemoryReading } from '#core/attempts/event-batch.ts';
 import { truncateText } from '#core/base/truncate.ts';
 import { defined } from '#core/base/defined.ts';
 
@@ -13,9 +13,14 @@ export interface ReportedAttempt {
 
 type RunningAttempts = Pick<ReadonlyMap<unknown, ReportedAttempt>, 'size' | 'values'>;
 
+/** Urgent events can cause a batch for each task, and reading the memory must not. */
+const memoryIntervalMs = eventTimes.batchMs / 2;
+
 /** `python/arpeggio_launcher/attempts/batches.py` does the same for Celery workers. */
 export class AttemptEventBatcher {
   readonly #writer: EventBatchWriter;
+  readonly #readMemory: (() => MemoryReading | undefined) | undefined;
+  #memoryAtMs = -Infinity;
   #serial = 0;
   #snapshotAtMs: number;
   #lostSinceMs: number | undefined;
@@ -24,7 +29,8 @@ export class AttemptEventBatcher {
   /** True while the operator may show an attempt as running whose end will never be reported. */
   needsSnapshot = false;
 
-  constructor(writer: EventBatchWriter) {
+  constructor(writer: EventBatchWriter, readMemory?: () => MemoryReading | undefined) {
+    this.#readMemory = readMemory;
     this.#writer = writer;
     this.#snapshotAtMs = writer.startedAtMs;
   }
@@ -40,7 +46,14 @@ export class AttemptEventBatcher {
       const runningEvents = listsRunning ? [...running.values()].map(({ event }) => event) : undefined;
       batches.push(this.#batchOf(changed.slice(at, at + eventLimits.inBatch), runningEvents, atMs));
     }
-    return batches;
+    return this.#withMemory(batches, atMs);
+  }
+
+  #withMemory(batches: AttemptEventBatch[], atMs: number): AttemptEventBatch[] {
+    const last = batches.at(-1);
+    if (last === undefined || Math.abs(atMs - this.#memoryAtMs) < memoryIntervalMs) return batches;
+    this.#memoryAtMs = atMs;
+    return batches.with(-1, { ...last, ...defined({ memory: this.#readMemory?.() }) });
   }
 
   /** Makes the next batch say that events were lost since this time. */

@@ -14,9 +14,9 @@ import type { AttemptEventWrite } from '#io/attempts/attempt-event-writer.ts';
 import type { Delivery } from '#io/brokers/broker.ts';
 import { AttemptEventBatcher } from './attempt-event-batcher.ts';
 import type { WorkerClock } from '../worker-clock.ts';
-import type { WorkerLog } from '../worker-ports.ts';
+import type { WorkerLog, WorkerPorts } from '../worker-ports.ts';
 
-export interface AttemptEventReporterOptions extends WorkerClock {
+export interface AttemptEventReporterOptions extends WorkerClock, Pick<WorkerPorts, 'readMemory'> {
   readonly worker: string;
   readonly pod: Pick<EventBatchWriter, 'namespace' | 'podUid'> | undefined;
   readonly write: (write: AttemptEventWrite) => Promise<void>;
@@ -47,9 +47,9 @@ export class AttemptEventReporter {
   #hasWarned = false;
 
   constructor(options: AttemptEventReporterOptions) {
-    const { worker, pod = { namespace: '', podUid: '' }, nowMs } = options;
+    const { worker, pod = { namespace: '', podUid: '' }, nowMs, readMemory } = options;
     this.#options = options;
-    this.#batches = new AttemptEventBatcher({ worker, ...pod, startedAtMs: Math.floor(nowMs()) });
+    this.#batches = new AttemptEventBatcher({ worker, ...pod, startedAtMs: Math.floor(nowMs()) }, readMemory);
   }
 
   began(delivery: Delivery, message: TaskMessage, mergedInto?: string): void {
