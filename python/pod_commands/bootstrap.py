@@ -8,7 +8,7 @@ import sys
 import zlib
 from importlib import import_module
 from importlib.machinery import ModuleSpec
-from types import ModuleType
+from types import CodeType, ModuleType
 from typing import Any, Dict, Optional, Tuple
 
 PROGRAM = sys._getframe().f_code
@@ -17,16 +17,19 @@ PROGRAM = sys._getframe().f_code
 class PackedModules:
     """Finds and loads modules by their paths, so that a traceback names file and line."""
 
-    def __init__(self, sources: Dict[str, str], compiled: Dict[str, bytes]) -> None:
+    def __init__(self, sources: Dict[str, bytes], compiled: Dict[str, CodeType]) -> None:
+        # Each is compressed, since only a traceback needs it after the import.
         self.sources = sources
         # Celery kills a process of its pool that needs more than a few seconds to start.
         self.compiled = compiled
 
     def __reduce__(self) -> Tuple[Any, ...]:
         """A spawned process gets the modules by unpickling this (`arpeggio_launcher/spawned_processes.py`)."""
-        install = 'import marshal; exec(marshal.loads(program)); sys.meta_path.insert(0, PackedModules(*modules))'
-        names = {'__name__': 'spawned', 'program': marshal.dumps(PROGRAM), 'modules': (self.sources, self.compiled)}
-        return exec, (install, names)
+        install = (
+            'import marshal; program, *modules = marshal.loads(state); del state; '
+            'exec(program); sys.meta_path.insert(0, PackedModules(*modules))'
+        )
+        return exec, (install, {'__name__': 'spawned', 'state': marshal.dumps((PROGRAM, self.sources, self.compiled))})
 
     def path_of(self, name: str) -> Optional[str]:
         stem = name.replace('.', '/')
@@ -37,7 +40,7 @@ class PackedModules:
         return ModuleSpec(name, self, is_package=path.endswith('/__init__.py')) if path else None  # type: ignore[arg-type]
 
     def get_source(self, name: str) -> str:
-        return self.sources[self.path_of(name) or '']
+        return zlib.decompress(self.sources[self.path_of(name) or '']).decode()
 
     def create_module(self, _spec: ModuleSpec) -> None:
         return None
@@ -45,12 +48,17 @@ class PackedModules:
     def exec_module(self, module: ModuleType) -> None:
         name = module.__name__
         if name not in self.compiled:
-            self.compiled[name] = marshal.dumps(compile(self.get_source(name), self.path_of(name) or '', 'exec'))
-        exec(marshal.loads(self.compiled[name]), module.__dict__)
+            self.compiled[name] = compile(self.get_source(name), self.path_of(name) or '', 'exec')
+        exec(self.compiled[name], module.__dict__)
+
+
+def take_sources() -> Dict[str, bytes]:
+    parts = list(itertools.takewhile(lambda word: not word.startswith('-'), sys.argv[1:]))
+    del sys.argv[1 : 1 + len(parts)]
+    texts = json.loads(zlib.decompress(base64.b64decode(''.join(parts))).decode())
+    return {path: zlib.compress(text.encode(), 1) for path, text in texts.items()}
 
 
 if __name__ == '__main__':
-    parts = list(itertools.takewhile(lambda word: not word.startswith('-'), sys.argv[1:]))
-    del sys.argv[1 : 1 + len(parts)]
-    sys.meta_path.insert(0, PackedModules(json.loads(zlib.decompress(base64.b64decode(''.join(parts))).decode()), {}))
+    sys.meta_path.insert(0, PackedModules(take_sources(), {}))
     import_module('arpeggio_launcher.__main__').main()

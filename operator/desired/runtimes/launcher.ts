@@ -2,6 +2,7 @@
 // -c`. The user's image therefore needs nothing but Celery.
 import { deflateSync } from 'node:zlib';
 import { compactLauncherProtocol, launcherProtocol } from '#core/celery/launcher-protocol.ts';
+import { withoutComments } from './python-comments.ts';
 import { pythonSources, type PythonSources } from './python-sources.ts';
 
 /** The launcher in the form in which it is embedded in a pod. */
@@ -22,7 +23,9 @@ export interface Launcher {
 const PART_CHARACTERS = 100_000;
 
 export function packLauncher(sources: PythonSources): Launcher {
-  const modules = Object.entries(sources).filter(([path]) => !path.startsWith('pod_commands/'));
+  const modules = Object.entries(sources)
+    .filter(([path]) => !path.startsWith('pod_commands/'))
+    .map(([path, source]) => [path, withoutComments(source)] as const);
   const packed = deflateSync(JSON.stringify(Object.fromEntries(modules)), { level: 9 }).toString('base64');
   const parts = Array.from({ length: Math.ceil(packed.length / PART_CHARACTERS) }, (_, at) =>
     packed.slice(at * PART_CHARACTERS, (at + 1) * PART_CHARACTERS),

@@ -7,6 +7,7 @@ is imported, so it is small and unaffected by gevent.
 
 from __future__ import annotations
 
+import contextlib
 import ctypes
 import mmap
 import os
@@ -30,6 +31,7 @@ class HangGuard:
 
     def start_process(self) -> None:
         worker = os.getpid()
+        _release_free_memory()
         if os.fork():
             return
         try:
@@ -70,6 +72,12 @@ class HangGuard:
                 for child in set(_children_of(worker)) - {os.getpid()}:
                     os.kill(child, signal.SIGKILL)
                 os.kill(worker, signal.SIGKILL)
+
+
+def _release_free_memory() -> None:
+    """Unpacking the launcher leaves free pages. The watchdog would keep a copy of each that the worker uses again."""
+    with contextlib.suppress(AttributeError, OSError):  # Only glibc has this function.
+        ctypes.CDLL(None).malloc_trim(0)
 
 
 def _children_of(parent: int) -> Iterator[int]:

@@ -189,6 +189,38 @@ test('a launcher that is larger than an argument may be still reaches Python', a
   expect(printed).toBe('600000 -A shop\n');
 });
 
+const compareWithSources = `
+import ast, json, sys
+
+def code_of(source):
+    tree = ast.parse(source)
+    for node in ast.walk(tree):
+        if isinstance(node, (ast.Module, ast.ClassDef, ast.FunctionDef, ast.AsyncFunctionDef)):
+            if ast.get_docstring(node) is not None:
+                del node.body[0]
+    places = [(node.lineno, node.col_offset) for node in ast.walk(tree) if hasattr(node, 'lineno')]
+    return ast.dump(tree), places
+
+def main():
+    sources = json.load(sys.stdin)
+    packed = {path: __loader__.get_source(path[:-3].replace('/', '.')) for path in sources}
+    print([path for path in sources if code_of(packed[path]) != code_of(sources[path])])
+    print(sum(map(len, packed.values())) < 0.9 * sum(map(len, sources.values())))`;
+
+test('the packed modules lack only comments and docstrings, and their code keeps its lines and columns', async () => {
+  const modules = Object.entries(pythonSources())
+    .filter(([path]) => !path.startsWith('pod_commands/'))
+    .map(([path, source]) => [path.replace('__main__', 'entry'), source] as const);
+  const sources = Object.fromEntries(modules);
+  const { words } = packLauncher({
+    ...pythonSources(),
+    ...sources,
+    'arpeggio_launcher/__main__.py': compareWithSources,
+  });
+  const input = JSON.stringify(sources);
+  expect(execFileSync(await celeryPython({}), ['-c', ...words], { input, encoding: 'utf8' })).toBe('[]\nTrue\n');
+});
+
 test('a worker waits for a broker that is away, and says so', async () => {
   const pod = await launchCelery({ app, redisUrl: `redis://:secret@127.0.0.1:${await freePort()}/0`, podUid: 'early' });
   try {
