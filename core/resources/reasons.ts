@@ -117,6 +117,9 @@ export const workflowEventReasons = {
   OperatorFull: 'spec.retryFailed was increased; the run restarts as soon as the operator has enough free memory.',
   WaitingForLimit: 'spec.retryFailed was increased; the run restarts as soon as it gets a permit of spec.limit.',
   Replaced: 'A newer run with the same spec.limit and overlap: Replace has cancelled this one. The message names it.',
+  SignalRefused:
+    'A signal came through the broker before the run could keep it, for example while its template was missing. ' +
+    'Send it again.',
   DataLost: 'The Redis that stores the run lost data. The message says how many tasks run again.',
   NoWorkerPool:
     'Tasks are waiting in a TaskQueue that no WorkerPool serves, and no worker has consumed from it for 10 s.',

@@ -6,7 +6,8 @@ import { run48Of } from '#core/base/task-id.ts';
 import type { ParsedSignal } from '#core/resources/queue-contents/signal.ts';
 import { objectName } from '#core/resources/scalar-schemas.ts';
 import { runUidOf } from '#core/resources/sent-canvases/run-uid.ts';
-import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
+import { defaultConnectionName, type TaskQueue } from '#core/resources/task-queue/task-queue.ts';
+import { awaitsTemplates, templateNamesIn } from '#core/resources/templates/template-steps.ts';
 import type { Workflow, WorkflowSpec } from '#core/resources/workflow/workflow.ts';
 import type { SignalReply } from '#core/workflow/signals/accept-signal.ts';
 import { signalRequestOf, type SignalSender } from '#core/workflow/signals/signal-request.ts';
@@ -45,13 +46,15 @@ export async function signalWorkflow(workflow: Workflow, delivery: SignalDeliver
   const { name, namespace, uid } = workflow.metadata;
   if (![undefined, runUidOf(workflow), uid].includes(delivery.signal.uid))
     return { ok: false, refusal: 'Conflict', message: `${name} was deleted and created again; check the new run` };
+  if (awaitsTemplates(workflow.spec)) return withoutState(workflow, missingTemplates(workflow));
   const planned = planWorkflow(withOutlinedSpec(workflow));
   if (!planned.ok) return withoutState(workflow);
-  const home = workflow.status?.home?.connection ?? (await futureHomeOf(workflow, planned.value, delivery));
-  if (home === undefined) return withoutState(workflow);
-  const connected = await delivery.connect({ namespace, name: home });
-  if (!connected.ok) throw new RunStoreUnavailable(connected.error);
-  return deliverAt(connected.value, workflow, planned.value, delivery);
+  const home = await homeOf(workflow, planned.value, delivery);
+  if (home.connection === undefined) return withoutState(workflow, home.missingQueue);
+  const connected = await delivery.connect({ namespace, name: home.connection });
+  if (connected.ok) return deliverAt(connected.value, workflow, planned.value, delivery);
+  if (home.missingQueue !== undefined) return withoutState(workflow, home.missingQueue);
+  throw new RunStoreUnavailable(connected.error);
 }
 
 async function deliverAt(
@@ -70,31 +73,54 @@ async function deliverAt(
   return !reply.ok && reply.refusal === 'NotStarted' && hasFinished(workflow) ? withoutState(workflow) : reply;
 }
 
-/** The connection on which the run is going to start. Undefined if it will not start, or its first task has no queue. */
-async function futureHomeOf(
+interface SignalHome {
+  /** Undefined if the run will not start, or it is unknown where. */
+  readonly connection: string | undefined;
+  /** Why the run's first task has no TaskQueue, and what to do. */
+  readonly missingQueue?: string;
+}
+
+/**
+ * The connection on which the run has started, or is going to. While its first task has no TaskQueue, that is the one
+ * which all TaskQueues of the namespace use, or the default one if there are none.
+ */
+async function homeOf(
   workflow: Workflow,
   { outline, spec }: PlannedWorkflow,
   { taskQueues }: SignalDelivery,
-): Promise<string | undefined> {
-  if (outline === undefined || hasFinished(workflow) || spec.cancel === true) return undefined;
-  const routes = new NamespaceRoutes(await taskQueues(), []);
-  const found = routes.find({ ...outline.firstTask, defaultQueue: outline.defaultQueue });
-  return 'queue' in found ? found.queue.connection : undefined;
+): Promise<SignalHome> {
+  const { connection } = workflow.status?.home ?? {};
+  if (connection !== undefined || outline === undefined || hasFinished(workflow) || spec.cancel === true)
+    return { connection };
+  const queues = await taskQueues();
+  const found = new NamespaceRoutes(queues, []).find({ ...outline.firstTask, defaultQueue: outline.defaultQueue });
+  if ('queue' in found) return { connection: found.queue.connection };
+  const [only = defaultConnectionName, another] = new Set(queues.map((queue) => queue.spec.connection));
+  return {
+    connection: another === undefined ? only : undefined,
+    missingQueue: `it is not known yet which Redis will store it, because ${found.message}`,
+  };
+}
+
+/** Without its steps, the name, the value and the sender of a signal cannot be checked. */
+function missingTemplates({ spec, status }: Workflow): string {
+  const shown = status?.conditions?.find(({ reason }) => reason === 'TemplateNotFound')?.message;
+  const why = shown ?? `the operator has not copied WorkflowTemplate ${templateNamesIn(spec).join(', ')} into it`;
+  return `its steps are not known yet, because ${why}`;
 }
 
 function hasFinished({ status }: Workflow): boolean {
   return status?.finishedAt !== undefined;
 }
 
-function withoutState(workflow: Workflow): SignalReply {
+function withoutState(workflow: Workflow, obstacle?: string): SignalReply {
   const [{ name }, state] = [workflow.metadata, workflow.status?.state ?? 'Pending'];
-  if (!hasFinished(workflow) && (workflow.spec as Partial<WorkflowSpec>).cancel === true)
+  if (hasFinished(workflow)) return { ok: false, refusal: 'TooLate', message: `${name} has ended already: ${state}` };
+  if ((workflow.spec as Partial<WorkflowSpec>).cancel === true)
     return { ok: false, refusal: 'TooLate', message: `${name} was cancelled` };
-  return hasFinished(workflow)
-    ? { ok: false, refusal: 'TooLate', message: `${name} has ended already: ${state}` }
-    : {
-        ok: false,
-        refusal: 'NotStarted',
-        message: `${name} has not started: it is ${state}; send the signal again when it has`,
-      };
+  const message =
+    obstacle === undefined
+      ? `${name} has not started: it is ${state}; send the signal again when it has`
+      : `${name} cannot keep a signal: ${obstacle}; send the signal again after that`;
+  return { ok: false, refusal: 'NotStarted', message };
 }

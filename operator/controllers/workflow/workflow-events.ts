@@ -174,6 +174,12 @@ export class WorkflowEvents {
     this.#record(workflow, { type: 'Normal', reason, message });
   }
 
+  /** Reports a signal that the run could not keep. Its sender may never read the reply, and the run would wait on. */
+  recordSignalRefused(workflow: Workflow, why: string): void {
+    const message = `a signal that came through the broker was refused: ${why}`;
+    this.#record(workflow, { type: 'Warning', reason: 'SignalRefused', message });
+  }
+
   /** Reports that `retryFailed` was raised without clearing `cancel`. */
   recordRetryRefused(workflow: Workflow): void {
     if (this.#reportedRefusedRetries.has(workflow)) return;

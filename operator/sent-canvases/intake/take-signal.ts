@@ -12,6 +12,7 @@ import { decodeString } from '#core/celery/signature.ts';
 import { signalRefused, type SignalCall } from '#core/from-celery/signal-call.ts';
 import type { SignalReceipt } from '#core/resources/queue-contents/signal.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
+import type { SignalReply } from '#core/workflow/signals/accept-signal.ts';
 import type { WaitingMessage } from '#io/brokers/canvas-broker.ts';
 import { keyOf } from '#io/kube/object.ts';
 import { resources } from '#io/kube/resource.ts';
@@ -20,13 +21,17 @@ import { RunStoreUnavailable } from '#io/runs/run-store.ts';
 import type { ConnectionRef, OpenConnection } from '../../connections/connection-state.ts';
 import type { ControllerDeps } from '../../controllers/controller-deps.ts';
 import { isAboutToStart, runNamesOf, signalWorkflow } from '../../controllers/workflow/signal-workflow.ts';
+import { WorkflowEvents } from '../../controllers/workflow/workflow-events.ts';
 import type { CanvasPorts } from './canvas-ports.ts';
 import { textHeaderIn } from './read-canvas.ts';
 
 export interface SignalContext {
   readonly message: WaitingMessage;
   readonly ports: CanvasPorts;
-  readonly deps: Pick<ControllerDeps, 'canvasRuns' | 'client' | 'connections' | 'log' | 'nowMs' | 'reflectors'>;
+  readonly deps: Pick<
+    ControllerDeps,
+    'canvasRuns' | 'client' | 'connections' | 'events' | 'log' | 'nowMs' | 'reflectors'
+  >;
 }
 
 /** How long after a run was created a signal stays in its queue, until the operator has begun the run. */
@@ -91,12 +96,21 @@ async function deliver(
       target,
       saveTarget: (next) => storeTarget(id, next, context),
     });
-    return reply.ok ? ok({ outcome: reply.outcome, isEarly: reply.isEarly }) : fail(reply.message);
+    return reply.ok ? ok({ outcome: reply.outcome, isEarly: reply.isEarly }) : refuse(workflow, reply, deps);
   } catch (error) {
     // The failure of another connection's Redis must not block this queue.
     if (!(error instanceof RunStoreUnavailable) || connection === ports.connection.ref.name) throw error;
     return fail(`${error.message}; it is not known whether the signal counted, so send the same signal again`);
   }
+}
+
+function refuse(
+  workflow: Workflow,
+  { refusal, message }: Extract<SignalReply, { ok: false }>,
+  { events }: SignalContext['deps'],
+): Result<never, string> {
+  if (refusal === 'NotStarted') new WorkflowEvents(events).recordSignalRefused(workflow, message);
+  return fail(message);
 }
 
 /** Whether the run is about to begin, or its connection is being opened. */

@@ -111,6 +111,33 @@ test('a signal for a run that waits for its limit is kept through a restart', as
   });
 });
 
+test('a signal is kept while the TaskQueue is missing, and visibly refused while the template is', async () => {
+  await lab.space.create('Workflow', 'homeless', { chain: [{ task: 'echo', queue: 'late' }, signOff] });
+  await lab.space.create('Workflow', 'unknown', { chain: [{ template: { name: 'late' } }, signOff] });
+  await Promise.all([lab.untilState('homeless', 'NoQueue'), lab.untilState('unknown', 'TemplateNotFound')]);
+  expect(await client.signal('homeless', 'sign-off', true)).toEqual({ outcome: 'Accepted', isEarly: true });
+  expect(await outcomeOf(byBroker.signal('homeless', 'sign-off', false))).toMatch(/^Refused.*the first one counts/);
+  for (const sender of [client, byBroker])
+    expect(await outcomeOf(sender.signal('unknown', 'sign-off', true))).toMatch(
+      /^Refused: unknown cannot keep a signal.*WorkflowTemplate late .*send the signal again/,
+    );
+  await expect.poll(() => lab.eventsOf('unknown'), { timeout: 30_000 }).toContain('Warning SignalRefused');
+
+  await lab.space.create('TaskQueue', 'late', {});
+  const worker = await lab.startWorker({ queues: 'late' });
+  onTestFinished(async () => {
+    await worker.stop('SIGKILL');
+  });
+  expect((await lab.untilState('homeless', 'Succeeded')).result).toBe(true);
+
+  await lab.space.create('TaskQueue', 'elsewhere', { connection: 'other' });
+  await lab.space.create('Workflow', 'undecided', { chain: [{ task: 'echo', queue: 'later' }, signOff] });
+  await expect
+    .poll(() => outcomeOf(byBroker.signal('undecided', 'sign-off', true)), { timeout: 30_000 })
+    .toMatch(/^Refused.*which Redis.*create it/);
+  await kubectl(['delete', 'taskqueues.arpeggio.dev', 'elsewhere', ...here]);
+});
+
 test('a redelivered message counts only for the pass of its first delivery', async () => {
   await lab.space.create('Workflow', 'looping', { repeat: { body: signOff, maxTimes: 2 } });
   await lab.untilState('looping', 'WaitingForSignal');
