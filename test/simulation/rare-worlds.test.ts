@@ -92,6 +92,12 @@ const worlds: readonly (readonly [shows: string, seed: number, faults: RegExp, k
     /DepthsRefused/,
     { keys: true },
   ],
+  [
+    'a task that outlasts its deleted Workflow delays the next run of the limit, and no status shows its progress',
+    316,
+    /^\[\]$/,
+    { family: 'limitedRuns' },
+  ],
 ];
 
 test.for(worlds)('%s', async ([, seed, faults, kind = {}]) => {

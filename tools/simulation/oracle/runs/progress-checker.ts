@@ -41,10 +41,14 @@ export class ProgressChecker {
     oracle.assert('P22', isInTime, why, { LateAfterFault: oracle.aftermath.isActive(operatorAffectingFaults) });
   }
 
-  /** Ignores handlers, because the status shows only their state. */
+  /**
+   * Ignores handlers, because the status shows only their state. A task that ignores its revoke may outlast its
+   * Workflow, and then no status is left to show its progress.
+   */
   #workflowOf(id: string): WorkflowCase | undefined {
     const fields = decodeTaskId(id);
     const workflow = fields && this.#world.oracle.caseOf(fields.run48);
+    if (workflow?.isDeleted === true) return undefined;
     return workflow?.plan.steps[fields?.step ?? -1]?.role === 'Member' ? workflow : undefined;
   }
 }
