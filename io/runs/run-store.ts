@@ -20,6 +20,8 @@ export interface BeginRequest {
   readonly uid: string;
   readonly planVersion: number;
   readonly digest: string;
+  /** See `RunHead.permit`. Stored only for a new run. */
+  readonly permit?: string;
   readonly fence: number;
   /** The run has begun before. If its head is missing, it was lost, and no new one is created. Default false. */
   readonly mustExist?: boolean;
@@ -74,6 +76,8 @@ export interface RunStore {
    * snapshot.
    */
   revisions(runs: readonly RunKey[]): Promise<readonly (number | undefined)[]>;
+  /** The `permit` in the head of each of these runs, in the same order; undefined where there is none. */
+  permits(uids: readonly string[]): Promise<readonly (string | undefined)[]>;
   /**
    * Ends a run: it leaves the registry, its backlog counts are cleared, and all its keys expire after seven days,
    * unless `RunRetention` deletes them earlier. Meanwhile no other run gets its run id, because its results may still

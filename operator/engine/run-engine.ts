@@ -1,6 +1,7 @@
 // The engine that drives all Workflow runs stored in one connection's Redis. The Workflow controller calls `begin` to
 // start or resume a run, and gets its `RunDriver`. The engine owns what the runs share: fencing tokens, the result
 // subscription, backpressure and the cache.
+import { defined } from '#core/base/defined.ts';
 import { run48Of, shardOf } from '#core/base/task-id.ts';
 import type { Plan } from '#core/canvas/plan.ts';
 import type { StoredRun, RunHead } from '#core/workflow/state/advance.ts';
@@ -12,7 +13,7 @@ import { translatingPorts } from './client-ids/translating-ports.ts';
 import { StoreClock } from './ports/store-clock.ts';
 import { ResultDispatcher } from './result-dispatcher.ts';
 import { LiveRun } from './run/live-run.ts';
-import { outstandingOf } from './run/outstanding.ts';
+import { byQueue, outstandingOf } from './run/outstanding.ts';
 import type { SentTimes } from './run/task-telemetry.ts';
 import { repairRun } from './recovery/repair-run.ts';
 import { NotBegun } from './recovery/not-begun.ts';
@@ -27,6 +28,7 @@ import { Shards, shardCount } from './ports/shards.ts';
 import { stopReasonOf } from './driver/stop-reason.ts';
 import { Backpressure } from './backpressure/backpressure.ts';
 import { SignalWatcher, type WatchedRun } from './signal-watcher.ts';
+import { PermitHolders, type PermitHolder } from './stopping/permit-holders.ts';
 import { stopAll, stopStored } from './stopping/withdraw.ts';
 import { SharedCalls } from './cache/shared-calls.ts';
 
@@ -36,6 +38,8 @@ export interface BeginRunRequest {
   readonly plan: Plan;
   /** The digest of the frozen spec. */
   readonly digest: string;
+  /** See `RunHead.permit`. */
+  readonly permit?: string | undefined;
   readonly router: Router;
   readonly settings: RunSettings;
   /**
@@ -78,6 +82,7 @@ export class RunEngine {
   readonly #revokes: ClientRevokes;
   readonly #sharedCalls: SharedCalls;
   readonly #signals: SignalWatcher;
+  readonly #holders: PermitHolders;
   /** The UIDs of the runs that `unload` has dropped from memory, and that nothing has woken since. */
   readonly #unloaded = new Set<string>();
   /**
@@ -95,6 +100,7 @@ export class RunEngine {
     );
     this.#shards = new Shards(ports.store);
     this.#signals = new SignalWatcher(ports);
+    this.#holders = new PermitHolders(ports);
     this.#storeClock = new StoreClock(ports.store, ports.clock);
     this.#backpressure = new Backpressure({
       clock: ports.clock,
@@ -176,6 +182,7 @@ export class RunEngine {
     this.#revokes.close();
     this.#sharedCalls.close();
     this.#signals.close();
+    this.#holders.close();
     this.#unloaded.clear();
     for (const driver of this.#byRun48.values())
       driver.stop({ reason: 'Deleted', message: 'the operator is stopping' });
@@ -194,9 +201,14 @@ export class RunEngine {
     if (known !== undefined) return known;
     const mustExist = order.shown !== undefined || order.remembered !== undefined;
     const parts = { ...this.ports, shards: this.#shards, storeClock: this.#storeClock };
-    const found = await findOrCreateRun({ uid: order.uid, digest: order.digest, mustExist }, parts);
+    const { uid, digest, permit } = order;
+    this.#holders.keep(uid);
+    const found = await findOrCreateRun({ uid, digest, mustExist, ...defined({ permit }) }, parts);
     const begun = await repairRun(order, found, parts);
-    if (begun === undefined) return undefined;
+    if (begun === undefined) {
+      this.#holders.remove(uid);
+      return undefined;
+    }
     const { run: key, stored, isNew, losses } = begun;
     if (this.#isClosed)
       throw new NotBegun(`Workflow ${order.uid}: its connection was closed while the run was starting`);
@@ -237,6 +249,8 @@ export class RunEngine {
     const { key } = run;
     this.#byRun48.set(key.run48, driver);
     this.#byUid.set(key.uid, driver);
+    this.#holders.keep(key.uid);
+    this.#holders.add(key.uid, run.head.permit);
     this.#notResumed?.delete(key.uid);
     this.#unloaded.delete(key.uid);
     this.#scheduledTasks.markChanged(driver);
@@ -284,6 +298,11 @@ export class RunEngine {
     return this.#byUid.has(uid) || this.#notResumed?.has(uid) === true;
   }
 
+  /** The registered runs that hold a permit of this limit, with or without a Workflow. Throws `RunStoreUnavailable`. */
+  permitHolders(limitId: string): Promise<readonly PermitHolder[]> {
+    return this.#holders.list(limitId, this.#notResumed ?? new Set());
+  }
+
   find(uid: string): RunDriver | undefined {
     return this.#byUid.get(uid);
   }
@@ -329,20 +348,26 @@ export class RunEngine {
    */
   async end(driver: RunDriver): Promise<void> {
     if (!driver.run.outbox.mayHaveLostData) await this.ports.store.end(driver.run.key);
+    this.#holders.remove(driver.run.key.uid);
     this.forget(driver);
   }
 
   /**
    * Stops and ends a run whose Workflow was deleted. Waiting messages are withdrawn and running tasks are revoked, as
-   * far as the broker responds.
+   * far as the broker responds. A run with a permit ends later, when its tasks have stopped.
    */
   async withdraw(driver: RunDriver): Promise<void> {
     driver.stop({ reason: 'Deleted', message: 'the Workflow was deleted' });
     // A pass that is in progress may still publish messages. They must be withdrawn as well.
     await driver.ended();
-    await stopAll(outstandingOf(driver), this.ports);
+    const running = await stopAll(outstandingOf(driver), this.ports);
     if (driver.run.plan.sent !== undefined) await driver.run.clientIdResults.storeAll();
-    await this.end(driver);
+    const { key, head, outbox } = driver.run;
+    if (head.permit === undefined || running.length === 0) return this.end(driver);
+    const tasks = running.map(({ id, messageId }) => ({ id, messageId }));
+    const stopping = { key, tasks, queues: [...byQueue(running).keys()], mayEnd: !outbox.mayHaveLostData };
+    this.forget(driver);
+    this.#holders.endWhenStopped(stopping, head.permit);
   }
 
   /** All runs in the home's registry. */
@@ -354,17 +379,31 @@ export class RunEngine {
   /**
    * Ends a registered run that no longer has a Workflow. Its queues are unknown, so its messages are withdrawn from any
    * of `queues` (names on the wire). The keys of an ended run expire after seven days. While the broker for its outbox
-   * messages does not respond, the run stays registered and keeps its keys, for a later call. Throws
-   * `RunStoreUnavailable`.
+   * messages does not respond, the run stays registered and keeps its keys, for a later call. A run with a permit
+   * ends later, when its tasks have stopped. Throws `RunStoreUnavailable`.
    */
   async endOrphan(key: RunKey, queues: readonly string[]): Promise<void> {
+    if (this.#holders.isStopping(key.uid)) return;
     const stored = await this.ports.store.read(key);
-    const isDone = stored === undefined || (await stopStored(key, stored, queues, this.ports));
-    if (isDone) await this.ports.store.end(key);
+    if (stored === undefined) await this.#endStored(key);
+    else await this.#stopOrphan(key, stored, queues);
     this.#notResumed?.delete(key.uid);
     this.#sentTimes.delete(key.uid);
     this.#unloaded.delete(key.uid);
     this.#signals.forget(key.uid);
+  }
+
+  async #stopOrphan(key: RunKey, stored: StoredRun, queues: readonly string[]): Promise<void> {
+    const { running: tasks, isDone } = await stopStored(key, stored, queues, this.ports);
+    const { permit } = stored.head;
+    if (permit !== undefined && tasks.length > 0 && !this.#byUid.has(key.uid))
+      this.#holders.endWhenStopped({ key, tasks, queues, mayEnd: isDone }, permit);
+    else if (isDone) await this.#endStored(key);
+  }
+
+  async #endStored(key: RunKey): Promise<void> {
+    await this.ports.store.end(key);
+    if (!this.#byUid.has(key.uid)) this.#holders.remove(key.uid);
   }
 
   /** Stops driving a run and leaves it in the store as it is. `begin` resumes it. */

@@ -152,7 +152,7 @@ export class World implements WorldContext {
       onAnnounced(id, text);
     };
     this.fleet = new WorkerFleet(this);
-    this.user = new SimulatedUser(this);
+    this.user = new SimulatedUser(this, this.fleet);
     this.client = swarm.sent && new CeleryClient(this, swarm.sent);
     this.fleet.sent = this.client?.checker;
     this.leadership = leaderElectionOf(this);

@@ -61,7 +61,9 @@ function withCanvasLimit(why: Why, { workflow, status, around }: ExplainInput): 
 function explainRequestedRetry(workflow: Workflow): Why {
   const limit = limitOf(workflow);
   const need =
-    limit === undefined ? 'the operator has enough free memory' : `it gets a permit of ${describeLimit(limit)}`;
+    limit === undefined
+      ? 'the operator has enough free memory'
+      : `it gets a permit of ${describeLimit(limit)}, and the tasks of any deleted run that held it have stopped`;
   return {
     sentence: `spec.retryFailed was increased; the run restarts as soon as ${need}`,
     command: limit === undefined ? describeRun(workflow) : limitsCommand(workflow),

@@ -1,4 +1,4 @@
-// Decides which runs may start under `spec.limit`. No permit is stored: a run holds one while its Workflow's status
+// Decides which runs may start under `spec.limit`. Permits are derived: a run holds one while its Workflow's status
 // shows that it has started and not ended, so none can leak. The operator acts on these decisions, and the kubectl
 // plugin shows them.
 import type { Limit, Ticket } from '#core/resources/workflow/limit.ts';
@@ -37,6 +37,23 @@ export function limitIdOf(workflow: Pick<Workflow, 'metadata' | 'spec'>): string
   return limit && `limit:${workflow.metadata.namespace}/${limit.name}/${limit.key}`;
 }
 
+/** The Workflow that a run belongs to, and the limit of which it holds a permit. */
+export interface Permit {
+  readonly name: string;
+  readonly limitId: string;
+}
+
+/** The `Permit` as the run's state stores it, for the time after its Workflow was deleted. Undefined without a limit. */
+export function permitOf(workflow: Pick<Workflow, 'metadata' | 'spec'>): string | undefined {
+  const limitId = limitIdOf(workflow);
+  return limitId && `${workflow.metadata.name} ${limitId}`;
+}
+
+export function parsePermit(text: string): Permit {
+  const space = text.indexOf(' ');
+  return { name: text.slice(0, space), limitId: text.slice(space + 1) };
+}
+
 export function describeLimit({ name, key }: RunLimit): string {
   return key === '' ? `limit ${name}` : `limit ${name} for the key ${JSON.stringify(key)}`;
 }
@@ -59,7 +76,7 @@ export function orderOf(workflow: Workflow): string {
     : `1 ${ticketOf(workflow).resourceVersion.padStart(32, '0')}`;
 }
 
-function hasStarted({ status }: Workflow): boolean {
+export function hasStarted({ status }: Workflow): boolean {
   return status?.home !== undefined && status.finishedAt === undefined;
 }
 
@@ -107,6 +124,18 @@ export function decideLimit(contenders: readonly Contender[]): ReadonlyMap<strin
     if (!run.isCancelled) replaceable.push(run);
   }
   return verdicts;
+}
+
+/**
+ * Whether a run with the verdict `Run` may start although `deleted` runs without a Workflow still have tasks. Their
+ * permits have passed to the next runs, which wait for those tasks: no run is skipped or replaced because of them.
+ */
+export function fitsBesideDeleted(
+  run: Contender,
+  verdicts: ReadonlyMap<string, LimitVerdict>,
+  deleted: number,
+): boolean {
+  return deleted === 0 || [...verdicts.keys()].indexOf(run.name) + deleted < run.limit.maxRunning;
 }
 
 /** How many of the runs before it a run cancels, so that it fits. */

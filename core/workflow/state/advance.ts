@@ -37,6 +37,8 @@ export interface RunHead {
   readonly isFinal?: true;
   /** How many signals were stored so far (`core/workflow/signals/store-signal.ts`). Absent: none. */
   readonly signalled?: number;
+  /** For a run with `spec.limit`: its Workflow's name and its limit (`permitOf`), which outlast the Workflow here. */
+  readonly permit?: string;
 }
 
 /** One run, as its store holds it. */

@@ -1,5 +1,6 @@
 // An in-memory `RunStore`, which holds the state of Workflow runs by the same rules as the one in Redis. Local runs,
 // tests and the simulation use it; it can take snapshots and simulate a loss of data.
+import { defined } from '#core/base/defined.ts';
 import type { JsonText } from '#core/base/json-text.ts';
 import { run48Of, shardOf } from '#core/base/task-id.ts';
 import { storeSignal, type SignalWrite } from '#core/workflow/signals/store-signal.ts';
@@ -119,6 +120,10 @@ export class MemoryRunStore implements RunStore {
     return Promise.resolve(runs.map(({ uid }) => this.#runs.get(uid)?.head.rev));
   }
 
+  permits(uids: readonly string[]): Promise<readonly (string | undefined)[]> {
+    return Promise.resolve(uids.map((uid) => this.#runs.get(uid)?.head.permit));
+  }
+
   end(run: RunKey): Promise<void> {
     const { uid, run48 } = run;
     const owner = this.#registry.get(run48) ?? uid;
@@ -206,7 +211,7 @@ export class MemoryRunStore implements RunStore {
     return this.#backlogCounts.get(`${shardOf(run48)}/${queue}/${uid}`) ?? 0;
   }
 
-  #begin({ uid, fence, planVersion, digest, mustExist }: BeginRequest): BeginResponse {
+  #begin({ uid, fence, planVersion, digest, mustExist, permit }: BeginRequest): BeginResponse {
     const shard = shardOf(run48Of(uid));
     const current = this.#fence(shard);
     if (fence < current) return { ok: false, refusal: 'StaleFence', fence: current };
@@ -214,7 +219,7 @@ export class MemoryRunStore implements RunStore {
     if (existing === undefined && mustExist === true) return { ok: false, refusal: 'HeadMissing' };
     const run48 = existing?.run48 ?? this.#freeRun48(uid);
     if (!this.#registry.has(run48)) this.#registry.set(run48, uid);
-    const stored = existing ?? newRun({ uid, planVersion, digest, begunAtMs: this.#options.nowMs() });
+    const stored = existing ?? newRun({ uid, planVersion, digest, begunAtMs: this.#options.nowMs() }, permit);
     this.#copyOnWrite.markShared(stored);
     this.#write({ uid, run48 }, stored, fence);
     return { ok: true, run: { uid, run48 }, stored, isNew: existing === undefined };
@@ -262,8 +267,19 @@ export class MemoryRunStore implements RunStore {
   }
 }
 
-function newRun(fields: { uid: string; planVersion: number; digest: string; begunAtMs: number }): StoredRun {
-  const head = { ...fields, rev: 0, round: 0, roundsAt: [], retried: 0, cancelled: '' } as const;
+function newRun(
+  fields: { uid: string; planVersion: number; digest: string; begunAtMs: number },
+  permit: string | undefined,
+): StoredRun {
+  const head = {
+    ...fields,
+    ...defined({ permit }),
+    rev: 0,
+    round: 0,
+    roundsAt: [],
+    retried: 0,
+    cancelled: '',
+  } as const;
   return { head, slots: new Uint8Array(0), kept: new Map(), maps: new Map(), backlogCounts: new Map(), outbox: [] };
 }
 

@@ -100,13 +100,13 @@ export class RedisRunStore implements RunStore {
   }
 
   async begin(request: BeginRequest): Promise<BeginResponse> {
-    const { uid, fence, planVersion, digest, mustExist } = request;
+    const { uid, fence, planVersion, digest, mustExist, permit = '' } = request;
     const shard = shardOf(run48Of(uid));
     const candidates = run48Candidates(run48Of(uid));
     const ended = candidates.map((run48) => this.#keys.ended(run48));
     const ofShard = [this.#keys.registry(shard), this.#keys.fence(shard)];
     const keys = [...this.#runKeys(uid), ...ofShard, this.#index, this.#keys.references(uid), ...ended];
-    const args = [fence, uid, planVersion, digest, mustExist === true ? '1' : '0', ...candidates];
+    const args = [fence, uid, planVersion, digest, mustExist === true ? '1' : '0', permit, ...candidates];
     const reply = await this.#run(scripts.begin, keys, args);
     const [verdict, isNew, ...rest] = reply;
     if (String(verdict) === 'StaleFence') return { ok: false, refusal: 'StaleFence', fence: Number(isNew) };
@@ -211,6 +211,16 @@ export class RedisRunStore implements RunStore {
       const keys = batch.flatMap(({ uid }) => [this.#keys.head(uid), this.#keys.slots(uid)]);
       const [text] = await this.#run(scripts.revisions, keys, []);
       for (const rev of String(text).split(' ')) found.push(rev === '-' ? undefined : Number(rev));
+    }
+    return found;
+  }
+
+  async permits(uids: readonly string[]): Promise<readonly (string | undefined)[]> {
+    const found: (string | undefined)[] = [];
+    for (const batch of chunksOf(uids, revisionBatchSize)) {
+      const pipeline = this.#client.pipeline();
+      for (const uid of batch) pipeline.hget(this.#keys.head(uid), 'permit');
+      for (const permit of await execPipeline(pipeline)) found.push(typeof permit === 'string' ? permit : undefined);
     }
     return found;
   }

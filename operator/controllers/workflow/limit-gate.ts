@@ -1,9 +1,11 @@
 // Carries out the verdict of a run's `spec.limit` for the Workflow controller: lets the run pass, shows that it waits,
 // ends it as skipped, or cancels it for a newer run.
+import { limits } from '#core/base/limits.ts';
 import { isSameJson } from '#core/base/same-json.ts';
 import { isStoredCanvasRun } from '#core/resources/sent-canvases/stored-canvas-run.ts';
 import { runUidOf } from '#core/resources/sent-canvases/run-uid.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
+import { listNames } from '#core/why/runs/why-limit.ts';
 import { pluralize } from '#core/why/why.ts';
 import { describeLimit, ticketOf, type RunLimit } from '#core/workflow/admission/limit-queue.ts';
 import { keyOf } from '#io/kube/object.ts';
@@ -20,8 +22,8 @@ import type { WorkflowEvents } from './workflow-events.ts';
 import { waitingStatus } from './workflow-status.ts';
 import type { WorkflowStatusWriter } from './workflow-status-writer.ts';
 
-/** How soon to ask again while the operator lacks the facts for a verdict. */
-const undecidedRecheckMs = 250;
+/** How soon to ask again while the operator lacks the facts for a verdict, or the tasks of a deleted run stop. */
+const recheckMs = 250;
 /** A run is woken when its verdict changes. Thousands may wait, so they rarely poll. */
 const fallbackPollMs = 600_000;
 
@@ -42,7 +44,8 @@ export async function passLimit(
 ): Promise<'Passed' | Requeue | undefined> {
   const verdict = await deps.runLimits.verdictOf(workflow);
   if (verdict === undefined) return awaitVerdict(workflow, deps);
-  if (!('by' in verdict)) return verdict.is === 'Run' ? 'Passed' : awaitPermit(workflow, limit, deps);
+  if (!('by' in verdict))
+    return verdict.is === 'Run' ? passDeleted(workflow, limit, deps) : awaitPermit(workflow, limit, deps);
   if (verdict.is === 'Cancel')
     return cancel(workflow, `the run is cancelled, because ${verdict.by} replaces it in ${describeLimit(limit)}`, deps);
   const message = `the run was skipped, because ${describeLimit(limit)} was held by ${verdict.by}`;
@@ -51,17 +54,40 @@ export async function passLimit(
 
 async function awaitVerdict(workflow: Workflow, deps: LimitGateDeps): Promise<Requeue | undefined> {
   const isRefused = isStoredCanvasRun(workflow) && !workflow.objectless.isWanted && !workflow.objectless.isOwed;
-  if (!isRefused) return { requeueAfterMs: undecidedRecheckMs };
+  if (!isRefused) return { requeueAfterMs: recheckMs };
   const message =
     'a canvas with a limit needs a Workflow object, which the API server refused; check the quotas and admission ' +
     'policies of the namespace, and send the canvas again';
   return deps.undriven.finish(workflow, waitingStatus(workflow, { reason: 'Invalid', message }, deps));
 }
 
-async function awaitPermit(workflow: Workflow, limit: RunLimit, deps: LimitGateDeps): Promise<Requeue | undefined> {
+/** A run that has been given the permit of a deleted one waits for the tasks of that run. */
+async function passDeleted(
+  workflow: Workflow,
+  limit: RunLimit,
+  deps: LimitGateDeps,
+): Promise<'Passed' | Requeue | undefined> {
+  const deleted = await deps.runLimits.deletedAheadOf(workflow);
+  if (deleted === undefined) return { requeueAfterMs: recheckMs };
+  if (deleted.length === 0) return 'Passed';
+  const message =
+    `the run waits until the tasks of the deleted ${deleted.length === 1 ? 'run' : 'runs'} ${listNames(deleted.toSorted())}, ` +
+    `which held ${describeLimit(limit)}, have stopped; they get ${limits.stopGraceSeconds} s for that`;
+  return showWaiting(workflow, { message, againMs: recheckMs }, deps);
+}
+
+function awaitPermit(workflow: Workflow, limit: RunLimit, deps: LimitGateDeps): Promise<Requeue | undefined> {
   const message = `the run waits for a permit of ${describeLimit(limit)}, which allows ${pluralize(limit.maxRunning, 'run')} at a time`;
+  return showWaiting(workflow, { message, againMs: fallbackPollMs }, deps);
+}
+
+async function showWaiting(
+  workflow: Workflow,
+  { message, againMs }: { readonly message: string; readonly againMs: number },
+  deps: LimitGateDeps,
+): Promise<Requeue | undefined> {
   if (workflow.status?.finishedAt === undefined)
-    return deps.undriven.wait(workflow, { reason: 'WaitingForLimit', message, againMs: fallbackPollMs });
+    return deps.undriven.wait(workflow, { reason: 'WaitingForLimit', message, againMs });
   // A retry keeps the status of the previous round, whose driver may still exist.
   await deps.activeRuns.end(runUidOf(workflow));
   deps.admission.release(keyOf(workflow));
@@ -70,7 +96,7 @@ async function awaitPermit(workflow: Workflow, limit: RunLimit, deps: LimitGateD
     await deps.writer.write(workflow, { ticket });
     deps.workflowEvents.recordLimit(workflow, 'WaitingForLimit', message);
   }
-  return { requeueAfterMs: fallbackPollMs };
+  return { requeueAfterMs: againMs };
 }
 
 /** The watch reports the change, and the Workflow is then reconciled like any other that was cancelled. */

@@ -77,6 +77,8 @@ export class OrphanedRuns {
 }
 
 function missingFrom(workflows: readonly Workflow[], runs: readonly RunKey[]): readonly RunKey[] {
-  const live = new Set(workflows.filter(isLive).map(runUidOf));
+  const live = new Set(
+    workflows.filter((each) => isLive(each) && each.metadata.deletionTimestamp === undefined).map(runUidOf),
+  );
   return runs.filter(({ uid }) => !live.has(uid));
 }

@@ -10,6 +10,8 @@ import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import {
   contenderOf,
   decideLimit,
+  fitsBesideDeleted,
+  hasStarted,
   limitIdOf,
   orderOf,
   type Contender,
@@ -19,7 +21,7 @@ import { keyOf } from '#io/kube/object.ts';
 import type { Change } from '#io/kube/object-store.ts';
 import { GroupWaker } from '../../control/group-waker.ts';
 import { homeGroup } from '../../observed/object-groups.ts';
-import type { ControllerDeps } from '../controller-deps.ts';
+import { DeletedHolders, type DeletedHoldersDeps } from './deleted-holders.ts';
 import { isUnlisted } from './scheduled-runs.ts';
 
 interface Decision {
@@ -30,7 +32,8 @@ interface Decision {
 
 /** The limits of all namespaces, for one term as leader. */
 export class RunLimits {
-  readonly #deps: Pick<ControllerDeps, 'reflectors' | 'timers'>;
+  readonly #deps: DeletedHoldersDeps;
+  readonly #deleted: DeletedHolders;
   readonly #enqueue: (key: string) => void;
   readonly #waker: GroupWaker;
   /** By the id of the limit. */
@@ -40,8 +43,9 @@ export class RunLimits {
   readonly #listings = new Map<string, Promise<void>>();
   readonly #validity = new WeakMap<object, boolean>();
 
-  constructor(deps: Pick<ControllerDeps, 'reflectors' | 'timers'>, enqueue: (key: string) => void) {
+  constructor(deps: DeletedHoldersDeps, enqueue: (key: string) => void) {
     this.#deps = deps;
+    this.#deleted = new DeletedHolders(deps);
     this.#enqueue = enqueue;
     this.#waker = new GroupWaker((id) => this.#verdictsOf(id).size, deps.timers);
   }
@@ -80,6 +84,17 @@ export class RunLimits {
     if (!this.#verdictsOf(id).has(run.name)) this.#invalidate(id);
     const verdict = this.#verdictsOf(id).get(run.name);
     return run.isHolder || verdict?.is !== 'Run' ? verdict : this.#grant(workflow, id);
+  }
+
+  /**
+   * For a run with the verdict `Run`: the names of the deleted Workflows whose tasks must stop before it starts.
+   * Undefined if that is not known yet. Throws `RunStoreUnavailable`.
+   */
+  async deletedAheadOf(workflow: Workflow): Promise<readonly string[] | undefined> {
+    const [id = '', run] = [limitIdOf(workflow), this.#contenderOf(workflow)];
+    if (run === undefined || hasStarted(workflow)) return [];
+    const names = await this.#deleted.namesOf(workflow.metadata.namespace, id);
+    return names && fitsBesideDeleted(run, this.#verdictsOf(id), names.length) ? [] : names;
   }
 
   isReplaced(workflow: Workflow): boolean {

@@ -8,7 +8,7 @@ import { awaitsTemplates } from '#core/resources/templates/template-steps.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import type { WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
 import type { RunOutline } from '#core/workflow/admission/run-outline.ts';
-import { limitOf } from '#core/workflow/admission/limit-queue.ts';
+import { limitOf, permitOf } from '#core/workflow/admission/limit-queue.ts';
 import { slotBytes, tickMs } from '#core/workflow/state/slots.ts';
 import type { OpenConnection } from '../../connections/connection-state.ts';
 import type { Controller, Requeue } from '../../control/controller.ts';
@@ -189,6 +189,7 @@ export class WorkflowController implements Controller {
       uid,
       plan,
       digest,
+      permit: permitOf(workflow),
       recordsRoundsInStatus: true,
       router: routerFor(workflow, at.planned, at.connection, this.#deps),
       settings: settingsOf(workflow),

@@ -16,7 +16,7 @@ import type { Outstanding } from '../run/outstanding.ts';
 import { RevokedMessages } from '../stopping/revoked-messages.ts';
 
 /** Within this time after a task has begun, even a busy worker has written the event that says so. */
-const beginEventTimeoutMs = 3 * eventTimes.reportBegunAfterMs;
+export const beginEventTimeoutMs = 3 * eventTimes.reportBegunAfterMs;
 
 export interface WorkerReportsDeps {
   readonly find: (run48: string) => DrivenRun | undefined;
@@ -138,7 +138,7 @@ export class WorkerReports {
  * Whether this is a REVOKED result that names no worker. Celery's workers store one for every id that they are told to
  * revoke, even if another worker runs the task.
  */
-function isAnonymousRevoke(text: string): boolean {
+export function isAnonymousRevoke(text: string): boolean {
   if (statusOf(text) !== 'REVOKED') return false;
   const stored = decodeResultMeta(text);
   return stored.ok && stored.value.worker === undefined;

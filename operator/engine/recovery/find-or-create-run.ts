@@ -2,7 +2,7 @@
 // operator's fencing token.
 import { run48Of, shardOf } from '#core/base/task-id.ts';
 import { planVersion } from '#core/canvas/plan.ts';
-import type { BeginResponse } from '#io/runs/run-store.ts';
+import type { BeginRequest, BeginResponse } from '#io/runs/run-store.ts';
 import { NotBegun } from './not-begun.ts';
 import type { RunPorts } from '../ports/run-ports.ts';
 import type { Shards } from '../ports/shards.ts';
@@ -21,7 +21,7 @@ export const maxShardTakeovers = 3;
  * it leads. Throws `RunStoreUnavailable`, and `NotBegun` when another operator leads.
  */
 export async function findOrCreateRun(
-  order: { readonly uid: string; readonly digest: string; readonly mustExist: boolean },
+  order: Omit<BeginRequest, 'planVersion' | 'fence'>,
   { store, shards, isLeading }: Pick<RunPorts, 'store' | 'isLeading'> & { readonly shards: Shards },
 ): Promise<FoundRun | undefined> {
   const shard = shardOf(run48Of(order.uid));

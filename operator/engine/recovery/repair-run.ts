@@ -1,5 +1,6 @@
 // When the engine resumes a run, checks whether Redis has lost any of its state, and writes back what can be rebuilt
 // from the operator's memory or the Workflow's status.
+import { defined } from '#core/base/defined.ts';
 import { run48Of } from '#core/base/task-id.ts';
 import type { RunKey } from '#io/runs/run-store.ts';
 import type { FoundRun } from './find-or-create-run.ts';
@@ -25,7 +26,7 @@ export interface RepairPorts extends Pick<RunPorts, 'store' | 'log' | 'isLeading
  * `RunStoreUnavailable`, and `NotBegun` when another operator has the run's shard.
  */
 export async function repairRun(
-  known: KnownRun,
+  known: KnownRun & { readonly permit?: string | undefined },
   found: FoundRun | undefined,
   ports: RepairPorts,
 ): Promise<RepairedRun | undefined> {
@@ -33,7 +34,9 @@ export async function repairRun(
   if (recovery === 'Whole') return found;
   if (recovery === 'Lost') return undefined;
   const run = keyOf(known, found);
-  const written = await writeBack(run, recovery, ports);
+  // A status does not have the permit.
+  const head = { ...recovery.run.head, ...defined({ permit: known.permit }) };
+  const written = await writeBack(run, { ...recovery, run: { ...recovery.run, head } }, ports);
   if (written === 'AnotherLeads') throw new NotBegun(`Workflow ${run.uid}: another operator took its shard`);
   return { ok: true, run, isNew: false, ...written };
 }

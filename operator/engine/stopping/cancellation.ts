@@ -12,9 +12,9 @@ import type { DrivenRun } from '../run/driven-run.ts';
 import type { RunPorts } from '../ports/run-ports.ts';
 import { withdraw } from './withdraw.ts';
 
-const stopGraceMs = limits.stopGraceSeconds * 1_000;
+export const stopGraceMs = limits.stopGraceSeconds * 1_000;
 /** The interval at which revokes are repeated. A worker that began a task since the last one has not received it. */
-const revokeIntervalMs = 5_000;
+export const revokeIntervalMs = 5_000;
 /**
  * Minimum interval between searches of the queues for the messages of an aborted element. The rest of the run
  * continues, and without this interval each of its changes would start a search.

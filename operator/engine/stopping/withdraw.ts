@@ -2,7 +2,7 @@
 // worker has claimed them, and revokes the others. All of it is best effort.
 import { errorText } from '#core/base/error-text.ts';
 import type { StoredRun } from '#core/workflow/state/advance.ts';
-import { messageIdOf } from '#core/workflow/publish/message.ts';
+import { messageIdOf, taskIdOf } from '#core/workflow/publish/message.ts';
 import { isInFlight, readSlot, slotBytes, slotStateAt } from '#core/workflow/state/slots.ts';
 import { stepMemberOfSlot } from '#core/workflow/state/expanded-map.ts';
 import type { RunKey } from '#io/runs/run-store.ts';
@@ -11,6 +11,9 @@ import { byQueue, type Outstanding } from '../run/outstanding.ts';
 import type { RunPorts } from '../ports/run-ports.ts';
 
 type BrokerPorts = Pick<RunPorts, 'broker' | 'log'>;
+
+/** An attempt in flight, without the run that it belongs to. */
+export type SentTask = Pick<Outstanding, 'id' | 'messageId'>;
 
 /** The outcome of withdrawing messages. A message that is in neither list was already claimed by a worker. */
 export interface WithdrawalOutcome {
@@ -75,29 +78,47 @@ function withhold(outstanding: readonly Outstanding[]): Withholding {
   };
 }
 
-/** Withdraws the waiting messages, and revokes the other tasks. */
-export async function stopAll(outstanding: readonly Outstanding[], ports: BrokerPorts): Promise<void> {
+/** Withdraws the waiting messages, and revokes the other tasks. Returns those. */
+export async function stopAll(
+  outstanding: readonly Outstanding[],
+  ports: BrokerPorts,
+): Promise<readonly Outstanding[]> {
   const withdrawn = new Set(await withdraw(outstanding, ports));
-  const running = outstanding.filter((each) => !withdrawn.has(each)).map(({ messageId }) => messageId);
-  await revoke(new Set(running), ports);
+  const running = outstanding.filter((each) => !withdrawn.has(each));
+  await revoke(new Set(running.map(({ messageId }) => messageId)), ports);
+  return running;
 }
 
 /**
- * Like `stopAll` for a run that is known only from the store. It searches each of `queues` for the messages. Returns
- * false if it must be retried: the outbox holds messages that a broker may have, and a broker did not respond.
+ * Like `stopAll` for a run that is known only from the store. It is not done, and must be retried, if the outbox holds
+ * messages that a broker may have, and a broker did not respond.
  */
 export async function stopStored(
   { run48 }: RunKey,
   stored: StoredRun,
   queues: readonly string[],
   ports: BrokerPorts,
-): Promise<boolean> {
-  const ids = new Set([...inFlightIds(run48, stored), ...outboxIds(stored)]);
+): Promise<{ readonly running: readonly SentTask[]; readonly isDone: boolean }> {
+  const { running, didRespond } = await stopMessages(
+    [...outboxTasks(stored), ...inFlightTasks(run48, stored)],
+    queues,
+    ports,
+  );
+  return { running, isDone: running.length === 0 || didRespond || stored.outbox.length === 0 };
+}
+
+/** Searches each of `queues` for the messages of these tasks and withdraws them. Revokes and returns the other tasks. */
+export async function stopMessages(
+  tasks: readonly SentTask[],
+  queues: readonly string[],
+  ports: BrokerPorts,
+): Promise<{ readonly running: readonly SentTask[]; readonly didRespond: boolean }> {
+  const byMessageId = new Map(tasks.map((task) => [task.messageId, task]));
   let didRespond = true;
   for (const queue of queues) {
-    if (ids.size === 0) break;
+    if (byMessageId.size === 0) break;
     try {
-      for (const id of await ports.broker.withdraw(queue, ids)) ids.delete(id);
+      for (const id of await ports.broker.withdraw(queue, new Set(byMessageId.keys()))) byMessageId.delete(id);
     } catch (error) {
       didRespond = false;
       ports.log.warn(
@@ -106,20 +127,24 @@ export async function stopStored(
       );
     }
   }
-  const isRevoked = await revoke(ids, ports);
-  return ids.size === 0 || (didRespond && isRevoked) || stored.outbox.length === 0;
+  const isRevoked = await revoke(new Set(byMessageId.keys()), ports);
+  return { running: [...byMessageId.values()], didRespond: didRespond && isRevoked };
 }
 
-/** The ids of the messages in the outbox. It is unknown whether their broker has them. */
-function outboxIds({ outbox }: StoredRun): readonly string[] {
-  return outbox.map((text) => outboxMessageOf(text).id);
+/** The messages in the outbox. It is unknown whether their broker has them. */
+function outboxTasks({ outbox }: StoredRun): readonly SentTask[] {
+  return outbox.map((text) => outboxMessageOf(text).id).map((id) => ({ id, messageId: id }));
 }
 
-function inFlightIds(run48: string, { head, slots, maps }: StoredRun): readonly string[] {
+function inFlightTasks(run48: string, { head, slots, maps }: StoredRun): readonly SentTask[] {
   const identity = { uid: head.uid, run48, round: head.round, roundsAt: head.roundsAt };
   return Array.from({ length: slots.length / slotBytes }, (_, at) => at)
     .filter((at) => isInFlight(slotStateAt(slots, at)))
-    .map((at) => messageIdOf(identity, stepMemberOfSlot(maps, at), readSlot(slots, at)));
+    .map((at) => {
+      const [position, slot] = [stepMemberOfSlot(maps, at), readSlot(slots, at)];
+      const id = taskIdOf(identity, { ...position, attempt: slot.attempt });
+      return { id, messageId: messageIdOf(identity, position, slot) };
+    });
 }
 
 /** Asks workers to stop these tasks. Returns whether the broker accepted the request. */

@@ -69,6 +69,16 @@ function beginSuite(open: () => Promise<OpenRunStore>): void {
     expect(again.stored.outbox).toEqual(['entry']);
   });
 
+  test('the permit of its limit is kept in its head', async () => {
+    const { store } = await open();
+    const { run: plain, fence } = await beginRun(store);
+    const [uid, permit] = [newUid(), 'release limit:ml/release/a ü'];
+    const { run } = accepted(await store.begin({ uid, planVersion: 1, digest: 'd1', fence, permit }));
+    await store.advance(run, request(fence, 0, { records: [succeeded(1, '1.0')] }));
+    expect((await store.read(run))?.head.permit).toBe(permit);
+    expect(await store.permits([plain.uid, uid, newUid()])).toEqual([undefined, permit, undefined]);
+  });
+
   test('a run that must exist and is not there is not made anew', async () => {
     const { store } = await open();
     const uid = newUid();

@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import type { Redis } from 'ioredis';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { stringifyJson } from '#core/base/json-text.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
 import { apiVersion } from '#core/resources/api-group.ts';
@@ -92,6 +92,35 @@ describe('a limit', () => {
     expect(calls()).toEqual([1, 1, 0]);
     for (const gate of ['w-third', 'y-cancelled']) lab.open(gate);
     await lab.untilState('y-cancelled', 'Succeeded');
+  });
+
+  test('is not free until the tasks of a deleted holder have stopped, also if no operator saw the deletion', async () => {
+    const limit = { name: 'deleted' };
+    const why = async (name: string) => (await plugin('why', name, ...here)).stdout;
+    const message = async (name: string) => (await read(name)).status?.conditions?.[0]?.message;
+    const { child } = lab.worker;
+    onTestFinished(() => void child.kill('SIGCONT'));
+    await lab.space.create('Workflow', 'first', gated('first', limit));
+    await lab.untilCalled('first');
+    await lab.space.create('Workflow', 'second', gated('second', limit));
+    await lab.untilState('second', 'WaitingForLimit');
+    // A frozen worker does not stop its task.
+    child.kill('SIGSTOP');
+    await lab.delete('first');
+    await poll(() => message('second')).toContain('deleted run first');
+    expect(await why('second')).toContain('waits until the tasks of the deleted run first, which held limit deleted');
+    child.kill('SIGCONT');
+    await lab.untilCalled('second');
+
+    child.kill('SIGSTOP');
+    await operator.stop();
+    await lab.delete('second');
+    await lab.space.create('Workflow', 'second', { task: 'echo', limit: { ...limit, overlap: 'Skip' } });
+    operator = await start();
+    await poll(() => message('second')).toContain('deleted run second');
+    child.kill('SIGCONT');
+    // Sooner than the grace period.
+    await lab.untilState('second', 'Succeeded', 20_000);
   });
 
   test('skips, and replaces once the finally of the holder has ended, but not for an invalid run', async () => {

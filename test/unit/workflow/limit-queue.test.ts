@@ -5,7 +5,16 @@ import { parseWorkflowSpec } from '#core/resources/validation/parse-workflow-spe
 import { summariseProblems } from '#core/resources/validation/spec-problem.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import { limitUsesOf, whyLimited } from '#core/why/runs/why-limit.ts';
-import { contenderOf, decideLimit, limitOf, ticketOf } from '#core/workflow/admission/limit-queue.ts';
+import {
+  contenderOf,
+  decideLimit,
+  fitsBesideDeleted,
+  limitIdOf,
+  limitOf,
+  parsePermit,
+  permitOf,
+  ticketOf,
+} from '#core/workflow/admission/limit-queue.ts';
 import { endNeverStarted } from '#core/workflow/status/never-started.ts';
 
 const home = { connection: 'arpeggio', runId: 'r' };
@@ -42,7 +51,7 @@ test.each<[string, readonly Options[], string]>([
   ],
   ['a higher limit overtakes nobody', [started, {}, { limit: { maxRunning: 9 } }], 'a Run, b Wait, c Wait'],
   ['an ended run holds nothing', [{ status: failed }, {}], 'b Run'],
-  ['a deleted run holds nothing', [{ ...started, metadata: { deletionTimestamp: 'now' } }, {}], 'b Run'],
+  ['a deleted run passes its permit on', [{ ...started, metadata: { deletionTimestamp: 'now' } }, {}], 'b Run'],
   ['a cancelled holder keeps its permit until it has ended', [{ ...started, ...cancelled }, {}], 'a Run, b Wait'],
   ['a cancelled run that waits is in no way', [cancelled, {}], 'a Wait, b Run'],
   ['Skip runs if a permit is free', [{ limit: skip }], 'a Run'],
@@ -66,6 +75,22 @@ test.each<[string, readonly Options[], string]>([
 ])('%s', (_, all, expected) => {
   const verdicts = decideLimit(runs(...all).flatMap((run) => contenderOf(run) ?? []));
   expect([...verdicts].map(([name, verdict]) => [name, ...Object.values(verdict)].join(' ')).join(', ')).toBe(expected);
+});
+
+test.each<[string, readonly Options[], number, boolean]>([
+  ['the next run waits for the tasks of a deleted one', [{}], 1, false],
+  ['it starts when they have stopped', [{}], 0, true],
+  ['a run does not wait for them if another permit is free', [{ limit: two }], 1, true],
+  ['it does if a run before it has that permit', [started, { limit: two }], 1, false],
+])('%s', (_, all, deleted, fits) => {
+  const contenders = runs(...all).flatMap((run) => contenderOf(run) ?? []);
+  expect(fitsBesideDeleted(contenders.at(-1)!, decideLimit(contenders), deleted)).toBe(fits);
+});
+
+test('the stored permit names the Workflow and its limit, and a run without a limit stores none', () => {
+  const [run, plain] = runs({ limit: { key: 'Acme Inc' } }, { spec: { limit: undefined } });
+  expect(parsePermit(permitOf(run!)!)).toEqual({ name: 'a', limitId: limitIdOf(run!) });
+  expect(permitOf(plain!)).toBeUndefined();
 });
 
 test('a run keeps its ticket through edits, and a retry takes a new one', () => {

@@ -14,6 +14,7 @@ import { namespace, type WorldContext } from '../world-context.ts';
 import { withCache, withShiftedLists } from '../canvas/random-cache.ts';
 import { withRandomLoops } from '../canvas/random-loops.ts';
 import { SignalSender } from './signal-sender.ts';
+import type { WorkerFleet } from './worker-fleet.ts';
 
 /**
  * A simulated user. At random times it submits, cancels, suspends, retries, deletes and recreates Workflows, and it
@@ -22,13 +23,15 @@ import { SignalSender } from './signal-sender.ts';
 export class SimulatedUser {
   readonly actor = new Actor('user');
   readonly #world: WorldContext;
+  readonly #fleet: WorkerFleet;
   readonly #chance: SeededRandom;
   readonly #signals: SignalSender;
   #pendingActions = 0;
   #sharedCanvas: Canvas | undefined;
 
-  constructor(world: WorldContext) {
+  constructor(world: WorldContext, fleet: WorkerFleet) {
     this.#world = world;
+    this.#fleet = fleet;
     this.#chance = world.chance.split('user');
     this.#signals = new SignalSender(world, this.actor);
   }
@@ -40,7 +43,8 @@ export class SimulatedUser {
   begin(canvases?: readonly Canvas[]): void {
     const { swarm, timeline, api } = this.#world;
     const all = canvases ?? Array.from({ length: swarm.workflows }, (_, i) => this.#canvas(i));
-    const permits = swarm.maxRunning === undefined ? undefined : new PermitChecker(this.#world, swarm.maxRunning);
+    const permits =
+      swarm.maxRunning === undefined ? undefined : new PermitChecker(this.#world, this.#fleet, swarm.maxRunning);
     api.onChanged = (type, object, before) => {
       if (object.kind === 'Workflow') permits?.onWorkflowWritten(type, object);
       this.#world.oracle.onObjectWritten(object, before, timeline.nowMs);

@@ -160,6 +160,11 @@ export class SimulatedWorker {
     wake?.();
   }
 
+  /** The ids of the tasks that it is running. */
+  get runningIds(): readonly string[] {
+    return this.actor.isDead ? [] : [...this.#running.values()].map(({ id }) => id);
+  }
+
   /** Never starts these tasks. One that is already running is interrupted in 70% of the cases. */
   revoke(ids: ReadonlySet<string>): void {
     for (const id of ids) this.#revoked.add(id);

@@ -38,6 +38,7 @@ export const allowances = {
   LostAfterEnd: { promises: ['P4', 'P34'], worlds: 11 },
   CountsForgotten: { promises: ['P15', 'P21', 'P23', 'P24', 'P27', 'P40'], worlds: 212 },
   MembersAgain: { promises: ['P16'], worlds: 0 },
+  DeletedUnseen: { promises: ['P16'], worlds: 0 },
   FenceForgotten: { promises: ['P9'], worlds: 0 },
   RestoredTwice: { promises: ['P4', 'P33'], worlds: 0 },
   EitherEnd: { promises: ['P4'], worlds: 0 },

@@ -24,7 +24,7 @@ type Refused = 'NewWork' | 'Growth' | 'Writes';
 
 /** Calls that change no data. */
 const readOnlyCalls: ReadonlySet<string> = new Set([
-  ...['connect', 'ping', 'nowMs', 'read', 'registered', 'revisions', 'read results', 'glance at results'],
+  ...['connect', 'ping', 'nowMs', 'read', 'registered', 'revisions', 'permits', 'read results', 'glance at results'],
   ...['find messages', 'ask', 'revoke', 'read depths', 'read the ledger', 'look for a lease'],
   ...['read canvases', 'read objectless', 'read held ids', 'read past runs', 'read chord'],
 ]);

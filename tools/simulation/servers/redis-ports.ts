@@ -24,7 +24,7 @@ import { publicationOf } from './redis-data.ts';
 const methods = Object.getOwnPropertyNames(MemoryRunStore.prototype).filter((name) => name !== 'constructor');
 
 /** The methods of the run store that change nothing, apart from `registered`. */
-const readOnlyMethods: ReadonlySet<string> = new Set(['read', 'nowMs', 'revisions']);
+const readOnlyMethods: ReadonlySet<string> = new Set(['read', 'nowMs', 'revisions', 'permits']);
 
 /** Observes every change of the run store, at the server and at the time at which it is made. */
 export interface RunStoreObserver {

@@ -1,7 +1,17 @@
 // Checks invariant P16 for `limit`, from the Workflows as the API server stores them: no more runs are in progress than
 // it allows, and they start in the order of their creation. A leaked permit would break P1, since a run would not end.
+// A deleted run counts while a worker runs one of its tasks, for the 30 s that a cancel waits.
+import { decodeTaskId } from '#core/base/task-id.ts';
+import { taskSlotOf } from '#core/workflow/state/layout.ts';
+import { isInFlight, readSlot } from '#core/workflow/state/slots.ts';
+import type { WorkerFleet } from '../../actors/worker-fleet.ts';
 import type { StoredObject } from '../../servers/object-rules.ts';
 import type { WorldContext } from '../../world-context.ts';
+import type { WorkflowCase } from '../workflow-case.ts';
+
+const stopGraceMs = 30_000;
+/** Faults after which the operator may not know that a task of a deleted run is running. */
+const hidingFaults = /^(Redis|RunLost|Secret|WorkerThoughtDead|MessageRepeated)/;
 
 interface LimitedWorkflow {
   readonly metadata: { readonly name: string; readonly uid: string };
@@ -11,6 +21,7 @@ interface LimitedWorkflow {
 
 export class PermitChecker {
   readonly #world: WorldContext;
+  readonly #fleet: WorkerFleet;
   readonly #maxRunning: number;
   /** By UID. */
   readonly #workflows = new Map<string, LimitedWorkflow>();
@@ -21,8 +32,9 @@ export class PermitChecker {
   readonly #positions = new Map<string, { readonly earliest: number; readonly latest: number }>();
   #writes = 0;
 
-  constructor(world: WorldContext, maxRunning: number) {
+  constructor(world: WorldContext, fleet: WorkerFleet, maxRunning: number) {
     this.#world = world;
+    this.#fleet = fleet;
     this.#maxRunning = maxRunning;
   }
 
@@ -64,6 +76,31 @@ export class PermitChecker {
       names.length <= this.#maxRunning,
       () => `${started.metadata.name} started, so ${names.join(', ')} hold or are due ${this.#maxRunning} permits`,
     );
+    this.#checkDeleted(started, all.filter(isInProgress).length);
+  }
+
+  #checkDeleted(started: LimitedWorkflow, inProgress: number): void {
+    const { oracle } = this.#world;
+    const ids = this.#fleet.workers.flatMap(({ runningIds }) => runningIds);
+    const deleted = [...new Set(ids.flatMap((id) => this.#stoppingRunOf(id) ?? []))];
+    if (deleted.length === 0) return;
+    const why = (): string =>
+      `${started.metadata.name} started while tasks of the deleted ${deleted.map(({ key }) => key).join(', ')} run`;
+    oracle.assert('P16', inProgress + deleted.length <= this.#maxRunning, why, {
+      DeletedUnseen: deleted.some(({ begunAtMs }) => oracle.aftermath.overlaps(hidingFaults, begunAtMs)),
+    });
+  }
+
+  /** The recently deleted run that had this task in flight. A cancel or a time limit may have given up on it before. */
+  #stoppingRunOf(id: string): WorkflowCase | undefined {
+    const { oracle, timeline } = this.#world;
+    const fields = decodeTaskId(id);
+    const workflow = fields && oracle.caseOf(fields.run48);
+    if (fields === undefined || workflow?.stored?.head.round !== fields.round) return undefined;
+    const at = taskSlotOf(workflow.plan, workflow.stored.maps, fields);
+    if (at === undefined || timeline.nowMs - workflow.deletedAtMs >= stopGraceMs) return undefined;
+    const { state, attempt } = readSlot(workflow.stored.slots, at);
+    return isInFlight(state) && attempt === fields.attempt ? workflow : undefined;
   }
 }
 

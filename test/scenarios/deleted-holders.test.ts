@@ -1,0 +1,107 @@
+// Runs whose Workflows are deleted while they hold a permit of a limit.
+import { expect, test } from 'vitest';
+import type { AttemptState } from '#core/attempts/attempt-event.ts';
+import { latestAttemptEventIdOf } from '#core/base/task-id.ts';
+import type { RunEngine } from '#operator/engine/run-engine.ts';
+import { RunWorld, type Taken } from './run-world.ts';
+
+const limitId = 'limit:n/release/';
+const spec = { chain: [{ task: 'train' }, { task: 'publish' }], finally: [{ task: 'clean' }] };
+
+async function holding(fields: { readonly permit?: string } = { permit: `w ${limitId}` }) {
+  const world = new RunWorld();
+  const engine = await world.engine();
+  const begin = engine.begin.bind(engine);
+  engine.begin = (order) => begin({ ...order, ...fields });
+  return { world, engine, driver: await world.begin(engine, spec) };
+}
+
+/** The names of the holders, and the number of registered runs. */
+const usage = async (engine: RunEngine) => [
+  (await engine.permitHolders(limitId)).map(({ name }) => name),
+  (await engine.registered()).length,
+];
+const [held, free] = [
+  [['w'], 1],
+  [[], 0],
+];
+
+function report({ results }: RunWorld, { id }: Taken, attempt: AttemptState) {
+  const event = { attempt, id, task: 'train', queue: 'q', worker: 'celery@pod', retries: 0, beganAtMs: 1 };
+  return results.store([{ id: latestAttemptEventIdOf(id)!, text: JSON.stringify(event) }]);
+}
+
+test('the permit is free at once if no task has started', async () => {
+  const { engine, driver } = await holding();
+  await engine.withdraw(driver);
+  expect(await usage(engine)).toEqual(free);
+});
+
+test('a run without a limit stores no permit, and does not wait for its tasks', async () => {
+  const { world, engine, driver } = await holding({});
+  world.take();
+  await engine.withdraw(driver);
+  expect(await usage(engine)).toEqual(free);
+  expect((await world.store.read(driver.run.key))?.head).not.toHaveProperty('permit');
+});
+
+test('the permit is held until the running task has ended, and nothing else is sent', async () => {
+  const { world, engine, driver } = await holding();
+  const task = world.take();
+  await engine.withdraw(driver);
+  await world.clock.advance(10_000);
+  expect(await usage(engine)).toEqual(held);
+  await world.succeed(task, 1);
+  await world.clock.advance(250);
+  expect([await usage(engine), world.waiting]).toEqual([free, []]);
+});
+
+test('a task that does not stop is revoked again, and holds the permit for 30 s', async () => {
+  const { world, engine, driver } = await holding();
+  const { id } = world.take();
+  await engine.withdraw(driver);
+  world.revoked.clear();
+  await engine.endOrphan(driver.run.key, ['q']);
+  await world.clock.advance(29_900);
+  expect([await usage(engine), [...world.revoked]]).toEqual([held, [id]]);
+  await world.clock.advance(100);
+  expect(await usage(engine)).toEqual(free);
+});
+
+test('a REVOKED does not count while a worker reports that it runs the task', async () => {
+  const { world, engine, driver } = await holding();
+  const task = world.take();
+  await report(world, task, 'Begun');
+  await engine.withdraw(driver);
+  await world.revoke(task, 'revoked');
+  await world.clock.advance(10_000);
+  expect(await usage(engine)).toEqual(held);
+  await report(world, task, 'Stopped');
+  await world.clock.advance(250);
+  expect(await usage(engine)).toEqual(free);
+});
+
+test('the next operator knows the holder, and starts its grace period again', async () => {
+  const { world, engine, driver } = await holding();
+  world.take();
+  await engine.withdraw(driver);
+  await world.clock.advance(20_000);
+  engine.close();
+  const next = await world.engine();
+  expect(await usage(next)).toEqual(held);
+  await next.endOrphan(driver.run.key, ['q']);
+  await world.clock.advance(29_900);
+  expect(await usage(next)).toEqual(held);
+  await world.clock.advance(100);
+  expect(await usage(next)).toEqual(free);
+});
+
+test('a run that is resumed while its tasks stop is not ended', async () => {
+  const { world, engine, driver } = await holding();
+  world.take();
+  engine.forget(driver);
+  await engine.endOrphan(driver.run.key, ['q']);
+  await world.begin(engine, spec);
+  await world.clock.advance(31_000);
+  expect(await usage(engine)).toEqual(held);
+});
