@@ -1,10 +1,10 @@
 // Workers of pools write an attempt event when a task starts or ends (`core/attempts/attempt-event.ts`). This file
 // applies those events to the runs. An event from the worker that holds a task takes precedence over anything inferred
 // from queues or timeouts. Workers outside of pools write no events, so a result from one of them always counts.
-import { decodeAttemptEvent, isAttemptEventText, eventTimes, type AttemptEvent } from '#core/attempts/attempt-event.ts';
+import { decodeAttemptEvent, isAttemptEventText, type AttemptEvent } from '#core/attempts/attempt-event.ts';
 import { errorText } from '#core/base/error-text.ts';
 import { decodeTaskId, encodeTaskId, type TaskIdFields } from '#core/base/task-id.ts';
-import { decodeResultMeta, mayHaveEnded, statusOf } from '#core/celery/results/result-meta.ts';
+import { mayHaveEnded, statusOf } from '#core/celery/results/result-meta.ts';
 import { endsStep, isAttemptActive, observeAttemptEvent } from '#core/workflow/decide/observe-attempt-event.ts';
 import { isWithinAborted } from '#core/workflow/state/aborted.ts';
 import { taskSlotOf } from '#core/workflow/state/layout.ts';
@@ -13,10 +13,7 @@ import { readAttemptEvents } from '../ports/attempt-events.ts';
 import type { RunPorts } from '../ports/run-ports.ts';
 import type { DrivenRun } from '../run/driven-run.ts';
 import type { Outstanding } from '../run/outstanding.ts';
-import { RevokedMessages } from '../stopping/revoked-messages.ts';
-
-/** Within this time after a task has begun, even a busy worker has written the event that says so. */
-export const beginEventTimeoutMs = 3 * eventTimes.reportBegunAfterMs;
+import { beginEventTimeoutMs, isAnonymousRevoke, RevokedMessages } from '../stopping/revoked-messages.ts';
 
 export interface WorkerReportsDeps {
   readonly find: (run48: string) => DrivenRun | undefined;
@@ -132,14 +129,4 @@ export class WorkerReports {
       );
     });
   }
-}
-
-/**
- * Whether this is a REVOKED result that names no worker. Celery's workers store one for every id that they are told to
- * revoke, even if another worker runs the task.
- */
-export function isAnonymousRevoke(text: string): boolean {
-  if (statusOf(text) !== 'REVOKED') return false;
-  const stored = decodeResultMeta(text);
-  return stored.ok && stored.value.worker === undefined;
 }

@@ -1,8 +1,9 @@
 // When a Celery worker receives a revoke, it stores REVOKED for the task id, even if the message still waits in a queue
 // that the worker does not serve. A worker that starts later might not know of the revoke, and run the task. So when
 // the engine sees REVOKED, it removes the task's message from its queue.
+import { eventTimes } from '#core/attempts/attempt-event.ts';
 import { decodeTaskId } from '#core/base/task-id.ts';
-import { decodeResultMeta } from '#core/celery/results/result-meta.ts';
+import { decodeResultMeta, statusOf } from '#core/celery/results/result-meta.ts';
 import { messageIdOf, taskIdOf } from '#core/workflow/publish/message.ts';
 import { readError } from '#core/workflow/state/failure.ts';
 import { isCancelledOrAborted } from '#core/workflow/state/aborted.ts';
@@ -12,6 +13,9 @@ import type { RunPorts } from '../ports/run-ports.ts';
 import type { DrivenRun } from '../run/driven-run.ts';
 import type { Outstanding } from '../run/outstanding.ts';
 import { tryWithdraw, type WithdrawalOutcome } from './withdraw.ts';
+
+/** Within this time after a task has begun, even a busy worker has written the event that says so. */
+export const beginEventTimeoutMs = 3 * eventTimes.reportBegunAfterMs;
 
 /** Batches the searches for revoked messages of one engine. */
 export class RevokedMessages {
@@ -80,4 +84,14 @@ function takenAmong(all: readonly Outstanding[], { withdrawn, unanswered }: With
 function mayBeUnheld(text: string): boolean {
   const stored = decodeResultMeta(text);
   return stored.ok && readError(stored.value.resultText).message === 'revoked';
+}
+
+/**
+ * Whether this is a REVOKED result that names no worker. Celery's workers store one for every id that they are told to
+ * revoke, even if another worker runs the task.
+ */
+export function isAnonymousRevoke(text: string): boolean {
+  if (statusOf(text) !== 'REVOKED') return false;
+  const stored = decodeResultMeta(text);
+  return stored.ok && stored.value.worker === undefined;
 }

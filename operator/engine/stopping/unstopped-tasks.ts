@@ -2,9 +2,9 @@
 // events by the same rules as `WorkerReports` does for a cancelled run.
 import { mayHaveEnded, statusOf } from '#core/celery/results/result-meta.ts';
 import { endsStep, isAttemptActive } from '#core/workflow/decide/observe-attempt-event.ts';
-import { beginEventTimeoutMs, isAnonymousRevoke } from '../missing-messages/worker-reports.ts';
 import { readAttemptEvents } from '../ports/attempt-events.ts';
 import type { RunPorts } from '../ports/run-ports.ts';
+import { beginEventTimeoutMs, isAnonymousRevoke } from './revoked-messages.ts';
 import type { SentTask } from './withdraw.ts';
 
 /** The tasks were first revoked `revokedForMs` ago. While the result store does not respond, all may be running. */
