@@ -46,10 +46,13 @@ export class ExpectedObjects<T extends KubeObject> {
     for (const object of this.#objects) this.#settle(object);
   }
 
+  /** Whether the cache has every change of a namespace up to this resourceVersion. */
+  hasReached(namespace: string | undefined, version: string | undefined): boolean {
+    return !isLaterVersion(version, this.#observedVersions.get(namespace) ?? this.#observedVersions.get(undefined));
+  }
+
   #settle(object: T): void {
-    const { namespace, resourceVersion } = object.metadata;
-    if (isLaterVersion(resourceVersion, this.#observedVersions.get(namespace) ?? this.#observedVersions.get(undefined)))
-      return;
+    if (!this.hasReached(object.metadata.namespace, object.metadata.resourceVersion)) return;
     this.#objects.delete(object);
     if (!this.#isStored(object)) for (const listener of this.#listeners) listener(object);
   }

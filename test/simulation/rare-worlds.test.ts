@@ -98,6 +98,12 @@ const worlds: readonly (readonly [shows: string, seed: number, faults: RegExp, k
     /^\[\]$/,
     { family: 'limitedRuns' },
   ],
+  [
+    'a retry that a leader learns of by its own write gets no permit while its watch is silent',
+    70_236,
+    /TwoLeaders.*WatchSilent/,
+    { family: 'limitedRuns' },
+  ],
 ];
 
 test.for(worlds)('%s', async ([, seed, faults, kind = {}]) => {

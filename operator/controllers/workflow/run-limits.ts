@@ -14,6 +14,7 @@ import {
   hasStarted,
   limitIdOf,
   orderOf,
+  ticketOf,
   type Contender,
   type LimitVerdict,
 } from '#core/workflow/admission/limit-queue.ts';
@@ -149,6 +150,10 @@ export class RunLimits {
   /** Whether an earlier run may need the permit: the cache lacks it, or its template is still being copied. */
   #mayBePreceded(workflow: Workflow, id: string): boolean {
     const { workflows } = this.#deps.reflectors;
+    // The reply to a write of the operator can bring a retry into the cache before the watch has reported earlier runs.
+    // The Workflow's own version counts too, because a ticket that was restored from a backup may never be reached.
+    const versions = [ticketOf(workflow).resourceVersion, workflow.metadata.resourceVersion];
+    if (!versions.some((version) => workflows.expected.hasReached(workflow.metadata.namespace, version))) return true;
     const unseen = workflows.expected.list().filter((each) => limitIdOf(each) === id);
     const unresolved = workflows
       .group(homeGroup(workflow.metadata.namespace))
