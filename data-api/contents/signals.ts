@@ -16,9 +16,13 @@ import {
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import type { SignalReply } from '#core/workflow/signals/accept-signal.ts';
 import type { Caller } from '#io/kube/caller.ts';
-import { isRedisFull } from '#io/redis/full-redis.ts';
 import { RunStoreUnavailable } from '#io/runs/run-store.ts';
-import { isAboutToStart, runNamesOf, signalWorkflow } from '#operator/controllers/workflow/signal-workflow.ts';
+import {
+  describeSignalFailure,
+  isAboutToStart,
+  runNamesOf,
+  signalWorkflow,
+} from '#operator/controllers/workflow/signal-workflow.ts';
 import { ApiFailure, type FailureReason } from '../serving/api-failure.ts';
 import type { QueueGateway } from './queue-gateway.ts';
 import type { RunGateway } from './run-gateway.ts';
@@ -72,7 +76,7 @@ export class Signals implements ServedResource<Signal> {
       taskQueues: () => this.#gateway.list(namespace),
     }).catch((error: unknown) => {
       if (!(error instanceof RunStoreUnavailable)) throw error;
-      throw new ApiFailure('ServiceUnavailable', describeFailure(error, workflow), { cause: error });
+      throw new ApiFailure('ServiceUnavailable', describeSignalFailure(error, workflow), { cause: error });
     });
     if (!reply.ok) throw new ApiFailure(failureReasons[reply.refusal], reply.message);
     const { name, uid } = workflow.metadata;
@@ -98,13 +102,6 @@ export class Signals implements ServedResource<Signal> {
     }
     throw new ApiFailure('NotFound', `there is no run ${signal.workflow} in namespace ${namespace}`);
   }
-}
-
-function describeFailure(error: RunStoreUnavailable, { metadata }: Workflow): string {
-  return isRedisFull(error)
-    ? `the signal did not count, because the Redis of ${metadata.name} is full; raise its maxmemory or delete ` +
-        'unneeded keys, and send the signal again'
-    : `${error.message}; it is not known whether the signal counted, and it is safe to send the same signal again`;
 }
 
 function signalIn(body: string): ParsedSignal {

@@ -11,6 +11,7 @@ import { awaitsTemplates, templateNamesIn } from '#core/resources/templates/temp
 import type { Workflow, WorkflowSpec } from '#core/resources/workflow/workflow.ts';
 import type { SignalReply } from '#core/workflow/signals/accept-signal.ts';
 import { signalRequestOf, type SignalSender } from '#core/workflow/signals/signal-request.ts';
+import { isRedisFull } from '#io/redis/full-redis.ts';
 import { deliverSignal } from '#io/runs/deliver-signal.ts';
 import { RedisRunStore } from '#io/runs/redis/redis-run-store.ts';
 import { RunStoreUnavailable } from '#io/runs/run-store.ts';
@@ -123,4 +124,12 @@ function withoutState(workflow: Workflow, obstacle?: string): SignalReply {
       ? `${name} has not started: it is ${state}; send the signal again when it has`
       : `${name} cannot keep a signal: ${obstacle}; send the signal again after that`;
   return { ok: false, refusal: 'NotStarted', message };
+}
+
+/** Tells the sender whether a signal may have counted although `signalWorkflow` threw. */
+export function describeSignalFailure(error: RunStoreUnavailable, { metadata }: Workflow): string {
+  return isRedisFull(error)
+    ? `the signal did not count, because the Redis of ${metadata.name} is full; raise its maxmemory or delete ` +
+        'unneeded keys, and send the signal again'
+    : `${error.message}; it is not known whether the signal counted, and it is safe to send the same signal again`;
 }

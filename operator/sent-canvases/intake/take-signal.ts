@@ -20,7 +20,12 @@ import { readObject } from '#io/kube/verbs.ts';
 import { RunStoreUnavailable } from '#io/runs/run-store.ts';
 import type { ConnectionRef, OpenConnection } from '../../connections/connection-state.ts';
 import type { ControllerDeps } from '../../controllers/controller-deps.ts';
-import { isAboutToStart, runNamesOf, signalWorkflow } from '../../controllers/workflow/signal-workflow.ts';
+import {
+  describeSignalFailure,
+  isAboutToStart,
+  runNamesOf,
+  signalWorkflow,
+} from '../../controllers/workflow/signal-workflow.ts';
 import { WorkflowEvents } from '../../controllers/workflow/workflow-events.ts';
 import type { CanvasPorts } from './canvas-ports.ts';
 import { textHeaderIn } from './read-canvas.ts';
@@ -100,7 +105,7 @@ async function deliver(
   } catch (error) {
     // The failure of another connection's Redis must not block this queue.
     if (!(error instanceof RunStoreUnavailable) || connection === ports.connection.ref.name) throw error;
-    return fail(`${error.message}; it is not known whether the signal counted, so send the same signal again`);
+    return fail(describeSignalFailure(error, workflow));
   }
 }
 
