@@ -25,6 +25,7 @@ from typing import Iterator
 from celery.worker import control, strategy
 from redis.connection import Connection
 
+from .app_tracer import Wrapper, replacements_for_tracers
 from .attempts.client_ids import ClientIdResults
 from .attempts.stopping import OwnRevocations
 from .connections.changing_servers import ChangingServers
@@ -69,7 +70,7 @@ def replacements_for(parts: WorkerParts) -> Iterator[Replacement]:
     yield from _in_every_worker(parts)
     yield from _for_the_record_of_attempts(parts)
     yield from _for_unique_tasks(parts)
-    yield from _for_kept_logs(parts)
+    yield from replacements_for_tracers(tracer_wrappers(parts))
     yield from _in_the_result_store(parts)
     yield from replacements_for_steps('celery.backends.redis:RedisBackend')
     yield from _for_unreadable_messages(parts)
@@ -124,16 +125,16 @@ def _for_unique_tasks(parts: WorkerParts) -> Iterator[Replacement]:
     yield wrap('celery.backends.base:Backend._get_result_meta', add_primary_id)
     yield wrap('celery.worker.request:Request.on_accepted', parts.primary_calls.watcher.on_start)
     yield wrap('kombu.pidbox:Node.handle', parts.primary_calls.watcher.handle_command)
-    end_merged = functools.partial(end_merged_calls, parts.primary_calls, parts.canvas_steps)
-    yield wrap('celery.app.trace:build_tracer', end_merged)
-    yield wrap('celery.worker.consumer.consumer:build_tracer', end_merged)
     yield rely_on('celery.app.trace:trace_ok_t')
 
 
-def _for_kept_logs(parts: WorkerParts) -> Iterator[Replacement]:
-    if parts.pod.keep_logs != 'None':
-        yield wrap('celery.app.trace:build_tracer', parts.logs.capture.around_tracer)
-        yield wrap('celery.worker.consumer.consumer:build_tracer', parts.logs.capture.around_tracer)
+def tracer_wrappers(parts: WorkerParts) -> list[Wrapper]:
+    """The wrappers of `build_tracer`, from the outermost inward."""
+    return [
+        parts.canvas_steps.build_tracer,
+        *([] if parts.pod.keep_logs == 'None' else [parts.logs.capture.around_tracer]),
+        functools.partial(end_merged_calls, parts.primary_calls, parts.canvas_steps),
+    ]
 
 
 def _in_the_result_store(parts: WorkerParts) -> Iterator[Replacement]:
@@ -179,8 +180,6 @@ def _for_sending(parts: WorkerParts) -> Iterator[Replacement]:
 
 def _for_worker_driven_runs(parts: WorkerParts) -> Iterator[Replacement]:
     steps = parts.canvas_steps
-    yield wrap('celery.app.trace:build_tracer', steps.build_tracer)
-    yield wrap('celery.worker.consumer.consumer:build_tracer', steps.build_tracer)
     yield wrap('celery.backends.base:Backend.mark_as_done', steps.mark_as_done)
     yield wrap('celery.backends.base:Backend.mark_as_failure', steps.mark_as_failure)
     yield wrap('celery.backends.base:Backend.mark_as_revoked', steps.mark_as_revoked)

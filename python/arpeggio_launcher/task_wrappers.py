@@ -10,6 +10,8 @@ from celery import Celery
 
 import arpeggio_celery
 
+from .app_tracer import wrap_own_tracer
+from .celery_replacements import tracer_wrappers
 from .coroutines.tasks import enable_coroutines
 from .large_values.sources import results_reader
 from .settings.pool_type import type_of
@@ -18,6 +20,7 @@ from .worker_parts import WorkerParts
 
 
 def wrap_tasks(parts: WorkerParts, app: Celery) -> None:
+    wrap_own_tracer(app, tracer_wrappers(parts))
     # A pool class of the app may await coroutines by itself.
     if parts.pod.pool_in_spec != 'prefork' or type_of(app.conf.worker_pool):
         enable_coroutines(app, parts.pod.pool_type)

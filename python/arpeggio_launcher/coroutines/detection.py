@@ -9,6 +9,8 @@ from typing import Any, Callable, Iterator
 
 from celery import Task
 
+from ..app_tracer import has_own_tracer
+
 MAX_DECORATORS = 50
 
 
@@ -18,7 +20,9 @@ def may_return_coroutine(task: Task) -> bool:
 
 
 def returns_coroutine(task: Task) -> bool:
-    """Whether it is certain that the task gives Celery a coroutine."""
+    """Whether it is certain that the task gives Celery's tracer a coroutine."""
+    if not may_return_coroutine(task) or has_own_tracer(task.app):
+        return False
     calls = own_calls_of(task)
     if calls and is_async(calls[0]):
         return True
