@@ -1,10 +1,16 @@
 import asyncio
 import functools
+import inspect
 import os
+from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 from celery import Celery, Task
+from celery.app import trace
+from celery.exceptions import SoftTimeLimitExceeded
 
+from arpeggio_launcher.coroutines import own_loop
+from arpeggio_launcher.coroutines.suspension import Uninterruptible, create_task, suspend_until
 from arpeggio_launcher.coroutines.tasks import enable_coroutines
 from arpeggio_launcher.user_app.app_description import describe
 
@@ -92,3 +98,106 @@ def test_the_loop_lasts_between_tasks_and_does_not_cross_a_fork():
     if not child:
         os._exit(task.apply().result == loop)
     assert (os.waitpid(child, 0)[1], task.apply().get()) == (0, loop)
+
+
+def in_new_thread(function):
+    """A thread keeps its loop, and thread ids are reused."""
+    own_loop._loops.clear()
+    with ThreadPoolExecutor(1) as thread:
+        return thread.submit(function).result()
+
+
+def test_a_task_runs_on_the_loop_on_which_the_app_has_opened_its_clients():
+    app, task = app_with(running_loop)
+    enable_coroutines(app, 'prefork')
+
+    async def apply_within_loop():
+        return task.apply().get()
+
+    def loops():
+        loop = asyncio.new_event_loop()
+        asyncio.set_event_loop(loop)
+        seen = [task.apply().get(), loop.run_until_complete(apply_within_loop()), task.apply().get()]
+        return [each == id(loop) for each in seen]
+
+    assert in_new_thread(loops) == [True, False, True]
+
+
+def test_a_task_that_still_has_its_wrapper_finds_the_loop_of_coroutine_tasks():
+    app, task = app_with(running_loop)
+    enable_coroutines(app, 'prefork')
+    assert in_new_thread(lambda: task.apply().get() == asyncio.get_event_loop().run_until_complete(running_loop()))
+
+
+def test_the_loop_outlasts_a_task_that_calls_asyncio_run():
+    app, task = app_with(running_loop)
+    enable_coroutines(app, 'prefork')
+    first, _, second = in_new_thread(lambda: (task.apply().get(), asyncio.run(running_loop()), task.apply().get()))
+    assert first == second
+
+
+@pytest.mark.parametrize('pool', ['prefork', 'gevent'])
+def test_a_tracer_of_the_app_gets_the_coroutine(pool, monkeypatch):
+    app, task = app_with(running_loop)
+    monkeypatch.setattr(trace, 'build_tracer', lambda *_, **__: None)
+    enable_coroutines(app, pool)
+    assert (inspect.iscoroutinefunction(task.run), describe(app)['wrappedCoroutineTasks']) == (True, ['work'])
+
+
+@pytest.mark.parametrize('is_blocking', [False, True], ids=['at an await', "by prefork's signal"])
+def test_the_soft_limit_within_task_groups_is_not_an_exception_group(is_blocking):
+    async def in_groups():
+        async with asyncio.TaskGroup(), asyncio.TaskGroup():
+            if is_blocking:
+                raise SoftTimeLimitExceeded
+            await asyncio.sleep(5)
+
+    app, task = app_with(in_groups, soft_time_limit=0.01)
+    enable_coroutines(app, 'solo')
+    assert type(task.apply().result) is SoftTimeLimitExceeded
+
+
+def run_suspendable(coroutine):
+    with asyncio.Runner() as runner:
+        runner.get_loop().set_task_factory(create_task)
+        return runner.run(coroutine)
+
+
+def blocking_call():
+    """Stands for `delay` or `update_state` in the pool asyncio."""
+    ended = Uninterruptible()
+    asyncio.get_running_loop().call_later(0.01, ended.set_result, None)
+    suspend_until(ended)
+
+
+@pytest.mark.parametrize(('awaits', 'outcome'), [(True, 'timed out'), (False, 'ended')])
+@pytest.mark.parametrize('calls', [1, 2])
+def test_a_timeout_during_a_call_of_celery_cancels_only_its_own_block(calls, awaits, outcome):
+    async def block():
+        async with asyncio.timeout(0):
+            for _ in range(calls):
+                blocking_call()
+            if awaits:
+                await asyncio.sleep(5)
+        return 'ended'
+
+    async def task():
+        try:
+            seen = await block()
+        except TimeoutError:
+            seen = 'timed out'
+        await asyncio.sleep(0.01)
+        return seen, asyncio.current_task().cancelling()
+
+    assert run_suspendable(task()) == (outcome, 0)
+
+
+def test_a_revoke_during_a_call_of_celery_outlasts_a_timeout_around_that_call():
+    async def task():
+        asyncio.get_running_loop().call_soon(asyncio.current_task().cancel)
+        async with asyncio.timeout(0):
+            blocking_call()
+        await asyncio.sleep(5)
+
+    with pytest.raises(asyncio.CancelledError):
+        run_suspendable(task())

@@ -1,6 +1,6 @@
 """Runs coroutines in the pools prefork, threads and solo: each thread has one event loop, which it never closes.
 
-So clients that a task has opened still work in the next one. The loop runs only while a task does.
+So clients that the app or a task has opened still work in the next task. The loop runs only while a task does.
 """
 
 from __future__ import annotations
@@ -17,17 +17,15 @@ from celery import Task
 from celery.exceptions import SoftTimeLimitExceeded, TimeLimitExceeded
 
 from .call import CoroutineCall
+from .current_loop import adopt_current_loop
 from .owner import context_for_coroutine
 
 # By process and thread. A child keeps the loops of its parent unused: closing them would change the parent's epoll.
-_loops: dict[tuple[int, int], asyncio.AbstractEventLoop] = {}
+_loops: dict[tuple[int, int], list[asyncio.AbstractEventLoop]] = {}
 
 
 def wait_on_own_loop(task: Task, coroutine: Coroutine[Any, Any, Any], sets_timers: bool) -> Any:
-    key = os.getpid(), threading.get_ident()
-    if key not in _loops or _loops[key].is_closed():
-        _loops[key] = asyncio.new_event_loop()
-    loop = _loops[key]
+    loop = _idle_loop()
     soft, hard = _limits_of(task) if sets_timers else (None, None)
     call = CoroutineCall(coroutine, f'{task.name}[{task.request.id}]', on_end=loop.stop)
     context_for_coroutine().run(call.start, loop, soft, hard)
@@ -39,6 +37,15 @@ def wait_on_own_loop(task: Task, coroutine: Coroutine[Any, Any, Any], sets_timer
     if call.has_reached_hard_limit:
         raise TimeLimitExceeded(hard)
     return call.result()
+
+
+def _idle_loop() -> asyncio.AbstractEventLoop:
+    """A thread needs a second loop only if the app runs the first one while it calls a task."""
+    loops = _loops.setdefault((os.getpid(), threading.get_ident()), [])
+    loops[:] = [each for each in loops if not each.is_closed()]
+    if all(each.is_running() for each in loops):
+        loops.append(adopt_current_loop())
+    return next(each for each in loops if not each.is_running())
 
 
 def _limits_of(task: Task) -> tuple[float | None, float | None]:

@@ -25,6 +25,11 @@ class Uninterruptible(asyncio.Future):  # type: ignore[type-arg]
 
 
 class _StepGreenlet(greenlet):
+    awaited: asyncio.Future[Any] | None = None
+
+    def has_result(self) -> bool:
+        return bool(self.awaited and self.awaited.done() and not self.awaited.cancelled())
+
     def run(self) -> None:
         outcome = None
         while True:
@@ -49,6 +54,7 @@ class SuspendableCoroutine(collections.abc.Coroutine):  # type: ignore[type-arg]
         self._coroutine = coroutine
         self._owner = current_owner()
         self._suspended: _StepGreenlet | None = None
+        self._deferred: BaseException | None = None
 
     def __getattr__(self, name: str) -> Any:
         return getattr(self._coroutine, name)
@@ -60,6 +66,9 @@ class SuspendableCoroutine(collections.abc.Coroutine):  # type: ignore[type-arg]
         return self._step(self._coroutine.send, value)
 
     def throw(self, error: Any, *_: Any) -> Any:
+        if self._suspended and self._suspended.has_result():
+            self._deferred = error
+            return self.send(None)
         return self._step(self._coroutine.throw, error)
 
     def close(self) -> None:
@@ -72,17 +81,28 @@ class SuspendableCoroutine(collections.abc.Coroutine):  # type: ignore[type-arg]
         outcome = runner.switch(step, given)
         SuspendableCoroutine.running = outer
         if isinstance(outcome, asyncio.Future):
-            self._suspended = runner
+            self._suspended, runner.awaited = runner, outcome
+            self._repeat_cancellation()
             return outcome
-        runner.gr_context = None
+        runner.gr_context = runner.awaited = None
         if len(self._idle) < MAX_IDLE_GREENLETS:
             self._idle.append(runner)
         if outcome[1] is None:
+            self._repeat_cancellation()
             return outcome[0]
         try:
             raise outcome[1]
         finally:
             del outcome  # The exception's traceback refers to this frame.
+
+    def _repeat_cancellation(self) -> None:
+        """A timeout withdraws its cancellation if its block ends before the next `await`. Python 3.11 counts them."""
+        if self._deferred is None:
+            return
+        error, self._deferred, task = self._deferred, None, asyncio.current_task()
+        if task and getattr(task, 'cancelling', lambda: 1)():
+            getattr(task, 'uncancel', int)()
+            task.cancel(*error.args[:1])
 
     def _idle_greenlet(self) -> _StepGreenlet:
         runner = self._idle.pop() if self._idle else _StepGreenlet()
@@ -106,11 +126,5 @@ def suspend_until(future: asyncio.Future[Any]) -> None:
     """Returns when the future has a result. Raises CancelledError if the task's cancellation has cancelled it."""
     future._asyncio_future_blocking = True
     _, error = getcurrent().parent.switch(future)
-    if error is None:
-        return
-    task = asyncio.current_task()
-    if task and future.done() and not future.cancelled():
-        getattr(task, 'uncancel', int)()  # Since Python 3.11, which counts the requests.
-        task.cancel(*error.args[:1])
-    else:
+    if error is not None:
         raise error

@@ -7,15 +7,17 @@ see a value or an exception. Other tasks are not touched.
 from __future__ import annotations
 
 import asyncio
+import contextlib
 import functools
 import inspect
-from typing import Any, Callable, Coroutine, NoReturn
+from typing import Any, Callable, Coroutine, Iterator, NoReturn
 
 from celery import Celery, Task
 from celery._state import get_current_worker_task
 from celery.app.task import Context
-from celery.exceptions import ImproperlyConfigured
+from celery.exceptions import ImproperlyConfigured, SoftTimeLimitExceeded
 
+from ..app_tracer import has_own_tracer
 from . import detection
 from .django_connections import own_query_thread
 from .owner import is_within_coroutine_task
@@ -30,8 +32,11 @@ MAPPING_TASKS = ('celery.map', 'celery.starmap')
 
 def enable_coroutines(app: Celery, pool_type: str) -> None:
     """Call this before anything else wraps the tasks."""
-    for task in filter(detection.may_return_coroutine, app.tasks.values()):
-        _adapt(task, wait_in(pool_type))
+    tasks = list(filter(detection.may_return_coroutine, app.tasks.values()))
+    # A tracer of the app, such as that of celery-aio-pool, awaits coroutines on its own loop.
+    if tasks and not has_own_tracer(app):
+        for task in tasks:
+            _adapt(task, wait_in(pool_type))
 
 
 def wait_in(pool_type: str) -> Wait:
@@ -56,10 +61,24 @@ def awaiting(task: Task, function: Callable[..., Any], wait: Wait) -> Callable[.
         if not inspect.iscoroutine(value) or not _is_called_by_celery(task, args):
             return value
         task.arpeggio_is_coroutine = True
-        with own_query_thread(task.app):
+        with own_query_thread(task.app), _soft_limit_outside_groups():
             return wait(task, value)
 
     return call_and_await
+
+
+@contextlib.contextmanager
+def _soft_limit_outside_groups() -> Iterator[None]:
+    """A task group may wrap the soft limit in an ExceptionGroup, which `autoretry_for` and clients would not match."""
+    try:
+        yield
+    except Exception as error:
+        only: BaseException = error
+        while type(only).__name__ == 'ExceptionGroup' and len(getattr(only, 'exceptions', ())) == 1:
+            only = only.exceptions[0]  # type: ignore[attr-defined]
+        if only is not error and isinstance(only, SoftTimeLimitExceeded):
+            raise SoftTimeLimitExceeded().with_traceback(only.__traceback__) from None
+        raise
 
 
 def _adapt(task: Task, wait: Wait) -> None:

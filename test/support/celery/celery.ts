@@ -188,7 +188,7 @@ export const withPytest: readonly string[] = ['pytest==9.2.0', 'pytest-django==4
 /** The tools of `tools/checks/python.ts`, and what the tests in `python/tests` import. */
 export const withPythonChecks: readonly string[] = [
   ...['ruff==0.17.8', 'mypy==2.5.0', 'pytest==9.2.0'],
-  ...['celery[redis]==5.7.0', 'kombu==5.7.0', 'redis==8.1.0'],
+  ...['celery[redis]==5.7.0', 'kombu==5.7.0', 'redis==8.1.0', 'greenlet==3.5.6'],
 ];
 
 /** Independent cron parsers, with which tests compare ours. */
