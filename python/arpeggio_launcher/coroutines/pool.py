@@ -9,6 +9,7 @@ from __future__ import annotations
 
 import asyncio
 import contextlib
+import contextvars
 import ctypes
 import functools
 import os
@@ -20,7 +21,7 @@ from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
 from typing import Any, Callable, Coroutine
 
-from celery import Task
+from celery import Task, signals
 from celery.concurrency.base import BasePool
 from greenlet import getcurrent, greenlet
 
@@ -29,6 +30,8 @@ from ..replacing import missing_targets, replace_all
 from ..startup.image_check import refuse_release
 from .blocking_calls import replacements_for_blocking_calls
 from .call import CoroutineCall
+from .current_loop import adopt_current_loop
+from .own_loop import wait_on_own_loop
 from .owner import context_for_coroutine, keep_stacks_by_owner
 from .suspension import SuspendableCoroutine, create_task
 
@@ -38,7 +41,10 @@ MAX_TASK_THREADS = 32
 BLOCKED_CHECKS = 2
 M_ARENA_MAX = -8
 
-_loop = asyncio.new_event_loop()
+_loop: asyncio.AbstractEventLoop
+_has_started = threading.Event()
+# Calls that the loop's thread makes while the loop is stopped.
+_while_stopped: list[Callable[[], object]] = []
 # The jobs that have begun, by the greenlets that trace them. Each thread is a greenlet too.
 _running: dict[object, _Job] = {}
 
@@ -109,8 +115,8 @@ class _TracerThread:
     def load(self) -> int:
         return self.switches.qsize() + self.is_busy
 
-    def start(self, run: Callable[[], None]) -> None:
-        self.switches.put(lambda: _TracerGreenlet(run, self).switch())
+    def start(self, run: Callable[[], None], context: contextvars.Context) -> None:
+        self.switches.put(lambda: _TracerGreenlet(run, self, context).switch())
 
     def _serve(self) -> None:
         while True:
@@ -122,8 +128,9 @@ class _TracerThread:
 
 
 class _TracerGreenlet(greenlet):
-    def __init__(self, run: Callable[[], None], thread: _TracerThread) -> None:
+    def __init__(self, run: Callable[[], None], thread: _TracerThread, context: contextvars.Context) -> None:
         super().__init__(run)
+        self.gr_context = context
         self._thread = thread
 
     def resume_soon(self) -> None:
@@ -132,6 +139,8 @@ class _TracerGreenlet(greenlet):
 
 def wait_on_shared_loop(task: Task, coroutine: Coroutine[Any, Any, Any]) -> Any:
     """Pauses the calling greenlet if it is a tracer, and otherwise blocks its thread."""
+    if not _has_started.is_set():  # A receiver of a signal applies a task while the worker starts.
+        return wait_on_own_loop(task, coroutine, sets_timers=True)
     caller = getcurrent()
     if isinstance(caller, _TracerGreenlet):
         pause, resume = caller.parent.switch, caller.resume_soon
@@ -151,8 +160,13 @@ def wait_on_shared_loop(task: Task, coroutine: Coroutine[Any, Any, Any]) -> Any:
 class TaskPool(BasePool):
     body_can_be_buffer = True
     signal_safe = False
+    _has_sent_shutdown = False
 
     def on_start(self) -> None:
+        global _loop
+        # As in the pool solo, this process runs the tasks. Apps set up tracing and open their clients here.
+        signals.worker_process_init.send(sender=None)
+        self._context_of_app = contextvars.copy_context()
         # Only now, so that these wrappers are called before those of the app and of `arpeggio_celery`.
         replacements = list(replacements_for_blocking_calls())
         missing = missing_targets(replacements)
@@ -161,14 +175,16 @@ class TaskPool(BasePool):
         replace_all(replacements)
         keep_stacks_by_owner(self.app.tasks.values())
         _share_one_heap()
-        if sys.version_info < (3, 10) and any(map(_is_coroutine, self.app.tasks.values())):
-            _adopt_loop_of_imports()
+        has_coroutines = any(map(_is_coroutine, self.app.tasks.values()))
+        _loop = _take_loop_of_app() if has_coroutines else asyncio.new_event_loop()
+        self._has_loop_of_app = has_coroutines
         self._is_stopping = self._has_reported_waiting = False
         self._for_threads: set[_Job] = set()
         self._tracers = [_TracerThread() for _ in range(min(self.limit, TRACER_THREADS))]
         self._threads = ThreadPoolExecutor(min(self.limit, MAX_TASK_THREADS), thread_name_prefix='task')
         loop_thread = threading.Thread(target=_run_loop, name='event loop', daemon=True)
         loop_thread.start()
+        _has_started.set()
         threading.Thread(target=_watch, args=(loop_thread,), name='loop watch', daemon=True).start()
 
     def on_apply(self, target: Callable[..., Any], args: Any, kwargs: dict[str, Any], **options: Any) -> _Job:
@@ -195,6 +211,7 @@ class TaskPool(BasePool):
         self._is_stopping = True
         while _running:
             time.sleep(0.02)
+        self._send_shutdown_once()
 
     def on_terminate(self) -> None:
         self._is_stopping = True
@@ -202,6 +219,17 @@ class TaskPool(BasePool):
             job.cancel()
         while any(job.call for job in list(_running.values())) and _loop_responds():
             time.sleep(0.02)
+
+    def _send_shutdown_once(self) -> None:
+        signal = signals.worker_process_shutdown
+        if self._has_sent_shutdown or not _has_started.is_set() or not signal.has_listeners():
+            return
+        self._has_sent_shutdown = True
+        send = functools.partial(signal.send, sender=None, pid=os.getpid(), exitcode=0)
+        if not self._has_loop_of_app:
+            send()
+        elif _loop_responds():
+            _call_with_stopped_loop(functools.partial(self._context_of_app.copy().run, send))
 
     def _report_waiting_once(self, job: _Job) -> None:
         is_waiting = self.limit > MAX_TASK_THREADS and len(self._for_threads) > MAX_TASK_THREADS
@@ -213,7 +241,8 @@ class TaskPool(BasePool):
             )
 
     def _start_in_greenlet(self, job: _Job) -> None:
-        min(self._tracers, key=_TracerThread.load).start(functools.partial(self._run, job))
+        tracer = min(self._tracers, key=_TracerThread.load)
+        tracer.start(functools.partial(self._run, job), self._context_of_app.copy())
 
     def _run_in_thread(self, job: _Job) -> None:
         """A task behind a decorator is known as a coroutine from its first call on, which may have come meanwhile."""
@@ -240,23 +269,35 @@ def _share_one_heap() -> None:
             ctypes.CDLL(None).mallopt(M_ARENA_MAX, 1)
 
 
-def _adopt_loop_of_imports() -> None:
-    """Before Python 3.10, a lock or a client that the app has created at import is bound to the main thread's loop."""
-    global _loop
-    with contextlib.suppress(RuntimeError):  # The app has called `asyncio.run`, which leaves no loop.
-        imported = asyncio.get_event_loop()
-        if not imported.is_closed():
-            asyncio.set_event_loop(_loop)
-            _loop = imported
+def _take_loop_of_app() -> asyncio.AbstractEventLoop:
+    """The clients that the app has opened so far are bound to the main thread's loop. That thread gets another one."""
+    loop = adopt_current_loop()
+    asyncio.set_event_loop(asyncio.new_event_loop())
+    return loop
+
+
+def _call_with_stopped_loop(call: Callable[[], object]) -> None:
+    """So the app can close its clients with `get_event_loop().run_until_complete`."""
+    ended = threading.Event()
+
+    def stop() -> None:
+        _while_stopped.extend((call, ended.set))
+        _loop.stop()
+
+    _loop.call_soon_threadsafe(stop)
+    ended.wait()
 
 
 def _run_loop() -> None:
     asyncio.set_event_loop(_loop)
     _loop.set_task_factory(create_task)
-    while True:  # Other tasks still need the loop when one of them has stopped it.
+    while _while_stopped or not _loop.is_closed():  # Other tasks still need the loop when one of them has stopped it.
         try:
+            if _while_stopped:
+                _while_stopped.pop(0)()
+                continue
             _loop.run_forever()
-        except (SystemExit, KeyboardInterrupt) as error:
+        except (SystemExit, KeyboardInterrupt, asyncio.CancelledError) as error:
             log(f'an asyncio task raised {error!r}; the event loop continues')
 
 

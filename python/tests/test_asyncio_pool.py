@@ -1,0 +1,56 @@
+"""The pool patches Celery and starts threads for good, so it runs in a process of its own."""
+
+import json
+import subprocess
+import sys
+from pathlib import Path
+
+WORKER = """
+import asyncio, contextvars, json, queue
+from celery import Celery, signals
+from arpeggio_launcher.coroutines.pool import TaskPool
+from arpeggio_launcher.coroutines.tasks import enable_coroutines
+
+app, service, loops, ended = Celery(), contextvars.ContextVar('service', default=None), {}, queue.Queue()
+
+async def note_loop(name):
+    loops[name] = asyncio.get_running_loop()
+
+@app.task(name='work')
+async def work(name):
+    await note_loop(name)
+    found = service.get()
+    service.set('of another task')
+    return found
+
+@signals.worker_process_init.connect
+def open_clients(**_):
+    service.set('shop')
+    asyncio.set_event_loop(asyncio.new_event_loop())
+    asyncio.get_event_loop().run_until_complete(note_loop('opened'))
+    work.apply(['applied'])
+
+@signals.worker_process_shutdown.connect
+def close_clients(**_):
+    asyncio.get_event_loop().run_until_complete(note_loop('closed'))
+    asyncio.get_event_loop().close()
+
+enable_coroutines(app, 'asyncio')
+pool, found = TaskPool(2, app=app), []
+pool.start()
+for name in ('first', 'second'):
+    trace = lambda _, name: work.apply([name]).result
+    pool.apply_async(trace, ('work', name), accept_callback=lambda *_: None, callback=ended.put)
+    found.append(ended.get(timeout=60))
+pool.stop()
+pool.stop()
+print(json.dumps([list(loops), len(set(loops.values())), found]))
+"""
+
+
+def test_tasks_get_the_loop_and_the_context_that_the_app_has_set_up_for_its_process():
+    run = subprocess.run(
+        [sys.executable, '-B', '-c', WORKER], cwd=Path(__file__).parents[1], capture_output=True, timeout=90
+    )
+    assert run.stderr == b''
+    assert json.loads(run.stdout) == [['opened', 'applied', 'first', 'second', 'closed'], 1, ['shop', 'shop']]
