@@ -67,6 +67,26 @@ test.each([
     expect(site(`print(${ends})`)).toBe(
       `[8, ValueError('declined'), ChordError("Dependency decline raised ValueError('declined')")]\n`,
     );
+
+    const unknown = await (
+      await workflows.startPlan(planWithIds({ chain: [{ task: 'renamed' }] }))
+    ).endedWithin(30_000);
+    expect(unknown.summary).toMatchObject({ why: { type: 'NotRegistered' } });
+    expect(site("print(app.AsyncResult('renamed').state)")).toBe('FAILURE\n');
+    // Celery makes no request of an unreadable message either.
+    const headers = {
+      id: 'garbled',
+      task: 'price',
+      arpeggio_step_id: ['00000000-0000-8000-8000-000000000000', 'garbled'],
+    };
+    const properties = { delivery_tag: 'garbled', delivery_info: { exchange: '', routing_key: 'celery' } };
+    await workflows.redis.lpush(
+      'celery',
+      JSON.stringify({ headers, properties, body: '{', 'content-type': 'application/json' }),
+    );
+    await expect
+      .poll(() => workflows.redis.get('celery-task-meta-garbled'), { timeout: 30_000 })
+      .toContain('DecodeError');
     expect(readFileSync(join(folder, 'starts'), 'utf8')).toBe('ran\n');
   } finally {
     workflows.close();

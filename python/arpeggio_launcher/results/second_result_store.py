@@ -8,17 +8,23 @@ from __future__ import annotations
 
 import functools
 import threading
-from typing import Any, Callable
+from typing import TYPE_CHECKING, Any, Callable
 
-from celery import Celery, current_task, states
+from celery import Celery, current_task, signals, states
 from celery.backends.base import Backend
 from celery.backends.redis import RedisBackend, SentinelBackend
+from celery.exceptions import NotRegistered
+from celery.utils.objects import Bunch
 
-from ..attempts.step_ids import is_carrier_id, step_id_of
+from ..attempts.step_ids import is_carrier_id, step_id_of, step_of_client_id
 from ..connections.servers import Servers
 from ..pod_status import log
 from ..shared_with_operator import COPY_RESULTS_HEADER, COPY_RESULTS_TASK
 from .result_store import KEY_PREFIXES, prefix_that_celery_omits
+
+if TYPE_CHECKING:
+    from celery.worker.consumer import Consumer
+    from kombu.message import Message
 
 # An unreachable database is retried for an hour.
 COPY_AGAIN_SECONDS, MAX_COPY_RETRIES = 10, 360
@@ -46,6 +52,7 @@ class SecondResultStore:
         self._of_thread = threading.local()
         # The options of chords' bodies that are failing just now, by their ids.
         self._failing_bodies: dict[object, object] = {}
+        signals.task_unknown.connect(self._fail_unknown_step)
 
     def also_store_here(self, make_backend: Callable[[Celery], Backend], app: Celery) -> Backend:
         own = make_backend(app)
@@ -72,6 +79,12 @@ class SecondResultStore:
             return fail(backend, callback, *args, **kwargs)
         finally:
             self._failing_bodies.pop(task_id, None)
+
+    def _fail_unknown_step(self, sender: Consumer, message: Message, name: str, id: str, **_: object) -> None:
+        """Celery stores NotRegistered without the message's headers, so a step with a client id looks like any task."""
+        if step_of_client_id(id, message.headers):
+            # `name_pool_in_result` recognizes an unknown task by this type of request.
+            self._store_of(sender.app).store_result(id, NotRegistered(name), states.FAILURE, request=Bunch(name=name))
 
     def copy_on_request(self, app: Celery) -> None:
         """The operator asks for copies of the ends that it has stored (`core/celery/results/copy-request.ts`)."""

@@ -12,11 +12,13 @@ import time
 from typing import Any, Callable
 
 from celery import Celery, signals
+from celery.app.task import Context
 from celery.worker.consumer import Consumer
 from kombu.exceptions import DecodeError
 from kombu.message import Message
 from kombu.utils.json import dumps
 
+from ..attempts.step_ids import step_header_of, step_of_client_id
 from ..connections.redis_errors import REDIS_ERRORS
 from ..consuming.in_flight_record import InFlightRecord
 from ..consuming.intake import is_shutting_down
@@ -25,6 +27,7 @@ from ..dead_letters.writer import keep_dead_letter, message_in
 from ..on_rabbitmq.record_entries import entry_of
 from ..pod_status import log
 from ..sent_canvases.step_endings import StepEndings
+from ..shared_with_operator import STEP_ID_HEADER
 from ..unique.primary_calls import PrimaryCalls
 from .faults import Fault, envelope_in, fault_in, fault_in_envelope
 
@@ -101,9 +104,19 @@ class Screening:
         task_id = _task_id_in(text)
         try:
             if task_id:
-                self._app.backend.mark_as_failure(task_id, DecodeError(fault.why))
+                self._app.backend.mark_as_failure(task_id, DecodeError(fault.why), request=_step_in(text, task_id))
         except Exception as error:
             log(f'the failure of the unreadable task {task_id} could not be stored: {error!r}')
+
+
+def _step_in(text: str, task_id: str) -> Context | None:
+    """A request that marks a step with a client id. Without it, `SecondResultStore` would not tell the operator."""
+    try:
+        headers = json.loads(text)['headers']
+    except (ValueError, LookupError, TypeError, RecursionError):
+        return None
+    is_step = step_of_client_id(task_id, headers)
+    return Context({STEP_ID_HEADER: step_header_of(headers)}, id=task_id) if is_step else None
 
 
 def _task_id_in(text: str) -> str | None:
