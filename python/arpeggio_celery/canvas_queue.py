@@ -14,6 +14,7 @@ from uuid import uuid4
 from amqp.exceptions import NotFound
 from celery import Celery
 from kombu import Connection, serialization
+from kombu.exceptions import OperationalError
 
 from .cached_client import cache_client
 from .direct_rule import is_leaving, takes_canvases
@@ -51,6 +52,7 @@ class CanvasQueue:
         self._name = name
         self._fault: str | None = None
         self._checked_at = -math.inf
+        self._published_at = -math.inf
         self._unread = UnreadWatch(name)
 
     def require_reader(self, producer: Any) -> None:
@@ -118,8 +120,30 @@ class CanvasQueue:
 
     def publish(self, message: RunMessage, of_call: Options) -> None:
         options = {**message.options, 'compression': self._app.conf.task_compression}
-        publish_json(self._app, message.body, options, of_call)
+        started_at = time.monotonic()
+        with self._app.producer_or_acquire(of_call.get('producer')) as producer:
+            publish_json(self._app, message.body, options, {**of_call, 'producer': producer})
+            was_idle = time.monotonic() - self._published_at >= CHECK_INTERVAL_SECONDS
+            if was_idle and producer.connection.transport.driver_type == 'amqp':
+                self._require_routed(producer)
+        self._published_at = started_at
         self._unread.count_sent()
+
+    def _require_routed(self, producer: Any) -> None:
+        """Raises if the queue is gone, because RabbitMQ drops a message for a missing queue without an error.
+
+        `kubectl arpeggio leave` deletes only an idle queue, so only the first canvas after a pause needs this check.
+        It uses the channel of the publish, on which RabbitMQ handles the two in order.
+        """
+        connection = producer.connection
+        try:
+            producer.channel.queue_declare(self._name, passive=True)
+        except NotFound as error:
+            self._checked_at = -math.inf
+            problem = f'the queue {self._name} was deleted while this canvas was sent to it'
+            raise OperationalError(f'{problem}, so the canvas is probably lost; send it again') from error
+        except (*connection.connection_errors, *connection.channel_errors):
+            pass  # The queue almost certainly exists, and a caller that sent the canvas again would run it twice.
 
 
 def publish_json(app: Celery, text: str, options: Options, of_call: Options) -> None:

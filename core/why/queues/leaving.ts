@@ -42,9 +42,9 @@ function unfinishedCanvases(metadata: ObjectIdentity, { waiting, acceptsCanvases
       waiting === 0 && {
         sentence:
           `${name} still gets canvases, from clients that fall back only once its RabbitMQ queue is deleted: ` +
-          'those with an arpeggio_celery before 0.5.0, or with results outside Redis. A deletion would lose ' +
-          `canvases unless they send none for ${CLIENT_CACHE_MS / 1000} s; pause or upgrade them, or remove ` +
-          'install(app) from them',
+          'those with an older arpeggio_celery, or with results outside Redis. A deletion would lose ' +
+          `canvases unless they send none for ${CLIENT_CACHE_MS / 1000} s; pause them, or remove install(app) ` +
+          'from them',
       },
   ];
   return all.filter((each) => each !== false);

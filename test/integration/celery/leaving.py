@@ -5,7 +5,8 @@ import os
 import time
 
 import redis
-from celery import Celery
+from celery import Celery, signals
+from kombu.exceptions import OperationalError
 
 app = Celery('leaving')
 app.conf.task_default_queue = 'work'
@@ -41,3 +42,35 @@ def send_until_stopped(name, package):
                 notes.rpush(f'test:native:{name}', json.dumps(package.workflow_name(result) is None))
             expect_three(add.apply_async((1, 2), countdown=3), 1)
         time.sleep(0.5)
+
+
+def run_chain(package):
+    result = (add.s(1, 1) | add.s(1)).apply_async()
+    value = result.get(timeout=30)
+    notes.incrby('test:expected', 2)
+    return package.workflow_name(result), value
+
+
+def send_at_end_of_cache(package):
+    """Leaves the queue empty, and sends again just before the cached check of the queue expires."""
+    run_chain(package)  # The operator is reading now, so the next run ends quickly.
+    package.install(app)
+    checked_at = time.monotonic()
+    run_chain(package)
+    notes.set('test:idle', 1)
+    time.sleep(max(0, checked_at + 4.5 - time.monotonic()))
+    print(run_chain(package)[1])
+
+
+def send_during_deletion(package):
+    """The signal `before_task_publish` comes after the check of the queue, and before the canvas is published."""
+    package.install(app, queue='doomed', trust_hooks=True)
+    with app.connection_for_write() as connection:
+        channel = connection.default_channel
+        channel.queue_declare('doomed', durable=True, auto_delete=False)
+        signals.before_task_publish.connect(lambda **_: channel.queue_delete('doomed'), weak=False)
+        try:
+            run_chain(package)
+        except OperationalError as error:
+            print(error)
+        print(*run_chain(package))

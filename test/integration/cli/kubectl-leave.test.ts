@@ -86,6 +86,7 @@ afterAll(async () => {
 });
 
 const sendKeyed = "for _ in range(4): expect_three(add.apply_async((1, 2), queue='keyed'), 1)";
+const setLeaving = JSON.stringify({ spec: { leaving: true } });
 const sendChain =
   "print(arpeggio_celery.workflow_name((add.s(1, 1) | add.s(1)).apply_async(arpeggio={'deadline': 600})))";
 
@@ -114,6 +115,24 @@ test('without an operator nothing falls back until leave, which returns messages
     expect(await leave('--undo')).toMatchObject({ code: 0 });
   });
 }, 240_000);
+
+test("RabbitMQ's queue outlives the cached check of a released client", async () => {
+  operator ??= await startTestOperator(cluster.chart);
+  const { name, client, python, patchBacklog, leave } = labs[1] as Lab;
+  await expect.poll(() => rabbit.manage('GET', '/queues/VHOST/workflows'), within).toBeDefined();
+  const sending = python('released', 'send_at_end_of_cache(arpeggio_celery)');
+  onTestFinished(async () => {
+    await leave('--undo');
+  });
+  await expect.poll(() => client.exists('test:idle'), within).toBe(1);
+  await kubectlOf(cluster)(['patch', 'taskqueue', 'workflows', '-n', name, '--type=merge', '-p', setLeaving]);
+  await Promise.all([expect(sending).resolves.toBe('3'), patchBacklog('workflows')]);
+});
+
+test('a client raises if the queue is deleted between its check and its publish, and then falls back', async () => {
+  const output = await (labs[1] as Lab).python('current', 'send_during_deletion(arpeggio_celery)');
+  expect(output.split('\n')).toEqual([expect.stringMatching(/^the queue doomed was deleted while/), 'None 3']);
+});
 
 test('after leaving under load, a plain celery worker finishes all work once', async () => {
   operator ??= await startTestOperator(cluster.chart);
