@@ -1,6 +1,7 @@
 // Background job that garbage-collects ended runs in Redis: it compacts those whose Workflows exist, and deletes the
 // state of those whose Workflows were deleted. It reconciles the namespace's index of runs with its Workflows, so it
-// also finds what was deleted while no operator ran.
+// also finds what was deleted while no operator ran. Thousands of runs may wait for days, so in a namespace with many
+// Workflows most passes read only the entries that may need work.
 import { runUidOf } from '#core/resources/sent-canvases/run-uid.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import { nameOf } from '#io/kube/object.ts';
@@ -11,6 +12,9 @@ import { isLive } from '../../controllers/workflow/workflow-settings.ts';
 import type { Job, JobDeps, JobScope } from '../job.ts';
 
 const intervalMs = 15_000;
+/** Each Workflow postpones the next scan of the whole index by this time. Up to 500 Workflows, every pass scans. */
+const scanDelayMsPerWorkflow = 30;
+const maxScanDelayMs = 10 * 60_000;
 /**
  * Delay before the state of a deleted Workflow is removed. Its client's outcome is written from the run's results,
  * which usually takes a moment.
@@ -28,6 +32,8 @@ export const collectRuns: Job = (deps, scopesIn) => {
     deps.reflectors.workflows.subscribe(({ key, object, previous }) => {
       if (previous !== undefined && previous.metadata.uid !== object?.metadata.uid)
         for (const collector of collectorsOf(key)) collector.onWorkflowDeleted(previous);
+      if (object !== undefined && !isLive(object))
+        for (const collector of collectorsOf(key)) collector.onWorkflowEnded(object);
     }),
     deps.canvasRuns.subscribe(({ key, object, previous }) => {
       if (previous !== undefined && object === undefined)
@@ -55,12 +61,19 @@ class RunCollector {
   readonly #clientResultIds = new Map<string, string>();
   /** The ends of CanvasRuns that the operator no longer has in memory. */
   readonly #settled = new Map<string, EndedRunStatus>();
+  /** The UIDs that the next pass reads if it does not scan: runs that have changed, or that have no Workflow. */
+  #pending = new Set<string>();
+  #scanAtMs = -Infinity;
   #hasIndexedPastRuns = false;
 
   constructor(scope: JobScope, retention: RunRetention, deps: JobDeps) {
     this.#scope = scope;
     this.#retention = retention;
     this.#deps = deps;
+  }
+
+  onWorkflowEnded(workflow: Workflow): void {
+    this.#pending.add(runUidOf(workflow));
   }
 
   onWorkflowDeleted(workflow: Workflow): void {
@@ -72,22 +85,40 @@ class RunCollector {
   }
 
   onCanvasRunSettled(run: Workflow): void {
+    this.#pending.add(runUidOf(run));
     const end = this.#endOf(run);
     if (end !== undefined) this.#settled.set(runUidOf(run), end);
   }
 
   async collect(): Promise<void> {
+    const [startMs, scanAtMs] = [this.#deps.timers.nowMs(), this.#scanAtMs];
+    const uids = startMs >= scanAtMs ? undefined : new Set([...this.#pending, ...this.#deletedSinceMs.keys()]);
+    if (uids?.size === 0) return;
+    // If this pass fails, the next one scans, and so finds the pending runs again.
+    [this.#pending, this.#scanAtMs] = [new Set(), -Infinity];
+    const workflowCount = await this.#collectAmong(uids);
+    if (!this.#hasIndexedPastRuns) return this.#indexPastRuns();
+    const delayMs = Math.min(workflowCount * scanDelayMsPerWorkflow, maxScanDelayMs);
+    this.#scanAtMs = uids === undefined ? startMs + delayMs : scanAtMs;
+  }
+
+  /** Collects what is due among these runs, or among all. Returns how many of them have a Workflow. */
+  async #collectAmong(uids: ReadonlySet<string> | undefined): Promise<number> {
     const { reflectors, canvasRuns, timers } = this.#deps;
-    const index = await this.#retention.list();
+    const index = await (uids === undefined ? this.#retention.list() : this.#retention.lookUp([...uids]));
     // The Workflows are read after the index, so the Workflow of a run that has just begun is among them.
-    const workflows = reflectors.workflows.group(this.#scope.connection.ref.namespace);
+    const workflows = reflectors.workflows
+      .group(this.#scope.connection.ref.namespace)
+      .filter((workflow) => uids?.has(runUidOf(workflow)) ?? true);
     const listed = new Set(workflows.map(runUidOf));
-    const orphans = await canvasRuns.selectUnknownUids(
-      [...index.keys()].filter((uid) => !listed.has(uid)),
-      'Any',
-    );
+    const unlisted = [...index.keys()].filter((uid) => !listed.has(uid));
+    // No event reports that the store has dropped an ended CanvasRun.
+    for (const uid of unlisted) this.#pending.add(uid);
+    const orphans = await canvasRuns.selectUnknownUids(unlisted, 'Any');
     const dueBeforeMs = timers.nowMs() - graceMs;
-    const due = [...this.#deletedSinceMs].flatMap(([uid, sinceMs]) => (sinceMs <= dueBeforeMs ? uid : []));
+    const due = [...this.#deletedSinceMs]
+      .flatMap(([uid, sinceMs]) => (sinceMs <= dueBeforeMs ? uid : []))
+      .filter((uid) => uids?.has(uid) ?? true);
     for (const uid of due.filter((each) => !orphans.has(each))) {
       this.#deletedSinceMs.delete(uid);
       this.#clientResultIds.delete(uid);
@@ -98,7 +129,10 @@ class RunCollector {
     );
     await this.#compact(workflows, index);
     await this.#confirmDeleted([...orphans].filter((uid) => !this.#deletedSinceMs.has(uid)));
-    if (this.#hasIndexedPastRuns) return;
+    return workflows.length;
+  }
+
+  async #indexPastRuns(): Promise<void> {
     await this.#retention.indexPastRuns(this.#deps.nowMs());
     this.#hasIndexedPastRuns = true;
     this.#scope.runWithin(graceMs);
@@ -130,6 +164,8 @@ class RunCollector {
       const end = this.#endOf(workflow);
       if (end !== undefined && index.get(runUidOf(workflow)) !== String(end.rev)) ends.set(runUidOf(workflow), end);
     }
+    // A compaction may fail, or be refused because the run is still registered, so the next pass checks it.
+    for (const uid of ends.keys()) this.#pending.add(uid);
     await this.#forEach([...ends], ([uid, end]) => this.#retention.compact(uid, end));
   }
 

@@ -75,6 +75,15 @@ test('a canvas that has failed keeps its own copies for a retry, and no duplicat
   expect((await store.read(run))?.kept.get(1)).toBe(text);
 });
 
+test('looking runs up finds their entries of the index, and none for an unknown run', async () => {
+  const stores = storesOf('looked-up');
+  const [{ run: live }, { run: ended }] = [await runWith(stores), await runWith(stores)];
+  await stores.store.end(ended);
+  await stores.retention.compact(ended.uid, failed);
+  const found = await stores.retention.lookUp([live.uid, 'unknown', ended.uid]);
+  expect(Object.fromEntries(found)).toEqual({ [live.uid]: '', [ended.uid]: String(failed.rev) });
+});
+
 test('a run that is live, or newer than its status, is left as it is', async () => {
   const stores = storesOf('live');
   const { store, retention } = stores;

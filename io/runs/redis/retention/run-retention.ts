@@ -70,6 +70,19 @@ export class RunRetention {
     return runs;
   }
 
+  /** The entries that `list` has for these runs. */
+  async lookUp(uids: readonly string[]): Promise<ReadonlyMap<string, string>> {
+    const runs = new Map<string, string>();
+    for (const batch of chunksOf(uids, batchSize)) {
+      const revisions = await this.#options.client.hmget(this.#index, ...batch);
+      for (const [at, uid] of batch.entries()) {
+        const revision = revisions[at];
+        if (typeof revision === 'string') runs.set(uid, revision);
+      }
+    }
+    return runs;
+  }
+
   /**
    * Adds runs from before 0.5.0, which kept no index. The namespace's history proves which of those runs belong to it.
    */
