@@ -13,6 +13,7 @@ import { onListed } from './scheduled-runs.ts';
 import { UsedRoutes } from './used-routes.ts';
 import { WorkflowController } from './workflow.ts';
 import { WorkflowAdmission } from './workflow-admission.ts';
+import { isLive } from './workflow-settings.ts';
 import { WorkflowStatusWriter } from './workflow-status-writer.ts';
 import { workflowWakers } from './workflow-wakers.ts';
 
@@ -110,9 +111,12 @@ function onWorkflowChange(
   changed: (key: string) => void,
   orphanedRuns: OrphanedRuns,
 ): () => void {
-  return reflectors.workflows.subscribe(({ key, object }) => {
+  return reflectors.workflows.subscribe(({ key, object, previous }) => {
     changed(key);
-    if (object === undefined) orphanedRuns.searchSoon(nameOf(key).namespace);
+    // A search reads all live runs, and ended Workflows are deleted all the time. Deleting one of those leaves no new
+    // orphan, because its run already counted as one.
+    if (object === undefined && previous !== undefined && isLive(previous))
+      orphanedRuns.searchSoon(nameOf(key).namespace);
   });
 }
 

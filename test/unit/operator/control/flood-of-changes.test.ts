@@ -1,4 +1,4 @@
-import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
@@ -7,6 +7,7 @@ import { processTimers } from '#io/process-timers.ts';
 import type { ControllerDeps } from '#operator/controllers/controller-deps.ts';
 import { createTaskQueueController } from '#operator/controllers/task-queue/task-queue.ts';
 import { createWorkerPoolController } from '#operator/controllers/worker-pool/worker-pool-setup.ts';
+import { OrphanedRuns } from '#operator/controllers/workflow/orphaned-runs.ts';
 import { UsedRoutes } from '#operator/controllers/workflow/used-routes.ts';
 import { createWorkflowController } from '#operator/controllers/workflow/workflow-setup.ts';
 import { DeletedNamespaces } from '#operator/observed/deleted-namespaces.ts';
@@ -115,6 +116,20 @@ test('many changes that concern many Workflows wake them at once, and once more 
   expect(runs.woken).toHaveLength(300);
   vi.advanceTimersByTime(10_000);
   expect(runs.woken).toHaveLength(600);
+});
+
+test('deleting a live Workflow has all runs searched for orphans, and deleting an ended one does not', async () => {
+  const { workflows } = await aCluster();
+  const searchSoon = vi.spyOn(OrphanedRuns.prototype, 'searchSoon');
+  onTestFinished(() => searchSoon.mockRestore());
+  const searchesAfterDeleting = (status: object): number => {
+    const workflow = { ...(objectOf('gone', { task: 'nap' }, 1) as Workflow), status } as Workflow;
+    workflows.put(workflow);
+    workflows.remove(workflow);
+    return searchSoon.mock.calls.length;
+  };
+  expect(searchesAfterDeleting({ state: 'Succeeded', finishedAt: '2026-01-01T00:00:00Z' })).toBe(0);
+  expect(searchesAfterDeleting({ state: 'WaitingForSignal' })).toBe(1);
 });
 
 test('many pools of one queue do not wake each other for every change', async () => {
