@@ -7,7 +7,16 @@ const TICKS_PER_SECOND = 100;
 
 /** Resident memory in MB (10^6 bytes). */
 export function residentMb(pid: number): number {
-  const kb = /^VmRSS:\s+(\d+) kB/m.exec(readFileSync(`/proc/${pid}/status`, 'latin1'))?.[1];
+  return statusMb(pid, 'VmRSS');
+}
+
+/** The most resident memory that the process has had, in MB. */
+export function peakResidentMb(pid: number): number {
+  return statusMb(pid, 'VmHWM');
+}
+
+function statusMb(pid: number, field: string): number {
+  const kb = new RegExp(`^${field}:\\s+(\\d+) kB`, 'm').exec(readFileSync(`/proc/${pid}/status`, 'latin1'))?.[1];
   return (Number(kb) * 1024) / 1e6;
 }
 

@@ -34,6 +34,7 @@ import { taskCostRow } from './rows/task-cost.ts';
 import { throughputRow } from './rows/throughput.ts';
 import { timersRow } from './rows/timers.ts';
 import { waitingRow } from './rows/waiting.ts';
+import { waitingSignalsRow } from './rows/waiting-signals.ts';
 import { writesRow } from './rows/writes.ts';
 import { writtenOutRow } from './rows/written-out.ts';
 
@@ -78,5 +79,6 @@ export const rows: readonly Row[] = [
   behindRow,
   waitingRow('waiting', true),
   waitingRow('waiting-engine', false),
+  waitingSignalsRow,
   liveRow,
 ];
