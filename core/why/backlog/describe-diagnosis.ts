@@ -67,7 +67,8 @@ function memoryVerdict(diagnosis: Diagnosis, queue: Queue): string {
     const mostly = grewAfter === undefined ? '' : `, mostly after task ${grewAfter}`;
     const remedy =
       setting === undefined
-        ? 'use celery.pool: prefork with celery.maxMemoryPerChild, because this pool type cannot replace a process'
+        ? 'use celery.pool: prefork with celery.maxMemoryPerChild, because this pool type cannot replace a process; ' +
+          'prefork starts a process for each slot, so lower the concurrency too'
         : limitGrowthText(setting);
     return (
       `memory grew from ${fromMiB}Mi to ${toMiB}Mi over ${numberText(tasks)} tasks${mostly}, so a higher limit ` +

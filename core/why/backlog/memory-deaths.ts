@@ -65,14 +65,16 @@ function mayBeLeak(verdict: Verdict | undefined, repeated: MemoryDeath | undefin
  */
 function verdictOf(kills: readonly Kill[], repeated: MemoryDeath | undefined): Verdict | undefined {
   const relevant = kills.filter((kill) => repeated === undefined || kill.some(({ id }) => id === repeated.id));
-  const verdicts = relevant.map((kill) => explain(kill, repeated));
+  // Suspects of a large crash run again in groups, so several tasks can die twice together.
+  const hasDiedAlone = repeated !== undefined && relevant.some((kill) => kill.length === 1);
+  const verdicts = relevant.map((kill) => explain(kill, repeated, hasDiedAlone));
   if (repeated === undefined || verdicts.every((each) => each?.memory.pattern === 'Growth'))
     return verdicts.findLast((each) => each !== undefined);
-  return verdicts.findLast((each) => each?.memory.pattern === 'OneTask');
+  return verdicts.findLast((each) => each !== undefined && each.memory.pattern !== 'Growth');
 }
 
 /** All attempts must agree. To those that began later, a long task that keeps allocating looks like a leak. */
-function explain(kill: Kill, repeated: MemoryDeath | undefined): Verdict | undefined {
+function explain(kill: Kill, repeated: MemoryDeath | undefined, hasDiedAlone: boolean): Verdict | undefined {
   const blamed = kill.find(({ id }) => id === repeated?.id) ?? kill.at(-1);
   const trend = blamed?.memory;
   if (blamed === undefined || trend === undefined) return undefined;
@@ -80,6 +82,6 @@ function explain(kill: Kill, repeated: MemoryDeath | undefined): Verdict | undef
   if (kill.some(({ memory }) => memory === undefined || (memory.fromMiB !== undefined) !== hasGrown)) return undefined;
   if (hasGrown) return { blamed, memory: { pattern: 'Growth', ...trend } };
   // The kernel kills the largest process. But a pod may die of a task whose start it has not reported yet.
-  const isCulprit = repeated !== undefined || (kill.length === 1 && blamed.state !== 'Lost');
+  const isCulprit = hasDiedAlone || (kill.length === 1 && blamed.state !== 'Lost');
   return { blamed, memory: { pattern: isCulprit ? 'OneTask' : 'Spike', ...trend, taskId: blamed.id } };
 }

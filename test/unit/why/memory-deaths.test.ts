@@ -106,6 +106,7 @@ test.each<readonly [is: string, happens: (worker: Worker) => unknown, says: RegE
   ['memory rises a little, long after a warm-up', (w) => w.run(300, (at) => Math.min(700, 100 + 50 * at)).run(5, (at) => 725 + 25 * at).killChild(), unknown],
   ['one input kills the pod', (w) => w.run(30, steady).killPod(), /steady at 100Mi until task export big began, and that task or another one then took it over/],
   ['one input kills the pod, and the restarted one', (w) => w.run(30, steady).killPod().killPod(), oneTask],
+  ['two tasks die together twice', (w) => { w.run(30, steady); times(2, () => { w.begin('mail', 'small', 100); w.killPod(); }); }, /that task or another one/],
   ['one input kills a leaking pod, and the restarted one', (w) => w.run(110, leak).killPod().killPod(), /dies repeatedly/],
   ['a leak was before the last restart', (w) => w.run(110, leak).killPod('a').run(30, steady).killChild(), oneTask],
   ['a long task keeps allocating until its child is killed', (w) => { const long = w.run(30, steady).begin('export', 'long', 100); w.run(110, leak).killChild('Raised', long); }, oneTask],
