@@ -29,6 +29,8 @@ RUN_TASK = 'arpeggio.run'
 EXPIRES_HEADER = 'arpeggio_result_expires'
 # `kubectl arpeggio leave` relies on this (`CLIENT_CACHE_MS` in `core/sent-canvases/leaving.ts`).
 CHECK_INTERVAL_SECONDS = 5
+# During a memory or disk alarm, RabbitMQ does not answer a connection that has published.
+ROUTING_CHECK_TIMEOUT_SECONDS = 1
 # `sentCanvasBytes` in `core/base/limits.ts`. The operator cannot read a larger message, so it could not fail its ids.
 MAX_MIB = 47
 
@@ -124,7 +126,7 @@ class CanvasQueue:
         with self._app.producer_or_acquire(of_call.get('producer')) as producer:
             publish_json(self._app, message.body, options, {**of_call, 'producer': producer})
             was_idle = time.monotonic() - self._published_at >= CHECK_INTERVAL_SECONDS
-            if was_idle and producer.connection.transport.driver_type == 'amqp':
+            if was_idle and producer.connection.transport.driver_name == 'py-amqp':
                 self._require_routed(producer)
         self._published_at = started_at
         self._unread.count_sent()
@@ -137,7 +139,8 @@ class CanvasQueue:
         """
         connection = producer.connection
         try:
-            producer.channel.queue_declare(self._name, passive=True)
+            with producer.channel.connection.transport.having_timeout(ROUTING_CHECK_TIMEOUT_SECONDS):
+                producer.channel.queue_declare(self._name, passive=True)
         except NotFound as error:
             self._checked_at = -math.inf
             problem = f'the queue {self._name} was deleted while this canvas was sent to it'

@@ -136,6 +136,7 @@ test('a client raises if the queue is deleted between its check and its publish,
 
 test('after leaving under load, a plain celery worker finishes all work once', async () => {
   operator ??= await startTestOperator(cluster.chart);
+  await expect.poll(() => rabbit.manage('GET', '/queues/VHOST/workflows'), within).toBeDefined();
   const clients = ['current', 'released'] as const;
   const loads: Promise<unknown>[] = [];
   const wasNative = async ({ client }: Lab, index: number) =>

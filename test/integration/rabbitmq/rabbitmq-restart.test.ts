@@ -1,7 +1,9 @@
+import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
 import type { BoundProcess } from '../../support/processes/bound-process.ts';
 import { runPython } from '../../support/celery/celery.ts';
 import { startLaunched } from '../../support/launched-celery.ts';
+import { REPOSITORY } from '../../../tools/cluster/folders.ts';
 import { startRabbit, type RunningRabbit } from '../../support/rabbitmq/rabbitmq.ts';
 import { redisFixture } from '../../support/redis/fixture.ts';
 
@@ -58,4 +60,22 @@ test('the next task of a chain is sent again if RabbitMQ is killed before it has
   await rabbit.kill();
   await rabbit.restart();
   await expect.poll(begun, { timeout: 60_000 }).toEqual(['one', 'two']);
+});
+
+test('a client can send its first canvas during a memory alarm, as with Celery', async () => {
+  await rabbit.ctl('set_vm_memory_high_watermark', 'absolute', '1MB');
+  await expect.poll(() => rabbit.ctl('eval', 'rabbit_alarm:get_alarms().')).toContain('memory');
+  const source = `
+import os, signal, sys
+sys.path.insert(0, ${JSON.stringify(join(REPOSITORY, 'python'))})
+import arpeggio_celery
+from pods import app, wait
+app.conf.broker_write_url = 'amqp://guest:guest@127.0.0.1:${rabbit.port}//'
+with app.connection_for_write() as connection:
+    connection.default_channel.queue_declare('workflows', durable=True, auto_delete=False)
+arpeggio_celery.install(app, fallback=False)
+signal.alarm(30)
+print(arpeggio_celery.workflow_name((wait.si('one') | wait.si('two')).delay()), flush=True)
+os._exit(0)  # Closing a blocked connection waits for RabbitMQ.`;
+  expect(await runPython({ app, redisUrl: redis.url() }, source)).toMatch(/^canvas-/);
 });
