@@ -138,7 +138,7 @@ test('all values of a run are deleted from a store that lists them in short page
   const place = parseObjectStoreLocation(`s3://bucket?endpoint=http://127.0.0.1:${port}`);
   if (!place.ok) throw new Error(place.error);
   await new S3ValueStore({ address: { ...place.value, accessKey: 'a', secretKey: 'b' } }).removeRun('run');
-  expect(deleted).toEqual(['/bucket/run/a', '/bucket/run/b', '/bucket/run/c']);
+  expect(deleted.toSorted()).toEqual(['/bucket/run/a', '/bucket/run/b', '/bucket/run/c']);
 });
 
 test.for([
