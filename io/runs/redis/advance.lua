@@ -46,7 +46,7 @@ for p = firstQueue, firstQueue + (queues - 1) * 4, 4 do
     redis.call('LLEN', ARGV[p + 2])
   end
 end
-if db ~= home then redis.call('SELECT', home) end
+if db ~= home then redis.call('SELECT', home) db = home end
 local p = firstQueue + queues * 4
 
 if tonumber(ARGV[1]) > fence then redis.call('SET', KEYS[5], ARGV[1]) end

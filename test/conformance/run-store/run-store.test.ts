@@ -188,6 +188,15 @@ describe('what the run store leaves in Redis', () => {
     expect(await client(5).keys('arp:r:*')).toEqual([]);
   });
 
+  test('pushes to the database of the broker if all its lists are there', async () => {
+    const home = client(3);
+    const store = new RedisRunStore({ client: home, prefix: '', addressOf: inDatabase });
+    const { run, fence } = await beginRun(store);
+    const list = `broker-${run.run48}`;
+    await store.advance(run, request(fence, 0, { publishes: [push(0, 'm', list, '5')] }));
+    expect(await Promise.all([client(5), home].map((each) => each.lrange(list, 0, -1)))).toEqual([['m'], []]);
+  });
+
   test.each([
     { why: 'the list is something else', db: 0, blocked: 'list' },
     { why: 'the doorbell is something else', db: 0, blocked: 'bell' },

@@ -29,7 +29,8 @@ let cluster: BorrowedCluster;
 let operator: RunningOperator;
 let dataApi: RunningDataApi;
 
-const onRedis = () => ({ broker: redis.url(0), results: redis.url(0) });
+// Many apps keep their queues and their results in different databases of one server.
+const onRedis = () => ({ broker: redis.url(2), results: redis.url(0) });
 const onRabbit = () => ({ broker: rabbit.url, results: redis.url(1) });
 const byApi = (kubeconfig = cluster.kubeconfigPath) => ({ kubernetes: { kubeconfig, namespace: 'client-redis' } });
 const ways: Readonly<Record<string, () => ClientOptions>> = { Redis: onRedis, RabbitMQ: onRabbit, Kubernetes: byApi };
