@@ -27,6 +27,8 @@ export type BenchOptions = {
   readonly withPeer: boolean;
   /** The concurrency of Arpeggio's single worker process. */
   readonly concurrency: number;
+  /** Milliseconds that are added to each round trip to Redis and RabbitMQ; undefined: plain loopback. */
+  readonly roundTripMs: number | undefined;
   /** A baseline commit, whose measurements alternate with those of this checkout. */
   readonly against: string | undefined;
   /** The folder with the product that is measured: this checkout, or that of `against`. */

@@ -37,6 +37,8 @@ export const stamp = task({ inline: true }, (stamps = []) => {
 /** Returns when the first task of its chain began, and when it ends itself. */
 export const span = task({ inline: true }, ([began] = [now()]) => [began, now()]);
 
+export const span_in_thread = ([began] = [now()]) => [began, now()];
+
 /** Parts differ, because the store keeps equal ones once. */
 export const text_part = (nth, bytes) => String(nth).padEnd(bytes, 'x');
 

@@ -32,6 +32,8 @@ export type BullMqPeer = {
   timedDrain(calls: TenantCalls): Promise<{ sentMs: number; ranMs: number }>;
   /** Seconds from submitting a flow until its parent job has counted the results of all its children. */
   fanIn(children: number): Promise<number>;
+  /** Runs a flow of nested jobs, and returns the milliseconds from the first job to the last. */
+  spanMs(length: number): Promise<number>;
   /** Sends flows of three nested jobs. */
   readonly chains: ChainClient;
   stop(): Promise<void>;
@@ -135,6 +137,7 @@ export async function startBullMqPeer(options: BenchOptions, url: string): Promi
       const flow = { name: 'count', queueName, children: Array.from({ length: count }, () => noop) };
       return timed(count + 1, async () => [(await flows.add(flow)).job.id], count);
     },
+    spanMs: async (length) => Number(await resultOf(queue, (await flows.add(spanChain(length))).job.id)),
     chains: {
       send: async (fails) => (await flows.add(fails ? failingChain : chain)).job.id,
       hasFailed: (id) => queue.getJob(id).then(hasFailed),
@@ -144,6 +147,19 @@ export async function startBullMqPeer(options: BenchOptions, url: string): Promi
       redis.disconnect();
     },
   };
+}
+
+function spanChain(length: number): Flow {
+  return length === 1 ? { name: 'begin', queueName } : { name: 'span', queueName, children: [spanChain(length - 1)] };
+}
+
+async function resultOf(queue: InstanceType<Library['Queue']>, id: string): Promise<unknown> {
+  for (;;) {
+    // Frequent polls would take CPU time from the steps that are measured.
+    await sleep(10 * POLL_INTERVAL_MS);
+    const job = await queue.getJob(id);
+    if (job?.finishedOn !== undefined) return job.returnvalue;
+  }
 }
 
 function hasFailed(job: Job | undefined): boolean | undefined {

@@ -75,14 +75,16 @@ export function withClient<T>(
 
 /** Like `withCanvasQueue`, and passes `use` a client that sends chains of three tasks. */
 export function withChainClient<T>(bench: Bench, canvasQueue: string, use: (client: ChainClient) => Promise<T>) {
-  return withClient(bench, canvasQueue, (client, { chain }) => {
-    const [noop, fail] = [client.task<() => null>('noop'), client.task<() => null>('fail')];
-    const failureIn: Readonly<Record<string, boolean>> = { SUCCESS: false, FAILURE: true };
-    return use({
-      send: async (fails) => (await chain(noop.si(), (fails ? fail : noop).si(), noop.si()).delay()).id,
-      hasFailed: async (id) => failureIn[await client.result(id).state],
-    });
-  });
+  return withClient(bench, canvasQueue, (client, api) => use(chainClientOf(client, api, 'noop')));
+}
+
+export function chainClientOf(client: ClientApi.Client, { chain }: typeof ClientApi, task: string): ChainClient {
+  const [noop, fail] = [client.task<() => null>(task), client.task<() => null>('fail')];
+  const failureIn: Readonly<Record<string, boolean>> = { SUCCESS: false, FAILURE: true };
+  return {
+    send: async (fails) => (await chain(noop.si(), (fails ? fail : noop).si(), noop.si()).delay()).id,
+    hasFailed: async (id) => failureIn[await client.result(id).state],
+  };
 }
 
 /** Deletes the Workflows that were created for sent canvases, so that they do not affect later rows. */

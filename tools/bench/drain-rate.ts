@@ -75,11 +75,20 @@ async function untilStored(redis: Redis, queue: StagedQueue, ids: readonly strin
     const waiting = await queue.waiting();
     // Check for results only when the queue is empty, because checking takes CPU time from the workers.
     const stored = waiting === 0 ? await redis.exists(...some) : 0;
-    if (stored === some.length) remaining = remaining.slice(0, -BATCH_SIZE);
+    if (stored === some.length) remaining = await inIncompleteBatches(redis, remaining.slice(0, -BATCH_SIZE));
     else if (stall.isStalled(`${waiting} ${remaining.length} ${stored}`, performance.now()))
       throw new Error(await describeStall(redis, queue, ids));
     else await sleep(POLL_INTERVAL_MS);
   }
+}
+
+/** Asks for all batches at once, so that the measured time does not include a round trip for each. */
+async function inIncompleteBatches(redis: Redis, ids: readonly string[]): Promise<readonly string[]> {
+  const checks = Array.from({ length: Math.ceil(ids.length / BATCH_SIZE) }, async (_each, at) => {
+    const batch = ids.slice(at * BATCH_SIZE, (at + 1) * BATCH_SIZE);
+    return (await redis.exists(batch.map(resultKey))) === batch.length ? [] : batch;
+  });
+  return (await Promise.all(checks)).flat();
 }
 
 /**

@@ -11,6 +11,7 @@ import { measureRow, type ChosenRow } from './measure-row.ts';
 import { parseOptions, usage, UsageError } from './options.ts';
 import { installPeers, peerKinds, type MissingPeers } from './peers.ts';
 import { progress } from './progress.ts';
+import { describeRoundTrip, measureRoundTrip, type RoundTrip } from './round-trip.ts';
 import { peerNames, type Row } from './row.ts';
 import { rows } from './rows.ts';
 import { SystemsUnderTest } from './systems-under-test.ts';
@@ -63,16 +64,19 @@ function report(
   { json, size, rounds, against }: BenchOptions,
   measured: readonly Measured[],
   missingPeers: MissingPeers,
+  roundTrip: RoundTrip | undefined,
 ): void {
   const { cpu, cores, memoryGb, node, redis } = machine();
   const ran = peerNames.filter((name) => measured.some(({ peers }) => name in peers));
   const programs = [`Node ${node}`, `Redis ${redis}`, ...ran.map((name) => peerKinds[name].label)].join(', ');
   console.log(`${cores} × ${cpu}, ${memoryGb} GB; ${programs}; size ${size}, rounds ${rounds}\n`);
+  if (roundTrip !== undefined) console.log(`${describeRoundTrip(roundTrip)}\n`);
   console.log(formatTable(measured, against));
   for (const [name, reason] of Object.entries(missingPeers)) console.log(`\n${name} could not be installed: ${reason}`);
   for (const failure of failures) console.log(`\nFAILED: ${failure}`);
   if (json === undefined) return;
-  const all = { machine: machine(), size, rounds, against, missingPeers, failures, figures: measured.map(figureJson) };
+  const figures = measured.map(figureJson);
+  const all = { machine: machine(), size, rounds, roundTrip, against, missingPeers, failures, figures };
   writeFileSync(json, `${JSON.stringify(all, null, 2)}\n`);
 }
 
@@ -92,7 +96,8 @@ async function main(): Promise<void> {
   await installPrerequisites(['integration']);
   const missing = await installPeers(peerNames.filter((name) => chosen.some(({ peers }) => peers.includes(name))));
   const runnable = chosen.map((each) => ({ ...each, peers: each.peers.filter((name) => !(name in missing)) }));
-  report(options, await measureAll(options, baseline, runnable), missing);
+  const roundTrip = await measureRoundTrip(options);
+  report(options, await measureAll(options, baseline, runnable), missing, roundTrip);
 }
 
 // Each server and worker adds an exit listener to this process.

@@ -2,7 +2,7 @@
 // RabbitMQ it starts a server and extra workers, and stops them afterwards.
 import { randomUUID } from 'node:crypto';
 import { Redis } from 'ioredis';
-import { plainConnection } from '../../test/support/connection.ts';
+import { plainConnection, withDatabase } from '../../test/support/connection.ts';
 import type { BoundProcess } from '../../test/support/processes/bound-process.ts';
 import { openTestNamespace } from '../../test/support/kubernetes/namespace.ts';
 import { startRabbit, type RunningRabbit } from '../../test/support/rabbitmq/rabbitmq.ts';
@@ -10,6 +10,7 @@ import type { BenchOptions } from './bench-options.ts';
 import { benchQueue, type Bench, type BenchNamespace } from './bench.ts';
 import { celeryQueue, startCeleryPeer, type CeleryPeer } from './celery-peer.ts';
 import { startWorkerProcess, type WorkerTarget } from './programs.ts';
+import { startDelayProxy } from './round-trip.ts';
 import type { WorkerQueue } from './staged-queue.ts';
 import { WorkflowClient } from './workflow-client.ts';
 
@@ -25,7 +26,8 @@ export type ArpeggioOnBroker = {
 /** Celery on one broker. */
 export type CeleryOnBroker = { readonly peer: CeleryPeer; readonly queue: WorkerQueue };
 
-const namespace = 'bench-rabbitmq';
+/** Each namespace needs its own Redis database. Other rows use the lower ones. */
+let nextDatabase = 120;
 
 /**
  * Calls `use` with Arpeggio on this broker. For RabbitMQ it creates a separate namespace and worker, and removes them
@@ -38,14 +40,14 @@ export async function withArpeggioOn<T>(
 ): Promise<T> {
   const { api, client, feed, options, redisUrl } = bench;
   if (broker === 'Redis') return use({ site: bench, feed, queue: { name: benchQueue, redisUrl } });
-  return withRabbit(async (url) => {
-    // Each namespace needs its own Redis database.
-    const resultsUrl = redisUrl.replace(/\/\d+$/, '/1');
+  return withRabbit(options, async (url) => {
+    const [namespace, resultsUrl] = [`bench-rabbitmq-${nextDatabase}`, withDatabase(redisUrl, nextDatabase)];
+    nextDatabase += 1;
     const space = await openTestNamespace(api, namespace, plainConnection(resultsUrl), { broker: url });
     await space.create('TaskQueue', 'default', { queueName: benchQueue });
     const { concurrency } = options;
     await space.create('WorkerPool', 'bench', { queues: ['default'], replicas: 0, concurrency });
-    const worker = await startWorkerOn({ api, redisUrl: resultsUrl, brokerUrl: url }, options);
+    const worker = await startWorkerOn({ api, namespace, redisUrl: resultsUrl, brokerUrl: url }, options);
     const rabbitFeed = new WorkflowClient(client, namespace);
     try {
       const rabbit = { url, workerPid: worker.pid };
@@ -60,12 +62,12 @@ export async function withArpeggioOn<T>(
 }
 
 async function startWorkerOn(
-  target: Pick<WorkerTarget, 'api' | 'redisUrl' | 'brokerUrl'>,
+  target: Pick<WorkerTarget, 'api' | 'namespace' | 'redisUrl' | 'brokerUrl'>,
   options: BenchOptions,
 ): Promise<BoundProcess> {
   const redis = new Redis(target.redisUrl);
   try {
-    return await startWorkerProcess({ ...target, namespace, pool: 'bench', redis, queue: benchQueue }, options);
+    return await startWorkerProcess({ ...target, pool: 'bench', redis, queue: benchQueue }, options);
   } finally {
     redis.disconnect();
   }
@@ -79,7 +81,7 @@ export async function withCeleryOn<T>(
 ): Promise<T> {
   const { options, redisUrl } = peer;
   if (broker === 'Redis') return use({ peer, queue: { name: celeryQueue, redisUrl } });
-  return withRabbit(async (url) => {
+  return withRabbit(options, async (url) => {
     const onRabbit = await startCeleryPeer(options, redisUrl, { queue: celeryQueue, settings: [], amqpUrl: url });
     try {
       const rabbit = { url, workerPid: onRabbit.workerPid };
@@ -93,7 +95,7 @@ export async function withCeleryOn<T>(
 let shared: { readonly server: Promise<RunningRabbit>; readonly users: Set<string> } | undefined;
 
 /** The sides of a row share one server, and each has its own virtual host. The last to finish stops the server. */
-async function withRabbit<T>(use: (url: string) => Promise<T>): Promise<T> {
+async function withRabbit<T>(options: BenchOptions, use: (url: string) => Promise<T>): Promise<T> {
   const { server: starting, users } = (shared ??= { server: startRabbit(), users: new Set() });
   const vhost = randomUUID();
   users.add(vhost);
@@ -101,7 +103,8 @@ async function withRabbit<T>(use: (url: string) => Promise<T>): Promise<T> {
     const server = await starting;
     await server.manage('PUT', `/vhosts/${vhost}`);
     await server.manage('PUT', `/permissions/${vhost}/guest`, { configure: '.*', write: '.*', read: '.*' });
-    return await use(`amqp://guest:guest@127.0.0.1:${server.port}/${vhost}`);
+    const proxy = await startDelayProxy(options, `amqp://guest:guest@127.0.0.1:${server.port}/${vhost}`);
+    return await use(proxy.url).finally(() => proxy.stop());
   } finally {
     users.delete(vhost);
     if (users.size === 0) {

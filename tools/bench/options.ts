@@ -19,6 +19,7 @@ export const usage = `npm run bench -- [options]
   --scale              also the rows that take minutes
   --no-peer            leave Celery, asynq, BullMQ and taskiq out
   --against COMMIT     also run that commit, in turns with this checkout, and show the ratio to it
+  --round-trip MS      delay the traffic of Redis and RabbitMQ by this round trip, for all sides alike
   --rounds N           turns of each side in a comparison; the table shows the median (default 3)
   --deadline SECONDS   a row fails after this time (default 900, or 3600 for those of --scale; more for larger runs)
   --concurrency N      slots of the one worker process of Arpeggio, asynq and BullMQ (default 64)
@@ -50,6 +51,7 @@ export function parseOptions(args: readonly string[]): { readonly options: Bench
       withHeavy: values.scale === true,
       withPeer: values['no-peer'] !== true,
       concurrency: positive('--concurrency', values.concurrency ?? '64'),
+      roundTripMs: aboveZero('--round-trip', values['round-trip']),
       against: values.against,
       checkout: ROOT,
       json: values.json,
@@ -67,6 +69,7 @@ function parseFlags(args: readonly string[]) {
         headline: { type: 'boolean' },
         size: { type: 'string' },
         against: { type: 'string' },
+        'round-trip': { type: 'string' },
         rounds: { type: 'string' },
         deadline: { type: 'string' },
         'celery-chord': { type: 'string' },

@@ -22,6 +22,7 @@ import { liveRow } from './rows/live.ts';
 import { manyPoolsRow } from './rows/many-pools.ts';
 import { manyRow } from './rows/many.ts';
 import { mapRow } from './rows/map.ts';
+import { networkPoolRow, networkTypeScriptRow } from './rows/network.ts';
 import { queuesRow } from './rows/queues.ts';
 import { redisMemoryRow } from './rows/redis-memory.ts';
 import { sameMomentRow } from './rows/same-moment.ts';
@@ -58,6 +59,9 @@ export const rows: readonly Row[] = [
   smallCanvasesRow,
   smallChainsRow,
   redisMemoryRow,
+  networkPoolRow('Redis'),
+  networkPoolRow('RabbitMQ'),
+  networkTypeScriptRow,
   taskCostRow,
   fairRow,
   keysRow,

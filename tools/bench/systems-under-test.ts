@@ -2,13 +2,13 @@
 // Redis when a row first needs it, and is idle while the others are measured.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { errorText } from '#core/base/error-text.ts';
-import { startLocalRedis } from '../../test/support/redis/server-process.ts';
 import { clusterProcesses } from '../cluster/processes.ts';
 import type { BenchOptions } from './bench-options.ts';
 import { startBench, type Bench } from './bench.ts';
 import { peerKinds } from './peers.ts';
 import { cpuSeconds } from './process-usage.ts';
 import { progress } from './progress.ts';
+import { startBenchRedis } from './round-trip.ts';
 import type { PeerName, Peers } from './row.ts';
 import { waitMs } from './size.ts';
 
@@ -81,7 +81,7 @@ export class SystemsUnderTest {
     start: (options: BenchOptions, redisUrl: string) => Promise<T>,
     options = this.#options,
   ): Promise<T> {
-    const redis = await startLocalRedis();
+    const redis = await startBenchRedis(options);
     this.#undo.push(() => redis.stop());
     const started = await start(options, redis.url);
     this.#undo.push(() => started.stop());

@@ -5,9 +5,14 @@ import { join } from 'node:path';
 const [folder, url, queue, slots] = process.argv.slice(2);
 const { Worker } = createRequire(join(folder, 'package.json'))('bullmq');
 
+let chainBeganMs = 0;
+
 const tasks = {
   noop: async () => null,
   fail: () => Promise.reject(new Error('as it should')),
+  // A variable passes the time on, because reading a child's result would cost each step a round trip.
+  begin: async () => (chainBeganMs = performance.now()),
+  span: async () => performance.now() - chainBeganMs,
   count: async (job) => Object.keys(await job.getChildrenValues()).length,
 };
 

@@ -8,12 +8,12 @@ import { ROOT } from '../../../scripts/command.ts';
 import { startCeleryWorker, withGreenPools } from '../../../test/support/celery/celery.ts';
 import { plainConnection } from '../../../test/support/connection.ts';
 import { startLaunched } from '../../../test/support/launched-celery.ts';
-import { startLocalRedis } from '../../../test/support/redis/server-process.ts';
 import type { BenchOptions } from '../bench-options.ts';
 import { launcherOf, poolWorkerSettings } from '../celery-pool.ts';
 import { timedDrain } from '../drain-rate.ts';
 import { peakWhile } from '../peak.ts';
 import { treeUniqueMb } from '../process-usage.ts';
+import { startBenchRedis } from '../round-trip.ts';
 import type { MeasureOptions, Row, Values } from '../row.ts';
 import { formatCount, sized } from '../size.ts';
 import { coroutineSlots } from '../taskiq-peer.ts';
@@ -44,7 +44,7 @@ export const asyncTasksRow: Row = {
   ],
   ours: async ({ options }, measureOptions) => {
     // No operator serves this Redis, and plain tasks need none.
-    const redis = await startLocalRedis();
+    const redis = await startBenchRedis(options);
     try {
       const worker = await startLaunched({
         ...workerOptions,

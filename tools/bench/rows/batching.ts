@@ -6,10 +6,10 @@ import { startCeleryWorker } from '../../../test/support/celery/celery.ts';
 import { plainConnection } from '../../../test/support/connection.ts';
 import { startLaunched } from '../../../test/support/launched-celery.ts';
 import { pythonWithPyTorch } from '../../../test/support/python/pytorch.ts';
-import { startLocalRedis } from '../../../test/support/redis/server-process.ts';
 import type { BenchOptions } from '../bench-options.ts';
 import { launcherOf } from '../celery-pool.ts';
 import { timedDrain } from '../drain-rate.ts';
+import { startBenchRedis } from '../round-trip.ts';
 import type { MeasureOptions, Row, Values } from '../row.ts';
 import { formatCount, sized } from '../size.ts';
 
@@ -39,7 +39,7 @@ export const batchingRow: Row = {
   ],
   ours: async ({ options }, measureOptions) => {
     // No operator serves this Redis, and plain tasks need none.
-    const redis = await startLocalRedis();
+    const redis = await startBenchRedis(options);
     try {
       const worker = await startLaunched({
         ...(await workerOptionsFor(redis.url)),

@@ -7,13 +7,13 @@ import { ROOT } from '../../../scripts/command.ts';
 import { startCeleryWorker } from '../../../test/support/celery/celery.ts';
 import { plainConnection } from '../../../test/support/connection.ts';
 import { startLaunched } from '../../../test/support/launched-celery.ts';
-import { startLocalRedis } from '../../../test/support/redis/server-process.ts';
 import { startWorker } from '../../../test/support/worker-process.ts';
 import { isBaseline } from '../baseline.ts';
 import type { BenchOptions } from '../bench-options.ts';
 import { celeryApp, celeryProcesses } from '../celery-peer.ts';
 import { poolWorkerSettings } from '../celery-pool.ts';
 import { median } from '../percentile.ts';
+import { startBenchRedis } from '../round-trip.ts';
 import type { Figure, Row, Values } from '../row.ts';
 import { repeats, sized } from '../size.ts';
 import { percentSlower, taskCosts, type Contender } from '../task-cost.ts';
@@ -36,7 +36,7 @@ export const taskCostRow: Row = {
   ],
   ours: async ({ options }) => {
     if (isBaseline(options)) return {};
-    const redis = await startLocalRedis();
+    const redis = await startBenchRedis(options);
     try {
       return { ...(await measureCelery(redis.url, options)), ...(await measureNode(redis.url, options)) };
     } finally {
