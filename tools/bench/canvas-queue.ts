@@ -36,7 +36,8 @@ export async function withCanvasQueue<T>(
     await until(`clients see that ${name} takes canvases`, rowTimeoutMs(options), async () =>
       takesCanvases((await redis.hget(keys.traffic, name)) ?? ''),
     );
-    const isDirect = 'workflowAfter' in canvases && existsSync(join(options.checkout, 'operator/sent-canvases'));
+    const isWorkerDriven = 'workflowAfter' in canvases && !('driver' in canvases && canvases.driver === 'Operator');
+    const isDirect = isWorkerDriven && existsSync(join(options.checkout, 'operator/sent-canvases'));
     const expected = isDirect ? await queuesWithWorkers(target) : [];
     await until(`clients of ${name} may send to the workers`, rowTimeoutMs(options), async () => {
       const { queues = {} } = JSON.parse(
@@ -61,8 +62,9 @@ export function withClient<T>(
   bench: Bench,
   canvasQueue: string,
   use: (client: ClientApi.Client, api: typeof ClientApi) => Promise<T>,
+  canvases = withoutPromotion,
 ): Promise<T> {
-  return withCanvasQueue(bench, canvasQueue, async () => {
+  const useClient = async (): Promise<T> => {
     const api = await importMeasured<typeof ClientApi>(bench.options, 'sdk/client-api.ts');
     const client = new api.Client({ broker: bench.redisUrl, results: bench.redisUrl, canvasQueue });
     try {
@@ -70,12 +72,18 @@ export function withClient<T>(
     } finally {
       await client.close();
     }
-  });
+  };
+  return withCanvasQueue(bench, canvasQueue, useClient, canvases);
 }
 
 /** Like `withCanvasQueue`, and passes `use` a client that sends chains of three tasks. */
-export function withChainClient<T>(bench: Bench, canvasQueue: string, use: (client: ChainClient) => Promise<T>) {
-  return withClient(bench, canvasQueue, (client, api) => use(chainClientOf(client, api, 'noop')));
+export function withChainClient<T>(
+  bench: Bench,
+  canvasQueue: string,
+  use: (client: ChainClient) => Promise<T>,
+  canvases = withoutPromotion,
+): Promise<T> {
+  return withClient(bench, canvasQueue, (client, api) => use(chainClientOf(client, api, 'noop')), canvases);
 }
 
 export function chainClientOf(client: ClientApi.Client, { chain }: typeof ClientApi, task: string): ChainClient {

@@ -6,6 +6,7 @@ import { asyncTasksRow } from './rows/async-tasks.ts';
 import { batchingRow } from './rows/batching.ts';
 import { behindRow } from './rows/behind.ts';
 import { brokerRow } from './rows/brokers.ts';
+import { capacityRow } from './rows/capacity.ts';
 import { celeryPoolRow } from './rows/celery-pool.ts';
 import { chainRow } from './rows/chain.ts';
 import { dashboardRow } from './rows/dashboard.ts';
@@ -58,6 +59,7 @@ export const rows: readonly Row[] = [
   batchingRow,
   smallCanvasesRow,
   smallChainsRow,
+  capacityRow,
   redisMemoryRow,
   networkPoolRow('Redis'),
   networkPoolRow('RabbitMQ'),

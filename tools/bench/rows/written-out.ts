@@ -1,12 +1,11 @@
 // Benchmark row `written-out`: the CPU time of the API server, operator, worker and Redis for a chord whose members are
 // listed one by one in the spec. With 10,000 members the Workflow has 300 KB, which the API server must read and write.
 import { collectionPath, resources } from '#io/kube/resource.ts';
-import type { KubeApi } from '../../cluster/kube-api.ts';
 import { startApiServerProfile } from '../api-server-profile.ts';
 import type { BenchOptions } from '../bench-options.ts';
 import type { Bench } from '../bench.ts';
 import { chordOf, listedMembersCap } from '../canvases.ts';
-import { cpuSeconds } from '../process-usage.ts';
+import { apiServerSeconds, cpuSecondsByProcess } from '../cpu-by-process.ts';
 import type { Figure, Row, Values } from '../row.ts';
 import { capped, formatCount, noteWithCap, repeats } from '../size.ts';
 
@@ -95,25 +94,4 @@ function figuresOf({ usual, members }: Size, options: BenchOptions): readonly Fi
 
 function keyOf(processKey: string, members: number): string {
   return `${processKey}${members}`;
-}
-
-/** Seconds of CPU time that each process has used so far. */
-async function cpuSecondsByProcess({ api, operatorPid, workerPid, redis }: Bench): Promise<Values> {
-  const cpu = await redis.info('cpu');
-  const redisSeconds = [...cpu.matchAll(/^used_cpu_(?:sys|user):([\d.]+)/gm)].reduce(
-    (sum, [, text]) => sum + Number(text),
-    0,
-  );
-  return {
-    operator: cpuSeconds(operatorPid),
-    worker: cpuSeconds(workerPid),
-    redis: redisSeconds,
-    apiServer: await apiServerSeconds(api),
-  };
-}
-
-/** Seconds of CPU time, from the API server's own metrics. */
-async function apiServerSeconds(api: KubeApi): Promise<number> {
-  const { body } = await api.call('GET', '/metrics');
-  return Number(/^process_cpu_seconds_total (\S+)/m.exec(String(body))?.[1]);
 }
