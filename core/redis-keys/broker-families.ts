@@ -139,6 +139,15 @@ export const queueFamilies: readonly KeyFamily[] = [
     isFixed: true,
   },
   {
+    keys: ['arp:watchers:*', 'arp:used:<list>'],
+    holds: 'Which idle workers block, and on which priorities',
+    owner: 'a TaskQueue',
+    lifetime: 'at most an hour',
+    cap: '64 entries',
+    lingerSeconds: hours,
+    isFixed: true,
+  },
+  {
     keys: ['_kombu.binding_deadlines'],
     holds: 'When the temporary bindings of kombu and the operator expire',
     owner: 'a connection',

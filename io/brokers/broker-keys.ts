@@ -24,6 +24,16 @@ export class BrokerKeys {
     return `${this.#prefix}arp:bell:${queue}`;
   }
 
+  /** The set of idle workers that block on the lists with this hash. With `:standby`, the list that wakes the others. */
+  watchers(hash: string): string {
+    return `${this.#prefix}arp:watchers:${hash}`;
+  }
+
+  /** Exists if this list, named as in kombu, recently had a message. */
+  listInUse(name: string): string {
+    return `${this.#prefix}arp:used:${name}`;
+  }
+
   /** Messages that will never run, newest first, as JSON objects `{reason, message, at, text}`. */
   deadLetters(queue: string): string {
     return `${this.#prefix}arp:dead:${queue}`;

@@ -48,6 +48,7 @@ from .full_redis.time_limits import apply_with_gevent_limit
 from .large_values.arguments import restore_task_names
 from .large_values.results import LargeResults, mark_reference
 from .on_rabbitmq.new_servers import make_exclusive
+from .on_redis.channel_check import ping_on_publishing_connection
 from .on_redis.free_slots import FreeSlots
 from .on_redis.intake import RedisIntake
 from .on_redis.lost_connection import mark_as_unbegun
@@ -261,6 +262,7 @@ def _for_queues_of_rabbitmq(parts: WorkerParts) -> Iterator[Replacement]:
 def _on_redis(intake: RedisIntake, pod: Pod) -> Iterator[Replacement]:
     slots, lost = FreeSlots(intake, pod), intake.lost_connection
     yield wrap('celery.worker.consumer:Consumer.on_close', intake.forget_waiting, intake.keep_slots)
+    yield wrap('kombu.transport.redis:Channel.__init__', ping_on_publishing_connection)
     yield wrap('kombu.transport.redis:Channel._brpop_start', intake.fetch_if_due)
     yield wrap('kombu.transport.redis:Channel._brpop_read', intake.read_reply)
     yield wrap('kombu.transport.redis:MultiChannelPoller.handle_event', intake.read_watcher)
@@ -272,7 +274,7 @@ def _on_redis(intake: RedisIntake, pod: Pod) -> Iterator[Replacement]:
     yield wrap('kombu.transport.redis:QoS.restore_unacked', lost.restore_only_unbegun)
     on_restore = (lost.require_memory, mark_as_unbegun, lost.keep_key_queue_position)
     yield wrap('kombu.transport.redis:Channel._do_restore_message', *on_restore)
-    for name in ('_q_for_pri', '_get_message_priority', '_in_poll'):
+    for name in ('_q_for_pri', '_get_message_priority', '_in_poll', '_create_client'):
         yield rely_on(f'kombu.transport.redis:Channel.{name}')
     yield rely_on('kombu.transport.redis:Transport._deliver')
     yield rely_on('kombu.transport.redis:QoS._delivered')

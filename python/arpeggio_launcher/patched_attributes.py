@@ -224,6 +224,7 @@ PATCHED_ATTRIBUTES = {
         'qos_semantics_matches_spec(self, connection)': 'Keeps Celery from asking for a global prefetch count.',
     },
     'kombu.transport.redis:Channel': {
+        '__init__(self)': 'Opens no connection for consuming until the channel consumes.',
         '_brpop_read(self)': 'Reads the reply of the claim script.',
         '_brpop_start(self, timeout)': 'Claims messages atomically instead of popping them.',
         '_do_restore_message(self, payload, exchange, routing_key, pipe, leftmost)': (

@@ -80,6 +80,7 @@ REST_KEY = "arp:rest:"
 BATCHING_KEY = "arp:batching:"
 VOID_KEY = "arp:void:"
 WAKE_LIST_KEY = "arp:bell:"
+LIST_IN_USE_KEY = "arp:used:"
 EARLY_TAGS_KEY = "arp:early:"
 TAG_START = "arp:"
 WITHDRAWN_KEY = "arp:marked"
@@ -615,8 +616,8 @@ redis.call('EXPIRE', copiesKeyOf(message), COPIES_SECONDS)
 redis.call('SET', prefix .. 'arp:last-copy', table.concat(serverTime(), '.'), 'EX', COPIES_SECONDS)
 end
 """
-_IO_BROKERS_REDIS_WAKE_WORKER_LUA = r"""local function wakeWorker(wakeList)
-if redis.call('LPUSH', wakeList, '1') == 1 then redis.call('EXPIRE', wakeList, 86400)
+_IO_BROKERS_REDIS_WAKE_WORKER_LUA = r"""local function wakeWorker(wakeList, ttlSeconds)
+if redis.call('LPUSH', wakeList, '1') == 1 then redis.call('EXPIRE', wakeList, ttlSeconds or 86400)
 else redis.call('LTRIM', wakeList, 0, 64 - 1) end
 end
 """
@@ -2124,6 +2125,60 @@ maxMessages, facts.leavesSome, facts.makesRoom = 0, true, true
 end
 end
 """
+_IO_BROKERS_REDIS_IN_FLIGHT_IDLE_WORKERS_LUA = r"""local MAX_WATCHERS = 4
+local WATCHERS_TTL_SECONDS = 15
+local WAKES_FOR_BACKLOG = 3
+local IN_USE_TTL_SECONDS = 3600
+local function watchersKey()
+local names = {unpack(request.queues)}
+table.sort(names)
+return worker.lists .. 'arp:watchers:' .. redis.sha1hex(cjson.encode({names, request.steps, request.defaultStep}))
+end
+local function markInUse(list)
+local step = request.steps[math.floor(list.number / #queues) + 1]
+if step == request.defaultStep then return end
+addFact('inUse', list.queue.name .. step)
+redis.call('SET', worker.lists .. 'arp:used:' .. list.queue.name .. step, '', 'EX', IN_USE_TTL_SECONDS)
+end
+local function readListsInUse()
+local names, keys = {}, {}
+for _, step in ipairs(request.steps) do
+for _, name in ipairs(step ~= request.defaultStep and request.queues or {}) do
+names[#names + 1], keys[#keys + 1] = name .. step, worker.lists .. 'arp:used:' .. name .. step
+end
+end
+for at, mark in ipairs(#keys > 0 and redis.call('MGET', unpack(keys)) or {}) do
+if mark then addFact('inUse', names[at]) end
+end
+end
+local function watchOrStandBy()
+local key = watchersKey()
+local watchers = redis.call('SMEMBERS', key)
+for _, watcher in ipairs(watchers) do
+if watcher == worker.tagHead then return end
+end
+if #watchers < MAX_WATCHERS then
+redis.call('SADD', key, worker.tagHead)
+if #watchers == 0 then redis.call('EXPIRE', key, WATCHERS_TTL_SECONDS) end
+else
+redis.call('DEL', key .. ':standby')
+facts.standby = key .. ':standby'
+end
+end
+local function wakeSuccessors()
+local key = watchersKey()
+redis.call('SREM', key, worker.tagHead)
+for _ = 1, facts.hasMore and WAKES_FOR_BACKLOG or 1 do wakeWorker(key .. ':standby', WATCHERS_TTL_SECONDS) end
+end
+if taken == 0 and not facts.rests and not facts.leavesSome then
+facts.isIdle = true
+pcall(readListsInUse)
+pcall(watchOrStandBy)
+else
+if taken > 0 then pcall(eachList, markInUse) end
+if request.wasIdle then pcall(wakeSuccessors) end
+end
+"""
 _IO_LOGS_LOG_INDEX_LUA = r"""local texts, index, sizes, ages = KEYS[1], KEYS[2], KEYS[3], KEYS[4]
 local nowMs = redis.call('TIME')[1] * 1000
 local function parts(entry)
@@ -2630,6 +2685,8 @@ redis.call('DEL', worker.bells .. queue.name)
 if hasMore then wakeWorker(worker.bells .. queue.name) end
 end
 end
+if request.defaultStep then
+""" + _IO_BROKERS_REDIS_IN_FLIGHT_IDLE_WORKERS_LUA + r"""end
 reply[1] = cjson.encode(facts)
 return reply
 """

@@ -85,6 +85,7 @@ const sections: Readonly<Record<string, Readonly<Record<string, unknown>>>> = {
     BATCHING_KEY: keys.batching(''),
     VOID_KEY: keys.voidedClaims(''),
     WAKE_LIST_KEY: keys.wakeList(''),
+    LIST_IN_USE_KEY: keys.listInUse(''),
     EARLY_TAGS_KEY: keys.earlyTags(''),
     TAG_START: workerTagPrefix('').slice(0, -1),
     WITHDRAWN_KEY: keys.marked,

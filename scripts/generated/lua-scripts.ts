@@ -197,6 +197,8 @@ const constants: Readonly<Record<string, number | string>> = {
   UNPARK_LOCK_KEY: keys.unparkLock(''),
   UNPARKED_KEY: keys.unparked(''),
   WAKE_LIST_KEY: keys.wakeList(''),
+  WATCHERS_KEY: keys.watchers(''),
+  LIST_IN_USE_KEY: keys.listInUse(''),
 
   // Message headers and other stored texts
   DEATHS_HEADER: deathsHeader,

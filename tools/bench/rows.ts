@@ -15,6 +15,7 @@ import { fairRow } from './rows/fair.ts';
 import { fanOutRow } from './rows/fan-out.ts';
 import { floodRow } from './rows/flood.ts';
 import { growthRow } from './rows/growth.ts';
+import { idleWorkersRow } from './rows/idle-workers.ts';
 import { idleRow } from './rows/idle.ts';
 import { keysRow } from './rows/keys.ts';
 import { leaderRow } from './rows/leader.ts';
@@ -72,6 +73,7 @@ export const rows: readonly Row[] = [
   scaleInRow,
   aheadRow,
   manyPoolsRow,
+  idleWorkersRow,
   queuesRow,
   timersRow,
   mapRow,

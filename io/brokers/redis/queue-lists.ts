@@ -99,13 +99,6 @@ export class QueueLists {
     return lists.filter((_list, index) => (lengths[index] ?? 0) > 0);
   }
 
-  /** All lists of several queues. Also reads the queues' bindings in the background, for the next call. */
-  listsOfAll(queues: readonly string[]): readonly string[] {
-    void this.learn(queues);
-    const separators = this.separators(queues);
-    return queues.flatMap((queue) => this.listsOf(queue, separators));
-  }
-
   /** The separators that may occur between the names of these queues and their priority steps. */
   separators(queues: readonly string[]): ReadonlySet<string> {
     const learned = queues.flatMap((queue) => [...(this.#learnedSeparators.get(queue) ?? [])]);

@@ -129,7 +129,8 @@ class ConsumerOnRedis implements RedisConsumer {
   }
 
   #watch(queues: readonly string[]): QueueWatcher {
-    return new QueueWatcher({ ...this.#options, keys: this.#keys, lists: this.#lists, queues });
+    const claims = 'workerPublisher' in this.#options ? undefined : this.#claims;
+    return new QueueWatcher({ ...this.#options, keys: this.#keys, lists: this.#lists, queues, claims });
   }
 
   get weights(): ReadonlyMap<string, number> {

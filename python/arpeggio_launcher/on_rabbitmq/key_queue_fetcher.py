@@ -86,7 +86,7 @@ class KeyQueueFetcher:
         if not self._messages.held.request:  # Otherwise a greenlet awaits the reply, and then disconnects.
             self._connection.disconnect()
 
-    def _on_wake_up(self) -> None:
+    def _on_wake_up(self, _has_entry: bool) -> None:
         self._wakes += 1
         self.fetch_soon()
 

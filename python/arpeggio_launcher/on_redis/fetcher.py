@@ -21,16 +21,19 @@ from ..full_redis.refused_calls import is_redis_full
 from ..pod_status import log
 from ..shared_with_operator import TAKE_FROM_REDIS_LUA
 from .held_messages import HeldMessages, Request, Taken
-from .list_watch import MAX_CONNECTIONS, ListWatch
+from .idle_wait import IdleWait
+from .list_watch import ListWatch
 from .waiting_acks import WaitingAcks
 
 TAKE_SHA = hashlib.sha1(TAKE_FROM_REDIS_LUA.encode()).hexdigest()
 MAX_BATCH_SIZE = 64
-IDLE_POLL_SECONDS = 1
-# The poll interval for lists that no connection watches.
+FULL_REDIS_SECONDS = 1
+# An idle worker claims this often, to learn whether it is a watcher and which lists are in use.
+IDLE_CLAIM_SECONDS = 10
+# With the round trips, the first message of a list that is not in use waits for 250 ms at most.
+IDLE_POLL_SECONDS = 0.24
+# The poll interval if no connection watches one of the lists in use.
 POLL_SECONDS = 0.1
-# A message wakes all idle workers. After this many wake-ups in a row without a message, a worker polls once instead.
-MAX_EMPTY_WAKES = 3
 
 
 class Fetcher:
@@ -43,7 +46,7 @@ class Fetcher:
         self.acks = WaitingAcks(in_flight, self.hub)
         # The request whose reply has not been read.
         self.request: Request | None = None
-        # By the monotonic clock, when the next request is due.
+        # By the monotonic clock, when the next request or poll is due.
         self.due_at = 0.0
         # Whether the end of a task may let this worker take a message that it cannot have now.
         self.waits_for_capacity = False
@@ -51,7 +54,6 @@ class Fetcher:
         # Whether a full server has refused the last request. Redis itself never does.
         self.is_refused = False
         self._held = held
-        self._prefix = in_flight.prefix
         self._steps: list[str] = [self.channel._q_for_pri('', step) for step in self.channel.priority_steps]
         self._is_round_robin = type(self.channel._queue_cycle) is round_robin_cycle
         # The script cannot follow an order of the application's own.
@@ -59,26 +61,40 @@ class Fetcher:
         self._has_sent_script = False
         # Doubles while more messages wait. So idle workers share a few messages, as they do with BRPOP.
         self._batch_size = 1
-        self._empty_wakes = 0
-        self._was_woken = False
         self._has_ended_since_request = False
-        self._last_used: dict[str, int] = {}
+        default = {'properties': {'priority': consumer.app.conf.task_default_priority}}
+        default_step = self.channel._q_for_pri('', self.channel._get_message_priority(default, reverse=False))
+        self._idle = IdleWait(self.watch, in_flight.prefix, self._steps, default_step)
+        # Until this time the worker only polls, unless a list has a message.
+        self._claim_at = 0.0
+        self._claimed_queues: set[str] = set()
+        self._claimed_rules: dict[str, bytes] = {}
+        # The queues from which the worker may claim as soon as they have a message.
+        self._open_queues: list[str] = []
+
+    def poll(self, rules: dict[str, bytes]) -> bool:
+        """Checks all lists with one command. Returns False instead if a claim is due, as after a change of `rules`."""
+        is_due = time.monotonic() >= self._claim_at or not self._open_queues
+        if is_due or self._claimed_rules != rules or self._claimed_queues != set(self.channel.active_queues):
+            self._claim_at, self._claimed_rules = 0, rules
+            return False
+        self._block()
+        self._send('EXISTS', *self._idle.keys_to_poll(self._open_queues))
+        return True
 
     def fetch(self, queues: list[str], limit: int, at_work: int) -> None:
         limit = min(limit, self._batch_size) if self._is_order_known else 1
         self._has_ended_since_request = False
         inputs = self._held.build_request(
-            queues, self._steps, limit, at_work, self._is_round_robin, self.acks.take_all()
+            queues, self._steps, limit, at_work, self._is_round_robin, self.acks.take_all(), **self._idle.request_fields
         )
         self.request = self._held.request
         script = ('EVALSHA', TAKE_SHA) if self._has_sent_script else ('EVAL', TAKE_FROM_REDIS_LUA)
         self._has_sent_script = True
-        channel, connection = self.channel, self.channel.client.connection
-        channel._in_poll, channel._brpop_sent_at = connection, time.monotonic()
-        connection.send_command(*script, *inputs)
+        self._send(*script, *inputs)
 
     def read(self, deliver: Callable[[Taken], None]) -> None:
-        """Without a request, the connection is readable only because it has ended. That raises the error."""
+        """Without a request or poll, the connection is readable only because it has ended. That raises the error."""
         connection = self.channel.client.connection
         try:
             reply = connection.read_response()
@@ -99,6 +115,8 @@ class Fetcher:
         if request:
             messages, facts = self._held.read(request, reply)
             self._deliver_all(request, messages, facts, deliver)
+        elif reply:
+            self._wake(True)
 
     def abandon_request(self) -> None:
         if self.request:
@@ -113,7 +131,12 @@ class Fetcher:
         """
         self._has_ended_since_request = True
         if self.waits_for_capacity:
-            self.due_at = 0
+            self._wake(True)
+
+    def _send(self, *command: object) -> None:
+        channel, connection = self.channel, self.channel.client.connection
+        channel._in_poll, channel._brpop_sent_at = connection, time.monotonic()
+        connection.send_command(*command)
 
     def _deliver_all(
         self, request: Request, messages: list[Taken], facts: dict[str, Any], deliver: Callable[[Taken], None]
@@ -133,18 +156,18 @@ class Fetcher:
     def _wait_for_memory(self, error: BaseException) -> None:
         if not self.is_refused:
             log(f'Redis is full, so the worker takes no tasks until it has free memory: {error}')
-        self.is_refused, self.due_at = True, time.monotonic() + IDLE_POLL_SECONDS
+        self.is_refused, self.due_at = True, time.monotonic() + FULL_REDIS_SECONDS
 
-    def _wake(self) -> None:
-        self.due_at, self._was_woken = 0, True
+    def _wake(self, should_claim: bool) -> None:
+        self.due_at = 0
+        if should_claim:
+            self._claim_at = 0
 
     def _plan(self, request: Request, messages: list[Taken], facts: dict[str, Any]) -> None:
         for taken in messages:
             self.channel._queue_cycle.rotate(taken.queue)
-            self._last_used[self._prefix + taken.queue + taken.step] = request.first
             self.last_taken_at = time.monotonic()
-        is_empty_wake, self._was_woken = self._was_woken and not messages, False
-        self._empty_wakes = 0 if messages else self._empty_wakes + is_empty_wake
+        self._idle.on_reply(facts, {taken.queue + taken.step: request.first for taken in messages})
         self._batch_size = min(2 * self._batch_size, MAX_BATCH_SIZE) if 'hasMore' in facts else 1
         shut = [each for each in facts.get('limited', ()) if each['hasMessages'] and not each['count']]
         self.waits_for_capacity = bool(shut) or 'leavesSome' in facts or 'againMs' in facts
@@ -156,18 +179,18 @@ class Fetcher:
             self.due_at = 0
             return
         waits = {each['queue']: each['againMs'] / 1000 for each in shut}
+        self._claimed_queues = set(request.queues)
         # A list with a message that this worker may not take would wake it at once, again and again.
-        polls = 'rests' in facts or 'leavesSome' in facts or (is_empty_wake and self._empty_wakes > MAX_EMPTY_WAKES)
-        is_watched = not polls and self.watch.watch(self._lists_of(set(request.queues) - set(waits)))
+        is_held_back = 'rests' in facts or 'leavesSome' in facts
+        self._open_queues = [] if is_held_back else sorted(self._claimed_queues - set(waits))
         # Messages in per-key queues are in no list, so nothing wakes the worker when one may begin.
         for_key_queues = facts.get('againMs', math.inf) / 1000
-        self.due_at = time.monotonic() + min(
-            IDLE_POLL_SECONDS if is_watched else POLL_SECONDS, for_key_queues, *waits.values()
+        self.due_at = self._claim_at = time.monotonic() + min(
+            POLL_SECONDS if is_held_back else IDLE_CLAIM_SECONDS, for_key_queues, *waits.values()
         )
+        if self._open_queues:
+            self._block()
 
-    def _lists_of(self, queues: set[str]) -> list[str]:
-        """The lists to watch. Those that recently had a message come first, then those without a priority."""
-        lists = [self._prefix + queue + step for step in self._steps for queue in sorted(queues)]
-        if len(lists) > MAX_CONNECTIONS:
-            lists.sort(key=lambda name: -self._last_used.get(name, -1))
-        return lists
+    def _block(self) -> None:
+        seconds = IDLE_POLL_SECONDS if self._idle.block(self._open_queues) else POLL_SECONDS
+        self.due_at = min(self._claim_at, time.monotonic() + seconds)

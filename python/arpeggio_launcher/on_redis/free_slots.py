@@ -47,7 +47,7 @@ class FreeSlots:
 
     def _seconds_until_poll(self, fetcher: Fetcher) -> float | None:
         """None if a reply from Redis will wake the worker. While all slots are busy, a tenth of the time since then."""
-        if fetcher.request or not fetcher.channel.active_queues:
+        if fetcher.request or fetcher.channel._in_poll or not fetcher.channel.active_queues:
             self._full_since = None
             return None
         now = time.monotonic()

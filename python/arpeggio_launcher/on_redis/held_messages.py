@@ -70,12 +70,13 @@ class HeldMessages:
         at_work: int,
         is_round_robin: bool,
         ended: list[str],
+        **fields: object,
     ) -> list[Any]:
         """Returns the arguments of the script. `ended`: tags of `InFlightRecord.to_remove` that it also removes."""
         self.abandon_request()
         self.request = Request(queues, steps, self._known_below, most, at_work, ended)
         in_flight = self._in_flight
-        request = json.dumps({**self.request._asdict(), 'nowMs': int(time.time() * 1000)})
+        request = json.dumps({**self.request._asdict(), **fields, 'nowMs': int(time.time() * 1000)})
         return [2, in_flight.messages_key, in_flight.index_key, self._worker[is_round_robin], request]
 
     def read(self, request: Request, reply: list[Any]) -> tuple[list[Taken], dict[str, Any]]:

@@ -76,7 +76,8 @@ class RedisIntake(Intake):
             if self._held.is_unsure():
                 with contextlib.suppress(*REDIS_ERRORS):
                     self.compare_record()
-            self._fetch(fetcher)
+            if not fetcher.poll(self._instructions.queue_rules):
+                self._fetch(fetcher)
 
     def read_reply(self, brpop_read: Callable[..., Any], channel: Channel, **options: Any) -> Any:
         fetcher = getattr(channel, 'arpeggio_fetcher', None)

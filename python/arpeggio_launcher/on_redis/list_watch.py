@@ -21,19 +21,27 @@ MAX_CONNECTIONS = 16
 BLOCK_SECONDS = 10
 # How long no new list is watched after an error: the server may be out of memory, or at its client limit.
 PAUSE_SECONDS = 2
+# How long an unused connection stays open, so that a worker does not reconnect whenever it leaves standby.
+SPARE_SECONDS = 30
 
 
 @dataclass
 class Watcher:
     connection: Any
     fileno: int
-    # When the command that waits was sent.
-    sent_at: float | None = None
+    # When the latest command was sent.
+    sent_at: float = 0
+    is_blocked: bool = False
 
 
 class ListWatch:
-    def __init__(self, client: Redis, hub: Hub | None, poller: MultiChannelPoller, wake: Callable[[], None]) -> None:
-        """`hub` is Celery's event loop. Pools without one wait in kombu's `poller`."""
+    def __init__(
+        self, client: Redis, hub: Hub | None, poller: MultiChannelPoller, wake: Callable[[bool], None]
+    ) -> None:
+        """`hub` is Celery's event loop. Pools without one wait in kombu's `poller`.
+
+        `wake` is called whenever a command ends: with True if its list had an entry.
+        """
         self._pool = client.connection_pool
         self._hub = hub
         self._poller = poller
@@ -41,42 +49,52 @@ class ListWatch:
         self._watchers: dict[str, Watcher] = {}
         self._paused_until = 0.0
 
-    def watch(self, lists: list[str]) -> bool:
-        """Watches the first lists. Returns whether a message in any of the lists will wake the worker."""
+    def watch(self, lists: list[str], pops: bool = False) -> bool:
+        """Watches the first lists. Returns whether an entry in any of the lists will wake the worker.
+
+        With `pops` the entry is removed, and wakes no other worker. Never use that for a list of messages.
+        """
         now, to_watch = time.monotonic(), lists[:MAX_CONNECTIONS]
+        missing = [name for name in to_watch if name not in self._watchers]
         for name, watcher in list(self._watchers.items()):
-            is_unresponsive = watcher.sent_at is not None and now - watcher.sent_at > 2 * BLOCK_SECONDS
-            if is_unresponsive or (len(lists) > MAX_CONNECTIONS and name not in to_watch):
+            if watcher.is_blocked and now - watcher.sent_at > 2 * BLOCK_SECONDS:
                 self._drop(name)
-        return sum(self._watch(name, now) for name in to_watch) == len(lists)
+            elif name in to_watch:
+                continue
+            elif missing and not watcher.is_blocked:
+                self._watchers[missing.pop()] = self._watchers.pop(name)
+            elif now - watcher.sent_at > SPARE_SECONDS or len(self._watchers) + len(missing) > MAX_CONNECTIONS:
+                self._drop(name)
+        return sum(self._watch(name, now, pops) for name in to_watch) == len(lists)
 
     def read(self, fileno: int) -> bool:
         """Returns whether this file is one of the watchers."""
         name = next((name for name, each in self._watchers.items() if each.fileno == fileno), None)
         if name is None:
             return False
-        watcher = self._watchers[name]
+        watcher, has_entry = self._watchers[name], False
         try:
-            watcher.connection.read_response()
-            watcher.sent_at = None
+            has_entry = watcher.connection.read_response() is not None
+            watcher.is_blocked = False
         except REDIS_ERRORS:
             self._fail(name)
-        self._wake()
+        self._wake(has_entry)
         return True
 
     def close(self) -> None:
         for name in list(self._watchers):
             self._drop(name)
 
-    def _watch(self, name: str, now: float) -> bool:
+    def _watch(self, name: str, now: float, pops: bool) -> bool:
         watcher = self._watchers.get(name)
         if watcher is None and now < self._paused_until:
             return False
         try:
             watcher = watcher or self._connect(name)
-            if watcher.sent_at is None:
-                watcher.connection.send_command('BLMOVE', name, name, 'RIGHT', 'RIGHT', BLOCK_SECONDS)
-                watcher.sent_at = now
+            if not watcher.is_blocked:
+                command = ('BLPOP', name) if pops else ('BLMOVE', name, name, 'RIGHT', 'RIGHT')
+                watcher.connection.send_command(*command, BLOCK_SECONDS)
+                watcher.sent_at, watcher.is_blocked = now, True
         except REDIS_ERRORS:
             self._fail(name)
             return False

@@ -160,7 +160,7 @@ describe("kombu's books", () => {
     onTestFinished(() => void vi.useRealTimers());
     const waiting = consumer.awaitWork(gone);
     await own.lpush(list, '{"id": "x"}');
-    vi.advanceTimersByTime(looks * 1_000);
+    vi.advanceTimersByTime(looks * 250);
     await waiting;
     expect(gone.aborted).toBe(false);
     expect(await consumer.claim(1)).toHaveLength(1);

@@ -2,10 +2,12 @@ import { once } from 'node:events';
 import { beforeEach, expect, onTestFinished, test } from 'vitest';
 import type { JsonText } from '#core/base/json-text.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
+import { queueKeys } from '#core/celery/queue-key.ts';
 import { operatorBrokerOnRedis } from '#io/brokers/redis/redis-operator-broker.ts';
 import { withGreenPools } from '../../support/celery/celery.ts';
 import { startLaunched, type LaunchOptions } from '../../support/launched-celery.ts';
 import { openLossyLink } from '../../support/network/lossy-link.ts';
+import { callRedis } from '../../support/redis/call.ts';
 import { brokerOf } from '../../support/redis/clients.ts';
 import { redisFixture } from '../../support/redis/fixture.ts';
 
@@ -79,12 +81,18 @@ test.each<Partial<LaunchOptions>>([
 
 test('a request that reaches Redis after the worker has given it up takes nothing', async () => {
   const { client, link, begun, untilSettled } = await lab();
-  const request = await link.hold('request', (data) => data.includes('"atWork"'));
+  /** An idle worker claims when it sees that a further list is in use. */
+  const holdClaim = async (step: number) => {
+    const held = link.hold('request', (data) => data.includes('"atWork"'));
+    await client.set(`arp:used:celery\u0006\u0016${step}`, '');
+    return held;
+  };
+  const request = await holdClaim(3);
   request.cut();
   await client.lpush('celery', nap('first'));
   await expect.poll(begun, within).toEqual(['first']);
   await untilSettled();
-  const next = await link.hold('request', (data) => data.includes('"atWork"'));
+  const next = await holdClaim(6);
   await client.lpush('celery', nap('second'));
   await request.arrive();
   expect(await client.llen('celery')).toBe(1);
@@ -136,12 +144,40 @@ test.each([
   await untilSettled();
 });
 
-test('an idle worker waits in Redis for each of its lists, up to sixteen, and finds messages in the others', async () => {
+async function countClients(pattern: RegExp): Promise<number> {
+  return String(await callRedis(server.url(), 'CLIENT', 'LIST')).match(pattern)?.length ?? 0;
+}
+const watching = () => countClients(/ flags=b .* cmd=blmove /g);
+
+test('an idle worker blocks on the lists in use, up to sixteen, and finds messages in the others', async () => {
   const queues = ['a', 'b', 'c', 'd', 'e'];
-  const { client, begun } = await lab({ queues, pool: 'threads' });
-  const waiting = async () => String(await client.client('LIST')).match(/ flags=b .* cmd=blmove /g)?.length;
-  await expect.poll(waiting, within).toBe(16);
+  const OWN_SETTINGS = JSON.stringify({ task_default_priority: 5 });
+  const { client, begun } = await lab({ queues, pool: 'threads', env: { OWN_SETTINGS } });
+  await expect.poll(watching, within).toBe(5);
+  await expect.poll(() => countClients(/ cmd=ping /g), within).toBe(0);
+  await client.lpush('e\u0006\u00163', nap('default', 'e'));
   await client.lpush('e\u0006\u00169', nap('last', 'e'));
-  await expect.poll(begun, within).toEqual(['last']);
-  await expect.poll(waiting, within).toBe(16);
+  await expect.poll(begun, within).toEqual(['default', 'last']);
+  expect(await client.exists('arp:used:e\u0006\u00163')).toBe(0);
+  await expect.poll(watching, within).toBe(6);
+  for (const list of queues.flatMap((queue) => queueKeys(queue))) await client.set(`arp:used:${list}`, '');
+  await expect.poll(watching, within).toBe(16);
+  await client.lpush('d\u0006\u00169', nap('unwatched', 'd'));
+  await expect.poll(begun, within).toContain('unwatched');
+  await expect.poll(watching, within).toBe(16);
+});
+
+test('a worker on standby pops from the standby list, and finds a message although all watchers are dead', async () => {
+  const { client, begun } = await lab({ pool: 'threads' });
+  const whole = brokerOf(server.connection()).client;
+  let watchers = '';
+  await expect.poll(async () => ([watchers = ''] = await whole.keys('*arp:watchers:*')), within).toHaveLength(1);
+  await whole.multi().del(watchers).sadd(watchers, 'a', 'b', 'c', 'd').exec();
+  // A wake-up without a message: the server runs both commands before the worker claims.
+  await client.pipeline().lpush('celery', '{}').del('celery').exec();
+  await expect
+    .poll(async () => [await watching(), await countClients(/ flags=b .* cmd=blpop /g)], within)
+    .toEqual([0, 1]);
+  await client.lpush('celery', nap('polled'));
+  await expect.poll(begun, within).toEqual(['polled']);
 });

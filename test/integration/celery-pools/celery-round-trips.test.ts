@@ -96,7 +96,7 @@ test('an acknowledgement follows the result, within the next request or else alo
   expect(busy).toContain('result within');
   // A report of the worker may take an acknowledgement along.
   expect(busy.filter((story) => !/^result( within| alone)?$/.test(story))).toEqual([]);
-  // The worker also asks once a second by itself, so one try may meet such a request.
+  // The worker also asks now and then by itself, so one try may meet such a request.
   await expect.poll(() => run(1), within).toEqual(['result alone']);
   await client.set('open', '1');
   expect((await run(5, (id) => message(id, 'wait early', [id]))).join()).not.toContain('within');

@@ -24,6 +24,8 @@
 -- - request.atWork: how many tasks the worker already has.
 -- - request.nowMs: optional. The time by the worker's clock, by which messages expire.
 -- - request.ended: optional. Tags to remove from the in-flight record first, because their tasks have ended.
+-- - request.defaultStep: optional. The suffix of the list that is always in use. With it, the reply says how to wait.
+-- - request.wasIdle: optional. The previous reply had `isIdle`.
 --
 -- Returns a JSON object, and then for each message the number of its list (step * queues + queue, all from 0) and its
 -- text. The object omits empty fields. `at` is the index of a message in the reply, from 0.
@@ -39,6 +41,9 @@
 -- - lined: `[at]` of the messages that come from the per-key queues of a queue with `perKey` or `unique`.
 -- - keys: for each of those its key, or false if it is a duplicate or will be discarded.
 -- - parking: `[{queue, listens}]` for each keyed queue: whether to consume it from RabbitMQ, for `park.lua`.
+-- - isIdle: the worker got nothing although it may claim. It is now a watcher or on standby (`idle-workers.lua`).
+-- - standby: the key of the list from which to pop, instead of blocking on the lists of the queues.
+-- - inUse: the names of further lists in use. Complete only with `isIdle`.
 -- - againMs: with a keyed queue, poll again after this time or when a task has ended, even if no list gets a message.
 
 --include ../../keyed-queues/open-key-queues.lua
@@ -312,6 +317,9 @@ for _, queue in ipairs(queues) do
     redis.call('DEL', worker.bells .. queue.name)
     if hasMore then wakeWorker(worker.bells .. queue.name) end
   end
+end
+if request.defaultStep then
+--include idle-workers.lua
 end
 reply[1] = cjson.encode(facts)
 return reply

@@ -79,6 +79,9 @@ interface ClaimFacts {
   readonly lined?: readonly number[];
   readonly keys?: readonly (string | false)[];
   readonly againMs?: number;
+  readonly isIdle?: true;
+  readonly standby?: string;
+  readonly inUse?: readonly string[];
   readonly parking?: readonly KeyedQueueParking[];
   readonly limited?: readonly (QueueAllowance & { readonly queue: string })[];
   readonly weights?: readonly { readonly queue: string; readonly weight: number }[];
@@ -91,6 +94,11 @@ export class RedisClaims {
   queues: readonly string[];
   /** The weight of each queue, as the latest claim found it. Default: 1. */
   weights: ReadonlyMap<string, number> = new Map();
+  /** Set while this worker is on standby: the key of the list that wakes it (`idle-workers.lua`). */
+  standby: string | undefined;
+  /** The names of the lists in use, apart from those for messages without a priority. */
+  readonly listsInUse: Set<string> = new Set();
+  #isIdle = false;
   #firstQueueIndex = 0;
   /** The script's argument `worker`. */
   readonly #workerJson: string;
@@ -119,10 +127,13 @@ export class RedisClaims {
     const queues = this.#inClaimOrder();
     void lists.learn(queues);
     const steps = queueKeySuffixes(lists.separators(queues));
-    const request = JSON.stringify({ ...claim, queues, steps, nowMs: Date.now() });
+    // On RabbitMQ only Arpeggio fills the lists, and it pushes to the wake-up list too.
+    const defaultStep = this.#options.parks === true ? undefined : '';
+    const request = JSON.stringify({ ...claim, queues, steps, nowMs: Date.now(), defaultStep, wasIdle: this.#isIdle });
     const call = claimScript.run(client, [keys.unacked, keys.unackedIndex], [this.#workerJson, request]);
     const reply = (await withBrokerErrors(call)) as readonly (number | string)[];
     const facts = JSON.parse(String(reply[0])) as ClaimFacts;
+    this.#recordHowToWait(facts);
     if (facts.rests) return undefined;
     this.weights = new Map(facts.weights?.map(({ queue, weight }) => [queue, weight]));
     if (reply.length > 1) this.#firstQueueIndex = (this.#firstQueueIndex + 1) % queues.length;
@@ -137,6 +148,13 @@ export class RedisClaims {
       });
     }
     return claimResultOf(deliveries, facts);
+  }
+
+  #recordHowToWait({ isIdle, standby, inUse = [] }: ClaimFacts): void {
+    this.#isIdle = isIdle === true;
+    this.standby = standby;
+    if (isIdle) this.listsInUse.clear();
+    for (const name of inUse) this.listsInUse.add(name);
   }
 
   #inClaimOrder(): readonly string[] {

@@ -1,0 +1,55 @@
+"""Decides on which Redis lists a worker blocks between two claims, and which keys it polls.
+
+It follows the replies of the claim script, whose part `io/brokers/redis/in-flight/idle-workers.lua` chooses the
+watchers and records the lists in use.
+"""
+
+from __future__ import annotations
+
+from typing import Any
+
+from ..shared_with_operator import LIST_IN_USE_KEY
+from .list_watch import ListWatch
+
+
+class IdleWait:
+    def __init__(self, watch: ListWatch, prefix: str, steps: list[str], default_step: str) -> None:
+        """`steps` are the suffixes of a queue's lists. That of the app's default priority is always in use."""
+        self.request_fields = {'defaultStep': default_step, 'wasIdle': False}
+        self._watch = watch
+        self._prefix = prefix
+        self._steps = steps
+        self._default_step = default_step
+        self._in_use: set[str] = set()
+        self._standby: str | None = None
+        self._last_used: dict[str, int] = {}
+
+    def on_reply(self, facts: dict[str, Any], used: dict[str, int]) -> None:
+        """`used` has the lists from which messages came, each with the number of the request."""
+        self.request_fields['wasIdle'], self._standby = 'isIdle' in facts, facts.get('standby')
+        if 'isIdle' in facts:
+            self._in_use.clear()
+        self._in_use.update(facts.get('inUse', ()))
+        self._last_used.update(used)
+
+    def block(self, queues: list[str]) -> bool:
+        """Returns whether a message in any list in use will wake this worker or a watcher."""
+        if self._standby:
+            return self._watch.watch([self._standby], pops=True)
+        # Those that recently had a message come first, because the number of connections is limited.
+        lists = sorted(self._lists_in_use(queues), key=lambda name: -self._last_used.get(name, -1))
+        return self._watch.watch([self._prefix + name for name in lists])
+
+    def keys_to_poll(self, queues: list[str]) -> list[str]:
+        """One of these exists if a message waits, or if another worker has found a further list in use."""
+        lists = [queue + step for step in self._steps for queue in queues]
+        unused = set() if self._standby else set(lists).difference(self._lists_in_use(queues))
+        return [self._prefix + key for key in (*lists, *(LIST_IN_USE_KEY + name for name in unused))]
+
+    def _lists_in_use(self, queues: list[str]) -> list[str]:
+        return [
+            queue + step
+            for step in self._steps
+            for queue in queues
+            if step == self._default_step or queue + step in self._in_use
+        ]

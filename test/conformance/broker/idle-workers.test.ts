@@ -1,0 +1,129 @@
+import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
+import { openRedisConsumer, type RedisConsumer } from '#io/brokers/redis/redis-consumer.ts';
+import { redisFixture } from '../../support/redis/fixture.ts';
+
+const redis = redisFixture();
+const never = new AbortController().signal;
+const priorityList = 'q\x06\x163';
+
+// No worker polls unless a test advances the time.
+beforeEach(async () => {
+  vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] });
+  await redis.client().flushall();
+});
+afterEach(() => vi.useRealTimers());
+
+/** `expect.poll` would advance the fake timers. */
+async function until(isMet: () => boolean | Promise<boolean>): Promise<void> {
+  const deadline = AbortSignal.timeout(20_000);
+  while (!(await isMet())) {
+    deadline.throwIfAborted();
+    await new Promise((resolve) => setTimeout(resolve, 5));
+  }
+}
+
+/** Idle workers of the queue q. Each takes one message, and is then busy for ever. The first four are the watchers. */
+async function lab(count: number) {
+  const client = redis.client();
+  const seen = { claims: 0, taken: 0 };
+  const stopped = new Set<RedisConsumer>();
+  const stop = (worker: RedisConsumer): void => {
+    stopped.add(worker);
+    worker.close();
+  };
+  const serve = async (worker: RedisConsumer): Promise<void> => {
+    do {
+      await worker.awaitWork(never);
+      if (stopped.has(worker)) return;
+      seen.claims += 1;
+    } while ((await worker.claim(1)).length === 0);
+    seen.taken += 1;
+    stop(worker);
+  };
+  const workers: RedisConsumer[] = [];
+  const results = { db: 0, prefix: '', expiresSeconds: 60 };
+  const options = { client, openBlocking: () => redis.client(), db: 0, prefix: 'p:', queues: ['q'], results };
+  for (let n = 0; n < count; n += 1) workers.push(await openRedisConsumer({ ...options, podUid: `pod-${n}` }));
+  for (const worker of workers) await worker.claim(1);
+  const serving = workers.map(serve);
+  onTestFinished(async () => {
+    workers.forEach(stop);
+    await Promise.all(serving);
+  });
+  /** Each idle worker also pops from the wake-up list. */
+  const untilBlocked = (blmove: number, blpop: number) =>
+    until(async () => {
+      const clients = String(await client.client('LIST'));
+      const blocked = (name: string) => clients.match(new RegExp(` flags=b .* cmd=${name} `, 'g'))?.length ?? 0;
+      return blocked('blmove') === blmove && blocked('blpop') === blpop;
+    });
+  const watchers = Math.min(4, count);
+  await untilBlocked(watchers, 2 * count - watchers);
+  return { client, seen, workers, stop, untilBlocked };
+}
+
+test('a message wakes four watchers and one successor, however many workers are idle', async () => {
+  const { client, seen, untilBlocked } = await lab(30);
+  for (let sent = 1; sent <= 10; sent += 1) {
+    await client.lpush('p:q', '{}');
+    await untilBlocked(4, 2 * (30 - sent) - 4);
+  }
+  expect(seen.taken).toBe(10);
+  expect(seen.claims).toBeLessThanOrEqual(50);
+});
+
+test('a burst reaches all workers on standby without a poll', async () => {
+  const { client, seen } = await lab(30);
+  await client.lpush('p:q', ...Array.from({ length: 31 }, () => '{}'));
+  await until(() => seen.taken === 30);
+  expect(await client.llen('p:q')).toBe(1);
+});
+
+test('when all watchers die, a poll finds the next message, and others watch once the set has expired', async () => {
+  const { client, seen, workers, stop, untilBlocked } = await lab(7);
+  const [watchers = ''] = await client.keys('p:arp:watchers:*');
+  expect(await client.ttl(watchers)).toSatisfy((seconds: number) => seconds >= 0 && seconds <= 15);
+  workers.slice(0, 4).forEach(stop);
+  await client.lpush('p:q', '{}');
+  vi.advanceTimersByTime(250);
+  await until(() => seen.taken === 1);
+  await untilBlocked(0, 4);
+  await client.del(watchers);
+  vi.advanceTimersByTime(10_000);
+  await until(async () => (await client.scard(watchers)) === 2);
+  await client.lpush('p:q', '{}');
+  await until(() => seen.taken === 2);
+});
+
+test('a worker blocks on a priority from which another worker has taken a message', async () => {
+  const { client, seen, workers, untilBlocked } = await lab(2);
+  await client.lpush(`p:${priorityList}`, '{}');
+  expect(await workers[0]!.claim(1)).toHaveLength(1);
+  expect(await client.ttl(`p:arp:used:${priorityList}`)).toBeGreaterThan(3_000);
+  await client.lpush('p:arp:bell:q', '1', '1');
+  await untilBlocked(4, 2);
+  await client.lpush(`p:${priorityList}`, '{}', '{}');
+  await until(() => seen.taken === 2);
+});
+
+test('a watcher notices at its next poll that a further list is in use', async () => {
+  const { client, seen, untilBlocked } = await lab(1);
+  await client.set(`p:arp:used:${priorityList}`, '');
+  vi.advanceTimersByTime(250);
+  await untilBlocked(2, 1);
+  vi.advanceTimersByTime(250);
+  await client.ping();
+  await client.ping();
+  expect(seen.claims).toBe(1);
+});
+
+test('all workers watch if their account may not read the set of watchers', async () => {
+  const { client, seen } = await lab(6);
+  await client.call('ACL', 'SETUSER', 'default', '-smembers', '-srem', '-mget');
+  onTestFinished(async () => void (await client.call('ACL', 'SETUSER', 'default', '+@all')));
+  vi.advanceTimersByTime(10_000);
+  await until(() => seen.claims === 6);
+  await client.lpush('p:q', ...Array.from({ length: 7 }, () => '{}'));
+  await until(() => seen.taken === 6);
+  expect(await client.llen('p:q')).toBe(1);
+});

@@ -1,0 +1,143 @@
+// Benchmark row `idle-workers`: what idle workers cost Redis. It counts the connections and commands of real Celery
+// workers, and measures one message among a thousand idle TypeScript consumers. Each part has its own Redis.
+import { setTimeout as sleep } from 'node:timers/promises';
+import { Redis } from 'ioredis';
+import { startCeleryWorker } from '../../../test/support/celery/celery.ts';
+import { plainConnection } from '../../../test/support/connection.ts';
+import { startLaunched } from '../../../test/support/launched-celery.ts';
+import { startLocalRedis } from '../../../test/support/redis/server-process.ts';
+import type { BenchOptions } from '../bench-options.ts';
+import { celeryApp, celeryProcesses } from '../celery-peer.ts';
+import { launcherOf, poolWorkerSettings } from '../celery-pool.ts';
+import { IdleConsumers } from '../idle-consumers.ts';
+import { median } from '../percentile.ts';
+import type { Figure, Row, Values } from '../row.ts';
+import { capped, formatCount, repeats, sized, waitMs } from '../size.ts';
+
+const CELERY_PODS = 8;
+const CONSUMERS = 1_000;
+const consumersCap = { most: 3_000, why: 'Redis accepts 10,000 clients' };
+const MESSAGES = 30;
+const MESSAGE_GAP_MS = 170;
+const SETTLE_MS = 3_000;
+/** The longest period of an idle worker's commands. */
+const OBSERVE_MS = 10_000;
+
+const celeryWorker = { app: celeryApp, queues: ['a', 'b', 'c', 'd'], concurrency: celeryProcesses };
+
+type Stoppable = { stop(): Promise<unknown> };
+type Usage = Readonly<Record<'clients' | 'commands' | 'cpuMs' | 'atMs', number>>;
+
+const figure = (key: string, what: string, unit: Figure['unit']): Figure => ({ key, what, unit, better: 'Lower' });
+
+export const idleWorkersRow: Row = {
+  id: 'idle-workers',
+  figures: (options) => {
+    const pods = `${sized(options, CELERY_PODS)} idle Celery pods with four queues`;
+    const consumers = `${formatCount(capped(options, CONSUMERS, consumersCap))} idle TypeScript consumers`;
+    return [
+      { ...figure('connections', `${pods}: Redis connections of each`, ''), target: 12 },
+      { ...figure('commands', `${pods}: Redis commands of each`, '/s'), target: 13 },
+      {
+        ...figure('maxPods', "such pods until Redis' default of 10,000 clients", ''),
+        better: 'Higher',
+        target: 830,
+        note: 'extrapolated from the connections of each',
+      },
+      figure('idleCpu', `${consumers}: Redis' share of one core`, '%'),
+      figure('messageClaims', `${consumers}: claims for one message`, ''),
+      figure('messageCommands', `${consumers}: Redis commands for one message`, ''),
+      figure('messageCpu', `${consumers}: Redis' CPU time for one message`, 'ms'),
+      figure('start', `${consumers}: one message, sent → claimed`, 'ms'),
+      figure('burst', `${consumers}: one message for each, sent → all claimed`, 'ms'),
+    ];
+  },
+  ours: async ({ options }) => {
+    const launcher = await launcherOf(options);
+    const pods = await measurePods(options, (url, index) =>
+      startLaunched({ ...celeryWorker, connection: plainConnection(url), podUid: `pod-${index}`, launcher }),
+    );
+    return { ...pods, ...(await measureConsumers(options)) };
+  },
+  peers: {
+    Celery: ({ options }) =>
+      measurePods(options, (url) =>
+        startCeleryWorker({ ...celeryWorker, connection: plainConnection(url), settings: poolWorkerSettings }),
+      ),
+  },
+};
+
+function measurePods(
+  options: BenchOptions,
+  start: (url: string, index: number) => Promise<Stoppable>,
+): Promise<Values> {
+  return withOwnRedis(async (redis, url) => {
+    const count = sized(options, CELERY_PODS);
+    const starts = Array.from({ length: count }, (_, index) => start(url, index));
+    try {
+      await Promise.all(starts);
+      const [before, after] = await observe(options, redis);
+      const connections = (after.clients - 1) / count;
+      const commands = (after.commands - before.commands - 1) / count / ((after.atMs - before.atMs) / 1000);
+      return { connections, commands, maxPods: Math.floor(10_000 / connections) };
+    } finally {
+      await Promise.allSettled(starts.map(async (worker) => (await worker).stop()));
+    }
+  });
+}
+
+function measureConsumers(options: BenchOptions): Promise<Values> {
+  return withOwnRedis(async (redis, url) => {
+    const [consumers, count] = [new IdleConsumers(redis), capped(options, CONSUMERS, consumersCap)];
+    try {
+      await consumers.start(options, url, count);
+      const [from, to] = await observe(options, redis);
+      const samples = [];
+      for (let sent = 0; sent < repeats(options, MESSAGES); sent += 1) {
+        const [before, claims] = [await usageOf(redis), consumers.claims];
+        const startMs = await consumers.send(1);
+        samples.push({ before, startMs, after: await usageOf(redis), claims: consumers.claims - claims });
+        await sleep(MESSAGE_GAP_MS);
+      }
+      return {
+        idleCpu: (100 * (to.cpuMs - from.cpuMs)) / (to.atMs - from.atMs),
+        messageClaims: median(samples.map(({ claims }) => claims)),
+        messageCommands: median(samples.map(({ before, after }) => after.commands - before.commands - 1)),
+        messageCpu: median(samples.map(({ before, after }) => after.cpuMs - before.cpuMs)),
+        start: median(samples.map(({ startMs }) => startMs)),
+        burst: await consumers.send(count),
+      };
+    } finally {
+      await consumers.stop();
+    }
+  });
+}
+
+async function observe(options: BenchOptions, redis: Redis): Promise<readonly [Usage, Usage]> {
+  await sleep(waitMs(options, SETTLE_MS));
+  const before = await usageOf(redis);
+  await sleep(waitMs(options, OBSERVE_MS));
+  return [before, await usageOf(redis)];
+}
+
+async function usageOf(redis: Redis): Promise<Usage> {
+  const info = await redis.info();
+  const field = (name: string): number => Number(new RegExp(`^${name}:(\\S+)`, 'm').exec(info)?.[1]);
+  return {
+    clients: field('connected_clients'),
+    commands: field('total_commands_processed'),
+    cpuMs: 1000 * (field('used_cpu_sys') + field('used_cpu_user')),
+    atMs: performance.now(),
+  };
+}
+
+async function withOwnRedis(use: (redis: Redis, url: string) => Promise<Values>): Promise<Values> {
+  const server = await startLocalRedis({ plain: true });
+  const redis = new Redis(server.url);
+  try {
+    return await use(redis, server.url);
+  } finally {
+    redis.disconnect();
+    await server.stop();
+  }
+}
