@@ -42,6 +42,13 @@ export function treeUniqueMb(pid: number): number {
   return residentMb(pid) + (privateKb * 1024) / 1e6;
 }
 
+/** The proportional set size (PSS) of a process and all its descendants. */
+export function treePssMb(pid: number): number {
+  const children = readThreadFiles(pid, 'children').flatMap((text) => text.match(/\d+/g) ?? []);
+  const kb = /^Pss:\s+(\d+)/m.exec(readFileSync(`/proc/${pid}/smaps_rollup`, 'latin1'))?.[1];
+  return children.reduce((sum, child) => sum + treePssMb(Number(child)), (Number(kb) * 1024) / 1e6);
+}
+
 /** The CPU time of the live threads of a process. The scheduler counts in nanoseconds, and only the time in which a thread ran. */
 export function cpuMicros(pid: number): number {
   const times = readThreadFiles(pid, 'schedstat').map((text) => Number(text.split(' ')[0]));

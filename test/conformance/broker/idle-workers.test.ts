@@ -24,7 +24,7 @@ async function until(isMet: () => boolean | Promise<boolean>): Promise<void> {
 
 /** Idle workers of the queue q. Each takes one message, and is then busy for ever. The first four are the watchers. */
 async function lab(count: number) {
-  const client = redis.client();
+  const client = redis.client().setMaxListeners(0);
   const seen = { claims: 0, taken: 0 };
   const stopped = new Set<RedisConsumer>();
   const stop = (worker: RedisConsumer): void => {
@@ -45,6 +45,9 @@ async function lab(count: number) {
   const options = { client, openBlocking: () => redis.client(), db: 0, prefix: 'p:', queues: ['q'], results };
   for (let n = 0; n < count; n += 1) workers.push(await openRedisConsumer({ ...options, podUid: `pod-${n}` }));
   for (const worker of workers) await worker.claim(1);
+  const [watchersKey = ''] = await client.keys('p:arp:watchers:*');
+  // Succeeds only for a key that would expire. Here the tests decide when it does.
+  expect(await client.persist(watchersKey)).toBe(1);
   const serving = workers.map(serve);
   onTestFinished(async () => {
     workers.forEach(stop);
@@ -59,7 +62,7 @@ async function lab(count: number) {
     });
   const watchers = Math.min(4, count);
   await untilBlocked(watchers, 2 * count - watchers);
-  return { client, seen, workers, stop, untilBlocked };
+  return { client, seen, workers, stop, untilBlocked, watchersKey };
 }
 
 test('a message wakes four watchers and one successor, however many workers are idle', async () => {
@@ -80,17 +83,17 @@ test('a burst reaches all workers on standby without a poll', async () => {
 });
 
 test('when all watchers die, a poll finds the next message, and others watch once the set has expired', async () => {
-  const { client, seen, workers, stop, untilBlocked } = await lab(7);
-  const [watchers = ''] = await client.keys('p:arp:watchers:*');
-  expect(await client.ttl(watchers)).toSatisfy((seconds: number) => seconds >= 0 && seconds <= 15);
+  const { client, seen, workers, stop, untilBlocked, watchersKey } = await lab(7);
   workers.slice(0, 4).forEach(stop);
   await client.lpush('p:q', '{}');
   vi.advanceTimersByTime(250);
   await until(() => seen.taken === 1);
   await untilBlocked(0, 4);
-  await client.del(watchers);
-  vi.advanceTimersByTime(10_000);
-  await until(async () => (await client.scard(watchers)) === 2);
+  await client.del(watchersKey);
+  await until(async () => {
+    vi.advanceTimersByTime(10_000);
+    return (await client.scard(watchersKey)) === 2;
+  });
   await client.lpush('p:q', '{}');
   await until(() => seen.taken === 2);
 });

@@ -170,8 +170,8 @@ test('an idle worker blocks on the lists in use, up to sixteen, and finds messag
 test('a worker on standby pops from the standby list, and finds a message although all watchers are dead', async () => {
   const { client, begun } = await lab({ pool: 'threads' });
   const whole = brokerOf(server.connection()).client;
-  let watchers = '';
-  await expect.poll(async () => ([watchers = ''] = await whole.keys('*arp:watchers:*')), within).toHaveLength(1);
+  await expect.poll(watching, within).toBe(1);
+  const [watchers = ''] = await whole.keys('*arp:watchers:*');
   await whole.multi().del(watchers).sadd(watchers, 'a', 'b', 'c', 'd').exec();
   // A wake-up without a message: the server runs both commands before the worker claims.
   await client.pipeline().lpush('celery', '{}').del('celery').exec();

@@ -11,6 +11,7 @@ import { celeryApp, celeryProcesses } from '../celery-peer.ts';
 import { launcherOf, poolWorkerSettings } from '../celery-pool.ts';
 import { IdleConsumers } from '../idle-consumers.ts';
 import { median } from '../percentile.ts';
+import { treeCpuMicros, treePssMb } from '../process-usage.ts';
 import type { Figure, Row, Values } from '../row.ts';
 import { capped, formatCount, repeats, sized, waitMs } from '../size.ts';
 
@@ -25,7 +26,7 @@ const OBSERVE_MS = 10_000;
 
 const celeryWorker = { app: celeryApp, queues: ['a', 'b', 'c', 'd'], concurrency: celeryProcesses };
 
-type Stoppable = { stop(): Promise<unknown> };
+type Pod = { readonly pid: number; stop(): Promise<unknown> };
 type Usage = Readonly<Record<'clients' | 'commands' | 'cpuMs' | 'atMs', number>>;
 
 const figure = (key: string, what: string, unit: Figure['unit']): Figure => ({ key, what, unit, better: 'Lower' });
@@ -36,6 +37,8 @@ export const idleWorkersRow: Row = {
     const pods = `${sized(options, CELERY_PODS)} idle Celery pods with four queues`;
     const consumers = `${formatCount(capped(options, CONSUMERS, consumersCap))} idle TypeScript consumers`;
     return [
+      figure('startCpu', 'one Celery pod: CPU time until it is ready and idle', 's'),
+      figure('pss', 'one idle Celery pod: memory, PSS', 'MB'),
       { ...figure('connections', `${pods}: Redis connections of each`, ''), target: 12 },
       { ...figure('commands', `${pods}: Redis commands of each`, '/s'), target: 13 },
       {
@@ -67,19 +70,21 @@ export const idleWorkersRow: Row = {
   },
 };
 
-function measurePods(
-  options: BenchOptions,
-  start: (url: string, index: number) => Promise<Stoppable>,
-): Promise<Values> {
+function measurePods(options: BenchOptions, start: (url: string, index: number) => Promise<Pod>): Promise<Values> {
   return withOwnRedis(async (redis, url) => {
     const count = sized(options, CELERY_PODS);
-    const starts = Array.from({ length: count }, (_, index) => start(url, index));
+    const first = start(url, 0);
+    const starts = [first];
     try {
+      const { pid } = await first;
+      await sleep(waitMs(options, SETTLE_MS));
+      const alone = { startCpu: treeCpuMicros(pid) / 1e6, pss: treePssMb(pid) };
+      while (starts.length < count) starts.push(start(url, starts.length));
       await Promise.all(starts);
       const [before, after] = await observe(options, redis);
       const connections = (after.clients - 1) / count;
       const commands = (after.commands - before.commands - 1) / count / ((after.atMs - before.atMs) / 1000);
-      return { connections, commands, maxPods: Math.floor(10_000 / connections) };
+      return { ...alone, connections, commands, maxPods: Math.floor(10_000 / connections) };
     } finally {
       await Promise.allSettled(starts.map(async (worker) => (await worker).stop()));
     }
