@@ -52,8 +52,10 @@ export class IdleConsumers {
     const sentMs = performance.now();
     await this.#redis.lpush(queue, ...Array.from({ length: count }, () => '{}'));
     const takenMs = await this.#allTaken.promise;
-    do await sleep(1);
-    while (this.#openClaims > 0);
+    for (let seen = -1; seen !== this.claims || this.#openClaims > 0;) {
+      seen = this.claims;
+      await sleep(2);
+    }
     return takenMs - sentMs;
   }
 

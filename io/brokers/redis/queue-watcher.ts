@@ -15,10 +15,11 @@ import type { QueueLists } from './queue-lists.ts';
 const BLOCK_SECONDS = 5;
 /** With the round trips, the first message of a list that is not in use waits for 250 ms at most. */
 const POLL_INTERVAL_MS = 240;
-const RABBITMQ_POLL_INTERVAL_MS = 1_000;
+/** For a worker on standby, for which the watchers poll, and with RabbitMQ as the broker. */
+const SLOW_POLL_INTERVAL_MS = 1_000;
 const POLLS_PER_BINDINGS_READ = 6;
-/** An idle worker claims about every ten seconds, to learn whether it is a watcher and which lists are in use. */
-const POLLS_PER_CLAIM = 41;
+/** An idle worker claims about this often, to learn whether it is a watcher and which lists are in use. */
+const IDLE_CLAIM_MS = 9_800;
 /** Each list needs a connection. Further priorities are only polled. */
 const MAX_PRIORITY_LISTS = 16;
 /** How long an unused connection stays open, so that a worker does not reconnect whenever it leaves standby. */
@@ -84,8 +85,7 @@ export class QueueWatcher {
     this.#wake = () => resolve(undefined);
     signal.addEventListener('abort', this.#wake, { once: true });
     let polls = 0;
-    const intervalMs = this.#options.claims ? POLL_INTERVAL_MS : RABBITMQ_POLL_INTERVAL_MS;
-    const pollTimer = setInterval(() => void this.#poll((polls += 1)), intervalMs);
+    const pollTimer = setInterval(() => void this.#poll((polls += 1)), this.#pollIntervalMs());
     const again = this.#waitsForPermit ? setTimeout(this.#wake, againMs) : undefined;
     // Deferred, so that the result of a quick task is sent first. Somebody may be waiting for it.
     const startWatches = setImmediate(() => this.#startWatches());
@@ -112,6 +112,11 @@ export class QueueWatcher {
     this.#isClosed = true;
     for (const { client } of this.#watches.values()) client.disconnect();
     this.#wake?.();
+  }
+
+  #pollIntervalMs(): number {
+    const { claims } = this.#options;
+    return claims && claims.standby === undefined ? POLL_INTERVAL_MS : SLOW_POLL_INTERVAL_MS;
   }
 
   #unthrottledQueues(): readonly string[] {
@@ -180,7 +185,7 @@ export class QueueWatcher {
 
   async #poll(count: number): Promise<void> {
     const { claims, client, keys, lists, podUid } = this.#options;
-    if (claims && count >= POLLS_PER_CLAIM) return this.#wake?.();
+    if (claims && count * this.#pollIntervalMs() >= IDLE_CLAIM_MS) return this.#wake?.();
     const queues = this.#unthrottledQueues();
     if (count % POLLS_PER_BINDINGS_READ === 0) void lists.learn(queues);
     const others = this.#priorityLists(queues);

@@ -138,6 +138,7 @@ class ConsumerOnRedis implements RedisConsumer {
   }
 
   takeFrom(queues: readonly string[]): void {
+    this.#claims.stopWatching();
     this.#claims.queues = queues;
     // A caller that waits on the old watcher claims once more, and then waits on the new one.
     this.#wake.close();
@@ -222,6 +223,7 @@ class ConsumerOnRedis implements RedisConsumer {
   }
 
   close(): void {
+    this.#claims.stopWatching();
     this.#wake.close();
     this.#control.close();
   }

@@ -64,7 +64,7 @@ class Fetcher:
         self._has_ended_since_request = False
         default = {'properties': {'priority': consumer.app.conf.task_default_priority}}
         default_step = self.channel._q_for_pri('', self.channel._get_message_priority(default, reverse=False))
-        self._idle = IdleWait(self.watch, in_flight.prefix, self._steps, default_step)
+        self.idle = IdleWait(self.watch, in_flight.prefix, self._steps, default_step)
         # Until this time the worker only polls, unless a list has a message.
         self._claim_at = 0.0
         self._claimed_queues: set[str] = set()
@@ -79,14 +79,14 @@ class Fetcher:
             self._claim_at, self._claimed_rules = 0, rules
             return False
         self._block()
-        self._send('EXISTS', *self._idle.keys_to_poll(self._open_queues))
+        self._send('EXISTS', *self.idle.keys_to_poll(self._open_queues))
         return True
 
     def fetch(self, queues: list[str], limit: int, at_work: int) -> None:
         limit = min(limit, self._batch_size) if self._is_order_known else 1
         self._has_ended_since_request = False
         inputs = self._held.build_request(
-            queues, self._steps, limit, at_work, self._is_round_robin, self.acks.take_all(), **self._idle.request_fields
+            queues, self._steps, limit, at_work, self._is_round_robin, self.acks.take_all(), **self.idle.request_fields
         )
         self.request = self._held.request
         script = ('EVALSHA', TAKE_SHA) if self._has_sent_script else ('EVAL', TAKE_FROM_REDIS_LUA)
@@ -167,7 +167,7 @@ class Fetcher:
         for taken in messages:
             self.channel._queue_cycle.rotate(taken.queue)
             self.last_taken_at = time.monotonic()
-        self._idle.on_reply(facts, {taken.queue + taken.step: request.first for taken in messages})
+        self.idle.on_reply(facts, {taken.queue + taken.step: request.first for taken in messages})
         self._batch_size = min(2 * self._batch_size, MAX_BATCH_SIZE) if 'hasMore' in facts else 1
         shut = [each for each in facts.get('limited', ()) if each['hasMessages'] and not each['count']]
         self.waits_for_capacity = bool(shut) or 'leavesSome' in facts or 'againMs' in facts
@@ -192,5 +192,5 @@ class Fetcher:
             self._block()
 
     def _block(self) -> None:
-        seconds = IDLE_POLL_SECONDS if self._idle.block(self._open_queues) else POLL_SECONDS
+        seconds = IDLE_POLL_SECONDS if self.idle.block(self._open_queues) else POLL_SECONDS
         self.due_at = min(self._claim_at, time.monotonic() + seconds)

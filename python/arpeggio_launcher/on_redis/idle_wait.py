@@ -8,7 +8,8 @@ from __future__ import annotations
 
 from typing import Any
 
-from ..shared_with_operator import LIST_IN_USE_KEY
+from ..consuming.in_flight_record import InFlightRecord
+from ..shared_with_operator import LIST_IN_USE_KEY, TAG_START
 from .list_watch import ListWatch
 
 
@@ -22,11 +23,13 @@ class IdleWait:
         self._default_step = default_step
         self._in_use: set[str] = set()
         self._standby: str | None = None
+        self._watchers_key: str | None = None
         self._last_used: dict[str, int] = {}
 
     def on_reply(self, facts: dict[str, Any], used: dict[str, int]) -> None:
         """`used` has the lists from which messages came, each with the number of the request."""
         self.request_fields['wasIdle'], self._standby = 'isIdle' in facts, facts.get('standby')
+        self._watchers_key = facts.get('watchers')
         if 'isIdle' in facts:
             self._in_use.clear()
         self._in_use.update(facts.get('inUse', ()))
@@ -39,6 +42,14 @@ class IdleWait:
         # Those that recently had a message come first, because the number of connections is limited.
         lists = sorted(self._lists_in_use(queues), key=lambda name: -self._last_used.get(name, -1))
         return self._watch.watch([self._prefix + name for name in lists])
+
+    def stop_watching(self, in_flight: InFlightRecord) -> None:
+        """Wakes a successor if this worker is a watcher."""
+        key = self._watchers_key
+        if key and not self._standby:
+            with in_flight.client.pipeline() as pipe:
+                pipe.srem(key, f'{TAG_START}{in_flight.incarnation}:')
+                pipe.lpush(f'{key}:standby', '1').expire(f'{key}:standby', 1).execute()
 
     def keys_to_poll(self, queues: list[str]) -> list[str]:
         """One of these exists if a message waits, or if another worker has found a further list in use."""

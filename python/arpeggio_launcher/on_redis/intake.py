@@ -66,6 +66,8 @@ class RedisIntake(Intake):
             self._held.abandon([])  # The next connection may lead to another server.
         with contextlib.suppress(*REDIS_ERRORS):
             self.compare_record()
+            if fetcher:
+                fetcher.idle.stop_watching(self._in_flight)
 
     def fetch_if_due(self, brpop_start: Callable[..., None], channel: Channel, *args: Any, **kwargs: Any) -> None:
         """kombu calls this in each pass of its loop in which no reply is pending and the prefetch count allows more."""

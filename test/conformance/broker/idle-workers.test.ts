@@ -84,11 +84,12 @@ test('a burst reaches all workers on standby without a poll', async () => {
 
 test('when all watchers die, a poll finds the next message, and others watch once the set has expired', async () => {
   const { client, seen, workers, stop, untilBlocked, watchersKey } = await lab(7);
+  await client.multi().del(watchersKey).sadd(watchersKey, 'a', 'b', 'c', 'd').exec();
   workers.slice(0, 4).forEach(stop);
+  await untilBlocked(0, 6);
   await client.lpush('p:q', '{}');
-  vi.advanceTimersByTime(250);
+  vi.advanceTimersByTime(1_000);
   await until(() => seen.taken === 1);
-  await untilBlocked(0, 4);
   await client.del(watchersKey);
   await until(async () => {
     vi.advanceTimersByTime(10_000);
@@ -96,6 +97,25 @@ test('when all watchers die, a poll finds the next message, and others watch onc
   });
   await client.lpush('p:q', '{}');
   await until(() => seen.taken === 2);
+});
+
+test('watchers that stop are replaced without a poll', async () => {
+  const { client, workers, stop, watchersKey } = await lab(6);
+  workers.slice(0, 4).forEach(stop);
+  await until(async () => (await client.scard(watchersKey)) === 2);
+  expect((await client.smembers(watchersKey)).toSorted().join()).toMatch(/pod-4.*pod-5/);
+});
+
+test('a worker that has just got a task leaves its place to a successor, so that tasks spread over all', async () => {
+  const { client, workers, stop, watchersKey } = await lab(2);
+  const taker = workers[0]!;
+  workers.forEach(stop);
+  await client.multi().sadd(watchersKey, 'other').lpush('p:q', '{}').exec();
+  expect(await taker.claim(8)).toHaveLength(1);
+  // As a successor does.
+  await client.del(`${watchersKey}:standby`);
+  await taker.claim(7, 1);
+  expect(await client.smembers(watchersKey)).toEqual(['other']);
 });
 
 test('a worker blocks on a priority from which another worker has taken a message', async () => {
@@ -123,7 +143,9 @@ test('a watcher notices at its next poll that a further list is in use', async (
 test('all workers watch if their account may not read the set of watchers', async () => {
   const { client, seen } = await lab(6);
   await client.call('ACL', 'SETUSER', 'default', '-smembers', '-srem', '-mget');
-  onTestFinished(async () => void (await client.call('ACL', 'SETUSER', 'default', '+@all')));
+  onTestFinished(async () => {
+    await client.call('ACL', 'SETUSER', 'default', '+@all');
+  });
   vi.advanceTimersByTime(10_000);
   await until(() => seen.claims === 6);
   await client.lpush('p:q', ...Array.from({ length: 7 }, () => '{}'));

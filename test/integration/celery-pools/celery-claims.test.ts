@@ -168,7 +168,7 @@ test('an idle worker blocks on the lists in use, up to sixteen, and finds messag
 });
 
 test('a worker on standby pops from the standby list, and finds a message although all watchers are dead', async () => {
-  const { client, begun } = await lab({ pool: 'threads' });
+  const { client, pod, begun } = await lab({ pool: 'threads' });
   const whole = brokerOf(server.connection()).client;
   await expect.poll(watching, within).toBe(1);
   const [watchers = ''] = await whole.keys('*arp:watchers:*');
@@ -180,4 +180,10 @@ test('a worker on standby pops from the standby list, and finds a message althou
     .toEqual([0, 1]);
   await client.lpush('celery', nap('polled'));
   await expect.poll(begun, within).toEqual(['polled']);
+  // As a watcher, it leaves the set when it stops.
+  await whole.srem(watchers, 'a');
+  await client.set('arp:used:celery\u0006\u00163', '');
+  await expect.poll(async () => [await whole.scard(watchers), await watching()], within).toEqual([4, 2]);
+  await pod.stop(60_000);
+  expect(await whole.scard(watchers)).toBe(3);
 });

@@ -39,13 +39,13 @@ export const idleWorkersRow: Row = {
     return [
       figure('startCpu', 'one Celery pod: CPU time until it is ready and idle', 's'),
       figure('pss', 'one idle Celery pod: memory, PSS', 'MB'),
-      { ...figure('connections', `${pods}: Redis connections of each`, ''), target: 12 },
+      { ...figure('connections', 'one idle Celery pod with four queues: Redis connections', ''), target: 12 },
       { ...figure('commands', `${pods}: Redis commands of each`, '/s'), target: 13 },
       {
         ...figure('maxPods', "such pods until Redis' default of 10,000 clients", ''),
         better: 'Higher',
         target: 830,
-        note: 'extrapolated from the connections of each',
+        note: 'extrapolated from the connections of one',
       },
       figure('idleCpu', `${consumers}: Redis' share of one core`, '%'),
       figure('messageClaims', `${consumers}: claims for one message`, ''),
@@ -79,10 +79,11 @@ function measurePods(options: BenchOptions, start: (url: string, index: number) 
       const { pid } = await first;
       await sleep(waitMs(options, SETTLE_MS));
       const alone = { startCpu: treeCpuMicros(pid) / 1e6, pss: treePssMb(pid) };
+      // This pod is a watcher. Those on standby have fewer.
+      const connections = (await usageOf(redis)).clients - 1;
       while (starts.length < count) starts.push(start(url, starts.length));
       await Promise.all(starts);
       const [before, after] = await observe(options, redis);
-      const connections = (after.clients - 1) / count;
       const commands = (after.commands - before.commands - 1) / count / ((after.atMs - before.atMs) / 1000);
       return { ...alone, connections, commands, maxPods: Math.floor(10_000 / connections) };
     } finally {

@@ -42,6 +42,7 @@
 -- - keys: for each of those its key, or false if it is a duplicate or will be discarded.
 -- - parking: `[{queue, listens}]` for each keyed queue: whether to consume it from RabbitMQ, for `park.lua`.
 -- - isIdle: the worker got nothing although it may claim. It is now a watcher or on standby (`idle-workers.lua`).
+-- - watchers: with `isIdle`, the key of the set of watchers, which a worker leaves when it stops.
 -- - standby: the key of the list from which to pop, instead of blocking on the lists of the queues.
 -- - inUse: the names of further lists in use. Complete only with `isIdle`.
 -- - againMs: with a keyed queue, poll again after this time or when a task has ended, even if no list gets a message.

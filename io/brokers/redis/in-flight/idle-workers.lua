@@ -38,14 +38,18 @@ end
 local function watchOrStandBy()
   local key = watchersKey()
   local watchers = redis.call('SMEMBERS', key)
+  facts.watchers = key
   for _, watcher in ipairs(watchers) do
     if watcher == worker.tagHead then return end
   end
-  if #watchers < MAX_WATCHERS then
+  -- A worker that has just got a task leaves the place to the successor that is on its way, or the same few workers
+  -- would get all messages. An unread entry shows that nobody is on standby.
+  local mayJoin = runningCount == 0 or request.wasIdle or #watchers == 0
+  if #watchers < MAX_WATCHERS and (mayJoin or redis.call('EXISTS', key .. ':standby') == 1) then
     redis.call('SADD', key, worker.tagHead)
     if #watchers == 0 then redis.call('EXPIRE', key, WATCHERS_TTL_SECONDS) end
   else
-    -- Its entries are outdated: no message waits, and no watcher is missing.
+    -- The standby list's entries are outdated, since no message waits.
     redis.call('DEL', key .. ':standby')
     facts.standby = key .. ':standby'
   end

@@ -80,6 +80,7 @@ interface ClaimFacts {
   readonly keys?: readonly (string | false)[];
   readonly againMs?: number;
   readonly isIdle?: true;
+  readonly watchers?: string;
   readonly standby?: string;
   readonly inUse?: readonly string[];
   readonly parking?: readonly KeyedQueueParking[];
@@ -99,6 +100,7 @@ export class RedisClaims {
   /** The names of the lists in use, apart from those for messages without a priority. */
   readonly listsInUse: Set<string> = new Set();
   #isIdle = false;
+  #watchersKey: string | undefined;
   #firstQueueIndex = 0;
   /** The script's argument `worker`. */
   readonly #workerJson: string;
@@ -150,8 +152,19 @@ export class RedisClaims {
     return claimResultOf(deliveries, facts);
   }
 
-  #recordHowToWait({ isIdle, standby, inUse = [] }: ClaimFacts): void {
+  /** Wakes a successor if this worker is a watcher. If that fails, the set of watchers expires soon. */
+  stopWatching(): void {
+    const [key, { client, incarnation }] = [this.#watchersKey, this.#options];
+    this.#watchersKey = undefined;
+    if (key === undefined || this.standby !== undefined) return;
+    const leaving = client.pipeline().srem(key, workerTagPrefix(incarnation));
+    leaving.lpush(`${key}:standby`, '1').expire(`${key}:standby`, 1);
+    leaving.exec().catch(() => undefined);
+  }
+
+  #recordHowToWait({ isIdle, watchers, standby, inUse = [] }: ClaimFacts): void {
     this.#isIdle = isIdle === true;
+    this.#watchersKey = watchers;
     this.standby = standby;
     if (isIdle) this.listsInUse.clear();
     for (const name of inUse) this.listsInUse.add(name);
