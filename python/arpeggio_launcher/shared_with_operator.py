@@ -2154,10 +2154,12 @@ end
 local function watchOrStandBy()
 local key = watchersKey()
 local watchers = redis.call('SMEMBERS', key)
+facts.watchers = key
 for _, watcher in ipairs(watchers) do
 if watcher == worker.tagHead then return end
 end
-if #watchers < MAX_WATCHERS then
+local mayJoin = runningCount == 0 or request.wasIdle or #watchers == 0
+if #watchers < MAX_WATCHERS and (mayJoin or redis.call('EXISTS', key .. ':standby') == 1) then
 redis.call('SADD', key, worker.tagHead)
 if #watchers == 0 then redis.call('EXPIRE', key, WATCHERS_TTL_SECONDS) end
 else
