@@ -5,8 +5,8 @@ import { processTimers } from '#io/process-timers.ts';
 
 /** A group of up to this size is woken for every change. */
 const maxUnthrottledGroupSize = 50;
-/** A larger group has a cooldown of this long per member, so it costs at most 2,000 wakes a second. */
-const cooldownPerMemberMs = 0.5;
+/** By default a larger group has a cooldown of this long per member, so it costs at most 2,000 wakes a second. */
+const defaultCooldownPerMemberMs = 0.5;
 const maxCooldownMs = 5_000;
 
 /**
@@ -16,12 +16,18 @@ const maxCooldownMs = 5_000;
 export class GroupWaker {
   readonly #wake: (group: string) => number;
   readonly #timers: Timers;
+  readonly #cooldownPerMemberMs: number;
   readonly #cooldowns = new Map<string, { isWakePending: boolean; readonly stop: () => void }>();
 
   /** `wake` wakes the current members of a group and returns how many objects it examined. */
-  constructor(wake: (group: string) => number, timers: Timers = processTimers) {
+  constructor(
+    wake: (group: string) => number,
+    timers: Timers = processTimers,
+    cooldownPerMemberMs = defaultCooldownPerMemberMs,
+  ) {
     this.#wake = wake;
     this.#timers = timers;
+    this.#cooldownPerMemberMs = cooldownPerMemberMs;
   }
 
   wake(group: string): void {
@@ -32,7 +38,7 @@ export class GroupWaker {
     }
     const members = this.#wake(group);
     if (members <= maxUnthrottledGroupSize) return;
-    const stop = this.#timers.after(Math.min(maxCooldownMs, members * cooldownPerMemberMs), () => {
+    const stop = this.#timers.after(Math.min(maxCooldownMs, members * this.#cooldownPerMemberMs), () => {
       const isWakePending = this.#cooldowns.get(group)?.isWakePending === true;
       this.#cooldowns.delete(group);
       if (isWakePending) this.wake(group);

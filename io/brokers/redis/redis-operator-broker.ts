@@ -140,7 +140,7 @@ function depthReaders(
     readDepths: async ({ queues, podUids }) => {
       await Promise.all([lists.learnFormats(podUids.length > 0 ? FORMATS_REFRESH_MS : undefined), lists.learn(queues)]);
       const [read, scheduled] = await Promise.all([
-        readBrokerDepths(client, prefix, { queues, podUids, separators: lists.separators(queues) }),
+        readBrokerDepths(client, prefix, { queues, podUids, cluster, separators: lists.separators(queues) }),
         schedule.count(queues),
       ]);
       unackedSetKeys = read.unackedSets.map(({ name }) => keys.unackedSet(name).unacked);

@@ -8,7 +8,7 @@ import type { OpenConnection } from '../../connections/connection-state.ts';
 import { inFlightOf, type DepthReading } from '../../maintenance/depths/depth-reading.ts';
 import { keyedQueues } from '../../maintenance/depths/keyed-queues.ts';
 import { queuesOfPool } from '../../observed/pool-queues.ts';
-import { hasWorker } from '../../observed/workers/serving-workers.ts';
+import { workersOfQueue } from '../../observed/workers/serving-workers.ts';
 import type { ControllerDeps } from '../controller-deps.ts';
 
 /** A slow sample does not delay the pool: after this time all messages count as due. */
@@ -63,10 +63,11 @@ export class EtaSampler {
     const filled = byWorkers.filter(
       (queue) => countOf(reading, queue) > 0 && reading.schedule?.off.has(queue) !== true,
     );
-    const activeWorkers = reading.leases.filter(
-      ({ done, busy }) => (done === undefined ? busy : done.ended + done.running) > 0,
-    );
-    const found = filled.filter((queue) => !hasWorker(this.#deps.reflectors, connection.ref, queue, activeWorkers));
+    const hasActiveWorker = (queue: string): boolean =>
+      workersOfQueue(this.#deps.reflectors, connection.ref, queue, reading.leases).some(
+        ({ done, busy }) => (done === undefined ? busy : done.ended + done.running) > 0,
+      );
+    const found = filled.filter((queue) => !hasActiveWorker(queue));
     for (const queue of queues) if (!found.includes(queue)) this.#samples.get(connection)?.delete(queue);
     return found;
   }
@@ -77,7 +78,7 @@ export class EtaSampler {
     if (etas.length > 0) return dueFractionOf(etas, nowMs());
     // The queue is empty by now. A worker that took the messages and has started none is moving them to the schedule.
     this.#samples.get(connection)?.delete(queue);
-    return hasWorker(reflectors, connection.ref, queue, reading.leases) ? 0 : 1;
+    return workersOfQueue(reflectors, connection.ref, queue, reading.leases).length > 0 ? 0 : 1;
   }
 
   /**

@@ -20,6 +20,10 @@ const safeToEvictAnnotation = 'cluster-autoscaler.kubernetes.io/safe-to-evict';
 /** Karpenter reads only this annotation, and has none that marks a pod as evictable. */
 const doNotDisruptAnnotation = 'karpenter.sh/do-not-disrupt';
 
+/** A reconcile waits for its writes, and meanwhile its pool is neither scaled nor are its cordons renewed. */
+const writeBatchSize = 25;
+const batchIntervalMs = 500;
+
 /**
  * Maintains the annotations on the pods of one pool. Without them no node would ever be removed, because worker pods
  * have an `emptyDir`.
@@ -60,10 +64,12 @@ export class EvictionAnnotations {
           : decideEvictionState(period, annotatedStateOf(pod, setsKarpenterAnnotation), nowMs)),
       };
     });
-    await Promise.all(
-      due.flatMap(({ pod, note }) => (note === undefined ? [] : [this.#write(pod, note, setsKarpenterAnnotation)])),
-    );
+    const writes = due.flatMap(({ pod, note }) => (note === undefined ? [] : [{ pod, note }]));
+    writes.sort((one, other) => Number(other.note === 'Busy') - Number(one.note === 'Busy'));
+    const batch = writes.slice(0, Math.max(writeBatchSize, workers.length / 10));
+    await Promise.all(batch.map(({ pod, note }) => this.#write(pod, note, setsKarpenterAnnotation)));
     const later = due.flatMap(({ atMs }) => atMs ?? []);
+    if (batch.length < writes.length) later.push(nowMs + batchIntervalMs);
     return later.length === 0 ? undefined : Math.min(...later);
   }
 

@@ -1,4 +1,6 @@
 // Patches the annotations of worker pods, and backs off in namespaces where the operator is not allowed to.
+import { CallLimiter } from '#io/kube/call-limiter.ts';
+import { sharedCallLimit } from '#io/kube/connection-pools.ts';
 import { annotateObject, type AnnotationPatch } from '#io/kube/annotate.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
 import { resources } from '#io/kube/resource.ts';
@@ -18,6 +20,8 @@ export class PodAnnotator {
   readonly #deps: Deps;
   /** The time of the last rejection, by namespace. */
   readonly #refusedAtMs = new Map<string, number>();
+  /** Patches wait here, because in the client's queue thousands of them would delay their namespace's other calls. */
+  readonly #limiter = new CallLimiter(sharedCallLimit);
   #hasLoggedRejection = false;
 
   constructor(deps: Deps) {
@@ -28,7 +32,11 @@ export class PodAnnotator {
    * Skips a patch that is rejected permanently, by RBAC or an admission rule. That is logged once, and the pool works
    * without the annotations. Throws `KubeError` for transient errors.
    */
-  async annotate(pod: Pod, annotations: AnnotationPatch): Promise<void> {
+  annotate(pod: Pod, annotations: AnnotationPatch): Promise<void> {
+    return this.#limiter.run(`/namespaces/${pod.metadata.namespace ?? ''}`, () => this.#patch(pod, annotations));
+  }
+
+  async #patch(pod: Pod, annotations: AnnotationPatch): Promise<void> {
     const { client, reflectors, log, nowMs } = this.#deps;
     const { namespace = '' } = pod.metadata;
     if (nowMs() - (this.#refusedAtMs.get(namespace) ?? -Infinity) < rejectionBackoffMs) return;

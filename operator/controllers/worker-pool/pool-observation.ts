@@ -14,7 +14,7 @@ import type { PoolProblem } from '../../conditions/pool-ready-facts.ts';
 import { withoutMatchingRoutes, withoutServedQueues, type Concerns } from '../../conditions/settings-safe.ts';
 import type { PodFacts } from '../../conditions/pod-facts.ts';
 import type { ConnectionState } from '../../connections/connection-state.ts';
-import type { DepthReading } from '../../maintenance/depths/depth-reading.ts';
+import { type DepthReading, narrowToPods } from '../../maintenance/depths/depth-reading.ts';
 import { mayKnowUnknownTask } from '../../observed/workers/worker-groups.ts';
 import { podUidGroup, poolKeyOf } from '../../observed/reflectors.ts';
 import { poolsSharingWork } from '../../observed/serving-pools.ts';
@@ -58,7 +58,7 @@ export interface PoolObservation {
   readonly workers?: readonly WorkerPod[];
   /** The busy and free slots of its workers. Absent while unknown. */
   readonly slots?: { readonly busy: number; readonly free: number };
-  /** The leases of all workers of its connection. Absent while unknown. */
+  /** The leases of its workers. Absent while unknown. */
   readonly leases?: readonly WorkerLease[];
   /** The slots of its pods that no task may use at present. Absent if there are none. */
   readonly closedSlots?: number;
@@ -122,13 +122,15 @@ function observeWork(
 ): Partial<PoolObservation> {
   const { connections, depths, reflectors, config } = deps;
   const connection = connections.get(queues.ref);
-  const reading = depths.get(queues.ref);
-  if (reading === undefined) return { connection };
+  const wholeReading = depths.get(queues.ref);
+  if (wholeReading === undefined) return { connection };
+  const podUids = pods.map(({ metadata }) => metadata.uid ?? '');
+  const reading = narrowToPods(wholeReading, podUids);
   const sharingPools = poolsSharingWork(reflectors, pool.metadata.namespace, pool.spec.queues).flatMap((other) => {
     const served = queuesOf(other, deps);
     return served.ok && other.metadata.deletionTimestamp === undefined ? [{ pool: other, queues: served.value }] : [];
   });
-  const sources = sourcesOf(reading, deps);
+  const sources = sourcesOf(wholeReading, deps);
   const demand = findDemand({ pool, queues }, sharingPools, sources);
   const unknownTasks = { ref: queues.ref, reports: reading.unknown ?? [] };
   const needsOnePod =
@@ -145,7 +147,7 @@ function observeWork(
       reading.leases.filter(({ isLoading }) => isLoading === true),
     ),
     slots,
-    closedSlots: closedSlotsOf(pods, reading, demand),
+    closedSlots: closedSlotsOf(reading, demand),
     ejections: ejectionsOf(pods, reading),
     workers: workerPodsOf(pods, reading),
     leases: reading.leases,
@@ -223,7 +225,7 @@ function concernsOf(
  */
 function slotsOf(pods: readonly Pod[], { leases, cordoned, ejections }: DepthReading): PoolObservation['slots'] {
   const leaseByPod = new Map(leases.map((lease) => [lease.podUid, lease]));
-  const hasNotReported = (pod: Pod): boolean => podFactsOf(pod).isReady && !leaseByPod.has(pod.metadata.uid ?? '');
+  const hasNotReported = (pod: Pod): boolean => !leaseByPod.has(pod.metadata.uid ?? '') && podFactsOf(pod).isReady;
   if (pods.filter(isLivePod).some(hasNotReported)) return undefined;
   const poolLeases = pods.flatMap(({ metadata }) => leaseByPod.get(metadata.uid ?? '') ?? []);
   // Tasks that a worker holds for later use no slot, although its lease counts them.
@@ -250,20 +252,14 @@ function ejectionsOf(pods: readonly Pod[], { ejections }: DepthReading): Readonl
  * A suspect, which is a task that may have killed its worker, runs alone and closes the pod's other slots. The idle
  * slots of an ejected pod count only while there is work, so that the pool can still scale to zero.
  */
-function closedSlotsOf(
-  pods: readonly Pod[],
-  { leases, ejections }: DepthReading,
-  demand: Demand | undefined,
-): number | undefined {
+function closedSlotsOf({ leases, ejections }: DepthReading, demand: Demand | undefined): number | undefined {
   const hasWork = demand !== undefined && sumDemand(demand) > 0;
-  const podUids = new Set(pods.map(({ metadata }) => metadata.uid));
   // A restart waits for the running tasks, which may take hours. Without any, it is quicker than a new pod.
   const staysOut = ({ podUid, busy }: WorkerLease): boolean => {
     const state = ejections?.get(podUid)?.state;
     return state === 'Ejected' || (state === 'Restarting' && busy > 0);
   };
   const closed = leases
-    .filter(({ podUid }) => podUids.has(podUid))
     .map((lease) => (hasWork && staysOut(lease) ? { ...lease, room: lease.busy } : lease))
     .reduce((sum, { slots, room = slots }) => sum + Math.max(0, slots - room), 0);
   return closed === 0 ? undefined : closed;

@@ -5,7 +5,7 @@ import { startableKeyedLoad } from '#core/scaling/keyed-demand.ts';
 import type { QueueLoad } from '#core/scaling/divide-demand.ts';
 import { startingSoon } from '#core/scaling/starting-soon.ts';
 import { parseTrafficRules } from '#core/traffic/traffic-rules.ts';
-import type { DepthReading } from '../../maintenance/depths/depth-reading.ts';
+import { type DepthReading, takenFromQueues } from '../../maintenance/depths/depth-reading.ts';
 
 interface LoadSources {
   readonly reading: DepthReading;
@@ -22,7 +22,7 @@ export function loadsOf(queueNames: ReadonlySet<string>, sources: LoadSources): 
     const count = waiting.get(queue);
     if (count !== undefined) loads.set(queue, { waiting: count, held: held.get(queue) ?? 0, inFlight: new Map() });
   }
-  for (const { podUid, queue, count } of taken) {
+  for (const { podUid, queue, count } of takenFromQueues(taken, [...queueNames])) {
     const inFlight = loads.get(queue)?.inFlight;
     if (inFlight === undefined) continue;
     const key = sources.poolKeyOf(podUid) ?? '';

@@ -14,6 +14,9 @@ import { queuesOf, queuesOnWire, wireNameOf } from '../../observed/task-queues.t
 import { poolsSharingWork, poolsNaming } from '../../observed/serving-pools.ts';
 import { WorkerPoolController } from './worker-pool.ts';
 
+/** A reconcile examines all pods of its pool, so changes of a large pool's pods are coalesced for this long per pod. */
+const cooldownPerPodMs = 10;
+
 /** Creates the controller and the subscriptions that trigger it. */
 export function createWorkerPoolController(deps: ControllerDeps): ControllerSetup {
   const taskTimes = new TaskTimes(deps.depths, deps.reflectors, deps.telemetry);
@@ -27,6 +30,7 @@ export function createWorkerPoolController(deps: ControllerDeps): ControllerSetu
     wire: (running) => {
       forecasts.onChange = (key) => running.enqueue(key);
       stops.push(...wireObjects(deps, running), wireConnections(deps, running), wireDepths(deps, running));
+      stops.push(...wireOwned(deps, running));
     },
     close: () => {
       for (const stop of stops) stop();
@@ -39,7 +43,7 @@ function wireObjects(
   { reflectors, stuckPools, probedPools, timers }: ControllerDeps,
   running: RunningController,
 ): (() => void)[] {
-  const { workerPools, taskQueues, deployments, pods } = reflectors;
+  const { workerPools, taskQueues } = reflectors;
   const enqueue = (pools: readonly KubeObject[]): number => {
     for (const pool of pools) running.enqueue(keyOf(pool));
     return pools.length;
@@ -50,10 +54,6 @@ function wireObjects(
     const { namespace, name } = nameOf(key);
     return enqueue(poolsSharingWork(reflectors, namespace, [name]));
   }, timers);
-  const onOwned = ({ object, previous }: Change<KubeObject>): void => {
-    const owned = object ?? previous;
-    if (owned !== undefined) running.enqueue(poolKeyOf(owned));
-  };
   return [
     ...[inNamespace, withRouteWarning, aroundQueue].map((waker) => () => waker.close()),
     workerPools.subscribe((change) => {
@@ -78,9 +78,21 @@ function wireObjects(
     // Other pools do the work that a stuck pool cannot do.
     stuckPools.subscribe((namespace) => inNamespace.wake(namespace)),
     probedPools.subscribe((key) => running.enqueue(key)),
-    deployments.subscribe(onOwned),
-    pods.subscribe(onOwned),
   ];
+}
+
+function wireOwned({ reflectors, timers }: ControllerDeps, running: RunningController): (() => void)[] {
+  const { deployments, pods } = reflectors;
+  const enqueue = (key: string): number => {
+    running.enqueue(key);
+    return pods.group(key).length;
+  };
+  const waker = new GroupWaker(enqueue, timers, cooldownPerPodMs);
+  const onOwned = ({ object, previous }: Change<KubeObject>): void => {
+    const owned = object ?? previous;
+    if (owned !== undefined) waker.wake(poolKeyOf(owned));
+  };
+  return [deployments.subscribe(onOwned), pods.subscribe(onOwned), () => waker.close()];
 }
 
 function wireConnections({ connections, reflectors }: ControllerDeps, running: RunningController): () => void {

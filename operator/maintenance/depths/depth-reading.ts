@@ -59,9 +59,29 @@ export interface DepthReading {
   readonly rules?: ReadonlyMap<string, StoredRules>;
 }
 
+/** Returns a lookup in a list of a reading. It groups each list once, so that no reconcile goes through all workers. */
+function lookupBy<T>(keyOf: (item: T) => string): (items: readonly T[], keys: readonly string[]) => readonly T[] {
+  const indexes = new WeakMap<readonly T[], ReadonlyMap<string, readonly T[]>>();
+  return (items, keys) => {
+    const index = indexes.get(items) ?? Map.groupBy(items, keyOf);
+    indexes.set(items, index);
+    return keys.flatMap((key) => index.get(key) ?? []);
+  };
+}
+
+export const leasesOfPods = lookupBy<WorkerLease>(({ podUid }) => podUid);
+export const takenFromQueues = lookupBy<InFlightCount>(({ queue }) => queue);
+const takenByPods = lookupBy<InFlightCount>(({ podUid }) => podUid);
+
+/** The reading with only the leases and the claimed messages of these pods. */
+export function narrowToPods(reading: DepthReading, podUids: readonly string[]): DepthReading {
+  const { leases, taken } = reading;
+  return { ...reading, leases: leasesOfPods(leases, podUids), ...(taken && { taken: takenByPods(taken, podUids) }) };
+}
+
 /** The number of messages that workers have claimed from a queue. Undefined when unknown. */
 export function inFlightOf(reading: DepthReading, queue: string): number | undefined {
-  return reading.taken?.filter((taken) => taken.queue === queue).reduce((sum, { count }) => sum + count, 0);
+  return reading.taken && takenFromQueues(reading.taken, [queue]).reduce((sum, { count }) => sum + count, 0);
 }
 
 /** The queues that differ between two readings. All of them if there was no earlier reading. */
@@ -111,11 +131,12 @@ const startupFields = ['loadingSinceMs', 'loadingSlots', 'startupError'] as cons
 /** The pods whose workers report something new, and those that were cordoned or uncordoned. */
 export function changedPods(before: DepthReading | undefined, after: DepthReading): ReadonlySet<string> {
   const past = new Map(before?.leases.map((lease) => [lease.podUid, lease]));
-  const changed = after.leases.filter(({ podUid, busy, slots, room, done, isLoading, ...startup }) => {
+  const changed = after.leases.filter((lease) => {
+    const { podUid, busy, slots, room, done, isLoading } = lease;
     const known = past.get(podUid);
     past.delete(podUid);
     if (known?.busy !== busy || known.slots !== slots || known.room !== room) return true;
-    if (startupFields.some((field) => known[field] !== startup[field])) return true;
+    if (startupFields.some((field) => known[field] !== lease[field])) return true;
     return known.done?.running !== done?.running || known.isLoading !== isLoading;
   });
   const [wasCordoned = new Map<string, number>(), isCordoned = new Map<string, number>()] = [

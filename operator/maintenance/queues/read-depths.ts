@@ -14,6 +14,8 @@ const maxFullRateConnections = 10;
  * An idle connection with more queues than this is also polled less often, because a reading costs time for each queue.
  */
 const maxFullRateQueues = 250;
+/** A connection with more workers than this is polled less often even while it is busy. */
+const maxFullRateWorkers = 500;
 const idleAfterMs = 5_000;
 /**
  * Delay until the next reading after new messages arrive in a keyed queue. By then `tendLines` has sorted the first of
@@ -39,7 +41,8 @@ export const readDepths: Job = (deps) => {
       const isIdle = (): boolean => timers.nowMs() - changedAtMs > idleAfterMs;
       const intervalMs = (): number => {
         const load = Math.max(open / maxFullRateConnections, (depths.get(ref)?.waiting.size ?? 0) / maxFullRateQueues);
-        return ports.pollIntervalMs * (isIdle() ? Math.min(4, Math.max(1, load)) : 1);
+        const workerLoad = (depths.get(ref)?.leases.length ?? 0) / maxFullRateWorkers;
+        return ports.pollIntervalMs * Math.min(4, Math.max(1, workerLoad, isIdle() ? load : 0));
       };
       const run = async (): Promise<number> => {
         const canWait = isIdle() && timers.nowMs() + intervalMs() - readAtMs <= maxReadingAgeMs;

@@ -12,6 +12,7 @@ export class ClockSkewCorrector {
   correct(pods: readonly PodFacts[], nowMs: number): readonly PodFacts[] {
     const seenAtMs = new Map<string, number>();
     const corrected = pods.map((pod) => {
+      if (this.#seenAtMs.size === 0 && fields.every((field) => (pod[field] ?? 0) <= nowMs)) return pod;
       const times = fields.flatMap((field) => {
         const atMs = pod[field];
         const name = `${pod.name} ${field} ${String(atMs)}`;

@@ -5,6 +5,7 @@ import type { ConnectionRef } from '../../connections/connection-state.ts';
 import { isLive, queuesOnWire, wireNameOf } from '../task-queues.ts';
 import type { Reflectors } from '../reflectors.ts';
 import { poolsNaming } from '../serving-pools.ts';
+import { leasesOfPods } from '../../maintenance/depths/depth-reading.ts';
 
 /** How many workers of WorkerPools are online for each queue of a connection, by its broker name. */
 export function servingWorkers(
@@ -26,19 +27,21 @@ export function servingWorkers(
 }
 
 /**
- * Whether one of these workers serves a queue. It examines only the pools of that queue, because it is called for every
+ * The leases of the workers that serve a queue. It examines only the pools of that queue, because it is called for every
  * pool.
  */
-export function hasWorker(
+export function workersOfQueue(
   reflectors: Pick<Reflectors, 'workerPools' | 'taskQueues' | 'pods'>,
   ref: ConnectionRef,
   queueName: string,
-  leases: readonly Pick<WorkerLease, 'podUid'>[],
-): boolean {
+  leases: readonly WorkerLease[],
+): readonly WorkerLease[] {
   const names = queuesOnWire(reflectors, ref, queueName)
     .filter(isLive)
     .map(({ metadata }) => metadata.name);
   const pods = poolsNaming(reflectors, ref.namespace, names).flatMap((pool) => reflectors.pods.group(keyOf(pool)));
-  const uids = new Set(pods.map(({ metadata }) => metadata.uid));
-  return leases.some(({ podUid }) => uids.has(podUid));
+  return leasesOfPods(
+    leases,
+    pods.map(({ metadata }) => metadata.uid ?? ''),
+  );
 }

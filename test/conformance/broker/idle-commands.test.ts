@@ -76,3 +76,11 @@ test('an idle worker asks neither each list nor each schedule, and still finds a
   await client.lpush(queueKeys('q3').at(-1) ?? '', '{}');
   expect(await consumer.claim(1)).toMatchObject([{ queue: 'q3' }]);
 });
+
+test('retiring 100 pods at once scans the records of all workers only a few times', async () => {
+  const [broker, client] = [await operatorBroker(), open()];
+  await client.config('RESETSTAT');
+  await Promise.all(Array.from({ length: 100 }, (_, at) => broker.retire(`pod-${at}`, 'Stopped')));
+  expect(Number(/cmdstat_hkeys:calls=(\d+)/.exec(await client.info('commandstats'))?.[1])).toBeLessThan(100);
+  expect(await client.hlen('p:arp:books')).toBe(0);
+});

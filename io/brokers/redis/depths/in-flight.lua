@@ -5,7 +5,7 @@
 -- - servedElsewhere: the queues of some messages that workers outside of WorkerPools hold.
 -- - books: a list for each Celery worker's unacked set, the Redis hash of its unacknowledged messages. The list has the
 --   set's name, the seconds since the worker last reported, the number of messages, and their tags unless there are too
---   many. The seconds are left empty while no Celery worker holds a message.
+--   many. The seconds are read only for workers of other clusters, and only while some worker holds a message.
 
 -- Maximum number of tags that one call reads. More would block all other clients for too long.
 local MAX_TAGS = 20000
@@ -15,15 +15,17 @@ local MAX_IN_FLIGHT = 500000
 -- large.
 local MAX_EXTERNAL_READS, MAX_LARGE_EXTERNAL_READS, LARGE_MESSAGE_BYTES = 1000, 8, 4096
 
-local function readUnackedSets(names, tagsLeft)
-  local unackedSets = add('books', {})
-  for _, name in ipairs(names) do
-    local count = redis.call('HLEN', prefix .. 'unacked:' .. name)
-    local reported = redis.call('ZSCORE', prefix .. 'unacked_index:' .. name, 'arp:reported')
-    local set = count <= tagsLeft and redis.call('HKEYS', prefix .. 'unacked:' .. name) or {}
+local function readUnackedSets(names, counts, tagsLeft)
+  local unackedSets, now = add('books', {}), names[1] and redis.call('TIME')[1]
+  for at, name in ipairs(names) do
+    local count = counts[at]
+    local cluster = string.match(name, '^[^:]*')
+    local isForeign = cluster ~= '' and cluster ~= request.cluster
+    local reported = isForeign and redis.call('ZSCORE', prefix .. 'unacked_index:' .. name, 'arp:reported')
+    local set = count > 0 and count <= tagsLeft and redis.call('HKEYS', prefix .. 'unacked:' .. name) or {}
     tagsLeft = tagsLeft - #set
     table.insert(set, 1, count)
-    table.insert(set, 1, reported and string.format('%.0f', redis.call('TIME')[1] - reported) or '')
+    table.insert(set, 1, reported and string.format('%.0f', now - reported) or '')
     table.insert(set, 1, name)
     unackedSets[#unackedSets + 1] = set
   end
@@ -73,8 +75,12 @@ local function readHeld()
     return
   end
   local tagsLeft = MAX_TAGS - redis.call('HLEN', prefix .. 'unacked')
-  for _, name in ipairs(names) do held = held + redis.call('HLEN', prefix .. 'unacked:' .. name) end
+  local counts = {}
+  for at, name in ipairs(names) do
+    counts[at] = redis.call('HLEN', prefix .. 'unacked:' .. name)
+    held = held + counts[at]
+  end
   if tagsLeft < 0 or held > MAX_IN_FLIGHT then return end
-  readUnackedSets(names, tagsLeft)
+  readUnackedSets(names, counts, tagsLeft)
   readSharedRecord(prefix .. 'unacked')
 end

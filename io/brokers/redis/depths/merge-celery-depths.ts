@@ -11,8 +11,9 @@ export function mergeCeleryDepths(
   { unackedSets, ...depths }: RedisDepths,
   held: readonly InFlightCount[],
 ): Omit<RedisDepths, 'unackedSets'> {
-  const taken = [...held, ...depths.leases.flatMap((lease) => earlyAckedTasks(lease, unackedSets))];
-  const running = new Map(unackedSets.map(({ name }) => [podUidOf(name), 0]));
+  const setsByPod = Map.groupBy(unackedSets, ({ name }) => podUidOf(name));
+  const taken = [...held, ...depths.leases.flatMap((lease) => earlyAckedTasks(lease, setsByPod.get(lease.podUid)))];
+  const running = new Map([...setsByPod.keys()].map((podUid) => [podUid, 0]));
   for (const { podUid, count, isOver } of taken) {
     if (isOver !== true) running.set(podUid, (running.get(podUid) ?? 0) + count);
   }
@@ -34,10 +35,11 @@ export function mergeCeleryDepths(
  * removed while they run.
  */
 function earlyAckedTasks(
-  { podUid, early = [] }: WorkerLease,
-  unackedSets: RedisDepths['unackedSets'],
+  { podUid, early }: WorkerLease,
+  setsOfPod: RedisDepths['unackedSets'] = [],
 ): readonly InFlightCount[] {
-  const incarnation = Math.max(...unackedSets.flatMap(({ name }) => (podUidOf(name) === podUid ? numberOf(name) : [])));
+  if (early === undefined) return [];
+  const incarnation = Math.max(...setsOfPod.map(({ name }) => numberOf(name)));
   return [...Map.groupBy(early, (queue) => queue)].map(([queue, tasks]) => {
     return { podUid, incarnation, queue, count: tasks.length };
   });

@@ -6,6 +6,7 @@
 -- - request.queues: the names of the queues to read.
 -- - request.steps: the suffixes of a queue's priority lists, except the most urgent list, which has none.
 -- - request.soonMs: for a queue with per-key limits, the reply counts the tasks that can start within this time.
+-- - request.cluster: optional. The cluster in the names of this operator's own unacked sets.
 -- - request.podUids: optional. Also read the leases of these pods, and the data that is not per queue, such as the
 --   messages in flight.
 --

@@ -20,6 +20,8 @@ const readDepths = redisScript(readDepthsLua);
 export interface RedisDepthsRequest extends DepthsRequest {
   /** The separators between a queue's name and a priority. Default: kombu's own. */
   readonly separators?: Iterable<string>;
+  /** The cluster in the names of this operator's own unacked sets. */
+  readonly cluster?: string | undefined;
 }
 
 export interface RedisDepths extends Omit<BrokerDepths, 'unread'> {
@@ -33,7 +35,7 @@ export interface UnackedSetTags {
   readonly count: number;
   /** Empty if there are too many to read in one call. */
   readonly tags: readonly string[];
-  /** How long ago the worker last reported. Undefined if it has not yet, or if all unacked sets are empty. */
+  /** How long ago another cluster's worker last reported. Undefined if it has not yet, or if all unacked sets are empty. */
   readonly silentSeconds?: number;
 }
 
@@ -44,11 +46,11 @@ export interface UnackedSetTags {
 export async function readBrokerDepths(
   broker: Redis,
   prefix: string,
-  { queues, podUids, separators = [defaultPriorityLists.separator] }: RedisDepthsRequest,
+  { queues, podUids, cluster, separators = [defaultPriorityLists.separator] }: RedisDepthsRequest,
 ): Promise<RedisDepths> {
   const [first = [], ...rest] = chunksOf(queues, queuesPerCall);
   const steps = queueKeySuffixes(separators).slice(1);
-  const requests = [{ queues: first, podUids }, ...rest.map((chunk) => ({ queues: chunk }))];
+  const requests = [{ queues: first, podUids, cluster }, ...rest.map((chunk) => ({ queues: chunk }))];
   const common = { prefix, steps, soonMs: SOON_MS };
   const calls = requests.map((request) => readDepths.run(broker, [], [JSON.stringify({ ...common, ...request })]));
   const replies = (await Promise.all(calls)).map((flat) => Object.fromEntries(tuplesOf(flat as FlatReply, 2)) as Reply);

@@ -5,6 +5,7 @@ import { byClaimOrder, parseTag } from '../../delivery-tag.ts';
 import { hadStarted } from '../../lost-messages.ts';
 import { withBrokerErrors } from '../broker-errors.ts';
 import { requeueInFlight, type RequeuePorts } from './requeue-in-flight.ts';
+import { SharedScan } from './shared-scan.ts';
 
 /** How often workers renew their claimed messages. */
 const RENEW_INTERVAL_MS = 2_000;
@@ -12,9 +13,14 @@ const RENEW_INTERVAL_MS = 2_000;
 /** Requeues the messages of dead workers, and records which tasks may have killed a worker. */
 export class DeadWorkers {
   readonly #ports: RequeuePorts;
+  readonly #tagsByPod: SharedScan<Map<string | undefined, string[]>>;
 
   constructor(ports: RequeuePorts) {
     this.#ports = ports;
+    this.#tagsByPod = new SharedScan(
+      async () => Map.groupBy(await ports.client.hkeys(ports.keys.unacked), (tag) => parseTag(tag)?.podUid),
+      ({ size }) => size,
+    );
   }
 
   /**
@@ -49,13 +55,8 @@ export class DeadWorkers {
 
   /** The tags of worker processes below `firstLiveIncarnation`, in the order in which the messages were claimed. */
   async #tagsOf(podUid: string, firstLiveIncarnation: number): Promise<readonly string[]> {
-    const { client, keys } = this.#ports;
-    const tags = await withBrokerErrors(client.hkeys(keys.unacked));
-    const deadTags = tags.filter((tag) => {
-      const parts = parseTag(tag);
-      return parts?.podUid === podUid && parts.n < firstLiveIncarnation;
-    });
-    return deadTags.sort(byClaimOrder);
+    const tags = (await withBrokerErrors(this.#tagsByPod.run())).get(podUid) ?? [];
+    return tags.filter((tag) => (parseTag(tag)?.n ?? Infinity) < firstLiveIncarnation).sort(byClaimOrder);
   }
 }
 

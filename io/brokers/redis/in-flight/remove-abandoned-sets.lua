@@ -2,14 +2,15 @@
 -- lease. A worker that is about to start registers its set again.
 --
 -- ARGV: the key prefix.
--- Returns 1.
+-- Returns the number of sets that it has examined.
 
 local prefix, list = ARGV[1], ARGV[1] .. 'arp:books'
-for _, name in ipairs(redis.call('HKEYS', list)) do
+local names = redis.call('HKEYS', list)
+for _, name in ipairs(names) do
   local lease = prefix .. 'arp:w:' .. string.match(name, '[^:]*$')
   if redis.call('EXISTS', prefix .. 'unacked:' .. name, lease) == 0 then
     redis.call('HDEL', list, name)
     redis.call('DEL', prefix .. 'unacked_index:' .. name)
   end
 end
-return 1
+return #names

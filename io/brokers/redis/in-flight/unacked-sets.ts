@@ -11,6 +11,7 @@ import { withBrokerErrors } from '../broker-errors.ts';
 import { CeleryQueueResolver, routingIn } from './celery-queue-resolver.ts';
 import { requeueInFlight, type RequeuePorts } from './requeue-in-flight.ts';
 import { requeueMovesOnRabbit } from './rabbit-requeue-target.ts';
+import { SharedScan } from './shared-scan.ts';
 
 /** The member of an unacked set's index that is not a message. Its score is the time of the worker's last report. */
 export const LAST_REPORT_MEMBER = 'arp:reported';
@@ -21,19 +22,23 @@ const removeAbandoned = redisScript(removeAbandonedSetsLua);
 export class UnackedSets {
   readonly #ports: RequeuePorts;
   readonly #queues: CeleryQueueResolver;
+  readonly #byPod: SharedScan<ReadonlyMap<string, readonly UnackedSet[]>>;
+  readonly #removeAbandoned: SharedScan<unknown>;
 
   constructor(ports: RequeuePorts) {
     this.#ports = ports;
     this.#queues = new CeleryQueueResolver(ports.client, ports.keys);
+    this.#byPod = new SharedScan<ReadonlyMap<string, readonly UnackedSet[]>>(
+      async () => Map.groupBy(await this.list(), ({ podUid }) => podUid),
+      ({ size }) => size,
+    );
+    this.#removeAbandoned = new SharedScan(() => removeAbandoned.run(ports.client, [], [ports.keys.list('')]), Number);
   }
 
-  /** The unacked sets of one pod, or by default of all pods, the oldest first. */
-  async list(podUid?: string): Promise<readonly UnackedSet[]> {
+  /** The unacked sets of all pods, the oldest first. */
+  async list(): Promise<readonly UnackedSet[]> {
     const names = await withBrokerErrors(this.#ports.client.hkeys(this.#ports.keys.unackedSets));
-    const unackedSets = names.flatMap((name) => parseUnackedSet(name) ?? []);
-    return unackedSets
-      .filter((unackedSet) => podUid === undefined || unackedSet.podUid === podUid)
-      .sort((one, other) => one.n - other.n);
+    return names.flatMap((name) => parseUnackedSet(name) ?? []).sort((one, other) => one.n - other.n);
   }
 
   /**
@@ -43,21 +48,25 @@ export class UnackedSets {
   async requeueAndRemove(podUid: string, firstLiveIncarnation: number, end: WorkerEnd): Promise<number> {
     const { client, keys } = this.#ports;
     let moved = 0;
-    for (const unackedSet of await this.list(podUid)) {
+    for (const unackedSet of await this.#setsOf(podUid)) {
       if (unackedSet.n >= firstLiveIncarnation) continue;
       moved += await this.#requeue(unackedSet, end);
       await withBrokerErrors(client.del(keys.lease(`${podUid}.${unackedSet.n}`)));
     }
     // A set with a message that could not be requeued stays for the next attempt.
-    await withBrokerErrors(removeAbandoned.run(client, [], [keys.list('')]));
+    await withBrokerErrors(this.#removeAbandoned.run());
     return moved;
   }
 
   /** Requeues the messages of all starts, although the latest may be alive. */
   async requeueAll(podUid: string, end: WorkerEnd): Promise<number> {
     let moved = 0;
-    for (const unackedSet of await this.list(podUid)) moved += await this.#requeue(unackedSet, end);
+    for (const unackedSet of await this.#setsOf(podUid)) moved += await this.#requeue(unackedSet, end);
     return moved;
+  }
+
+  async #setsOf(podUid: string): Promise<readonly UnackedSet[]> {
+    return (await this.#byPod.run()).get(podUid) ?? [];
   }
 
   async #requeue({ name, podUid, n }: UnackedSet, end: WorkerEnd): Promise<number> {

@@ -12,7 +12,8 @@ import { UsedRoutes } from '#operator/controllers/workflow/used-routes.ts';
 import { createWorkflowController } from '#operator/controllers/workflow/workflow-setup.ts';
 import { DeletedNamespaces } from '#operator/observed/deleted-namespaces.ts';
 import { workflowGroups } from '#operator/observed/object-groups.ts';
-import { hasWorker } from '#operator/observed/workers/serving-workers.ts';
+import { poolKeyOf } from '#operator/observed/reflectors.ts';
+import { workersOfQueue } from '#operator/observed/workers/serving-workers.ts';
 import { fakeReflectorsOf, CountingReflector } from '../../../support/fixtures/fake-reflectors.ts';
 import { emptyCanvasRunRegistry } from '../../../support/fixtures/empty-canvas-runs.ts';
 
@@ -34,7 +35,7 @@ async function aCluster(waiting = 0) {
     workflows: new CountingReflector(workflowGroups, workflows),
     workflowTemplates: new CountingReflector(() => []),
     cronWorkflows: new CountingReflector(() => []),
-    pods: new CountingReflector(() => []),
+    pods: new CountingReflector((pod) => [poolKeyOf(pod)]),
     deployments: new CountingReflector(() => []),
   };
   const silent = { subscribe: () => () => undefined, get: () => undefined, in: () => [], isStalled: () => false };
@@ -212,7 +213,18 @@ test('the workers of a queue are found without a look at the pools of other queu
     all.map((name) => objectOf(name, {}, 1) as KubeObject),
   );
   const isServed = (name: string) =>
-    hasWorker({ ...copies, pods } as never, { namespace: 'loud', name: 'arpeggio' }, name, [{ podUid: 'flood-7' }]);
+    workersOfQueue({ ...copies, pods } as never, { namespace: 'loud', name: 'arpeggio' }, name, [
+      { podUid: 'flood-7', slots: 1, busy: 0 },
+    ]).length > 0;
   expect([isServed('flood-7'), isServed('flood-8')]).toEqual([true, false]);
   expect(copies.workerPools.handedOut).toBe(2);
+});
+
+test('the pods of a large pool wake it once for many changes, and after the last one', async () => {
+  const { pods, pools } = await aCluster();
+  const labels = { 'arpeggio.dev/pool': 'large' };
+  for (const name of names(400)) pods.put({ metadata: { namespace: 'loud', name, uid: name, labels } });
+  expect(pools.woken.splice(0)).toHaveLength(51);
+  vi.advanceTimersByTime(10_000);
+  expect(pools.woken).toEqual(['large']);
 });

@@ -110,3 +110,15 @@ describe('the demand for a pool', () => {
     expect(observe([], reading && { ...reading, leases: [] }).demand).toEqual(want);
   });
 });
+
+test("observing a pool again does not go through the other pools' workers", () => {
+  let reads = 0;
+  const counted = <T extends object>(item: T): T =>
+    new Proxy(item, { get: (target, name) => ((reads += 1), Reflect.get(target, name)) });
+  const taken = [counted({ podUid: 'other', incarnation: 1, queue: 'other', count: 1 })];
+  const reading = { ...depths, taken, leases: [lease, counted({ ...lease, podUid: 'other' })] };
+  observe([aPod('a', 'True')], reading);
+  reads = 0;
+  expect(observe([aPod('a', 'True')], reading).slots).toEqual({ busy: 1, free: 1 });
+  expect(reads).toBe(0);
+});

@@ -7,11 +7,12 @@ const POLL_MS = 250;
 
 /** An operator whose only queue has been empty for ten seconds. Its latest poll was a full reading. */
 async function idleOperator() {
-  const world = { queues: ['mail'], waiting: 0, held: 0, isProbeRefused: false, readings: 0 };
+  const world = { queues: ['mail'], waiting: 0, held: 0, workers: 0, isProbeRefused: false, readings: 0 };
   const countsOf = (count: number) => new Map(world.queues.map((queue) => [queue, count]));
   const read = () => {
     world.readings += 1;
-    return Promise.resolve({ waiting: countsOf(world.waiting), held: countsOf(world.held), taken: [], leases: [] });
+    const leases = Array.from({ length: world.workers }, (_, at) => ({ podUid: String(at), slots: 1, busy: 0 }));
+    return Promise.resolve({ waiting: countsOf(world.waiting), held: countsOf(world.held), taken: [], leases });
   };
   const taskQueues = { group: () => world.queues.map((name) => ({ metadata: { name }, spec: {} })) };
   const bench = jobHarnessOf(
@@ -48,5 +49,16 @@ test.each([
   const { world, clock } = await idleOperator();
   Object.assign(world, change);
   await clock.advance(2 * POLL_MS);
+  expect(world.readings).toBe(readings);
+});
+
+test.each([
+  [500, 20],
+  [1_000, 10],
+  [5_000, 5],
+])('a queue with messages and %i workers is read %i times in five seconds', async (workers, readings) => {
+  const { world, clock } = await idleOperator();
+  Object.assign(world, { waiting: 1, workers });
+  await clock.advance(5_000);
   expect(world.readings).toBe(readings);
 });
