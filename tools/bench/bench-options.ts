@@ -35,6 +35,8 @@ export type BenchOptions = {
   readonly checkout: string;
   /** Values of the chart, as for `helm --set`. */
   readonly chartValues?: readonly string[];
+  /** Whether operator and dashboard get only the heap that the chart's default memory limits give them. */
+  readonly hasMemoryLimits?: boolean;
   /** Write all figures here as JSON. */
   readonly json: string | undefined;
   /** Profile operator, worker and API server into this folder. */

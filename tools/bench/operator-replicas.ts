@@ -7,20 +7,20 @@ import { startOperatorProcess } from './programs.ts';
 
 /** The operator that leads, and a second one on standby where a row needs it. */
 export class OperatorReplicas {
-  readonly #start: () => Promise<BoundProcess>;
+  readonly #start: (changes?: Partial<BenchOptions>) => Promise<BoundProcess>;
   #leader: BoundProcess;
   #standby: BoundProcess | undefined;
 
-  private constructor(leader: BoundProcess, start: () => Promise<BoundProcess>) {
+  private constructor(leader: BoundProcess, start: (changes?: Partial<BenchOptions>) => Promise<BoundProcess>) {
     this.#leader = leader;
     this.#start = start;
   }
 
   static async open(chart: InstalledChart, options: BenchOptions): Promise<OperatorReplicas> {
     let count = 0;
-    const start = (): Promise<BoundProcess> => {
+    const start = (changes?: Partial<BenchOptions>): Promise<BoundProcess> => {
       count += 1;
-      return startOperatorProcess(chart, `operator-${count}`, options);
+      return startOperatorProcess(chart, `operator-${count}`, { ...options, ...changes });
     };
     return new OperatorReplicas(await start(), start);
   }
@@ -47,8 +47,8 @@ export class OperatorReplicas {
   }
 
   /** Starts a new leader after `stopLeader`. Resolves when it has read the cluster's objects. */
-  async startLeader(): Promise<void> {
-    this.#leader = await this.#start();
+  async startLeader(changes?: Partial<BenchOptions>): Promise<void> {
+    this.#leader = await this.#start(changes);
   }
 
   async stop(): Promise<void> {

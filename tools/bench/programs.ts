@@ -1,8 +1,10 @@
 // Bundles the operator, the worker and the dashboard as for their images, and starts them as local processes for the
 // benchmark.
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Redis } from 'ioredis';
+import { load } from 'js-yaml';
 import { until, type KubeApi } from '../cluster/kube-api.ts';
 import { startBoundProcess, type BoundProcess } from '../../test/support/processes/bound-process.ts';
 import type { InstalledChart } from '../../test/support/kubernetes/chart.ts';
@@ -130,7 +132,20 @@ function programOf(folder: 'dashboard' | 'operator' | 'worker', options: BenchOp
   const profiled = profile === undefined ? [] : ['--cpu-prof', `--cpu-prof-dir=${join(profile, folder)}`];
   // The same options as in the images.
   const imageFlags = folder === 'worker' ? ['--enable-source-maps'] : ['--max-semi-space-size=16', '--liftoff-only'];
+  // In a container, Node limits its heap to half of the memory.
+  if (options.hasMemoryLimits === true && folder !== 'worker')
+    imageFlags.push(`--max-old-space-size=${memoryLimitBytes(folder, options) / 2 / 2 ** 20}`);
   return [process.execPath, ...imageFlags, ...profiled, join(bundlesOf(options), folder, 'main.mjs')];
+}
+
+type Limited = { readonly resources: { readonly limits: { readonly memory: string } } };
+
+/** The memory limit that the chart gives a program by default. */
+export function memoryLimitBytes(program: 'dashboard' | 'operator', { checkout }: BenchOptions): number {
+  const text = readFileSync(join(checkout, 'charts', 'arpeggio', 'values.yaml'), 'utf8');
+  const values = load(text) as Limited & { readonly dashboard: Limited };
+  const { memory } = (program === 'operator' ? values : values.dashboard).resources.limits;
+  return Number(memory.replace(/[GM]i$/, '')) * 2 ** (memory.endsWith('Gi') ? 30 : 20);
 }
 
 export async function untilStarted(

@@ -11,7 +11,7 @@ import { forEachConcurrently } from './for-each-concurrently.ts';
 import { rowTimeoutMs } from './size.ts';
 
 /** A namespace with its own Redis database. */
-interface RowNamespace {
+export interface RowNamespace {
   readonly namespace: TestNamespace;
   readonly redis: Redis;
 }

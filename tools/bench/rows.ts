@@ -13,6 +13,7 @@ import { dashboardRow } from './rows/dashboard.ts';
 import { everyTaskRow } from './rows/every-task.ts';
 import { fairRow } from './rows/fair.ts';
 import { fanOutRow } from './rows/fan-out.ts';
+import { fleetRow } from './rows/fleet.ts';
 import { floodRow } from './rows/flood.ts';
 import { growthRow } from './rows/growth.ts';
 import { idleWorkersRow } from './rows/idle-workers.ts';
@@ -82,6 +83,7 @@ export const rows: readonly Row[] = [
   floodRow,
   schedulesRow,
   dashboardRow,
+  fleetRow,
   everyTaskRow,
   growthRow,
   listsRow,

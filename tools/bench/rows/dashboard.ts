@@ -72,7 +72,7 @@ export const dashboardRow: Row = {
 
 async function measure(cluster: ApiCluster, { pid, url }: DashboardProcess, options: BenchOptions): Promise<Values> {
   const [workflows, forMs] = [sized(options, workflowCount), waitMs(options, OBSERVE_MS)];
-  const headers = { authorization: `Bearer ${await viewerToken(cluster)}` };
+  const headers = { authorization: `Bearer ${await viewerToken(cluster, namespaceName)}` };
   const openPage = async (): Promise<AsyncGenerator<Change>> => {
     const changes = changesIn(await fetch(`${url}/api/changes?topics=workflows`, { headers }));
     for (let seen = 0; seen < workflows;) seen += (await changes.next()).value?.rows.length ?? workflows;
@@ -107,19 +107,19 @@ async function measure(cluster: ApiCluster, { pid, url }: DashboardProcess, opti
 }
 
 /** Creates a ServiceAccount that may view the namespace, and returns its token. */
-async function viewerToken(cluster: ApiCluster): Promise<string> {
+export async function viewerToken(cluster: ApiCluster, namespace: string): Promise<string> {
   const rbac = 'rbac.authorization.k8s.io';
   const name = 'viewer';
   const account = { apiVersion: 'v1', kind: 'ServiceAccount', metadata: { name } };
-  await cluster.api.expect('POST', `/api/v1/namespaces/${namespaceName}/serviceaccounts`, account);
-  await cluster.api.expect('POST', `/apis/${rbac}/v1/namespaces/${namespaceName}/rolebindings`, {
+  await cluster.api.expect('POST', `/api/v1/namespaces/${namespace}/serviceaccounts`, account);
+  await cluster.api.expect('POST', `/apis/${rbac}/v1/namespaces/${namespace}/rolebindings`, {
     apiVersion: `${rbac}/v1`,
     kind: 'RoleBinding',
     metadata: { name },
     roleRef: { apiGroup: rbac, kind: 'ClusterRole', name: 'view' },
-    subjects: [{ kind: 'ServiceAccount', name, namespace: namespaceName }],
+    subjects: [{ kind: 'ServiceAccount', name, namespace }],
   });
-  return tokenIn(await cluster.asServiceAccount(namespaceName, name));
+  return tokenIn(await cluster.asServiceAccount(namespace, name));
 }
 
 /** Changes `changes` Workflows, each once, evenly spaced at `changesPerSecond`. */

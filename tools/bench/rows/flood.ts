@@ -10,6 +10,7 @@ import { cpuSeconds } from '../process-usage.ts';
 import { progress } from '../progress.ts';
 import type { Row } from '../row.ts';
 import { waitMs } from '../size.ts';
+import { slowestChain } from '../slowest-chain.ts';
 
 const namespace = 'flood';
 const CHAIN_INTERVAL_MS = 250;
@@ -85,7 +86,7 @@ export const floodRow: Row = {
       ];
       for (const [flood, method] of steps) {
         const [{ plural }, before] = [flood.resource, cpuSeconds(bench.operatorPid)];
-        const seconds = await slowestChain(bench, `${plural}-${method.toLowerCase()}`, send(bench, flood, method));
+        const seconds = await slowestChain(bench, send(bench, flood, method), CHAIN_INTERVAL_MS);
         const used = cpuSeconds(bench.operatorPid) - before;
         progress(`${method} ${plural}: slowest chain ${seconds.toFixed(2)} s, operator ${used.toFixed(1)} s of CPU`);
         worst[plural] = Math.max(worst[plural] ?? 0, seconds);
@@ -113,15 +114,4 @@ async function send(bench: Bench, flood: Flood, method: 'POST' | 'PATCH' | 'DELE
   };
   await forEachConcurrently(names, sendOne, REQUEST_CONCURRENCY);
   await sleep(waitMs(bench.options, AFTERWARDS_MS));
-}
-
-/** Runs chains one after the other until the flood is over. Returns the seconds of the slowest. */
-async function slowestChain({ feed }: Bench, name: string, flood: Promise<void>): Promise<number> {
-  const isOver = flood.then(() => true);
-  // A failure of the flood is thrown below, after the current chain.
-  isOver.catch(() => undefined);
-  const tookMs: number[] = [];
-  do tookMs.push((await feed.run(`beside-${name}-${tookMs.length}`, chainOf(3))).acceptedToEndMs);
-  while (!(await Promise.race([isOver, sleep(CHAIN_INTERVAL_MS, false)])));
-  return Math.max(...tookMs) / 1_000;
 }
