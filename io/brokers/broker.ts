@@ -186,6 +186,11 @@ export interface Consumer {
    */
   settle(batch: readonly Settlement[]): Promise<void>;
   /**
+   * Whether the worker may claim for the slots of this batch without waiting for the reply to its `settle`. The broker
+   * then performs both in order, and requeuing those messages after a failed `settle` uses up no limit.
+   */
+  canPipelineClaim?(batch: readonly Settlement[]): boolean;
+  /**
    * Starts sending the publications of a settlement that has to wait for an earlier `settle`. Its own `settle` must
    * follow, which waits for them and resends those that failed. Absent if the broker gains nothing from this.
    */

@@ -24,7 +24,7 @@ import { stopDeadline } from '../tasks/stop-notice.ts';
 import { applyEffects, type ApplyEffectsPorts } from './apply-effects.ts';
 import type { TriageDecision } from './intake/triage-message.ts';
 import { reportFailedChord, reportPrimaryEnd } from './report-primary.ts';
-import { Settler } from './settler.ts';
+import { Settler, type FreeingSlots } from './settler.ts';
 import { PrimaryWatcher } from './primary-watcher.ts';
 import type { TaskEvents } from './reporting/task-events.ts';
 import type { TaskExecutor } from './task-executor.ts';
@@ -51,7 +51,7 @@ export interface MessageProcessorOptions {
   readonly runs: TaskExecutor;
   readonly events: TaskEvents;
   readonly isRevoked: (id: string) => boolean;
-  /** Called after each message that was released, and when the capacity that `ejection` allows may have changed. */
+  /** Called after each message that was released, and when `freeing` or the capacity of `ejection` may have changed. */
   readonly onRelease: () => void;
 }
 
@@ -78,7 +78,7 @@ export class MessageProcessor {
   constructor(options: MessageProcessorOptions) {
     this.#options = options;
     const { ports, settings, runs, isRevoked } = options;
-    this.#settler = new Settler(ports, () => this.#busy === 1);
+    this.#settler = new Settler(ports, () => this.#busy === 1, options.onRelease);
     const slots = { busy: () => this.#busy, onCapacityChange: options.onRelease };
     this.ejection = ports.ejection && new Ejection({ ...ports, ...ports.ejection, ...slots });
     const onChordFailure = (member: TaskMessage, failure: ResultMeta) => reportFailedChord(member, failure, ports);
@@ -97,6 +97,12 @@ export class MessageProcessor {
   /** The number of messages that are being handled. */
   get busy(): number {
     return this.#busy;
+  }
+
+  /** Undefined beside a suspect or in an ejected pod, where the end of a task changes the capacity. */
+  get freeing(): FreeingSlots | undefined {
+    const isLimited = this.#suspectLimits.size > 0 || (this.ejection?.capacity ?? Infinity) < Infinity;
+    return isLimited ? undefined : this.#settler.freeing;
   }
 
   /** How many tasks may run at once because of suspects; `Infinity` when there are none. */

@@ -5,7 +5,14 @@ import { BrokerUnavailable, type Consumer, type Settlement } from '#io/brokers/b
 import { isRedisFull } from '#io/redis/full-redis.ts';
 import { tryUntilStored, type RetryPorts } from './try-until-stored.ts';
 
-type SettlerPorts = RetryPorts & { readonly consumer: Pick<Consumer, 'settle' | 'publishAhead'> };
+type SettlerPorts = RetryPorts & { readonly consumer: Pick<Consumer, 'settle' | 'publishAhead' | 'canPipelineClaim'> };
+
+/** A request in progress, behind which the worker may already claim messages for the slots that it will free. */
+export interface FreeingSlots {
+  readonly count: number;
+  /** Resolves when the slots are free, or when the request has failed. */
+  readonly answered: Promise<undefined>;
+}
 
 interface PendingSettlement {
   readonly settlement: Settlement;
@@ -22,12 +29,15 @@ export class Settler {
   #pending: PendingSettlement[] = [];
   #state: 'Idle' | 'Gathering' | 'Sending' = 'Idle';
   readonly #isAlone: () => boolean;
+  readonly #onFreeing: (() => void) | undefined;
+  freeing: FreeingSlots | undefined;
 
   /**
    * `isAlone`: whether no other task could add to a batch now. The batch is then sent at the next tick, without waiting
    * for the event loop.
    */
-  constructor(ports: SettlerPorts, isAlone = () => false) {
+  constructor(ports: SettlerPorts, isAlone = () => false, onFreeing?: () => void) {
+    this.#onFreeing = onFreeing;
     this.#isAlone = isAlone;
     this.#ports = ports;
   }
@@ -49,7 +59,7 @@ export class Settler {
     while (this.#pending.length > 0) {
       const batch = this.#pending;
       this.#pending = [];
-      await this.#settleAll(batch);
+      await this.#settleAll(batch, true);
     }
     this.#state = 'Idle';
   }
@@ -58,13 +68,34 @@ export class Settler {
    * Settles a batch. If the broker rejects it permanently, or one of its queues accepts no messages now, each
    * settlement is sent separately, so that one does not block the others.
    */
-  async #settleAll(batch: readonly PendingSettlement[]): Promise<void> {
+  async #settleAll(batch: readonly PendingSettlement[], isNew = false): Promise<void> {
     const settlements = batch.map(({ settlement }) => settlement);
-    const wasAccepted = await tryUntilStored(this.#ports, () => this.#trySettle(settlements, mayAffectOnlyOne));
+    // Only the first attempt is expected to succeed.
+    let mayPipeline = isNew && this.#ports.consumer.canPipelineClaim?.(settlements) === true;
+    const wasAccepted = await tryUntilStored(this.#ports, () => {
+      const attempt = this.#trySettle(settlements, mayAffectOnlyOne);
+      if (mayPipeline) void this.#offerSlots(settlements, attempt);
+      mayPipeline = false;
+      return attempt;
+    });
     const [only] = batch;
     if (wasAccepted) for (const { done } of batch) done();
     else if (batch.length === 1 && only !== undefined) void this.#settleAlone(only);
     else for (const each of batch) await this.#settleAll([each]);
+  }
+
+  async #offerSlots(settlements: readonly Settlement[], attempt: Promise<unknown>): Promise<void> {
+    const { promise: answered, resolve } = Promise.withResolvers<undefined>();
+    this.freeing = { count: settlements.filter(({ tag }) => tag !== undefined).length, answered };
+    this.#onFreeing?.();
+    try {
+      await attempt;
+    } catch {
+      // `#settleAll` tries again.
+    }
+    this.freeing = undefined;
+    // The slots are released by promise callbacks, which all run before the next tick.
+    process.nextTick(resolve, undefined);
   }
 
   /** Retries until the queue accepts the messages. Only the task that has sent them waits for that. */

@@ -186,9 +186,11 @@ export class TaskWorker implements ControlledWorker {
   async #consume(): Promise<void> {
     const { log } = this.#ports;
     while (!this.#stop.signal.aborted) {
-      const free = this.#capacity - this.busy;
+      // Delayed messages need a slot to be free for a moment.
+      const freeing = this.delayed.isEmpty ? this.#processor.freeing : undefined;
+      const running = this.busy - (freeing?.count ?? 0);
       try {
-        if (free > 0) await this.#claim(free);
+        if (running < this.#capacity) await this.#claim(running, freeing?.answered);
         else await this.#untilSlotFree();
       } catch (error) {
         log.warn({ error: (error as Error).message }, 'could not fetch messages from the broker; trying again');
@@ -197,9 +199,13 @@ export class TaskWorker implements ControlledWorker {
     }
   }
 
-  async #claim(free: number): Promise<void> {
+  /** With `settling`, the claim shares a round trip with the settlements that free its slots. */
+  async #claim(running: number, settling: Promise<undefined> | undefined): Promise<void> {
     const { consumer } = this.#ports;
-    const deliveries = await consumer.claim(Math.min(Math.max(free, this.#minClaimSize), MAX_CLAIM_SIZE), this.busy);
+    const free = this.#capacity - running;
+    const deliveries = await consumer.claim(Math.min(Math.max(free, this.#minClaimSize), MAX_CLAIM_SIZE), running);
+    // If the settlements have failed, their slots stay in use, and `#dispatch` requeues the surplus.
+    await settling;
     // The worker was asked to stop while the claim was in progress.
     if (this.#stop.signal.aborted) return requeue(deliveries, this.#ports);
     // This pod is ejected, or will be removed soon. Another worker can wait until these messages are due.

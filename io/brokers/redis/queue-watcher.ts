@@ -103,6 +103,10 @@ export class QueueWatcher {
     else this.#hasFreedPermit = true;
   }
 
+  wakeNow(): void {
+    this.#wake?.();
+  }
+
   /** Waits briefly without watching the wake-up list, which is meant for workers that may claim the messages. */
   async waitPassively(signal: AbortSignal): Promise<void> {
     await abortableSleep(processTimers, CORDONED_POLL_MS, signal).catch(() => undefined);

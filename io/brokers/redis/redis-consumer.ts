@@ -75,6 +75,11 @@ export async function openRedisConsumer(options: RedisConsumerOptions): Promise<
   return new ConsumerOnRedis(options, lists, `${options.podUid}.${Number(n)}`);
 }
 
+/** A task that is retried or put back may fare better with another worker, which a pipelined claim would always beat. */
+function sendsTaskAgain({ isRetry, publications, results }: Settlement): boolean {
+  return isRetry === true || (publications.length > 0 && results.length === 0);
+}
+
 class ConsumerOnRedis implements RedisConsumer {
   readonly incarnation: string;
   readonly schedule: WorkerSchedule;
@@ -101,6 +106,8 @@ class ConsumerOnRedis implements RedisConsumer {
   #mayHaveOrphans = false;
   /** Whether the latest claim found only messages that this worker may not run now. */
   #isBlocked = false;
+  /** Whether the latest claim met no limit, keyed queue or suspect. */
+  #isUnlimited = false;
   left: ReadonlyMap<string, QueueAllowance> = new Map();
   parking: readonly KeyedQueueParking[] = [];
   againMs: number | undefined;
@@ -161,13 +168,26 @@ class ConsumerOnRedis implements RedisConsumer {
     this.isFreeingSlots = isFreeingSlots;
     this.#isBlocked = leavesSome && deliveries.length === 0;
     const isLimited = leavesSome || left.size > 0 || deliveries.some(({ suspicion }) => suspicion !== undefined);
-    this.isDrained = deliveries.length < maxMessages && !isLimited && againMs === undefined;
+    this.#isUnlimited = !isLimited && againMs === undefined;
+    this.isDrained = deliveries.length < maxMessages && this.#isUnlimited;
     for (const { tag, suspicion } of deliveries) this.#inFlight.set(tag, suspicion?.death);
     return deliveries;
   }
 
+  canPipelineClaim(batch: readonly Settlement[]): boolean {
+    return this.#isUnlimited && !this.isCordoned && this.#settlements.isOneCall(batch) && !batch.some(sendsTaskAgain);
+  }
+
+  /** Only a worker with no other task skips the wake-up for its next step. A busy one lets idle workers compete for it. */
+  #sendsToItself([only]: readonly Settlement[]): boolean {
+    const [next, another] = this.#inFlight.size === 1 ? (only?.publications ?? []) : [];
+    return next !== undefined && another === undefined && this.#claims.queues.includes(next.queue);
+  }
+
   async settle(batch: readonly Settlement[]): Promise<void> {
-    await this.#settlements.perform(batch);
+    const performing = this.#settlements.perform(batch);
+    if (this.#sendsToItself(batch) && this.canPipelineClaim(batch)) this.#wake.wakeNow();
+    await performing;
     const deaths: string[] = [];
     for (const { tag, publications } of batch) {
       if (tag === undefined) continue;

@@ -54,9 +54,15 @@ export class RedisSettlements {
   readonly #options: RedisSettlementsOptions;
   /** What was sent or stored before an error, so that it is skipped when its settlement is repeated. */
   readonly #done = new WeakSet<Publication | ResultWrite>();
+  readonly #isDone = (part: Publication | ResultWrite): boolean => this.#done.has(part);
 
   constructor(options: RedisSettlementsOptions) {
     this.#options = options;
+  }
+
+  isOneCall(batch: readonly Settlement[]): boolean {
+    const { results, workerPublisher } = this.#options;
+    return workerPublisher === undefined && 'db' in results && !batch.some(mustKeepEnd);
   }
 
   async perform(settlements: readonly Settlement[]): Promise<void> {
@@ -107,11 +113,11 @@ export class RedisSettlements {
   async #call(batch: readonly Settlement[], location: ScriptResultsLocation): Promise<boolean> {
     const { client, keys, results } = this.#options;
     if (location.isHere && results.store !== undefined && batch.some(mustKeepEnd)) return false;
-    const remaining = batch.map((each) => ({
-      ...each,
-      publications: this.#notYetDone(each.publications),
-      results: this.#notYetDone(each.results),
-    }));
+    const remaining = batch.map((each) =>
+      each.publications.some(this.#isDone) || each.results.some(this.#isDone)
+        ? { ...each, publications: this.#notYetDone(each.publications), results: this.#notYetDone(each.results) }
+        : each,
+    );
     const args = settlementArguments(remaining, location, this.#options);
     if (args === undefined) return true;
     const reply = await withBrokerErrors(

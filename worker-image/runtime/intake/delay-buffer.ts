@@ -43,6 +43,10 @@ export class DelayBuffer {
     this.#clock = clock;
   }
 
+  get isEmpty(): boolean {
+    return this.#entries.size === 0;
+  }
+
   /** All waiting messages, in no particular order. */
   get held(): readonly DelayedMessage[] {
     return [...this.#entries.values()];
