@@ -163,12 +163,14 @@ class RedisIntake(Intake):
             self.lost_connection.return_left_behind(fetcher.channel)
 
     def _may_wait(self, fetcher: Fetcher, tag: str) -> bool:
-        """Whether an acknowledgement may wait for the next request. A task that kills the worker must not pass it."""
+        """Whether an acknowledgement may wait for the next request. A suspect that runs alone must not pass it."""
         in_flight = self._in_flight
         has_ended = tag in in_flight.to_remove and tag in in_flight.held and not in_flight.acknowledged_early
         # With solo, a task stops the loop and its timers.
         has_free_loop = fetcher.hub is not None and self._pod.pool_type != 'solo' and not is_shutting_down()
-        return has_ended and has_free_loop and fetcher.request is None
+        # A request that has counted this task as running brings only tasks that could have run beside it anyway.
+        is_counted = fetcher.request is None or fetcher.request.atWork > len(state.reserved_requests)
+        return has_ended and has_free_loop and is_counted
 
     def _list_of(self, queue: str, text: bytes) -> str:
         try:
