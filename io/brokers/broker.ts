@@ -186,8 +186,8 @@ export interface Consumer {
    */
   settle(batch: readonly Settlement[]): Promise<void>;
   /**
-   * Whether the worker may claim for the slots of this batch without waiting for the reply to its `settle`. The broker
-   * then performs both in order, and requeuing those messages after a failed `settle` uses up no limit.
+   * Whether the worker may claim for the slots of this batch without waiting for the reply to its `settle`. This is only
+   * a forecast that one request will do and that no limit applies: start no task before `settle` has succeeded.
    */
   canPipelineClaim?(batch: readonly Settlement[]): boolean;
   /**

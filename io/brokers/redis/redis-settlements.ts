@@ -54,6 +54,7 @@ export class RedisSettlements {
   readonly #options: RedisSettlementsOptions;
   /** What was sent or stored before an error, so that it is skipped when its settlement is repeated. */
   readonly #done = new WeakSet<Publication | ResultWrite>();
+  #hasMetCompressed = false;
   readonly #isDone = (part: Publication | ResultWrite): boolean => this.#done.has(part);
 
   constructor(options: RedisSettlementsOptions) {
@@ -62,7 +63,7 @@ export class RedisSettlements {
 
   isOneCall(batch: readonly Settlement[]): boolean {
     const { results, workerPublisher } = this.#options;
-    return workerPublisher === undefined && 'db' in results && !batch.some(mustKeepEnd);
+    return workerPublisher === undefined && 'db' in results && !this.#hasMetCompressed && !batch.some(mustKeepEnd);
   }
 
   async perform(settlements: readonly Settlement[]): Promise<void> {
@@ -123,6 +124,7 @@ export class RedisSettlements {
     const reply = await withBrokerErrors(
       settleAll.run(client, [keys.unacked, keys.unackedIndex, keys.keptFailures], args),
     );
+    this.#hasMetCompressed ||= reply === 'Compressed';
     return reply !== 'Compressed';
   }
 }

@@ -88,6 +88,21 @@ test('a worker that cannot store a result requeues the next message, and leaves 
   expect(requeued()).toBe(1);
 });
 
+test('a worker with one task claims its next step before Redis has answered the settlement', async () => {
+  const consumer = await openConsumer(3);
+  await server.brokerKeys(3).lpop('q');
+  const [first] = await consumer.claim(2);
+  const events: string[] = [];
+  const claiming = consumer.awaitWork(new AbortController().signal).then(() => {
+    events.push('claim');
+    return consumer.claim(1);
+  });
+  const publications = [{ queue: 'q', priority: 0, text: '{"step": 2}' }];
+  await consumer.settle([{ publications, results: [{ id: 'a', text: '{}' }], deadLetters: [], tag: first?.tag }]);
+  expect(events).toEqual(['claim']);
+  expect(await claiming).toMatchObject([{ text: '{"step": 2}' }]);
+});
+
 test('no claim is pipelined behind a task that is sent again, or for a queue with limits', async () => {
   const consumer = await openConsumer(2);
   const publications = [{ queue: 'q', priority: 0, text: '{}' }];

@@ -15,7 +15,7 @@ import { repeats, sized } from '../size.ts';
 import { timeChains, type ChainClient } from '../time-chains.ts';
 
 const poolTasks = 500;
-const nodeTasks = 10_000;
+const nodeTasks = 20_000;
 const shortChains = 2000;
 const longChains = 15;
 const canvasQueue = 'network';
@@ -38,6 +38,9 @@ export function networkPoolRow(broker: BrokerName): Row {
         ...figure,
         what: `Celery pool on ${broker}: ${figure.what}`,
         ...targetOf(options, { times: 0.95, of: ['Celery'] }),
+        ...(figure === step
+          ? { note: 'in this row and the one before it, native Celery has the settings of a pool' }
+          : {}),
       })),
     ours: (bench, measureOptions) =>
       withArpeggioOn(broker, bench, ({ site }) =>
