@@ -3,7 +3,7 @@ kind: TaskQueue
 metadata:
   name: workflows
 spec:
-  canvases: {} # each canvas that the server sends becomes a Workflow
+  canvases: { workflowAfter: 10s } # only slow or failed runs get a Workflow
 ---
 apiVersion: arpeggio.dev/v1alpha1
 kind: TaskQueue

@@ -82,7 +82,8 @@ class BrokerTransport implements Transport {
     throw new Error(
       message.isForOperator
         ? `no TaskQueue accepts canvases on the queue ${message.queue} of this broker; create one with canvases: ` +
-            '{}, or correct canvasQueue. Only a single task with the option queue can be sent without one'
+            '{ workflowAfter: 10s }, or correct canvasQueue. Only a single task with the option queue can be sent ' +
+            'without one'
         : `RabbitMQ has no queue ${message.queue}; create a TaskQueue for it, or correct the option queue`,
     );
   }

@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { chain, Client, group, map, ResultUnavailable, TimeoutError, type ClientOptions } from 'arpeggio/client';
+import { loadAll } from 'js-yaml';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
 import type { RunningDataApi } from '#data-api/data-api.ts';
 import type { RunningOperator } from '#operator/operator.ts';
@@ -45,9 +46,9 @@ function workerOn(connection: TestConnection, queues: string, tasks: string) {
   return startWorker({ connection, tasks, queues, concurrency: 4, podUid: queues });
 }
 
-async function openSite(name: string, servers: TestConnection): Promise<void> {
+async function openSite(name: string, servers: TestConnection, workflows: object = { canvases: {} }): Promise<void> {
   const space = await openTestNamespace(cluster.api, name, servers);
-  const queues = { default: {}, late: {}, pictures: { queueName: 'images' }, workflows: { canvases: {} } };
+  const queues = { default: {}, late: {}, pictures: { queueName: 'images' }, workflows };
   for (const [queue, spec] of Object.entries(queues)) await space.create('TaskQueue', queue, spec);
   const parameters = ['x', 'y'].map((each) => ({ name: each, type: 'integer' }));
   const args = [{ $parameter: 'x' }, { $parameter: 'y' }];
@@ -232,7 +233,8 @@ test('an account that may not read results gets small ones from status, and the 
 test('the example server answers an upload with its id, and later with the result', async () => {
   // The example has no settings for prefixes.
   const { broker, results } = redis.connection(2);
-  await openSite('client-example', { broker, results });
+  const [canvasQueue] = loadAll(readFileSync(join(example, 'pools.yaml'), 'utf8')) as [{ spec: object }];
+  await openSite('client-example', { broker, results }, canvasQueue.spec);
   const env = { BROKER_URL: broker, RESULTS_URL: results, PORT: '0' };
   const server = spawn(process.execPath, [join(example, 'server.ts')], { env, stdio: ['ignore', 'pipe', 'inherit'] });
   onTestFinished(() => void server.kill('SIGKILL'));

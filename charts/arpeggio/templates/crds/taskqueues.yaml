@@ -458,7 +458,7 @@ spec:
                   format: int64
                   nullable: true
                 canvases:
-                  description: 'Makes this a queue on which the operator receives Celery canvases (chains, groups and chords) to run. Write canvases: {} for the defaults. Celery clients send canvases with send_task(''arpeggio.run'', [canvas]), and the operator creates a Workflow for each. No worker may consume from this queue. To set this field, you need permission to create Workflows.'
+                  description: 'Makes this a queue on which the operator receives Celery canvases (chains, groups and chords) to run. Write canvases: { workflowAfter: 10s }, so that only slow or failed runs get a Workflow. Celery clients send canvases with send_task(''arpeggio.run'', [canvas]). No worker may consume from this queue. To set this field, you need permission to create Workflows.'
                   type: object
                   properties:
                     maxRunning:
