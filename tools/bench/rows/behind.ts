@@ -31,37 +31,47 @@ export const behindRow: Row = {
     });
     return [
       figure('objectless', 'with workflowAfter'),
-      figure('defaults', 'default settings'),
+      { ...figure('defaults', 'default settings'), target: 250 },
       figure('withoutPool', 'with workflowAfter, if that queue has no pool'),
     ];
   },
-  ours: async (bench) => {
+  ours: async (bench, { measureRounds }) => {
     const { api, namespace } = bench;
     await namespace.create('TaskQueue', unservedQueue, {});
     await namespace.create('WorkerPool', unservedQueue, { queues: [unservedQueue], replicas: 0 });
+    let queues = 0;
+    // Each burst gets a new canvas queue, because a queue whose Workflows are used up creates no more and is faster.
+    const measure = (canvases: object): Promise<number> => behindMs(bench, `behind-${++queues}`, canvases);
     const values = await withCeleryPool(bench, async () => {
-      const objectless = await behindMs(bench, 'behind-objectless', { workflowAfter: '1h' });
-      const defaults = await behindMs(bench, 'behind-defaults', {});
+      const withPool = await measureRounds(async () => ({
+        objectless: await measure({ workflowAfter: '1h' }),
+        defaults: await measure({}),
+      }));
       await api.expect('DELETE', `${collectionPath(resources.workerPools, namespace.name)}/${unservedQueue}`);
       await untilSteady(bench, waitMs(bench.options, STEADY_MS));
-      return { objectless, defaults, withoutPool: await behindMs(bench, 'behind-engine', { workflowAfter: '1h' }) };
+      const withoutPool = await measureRounds(async () => ({ withoutPool: await measure({ workflowAfter: '1h' }) }));
+      return { ...withPool, ...withoutPool };
     });
-    await deleteCanvasWorkflows(bench);
     await api.expect('DELETE', `${collectionPath(resources.taskQueues, namespace.name)}/${unservedQueue}`);
     return values;
   },
   peers: {
-    Celery: (peer) =>
-      withPeerLikePool(peer, async (native): Promise<Values> => {
-        const { ms } = await native.drive<Took>('behind', sized(peer.options, waitingChains));
-        return { objectless: ms, defaults: ms, withoutPool: ms };
-      }),
+    Celery: (peer, { measureRounds }) =>
+      withPeerLikePool(peer, (native) =>
+        measureRounds(async (): Promise<Values> => {
+          const { ms } = await native.drive<Took>('behind', sized(peer.options, waitingChains));
+          return { objectless: ms, defaults: ms, withoutPool: ms };
+        }),
+      ),
   },
 };
 
-function behindMs(bench: Bench, canvasQueue: string, canvases: object): Promise<number> {
+async function behindMs(bench: Bench, canvasQueue: string, canvases: object): Promise<number> {
   const client = { options: bench.options, redisUrl: bench.redisUrl, queue: poolQueueInRedis, canvasQueue };
   const drive = async (): Promise<number> =>
     (await driveClient<Took>(client, 'behind', [sized(bench.options, waitingChains)])).ms;
-  return withCanvasQueue(bench, canvasQueue, drive, canvases);
+  const ms = await withCanvasQueue(bench, canvasQueue, drive, canvases);
+  await deleteCanvasWorkflows(bench);
+  await untilSteady(bench, waitMs(bench.options, STEADY_MS));
+  return ms;
 }
