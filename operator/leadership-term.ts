@@ -23,6 +23,7 @@ import { CanvasRunRegistry } from './sent-canvases/canvas-runs/canvas-run-regist
 import { QueueImages } from './observed/queue-images.ts';
 import { ProbedPools } from './observed/probed-pools.ts';
 import { CanvasQueueLimits } from './observed/canvas-queue-limits.ts';
+import { CanvasBursts } from './observed/canvas-bursts.ts';
 import { DeletedNamespaces } from './observed/deleted-namespaces.ts';
 import { aheadGroup } from './observed/object-groups.ts';
 import { queuesOf } from './observed/task-queues.ts';
@@ -170,6 +171,7 @@ type Diagnoses = Pick<
   | 'stuckPools'
   | 'probedPools'
   | 'canvasQueueLimits'
+  | 'canvasBursts'
   | 'stalled'
   | 'silent'
   | 'deletedNamespaces'
@@ -187,6 +189,7 @@ function createDiagnoses(timers: TermOptions['timers']): Diagnoses {
     stuckPools: new StuckPools(),
     probedPools: new ProbedPools(),
     canvasQueueLimits: new CanvasQueueLimits(),
+    canvasBursts: new CanvasBursts(),
     stalled: new StalledQueues(() => timers.nowMs()),
     silent: new ConnectionFindings(),
     deletedNamespaces: new DeletedNamespaces(),

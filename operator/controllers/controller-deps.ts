@@ -22,6 +22,7 @@ import type { Controller, RunningController } from '../control/controller.ts';
 import type { CanvasRunRegistry } from '../sent-canvases/canvas-runs/canvas-run-registry.ts';
 import type { ProbedPools } from '../observed/probed-pools.ts';
 import type { CanvasQueueLimits } from '../observed/canvas-queue-limits.ts';
+import type { CanvasBursts } from '../observed/canvas-bursts.ts';
 import type { DeletedNamespaces } from '../observed/deleted-namespaces.ts';
 import type { UnresponsiveWorker } from '../observed/diagnoses/unresponsive-worker.ts';
 import type { StuckPools } from '../observed/diagnoses/stuck-pools.ts';
@@ -46,6 +47,7 @@ export interface ControllerDeps {
   readonly probedPools: ProbedPools;
   /** The limits that canvas queues have reached. */
   readonly canvasQueueLimits: CanvasQueueLimits;
+  readonly canvasBursts: CanvasBursts;
   /** Queues with waiting messages that no worker takes. */
   readonly stalled: StalledQueues;
   /** Workers that have claimed messages and no longer renew their lease. */

@@ -27,6 +27,7 @@ import { isUnlisted } from './scheduled-runs.ts';
 import { dataLostFailure, runFromStatus } from './run-from-status.ts';
 import type { WorkflowAdmission } from './workflow-admission.ts';
 import { WorkflowEvents } from './workflow-events.ts';
+import { queueKeyOf } from '../../sent-canvases/intake/canvas-run-counts.ts';
 import { expireIfDue } from './workflow-expiry.ts';
 import { homeOf, routerFor, type FoundHome, type HomeDeps } from './workflow-home.ts';
 import { planWithOffloadedCanvas } from './plan-offloaded-workflow.ts';
@@ -37,6 +38,9 @@ import type { WorkflowStatusWriter } from './workflow-status-writer.ts';
 
 /** How soon to retry starting a run that another operator drives, in case this one is the leader after all. */
 const beginRetryMs = 1_000;
+
+/** How soon to check again whether a burst of canvases has been read. */
+const burstRecheckMs = 100;
 
 /** How soon to retry recording an ended run in the history. */
 const historyRetryMs = 1_000;
@@ -124,6 +128,7 @@ export class WorkflowController implements Controller {
   }
 
   async #begin(key: string, workflow: Workflow): Promise<Requeue | undefined> {
+    if (this.#waitsForBurst(workflow)) return { requeueAfterMs: burstRecheckMs };
     const restored = restoredStatus(workflow, this.#deps);
     if (restored !== undefined) return this.#undriven.finish(workflow, restored);
     if (awaitsTemplates(workflow.spec)) return this.#resolveTemplate(workflow);
@@ -134,6 +139,12 @@ export class WorkflowController implements Controller {
     return home !== undefined && 'reason' in home
       ? this.#undriven.wait(workflow, home)
       : this.#planAndStart(key, workflow);
+  }
+
+  #waitsForBurst(workflow: Workflow): boolean {
+    if (workflow.status?.home !== undefined || isStoredCanvasRun(workflow)) return false;
+    const queue = queueKeyOf(workflow);
+    return queue !== undefined && this.#deps.canvasBursts.delaysStarts(queue, this.#deps.timers.nowMs());
   }
 
   /** Returns the run's home if the run is admitted, or why it waits. */

@@ -16,8 +16,9 @@ import { capacityOf, type QueueRunCounts, type CanvasQueueCapacity } from './can
 import { ChildCanvasSearch } from './child-canvas-search.ts';
 import { takeCanvases, type TakeOutcome } from './take-canvas.ts';
 
-/** Maximum number of Workflow objects that one queue creates concurrently. */
+/** How many Workflow objects one queue creates concurrently. The second applies without `maxRunning`. */
 const workflowCreateConcurrency = 8;
+const burstCreateConcurrency = 32;
 const pollIntervalMs = 250;
 /** The delay that collects canvases arriving in quick succession into one batch, which costs much less for each. */
 const batchDelayMs = 20;
@@ -70,6 +71,7 @@ export class CanvasIntake {
     this.#childSearches.get(key)?.close();
     for (const each of [this.#childSearches, this.#reachedLimits, this.#blockedUntilMs]) each.delete(key);
     this.#deps.canvasQueueLimits.set(key, undefined);
+    this.#deps.canvasBursts.forget(key);
   }
 
   #childSearchOf(queue: TaskQueue, { canvases }: CanvasPorts): ChildCanvasSearch {
@@ -88,9 +90,9 @@ export class CanvasIntake {
   }
 
   async #takeOldest(pass: IntakePass, capacity: CanvasQueueCapacity): Promise<Requeue | undefined> {
-    const { queue, ports } = pass;
+    const { queue } = pass;
     const [key, batchSize] = [keyOf(queue), maxBatchSize(queue, capacity)];
-    const waiting = await ports.canvases.oldest(wireNameOf(queue), batchSize);
+    const waiting = await this.#readOldest(pass, batchSize);
     const taken = await this.#take(waiting, pass, capacity);
     if (taken.includes('EngineFull')) {
       if (capacity.bound !== undefined) this.#reachedLimits.set(key, capacity.bound);
@@ -103,6 +105,13 @@ export class CanvasIntake {
     if (waiting.length === 0) return this.#awaitMessage(pass, capacity);
     if (taken.includes('Deferred')) return { requeueAfterMs: pollIntervalMs };
     return { requeueAfterMs: createsWorkflows(queue, capacity) ? 0 : delayAfterBatchMs(waiting.length) };
+  }
+
+  async #readOldest({ queue, ports }: IntakePass, batchSize: number): Promise<readonly WaitingMessage[]> {
+    const waiting = await ports.canvases.oldest(wireNameOf(queue), batchSize);
+    if (queue.spec.canvases?.workflowAfter === undefined)
+      this.#deps.canvasBursts.recordBatch(keyOf(queue), waiting.length, this.#deps.timers.nowMs());
+    return waiting;
   }
 
   #awaitMessage(pass: IntakePass, capacity: CanvasQueueCapacity): Requeue | undefined {
@@ -173,7 +182,10 @@ function delayAfterBatchMs(taken: number): number {
 }
 
 function maxBatchSize(queue: TaskQueue, capacity: CanvasQueueCapacity): number {
-  return Math.min(capacity.runs, createsWorkflows(queue, capacity) ? workflowCreateConcurrency : CANVAS_BATCH_SIZE);
+  if (!createsWorkflows(queue, capacity)) return Math.min(capacity.runs, CANVAS_BATCH_SIZE);
+  if (queue.spec.canvases?.maxRunning !== undefined) return Math.min(capacity.runs, workflowCreateConcurrency);
+  // Canvases beyond the queue's quota would start even if the API server refused the Workflows of the others.
+  return Math.max(workflowCreateConcurrency, Math.min(capacity.workflows, burstCreateConcurrency));
 }
 
 /** Whether a limit should still be reported. A backlog that advances by only a few runs at a time is still limited. */

@@ -1,0 +1,24 @@
+// Tracks the canvas queues from which the operator is reading a burst. Their new Workflows start only afterwards,
+// because starting one costs many times more than reading a canvas, and later canvases would wait for that.
+
+const minBurstBatchSize = 16;
+const maxDelayMs = 2_000;
+
+/** The bursts, by the key of their TaskQueue. Canvas intake writes them, and the Workflow controller reads them. */
+export class CanvasBursts {
+  readonly #beganAtMs = new Map<string, number>();
+
+  /** A burst lasts until its queue is empty, so a permanent backlog delays Workflows only once. */
+  recordBatch(key: string, size: number, nowMs: number): void {
+    if (size === 0) this.forget(key);
+    else if (size >= minBurstBatchSize && !this.#beganAtMs.has(key)) this.#beganAtMs.set(key, nowMs);
+  }
+
+  forget(key: string): void {
+    this.#beganAtMs.delete(key);
+  }
+
+  delaysStarts(key: string, nowMs: number): boolean {
+    return nowMs < (this.#beganAtMs.get(key) ?? -Infinity) + maxDelayMs;
+  }
+}

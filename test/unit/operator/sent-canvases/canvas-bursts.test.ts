@@ -1,0 +1,86 @@
+import { expect, test } from 'vitest';
+import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
+import { WorkflowController, type WorkflowControllerDeps } from '#operator/controllers/workflow/workflow.ts';
+import { CanvasBursts } from '#operator/observed/canvas-bursts.ts';
+import { CanvasIntake } from '#operator/sent-canvases/intake/canvas-intake.ts';
+import type { CanvasPorts } from '#operator/sent-canvases/intake/canvas-ports.ts';
+import { emptyRunCounts } from '#operator/sent-canvases/intake/canvas-queue-capacity.ts';
+import { CanvasRunCounts } from '#operator/sent-canvases/intake/canvas-run-counts.ts';
+import { readCanvas } from '#operator/sent-canvases/intake/read-canvas.ts';
+import { canvasParseContext, runMessage, sig, workflowOf } from '../../../support/runs/sent-canvas.ts';
+
+/** The intake of one canvas queue, and the controller of a new Workflow from that queue. */
+function operatorWith(canvases: object) {
+  const { queue: plain } = canvasParseContext;
+  const queue: TaskQueue = { ...plain, spec: { ...plain.spec, canvases } };
+  const workflow = workflowOf(readCanvas(runMessage(sig('a')), canvasParseContext));
+  const [clock, starting, nothing] = [{ ms: 0 }, new Error('the Workflow is starting'), () => undefined];
+  const deps = {
+    timers: { nowMs: () => clock.ms },
+    canvasBursts: new CanvasBursts(),
+    canvasQueueLimits: new Map(),
+    depths: new Map(),
+    reflectors: { workflows: { get: () => workflow } },
+    engines: { engines: () => [], find: nothing, rememberedRun: nothing },
+    canvasRuns: { workflowAt: () => workflow },
+    deletedNamespaces: { isTerminating: () => false },
+    runLimits: { isReplaced: () => false },
+    admission: {
+      waitingOutlineOf: () => {
+        throw starting;
+      },
+    },
+  } as unknown as WorkflowControllerDeps;
+  const intake = new CanvasIntake(deps, new CanvasRunCounts(deps), nothing);
+  /** Resolves to the number of messages that one pass reads. */
+  const read = async (waiting: number, live = 0): Promise<number> => {
+    let length = 0;
+    const oldest = (_: string, most: number) => {
+      length = Math.min(waiting, most);
+      return Array.from({ length }, () => ({ text: '' }));
+    };
+    const ports = { canvases: { oldest }, taskOptions: { readWith: nothing } } as unknown as CanvasPorts;
+    await intake.pass(
+      queue,
+      { objects: { ...emptyRunCounts(), live }, objectless: emptyRunCounts(), owesRecords: false },
+      ports,
+    );
+    return length;
+  };
+  const reconcile = () =>
+    new WorkflowController(deps).reconcile('key').catch((error: unknown) => (error === starting ? 'Starts' : error));
+  return { clock, read, reconcile };
+}
+
+test('a new Workflow starts once the burst in its queue has been read', async () => {
+  const { read, reconcile } = operatorWith({});
+  for (const waiting of [1_200, 3]) {
+    await read(waiting);
+    expect(await reconcile()).toEqual({ requeueAfterMs: 100 });
+  }
+  await read(0);
+  expect(await reconcile()).toBe('Starts');
+});
+
+test('a permanent backlog delays Workflows only for its first two seconds', async () => {
+  const { clock, read, reconcile } = operatorWith({});
+  await read(1_200);
+  clock.ms = 2_000;
+  await read(1_200);
+  expect(await reconcile()).toBe('Starts');
+});
+
+test.each([
+  [15, {}],
+  [1_200, { maxRunning: 500 }],
+  [1_200, { workflowAfter: '10s' }],
+])('%i canvases in a queue with %j delay no Workflow', async (waiting, canvases) => {
+  const { read, reconcile } = operatorWith(canvases);
+  await read(waiting);
+  expect(await reconcile()).toBe('Starts');
+});
+
+test('a large batch has only canvases that get their Workflow first', async () => {
+  const { read } = operatorWith({});
+  expect([await read(1_200), await read(1_200, 80)]).toEqual([32, 20]);
+});
