@@ -216,6 +216,22 @@ describe.each(rabbitReleases)('RabbitMQ %s', (release) => {
     await feed.close();
   });
 
+  test('stays subscribed when a step of a chain arrives before the last one is acknowledged', async () => {
+    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] });
+    onTestFinished(() => void vi.useRealTimers());
+    const queue = await queueWith([]);
+    const [feed, sender] = [open().feed([queue]), open()];
+    let previous = await feed.take(8);
+    for (const id of ['a', 'b', 'c', 'd']) {
+      await Promise.all([feed.awaitWork(never), sender.publish([message(queue, id)])]);
+      const taken = await feed.take(8 - previous.length);
+      expect([idsOf(taken), feed.isDrained]).toEqual([[id], true]);
+      feed.release(previous, 'Done');
+      previous = taken;
+    }
+    await feed.close();
+  });
+
   test('keeps a message for an idle worker that has taken nothing for long', async () => {
     vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] });
     onTestFinished(() => void vi.useRealTimers());

@@ -6,17 +6,18 @@ import { processTimers } from '../../process-timers.ts';
 import type { QueueReader } from './amqp/queue-reader.ts';
 
 /**
- * The prefetch count of a lingering consumer. If the consumer holds fewer messages than this, its queue must be empty,
- * since RabbitMQ would have delivered more.
+ * The largest prefetch count of a lingering consumer. If a consumer holds fewer messages than its count, its queue must
+ * be empty, since RabbitMQ would have delivered more. A chain holds two: each step arrives before the last one is
+ * acknowledged.
  */
-const LINGER_PREFETCH = 2;
+const MAX_PREFETCH = 3;
 /** How long consumers linger after the worker has stopped waiting for messages. */
 const LINGER_MS = 50;
 
 export class IdleConsumers {
   #taps: readonly QueueReader[] = [];
   #end: AbortController | undefined;
-  #mayLinger = false;
+  #prefetch = 1;
   #wake: (() => void) | undefined;
   #cancelStop: (() => void) | undefined;
 
@@ -44,7 +45,7 @@ export class IdleConsumers {
 
   /** Cancels the consumers unless the worker has free slots for their whole prefetch. */
   fitTo(freeSlots: number): void {
-    if (freeSlots < this.#taps.length * LINGER_PREFETCH) this.stop();
+    if (freeSlots < this.#taps.length * this.#prefetch) this.stop();
   }
 
   stop(): void {
@@ -56,10 +57,11 @@ export class IdleConsumers {
 
   #begin(taps: readonly QueueReader[], freeSlots: number): void {
     const end = new AbortController();
-    [this.#taps, this.#end, this.#mayLinger] = [taps, end, freeSlots > taps.length * LINGER_PREFETCH];
+    const prefetch = Math.max(1, Math.min(MAX_PREFETCH, Math.floor((freeSlots - 1) / Math.max(1, taps.length))));
+    [this.#taps, this.#end, this.#prefetch] = [taps, end, prefetch];
     for (const tap of taps) {
-      tap.listen(end.signal, this.#mayLinger ? LINGER_PREFETCH : 1, () => {
-        if (!this.#mayLinger || tap.unreleased >= LINGER_PREFETCH) this.stop();
+      tap.listen(end.signal, prefetch, () => {
+        if (tap.unreleased >= prefetch) this.stop();
         else this.#wake?.();
       });
     }
