@@ -161,9 +161,12 @@ test('a resting worker finishes its task and takes no other, until it may again'
 test.each<readonly [CeleryRelease, LaunchOptions['pool']]>([['5.7.0', 'prefork'], ...inFullRun(['5.2.7', 'threads'])])(
   'a busy pod of %s with the pool %s asks Redis only before tasks that need it',
   async (release, pool = 'prefork') => {
+    // First, because ioredis fails if another client's command arrives together with the reply to MONITOR.
+    const quiet = server.client();
+    await quiet.ping();
+    const monitor = await quiet.monitor();
     const { client, keys, queue, other, broker, start, begun, read } = lab();
     const transport = openAmqp({ address: rabbit.address, name: 'test' });
-    const monitor = await client.monitor();
     onTestFinished(() => monitor.disconnect());
     onTestFinished(() => transport.close());
     // The ids in the calls of `claim.lua`.
