@@ -8,6 +8,8 @@ import { startBoundProcess, type BoundProcess } from '../support/processes/bound
 import { celeryPython } from '../support/celery/celery.ts';
 import { mountLauncher } from '../support/celery/mount-launcher.ts';
 import { namespace } from './connections.ts';
+import { readLauncherConfigMaps } from './read-objects.ts';
+import { launcherFileIn } from './released-launcher.ts';
 
 export interface Pod {
   readonly metadata: { readonly name: string; readonly uid: string; readonly namespace: string };
@@ -32,8 +34,10 @@ export async function podOf(api: KubeApi, pool: string): Promise<Pod> {
 export async function startContainer(
   { metadata, spec }: Pod,
   connection: Readonly<Record<string, string>>,
+  api: KubeApi,
 ): Promise<BoundProcess> {
   const { command = [], args = [], env = [] } = spec.containers[0];
+  const launcherFile = launcherFileIn(await readLauncherConfigMaps(api), command.at(-1));
   const mounted = mkdtempSync(join(tmpdir(), 'arpeggio-connection-'));
   for (const [key, value] of Object.entries(connection)) writeFileSync(join(mounted, key), value);
   const fields = new Map(Object.entries(metadata).map(([key, value]) => [`metadata.${key}`, value]));
@@ -41,7 +45,7 @@ export async function startContainer(
     value ?? connection[valueFrom?.secretKeyRef?.key ?? ''] ?? fields.get(valueFrom?.fieldRef?.fieldPath ?? '') ?? '';
   const [program = '', ...words] = [...command, ...args].map((word) => word.replaceAll('$$', '$'));
   const container = startBoundProcess(
-    [join(dirname(await celeryPython({})), program), ...mountLauncher(words, mounted)],
+    [join(dirname(await celeryPython({})), program), ...mountLauncher(words, mounted, { file: () => launcherFile })],
     {
       cwd: join(REPOSITORY, 'test', 'integration', 'celery'),
       env: {

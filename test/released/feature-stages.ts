@@ -125,7 +125,7 @@ export async function celeryPool(lab: FeatureLab, name: CeleryConnection): Promi
   await lab.space.create('WorkerPool', name, { queues: [queue, limited], ...celery, concurrency: 5, replicas: 1 });
   const wait = (word: string) => ({ task: 'wait', args: [word] });
   await begin(lab, `${name}-held`, { chain: [wait('held'), { task: 'add', args: ['!'] }], defaultQueue: queue });
-  const container = await startContainer(await podOf(lab.cluster.api, name), lab.connections[name]);
+  const container = await startContainer(await podOf(lab.cluster.api, name), lab.connections[name], lab.cluster.api);
   const begun = (): Promise<unknown> => callRedis(lab.connections[name].results, 'LLEN', 'begun');
   await until('the Celery worker runs its task', 120_000, async () => (await begun()) === 1);
   await container.stop(0);

@@ -180,7 +180,11 @@ export async function replacements(lab: ConnectionLab): Promise<void> {
   await lab.space.create('TaskQueue', 'python', {});
   const celery = { runtime: 'Celery', image: 'registry.example/shop:1', celery: { app: 'pods' } };
   await lab.space.create('WorkerPool', 'python', { queues: ['python'], ...celery, replicas: 1 });
-  const container = await startContainer(await podOf(lab.cluster.api, 'python'), lab.connections.arpeggio);
+  const container = await startContainer(
+    await podOf(lab.cluster.api, 'python'),
+    lab.connections.arpeggio,
+    lab.cluster.api,
+  );
   const task = { task: 'hand over', queue: 'python', retry: { onLost: 'Fail' } };
   for (const [name, queue] of Object.entries({ replaced: 'later', vanishing: 'nobody' }))
     await lab.space.create('Workflow', name, { ...task, args: [name, queue] });

@@ -5,7 +5,7 @@ import { loadState } from './load-state.ts';
 import { runSql } from './postgres-text.ts';
 import { writeRabbit, type RabbitContents } from './rabbit-text.ts';
 import { readRecording, type StoredObject } from './recording.ts';
-import { recordedLauncherWords } from './released-launcher.ts';
+import { recordedConfigMaps, recordedLauncherWords } from './released-launcher.ts';
 import { writeValues, type ValueFiles } from './value-files.ts';
 
 export interface LoadedFeatures {
@@ -29,7 +29,7 @@ export async function loadFeatures(lab: FeatureLab, commit: string, podsCommit: 
   const launcher = recorded.with(0, `${recorded[0]}\n# released\n`);
   const state = {
     commands: forVirtualHost(lab, commands),
-    objects: objects.map((object) => {
+    objects: [...objects, ...recordedConfigMaps(podsCommit, uids)].map((object) => {
       const { kind, metadata } = object;
       const isCelery = kind === 'Deployment' && celeryConnections.some((name) => name === metadata.name);
       const secret = isCelery ? lab.secrets.get(metadata.name) : undefined;

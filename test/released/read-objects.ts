@@ -22,6 +22,17 @@ export async function readObjects(api: KubeApi): Promise<readonly StoredObject[]
   return objects.map(asStored);
 }
 
+/** The ConfigMaps with the launchers of Celery pools. Releases up to 0.5.0 have none. */
+export async function readLauncherConfigMaps(
+  api: KubeApi,
+  inNamespace: string = namespace,
+): Promise<readonly StoredObject[]> {
+  const list = await api.expect('GET', `/api/v1/namespaces/${inNamespace}/configmaps?labelSelector=arpeggio.dev/pool`);
+  return (list as { items: readonly object[] }).items.map((item) =>
+    asStored({ apiVersion: 'v1', kind: 'ConfigMap', ...item }),
+  );
+}
+
 /** An object without the fields that an API server sets anew. */
 export function asStored(object: unknown): StoredObject {
   const whole = object as { readonly metadata: Readonly<Record<string, unknown>> };

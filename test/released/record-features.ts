@@ -5,7 +5,7 @@ import { canvasIds, celeryConnections, openFeatureLab, type FeatureLab } from '.
 import * as stages from './feature-stages.ts';
 import { readPostgres, runSql } from './postgres-text.ts';
 import { readRabbit, startVirtualHost } from './rabbit-text.ts';
-import { readObjects } from './read-objects.ts';
+import { readLauncherConfigMaps, readObjects } from './read-objects.ts';
 import { jsonFile, writeRecording } from './recording.ts';
 import { readRedis } from './redis-text.ts';
 import { partsOf, type ReleasedParts } from './released-parts.ts';
@@ -62,12 +62,14 @@ async function write(lab: FeatureLab, { parts, applied, ...place }: Writing): Pr
     const celery = object.kind === 'Deployment' ? applied.get(object.metadata.name) : undefined;
     return celery === undefined ? object : withLauncher(celery, ['launcher.txt']);
   });
+  const configMaps = await readLauncherConfigMaps(lab.cluster.api);
   const commands = await readRedis(lab.redis.url, Object.values(databases));
   writeRecording(
     place,
     { commands, objects },
     {
       'launcher.txt': launcher.join(betweenWords),
+      'config-maps.json': jsonFile(configMaps),
       'rabbitmq.json': jsonFile(await readRabbit(lab.rabbit)),
       'postgres.sql': await readPostgres(lab.postgresUrl),
       'values.json': jsonFile(await readValues(lab)),

@@ -53,7 +53,7 @@ describe.each(testedRecordings(2))('after $version', ({ commit, programs }) => {
     loaded = await loadFeatures(lab, commit, programs.commit);
     for (const name of celeryConnections) {
       const pod = await podOf(lab.cluster.api, name);
-      const container = await startContainer(pod, lab.connections[name]);
+      const container = await startContainer(pod, lab.connections[name], lab.cluster.api);
       pools.set(name, { template: await templateOf(name), pod, container });
     }
     // Without PostgreSQL, and before any other run ends.
@@ -230,7 +230,7 @@ describe.each(testedRecordings(2))('after $version', ({ commit, programs }) => {
       const pool = pools.get(name)!;
       expect(await timesBegun('long')).toBe(1);
       await pool.container.stop(0);
-      pool.container = await startContainer(pool.pod, lab.connections[name]);
+      pool.container = await startContainer(pool.pod, lab.connections[name], lab.cluster.api);
       await expect.poll(() => timesBegun('long'), patiently).toBe(2);
       expect(await templateOf(name)).toEqual(pool.template);
     });

@@ -1,5 +1,7 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { launcher } from '#operator/desired/runtimes/launcher.ts';
+import { readLauncherConfigMaps } from '../../released/read-objects.ts';
+import { launcherFileIn } from '../../released/released-launcher.ts';
 import type { RunningOperator } from '#operator/operator.ts';
 import { objectPath, readObject, untilCondition } from '../../support/kubernetes/conditions.ts';
 import { openTestNamespace, type TestNamespace } from '../../support/kubernetes/namespace.ts';
@@ -93,6 +95,8 @@ describe('the launcher of a Celery pool', () => {
     await expect.poll(arePodsSmall, patiently).toEqual([true, true]);
     const owned = [{ immutable: true, metadata: { ownerReferences: [{ kind: 'WorkerPool', name: 'cpu' }] } }];
     expect(await list(ofPool)).toMatchObject(owned);
+    const file = launcherFileIn(await readLauncherConfigMaps(cluster.api, namespace.name), launcher.mounted.digest);
+    expect(file.equals(launcher.mounted.file())).toBe(true);
     await cluster.api.expect('DELETE', path(ofPool));
     await exitPod('missing');
     await expect.poll(() => list(ofPool), patiently).toMatchObject(owned);

@@ -4,7 +4,11 @@ import { join } from 'node:path';
 import { launcher, launcherFileName, launcherFolder } from '#operator/desired/runtimes/launcher.ts';
 
 /** Writes the launcher's file into a folder if the command reads it, and returns the command with that path. */
-export function mountLauncher(command: readonly string[], folder: string, { file } = launcher.mounted): string[] {
+export function mountLauncher(
+  command: readonly string[],
+  folder: string,
+  { file }: { readonly file: () => Buffer } = launcher.mounted,
+): string[] {
   const at = command.indexOf(`${launcherFolder}/${launcherFileName}`);
   if (at < 0) return [...command];
   const path = join(folder, launcherFileName);
