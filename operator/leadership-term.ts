@@ -179,6 +179,7 @@ type Diagnoses = Pick<
   | 'valueStoreProblems'
   | 'redisMemory'
   | 'redisMemoryVerdicts'
+  | 'redisServers'
   | 'queueDiagnoses'
   | 'remembered'
 >;
@@ -197,6 +198,7 @@ function createDiagnoses(timers: TermOptions['timers']): Diagnoses {
     valueStoreProblems: new ConnectionFindings(),
     redisMemory: new ConnectionFindings(),
     redisMemoryVerdicts: new ConnectionFindings(),
+    redisServers: new ConnectionFindings(),
     queueDiagnoses: new ConnectionFindings(),
     remembered: new RememberedQueues(),
   };

@@ -171,6 +171,8 @@ export const taskQueueReasons = {
   RedisMayEvict:
     'The queue can be used, but a Redis of its connection is configured to evict keys when its memory is full. ' +
     'Set maxmemory-policy to noeviction.',
+  RedisRefusesClients:
+    'The queue can be used, but a Redis of its connection has reached maxclients, so workers wait for connections.',
   KeysEvicted:
     'The queue can be used, but a Redis of its connection has evicted keys for lack of memory within the last ' +
     'hour.',

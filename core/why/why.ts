@@ -61,6 +61,7 @@ export type CauseName =
   | 'MaxParked'
   | 'RedisNearlyFull'
   | 'RedisFull'
+  | 'RedisRefusesClients'
   | 'QueueSharedByApps'
   | 'PoolCannotGrow'
   | 'PodEjected'

@@ -3,6 +3,7 @@
 import { Redis, type RedisOptions } from 'ioredis';
 import type { RedisAddress } from '#core/connection/redis-address.ts';
 import { redisOptionsFor } from './address-settings.ts';
+import { reportClientLimit } from './client-limit.ts';
 import { limitReplySize } from './limit-reply-size.ts';
 import type { AddressGuard } from './guarded-connector.ts';
 
@@ -30,6 +31,7 @@ const connectTimeoutMs = 5_000;
 export async function connectRedis(options: ConnectRedisOptions): Promise<Redis> {
   const redis = new Redis(settingsOf(options));
   if (options.maxReplyBytes !== undefined) limitReplySize(redis, options.maxReplyBytes);
+  reportClientLimit(redis);
   let cause: unknown;
   // Without a listener, an error of the connection would end the process. Commands report it as well.
   redis.on('error', (error: unknown) => {

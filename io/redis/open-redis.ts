@@ -5,6 +5,7 @@ import type { RedisAddress } from '#core/connection/redis-address.ts';
 import { withoutCredentials } from '#core/connection/credentials.ts';
 import { isCredentialError, type ReloadCredentials } from '../credential-rotation.ts';
 import { demotedMasterError, redisOptionsFor } from './address-settings.ts';
+import { reportClientLimit } from './client-limit.ts';
 import { limitReplySize } from './limit-reply-size.ts';
 import { serverSettings } from './server-settings.ts';
 
@@ -53,6 +54,7 @@ export function openRedis({ address, ca, name, maxReplyBytes, onError, readAgain
     retryStrategy: (attempt) => Math.min(MAX_RETRY_DELAY_MS, 50 * 2 ** Math.min(attempt, 6)),
   });
   if (maxReplyBytes !== undefined) limitReplySize(client, maxReplyBytes);
+  reportClientLimit(client);
   // Without a listener, one refused connection would end the process.
   client.on('error', (error: Error) => {
     onError?.(withoutCredentials(messageOf(error)));
@@ -68,5 +70,6 @@ export function openRedis({ address, ca, name, maxReplyBytes, onError, readAgain
 function messageOf(error: Error): string {
   // If a name has several addresses, Node joins the errors of all attempts into one without a message.
   const first = error instanceof AggregateError ? (error.errors[0] as Error | undefined) : undefined;
-  return first?.message ?? error.message;
+  const { message } = first ?? error;
+  return message.includes('disconnected before secure TLS') ? `${message}; has Redis reached maxclients?` : message;
 }

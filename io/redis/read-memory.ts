@@ -1,11 +1,12 @@
 /** Reads how much memory a Redis server uses, in total and for single keys. Both work even while it refuses writes. */
 
 import type { Redis } from 'ioredis';
+import type { ClientsReading } from '#core/connection/redis-clients.ts';
 import type { MemoryReading } from '#core/connection/redis-memory.ts';
 import { parseInfo } from './server-info.ts';
 
-/** Uses `INFO`, because managed services forbid `CONFIG`. */
-export async function readMemory(redis: Redis): Promise<MemoryReading> {
+/** Uses `INFO`, because managed services forbid `CONFIG`. The same reply counts the server's clients. */
+export async function readMemory(redis: Redis): Promise<MemoryReading & { readonly clients: ClientsReading }> {
   const info = parseInfo(await redis.info());
   const numberOf = (field: string): number | undefined => {
     const digits = /\d+/.exec(info.get(field) ?? '');
@@ -14,11 +15,17 @@ export async function readMemory(redis: Redis): Promise<MemoryReading> {
   const allocatedBytes = numberOf('used_memory');
   // The buffers of the append-only file and of replicas do not count towards maxmemory.
   const exemptBytes = numberOf('mem_not_counted_for_evict') ?? 0;
+  const maxClients = numberOf('maxclients');
   return {
     usedBytes: allocatedBytes === undefined ? undefined : allocatedBytes - exemptBytes,
     limitBytes: numberOf('maxmemory'),
     evicts: (info.get('maxmemory_policy') ?? 'noeviction') !== 'noeviction',
     oomErrors: numberOf('errorstat_OOM') ?? 0,
+    clients: {
+      limit: maxClients === 0 ? undefined : maxClients,
+      rejected: numberOf('rejected_connections') ?? 0,
+      connected: numberOf('connected_clients') ?? 0,
+    },
   };
 }
 

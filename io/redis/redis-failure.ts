@@ -1,7 +1,9 @@
 // Translates the errors of a Redis connection or command into a reason code and a message that tells the user what to
 // fix.
 import { formatRedisServer, type RedisAddress } from '#core/connection/redis-address.ts';
+import { clientLimitMessage } from '#core/connection/redis-clients.ts';
 import { connectionFailureRules, firstErrorText, type FailureRule, type ServerFailure } from '../server-failure.ts';
+import { clientLimitError } from './client-limit.ts';
 import { FULL_REDIS_PATTERN } from './full-redis-limits.ts';
 import { notPermitted } from './not-permitted.ts';
 
@@ -52,6 +54,11 @@ const rules: readonly FailureRule<DescribedAddress>[] = [
     formatMessage: (address, serverMessage) =>
       `${describeServer(address)} denies this account a required permission: ${serverMessage}`,
   },
+  {
+    pattern: clientLimitError,
+    reason: 'Unreachable',
+    formatMessage: (address) => `${describeServer(address)} ${clientLimitMessage}`,
+  },
   ...connectionFailureRules(describeServer),
   {
     pattern: /EPROTO|wrong version number|ERR_SSL/,
@@ -71,7 +78,7 @@ const rules: readonly FailureRule<DescribedAddress>[] = [
     pattern: /ECONNRESET|EPIPE|Connection is closed/,
     reason: 'Unreachable',
     formatMessage: (address) =>
-      `${describeServer(address)} closes the connection without replying: ` +
+      `${describeServer(address)} closes the connection without replying: if it has reached maxclients, raise that; ` +
       `${address.tls ? '' : `if it requires TLS, ${enableTlsAdvice(address)}; `}if it is a proxy that does not ` +
       'support all commands (such as Twemproxy), use the address of the Redis behind it',
   },

@@ -3,6 +3,7 @@
 import type { Log } from '#core/base/log.ts';
 import type { Timers } from '#core/base/timers.ts';
 import type { ServerMemory } from '#core/connection/redis-memory.ts';
+import type { RedisServerStatus } from '#core/resources/task-queue/redis-servers.ts';
 import type { Telemetry } from '#core/telemetry/telemetry.ts';
 import type { PublishedDiagnoses } from '#core/why/backlog/diagnoses-in-status.ts';
 import type { KubeClient } from '#io/kube/client.ts';
@@ -60,6 +61,7 @@ export interface ControllerDeps {
   readonly redisMemory: ConnectionFindings<readonly ServerMemory[]>;
   /** The condition RedisMemoryAvailable of each connection's TaskQueues. */
   readonly redisMemoryVerdicts: ConnectionFindings<Verdict>;
+  readonly redisServers: ConnectionFindings<RedisServerStatus[]>;
   /** What the attempts of tasks show about the backlogs of each connection's TaskQueues. */
   readonly queueDiagnoses: ConnectionFindings<ReadonlyMap<string, PublishedDiagnoses>>;
   /** The engines that drive the runs, one for each connection. */

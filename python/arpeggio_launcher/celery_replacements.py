@@ -27,6 +27,7 @@ import functools
 from typing import TYPE_CHECKING, Iterator, cast
 
 from celery.worker import control, strategy
+from redis import VERSION as REDIS_VERSION
 from redis.connection import Connection
 
 from .app_tracer import Wrapper, replacements_for_tracers
@@ -236,6 +237,9 @@ def _for_a_full_redis(parts: WorkerParts) -> Iterator[Replacement]:
     full = parts.full_redis
     find = full.find_handler
     yield wrap('redis.client:Redis.execute_command', functools.partial(refused_calls.execute_command, find))
+    yield wrap('redis.connection:ConnectionPool.get_connection', full.get_connection)
+    if REDIS_VERSION < (5,):
+        yield wrap('redis.connection:Connection.on_connect', full.ping_on_connect)
     yield wrap('redis.client:Redis.register_script', refused_calls.remember_script)
     yield wrap('redis.client:Pipeline.execute', functools.partial(refused_calls.execute_transaction, find))
     for name in ('RedisBackend', 'SentinelBackend'):

@@ -275,7 +275,11 @@ PATCHED_ATTRIBUTES = {
         'connect_check_health(self, check_health, retry_socket_connect)': (
             'Follows a changed password or CA certificate.'
         ),
+        'on_connect(self)': 'Notices at once that Redis refuses new clients, before redis-py 5.',
         'read_response(self, disable_decoding)': 'Reconnects after a failover or a refused password.',
+    },
+    'redis.connection:ConnectionPool': {
+        'get_connection(self, command_name)': 'Lets a task wait while Redis refuses new clients.',
     },
     'redis.sentinel:SentinelManagedConnection': {
         'connect_to(self, address)': 'Leaves the old master after a failover.',

@@ -18,6 +18,7 @@ import type { KubeObject } from '#io/kube/object.ts';
 import { isSet, type Invocation } from '../invocation.ts';
 import { kinds, listAll, type Kind } from '../find-objects.ts';
 import { withErrorTexts } from '../tasks/diagnosis-errors.ts';
+import { clientLimitFindings } from './client-limit-findings.ts';
 import { findingOfApiError, type Finding } from './finding.ts';
 
 const shortKinds: Readonly<Record<ResourceKind, Kind>> = {
@@ -73,7 +74,12 @@ export async function objectFindings(call: Invocation): Promise<readonly Finding
       ...unlistedQueues(context.queues, namespace, namespaceSuffix),
     ];
   });
-  return [...listErrors.toSorted((a, b) => a.about.localeCompare(b.about)), ...found];
+  const allPools = [...namespaces].flatMap((namespace) => pools(namespace) ?? []);
+  return [
+    ...listErrors.toSorted((a, b) => a.about.localeCompare(b.about)),
+    ...found,
+    ...clientLimitFindings(allPools, queues),
+  ];
 }
 
 /** Reports queues whose tasks the operator has not counted, unless a problem of the queue already explains that. */

@@ -5,6 +5,7 @@ import type { apiVersion } from '../api-group.ts';
 import { conditionsSchema, observedGeneration } from '../condition.ts';
 import { deadLettersSchema } from './dead-letters.ts';
 import { diagnosesSchema } from './diagnoses.ts';
+import { redisServersSchema } from './redis-servers.ts';
 import { keyedStatusFields, maxParkedSchema, perKeySchema, rateLimit, uniqueSchema } from './key-fields.ts';
 import { largeValuesSchema } from './large-values.ts';
 import { count, objectName, timestamp } from '../scalar-schemas.ts';
@@ -198,6 +199,9 @@ export const taskQueueStatusSchema = z
       ),
     queueName: z.string().max(253).exactOptional().describe('The name that the queue has in the broker.'),
     connection: z.string().max(253).exactOptional().describe('The name of the connection Secret that the queue uses.'),
+    redisServers: redisServersSchema
+      .exactOptional()
+      .describe('The Redis servers of the connection, and their limits on clients.'),
     movedFrom: z
       .array(
         z

@@ -10,7 +10,7 @@ import { keyLimitCause } from './key-waits.ts';
 import { queueLocationOf, poolsByQueue, queuesByLocation } from '../object-indexes.ts';
 import { faultCause, poolBlockerOf, poolBlockersOf } from '../pools/pool-blockers.ts';
 import { fullPoolCause, poolHasFreeSlot, slotsText, startingPodsCause } from '../pools/pool-capacity.ts';
-import { connectionTrouble, valueStoreProblem } from './queue-trouble.ts';
+import { clientLimitCause, connectionTrouble, valueStoreProblem } from './queue-trouble.ts';
 import {
   conditionOf,
   isBlockingCause,
@@ -129,7 +129,7 @@ function poolsThatCouldServe(queue: ObservedQueue, context: WhyContext): readonl
 /** Returns the cause if some pools can take the tasks, but not fast enough. */
 function throughputCauseOf(queue: ObservedQueue, working: readonly ObservedPool[], context: WhyContext): Cause {
   const withFreeSlot = working.find((pool) => poolHasFreeSlot(pool, queue));
-  const limit = rateLimitCause(queue, working, withFreeSlot !== undefined);
+  const limit = rateLimitCause(queue, working, withFreeSlot !== undefined) ?? clientLimitCause(queue);
   if (limit !== undefined) return limit;
   if (withFreeSlot !== undefined) return causeDespiteFreeSlot(queue, withFreeSlot);
   const starting = working.map((pool) => startingPodsCause(pool, context)).find((cause) => cause !== undefined);

@@ -1,5 +1,6 @@
 // Part of `kubectl arpeggio why`: the faults of a TaskQueue's infrastructure. Its connection may be broken, its store
 // for large values may be unavailable, or tasks may be stranded where the queue was before it moved.
+import { clientLimitMessage } from '#core/connection/redis-clients.ts';
 import type { TaskQueueReason } from '#core/resources/reasons.ts';
 import { describeCommand, patchCommand } from '../suggested-commands.ts';
 import { leftBehindText } from './left-behind.ts';
@@ -28,6 +29,14 @@ export function connectionTrouble(queue: ObservedQueue): Cause | undefined {
     sentence: `TaskQueue ${metadata.name}: ${ready.message}`,
     command: commands[ready.reason] ?? describeCommand('taskqueues', metadata),
   };
+}
+
+/** Returns the cause if new pods cannot start, and running ones may be unable to store results. */
+export function clientLimitCause({ metadata, status }: ObservedQueue): Cause | undefined {
+  const server = status?.redisServers?.find(({ refusesClients }) => refusesClients);
+  if (server === undefined) return undefined;
+  const sentence = `the Redis at ${server.address} ${clientLimitMessage}`;
+  return { cause: 'RedisRefusesClients', sentence, command: `kubectl arpeggio pools -n ${metadata.namespace}` };
 }
 
 /** Returns the cause if the store for large values does not work, so that tasks with a large result cannot finish. */

@@ -7,7 +7,7 @@ import { canvasLimitCause } from './canvas-limit.ts';
 import { leavingTroubles } from './leaving.ts';
 import { constraintOf, queueBlockersOf, queueCauseOf, poolFaultsOfQueue } from './queue-cause.ts';
 import { describeCommand, doctorCommand } from '../suggested-commands.ts';
-import { leftBehindCause, valueStoreProblem } from './queue-trouble.ts';
+import { clientLimitCause, leftBehindCause, valueStoreProblem } from './queue-trouble.ts';
 import { connectionRoot, troubleOf } from '../doctor/root-cause.ts';
 import { combineWhys, warningsOf, combineSeriousTroubles } from '../combine-explanations.ts';
 import { isStale, unknownWithoutOperator } from '../stale-status.ts';
@@ -52,7 +52,7 @@ export function queueTroubles(queue: ObservedQueue, context: WhyContext = {}): r
     const isCounted = at === 0 && waiting > 0 && cause.cause !== 'ConnectionNotReady';
     return troubleOf(isCounted ? withCause(tasksWait(waiting), cause) : cause, root ?? rootCauseOf(cause, queue));
   });
-  const own = [leftBehindCause(queue), valueStoreProblem(queue)].flatMap((cause) =>
+  const own = [clientLimitCause(queue), leftBehindCause(queue), valueStoreProblem(queue)].flatMap((cause) =>
     cause === undefined ? [] : [troubleOf(cause, rootCauseOf(cause, queue))],
   );
   const named = [...blocked, ...own, ...heldCanvases(queue)];

@@ -2,6 +2,7 @@
 // and why it waits, by comparing the run's status with the counts of the queue.
 import type { StepStatus, WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
 import { queueBlockersOf, queueCauseOf, poolFaultsOfQueue, unknownCauseOf } from '../queues/queue-cause.ts';
+import { clientLimitCause } from '../queues/queue-trouble.ts';
 import { queueNamed } from './why-routing.ts';
 import { isBlockingCause, waitingIn, type Cause, type ObservedQueue, type WhyContext } from '../why.ts';
 
@@ -36,10 +37,13 @@ export function stepActivitiesOf(status: WorkflowStatus, context: WhyContext): r
 
 /** Returns everything that keeps the waiting steps of a run from a worker, in all their queues. */
 export function blockersOfRun(status: WorkflowStatus, context: WhyContext): readonly Cause[] {
-  const waits = stepActivitiesOf(status, context).filter(
-    ({ cause }) => cause !== undefined && cause.cause !== 'SameCall',
-  );
-  return [...new Set(waits.map(({ row }) => row.queue))].flatMap((name) => {
+  const activities = stepActivitiesOf(status, context);
+  // A running task may be waiting for a connection too.
+  const refusals = activities
+    .flatMap(({ row }) => queueNamed(row.queue, context) ?? [])
+    .flatMap((queue) => clientLimitCause(queue) ?? []);
+  const waits = activities.filter(({ cause }) => cause !== undefined && cause.cause !== 'SameCall');
+  const ofQueues = [...new Set(waits.map(({ row }) => row.queue))].flatMap((name) => {
     const queue = queueNamed(name, context);
     if (queue === undefined) return [];
     const blockers = [...queueBlockersOf(queue, context), ...poolFaultsOfQueue(queue, context)];
@@ -48,6 +52,7 @@ export function blockersOfRun(status: WorkflowStatus, context: WhyContext): read
       ? blockers.filter(({ cause }) => cause !== 'ConnectionNotReady')
       : blockers;
   });
+  return [...refusals.slice(0, 1), ...ofQueues];
 }
 
 /** A map has no task id of its own, and counts as running as soon as it begins. */

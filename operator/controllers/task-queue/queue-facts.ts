@@ -1,10 +1,12 @@
 // Helpers for the status of a TaskQueue that depend on its kind of broker and on what the broker's management API
 // reports.
+import { clientLimitMessage } from '#core/connection/redis-clients.ts';
 import type { Condition } from '#core/resources/condition.ts';
+import type { RedisServerStatus } from '#core/resources/task-queue/redis-servers.ts';
 import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
 import type { Verdict } from '../../conditions/condition-list.ts';
 import { judgeMessagesKept } from '../../conditions/messages-kept.ts';
-import type { ConnectionState } from '../../connections/connection-state.ts';
+import type { ConnectionFailure, ConnectionState } from '../../connections/connection-state.ts';
 import type { BrokerFacts } from '../../maintenance/depths/broker-facts.ts';
 import { wireNameOf } from '../../observed/task-queues.ts';
 
@@ -36,6 +38,24 @@ export function withoutOutdatedConditions({ spec, status }: TaskQueue, state: Co
     RedisMemoryAvailable: state.state === 'Failed',
   };
   return (status?.conditions ?? []).filter(({ type }) => isOutdated[type] !== true);
+}
+
+/** Keeps the servers in status until the first reading, so that a restart of the operator causes no writes. */
+export function redisServersOf(
+  { status }: TaskQueue,
+  { state }: ConnectionState,
+  read: RedisServerStatus[] | undefined,
+): RedisServerStatus[] | undefined {
+  return state === 'Failed' ? undefined : (read ?? status?.redisServers);
+}
+
+export function clientLimitWarningsOf(servers: readonly RedisServerStatus[] = []): readonly ConnectionFailure[] {
+  return servers
+    .filter(({ refusesClients }) => refusesClients)
+    .map(({ address }) => ({
+      reason: 'RedisRefusesClients',
+      message: `the Redis at ${address} ${clientLimitMessage}`,
+    }));
 }
 
 /** How many messages of a queue are held by workers that have no in-flight record in Redis. */

@@ -25,7 +25,13 @@ import { hasFirstVersionWorker } from '../../observed/workers/worker-capabilitie
 import { isServedByPool } from '../../observed/diagnoses/unserved-queues.ts';
 import { recountIntervalMs, findFormerLocations, type FormerLocation } from './former-locations.ts';
 import { mismatchRecheckIntervalMs, QueueDeclarer } from './queue-declarer.ts';
-import { countUntrackedInFlight, messagesKeptOf, withoutOutdatedConditions } from './queue-facts.ts';
+import {
+  clientLimitWarningsOf,
+  countUntrackedInFlight,
+  messagesKeptOf,
+  redisServersOf,
+  withoutOutdatedConditions,
+} from './queue-facts.ts';
 import { statusCountsOf } from './queue-status-counts.ts';
 import { storeRules } from './queue-rules.ts';
 import { QueueStatusWriter } from './queue-status-writer.ts';
@@ -99,11 +105,16 @@ function statusOf(
   const { namespace, generation } = queue.metadata;
   const ref = { namespace, name: queue.spec.connection };
   const [state, facts] = [connections.get(ref), brokerFacts.get(ref)];
+  const redisServers = redisServersOf(queue, state, deps.redisServers.get(ref));
   const verdict = judgeTaskQueueReady({
     ...factsOf(queue, state, deps),
     ...(stored === undefined || stored === 'Stored' ? {} : { connectionState: stored }),
     ...defined({ difference }),
-    warnings: [...warningsOf(state, movedFrom), ...headerWarningsOf(queue, deps)],
+    warnings: [
+      ...clientLimitWarningsOf(redisServers),
+      ...warningsOf(state, movedFrom),
+      ...headerWarningsOf(queue, deps),
+    ],
   });
   const queueName = wireNameOf(queue);
   const judgedAt = { generation, now: formatConditionTime(nowMs()) };
@@ -125,6 +136,7 @@ function statusOf(
     connection: ref.name,
     ...(movedFrom.length === 0 ? {} : { movedFrom: [...movedFrom] }),
     ...(conditions.length === 0 ? {} : { conditions: [...conditions] }),
+    ...defined({ redisServers }),
     ...numbers,
     ...diagnosesInStatus(deps.queueDiagnoses.get(ref)?.get(queue.metadata.name)?.diagnoses, numbers),
   };

@@ -1,6 +1,7 @@
 // Background job that finds workers that hold messages but have stopped renewing their lease, and reports them to the
 // controllers. If the worker's node is lost too, the job requeues the messages.
 import { decodeTaskId } from '#core/base/task-id.ts';
+import { refusesLeaseClients } from '#core/connection/redis-clients.ts';
 import type { DepthReading } from '../depths/depth-reading.ts';
 import { containerEndsOf } from '../../observed/diagnoses/container-terminations.ts';
 import { isNodeLost } from '../../observed/diagnoses/lost-node.ts';
@@ -60,6 +61,8 @@ export const findUnresponsiveWorkers: Job = (deps) => ({
       see: ({ reading }) => {
         // A worker renews its lease by writing to Redis. While Redis refuses writes, an expired lease proves nothing.
         const pods = unresponsivePodsIn(scope.takesWrites() ? reading : undefined, scope, deps);
+        // While it refuses clients, a live worker may be unable to reconnect. A lost node is evidence by itself.
+        if (refusesLeaseClients(deps.redisServers.get(scope.connection.ref))) keepOnLostNodes(pods);
         for (const [uid, { shown }] of watches)
           if (!pods.has(uid) && watches.delete(uid) && shown !== undefined) report();
         for (const [uid, pod] of pods) check(uid, pod, timers.nowMs());
@@ -76,7 +79,7 @@ function unresponsivePodsIn(
   reading: DepthReading | undefined,
   { connection }: JobScope,
   { reflectors }: JobDeps,
-): ReadonlyMap<string, Pod> {
+): Map<string, Pod> {
   const responsive = new Set(reading?.leases.map(({ podUid }) => podUid));
   const pods = new Map<string, Pod>();
   for (const { podUid } of reading?.taken ?? []) {
@@ -85,6 +88,10 @@ function unresponsivePodsIn(
       pods.set(podUid, pod);
   }
   return pods;
+}
+
+function keepOnLostNodes(pods: Map<string, Pod>): void {
+  for (const [uid, pod] of pods) if (!isNodeLost(pod)) pods.delete(uid);
 }
 
 /**

@@ -1,6 +1,7 @@
 // Background job that requeues the in-flight messages of dead workers, so that other workers run their tasks. It acts
 // on pod events, and on readings that show messages held by a worker with no pod and no lease.
 import { defined } from '#core/base/defined.ts';
+import { refusesLeaseClients } from '#core/connection/redis-clients.ts';
 import { keyRulesOf } from '#core/resources/task-queue/key-rules-of.ts';
 import type { WorkerEnd } from '#io/brokers/broker.ts';
 import type { Pod } from '../../observed/observed-objects.ts';
@@ -68,12 +69,15 @@ export const requeueLostMessages: Job = (deps, scopesIn) => {
 function watchHolders(ends: ReadonlyMap<string, WorkerEnd>, scope: JobScope, deps: JobDeps): ConnectionWork {
   // Since when the pod of a worker with claimed messages has been unknown.
   const unknownSinceMs = new Map<string, number>();
+  // The lease is the only evidence about a worker whose pod nobody has seen.
+  const mayBeRefused = (uid: string, pod: Pod | undefined): boolean =>
+    pod === undefined && !ends.has(uid) && refusesLeaseClients(deps.redisServers.get(scope.connection.ref));
   const checkHolder = (incarnation: string, nowMs: number): void => {
     const uid = incarnation.slice(0, incarnation.lastIndexOf('.'));
     const [pod] = deps.reflectors.pods.group(podUidGroup(uid));
     const sinceMs = unknownSinceMs.get(incarnation) ?? nowMs;
     unknownSinceMs.delete(incarnation);
-    if (mayWork(pod)) return;
+    if (mayWork(pod) || mayBeRefused(uid, pod)) return;
     if (nowMs - sinceMs <= unknownPodGraceMs) return void unknownSinceMs.set(incarnation, sinceMs);
     // If nobody saw how a pod ended, its worker counts as `Died`, because a task may have caused it.
     const end = pod === undefined ? (ends.get(uid) ?? 'Died') : workerEndOf(pod);

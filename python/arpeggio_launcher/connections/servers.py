@@ -55,7 +55,9 @@ class Servers:
         return self.connect_to_results() if self.is_rabbitmq else self._connect(self.broker_url, self.broker_sentinels)
 
     def connect_to_results(self) -> Redis:
-        return self._connect(self.results_url, self.results_sentinels)
+        client = self._connect(self.results_url, self.results_sentinels)
+        client.connection_pool.arpeggio_is_ours = True  # See `FullRedis.get_connection`.
+        return client
 
     def _for_celery(self, url: str) -> str:
         url = url.strip()

@@ -22,6 +22,7 @@ from redis.client import Pipeline
 from .. import shared_with_operator as shared
 from ..connections.redis_errors import REDIS_ERRORS
 from ..connections.servers import Servers
+from ..full_redis.client_limit import describe_client_limit
 from ..full_redis.refused_calls import write_bounded
 from ..pod import Pod
 from ..pod_status import log
@@ -147,5 +148,6 @@ def open_in_flight_record(pod: Pod, servers: Servers) -> InFlightRecord:
             if str(error) != logged:
                 logged = str(error)
                 server = 'results Redis' if servers.is_rabbitmq else 'broker'
-                log(f'the {server} is unavailable, so the worker is waiting for it: {logged}')
+                cause = describe_client_limit(error) or logged
+                log(f'the {server} is unavailable, so the worker is waiting for it: {cause}')
             time.sleep(1)

@@ -3,6 +3,8 @@
 The worker's own state has a bounded size, so it is written immediately. Results, new messages and a task's own keys may
 use a memory reserve. Beyond that, a task may write as much as acknowledging its message will free, and otherwise waits.
 So neither Celery nor the task sees the OOM error, which would fail the task.
+
+A task also waits for a connection while Redis is at `maxclients`.
 """
 
 from __future__ import annotations
@@ -19,6 +21,7 @@ from ..connections.retrying_publisher import address_of, addresses_of
 from ..connections.servers import Servers
 from ..pod_status import log
 from ..shared_with_operator import KEY_OVERHEAD_BYTES, STORE_IF_FREE_LUA
+from .client_limit import describe_client_limit, prefer_open_connections
 from .refused_calls import (
     APP_BOUNDED,
     APP_RESERVE,
@@ -36,7 +39,7 @@ from .time_limits import MemoryWaits, suspend_gevent_limit
 if TYPE_CHECKING:
     from celery.backends.redis import RedisBackend
     from kombu.transport.redis import Channel
-    from redis import ConnectionPool
+    from redis import Connection, ConnectionPool
 
     from ..consuming.in_flight_record import InFlightRecord
 
@@ -92,6 +95,33 @@ class FullRedis:
         if backend.url == self._results_url:
             handle_refusals(pool, self._write_to_results)
         return pool
+
+    def get_connection(self, get: Callable[..., Any], pool: ConnectionPool, *args: Any, **kwargs: Any) -> Any:
+        """Only a task waits here: other threads retry by themselves. The app's own clients get the error."""
+        pause = FIRST_PAUSE_SECONDS
+        while True:
+            try:
+                return get(pool, *args, **kwargs)
+            except RedisConnectionError as error:
+                cause = describe_client_limit(error)
+                if cause is None or not (hasattr(pool, 'arpeggio_on_full') or hasattr(pool, 'arpeggio_is_ours')):
+                    raise
+                prefer_open_connections(pool)
+                if not current_task:
+                    raise
+            if pause == FIRST_PAUSE_SECONDS:
+                log(f'{current_task.name}[{current_task.request.id}] is waiting for a connection. {cause}')
+            with suspend_gevent_limit():
+                self.waits.sleep(pause)
+            pause = min(2 * pause, MAX_PAUSE_SECONDS)
+
+    def ping_on_connect(self, on_connect: Callable[..., None], connection: Connection) -> None:
+        """redis-py 4 may have no handshake. It would then notice a refusal only after `get_connection`."""
+        on_connect(connection)
+        server = getattr(connection, 'host', None), getattr(connection, 'port', None)
+        if not (connection.password or connection.db) and server in (self._broker_server, self._results_server):
+            connection.send_command('PING', check_health=False)
+            connection.read_response()
 
     def _write_in_flight_record(self, call: RefusedCall) -> list[Any]:
         """Our scripts decide by themselves what they may write. Whoever pushes a message has another way to send it."""

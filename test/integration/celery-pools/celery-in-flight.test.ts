@@ -116,7 +116,10 @@ test('an operator that starts later finds what a vanished pod held', async () =>
   await server.brokerKeys().del('arp:w:pod-a.1');
   const ref = { namespace: 'ml', name: 'arpeggio' };
   const pods = { subscribe: () => () => undefined, group: () => [] };
-  const bench = jobHarnessOf({ returnLostMessages: requeueLostMessages }, { reflectors: { pods } });
+  const bench = jobHarnessOf(
+    { returnLostMessages: requeueLostMessages },
+    { reflectors: { pods }, redisServers: new Map() },
+  );
   bench.open({ ref, broker });
   await until(async () => {
     bench.read(ref, await read('pod-a'));

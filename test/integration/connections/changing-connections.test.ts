@@ -1,5 +1,9 @@
 import { Redis } from 'ioredis';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
+import type { Workflow } from '#core/resources/workflow/workflow.ts';
+import { findTroubles } from '#core/why/doctor/troubles.ts';
+import { whyWorkflow } from '#core/why/runs/why-workflow.ts';
 import { readMemory } from '#io/redis/read-memory.ts';
 import type { RunningOperator } from '#operator/operator.ts';
 import { objectPath, readObject, untilCondition } from '../../support/kubernetes/conditions.ts';
@@ -93,6 +97,27 @@ test('running pods are annotated before a changed Secret replaces them, so that 
   const { annotations } = (await readOld()).metadata;
   await merge(old, { metadata: { finalizers: null } });
   expect(annotations['arpeggio.dev/refreshed-for-connection']).toBe(await wanted());
+});
+
+test('a Redis that refuses new clients is named by its queues, by doctor and by why', async () => {
+  await lab.space.create('Workflow', 'refused', { task: 'gate', args: ['refused'] });
+  await lab.untilCalled('refused');
+  await lab.untilState('refused', 'Running');
+  await redis.config('SET', 'maxclients', 1);
+  try {
+    expect((await untilQueue('default', 'RedisRefusesClients')).message).toContain('raise maxclients');
+    const queue = (await lab.cluster.api.expect('GET', objectPath('TaskQueue', namespace, 'default'))) as TaskQueue;
+    expect(queue.status?.redisServers).toMatchObject([{ roles: ['Broker', 'Results'], maxClients: 1 }]);
+    expect(findTroubles({ queues: [queue] }).map(({ why }) => why.cause)).toContain('RedisRefusesClients');
+    const run = async () => (await lab.cluster.api.expect('GET', lab.pathOf('refused'))) as Workflow;
+    const why = async () => JSON.stringify(whyWorkflow(await run(), { queues: [queue] }));
+    await expect.poll(why, patiently).toContain('RedisRefusesClients');
+    lab.open('refused');
+    await lab.untilState('refused', 'Succeeded');
+  } finally {
+    await redis.config('SET', 'maxclients', 900);
+  }
+  await untilQueue('default', 'Ready');
 });
 
 test('a Redis that fills up is reported from 80 %, with what takes its memory', async () => {

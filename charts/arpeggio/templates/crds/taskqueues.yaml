@@ -572,6 +572,45 @@ spec:
                   description: The name of the connection Secret that the queue uses.
                   type: string
                   maxLength: 253
+                redisServers:
+                  description: The Redis servers of the connection, and their limits on clients.
+                  maxItems: 2
+                  type: array
+                  items:
+                    type: object
+                    properties:
+                      address:
+                        type: string
+                        maxLength: 1024
+                        description: Where the operator reaches the server.
+                      id:
+                        type: string
+                        maxLength: 64
+                        description: Equal for all connections to this server, until it restarts.
+                      roles:
+                        maxItems: 2
+                        type: array
+                        items:
+                          type: string
+                          enum:
+                            - Broker
+                            - Results
+                          description: A use of the server.
+                        description: What the connection uses it for.
+                      maxClients:
+                        description: Its maxclients. Absent if INFO does not report it.
+                        type: integer
+                        minimum: 1
+                        format: int64
+                      refusesClients:
+                        type: boolean
+                        description: Whether it has been at maxclients within the last 40 s.
+                    required:
+                      - address
+                      - id
+                      - roles
+                      - refusesClients
+                    description: A Redis server.
                 movedFrom:
                   description: The broker queues that this TaskQueue used before spec.connection or spec.queueName changed. No pool serves them. A queue that is empty stays listed until an hour after the change.
                   maxItems: 8

@@ -70,6 +70,29 @@ test('a Redis without a limit is named once for its connection', async () => {
   expect(out.match(/\w+ +connection .*/g)).toEqual(['Note     connection main: set maxmemory']);
 });
 
+test.each([
+  { pools: 'share a Redis', ids: ['a', 'a'], maxClients: 1_000, isWarned: true },
+  { pools: 'have their own', ids: ['a', 'b'], maxClients: 1_000, isWarned: false },
+  { pools: 'share one that hides its limit', ids: ['a', 'a'], maxClients: undefined, isWarned: false },
+])('pools that $pools get a warning about maxclients: $isWarned', async ({ ids, maxClients, isWarned }) => {
+  const queues = ids.map((id, at) => ({
+    metadata: { name: 'work', namespace: `team-${at}` },
+    spec: { connection: 'main' },
+    status: { redisServers: [{ address: `name-${at}:6379`, id, roles: ['Broker', 'Results'], maxClients }] },
+  }));
+  const pools = [{ replicas: 40 }, { autoscaling: { maxReplicas: 50 } }].map((size, at) => ({
+    metadata: queues[at]?.metadata,
+    spec: { runtime: 'Celery', queues: ['work'], concurrency: 2, ...size },
+  }));
+  const answer = ({ path }: KubeRequest): object => {
+    if (/apiservices|reviews/.test(path)) throw new KubeError('Forbidden', 'you may not');
+    return listOf(path.endsWith('/taskqueues') ? queues : path.endsWith('/workerpools') ? pools : []);
+  };
+  const { out } = await performed(runDoctor, { answer, options: { allNamespaces: true } });
+  const warning = /Note +Redis name-1:6379: its maxclients is 1000, .* may need 1620 .*team-1\/work: 50 × 18/;
+  expect(out.match(/.*maxclients.*/g) ?? []).toEqual(isWarned ? [expect.stringMatching(warning)] : []);
+});
+
 test('a task that died is named once for each cause, also when nothing is broken now', async () => {
   const failures = [
     ['WorkerLost', 'out of memory (limit 1Gi): the worker restarted while the task was running'],

@@ -58,6 +58,7 @@ async function aCluster(waiting = 0) {
     canvasQueueLimits: silent,
     canvasRuns: emptyCanvasRunRegistry(reflectors.workflows),
     redisMemoryVerdicts: silent,
+    redisServers: silent,
     queueDiagnoses: silent,
     partition: { onGain: () => () => undefined },
     runCosts: { statusCostOf: () => undefined },

@@ -13,7 +13,13 @@ const heldBy = (podUid: string, incarnation = 1) => ({ podUid, incarnation, queu
 
 /** The job on an open connection. `world.pods` is what the cluster shows of any UID. */
 function watch() {
-  const world = { hasLease: false, pods: [] as object[], queues: [] as object[], retired: [] as unknown[][] };
+  const world = {
+    hasLease: false,
+    refusesClients: false,
+    pods: [] as object[],
+    queues: [] as object[],
+    retired: [] as unknown[][],
+  };
   const broker = {
     records: { hasLease: () => Promise.resolve(world.hasLease) },
     retire: (...told: unknown[]) => Promise.resolve(world.retired.push(told)),
@@ -21,7 +27,10 @@ function watch() {
   let hear: (change: Change<Pod>) => void = () => undefined;
   const pods = { subscribe: (listener: typeof hear) => ((hear = listener), () => undefined), group: () => world.pods };
   const reflectors = { pods, taskQueues: { group: () => world.queues } };
-  const [bench, connection] = [jobHarnessOf({ requeueLostMessages }, { reflectors }), { ref, broker }];
+  const [bench, connection] = [
+    jobHarnessOf({ requeueLostMessages }, { reflectors, redisServers: { get: () => [world] } }),
+    { ref, broker },
+  ];
   bench.open(connection);
   const readFor = async (ms: number, taken: readonly ReturnType<typeof heldBy>[]): Promise<void> => {
     for (let passedMs = 0; passedMs < ms; passedMs += 250) {
@@ -102,6 +111,16 @@ test('a pod that was asked to go while its broker was away is no death once that
     ['scaled', 'Stopped', undefined],
     ['unseen', 'Died', undefined],
   ]);
+});
+
+test('a worker without a known pod keeps its tasks while Redis refuses new clients', async () => {
+  const { world, readFor } = watch();
+  world.refusesClients = true;
+  await readFor(20_000, [heldBy('far')]);
+  expect(world.retired).toEqual([]);
+  world.refusesClients = false;
+  await readFor(5_000, [heldBy('far')]);
+  expect(world.retired).toEqual([['far', 'Died', undefined]]);
 });
 
 test.each(['was away', 'took no writes'])(

@@ -44,6 +44,7 @@ function watch(namespace = 'ml') {
     speaks: true,
     isRedisAway: false,
     isRedisFull: false,
+    refusesClients: false,
     isNodeLost: false,
     retiredAfterS: [] as number[],
     told: 0,
@@ -61,7 +62,11 @@ function watch(namespace = 'ml') {
     { ...pod, metadata: { ...pod.metadata, namespace }, status: world.isNodeLost ? { phase: 'Unknown' } : {} },
   ];
   const [board, connection] = [new ConnectionFindings<readonly UnresponsiveWorker[]>(), { ref, broker }];
-  const bench = jobHarnessOf({ findUnresponsiveWorkers }, { reflectors: { pods: { group } }, silent: board }, clock);
+  const bench = jobHarnessOf(
+    { findUnresponsiveWorkers },
+    { reflectors: { pods: { group } }, silent: board, redisServers: { get: () => [world] } },
+    clock,
+  );
   board.subscribe(() => (world.told += 1));
   const pass = async (seconds: number): Promise<void> => {
     for (let s = 0; s < seconds && world.retiredAfterS.length === 0; s += 1) {
@@ -126,6 +131,16 @@ describe('a worker that says nothing and has messages', () => {
     Object.assign(world, { speaks: false, isRedisFull: true, isNodeLost: true });
     await pass(600);
     expect([silent.in('ml'), world.retiredAfterS]).toEqual([[], []]);
+  });
+
+  test('is not reported while Redis refuses new clients, but loses them with its node', async () => {
+    const { world, pass, silent } = watch();
+    Object.assign(world, { speaks: false, refusesClients: true });
+    await pass(600);
+    expect([silent.in('ml'), world.retiredAfterS]).toEqual([[], []]);
+    world.isNodeLost = true;
+    await pass(90);
+    expect(world.retiredAfterS).toHaveLength(1);
   });
 
   test('has its minute anew when Redis was away meanwhile, for it could not speak', async () => {

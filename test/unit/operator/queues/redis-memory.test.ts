@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { nextClientsState, type ClientsReading, type ClientsState } from '#core/connection/redis-clients.ts';
 import { nextMemoryState, type MemoryReading, type MemoryState } from '#core/connection/redis-memory.ts';
 import { setRedisGauges } from '#core/telemetry/redis-gauges.ts';
 import { findTroubles } from '#core/why/doctor/troubles.ts';
@@ -87,18 +88,35 @@ describe('the message', () => {
   });
 });
 
+test.each<[string, boolean, Partial<ClientsReading>[]]>([
+  ['at its limit', true, [{ connected: 100 }]],
+  ['that hides its limit and has refused one', true, [{ limit: undefined }, { limit: undefined, rejected: 6 }]],
+  ['with refusals from before the first reading', false, [{}, {}]],
+  ['30 s after a refusal', true, [{ rejected: 0 }, {}, {}, {}, {}]],
+  ['40 s after a refusal', false, [{ rejected: 0 }, {}, {}, {}, {}, {}]],
+  ['whose limit was raised', false, [{ connected: 100 }, { limit: 200, rejected: 9 }]],
+])('a Redis %s counts as refusing clients: %s', (_which, refuses, readings) => {
+  let state: ClientsState | undefined;
+  for (const [index, reading] of readings.entries())
+    state = nextClientsState(state, { limit: 100, connected: 90, rejected: 5, ...reading }, index * 10_000);
+  expect(state?.refusedAtMs !== undefined).toBe(refuses);
+});
+
 test('metrics get every reading of both servers, and the condition changes once a minute at most', async () => {
   const ref = { namespace: 'ml', name: 'arpeggio' };
   const [redisMemory, redisMemoryVerdicts] = [new ConnectionFindings<never>(), new ConnectionFindings<Verdict>()];
   const client = (usedMiB: number) => ({ usedMiB, memory: () => Promise.resolve(null) });
   const [brokerClient, results] = [client(81), client(10)];
-  const ports = { readMemory: ({ usedMiB }: typeof results) => Promise.resolve(readingOf(usedMiB)) };
-  const bench = jobHarnessOf({ watchRedisMemory }, { ports, redisMemory, redisMemoryVerdicts });
+  const [clients, redisServers] = [{ limit: 100, connected: 1, rejected: 0 }, new ConnectionFindings()];
+  const ports = { readMemory: ({ usedMiB }: typeof results) => Promise.resolve({ ...readingOf(usedMiB), clients }) };
+  const bench = jobHarnessOf({ watchRedisMemory }, { ports, redisMemory, redisMemoryVerdicts, redisServers });
   const [operatorBroker, operatorResults] = ['broker', 'results'].map((host) => ({ host, port: 1 }));
   const settings = { operatorBroker, operatorResults };
   const connection = { ref, settings, brokerClient, results, brokerRunId: 'a', resultsRunId: 'b' };
   let changes = 0;
   redisMemoryVerdicts.subscribe(() => (changes += 1));
+  const statuses: unknown[] = [];
+  redisServers.subscribe(() => statuses.push(redisServers.get(ref)));
   bench.open(connection);
   await bench.clock.advance(0);
   for (let poll = 0; poll < 30; poll += 1) {
@@ -107,6 +125,12 @@ test('metrics get every reading of both servers, and the condition changes once 
   }
   // The first message, the first estimate, and one for each further minute.
   expect(changes).toBe(6);
+  expect(statuses).toMatchObject([
+    [
+      { id: 'a', roles: ['Broker'], maxClients: 100 },
+      { id: 'b', roles: ['Results'] },
+    ],
+  ]);
   const gauges: string[] = [];
   setRedisGauges(
     [queue('mail', {})],

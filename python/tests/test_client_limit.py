@@ -1,0 +1,29 @@
+from types import SimpleNamespace
+from unittest.mock import Mock
+
+import pytest
+import redis
+
+from arpeggio_launcher.full_redis.policy import FullRedis
+
+
+class RefusedConnection(redis.Connection):
+    def connect(self):
+        if not self._sock:
+            raise redis.ConnectionError('max number of clients reached')
+
+    def can_read(self, *_, **__):
+        return False
+
+
+def test_a_refused_connection_does_not_hide_an_open_one_from_the_heartbeat():
+    pool = redis.ConnectionPool(RefusedConnection)
+    client = SimpleNamespace(connection_pool=pool)
+    servers = Mock(broker_url='redis://', results_prefix='', connect_to_results=lambda: client)
+    full = FullRedis(servers, SimpleNamespace(client=client, prefix=''), 'prefork')
+    opened = pool.make_connection()
+    opened._sock = Mock()
+    pool._available_connections += [opened, pool.make_connection()]
+    with pytest.raises(redis.ConnectionError):
+        full.get_connection(redis.ConnectionPool.get_connection, pool)
+    assert full.get_connection(redis.ConnectionPool.get_connection, pool) is opened
