@@ -1,5 +1,5 @@
-// The second half of the benchmark row `rabbitmq`: compares the step latency of sent chains, and the CPU time of a
-// Celery pool's worker, with native Celery that has the same settings. It is not a separate row, because that would
+// The second half of the benchmark row `rabbitmq`: compares the step latency of sent chains, and the rate and CPU time
+// of a Celery pool's worker, with native Celery that has the same settings. It is not a separate row, because that would
 // start another RabbitMQ.
 import type { BenchOptions } from '../bench-options.ts';
 import { benchQueue } from '../bench.ts';
@@ -34,13 +34,14 @@ export const rabbitPoolFigures: readonly Figure[] = [
     better: 'Lower',
     ratioTarget,
   },
+  { key: 'plainPool', what: 'RabbitMQ: plain tasks, Celery pool', unit: '/s', better: 'Higher', ratioTarget },
   {
     key: 'plainCpu',
     what: 'RabbitMQ: CPU time of the worker for a plain task, Celery pool',
     unit: 'µs',
     better: 'Lower',
     ratioTarget,
-    note: 'in this row and the two before it, native Celery has the settings of a pool',
+    note: 'in this row and the three before it, native Celery has the settings of a pool',
   },
 ];
 
@@ -53,7 +54,7 @@ export function ourRabbitPoolValues({ site }: ArpeggioOnBroker, { measureRounds 
       const round = async (): Promise<Values> => ({
         sentStepTypeScript: await step(benchQueue),
         sentStepPython: await step(poolQueueInRedis),
-        plainCpu: await plainCpu({ options, redisUrl, amqpUrl, workerPid }),
+        ...(await plainValues({ options, redisUrl, amqpUrl, workerPid })),
       });
       if (needsWarmUp(options)) await round();
       return measureRounds(round);
@@ -65,7 +66,7 @@ export function nativeRabbitPoolValues({ peer }: CeleryOnBroker, { measureRounds
   return withPeerLikePool(peer, async (native) => {
     const round = async (): Promise<Values> => {
       const step = await stepMs(native.options, (amounts) => native.drive('spans', ...amounts));
-      return { sentStepTypeScript: step, sentStepPython: step, plainCpu: await plainCpu(native) };
+      return { sentStepTypeScript: step, sentStepPython: step, ...(await plainValues(native)) };
     };
     if (needsWarmUp(native.options)) await round();
     return measureRounds(round);
@@ -89,7 +90,8 @@ interface PythonWorker {
   readonly workerPid: number;
 }
 
-async function plainCpu({ options, redisUrl, amqpUrl = '', workerPid }: PythonWorker): Promise<number> {
+async function plainValues({ options, redisUrl, amqpUrl = '', workerPid }: PythonWorker): Promise<Values> {
   const queue = { name: poolQueueInRedis, redisUrl, rabbit: { url: amqpUrl, workerPid } };
-  return (await drainRateWithCpu(queue, { task: 'noop', tasks: 3 * sharedMembers(options) }, workerPid)).cpuMicros;
+  const drained = await drainRateWithCpu(queue, { task: 'noop', tasks: 3 * sharedMembers(options) }, workerPid);
+  return { plainPool: drained.perSecond, plainCpu: drained.cpuMicros };
 }
