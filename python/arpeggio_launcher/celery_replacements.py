@@ -290,8 +290,8 @@ def _on_rabbitmq(intake: KeyedIntake) -> Iterator[Replacement]:
     yield wrap('celery.worker.consumer:Consumer.create_task_handler', intake.park_before_celery)
     on_close = (intake.forget_waiting, intake.keep_slots, intake.settle_broken_connection)
     yield wrap('celery.worker.consumer:Consumer.on_close', *on_close)
-    yield wrap('kombu.transport.pyamqp:Message.ack', intake.held.acknowledge)
-    yield wrap('kombu.transport.pyamqp:Message.reject', intake.held.reject)
+    yield wrap('kombu.transport.pyamqp:Message.ack', intake.refill_after, intake.held.acknowledge)
+    yield wrap('kombu.transport.pyamqp:Message.reject', intake.refill_after, intake.held.reject)
     # See `on_rabbitmq/prefetch_count.py`.
     yield wrap('kombu.transport.pyamqp:Transport.qos_semantics_matches_spec', lambda *_: True)
     yield wrap('kombu.pidbox:Mailbox.get_queue', make_exclusive)

@@ -216,8 +216,8 @@ PATCHED_ATTRIBUTES = {
     },
     'kombu.transport.pyamqp:Message': {
         '__init__(self, msg, channel)': 'Marks a republished message as redelivered.',
-        'ack(self, multiple)': 'Updates the in-flight record.',
-        'reject(self, requeue)': 'Updates the in-flight record, and republishes where needed.',
+        'ack(self, multiple)': 'Updates the in-flight record, and fills the free slot.',
+        'reject(self, requeue)': 'Updates the in-flight record, republishes where needed, and fills the free slot.',
     },
     'kombu.transport.pyamqp:Transport': {
         'establish_connection(self)': 'Follows a changed password.',

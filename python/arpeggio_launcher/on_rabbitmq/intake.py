@@ -16,6 +16,7 @@ from celery.worker import state
 from celery.worker.consumer import Consumer
 from celery.worker.consumer.tasks import Tasks
 from celery.worker.request import Request
+from kombu.message import Message
 
 from ..connections.redis_errors import REDIS_ERRORS
 from ..consuming.in_flight_record import InFlightRecord
@@ -80,6 +81,8 @@ class RabbitIntake(Intake):
         # Requests that Celery would have forgotten although its pool will run them.
         self._remembered: WeakSet[Request] = WeakSet()
         self._is_redis_full = False
+        # How many requests wait for Redis to record them. With greenlets, others arrive meanwhile.
+        self._entering = 0
 
     def start_listening(self, start: Callable[..., None], step: Tasks, consumer: Consumer) -> None:
         if self._consumer is not consumer:
@@ -119,6 +122,12 @@ class RabbitIntake(Intake):
         if not returns and not request.task.acks_late:
             self._acknowledged_early.append(tag_of(request.message))
         self.held.expect(request, returns)
+
+    def refill_after(self, settle: Callable[..., None], message: Message, *args: Any, **kwargs: Any) -> None:
+        """Wraps `ack` and `reject`. RabbitMQ refills only the slots for which it has not yet sent a message."""
+        settle(message, *args, **kwargs)
+        if hasattr(message, 'record_tag'):
+            self._refill_soon()
 
     def may_still_receive(self) -> bool:
         return self._subscriptions.may_still_receive()
@@ -176,6 +185,7 @@ class RabbitIntake(Intake):
     def _enter(self, request: Request) -> bool:
         """Adds the message to the in-flight record if its task may begin. Otherwise holds, drops or requeues it."""
         queue = self.queue_of(request)
+        self._entering += 1
         try:
             verdict, again_ms, _ = self.held.enter(request.message, queue, self._may_batch(request))
             self._is_redis_full = False
@@ -186,6 +196,8 @@ class RabbitIntake(Intake):
                 log('Redis is full, so tasks wait in RabbitMQ. Raise maxmemory, or delete stored results')
             self._is_redis_full = is_redis_full(error)
             verdict = Verdict.HELD
+        finally:
+            self._entering -= 1
         if verdict is Verdict.WITHDRAWN:
             state.revoked.add(request.id)  # So Celery does not run it.
         elif verdict is Verdict.HELD:
@@ -229,17 +241,33 @@ class RabbitIntake(Intake):
 
     def _is_full(self) -> bool:
         slots = self.slots()
-        return not slots or (self._pod.acks_late and slots_taken_by(self._in_work()) >= slots)
+        return not slots or (self._pod.acks_late and slots_taken_by(self._in_work()) + self._entering >= slots)
 
     def _is_discarded(self, request: Request) -> bool:
         """With prefork, Celery takes tasks that no process has begun out of the pool. With other pools it cannot."""
         job = request._apply_result() if request._apply_result else None
         return self._pod.pool_type == 'prefork' and (job is None or job._job not in job._cache)
 
+    def _is_connected(self, subscriptions: Subscriptions) -> bool:
+        tasks = subscriptions.consumer
+        return tasks is not None and self._consumer.task_consumer is tasks and tasks.channel.connection is not None
+
+    def _refill_soon(self) -> None:
+        if self._surplus or self._subscriptions.is_stopped:
+            self._consumer.timer.call_after(0, self._refill, (self._subscriptions,))
+
+    def _refill(self, subscriptions: Subscriptions) -> None:
+        if is_shutting_down() or not self._is_connected(subscriptions):
+            return
+        while self._surplus and not self._must_wait(self._surplus[0].request):
+            self._take(*self._surplus.pop(0))
+        if subscriptions.is_stopped:
+            with contextlib.suppress(*REDIS_ERRORS):
+                self._listen_if_free(subscriptions)
+
     def _maintain(self, subscriptions: Subscriptions) -> None:
         """Periodic maintenance. It reschedules itself as long as this connection is open."""
-        tasks = subscriptions.consumer
-        if self._consumer.task_consumer is not tasks or tasks.channel.connection is None:
+        if not self._is_connected(subscriptions):
             return
         seconds = MAINTENANCE_SECONDS
         if not is_shutting_down():
@@ -291,7 +319,7 @@ class RabbitIntake(Intake):
     def _requeue_surplus(self) -> None:
         """Requeues messages that have waited too long for a slot, because another worker may have a free one."""
         for waiting in list(self._surplus):
-            if time.monotonic() - waiting.since >= self._requeue_seconds:
+            if time.monotonic() - waiting.since >= self._requeue_seconds and waiting in self._surplus:
                 self._surplus.remove(waiting)
                 _requeue(waiting.request)
 

@@ -66,6 +66,7 @@ class KeyQueueFetcher:
         self._batch_size = 1
         self._wakes = 0
         self._errors = 0
+        self.on_fetched: Callable[[], None] = lambda: None
         self._waker = LoopWaker(consumer.hub, self._poll)
         self._watch = ListWatch(in_flight.client, self._waker.hub, None, self._on_wake_up)
         self._waker.wake()
@@ -79,6 +80,9 @@ class KeyQueueFetcher:
         """Any thread may call this."""
         if time.monotonic() >= self._due_at:
             self._waker.wake()
+
+    def is_idle(self) -> bool:
+        return time.monotonic() < self._due_at and not self._messages.held.request
 
     def close(self) -> None:
         self._waker.close()
@@ -101,6 +105,7 @@ class KeyQueueFetcher:
                 return
             self._due_at = time.monotonic() + IDLE_POLL_SECONDS
             self._take(queues, capacity)
+            self.on_fetched()
         self._waker.wake_after(self._due_at - time.monotonic())
 
     def _take(self, queues: list[str], capacity: Capacity) -> None:

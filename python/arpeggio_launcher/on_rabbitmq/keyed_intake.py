@@ -30,6 +30,7 @@ from .intake import RabbitIntake
 from .key_queue_fetcher import Capacity, KeyQueueFetcher
 from .keyed_messages import KeyedMessage, KeyedMessages
 from .parking import Parking, keyed_queues_of
+from .subscriptions import Subscriptions
 
 # How long a free slot is reserved for a delivery from RabbitMQ after the worker has resubscribed.
 DELIVERY_SECONDS = 0.1
@@ -130,6 +131,11 @@ class KeyedIntake(RabbitIntake):
     def _holds(self, request: Request) -> bool:
         return not request.message.acknowledged if _is_keyed(request) else super()._holds(request)
 
+    def _refill(self, subscriptions: Subscriptions) -> None:
+        """While the keyed queues may have messages, `_capacity` decides whose turn it is."""
+        if not self._fetcher or self._fetcher.is_idle() or not keyed_queues_of(self._consumer, self._instructions):
+            super()._refill(subscriptions)
+
     def _retry_waiting(self) -> None:
         self._move_to_parking()
         super()._retry_waiting()
@@ -142,6 +148,7 @@ class KeyedIntake(RabbitIntake):
             self._fetcher = KeyQueueFetcher(
                 self._consumer, self._own_in_flight, self._keyed, self._instructions, self._capacity
             )
+            self._fetcher.on_fetched = self._refill_soon
 
     def _stop_taking(self) -> None:
         fetcher, self._fetcher = self._fetcher, None
@@ -152,6 +159,8 @@ class KeyedIntake(RabbitIntake):
         """Parks the requests that the worker received before it knew that their queue is keyed."""
         for waiting in (self._surplus, self._blocked) if self._instructions.queue_rules else ():
             for each in [each for each in waiting if self._instructions.has_key_rules(self.queue_of(each.request))]:
+                if each not in waiting:  # Another greenlet has taken it meanwhile.
+                    continue
                 waiting.remove(each)
                 state.task_ready(each.request)
                 self._parking.add(each.request.message)

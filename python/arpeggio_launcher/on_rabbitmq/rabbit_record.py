@@ -15,7 +15,7 @@ import time
 from collections import Counter
 from dataclasses import dataclass
 from enum import Enum
-from typing import Any, Collection, Iterable, NamedTuple
+from typing import Any, Callable, Collection, ContextManager, Iterable, Iterator, NamedTuple
 
 from kombu.message import Message
 
@@ -27,6 +27,8 @@ from .record_entries import call_of, entry_of, tag_of
 
 # The suffix of the tag of a message that RabbitMQ no longer has.
 RELEASED = '!'
+# Redis keeps `last_copy` for ten times as long (`copies.lua`), so it cannot appear and expire between two such reads.
+LAST_COPY_SECONDS = 60
 ENDS_WITHOUT_CHORD = re.compile(rb'"chord":\s*null\s*}\s*]\s*$')
 
 
@@ -83,7 +85,7 @@ class Permit(NamedTuple):
     withdrawn: Collection[str] = ()
     expires_at: float = 0
     last_copy: str = ''
-    # Grows whenever a copy may have begun: `last_copy` has changed, or the previous permit had expired.
+    # Grows whenever a copy may have begun: `last_copy` has changed, or the previous permit had long expired.
     epoch: int = 0
 
     def covers(self, message: Message, queue: str) -> bool:
@@ -121,7 +123,8 @@ class RabbitRecord:
         self._finished: list[Finished] = []
         self._unrecorded: dict[str, Message] = {}
         self._taken_by_queue: Counter[str] = Counter()
-        self._lock = threading.RLock()
+        self._lock = threading.Condition(threading.RLock())
+        self._is_writing = False
 
     def has(self, tag: str) -> bool:
         return tag in self._held
@@ -149,7 +152,8 @@ class RabbitRecord:
         """Leaves the record to the next `flush`. Returns False if the permit has ended or changed. Never raises."""
         tag, call = tag_of(message), call_of(message)
         with self._lock:
-            if self.permit.epoch != epoch or not self.permit.covers(message, queue):
+            permit = self.permit
+            if permit.epoch != epoch or not permit.covers(message, queue):
                 return False
             self._held[tag] = Held(call, queue, entry='', is_batched=True)
             self._unrecorded[tag] = message
@@ -158,8 +162,9 @@ class RabbitRecord:
 
     def renew_permit(self) -> None:
         with self._lock:
-            self._write_finished()
-            self._write_begun()
+            self.flush()
+            if time.monotonic() >= self.permit.expires_at:
+                self._write_batch(renews_permit=True)
 
     def end_batching(self) -> None:
         """Marks the record as complete, so that the operator may remove this pod once the record is empty."""
@@ -240,11 +245,15 @@ class RabbitRecord:
         return self._held[tag].call
 
     def flush(self) -> None:
-        """Writes the pending changes. Ends come first, because a running task may have the same tag."""
+        """Writes the pending changes, after any that `flush_in_background` is writing."""
         with self._lock:
-            self._write_finished()
-            if self._taken_by_queue:
-                self._write_begun()
+            self._lock.wait_for(lambda: not self._is_writing)
+            self._write_batch(bool(self._taken_by_queue))
+
+    def flush_in_background(self) -> None:
+        """Lets `enter_batched` and `finish_batched` proceed while it waits for Redis. Only one thread may call it."""
+        with self._lock:
+            self._write_batch(bool(self._taken_by_queue), self._unlocked)
 
     def compare(self) -> None:
         """Reconciles the record with what this worker holds. Redis may have lost its last writes, or all its data."""
@@ -264,29 +273,48 @@ class RabbitRecord:
             if lacking:
                 self._enter_again(lacking)
 
-    def _write_finished(self) -> None:
-        if self._finished:
-            messages, texts = zip(*self._finished)
-            self._run(self._finish, messages, texts)
-            self._finished = []
+    @contextlib.contextmanager
+    def _unlocked(self) -> Iterator[None]:
+        self._is_writing = True
+        self._lock.release()
+        try:
+            yield
+        finally:
+            self._lock.acquire()
+            self._is_writing = False
+            self._lock.notify_all()
 
-    def _write_begun(self) -> None:
+    def _write_batch(
+        self, renews_permit: bool, waiting: Callable[[], ContextManager[None]] = contextlib.nullcontext
+    ) -> None:
+        """Ends come first, because a running task may have the same tag. Later changes stay for the next batch."""
+        finished, begun = list(self._finished), dict(self._unrecorded)
+        running, taken = {tag: self._held[tag] for tag in begun}, self._taken_by_queue.copy()
+        try:
+            with waiting():
+                if finished:
+                    self._run(self._finish, *zip(*finished))
+                    del self._finished[: len(finished)]
+                if not renews_permit:
+                    return
+                self._write_begun(running, begun, taken)
+        except BaseException:
+            self.permit = self.permit._replace(queues=())
+            raise
+        self._unrecorded = {tag: each for tag, each in self._unrecorded.items() if begun.get(tag) is not each}
+        self._taken_by_queue -= taken
+
+    def _write_begun(self, running: dict[str, Held], begun: dict[str, Message], taken: Counter[str]) -> None:
         """Also renews the permit. Most short tasks have ended by now, and never need an entry."""
-        running = {tag: self._held[tag] for tag in self._unrecorded}
         for tag, held in running.items():
-            held.entry = entry_of(self._unrecorded[tag], held.queue)
+            held.entry = entry_of(begun[tag], held.queue)
         messages = [{'tag': tag, 'call': held.call, 'queue': held.queue} for tag, held in running.items()]
         entries = [held.entry for held in running.values()]
-        request = {
-            'taken': self._taken_by_queue,
-            'queues': list(self.batching.queues),
-            'incarnation': self._in_flight.incarnation,
-        }
+        request = {'taken': taken, 'queues': list(self.batching.queues), 'incarnation': self._in_flight.incarnation}
         previous, requested_at = self.permit, time.monotonic()
-        self.permit = previous._replace(queues=())  # In case of an error.
         reply = json.loads(self._run(self._record, messages, entries, **request).decode(errors='replace'))
-        self._unrecorded, self._taken_by_queue = {}, Counter()
-        may_have_missed_copy = reply['lastCopy'] != previous.last_copy or requested_at >= previous.expires_at
+        is_outdated = requested_at >= previous.expires_at + LAST_COPY_SECONDS
+        may_have_missed_copy = reply['lastCopy'] != previous.last_copy or is_outdated
         self.permit = Permit(
             queues=reply['queues'],
             withdrawn=frozenset(reply['withdrawn']),

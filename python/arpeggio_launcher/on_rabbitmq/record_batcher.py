@@ -51,6 +51,7 @@ class RecordBatcher:
         # The channel of the probe, and the epoch of the permit in which it was sent.
         self._probed: tuple[Channel, int] | None = None
         self._has_writes = threading.Event()
+        self._flush_at = 0.0
         self._thread: threading.Thread | None = None
 
     def try_enter(self, message: Message, queue: str) -> bool:
@@ -70,6 +71,7 @@ class RecordBatcher:
             self._thread = threading.Thread(target=self._flush_for_ever, daemon=True)
             self._thread.start()
         if not self._has_writes.is_set():
+            self._flush_at = time.monotonic() + FLUSH_SECONDS
             self._has_writes.set()
 
     def _request_permit_if_busy(self) -> None:
@@ -90,10 +92,10 @@ class RecordBatcher:
     def _flush_for_ever(self) -> None:
         while True:
             self._has_writes.wait()
-            time.sleep(FLUSH_SECONDS)
+            time.sleep(max(0, self._flush_at - time.monotonic()))
             self._has_writes.clear()
             try:
-                self._in_flight.flush()
+                self._in_flight.flush_in_background()
             except REDIS_ERRORS:
                 pass  # The permit expires. The next message or lease renewal writes the batch.
             except Exception as error:
