@@ -216,7 +216,7 @@ describe.each(rabbitReleases)('RabbitMQ %s', (release) => {
     await feed.close();
   });
 
-  test('stays subscribed when a step of a chain arrives before the last one is acknowledged', async () => {
+  test('stays subscribed when a step of a chain arrives before the previous one is acknowledged', async () => {
     vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] });
     onTestFinished(() => void vi.useRealTimers());
     const queue = await queueWith([]);

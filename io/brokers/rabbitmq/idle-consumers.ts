@@ -7,7 +7,7 @@ import type { QueueReader } from './amqp/queue-reader.ts';
 
 /**
  * The largest prefetch count of a lingering consumer. If a consumer holds fewer messages than its count, its queue must
- * be empty, since RabbitMQ would have delivered more. A chain holds two: each step arrives before the last one is
+ * be empty, since RabbitMQ would have delivered more. A chain holds two: each step arrives before the previous one is
  * acknowledged.
  */
 const MAX_PREFETCH = 3;

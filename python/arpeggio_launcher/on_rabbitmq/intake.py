@@ -124,7 +124,7 @@ class RabbitIntake(Intake):
         self.held.expect(request, returns)
 
     def refill_after(self, settle: Callable[..., None], message: Message, *args: Any, **kwargs: Any) -> None:
-        """Wraps `ack` and `reject`. RabbitMQ refills only the slots for which it has not yet sent a message."""
+        """Starts a waiting request, or subscribes again, once `ack` or `reject` has freed a slot."""
         settle(message, *args, **kwargs)
         if hasattr(message, 'record_tag'):
             self._refill_soon()
@@ -177,6 +177,8 @@ class RabbitIntake(Intake):
             self._surplus.append(Waiting(request, since or time.monotonic()))
         elif self._enter(request):
             self._begin(request)
+        else:
+            self._refill_soon()
 
     def _begin(self, request: Request) -> None:
         self._dispatched.add(request)

@@ -173,7 +173,7 @@ class KeyedIntake(RabbitIntake):
         if self._is_rabbitmq_next and not self._is_full():
             self._yield_to_rabbitmq()
         in_work = self._in_work()
-        free = self.slots() - slots_taken_by(in_work) - self.rate_limits.beyond_capacity(_is_keyed)
+        free = self.slots() - slots_taken_by(in_work) - self._entering - self.rate_limits.beyond_capacity(_is_keyed)
         free = min(free, pod.slots * pod.prefetch - len(in_work))
         if time.monotonic() < self._awaits_rabbitmq_until or not self.slots():
             free = 0

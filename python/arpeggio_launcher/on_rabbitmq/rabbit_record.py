@@ -27,7 +27,7 @@ from .record_entries import call_of, entry_of, tag_of
 
 # The suffix of the tag of a message that RabbitMQ no longer has.
 RELEASED = '!'
-# Redis keeps `last_copy` for ten times as long (`copies.lua`), so it cannot appear and expire between two such reads.
+# Redis keeps `last_copy` ten times as long (`copies.lua`), so it cannot come and go between permits this close.
 LAST_COPY_SECONDS = 60
 ENDS_WITHOUT_CHORD = re.compile(rb'"chord":\s*null\s*}\s*]\s*$')
 
@@ -313,13 +313,14 @@ class RabbitRecord:
         request = {'taken': taken, 'queues': list(self.batching.queues), 'incarnation': self._in_flight.incarnation}
         previous, requested_at = self.permit, time.monotonic()
         reply = json.loads(self._run(self._record, messages, entries, **request).decode(errors='replace'))
+        last_copy = f'{self._in_flight.connections} {reply["lastCopy"]}'  # After a reconnect, Redis may have lost it.
         is_outdated = requested_at >= previous.expires_at + LAST_COPY_SECONDS
-        may_have_missed_copy = reply['lastCopy'] != previous.last_copy or is_outdated
+        may_have_missed_copy = last_copy != previous.last_copy or is_outdated
         self.permit = Permit(
             queues=reply['queues'],
             withdrawn=frozenset(reply['withdrawn']),
             expires_at=requested_at + self.batching.permit_seconds,
-            last_copy=reply['lastCopy'],
+            last_copy=last_copy,
             epoch=previous.epoch + may_have_missed_copy,
         )
 

@@ -33,6 +33,8 @@ from .rabbit_record import RabbitRecord, may_be_copy
 
 FLUSH_SECONDS = 0.05
 PERMIT_SECONDS = 2 * FLUSH_SECONDS
+# Lets other calls reach a slow Redis between two batches.
+MIN_PAUSE_SECONDS = 0.005
 # How long a worker that was refused the permit waits before it asks again.
 PERMIT_RETRY_SECONDS = 1
 # Headers with this prefix mark Workflow steps, messages from Celery's beat, tasks that may have killed a worker, and
@@ -92,7 +94,7 @@ class RecordBatcher:
     def _flush_for_ever(self) -> None:
         while True:
             self._has_writes.wait()
-            time.sleep(max(0, self._flush_at - time.monotonic()))
+            time.sleep(max(MIN_PAUSE_SECONDS, self._flush_at - time.monotonic()))
             self._has_writes.clear()
             try:
                 self._in_flight.flush_in_background()
