@@ -285,7 +285,11 @@ def _on_redis(intake: RedisIntake, pod: Pod) -> Iterator[Replacement]:
 
 
 def _on_rabbitmq(intake: KeyedIntake) -> Iterator[Replacement]:
-    yield wrap('celery.worker.consumer.tasks:Tasks.start', intake.start_listening)
+    from .on_rabbitmq.event_connection import EventConnection
+
+    events = EventConnection()
+    yield wrap('celery.worker.loops:_quick_drain', events.drain_if_idle)
+    yield wrap('celery.worker.consumer.tasks:Tasks.start', events.remember_consumer, intake.start_listening)
     yield wrap('kombu:Consumer._basic_consume', intake.consume_unless_keyed)
     yield wrap('celery.worker.consumer:Consumer.create_task_handler', intake.park_before_celery)
     on_close = (intake.forget_waiting, intake.keep_slots, intake.settle_broken_connection)

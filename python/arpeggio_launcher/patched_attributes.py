@@ -188,6 +188,9 @@ PATCHED_ATTRIBUTES = {
     'celery.worker.control': {
         '_revoke(state, task_ids, terminate, signal)': 'Stores a revoke only from the worker that holds the task.',
     },
+    'celery.worker.loops': {
+        '_quick_drain(connection, timeout)': 'Leaves the confirmation of an event to the greenlet that waits for it.',
+    },
     'celery.worker.request:Request': {
         'on_accepted(self, pid, time_accepted)': 'Starts to watch a running unique task.',
     },
