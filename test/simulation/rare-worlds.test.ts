@@ -37,7 +37,7 @@ const worlds: readonly (readonly [shows: string, seed: number, faults: RegExp, k
     'a wiped Redis may accept the fence of an old leader',
     7_027_220,
     /RedisWiped/,
-    { variant: 60, needs: 'FenceForgotten' },
+    { variant: 74, needs: 'FenceForgotten' },
   ],
   [
     'a callback that was in flight is sent again, though its element then ends otherwise',
