@@ -14,6 +14,11 @@ export class CanvasBursts {
     else if (size >= minBurstBatchSize && !this.#beganAtMs.has(key)) this.#beganAtMs.set(key, nowMs);
   }
 
+  /** Lets the Workflows of the current burst start, although it has not been read to its end. */
+  release(key: string): void {
+    if (this.#beganAtMs.has(key)) this.#beganAtMs.set(key, -Infinity);
+  }
+
   forget(key: string): void {
     this.#beganAtMs.delete(key);
   }

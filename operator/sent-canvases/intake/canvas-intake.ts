@@ -2,6 +2,7 @@
 // as the queue's limits allow, and records which limit keeps the rest waiting. A full queue still admits child
 // canvases, which tasks of its own runs have sent and may be waiting for. The controller in
 // `canvas-queue-controller.ts` calls it.
+import { keyRulesOf } from '#core/resources/task-queue/key-rules-of.ts';
 import type { CanvasLimitReason } from '#core/resources/task-queue/takes-canvases-reasons.ts';
 import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
 import { CANVAS_BATCH_SIZE, type WaitingMessage } from '#io/brokers/canvas-broker.ts';
@@ -94,6 +95,8 @@ export class CanvasIntake {
     const [key, batchSize] = [keyOf(queue), maxBatchSize(queue, capacity)];
     const waiting = await this.#readOldest(pass, batchSize);
     const taken = await this.#take(waiting, pass, capacity);
+    // Reading now waits for runs: a signal, for example, is deferred until its run has started.
+    if (taken.includes('EngineFull') || taken.includes('Deferred')) this.#deps.canvasBursts.release(key);
     if (taken.includes('EngineFull')) {
       if (capacity.bound !== undefined) this.#reachedLimits.set(key, capacity.bound);
       this.#blockedUntilMs.set(key, this.#deps.timers.nowMs() + blockedForMs);
@@ -109,9 +112,18 @@ export class CanvasIntake {
 
   async #readOldest({ queue, ports }: IntakePass, batchSize: number): Promise<readonly WaitingMessage[]> {
     const waiting = await ports.canvases.oldest(wireNameOf(queue), batchSize);
-    if (queue.spec.canvases?.workflowAfter === undefined)
-      this.#deps.canvasBursts.recordBatch(keyOf(queue), waiting.length, this.#deps.timers.nowMs());
+    if (queue.spec.canvases?.workflowAfter !== undefined) return waiting;
+    const [{ canvasBursts, timers }, key] = [this.#deps, keyOf(queue)];
+    canvasBursts.recordBatch(key, waiting.length, timers.nowMs());
+    if (canvasBursts.delaysStarts(key, timers.nowMs()) && this.#dependsOnOrder(queue)) canvasBursts.release(key);
     return waiting;
+  }
+
+  /** In a keyed queue the order of arrival decides which call runs, so later canvases should not overtake a burst. */
+  #dependsOnOrder({ metadata }: TaskQueue): boolean {
+    return this.#deps.reflectors.taskQueues
+      .group(metadata.namespace)
+      .some(({ spec }) => keyRulesOf(spec) !== undefined);
   }
 
   #awaitMessage(pass: IntakePass, capacity: CanvasQueueCapacity): Requeue | undefined {

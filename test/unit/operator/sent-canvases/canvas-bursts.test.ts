@@ -10,7 +10,7 @@ import { readCanvas } from '#operator/sent-canvases/intake/read-canvas.ts';
 import { canvasParseContext, runMessage, sig, workflowOf } from '../../../support/runs/sent-canvas.ts';
 
 /** The intake of one canvas queue, and the controller of a new Workflow from that queue. */
-function operatorWith(canvases: object) {
+function operatorWith(canvases: object, otherQueue: object = {}) {
   const { queue: plain } = canvasParseContext;
   const queue: TaskQueue = { ...plain, spec: { ...plain.spec, canvases } };
   const workflow = workflowOf(readCanvas(runMessage(sig('a')), canvasParseContext));
@@ -20,7 +20,7 @@ function operatorWith(canvases: object) {
     canvasBursts: new CanvasBursts(),
     canvasQueueLimits: new Map(),
     depths: new Map(),
-    reflectors: { workflows: { get: () => workflow } },
+    reflectors: { workflows: { get: () => workflow }, taskQueues: { group: () => [queue, { spec: otherQueue }] } },
     engines: { engines: () => [], find: nothing, rememberedRun: nothing },
     canvasRuns: { workflowAt: () => workflow },
     deletedNamespaces: { isTerminating: () => false },
@@ -33,13 +33,18 @@ function operatorWith(canvases: object) {
   } as unknown as WorkflowControllerDeps;
   const intake = new CanvasIntake(deps, new CanvasRunCounts(deps), nothing);
   /** Resolves to the number of messages that one pass reads. */
-  const read = async (waiting: number, live = 0): Promise<number> => {
+  const read = async (waiting: number, { live = 0, isDeferred = false } = {}): Promise<number> => {
     let length = 0;
     const oldest = (_: string, most: number) => {
       length = Math.min(waiting, most);
-      return Array.from({ length }, () => ({ text: '' }));
+      return Array.from({ length }, () => ({ text: '', deadLetter: () => Promise.resolve() }));
     };
-    const ports = { canvases: { oldest }, taskOptions: { readWith: nothing } } as unknown as CanvasPorts;
+    const readWith = () => (isDeferred ? undefined : { reading: { reading: readCanvas('', canvasParseContext) } });
+    const ports = {
+      canvases: { oldest },
+      taskOptions: { readWith },
+      reader: { forget: nothing },
+    } as unknown as CanvasPorts;
     await intake.pass(
       queue,
       { objects: { ...emptyRunCounts(), live }, objectless: emptyRunCounts(), owesRecords: false },
@@ -70,6 +75,19 @@ test('a permanent backlog delays Workflows only for its first two seconds', asyn
   expect(await reconcile()).toBe('Starts');
 });
 
+test('a burst delays no Workflow in a namespace with a keyed queue', async () => {
+  const { read, reconcile } = operatorWith({}, { perKey: { key: 'kwargs.tenant', maxInFlight: 1 } });
+  await read(1_200);
+  expect(await reconcile()).toBe('Starts');
+});
+
+test('a deferred message lets the Workflows of its burst start', async () => {
+  const { read, reconcile } = operatorWith({});
+  await read(1_200, { isDeferred: true });
+  await read(1_200);
+  expect(await reconcile()).toBe('Starts');
+});
+
 test.each([
   [15, {}],
   [1_200, { maxRunning: 500 }],
@@ -82,5 +100,5 @@ test.each([
 
 test('a large batch has only canvases that get their Workflow first', async () => {
   const { read } = operatorWith({});
-  expect([await read(1_200), await read(1_200, 80)]).toEqual([32, 20]);
+  expect([await read(1_200), await read(1_200, { live: 80 })]).toEqual([32, 20]);
 });
