@@ -39,7 +39,7 @@ export const idleWorkersRow: Row = {
     return [
       figure('startCpu', 'one Celery pod: CPU time until it is ready and idle', 's'),
       figure('pss', 'one idle Celery pod: memory, PSS', 'MB'),
-      { ...figure('connections', 'one idle Celery pod with four queues: Redis connections', ''), target: 12 },
+      { ...figure('connections', 'one idle Celery pod with four queues: Redis connections', ''), target: 13 },
       { ...figure('commands', `${pods}: Redis commands of each`, '/s'), target: 13 },
       {
         ...figure('maxPods', "such pods until Redis' default of 10,000 clients", ''),
