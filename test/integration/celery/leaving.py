@@ -46,6 +46,9 @@ def send_until_stopped(name, package):
 
 def run_chain(package):
     result = (add.s(1, 1) | add.s(1)).apply_async()
+    if package.workflow_name(result) is None:
+        # Celery subscribes and reads on two connections, so its own `get` can miss a result between the two.
+        result = package.waiting.with_safe_waiting(result)
     value = result.get(timeout=30)
     notes.incrby('test:expected', 2)
     return package.workflow_name(result), value
