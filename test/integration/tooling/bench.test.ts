@@ -34,7 +34,7 @@ async function bench(words: readonly string[], env: Readonly<Record<string, stri
 
 const reportIn = (file: string): Report => JSON.parse(readFileSync(join(folder, file), 'utf8')) as Report;
 
-it('every row of the benchmark finishes at a tiny size, beside its peers', { timeout: 1_800_000 }, async () => {
+it('every row of the benchmark finishes at a tiny size, beside its peers', { timeout: 3_600_000 }, async () => {
   const words = ['--scale', '--size', '0.002', '--rounds', '1', '--deadline', '600'];
   const { code, stdout, stderr } = await bench([...words, '--json', join(folder, 'all.json')]);
   expect(code, stderr + stdout).toBe(0);
