@@ -34,6 +34,7 @@ from .app_tracer import Wrapper, replacements_for_tracers
 from .attempts.client_ids import ClientIdResults, track_failing_body
 from .attempts.stopping import OwnRevocations
 from .connections.changing_servers import ChangingServers
+from .connections.forked_pools import replace_inherited_locks
 from .connections.sentinel_broadcasts import replacements_for_old_channels
 from .connections.sentinel_failover import SentinelFailover
 from .consuming.message_origin import record_origin
@@ -98,6 +99,7 @@ def replacements_for(parts: WorkerParts) -> Iterator[Replacement]:
     yield from _for_celery_batches(parts)
     if parts.pod.pool_type == 'prefork':
         yield wrap('celery.concurrency.asynpool:AsynPool.flush', keep_running_jobs)
+        yield wrap('redis.connection:ConnectionPool.reset', replace_inherited_locks)
     if parts.servers.broker_sentinels or parts.servers.results_sentinels:
         yield wrap('redis.sentinel:SentinelManagedConnection.connect_to', SentinelFailover().leave_old_master)
     if parts.servers.broker_sentinels:

@@ -283,6 +283,7 @@ PATCHED_ATTRIBUTES = {
     },
     'redis.connection:ConnectionPool': {
         'get_connection(self, command_name)': 'Lets a task wait while Redis refuses new clients.',
+        'reset(self)': 'Replaces locks that were held when the process forked.',
     },
     'redis.sentinel:SentinelManagedConnection': {
         'connect_to(self, address)': 'Leaves the old master after a failover.',
