@@ -288,6 +288,7 @@ def _on_redis(intake: RedisIntake, pod: Pod) -> Iterator[Replacement]:
 
 def _on_rabbitmq(intake: KeyedIntake) -> Iterator[Replacement]:
     from .on_rabbitmq.event_connection import EventConnection
+    from .on_rabbitmq.interrupted_reads import disconnect_if_interrupted
 
     events = EventConnection()
     yield wrap('celery.worker.loops:_quick_drain', events.drain_if_idle)
@@ -298,6 +299,7 @@ def _on_rabbitmq(intake: KeyedIntake) -> Iterator[Replacement]:
     yield wrap('celery.worker.consumer:Consumer.on_close', *on_close)
     yield wrap('kombu.transport.pyamqp:Message.ack', intake.refill_after, intake.held.acknowledge)
     yield wrap('kombu.transport.pyamqp:Message.reject', intake.refill_after, intake.held.reject)
+    yield wrap('kombu.transport.pyamqp:Channel.wait', disconnect_if_interrupted)
     # See `on_rabbitmq/prefetch_count.py`.
     yield wrap('kombu.transport.pyamqp:Transport.qos_semantics_matches_spec', lambda *_: True)
     yield wrap('kombu.pidbox:Mailbox.get_queue', make_exclusive)

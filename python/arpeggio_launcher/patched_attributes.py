@@ -216,6 +216,7 @@ PATCHED_ATTRIBUTES = {
         'queue_declare(self, queue, passive, durable, exclusive, auto_delete)': (
             'Accepts an existing queue with other arguments.'
         ),
+        'wait(self, method, callback, timeout, returns_tuple)': 'Drops a connection whose read a signal interrupted.',
     },
     'kombu.transport.pyamqp:Message': {
         '__init__(self, msg, channel)': 'Marks a republished message as redelivered.',

@@ -213,6 +213,20 @@ test.concurrent('an older Celery, which stores only an Exception, has a result f
   await ends(Object.fromEntries(ways.map((way) => [way, failed(way === 'MemoryError' ? way : 'WorkerLostError')])));
 });
 
+test.concurrent.for([
+  { name: 'the newest Celery', kind: {} },
+  ...(isFullRun ? [{ name: 'Celery 5.2.7', kind: { release: '5.2.7' } } as const] : []),
+])(
+  'a task that a signal interrupts during a publisher confirm can send again and end: $name',
+  async ({ kind }, context) => {
+    const { lab, ends } = await open(context, 'RabbitMQ', { pool: 'prefork', isNative: false, slots: 1, ...kind });
+    for (const [signal, error] of Object.entries({ SIGUSR1: 'SoftTimeLimitExceeded', SIGTERM: 'WorkerLostError' })) {
+      await lab.send(signal, { way: 'interrupt sending', detail: signal });
+      await ends({ [signal]: failed(error), [`during ${signal}`]: succeeded(), [`after ${signal}`]: succeeded() });
+    }
+  },
+);
+
 const asSuspect = { arpeggio_suspect: [0, 'dead.1', 1] };
 
 test.concurrent.for([

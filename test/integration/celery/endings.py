@@ -11,8 +11,9 @@ import time
 from typing import Any, Callable
 
 import redis
+from amqp.transport import TCPTransport
 from celery import Celery, Task, signals
-from celery.exceptions import Ignore, Reject, WorkerShutdown
+from celery.exceptions import Ignore, Reject, SoftTimeLimitExceeded, WorkerShutdown
 from celery.worker.request import Request
 
 app = Celery('endings')
@@ -60,6 +61,29 @@ def revoke(task: Task, task_id: str, terminate: bool = False) -> None:
 def revoke_itself(task: Task, seconds: float, terminate: bool) -> None:
     revoke(task, task.request.id, terminate)
     time.sleep(seconds)
+
+
+def interrupt_sending(task: Task, signal_name: str) -> None:
+    """The signal arrives after the header of a publisher confirm has been read, and before its payload."""
+    read = TCPTransport._read
+
+    def send(name: str) -> None:
+        queue = task.request.delivery_info['routing_key']
+        app.send_task('plain', ['return'], task_id=f'{name} {signal_name}', queue=queue)
+
+    def read_and_signal(*args: Any) -> Any:
+        header = read(*args)
+        TCPTransport._read = read
+        os.kill(os.getpid(), getattr(signal, signal_name))
+        return header
+
+    send('before')
+    TCPTransport._read = read_and_signal
+    try:
+        send('during')
+    except (SoftTimeLimitExceeded, SystemExit):
+        send('after')
+        raise
 
 
 def wait_for(holds: Callable[[], object]) -> None:
@@ -110,6 +134,7 @@ WAYS: dict[str, Callable[[Task, Any], object]] = {
     'revoke itself': lambda task, seconds: revoke_itself(task, seconds, terminate=False),
     'terminate itself': lambda task, seconds: revoke_itself(task, seconds, terminate=True),
     'revoke': revoke,
+    'interrupt sending': interrupt_sending,
     'wait': lambda task, _: wait_for(lambda: notes.exists('open:' + task.request.id)),
     'meet': meet,
     'clean up slowly': clean_up_slowly,
