@@ -288,7 +288,7 @@ def _on_redis(intake: RedisIntake, pod: Pod) -> Iterator[Replacement]:
 
 def _on_rabbitmq(intake: KeyedIntake) -> Iterator[Replacement]:
     from .on_rabbitmq.event_connection import EventConnection
-    from .on_rabbitmq.interrupted_reads import disconnect_if_interrupted
+    from .on_rabbitmq.publisher_confirms import disconnect_if_interrupted, select_confirms_again
 
     events = EventConnection()
     yield wrap('celery.worker.loops:_quick_drain', events.drain_if_idle)
@@ -300,6 +300,8 @@ def _on_rabbitmq(intake: KeyedIntake) -> Iterator[Replacement]:
     yield wrap('kombu.transport.pyamqp:Message.ack', intake.refill_after, intake.held.acknowledge)
     yield wrap('kombu.transport.pyamqp:Message.reject', intake.refill_after, intake.held.reject)
     yield wrap('kombu.transport.pyamqp:Channel.wait', disconnect_if_interrupted)
+    yield wrap('kombu.transport.pyamqp:Channel.basic_publish_confirm', disconnect_if_interrupted)
+    yield wrap('kombu.transport.pyamqp:Channel._do_revive', select_confirms_again)
     # See `on_rabbitmq/prefetch_count.py`.
     yield wrap('kombu.transport.pyamqp:Transport.qos_semantics_matches_spec', lambda *_: True)
     yield wrap('kombu.pidbox:Mailbox.get_queue', make_exclusive)

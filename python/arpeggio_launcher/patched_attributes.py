@@ -213,6 +213,8 @@ PATCHED_ATTRIBUTES = {
         'handle(self, method, arguments)': 'Applies remote control to scheduled and merged calls.',
     },
     'kombu.transport.pyamqp:Channel': {
+        '_do_revive(self)': 'Asks for publisher confirms on a reopened channel.',
+        'basic_publish_confirm(self)': 'Drops a connection whose write a signal interrupted.',
         'queue_declare(self, queue, passive, durable, exclusive, auto_delete)': (
             'Accepts an existing queue with other arguments.'
         ),

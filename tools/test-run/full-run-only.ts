@@ -44,7 +44,7 @@ export const FULL_RUN_PARTS: Readonly<Record<string, string>> = {
   'test/integration/celery-pools/celery-batches.test.ts': 'the pool type threads',
   'test/integration/celery-pools/celery-busy-after-disconnect.test.ts': 'older releases of Celery',
   'test/integration/celery-pools/celery-endings.test.ts':
-    'native Celery and RabbitMQ with pool types other than prefork, and an older Celery on RabbitMQ',
+    'native Celery and RabbitMQ with pool types other than prefork',
   'test/integration/celery-pools/celery-large-values.test.ts': 'older releases of Celery',
   'test/integration/celery-pools/celery-loading.test.ts': 'an older Celery, other pool types and hooks, PyTorch',
   'test/integration/connections/changing-servers.test.ts': 'older releases of Celery',

@@ -21,7 +21,7 @@ import type { Call, Outcome, PoolType } from './celery-ending-rows.ts';
 
 const app = new URL('../celery/endings.py', import.meta.url).pathname;
 
-export interface EndingPlace extends Pick<CeleryOptions, 'release' | 'requirements'> {
+export interface EndingPlace extends Pick<CeleryOptions, 'release' | 'requirements' | 'pythonVersion'> {
   readonly isNative: boolean;
   readonly pool: PoolType;
   readonly slots: number;

@@ -5,6 +5,7 @@ import { isFullRun } from '../../support/vitest/full-run.ts';
 import { encodeTaskId, latestAttemptEventIdOf } from '#core/base/task-id.ts';
 import { openAmqp, type AmqpTransport } from '#io/brokers/rabbitmq/amqp/amqp-transport.ts';
 import { withGreenPools } from '../../support/celery/celery.ts';
+import { OLDEST_PYTHON } from '../../support/python/interpreters.ts';
 import { rabbitFixture } from '../../support/rabbitmq/rabbitmq.ts';
 import { redisFixture } from '../../support/redis/fixture.ts';
 import { EndingLab, redisPortOf, type EndingPlace } from './celery-ending-lab.ts';
@@ -215,17 +216,21 @@ test.concurrent('an older Celery, which stores only an Exception, has a result f
 
 test.concurrent.for([
   { name: 'the newest Celery', kind: {} },
-  ...(isFullRun ? [{ name: 'Celery 5.2.7', kind: { release: '5.2.7' } } as const] : []),
-])(
-  'a task that a signal interrupts during a publisher confirm can send again and end: $name',
-  async ({ kind }, context) => {
-    const { lab, ends } = await open(context, 'RabbitMQ', { pool: 'prefork', isNative: false, slots: 1, ...kind });
-    for (const [signal, error] of Object.entries({ SIGUSR1: 'SoftTimeLimitExceeded', SIGTERM: 'WorkerLostError' })) {
-      await lab.send(signal, { way: 'interrupt sending', detail: signal });
-      await ends({ [signal]: failed(error), [`during ${signal}`]: succeeded(), [`after ${signal}`]: succeeded() });
-    }
-  },
-);
+  // Only the oldest Python gets py-amqp 5.3.
+  { name: 'the oldest Celery', kind: { release: '5.2.7', pythonVersion: OLDEST_PYTHON } },
+] as const)('a task can send again after a publish was interrupted or refused: $name', async ({ kind }, context) => {
+  const { lab, ends } = await open(context, 'RabbitMQ', { pool: 'prefork', isNative: false, slots: 1, ...kind });
+  const way = 'interrupt sending';
+  for (const [id, call, outcome] of [
+    ['soft limit in a read', { way, detail: ['SIGUSR1', '_read'] }, failed('SoftTimeLimitExceeded')],
+    ['soft limit in a write', { way, detail: ['SIGUSR1', '_write'] }, failed('SoftTimeLimitExceeded')],
+    ['SIGTERM in a read', { way, detail: ['SIGTERM', '_read'] }, failed('WorkerLostError')],
+    ['missing exchange', { way: 'send to a missing exchange' }, succeeded()],
+  ] as const) {
+    await lab.send(id, call);
+    await ends({ [id]: outcome, [`after ${id}`]: succeeded() });
+  }
+});
 
 const asSuspect = { arpeggio_suspect: [0, 'dead.1', 1] };
 

@@ -11,7 +11,7 @@ import time
 from typing import Any, Callable
 
 import redis
-from amqp.transport import TCPTransport
+from amqp.exceptions import NotFound
 from celery import Celery, Task, signals
 from celery.exceptions import Ignore, Reject, SoftTimeLimitExceeded, WorkerShutdown
 from celery.worker.request import Request
@@ -63,27 +63,38 @@ def revoke_itself(task: Task, seconds: float, terminate: bool) -> None:
     time.sleep(seconds)
 
 
-def interrupt_sending(task: Task, signal_name: str) -> None:
-    """The signal arrives after the header of a publisher confirm has been read, and before its payload."""
-    read = TCPTransport._read
+def send(task: Task, name: str, **options: Any) -> None:
+    queue = task.request.delivery_info['routing_key']
+    app.send_task('plain', ['return'], task_id=f'{name} {task.request.id}', queue=queue, **options)
 
-    def send(name: str) -> None:
-        queue = task.request.delivery_info['routing_key']
-        app.send_task('plain', ['return'], task_id=f'{name} {signal_name}', queue=queue)
 
-    def read_and_signal(*args: Any) -> Any:
-        header = read(*args)
-        TCPTransport._read = read
+def interrupt_sending(task: Task, detail: list[str]) -> None:
+    """The signal arrives after the 7-byte header of a frame: of the publisher confirm, or of the message."""
+    signal_name, method = detail
+
+    def stop_after_header(first: Any, *args: Any) -> None:
+        original(first[:7] if method == '_write' else first, *args)
+        setattr(transport, method, original)
         os.kill(os.getpid(), getattr(signal, signal_name))
-        return header
 
-    send('before')
-    TCPTransport._read = read_and_signal
     try:
-        send('during')
+        with app.producer_or_acquire() as producer:
+            send(task, 'before', producer=producer)
+            transport = producer.connection.connection.transport
+            original = getattr(transport, method)
+            setattr(transport, method, stop_after_header)
+            send(task, 'during', producer=producer)
     except (SoftTimeLimitExceeded, SystemExit):
-        send('after')
+        send(task, 'after')
         raise
+
+
+def send_to_missing_exchange(task: Task, _: object) -> None:
+    with app.producer_or_acquire() as producer:
+        try:
+            producer.publish('text', exchange='missing')
+        except NotFound:
+            send(task, 'after', producer=producer)
 
 
 def wait_for(holds: Callable[[], object]) -> None:
@@ -135,6 +146,7 @@ WAYS: dict[str, Callable[[Task, Any], object]] = {
     'terminate itself': lambda task, seconds: revoke_itself(task, seconds, terminate=True),
     'revoke': revoke,
     'interrupt sending': interrupt_sending,
+    'send to a missing exchange': send_to_missing_exchange,
     'wait': lambda task, _: wait_for(lambda: notes.exists('open:' + task.request.id)),
     'meet': meet,
     'clean up slowly': clean_up_slowly,
