@@ -80,7 +80,8 @@ describe('every crash point', () => {
 });
 
 describe.runIf(isFullRun)('every order with at most two preemptions', () => {
-  test.each(scenarios)('$name', async ({ canvas }) => {
+  // The cluster suite shares the cores. A world that hangs fails long before this timeout (`world-threads.ts`).
+  test.each(scenarios)('$name', { timeout: 900_000 }, async ({ canvas }) => {
     const { orders, violations } = await tryAllInterleavings(canvas);
     expect(violations).toEqual([]);
     expect(orders).toBeGreaterThan(100);

@@ -18,13 +18,11 @@ export interface ThreadMessage<J extends Job = Job> {
 
 const port = parentPort!;
 const post = (message: ThreadMessage): void => port.postMessage(message);
+const report = (found: ThreadMessage['found']): void => post({ found, isDone: false });
 
 setTraps();
 Error.stackTraceLimit = 4;
 for await (const [job] of on(port, 'message') as AsyncIterable<[Job]>) {
-  const found =
-    'canvas' in job
-      ? await tryInterleavings(job)
-      : await runSeedJob(job, (part) => post({ found: part, isDone: false }));
+  const found = 'canvas' in job ? await tryInterleavings(job, report) : await runSeedJob(job, report);
   post({ found, isDone: true });
 }

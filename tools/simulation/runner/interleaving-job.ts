@@ -17,8 +17,11 @@ export interface InterleavingResults {
   readonly violations: readonly string[];
 }
 
-/** Runs this thread's part of the interleavings, until one breaks an invariant. */
-export async function tryInterleavings({ canvas, taken }: InterleavingJob): Promise<InterleavingResults> {
+/** Runs this thread's part of the interleavings, until one breaks an invariant. Returns what it has not reported yet. */
+export async function tryInterleavings(
+  { canvas, taken }: InterleavingJob,
+  report: (part: InterleavingResults) => void,
+): Promise<InterleavingResults> {
   // No operator crashes here, so a standby would only read, and each interleaving would be repeated for each timing of
   // its reads.
   const options = smallWorld(canvas, { operators: 1 });
@@ -40,6 +43,8 @@ export async function tryInterleavings({ canvas, taken }: InterleavingJob): Prom
     }
     const choices = await attempt([first]);
     for (let second = first + 1; second < choices && hasNoViolation(); second += 1) await attempt([first, second]);
+    report({ orders, violations: [] });
+    orders = 0;
   }
   return { orders, violations };
 }
