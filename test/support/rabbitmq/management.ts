@@ -9,7 +9,8 @@ export async function manageRabbit(
 ): Promise<unknown> {
   const response = await fetch(`http://127.0.0.1:${port}/api${path}`, {
     method,
-    headers: { authorization: `Basic ${btoa('guest:guest')}`, 'content-type': 'application/json' },
+    // RabbitMQ closes idle connections, and a busy test process may reuse one before it notices.
+    headers: { connection: 'close', authorization: `Basic ${btoa('guest:guest')}`, 'content-type': 'application/json' },
     ...(body === undefined ? {} : { body: JSON.stringify(body) }),
   });
   const text = await response.text();
