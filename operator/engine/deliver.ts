@@ -7,7 +7,7 @@ import { endNewerAttempt } from './stopping/newer-attempt.ts';
 import type { DrivenRun } from './run/driven-run.ts';
 import type { RunPorts } from './ports/run-ports.ts';
 
-type DeliveryPorts = Pick<RunPorts, 'broker' | 'log' | 'payloadLimits'>;
+type DeliveryPorts = Pick<RunPorts, 'broker' | 'results' | 'log' | 'payloadLimits'>;
 
 /**
  * Decodes a stored result and passes it to its run. It is ignored if this engine does not drive that run, or the run is

@@ -1,6 +1,7 @@
 // Runs whose Workflows are deleted while they hold a permit of a limit.
 import { describe, expect, test } from 'vitest';
 import type { AttemptState } from '#core/attempts/attempt-event.ts';
+import { partRanSuffix } from '#core/attempts/open-parts.ts';
 import { latestAttemptEventIdOf } from '#core/base/task-id.ts';
 import { stringifyJson } from '#core/base/json-text.ts';
 import { encodeResultMeta } from '#core/celery/results/result-meta.ts';
@@ -56,6 +57,21 @@ test('the permit is held until the running task has ended, and nothing else is s
   await world.succeed(task, 1);
   await world.clock.advance(250);
   expect([await usage(engine), world.waiting]).toEqual([free, []]);
+});
+
+test('a replacement that runs holds the permit, although the broker counts its step as withdrawn', async () => {
+  const { world, engine, driver } = await holding();
+  const task = world.take();
+  const parts = new Map([[`member${partRanSuffix}`, '1']]);
+  engine.ports.broker.withdraw = (_queue, ids) => Promise.resolve(ids);
+  engine.ports.results.openParts = (ids) => Promise.resolve(ids.map(() => parts));
+  await engine.withdraw(driver);
+  await report(world, task, 'Stopped');
+  await world.clock.advance(10_000);
+  expect(await usage(engine)).toEqual(held);
+  parts.clear();
+  await world.clock.advance(250);
+  expect(await usage(engine)).toEqual(free);
 });
 
 test('a task that does not stop is revoked again, and holds the permit for 30 s', async () => {

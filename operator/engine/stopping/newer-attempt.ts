@@ -14,7 +14,7 @@ import { stopAll } from './withdraw.ts';
 export async function endNewerAttempt(
   driver: DrivenRun,
   seen: Observation,
-  ports: Pick<RunPorts, 'broker' | 'log'>,
+  ports: Pick<RunPorts, 'broker' | 'results' | 'log'>,
 ): Promise<void> {
   const newer = succeeds(seen) ? newerAttempt(driver, seen) : undefined;
   // A message in the outbox needs no such request. Once the success is recorded, `OutboxSender` drops or withdraws it.

@@ -13,7 +13,7 @@ import { tryWithdraw, type WithdrawalOutcome } from './withdraw.ts';
 
 /** Batches the searches for revoked messages of one engine. */
 export class RevokedMessages {
-  readonly #ports: Pick<RunPorts, 'broker' | 'log'>;
+  readonly #ports: Pick<RunPorts, 'broker' | 'results' | 'log'>;
   readonly #find: (run48: string) => DrivenRun | undefined;
   /** Attempts that are revoked during one search of the queues share the next search. */
   readonly #next = new Map<string, Outstanding>();
@@ -24,7 +24,7 @@ export class RevokedMessages {
   readonly #searches = new Map<string, Promise<ReadonlySet<string>>>();
   #searched: Promise<ReadonlySet<string>> = Promise.resolve(new Set());
 
-  constructor(ports: Pick<RunPorts, 'broker' | 'log'>, find: (run48: string) => DrivenRun | undefined) {
+  constructor(ports: Pick<RunPorts, 'broker' | 'results' | 'log'>, find: (run48: string) => DrivenRun | undefined) {
     this.#ports = ports;
     this.#find = find;
   }

@@ -18,7 +18,7 @@ const retryDelayMs = 1_000;
  */
 export async function endOverdue(
   driver: DrivenRun,
-  ports: Pick<RunPorts, 'broker' | 'log'>,
+  ports: Pick<RunPorts, 'broker' | 'results' | 'log'>,
 ): Promise<number | undefined> {
   const { overdue, nextTicks } = overdueAttempts(driver.run.view, driver.run.nowTicks);
   if (overdue.length > 0) {

@@ -6,7 +6,6 @@ import { endsStep, isAttemptActive } from '#core/workflow/decide/observe-attempt
 import { readError } from '#core/workflow/state/failure.ts';
 import { readAttemptEvents } from '../ports/attempt-events.ts';
 import type { RunPorts } from '../ports/run-ports.ts';
-import type { SentTask } from './withdraw.ts';
 
 /** Within this time after a task has begun, even a busy worker has written the event that says so. */
 export const beginEventTimeoutMs = 3 * eventTimes.reportBegunAfterMs;
@@ -33,11 +32,11 @@ export async function selectWithRunningParts(
 }
 
 /** The tasks were first revoked `revokedForMs` ago. While the result store does not respond, all may be running. */
-export async function selectUnstopped(
-  tasks: readonly SentTask[],
+export async function selectUnstopped<Task extends { readonly id: string }>(
+  tasks: readonly Task[],
   revokedForMs: number,
   ports: Pick<RunPorts, 'results'>,
-): Promise<readonly SentTask[]> {
+): Promise<readonly Task[]> {
   const ids = tasks.map(({ id }) => id);
   try {
     const previews = await ports.results.preview(ids);

@@ -9,8 +9,9 @@ import type { RunKey } from '#io/runs/run-store.ts';
 import { outboxMessageOf } from '../run/outbox.ts';
 import { byQueue, type Outstanding } from '../run/outstanding.ts';
 import type { RunPorts } from '../ports/run-ports.ts';
+import { selectWithRunningParts } from './unstopped-tasks.ts';
 
-type BrokerPorts = Pick<RunPorts, 'broker' | 'log'>;
+type BrokerPorts = Pick<RunPorts, 'broker' | 'results' | 'log'>;
 
 /** An attempt in flight, without the run that it belongs to. */
 export type SentTask = Pick<Outstanding, 'id' | 'messageId'>;
@@ -37,25 +38,30 @@ export async function withdraw(
  * Like `withdraw`, but also returns the messages whose fate is unknown. Messages that were not sent yet need no request
  * to a broker.
  */
-export async function tryWithdraw(
-  outstanding: readonly Outstanding[],
-  { broker, log }: BrokerPorts,
-): Promise<WithdrawalOutcome> {
+export async function tryWithdraw(outstanding: readonly Outstanding[], ports: BrokerPorts): Promise<WithdrawalOutcome> {
   const { withheld: withdrawn, leaving: unanswered, sent: inBroker } = withhold(outstanding);
   for (const [queue, sent] of byQueue(inBroker)) {
     try {
-      const removed = await broker.withdraw(queue, new Set(sent.map(({ messageId }) => messageId)));
-      withdrawn.push(...sent.filter(({ messageId }) => removed.has(messageId)));
+      withdrawn.push(...(await withdrawFrom(queue, sent, ports)));
     } catch (error) {
       unanswered.push(...sent);
       const message = errorText(error);
-      log.warn(
+      ports.log.warn(
         { queue, error: message },
         'could not remove waiting tasks from their queue; their results will be ignored',
       );
     }
   }
   return { withdrawn, unanswered };
+}
+
+/** On RabbitMQ, every message that no worker holds counts as removed, also that of a task whose replacement runs. */
+async function withdrawFrom<T extends SentTask>(queue: string, tasks: readonly T[], ports: BrokerPorts): Promise<T[]> {
+  const messageIds = await ports.broker.withdraw(queue, new Set(tasks.map(({ messageId }) => messageId)));
+  const removed = tasks.filter(({ messageId }) => messageIds.has(messageId));
+  const ids = removed.map(({ id }) => id);
+  const replaced = await selectWithRunningParts(ids, ports).catch(() => new Set<string>());
+  return removed.filter(({ id }) => !replaced.has(id));
 }
 
 interface Withholding {
@@ -118,7 +124,8 @@ export async function stopMessages(
   for (const queue of queues) {
     if (byMessageId.size === 0) break;
     try {
-      for (const id of await ports.broker.withdraw(queue, new Set(byMessageId.keys()))) byMessageId.delete(id);
+      for (const each of await withdrawFrom(queue, [...byMessageId.values()], ports))
+        byMessageId.delete(each.messageId);
     } catch (error) {
       didRespond = false;
       ports.log.warn(

@@ -83,6 +83,8 @@ class Record:
     def began(self, attempt: Attempt) -> None:
         self._running.add(attempt)
         self._changed.append(attempt)
+        if attempt.replaced_step:  # A cancelled run waits only for the parts that are reported as running.
+            attempt.reported_at = 0
 
     def report_running(self, attempt: Attempt) -> None:
         attempt.reported_at = 0  # So it is due.
