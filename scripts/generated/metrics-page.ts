@@ -27,9 +27,9 @@ The operator also exports the standard Node.js metrics.
 
 ## The board
 
-![Fourteen panels of the Grafana dashboard: queues, pools, Workflows and the operator](../images/board.png)
+![Panels of the Grafana dashboard: tasks, queues, pools, Workflows, cost and the operator](../images/board.png)
 
-The image shows some of the Grafana dashboard's panels during a test that kills pods. \`npm run board\` drew them, so colours and fonts differ in Grafana.`;
+The image shows the panels under a test load, with simulated GPUs. \`npm run board\` drew them, so colours and fonts differ in Grafana.`;
 
 /** Returns the page as Markdown. */
 export function buildMetricsPage(): string {
