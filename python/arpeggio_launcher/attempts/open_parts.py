@@ -52,7 +52,7 @@ class OpenParts:
         return replace(task, sig)
 
     def write(self, parts: Iterable[tuple[str, dict[str, Any]]]) -> None:
-        """`parts` has the step id and the latest event of each part that has ended or has run for a long time."""
+        """`parts` has the step id and the latest event of each part that has ended or is running."""
         with self._client.pipeline(transaction=False) as pipe:
             for step_id, event in parts:
                 key, ran = self._prefix + step_id, event['id'] + shared.PART_RAN_SUFFIX

@@ -115,7 +115,8 @@ class Record:
             try:
                 due = list(self._due_now())
                 self._send([*due, *ended], batches)
-                parts = [*due, *(each for each in changed if each.event['attempt'] != 'Begun')]
+                # Ends come first, because a retry that has begun has the same id.
+                parts = [*(each for each in changed if each.event['attempt'] != 'Begun'), *due]
                 self.open_parts.write((each.replaced_step, each.event) for each in parts if each.replaced_step)
             except REDIS_ERRORS as error:
                 # The operator needs the ends of its steps, so retry those. The other events are lost.
