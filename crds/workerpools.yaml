@@ -2719,12 +2719,12 @@ spec:
                   minimum: 0
                   format: int64
                 keyRulesVersion:
-                  description: 'Present while the pool''s workers are too old for some options of a TaskQueue''s spec.perKey and spec.unique. 0: the workers are older than Arpeggio 0.4.0 and support none of them. 1: the workers are Arpeggio 0.4.0.'
+                  description: 'Present while the pool''s workers are too old for some options of a TaskQueue''s spec.perKey and spec.unique. 0: the workers support none of them. 1: the workers lack strictOrder, includeScheduled and alternative key paths, and ignore headers.'
                   type: integer
                   minimum: 0
                   format: int64
                 continuesCanvases:
-                  description: Whether the pool's workers can send the next task of a small Celery canvas (at most 32 elements) themselves, without the operator. This needs workers of Arpeggio 0.5.0. Absent until a worker has run with the pool's image. While this field is false or absent, the operator sends every step of canvases that use the pool's queues.
+                  description: Whether the pool's workers can send the next task of a small Celery canvas (at most 32 elements) themselves, without the operator. Older workers may not support this. Absent until a worker has run with the pool's image. While this field is false or absent, the operator sends every step of canvases that use the pool's queues.
                   type: boolean
                 rolledOutGeneration:
                   description: 'The latest metadata.generation that was fully rolled out: the pool was ready and had no older pods. If it equals metadata.generation, any pods that are starting were added by scaling, not by a rollout.'

@@ -66,7 +66,7 @@ export const rabbitFamilies: readonly KeyFamily[] = [
   },
   {
     keys: ['arp:attempts', 'arp:retried', 'arp:done'],
-    holds: 'The same data as `arp:call`, for workers of 0.3.0 and earlier',
+    holds: 'The same data as `arp:call`, for older workers that do not read it',
     owner: 'a message',
     lifetime:
       'Entries last as long as `arp:call` keys while workers run. The keys expire 90 days after the last renewal',

@@ -277,8 +277,7 @@ export const workerPoolReadyReasons = {
     'built FROM the Arpeggio worker image.',
   WorkersTooOld:
     "The pool's workers do not consume from one of its queues, because their Arpeggio version is too old for " +
-    'the settings of that TaskQueue: spec.perKey and spec.unique need version 0.4.0, and strictOrder, ' +
-    'includeScheduled and alternative key paths need 0.5.0.',
+    'the settings of that TaskQueue in spec.perKey or spec.unique.',
   AnnotationNotAllowed:
     'spec.podAnnotations has an annotation that is not listed in allowedPodAnnotations of the Helm chart.',
   LabelNotAllowed: 'spec.podLabels has a label that is not listed in allowedPodLabels of the Helm chart.',

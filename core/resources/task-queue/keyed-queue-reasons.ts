@@ -10,7 +10,7 @@ export const keyedQueueReasons = {
     'The queue can be used, but many tasks are waiting and none of them has a value at the path in ' +
     'spec.perKey.key, such as kwargs.tenant.',
   WorkersIgnoreHeaders:
-    'The queue can be used and sets spec.unique, but a pool runs workers of Arpeggio 0.4.0, which treat calls ' +
+    'The queue can be used and sets spec.unique, but a pool runs workers of an older release, which treat calls ' +
     'as duplicates even if their headers differ.',
   HeaderPreventsMerging:
     'The queue can be used, but equal calls of a task in spec.unique are not deduplicated, because a message ' +

@@ -210,15 +210,15 @@ export const workerPoolStatusSchema = z
       .exactOptional()
       .describe(
         "Present while the pool's workers are too old for some options of a TaskQueue's spec.perKey and " +
-          'spec.unique. 0: the workers are older than Arpeggio 0.4.0 and support none of them. 1: the workers ' +
-          'are Arpeggio 0.4.0.',
+          'spec.unique. 0: the workers support none of them. 1: the workers ' +
+          'lack strictOrder, includeScheduled and alternative key paths, and ignore headers.',
       ),
     continuesCanvases: z
       .boolean()
       .exactOptional()
       .describe(
         "Whether the pool's workers can send the next task of a small Celery canvas (at most 32 elements) " +
-          'themselves, without the operator. This needs workers of Arpeggio 0.5.0. Absent until a worker has run ' +
+          'themselves, without the operator. Older workers may not support this. Absent until a worker has run ' +
           "with the pool's image. While this field is false or absent, the operator sends every step of canvases " +
           "that use the pool's queues.",
       ),
