@@ -211,7 +211,7 @@ export const workerPoolStatusSchema = z
       .describe(
         "Present while the pool's workers are too old for some options of a TaskQueue's spec.perKey and " +
           'spec.unique. 0: the workers support none of them. 1: the workers ' +
-          'lack strictOrder, includeScheduled and alternative key paths, and ignore headers.',
+          'lack strictOrder, includeScheduled and alternative key paths, and ignore headers when they compare calls.',
       ),
     continuesCanvases: z
       .boolean()

@@ -2720,7 +2720,7 @@ spec:
                   minimum: 0
                   format: int64
                 keyRulesVersion:
-                  description: 'Present while the pool''s workers are too old for some options of a TaskQueue''s spec.perKey and spec.unique. 0: the workers support none of them. 1: the workers lack strictOrder, includeScheduled and alternative key paths, and ignore headers.'
+                  description: 'Present while the pool''s workers are too old for some options of a TaskQueue''s spec.perKey and spec.unique. 0: the workers support none of them. 1: the workers lack strictOrder, includeScheduled and alternative key paths, and ignore headers when they compare calls.'
                   type: integer
                   minimum: 0
                   format: int64
