@@ -238,8 +238,10 @@ class RabbitIntake(Intake):
         return self.held.has(request.message)
 
     def _must_wait(self, request: Request) -> bool:
-        """A batched call needs no slot, but must not pass a suspect that waits to run alone."""
-        return bool(self._isolation.waiting) if is_batched(request) else self._is_full()
+        """A batched call needs no free slot. It waits for a loaded process, and for a suspect to run alone."""
+        if is_batched(request):
+            return bool(self._isolation.waiting) or not self.slots()
+        return self._is_full()
 
     def _is_full(self) -> bool:
         slots = self.slots()

@@ -1,0 +1,25 @@
+"""Delivers a batched call to the intake on RabbitMQ, as happens just before it cancels its subscriptions."""
+
+from unittest.mock import MagicMock
+
+from arpeggio_launcher.consuming import running_tasks
+from arpeggio_launcher.on_rabbitmq.intake import RabbitIntake
+
+
+def test_a_batched_call_is_not_dispatched_until_a_process_has_loaded(monkeypatch):
+    monkeypatch.setattr(running_tasks, 'batched_tasks', {'embed'})
+    monkeypatch.setattr('arpeggio_launcher.on_rabbitmq.intake.RabbitRecord', MagicMock())
+    pod = MagicMock(options={}, queues=['celery'], slots=1, prefetch=2)
+    intake = RabbitIntake(pod, MagicMock(), MagicMock(), MagicMock(waiting=[]), '')
+    dispatched = []
+    intake._enter, intake._dispatch = lambda _: True, dispatched.append
+    request = MagicMock(message=MagicMock(spec=['channel', 'headers'], headers={}))
+    request.task.name = 'embed'
+
+    intake.slots = lambda: 0
+    intake._take(request)
+    assert dispatched == []
+
+    intake.slots = lambda: 1
+    intake._retry_waiting()
+    assert dispatched == [request]
