@@ -84,7 +84,11 @@ export async function startLaunched(options: LaunchOptions): Promise<BoundProces
     };
     const started = await launchCelery(options);
     const untilMs = Date.now() + READY_TIMEOUT_MS;
-    while (!(await hasNewLease())) {
+    // Celery's boot order varies, so the first heartbeat may take the lease before the worker has declared its queues.
+    // Only the log shows that. A solo worker may block in a task before it logs that it is ready.
+    const isBooting = (): boolean =>
+      options.pool !== 'solo' && started.output().includes('] Connected to ') && !started.output().includes(' ready.');
+    while (!(await hasNewLease()) || isBooting()) {
       if (started.child.exitCode !== null || Date.now() > untilMs)
         throw new Error(`the Celery worker of ${options.podUid} did not start: ${started.output()}`);
       await new Promise((resolve) => setTimeout(resolve, 50));
