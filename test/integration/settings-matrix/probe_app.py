@@ -157,7 +157,8 @@ def charge(self, at):
         write(at, f'{connection.default_channel.client.llen(str(FOLDER))} in the other broker')
 
 
-@task()
+# With `task_retry_on_worker_lost`, the default delay of three minutes would end just as the client stops waiting.
+@task(default_retry_delay=1)
 def die_once(self, at, with_worker=False):
     write(at, 'started')
     if entries_of(at) == ['started']:
