@@ -42,6 +42,7 @@ from .consuming.running_tasks import keep_running_jobs
 from .coroutines.receivers import replacement_for_receivers
 from .dead_letters.unknown_task import name_pool_in_result
 from .endings.escaped_errors import end_whatever_escapes
+from .endings.partial_reads import finish_partial_read, resume_partial_read
 from .eta_schedule.early_messages import EarlyMessages, remember_if_kept
 from .eta_schedule.entries import EntriesOnRedis
 from .eta_schedule.remote_control import RemoteControl
@@ -99,6 +100,8 @@ def replacements_for(parts: WorkerParts) -> Iterator[Replacement]:
     yield from _for_celery_batches(parts)
     if parts.pod.pool_type == 'prefork':
         yield wrap('celery.concurrency.asynpool:AsynPool.flush', keep_running_jobs)
+        yield wrap('celery.concurrency.asynpool:ResultHandler._recv_message', resume_partial_read)
+        yield wrap('celery.concurrency.asynpool:ResultHandler._flush_outqueue', finish_partial_read)
         yield wrap('redis.connection:ConnectionPool.reset', replace_inherited_locks)
     if parts.servers.broker_sentinels or parts.servers.results_sentinels:
         yield wrap('redis.sentinel:SentinelManagedConnection.connect_to', SentinelFailover().leave_old_master)

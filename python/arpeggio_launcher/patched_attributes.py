@@ -143,6 +143,10 @@ PATCHED_ATTRIBUTES = {
         'flush(self)': 'Keeps running tasks when the connection breaks.',
         'on_process_alive(self, pid)': 'Notices a process that has loaded.',
     },
+    'celery.concurrency.asynpool:ResultHandler': {
+        '_flush_outqueue(self, fd)': 'Finishes reading the end of a task when the worker stops.',
+        '_recv_message(self, add_reader, fd)': 'Resumes reading the end of a task after a lost connection.',
+    },
     'celery.concurrency.asynpool:Worker': {
         'after_fork(self)': 'Lets a task start processes, for allowChildProcesses.',
     },

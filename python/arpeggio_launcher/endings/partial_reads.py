@@ -1,0 +1,41 @@
+"""Keeps a prefork worker from losing the end of a task that it has read only in part.
+
+A process reports a large exception in several writes. Between them, a shutdown or a lost connection may end Celery's
+loop, and Celery then takes the rest for a new report. The task's message is never settled, and its process may block.
+"""
+
+from __future__ import annotations
+
+import contextlib
+from inspect import GEN_SUSPENDED, getgeneratorstate
+from typing import Any, Callable, Generator
+from weakref import WeakKeyDictionary
+
+WAIT_SECONDS = 0.5
+
+# Celery's read of one report. It yields whenever the pipe is empty.
+Read = Generator[None, None, None]
+
+_last_read_by_process: WeakKeyDictionary[Any, Read] = WeakKeyDictionary()
+
+
+def resume_partial_read(begin: Callable[..., Read], handler: Any, add_reader: Any, fd: int, *args: Any) -> Read:
+    process = handler.fileno_to_outq[fd]
+    read = _last_read_by_process[process] = _partial_read_of(process) or begin(handler, add_reader, fd, *args)
+    return read
+
+
+def finish_partial_read(flush: Callable[..., Any], handler: Any, fd: int, *args: Any, **kwargs: Any) -> Any:
+    """In a shutdown, Celery calls this for each process in turn, until all tasks have ended."""
+    process = handler.fileno_to_outq.get(fd)
+    if process is not None:
+        with contextlib.suppress(OSError, EOFError):  # Celery's own read handles a closed pipe.
+            for _ in _partial_read_of(process) or ():
+                if not process.outq._reader.poll(WAIT_SECONDS):
+                    return None
+    return flush(handler, fd, *args, **kwargs)
+
+
+def _partial_read_of(process: Any) -> Read | None:
+    read = _last_read_by_process.get(process)
+    return read if read and getgeneratorstate(read) == GEN_SUSPENDED else None
