@@ -144,8 +144,8 @@ PATCHED_ATTRIBUTES = {
         'on_process_alive(self, pid)': 'Notices a process that has loaded.',
     },
     'celery.concurrency.asynpool:ResultHandler': {
-        '_flush_outqueue(self, fd)': 'Finishes reading the end of a task when the worker stops.',
-        '_recv_message(self, add_reader, fd)': 'Resumes reading the end of a task after a lost connection.',
+        '_flush_outqueue(self, fd, remove, process_index, on_state_change)': 'Finishes a partial read in a shutdown.',
+        '_recv_message(self, add_reader, fd, callback)': 'Resumes a partial read after a lost connection.',
     },
     'celery.concurrency.asynpool:Worker': {
         'after_fork(self)': 'Lets a task start processes, for allowChildProcesses.',
