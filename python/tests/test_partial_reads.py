@@ -1,4 +1,4 @@
-"""Ends Celery's loop while its result handler is in the middle of a report from a pool process."""
+"""Ends Celery's loop while its result handler is in the middle of a message from a pool process."""
 
 import os
 import pickle
@@ -25,15 +25,15 @@ def handler():
 
 
 @pytest.mark.parametrize('cause', ['shutdown', 'lost connection'])
-def test_the_worker_reads_the_rest_of_a_report_and_then_the_next(handler, cause):
+def test_the_worker_reads_the_rest_of_a_message_and_then_the_next(handler, cause):
     hub, (reader, writer) = Hub(), Pipe(duplex=False, rnonblock=True)
-    fd, reports, dropped = reader.fileno(), [], []
+    fd, messages, dropped = reader.fileno(), [], []
     handler.fileno_to_outq = {fd: MagicMock(outq=MagicMock(_reader=reader))}
-    handler.on_state_change = reports.append
+    handler.on_state_change = messages.append
 
     def read():
         if cause == 'shutdown':
-            handler._flush_outqueue(fd, dropped.append, handler.fileno_to_outq, reports.append)
+            handler._flush_outqueue(fd, dropped.append, handler.fileno_to_outq, messages.append)
         else:
             handler.handle_event(fd)
 
@@ -49,4 +49,23 @@ def test_the_worker_reads_the_rest_of_a_report_and_then_the_next(handler, cause)
         writer.send('second')
         read()
         hub.close()
-    assert (reports, dropped) == (['first', 'second'], [])
+    assert (messages, dropped) == (['first', 'second'], [])
+
+
+def test_a_killed_process_is_not_read_once_another_pipe_has_its_descriptor(handler):
+    hub, (reader, writer) = Hub(), Pipe(duplex=False, rnonblock=True)
+    other_reader, other_writer = Pipe(duplex=False, rnonblock=True)
+    fd, dropped = reader.fileno(), []
+    handler.fileno_to_outq = {fd: MagicMock(outq=MagicMock(_reader=reader))}
+    handler.on_state_change = MagicMock()
+
+    with reader, writer:
+        os.write(writer.fileno(), struct.pack('!i', 1000))
+        handler.register_with_event_loop(hub)
+        handler.handle_event(fd)
+        hub.remove(fd)
+    with other_reader, other_writer, open(os.dup2(other_reader.fileno(), fd), 'rb', buffering=0) as reused:
+        os.write(other_writer.fileno(), b'unrelated')
+        handler._flush_outqueue(fd, dropped.append, handler.fileno_to_outq, handler.on_state_change)
+        assert (reused.read(100), dropped) == (b'unrelated', [fd])
+    hub.close()

@@ -1,4 +1,4 @@
-"""Delivers a batched call to the intake on RabbitMQ, as happens just before it cancels its subscriptions."""
+"""Delivers a batched call that RabbitMQ sent before the intake had cancelled its subscriptions."""
 
 from unittest.mock import MagicMock
 

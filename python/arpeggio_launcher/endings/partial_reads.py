@@ -1,7 +1,8 @@
-"""Keeps a prefork worker from losing the end of a task that it has read only in part.
+"""Keeps a prefork worker from losing a result message that it has read only in part.
 
-A process reports a large exception in several writes. Between them, a shutdown or a lost connection may end Celery's
-loop, and Celery then takes the rest for a new report. The task's message is never settled, and its process may block.
+A process sends a large message in several writes. Between them, a shutdown or a lost connection may end Celery's
+loop, and Celery then takes the rest for a new message. The task is never settled, and its process may block.
+Celery 5.7 handles the shutdown itself, but not the lost connection.
 """
 
 from __future__ import annotations
@@ -11,9 +12,10 @@ from inspect import GEN_SUSPENDED, getgeneratorstate
 from typing import Any, Callable, Generator
 from weakref import WeakKeyDictionary
 
+# As long as Celery waits on an empty pipe before it turns to the next process.
 WAIT_SECONDS = 0.5
 
-# Celery's read of one report. It yields whenever the pipe is empty.
+# Celery's read of one message. It yields whenever the pipe is empty.
 Read = Generator[None, None, None]
 
 _last_read_by_process: WeakKeyDictionary[Any, Read] = WeakKeyDictionary()
@@ -38,4 +40,7 @@ def finish_partial_read(flush: Callable[..., Any], handler: Any, fd: int, *args:
 
 def _partial_read_of(process: Any) -> Read | None:
     read = _last_read_by_process.get(process)
-    return read if read and getgeneratorstate(read) == GEN_SUSPENDED else None
+    if read is None or getgeneratorstate(read) != GEN_SUSPENDED:
+        return None
+    # The read holds a descriptor's number, which another file may have since the pipe of a dead process was closed.
+    return None if process.outq._reader.closed else read
