@@ -61,8 +61,15 @@ beforeAll(async () => {
     metadata: { name: 'lab-1', labels },
     spec: { serviceAccountName: 'viewer', containers: [{ name: 'worker', image: 'lab:1' }] },
   });
-  const binding = ['rolebinding', 'viewer', '--clusterrole=view', '--serviceaccount=lab:viewer'];
-  await kubectlOf(cluster)(['-n', 'lab', 'create', ...binding]);
+  await kubectlOf(cluster)([
+    '-n',
+    'lab',
+    'create',
+    'rolebinding',
+    'viewer',
+    '--clusterrole=view',
+    '--serviceaccount=lab:viewer',
+  ]);
   const app = new URL('celery/attempts.py', import.meta.url).pathname;
   const env = { ARPEGGIO_POD_NAME: 'lab-1', ARPEGGIO_POD_NAMESPACE: 'lab' };
   [operator, dataApi, celery, typescript, plugin] = await Promise.all([
@@ -343,7 +350,8 @@ describe.concurrent('the cause of a backlog is', { timeout: 600_000 }, () => {
     expect(await untilOutOfMemory('buffers')).toMatch(/memory grew from \d+Mi to 2\d\dMi .* mostly after task leak/);
   });
 
-  test('a slower release', async ({ expect, onTestFinished }) => {
+  // The load of the other cases would prolong the attempts whose average this one checks.
+  test('a slower release', { concurrent: false }, async ({ expect, onTestFinished }) => {
     const release = async (image: string, tasks: number, ms: number): Promise<WorkerProcess> => {
       const [{ env, ...pod }, connection] = [await asPod('slower', image), redis.connection(5)];
       const options = { ...pod, connection, tasks: new URL('tasks', import.meta.url).pathname, queues: 'celery' };
@@ -358,15 +366,9 @@ describe.concurrent('the cause of a backlog is', { timeout: 600_000 }, () => {
     await first.stop('SIGTERM');
     await kubectl('patch', 'workerpool', 'cpu', '-n', 'slower', '--type=merge', '-p', '{"spec":{"image":"app:2"}}');
     await release('app:2', 100, 2_000);
-    const why = await untilDiagnosed('slower', 'TaskSlower');
-    expect(why).toMatch(/task slow got slower, from \d+ms to \S+ on average, with release app:2/);
-    const average = Number(/to ([\d.]+)s on average.*\nTry: .* summary --task slow/.exec(why)?.[1]);
-    // A busy machine prolongs some attempts, so the record bounds the average.
-    const recorded = (await attempts('slower', 'state=Succeeded')).filter(({ image }) => image === 'app:2');
-    const seconds = recorded.map(({ runSeconds }) => Number(runSeconds));
-    expect(Math.min(...seconds)).toBeCloseTo(2, 0);
-    expect(average).toBeGreaterThanOrEqual(2);
-    expect(average).toBeLessThanOrEqual(Math.max(...seconds));
+    expect(await untilDiagnosed('slower', 'TaskSlower')).toMatch(
+      /task slow got slower, from \d+ms to 2\S* on average, with release app:2.*\nTry: .* summary --task slow/,
+    );
   });
 });
 
