@@ -14,7 +14,7 @@ import functools
 import hashlib
 import operator
 from types import FunctionType
-from typing import Any, Callable
+from typing import Any, Callable, NamedTuple
 
 from celery import VERSION, states
 from celery.app.task import Context, Task
@@ -37,6 +37,23 @@ BEFORE_RETRY = 'arpeggio_stored_before_retry'
 _functions_of = operator.attrgetter(*PASSED_BY)
 
 
+class Encoded(NamedTuple):
+    # What `store_result` returns.
+    value: object
+    key: bytes
+    text: str | bytes
+
+
+def encode_result(
+    backend: RedisBackend, task_id: str, result: object, state: str, traceback: str | None, request: Context | None
+) -> Encoded:
+    """What Celery would store, in a backend for which `can_store` is true."""
+    value = backend.encode_result(result, state)
+    meta = backend._get_result_meta(result=value, state=state, traceback=traceback, request=request)
+    meta['task_id'] = task_id
+    return Encoded(value, backend.get_key_for_task(task_id), backend.encode(meta))
+
+
 class OneTripResults:
     def __init__(self, url: str, second_keys: dict[object, object]) -> None:
         """Only the server at `url` is known to run scripts. `second_keys`: see `results/client_ids.py`."""
@@ -55,12 +72,9 @@ class OneTripResults:
         **kwargs: Any,
     ) -> Any:
         before = getattr(request, BEFORE_RETRY, None) if state == states.RETRY else None
-        if (state == states.SUCCESS or before is not None) and self._can_store(backend, task_id):
+        if (state == states.SUCCESS or before is not None) and self.can_store(backend, task_id):
             with contextlib.suppress(*REDIS_ERRORS):
-                value = backend.encode_result(result, state)
-                meta = backend._get_result_meta(result=value, state=state, traceback=traceback, request=request)
-                meta['task_id'] = task_id
-                key, text = backend.get_key_for_task(task_id), backend.encode(meta)
+                value, key, text = encode_result(backend, task_id, result, state, traceback, request)
                 if before is None:
                     self._write_success(backend, key, text)
                 else:
@@ -71,14 +85,14 @@ class OneTripResults:
     def read_before_retry(self, retry: Callable[..., Any], task: Task, *args: Any, **kwargs: Any) -> Any:
         """An id may be reused, so only a final state that appears after this read belongs to a later attempt."""
         request = task.request
-        if not (request.is_eager or task.ignore_result) and self._can_store(task.backend, request.id):
+        if not (request.is_eager or task.ignore_result) and self.can_store(task.backend, request.id):
             with contextlib.suppress(Exception):  # Celery's own code then stores RETRY.
                 stored = task.backend.client.get(task.backend.get_key_for_task(request.id)) or b''
                 if _state_in(task.backend, stored) != states.SUCCESS:
                     setattr(request, BEFORE_RETRY, _sha1_of(stored))
         return retry(task, *args, **kwargs)
 
-    def _can_store(self, backend: RedisBackend, task_id: object) -> bool:
+    def can_store(self, backend: RedisBackend, task_id: object) -> bool:
         return isinstance(task_id, str) and _is_as_celery_made_it(backend) and backend.url == self._url
 
     def _write_success(self, backend: RedisBackend, key: bytes, text: str | bytes) -> None:
