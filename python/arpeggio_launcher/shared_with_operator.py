@@ -131,6 +131,7 @@ KEY_HEADER = "arpeggio_key"
 STEP_ID_HEADER = "arpeggio_step_id"
 MAY_RETRY_HEADER = "arpeggio_may_retry"
 CANVAS_HEADER = "arpeggio_canvas"
+MAX_ONE_TRIP_RESULT_BYTES = 65536
 UNIQUE_HEADER = "arpeggio_unique"
 MERGED_HEADER = "arpeggio_merged"
 MAX_MERGED_RESULT_BYTES = 8388608
@@ -2224,6 +2225,30 @@ local seconds = redis.call('TTL', key)
 if seconds ~= -2 and seconds < 604800 / 2 then redis.call('EXPIRE', key, 604800) end
 end
 """
+_IO_SENT_CANVASES_REDIS_RECORD_CLAIM_LUA = r"""local doneByIndex, flagged, now = {}, {}, nil
+local function readRun(prefix, uid, step)
+local key = recordKey(prefix, run48Of(uid))
+local index, name, total, done, owner, earlier = unpack(redis.call('HMGET', key, 'index', 'name', 'total', 'done', 'owner', step))
+return {key = key, index = index, name = name, total = total, done = done, owner = owner, earlier = earlier}
+end
+local function flag(run) flagged[#flagged + 1] = run end
+local function recordClaim(run, step, outcome)
+now = now or nowMs()
+local done = (run.done or 0) + (outcome == 'Succeeded' and 1 or 0)
+redis.call('HSET', run.key, step, outcome .. ' ' .. now, 'done', done)
+if outcome == 'Succeeded' then doneByIndex[run.index] = (doneByIndex[run.index] or 0) + 1 end
+if outcome ~= 'Succeeded' or done >= tonumber(run.total) then flag(run) end
+end
+local function updateIndexes()
+local hasFlagged = {}
+for _, run in ipairs(flagged) do
+redis.call('SADD', run.index .. 'attention', run.name)
+hasFlagged[run.index] = true
+end
+for index in pairs(hasFlagged) do renew(index .. 'attention') end
+for index, count in pairs(doneByIndex) do redis.call('HINCRBY', index .. 'counts', 'done', count) end
+end
+"""
 _IO_BROKERS_REVOKES_MARK_REVOKED_LUA = r"""local function markRevoked(prefix, id, time, queue)
 local marked, ofQueue = prefix .. 'arp:marked', prefix .. 'arp:revoke-marks:' .. queue
 redis.call('ZREMRANGEBYSCORE', marked, '-inf', time[1] - 604800)
@@ -2889,53 +2914,105 @@ for _, key in ipairs(KEYS) do redis.call('PEXPIRE', key, 604800000) end
 return isFull and 0 or 1
 """
 CLAIM_STEPS_LUA = r"""
-""" + _IO_SENT_CANVASES_REDIS_RECORDS_LUA + _IO_RESULTS_REDIS_STORED_STATUS_LUA + _IO_REDIS_BOUNDED_WRITES_LUA + r"""local prefix, verdicts, doneByIndex, hasFlagged = ARGV[1], {}, {}, {}
-local now
+""" + _IO_SENT_CANVASES_REDIS_RECORDS_LUA + _IO_SENT_CANVASES_REDIS_RECORD_CLAIM_LUA + _IO_RESULTS_REDIS_STORED_STATUS_LUA + _IO_REDIS_BOUNDED_WRITES_LUA + r"""local prefix, verdicts = ARGV[1], {}
 local function hasStoredEnd(resultKey)
 if resultKey == '' then return true end
 local status = storedStatus(resultKey)
 return status == 'SUCCESS' or status == 'FAILURE'
 end
-local function flag(index, name)
-redis.call('SADD', index .. 'attention', name)
-hasFlagged[index] = true
-end
 local function decide(uid, step, outcome, resultKey, isChordMember)
-local key = recordKey(prefix, run48Of(uid))
-local index, name, total, done, owner, earlier = unpack(redis.call('HMGET', key, 'index', 'name', 'total', 'done', 'owner', step))
+local run = readRun(prefix, uid, step)
+local owner, earlier = run.owner, run.earlier
 if owner == 'Operator' then
 local mustSendErrbacks = outcome == 'Failed' and string.match(earlier or '', '^%S+') == outcome and not hasStoredEnd(resultKey)
 return mustSendErrbacks and 'Granted' or 'TakenOver'
 end
 if owner == 'Finished' then return 'Duplicate' end
-if not index then
+if not run.index then
 return redis.call('EXISTS', prefix .. 'arp:r:' .. uid .. ':h') == 1 and 'TakenOver' or 'Unrecorded'
 end
 if earlier then
 local isStored = hasStoredEnd(resultKey)
 if string.match(earlier, '^%S+') == outcome then return (isChordMember or not isStored) and 'Granted' or 'Duplicate' end
 if isStored then return 'Duplicate' end
-redis.call('HSET', key, 'owner', 'Operator')
-flag(index, name)
+redis.call('HSET', run.key, 'owner', 'Operator')
+flag(run)
 return 'TakenOver'
 end
-now = now or nowMs()
-done = (done or 0) + (outcome == 'Succeeded' and 1 or 0)
-redis.call('HSET', key, step, outcome .. ' ' .. now, 'done', done)
-if outcome == 'Succeeded' then
-doneByIndex[index] = (doneByIndex[index] or 0) + 1
-if done < tonumber(total) then return 'Granted' end
-end
-flag(index, name)
+recordClaim(run, step, outcome)
 return 'Granted'
 end
 allowBoundedWrites(recordKey(prefix, ''))
 for at = 2, #ARGV, 5 do
 verdicts[#verdicts + 1] = decide(ARGV[at], ARGV[at + 1], ARGV[at + 2], ARGV[at + 3], ARGV[at + 4] ~= '')
 end
-for index, count in pairs(doneByIndex) do redis.call('HINCRBY', index .. 'counts', 'done', count) end
-for index in pairs(hasFlagged) do renew(index .. 'attention') end
+updateIndexes()
 return verdicts
+"""
+END_STEPS_LUA = r"""
+""" + _IO_SENT_CANVASES_REDIS_RECORDS_LUA + _IO_SENT_CANVASES_REDIS_RECORD_CLAIM_LUA + _IO_BROKERS_REDIS_WAKE_WORKER_LUA + _IO_RESULTS_REDIS_STORED_STATUS_LUA + _IO_REDIS_RESERVE_LUA + r"""local request = cjson.decode(ARGV[1])
+local brokerDb, resultsDb, selectedDb = request.brokerDb, request.resultsDb, request.brokerDb
+local replies, wakeLists, tags = {}, {}, {}
+local function selectDb(db)
+if db ~= selectedDb then redis.call('SELECT', db) end
+selectedDb = db
+end
+local function isWritable(key)
+if redis.call('EXISTS', key) == 0 then return true end
+local status = storedStatus(key)
+return status and status ~= 'SUCCESS' and status ~= 'FAILURE' and status ~= 'REVOKED'
+end
+local function endStep(step, at, undo)
+local field, resultsAt = string.format('%d', step.index), at + #step.messages
+selectDb(resultsDb)
+local run = readRun(request.prefix, step.uid, field)
+if not run.index or run.owner or run.earlier then return false end
+for _, result in ipairs(step.results) do
+if not isWritable(result.key) then return false end
+end
+for i, result in ipairs(step.results) do
+local key, text = result.key, ARGV[resultsAt + i]
+if result.ttl == 0 then redis.call('SET', key, text) else redis.call('SETEX', key, result.ttl, text) end
+undo[#undo + 1] = {resultsDb, 'DEL', key}
+end
+for i, message in ipairs(step.messages) do
+selectDb(brokerDb)
+redis.call('LPUSH', message.list, ARGV[at + i])
+undo[#undo + 1] = {brokerDb, 'LTRIM', message.list, 1, -1}
+end
+selectDb(resultsDb)
+for i, result in ipairs(step.results) do
+if not result.isSilent then redis.call('PUBLISH', result.key, ARGV[resultsAt + i]) end
+end
+recordClaim(run, field, 'Succeeded')
+return true
+end
+local hasMemory, at = useReserve(recordKey(request.prefix, '')), 1
+for i, step in ipairs(request.steps) do
+local undo = {}
+local isEnded = hasMemory and select(2, pcall(endStep, step, at, undo)) == true
+replies[i], at = isEnded and 'Ended' or 'Declined', at + #step.messages + #step.results
+if isEnded then
+tags[#tags + 1] = step.tag
+for _, message in ipairs(step.messages) do
+if message.wakeList then wakeLists[message.wakeList] = true end
+end
+else
+for _, command in ipairs(undo) do
+selectDb(command[1])
+redis.call(unpack(command, 2))
+end
+end
+end
+selectDb(resultsDb)
+updateIndexes()
+selectDb(brokerDb)
+for wakeList in pairs(wakeLists) do wakeWorker(wakeList) end
+for from = 1, #tags, 1000 do
+redis.call('ZREM', KEYS[2], unpack(tags, from, math.min(from + 999, #tags)))
+redis.call('HDEL', KEYS[1], unpack(tags, from, math.min(from + 999, #tags)))
+end
+return replies
 """
 RUN_COMMANDS_LUA = r"""
 """ + _IO_REDIS_RESERVE_LUA + r"""if ARGV[1] == 'Bounded' or ARGV[1] == 'AppBounded' then allowBoundedWrites(ARGV[2]) else useReserve(ARGV[2]) end

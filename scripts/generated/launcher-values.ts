@@ -39,6 +39,7 @@ import { refusalReport } from '#core/execution/refused-write.ts';
 import { resultsPing } from '#core/execution/results-ping.ts';
 import { routeAttribute } from '#core/from-celery/app/declared-options.ts';
 import { logLimits } from '#core/logs/stored-log.ts';
+import { MAX_ONE_TRIP_RESULT_BYTES } from '#core/sent-canvases/one-trip-step.ts';
 import { canvasHeader } from '#core/sent-canvases/step-claim.ts';
 import { attemptEventListBytesKey, attemptEventListKey } from '#io/attempts/attempt-event-writer.ts';
 import { BrokerKeys, ORPHANED_SECONDS, MAX_DEAD_LETTERS, KEPT_STARTS } from '#io/brokers/broker-keys.ts';
@@ -129,6 +130,7 @@ const sections: Readonly<Record<string, Readonly<Record<string, unknown>>>> = {
     STEP_ID_HEADER: stepIdHeader,
     MAY_RETRY_HEADER: mayRetryHeader,
     CANVAS_HEADER: canvasHeader,
+    MAX_ONE_TRIP_RESULT_BYTES,
     UNIQUE_HEADER: uniqueHeader,
     MERGED_HEADER: mergedHeader,
     MAX_MERGED_RESULT_BYTES,

@@ -61,6 +61,7 @@ const shared: Readonly<Record<string, string>> = {
   countJoined: 'io/values/redis/count-joined.lua',
   writeLogs: 'io/logs/write-logs.lua',
   claimSteps: 'io/sent-canvases/redis/claim.lua',
+  endSteps: 'io/sent-canvases/redis/end-steps.lua',
   runCommands: 'io/redis/run-commands.lua',
   reportHealth: 'io/brokers/ejection/report-health.lua',
   writeEvents: 'io/attempts/write-events.lua',

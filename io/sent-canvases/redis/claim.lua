@@ -9,11 +9,11 @@
 -- A worker that compresses results reads the key itself, and passes '' instead if it holds a SUCCESS or a FAILURE.
 -- Returns a `ClaimVerdict` for each.
 --include records.lua
+--include record-claim.lua
 --include ../../results/redis/stored-status.lua
 --include ../../redis/bounded-writes.lua
 
-local prefix, verdicts, doneByIndex, hasFlagged = ARGV[1], {}, {}, {}
-local now
+local prefix, verdicts = ARGV[1], {}
 
 -- A worker stores a step's result after it has sent the next steps. So if a claimed step has no result, its worker may
 -- have died before sending them.
@@ -23,14 +23,9 @@ local function hasStoredEnd(resultKey)
   return status == 'SUCCESS' or status == 'FAILURE'
 end
 
-local function flag(index, name)
-  redis.call('SADD', index .. 'attention', name)
-  hasFlagged[index] = true
-end
-
 local function decide(uid, step, outcome, resultKey, isChordMember)
-  local key = recordKey(prefix, run48Of(uid))
-  local index, name, total, done, owner, earlier = unpack(redis.call('HMGET', key, 'index', 'name', 'total', 'done', 'owner', step))
+  local run = readRun(prefix, uid, step)
+  local owner, earlier = run.owner, run.earlier
   if owner == 'Operator' then
     -- The takeover treats the stored result of a claimed failure as proof that its errbacks were sent, so they must be
     -- sent first.
@@ -38,7 +33,7 @@ local function decide(uid, step, outcome, resultKey, isChordMember)
     return mustSendErrbacks and 'Granted' or 'TakenOver'
   end
   if owner == 'Finished' then return 'Duplicate' end
-  if not index then
+  if not run.index then
     return redis.call('EXISTS', prefix .. 'arp:r:' .. uid .. ':h') == 1 and 'TakenOver' or 'Unrecorded'
   end
   if earlier then
@@ -46,18 +41,11 @@ local function decide(uid, step, outcome, resultKey, isChordMember)
     if string.match(earlier, '^%S+') == outcome then return (isChordMember or not isStored) and 'Granted' or 'Duplicate' end
     if isStored then return 'Duplicate' end
     -- The first execution may have continued the canvas, and this one has a different outcome.
-    redis.call('HSET', key, 'owner', 'Operator')
-    flag(index, name)
+    redis.call('HSET', run.key, 'owner', 'Operator')
+    flag(run)
     return 'TakenOver'
   end
-  now = now or nowMs()
-  done = (done or 0) + (outcome == 'Succeeded' and 1 or 0)
-  redis.call('HSET', key, step, outcome .. ' ' .. now, 'done', done)
-  if outcome == 'Succeeded' then
-    doneByIndex[index] = (doneByIndex[index] or 0) + 1
-    if done < tonumber(total) then return 'Granted' end
-  end
-  flag(index, name)
+  recordClaim(run, step, outcome)
   return 'Granted'
 end
 
@@ -65,6 +53,5 @@ allowBoundedWrites(recordKey(prefix, ''))
 for at = 2, #ARGV, 5 do
   verdicts[#verdicts + 1] = decide(ARGV[at], ARGV[at + 1], ARGV[at + 2], ARGV[at + 3], ARGV[at + 4] ~= '')
 end
-for index, count in pairs(doneByIndex) do redis.call('HINCRBY', index .. 'counts', 'done', count) end
-for index in pairs(hasFlagged) do renew(index .. 'attention') end
+updateIndexes()
 return verdicts
