@@ -3,7 +3,8 @@ import { describe, expect, test } from 'vitest';
 import { limits } from '#core/base/limits.ts';
 import { memoryLimitsFor } from '#operator/engine/memory/memory-limits.ts';
 
-const page = readFileSync(new URL('../../../docs/look-up/limits.md', import.meta.url), 'utf8');
+const read = (path: string): string => readFileSync(new URL(`../../../${path}`, import.meta.url), 'utf8');
+const page = read('docs/look-up/limits.md') + read('docs/contribute/internal-limits.md');
 
 /** The limit in the row of that subject, as written. */
 function limitOf(subject: string): string | undefined {
@@ -17,7 +18,7 @@ const mib = (bytes: number): string => `${bytes / 1024 / 1024} MiB`;
 const unlessSet = (bytes: number): string => `${mib(bytes)}, or what the administrator set`;
 const kib = (bytes: number): string => `${bytes / 1024} KiB`;
 
-describe('the page of limits matches the code', () => {
+describe('the pages of limits match the code', () => {
   test.each([
     ['nesting of a canvas', `${limits.canvasDepth} elements deep`],
     ['members of all elements of one workflow', limits.canvasMembers.toLocaleString('en')],
