@@ -17,17 +17,19 @@ interface Batch<Reply, Item> {
  */
 export class CallBatcher<BatchReply, Item extends string | readonly string[] = string> {
   readonly #call: (items: readonly Item[]) => Promise<BatchReply>;
+  readonly #maxItems: number;
   #pending: Batch<BatchReply, Item> | undefined;
 
   /** `call` must reject on failure, and never throw synchronously. */
-  constructor(call: (items: readonly Item[]) => Promise<BatchReply>) {
+  constructor(call: (items: readonly Item[]) => Promise<BatchReply>, maxItems: number = maxBatchItems) {
     this.#call = call;
+    this.#maxItems = maxItems;
   }
 
   /** Adds an item. Returns the reply for the whole batch, and the item's index in it. */
   add(item: Item): { readonly answer: Promise<BatchReply>; readonly at: number } {
     const length = typeof item === 'string' ? item.length : item.reduce((sum, text) => sum + text.length, 0);
-    if (this.#pending?.items.length === maxBatchItems || (this.#pending?.characters ?? 0) + length > maxCharacters)
+    if (this.#pending?.items.length === this.#maxItems || (this.#pending?.characters ?? 0) + length > maxCharacters)
       this.flush();
     if (this.#pending === undefined) process.nextTick(this.flush);
     const batch = (this.#pending ??= { items: [], characters: 0, answer: Promise.withResolvers() });

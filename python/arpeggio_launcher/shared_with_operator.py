@@ -1032,8 +1032,9 @@ end
 local startUs = nextStartOf(key)
 return startUs > nowUs and call('ZADD', later, digits(math.ceil(startUs / 1000)), key)
 end
+local function nextScore(messageScore) return rankOf(messageScore) * RANK + store.nextNumber() end
 local function joinRoundRobin(set, key, score)
-if not isHeldBack(key) then call('ZADD', set, 'LT', digits(rankOf(score) * RANK + store.nextNumber()), key) end
+if not isHeldBack(key) then call('ZADD', set, 'LT', digits(nextScore(score)), key) end
 end
 local function rejoinRoundRobin(key)
 local _, score = firstIn(keyQueueOf(key))
@@ -1057,6 +1058,10 @@ end
 local function isInRound(score)
 local name = score < RANK and 'roundEnd' or 'roundEnd' .. digits(rankOf(score))
 return score % RANK <= (state[name] or store.readField(name)), name
+end
+local function advanceRound(score)
+local isDue, roundEnd = isInRound(score)
+if not isDue then state[roundEnd] = state.number end
 end
 local function nextInRoundRobin()
 local newKey, newScore = firstIn(newcomers)
@@ -1148,9 +1153,9 @@ newcomersKey = newcomers, rotationKey = rotation, fullKey = full, laterKey = lat
 runningKey = running, takenKey = taken, workersKey = workers, keyQueueOf = keyQueueOf, rankOf = rankOf,
 firstIn = firstIn, encodingInUse = encodingInUse, freePermitsOf = freePermitsOf, nextStartOf = nextStartOf,
 isHeldBack = isHeldBack, joinRoundRobin = joinRoundRobin, enqueue = enqueue, dequeue = dequeue,
-leaveRoundRobinIfEmpty = leaveRoundRobinIfEmpty, isInRound = isInRound, nextInRoundRobin = nextInRoundRobin,
+leaveRoundRobinIfEmpty = leaveRoundRobinIfEmpty, advanceRound = advanceRound, nextInRoundRobin = nextInRoundRobin,
 recordStart = recordStart, refundStart = refundStart, isHeld = isHeld, scoreIfBack = scoreIfBack,
-releasePermits = releasePermits, rejoinDueKeys = rejoinDueKeys,
+releasePermits = releasePermits, rejoinDueKeys = rejoinDueKeys, nextScore = nextScore,
 }
 end
 """
@@ -1315,6 +1320,12 @@ group.running.retries = tonumber(retries) or 0
 recordLocation(entry.call, group, {book = inFlight, tag = tag})
 return true
 end
+local function recordDirectClaim(entry, inFlight, tag)
+local group, message = entry.group, entry.message
+group.keepsLast, group.includesScheduled = entry.unique.keepsLast, entry.unique.includeScheduled
+group.running = {id = message.id, retries = message.retries, merged = digits(store.nextNumber()), book = inFlight, tag = tag}
+store.callLater('HSET', calls, entry.call, cjson.encode(group))
+end
 local function recordLeftWorker(name, inFlight, tag)
 local group = groupOf(name)
 local primary = group and group.running
@@ -1417,7 +1428,7 @@ setOf = setOf, groupOf = groupOf, exclusionGroupOf = exclusionGroupOf, settleGro
 checkExclusionGroups = checkExclusionGroups, isPartOfReplacement = isPartOfReplacement,
 isPrimaryBack = isPrimaryBack, recordLocation = recordLocation, admitCall = admitCall, recordClaim = recordClaim,
 recordLeftWorker = recordLeftWorker, leaveGroup = leaveGroup, textToRepark = textToRepark, endTimers = endTimers,
-addEnded = addEnded, nextMerged = nextMerged, readMerged = readMerged,
+addEnded = addEnded, nextMerged = nextMerged, readMerged = readMerged, recordDirectClaim = recordDirectClaim,
 }
 end
 """
@@ -1651,6 +1662,57 @@ return true, primary and primary.id
 end
 end
 """
+_IO_BROKERS_KEYED_QUEUES_DIRECT_DISPATCH_LUA = r"""local function openDirectDispatch(store, encodings, roundRobin, dedup)
+local direct = {isOpen = false, trimList = function() end}
+local entries, keyQueueOf, hasId, hasCall = {}, {}, {}, {}
+local turns, taken = {}, 0
+function direct.open()
+direct.isOpen = not store.mayRefuseMidway
+and redis.call('EXISTS', store.textsKey, roundRobin.newcomersKey, roundRobin.rotationKey, dedup.endedKey) == 0
+end
+function direct.close()
+if not direct.isOpen then return end
+direct.isOpen = false
+for at = taken + 1, #turns do redis.call('ZADD', turns[at].set, store.digits(turns[at].score), turns[at].key) end
+for _, entry in ipairs(entries) do
+if not entry.isTaken then entry.park() end
+end
+direct.trimList()
+end
+function direct.finish()
+if taken < #entries then direct.close() elseif direct.isOpen then direct.trimList() end
+end
+function direct.closeIfRelated(id, key, callNames)
+if direct.isOpen and (hasId[id] or keyQueueOf[encodings.otherEncodingOf(key)]) then direct.close() end
+for _, name in ipairs(direct.isOpen and callNames or {}) do
+if hasCall[name] then direct.close() end
+end
+end
+local function joinRoundRobin(set, entry)
+if roundRobin.isHeldBack(entry.key) then return false end
+turns[#turns + 1] = {set = set, key = entry.key, score = roundRobin.nextScore(entry.score)}
+return true
+end
+function direct.add(entry, id)
+local keyQueue = keyQueueOf[entry.key]
+if not (keyQueue or joinRoundRobin(roundRobin.newcomersKey, entry)) then return false end
+keyQueueOf[entry.key], entries[#entries + 1], hasId[id], hasCall[entry.call or ''] = keyQueue or {}, entry, true, true
+table.insert(keyQueueOf[entry.key], entry)
+return true
+end
+function direct.nextEntry() return turns[taken + 1] and keyQueueOf[turns[taken + 1].key][1] end
+function direct.take(worker, tag)
+taken = taken + 1
+local keyQueue = keyQueueOf[turns[taken].key]
+local entry = table.remove(keyQueue, 1)
+entry.isTaken = true
+roundRobin.advanceRound(turns[taken].score)
+roundRobin.recordStart(entry, worker, tag)
+if keyQueue[1] then joinRoundRobin(roundRobin.rotationKey, keyQueue[1]) end
+end
+return direct
+end
+"""
 _IO_BROKERS_REDIS_SCHEDULE_FUNCTIONS_LUA = r"""local base, marked, rules = prefix .. 'arp:eta:', prefix .. 'arp:marked', prefix .. 'arp:traffic'
 local names, queues, off, revoked = base .. 'names', base .. 'queues', base .. 'off', base .. 'revoked'
 local time = redis.call('TIME')
@@ -1715,7 +1777,7 @@ local function isRevoked(id)
 return redis.call('ZSCORE', marked, id) or (tonumber(redis.call('ZSCORE', revoked, id)) or 0) > now - 10800000
 end
 """
-_IO_BROKERS_KEYED_QUEUES_PARK_BY_KEY_LUA = r"""local function openParking(keyQueues, store, messages, encodings, roundRobin, exclusions, dedup, setAside, finder)
+_IO_BROKERS_KEYED_QUEUES_PARK_BY_KEY_LUA = r"""local function openParking(keyQueues, store, messages, encodings, roundRobin, exclusions, dedup, setAside, finder, direct)
 local call = redis.call
 local prefix, queue, base, state, now = store.prefix, store.queue, store.base, store.state, store.now
 local nowUs, digits, RANK, NO_KEY = store.nowUs, store.digits, store.RANK, store.NO_KEY
@@ -1745,13 +1807,15 @@ local key = messages.keyOf(message, keyRules)
 local unique = message.id and keyRules.unique[message.task or false]
 local names, lacksKey
 if unique then names, lacksKey = encodings.callNamesOf(message, key, unique) end
+direct.closeIfRelated(message.id, key, names)
 local name, group, fields = finder.findGroup(message, key, names, unique, keyRules.strictOrder and message.id and key ~= NO_KEY)
 local isPrimary = dedup.isPrimaryBack(group, message)
 if not isPrimary and finder.continues(group, message) and group.running.isReplaced then name, group = nil, nil end
-key = group and group.key or roundRobin.encodingInUse(key)
+key = group and group.key or direct.isOpen and key or roundRobin.encodingInUse(key)
 local waitsHere = names and name and unique.includeScheduled and not (isPrimary or message.isRetry)
 if waitsHere and isRevokedAndEarly(message) then name, waitsHere = nil, false end
 if not waitsHere and isScheduled(message, from.isRabbit and '' or prefix .. queue .. from.ending) then
+direct.close()
 if isPrimary then dedup.recordLocation(name, group, {awayUntil = now + dedup.SCHEDULED_MS, wasScheduled = true}) end
 return false
 end
@@ -1769,8 +1833,10 @@ state.keyed = state.keyed + 1
 if lacksKey or keyRules.key and key == NO_KEY then state.missingKey = state.missingKey + 1 end
 end
 entry.score = keepsPosition and before or (before and roundRobin.rankOf(before) or from.rank) * RANK + store.nextNumber()
+local hasOutcome = type(message.headers['arpeggio_merged']) == 'string'
+function entry.park()
 store.storeEntry(entry, message.id or '?')
-if type(message.headers['arpeggio_merged']) == 'string' then
+if hasOutcome then
 local set = {merged = digits(store.nextNumber())}
 call('ZADD', dedup.setOf(set), digits(entry.score % RANK), entry.id)
 dedup.addEnded(set, '')
@@ -1782,18 +1848,33 @@ else
 roundRobin.enqueue(key, entry.id, entry.score, before and not hasYielded)
 if isPrimary then dedup.recordLocation(name, group, {mark = entry.id}) end
 end
+end
+local mayWait = group or fields and fields.family or entry.eta or name and (unique.debounceMs or 0) > 0
+if direct.isOpen and message.id and not (before or hasOutcome or mayWait) and direct.add(entry, message.id) then
+if name then entry.group, entry.unique, entry.message = finder.newGroup(key, fields, message.task), unique, message end
+else
+direct.close()
+entry.park()
+end
 return before ~= nil
 end
 local function parkFromList(list, from, length)
 local remaining, bytes, page, isBack = math.min(length, BATCH_SIZE), BATCH_BYTES, 1, false
+local read = 0
+local function trimList()
+if read > 0 then call('LTRIM', list, 0, -read - 1) end
+read = 0
+end
+direct.trimList = trimList
 while remaining > 0 and bytes > 0 do
-local part, count, maxLength = call('LRANGE', list, -math.min(page, remaining), -1), 0, 1
+local part, count, maxLength = call('LRANGE', list, -read - math.min(page, remaining), -read - 1), 0, 1
 while count < #part and bytes > 0 do
 local text = part[#part - count]
 isBack = keyQueues.admit(text, from)
 count, bytes, maxLength = count + 1, bytes - #text, math.max(maxLength, #text)
 end
-call('LTRIM', list, 0, -count - 1)
+read = read + count
+if not direct.isOpen then trimList() end
 remaining, length, page =
 count > 0 and remaining - count or 0, length - count, math.max(1, math.min(page * 8, math.floor(bytes / maxLength)))
 if store.mayRefuseMidway then page = 1 end
@@ -1854,7 +1935,7 @@ state.sorting, state.keyed, state.missingKey, state.bytes, state.lined = wanted,
 end
 return true
 end
-function keyQueues.maintain(endings, worker)
+function keyQueues.maintain(endings, worker, mayDispatchDirectly)
 keyQueues.beginWrites()
 keyQueues.worker, keyQueues.unsorted, keyQueues.isOpen = worker, 0, keyQueues.applyRules()
 local keys = {}
@@ -1864,6 +1945,7 @@ if unseen > 0 or call('EXISTS', store.textsKey, roundRobin.workersKey, dedup.tim
 store.allowBoundedWrites(store.textsKey)
 end
 local isParking = keyQueues.isOpen
+if mayDispatchDirectly and isParking and unseen <= 1 then direct.open() end
 for at, ending in ipairs(endings) do
 local length = unseen > 0 and redis.pcall('LLEN', keys[at]) or 0
 if length ~= 0 then unseen = unseen - 1 end
@@ -1888,7 +1970,7 @@ end)
 end
 end
 """
-_IO_BROKERS_KEYED_QUEUES_DISPATCH_LUA = r"""local function openDispatch(keyQueues, store, messages, roundRobin, dedup)
+_IO_BROKERS_KEYED_QUEUES_DISPATCH_LUA = r"""local function openDispatch(keyQueues, store, messages, roundRobin, dedup, direct)
 local call = redis.call
 local queue, state, now, nowUs = store.queue, store.state, store.now, store.nowUs
 local digits, maxInFlight, intervalUs, NO_KEY = store.digits, store.maxInFlight, store.intervalUs, store.NO_KEY
@@ -1922,6 +2004,12 @@ dedup.addEnded(keyQueues.expedited, '')
 end
 call('ZADD', dedup.setOf(keyQueues.expedited), digits(entry.score), entry.id)
 end
+local function asPrimary(entry) return messages.withHeader(entry.text, 'arpeggio_unique', entry.call .. ' ' .. queue) end
+local function takeDirectly(entry, inFlight, tag)
+direct.take(keyQueues.worker, tag)
+if entry.call then dedup.recordDirectClaim(entry, inFlight, tag) end
+return entry.call and asPrimary(entry) or entry.text, entry.key
+end
 local function takeFromNextKey(inFlight, tag, mayRun)
 while skippedCount < MAX_SKIPPED_KEYS do
 local set, key, roundScore = roundRobin.nextInRoundRobin()
@@ -1935,15 +2023,14 @@ if keyQueues.isDiscarded and keyQueues.isDiscarded(entry.text) then
 call('ZADD', set, digits(roundScore), key)
 return keyQueues.remove(entry.id)
 end
-local isDue, roundEnd = roundRobin.isInRound(roundScore)
-if not isDue then state[roundEnd] = state.number end
+roundRobin.advanceRound(roundScore)
 entry.score = tonumber(firstTwo[2])
 roundRobin.dequeue(key, entry.id)
 store.deleteEntry(entry, store.callLater)
 roundRobin.recordStart(entry, keyQueues.worker, tag)
 if firstTwo[3] then roundRobin.joinRoundRobin(roundRobin.rotationKey, key, tonumber(firstTwo[4])) end
 local isPrimary = entry.call and dedup.recordClaim(entry, inFlight, tag)
-return isPrimary and messages.withHeader(entry.text, 'arpeggio_unique', entry.call .. ' ' .. queue) or entry.text, key
+return isPrimary and asPrimary(entry) or entry.text, key
 end
 if entry and at == 0 then skipped[#skipped + 1] = {set, key, roundScore} end
 if entry and key == NO_KEY and firstTwo[3] then
@@ -1955,6 +2042,13 @@ end
 end
 function keyQueues.take(inFlight, tag, mayStart, mayRun)
 if not keyQueues.isOpen or keyQueues.isPaused then return end
+if direct.isOpen then
+state.mergedSince = 0
+local entry = mayStart and direct.nextEntry()
+if not entry then return end
+if not (keyQueues.isDiscarded and keyQueues.isDiscarded(entry.text)) then return takeDirectly(entry, inFlight, tag) end
+direct.close()
+end
 keyQueues.defersDeletions = store.mayRefuseMidway
 local mergedMs = now - state.mergedSince
 local keysGoFirst = mergedMs > DUPLICATES_FIRST_MS and mergedMs <= 2 * DUPLICATES_FIRST_MS
@@ -1967,11 +2061,13 @@ end
 keyQueues.hasRate = intervalUs > 0
 function keyQueues.finish()
 store.sendWrites()
+direct.finish()
 for _, each in ipairs(skipped) do call('ZADD', each[1], digits(each[3]), each[2]) end
 skipped = {}
 end
 function keyQueues.nextRank()
 if not keyQueues.isOpen then return end
+if direct.isOpen then return direct.nextEntry() and roundRobin.rankOf(direct.nextEntry().score) end
 if not refusesDuplicates and call('EXISTS', dedup.endedKey) == 1 then return 0 end
 local _, _, score = roundRobin.nextInRoundRobin()
 return score and roundRobin.rankOf(score)
@@ -1982,8 +2078,9 @@ local entryId = key and roundRobin.firstIn(roundRobin.keyQueueOf(key))
 local entry = entryId and store.entryOf(entryId)
 return entry and entry.text
 end
-function keyQueues.hasMerged() return keyQueues.isOpen and not keyQueues.isPaused and dedup.nextMerged() ~= nil end
-function keyQueues.hasReadyKeys() return keyQueues.isOpen and call('EXISTS', roundRobin.newcomersKey, roundRobin.rotationKey) > 0 end
+local function mayHaveParked() return keyQueues.isOpen and not direct.isOpen end
+function keyQueues.hasMerged() return mayHaveParked() and not keyQueues.isPaused and dedup.nextMerged() ~= nil end
+function keyQueues.hasReadyKeys() return mayHaveParked() and call('EXISTS', roundRobin.newcomersKey, roundRobin.rotationKey) > 0 end
 function keyQueues.nextInMs()
 local _, rateAt = roundRobin.firstIn(roundRobin.laterKey)
 local _, timerAt = roundRobin.firstIn(dedup.timersKey)
@@ -1991,7 +2088,7 @@ return math.max(0, math.min(rateAt or math.huge, timerAt or math.huge) - now)
 end
 function keyQueues.againMs()
 if keyQueues.hasWorkLeft then return 0 end
-return call('EXISTS', store.textsKey) == 0 and EMPTY_MS or math.max(5, math.min(WAITING_MS, keyQueues.nextInMs()))
+return (direct.isOpen or call('EXISTS', store.textsKey) == 0) and EMPTY_MS or math.max(5, math.min(WAITING_MS, keyQueues.nextInMs()))
 end
 local function startsOfKey(key, withinMs)
 local byRate = intervalUs > 0 and key ~= NO_KEY and math.floor((nowUs + withinMs * 1000 - roundRobin.nextStartOf(key)) / intervalUs) + 1
@@ -2052,7 +2149,7 @@ end
 """
 _IO_BROKERS_KEYED_QUEUES_OPEN_KEY_QUEUES_LUA = _IO_BROKERS_REDIS_WAKE_WORKER_LUA + _IO_REDIS_BOUNDED_WRITES_LUA + r"""local function hasKeyRules(rule) return rule and string.find(rule, '{', 1, true) ~= nil end
 local function openKeyQueues(prefix, queue, rule, time)
-""" + _IO_BROKERS_KEYED_QUEUES_STORE_LUA + _IO_BROKERS_KEYED_QUEUES_READ_MESSAGE_LUA + _IO_BROKERS_KEYED_QUEUES_KEY_ENCODINGS_LUA + _IO_BROKERS_KEYED_QUEUES_APPLICATION_HEADERS_LUA + _IO_BROKERS_KEYED_QUEUES_ROUND_ROBIN_LUA + _IO_BROKERS_KEYED_QUEUES_EXCLUSION_GROUPS_LUA + _IO_BROKERS_KEYED_QUEUES_UNIQUE_LUA + _IO_BROKERS_KEYED_QUEUES_SET_ASIDE_LUA + _IO_BROKERS_KEYED_QUEUES_FIND_DEDUP_GROUP_LUA + _IO_BROKERS_KEYED_QUEUES_RUNNING_PRIMARY_LUA + _IO_BROKERS_KEYED_QUEUES_PARK_BY_KEY_LUA + _IO_BROKERS_KEYED_QUEUES_DISPATCH_LUA + _IO_BROKERS_KEYED_QUEUES_REPAIR_LUA + r"""local keyQueues = {}
+""" + _IO_BROKERS_KEYED_QUEUES_STORE_LUA + _IO_BROKERS_KEYED_QUEUES_READ_MESSAGE_LUA + _IO_BROKERS_KEYED_QUEUES_KEY_ENCODINGS_LUA + _IO_BROKERS_KEYED_QUEUES_APPLICATION_HEADERS_LUA + _IO_BROKERS_KEYED_QUEUES_ROUND_ROBIN_LUA + _IO_BROKERS_KEYED_QUEUES_EXCLUSION_GROUPS_LUA + _IO_BROKERS_KEYED_QUEUES_UNIQUE_LUA + _IO_BROKERS_KEYED_QUEUES_SET_ASIDE_LUA + _IO_BROKERS_KEYED_QUEUES_FIND_DEDUP_GROUP_LUA + _IO_BROKERS_KEYED_QUEUES_RUNNING_PRIMARY_LUA + _IO_BROKERS_KEYED_QUEUES_DIRECT_DISPATCH_LUA + _IO_BROKERS_KEYED_QUEUES_PARK_BY_KEY_LUA + _IO_BROKERS_KEYED_QUEUES_DISPATCH_LUA + _IO_BROKERS_KEYED_QUEUES_REPAIR_LUA + r"""local keyQueues = {}
 local store = openStore(keyQueues, prefix, queue, rule, time)
 store.allowBoundedWrites, store.mayRefuseMidway, store.wakeWorker = allowBoundedWrites, mayRefuseMidway, wakeWorker
 local messages = openMessageReader(store)
@@ -2064,8 +2161,9 @@ local dedup = openDeduplication(keyQueues, store, messages, roundRobin, exclusio
 local setAside = openSetAside(keyQueues, store, roundRobin, dedup)
 local finder = openGroupFinder(keyQueues, store, encodings, appHeaders, exclusions, dedup)
 openRunningPrimary(keyQueues, store, messages, roundRobin, dedup)
-openParking(keyQueues, store, messages, encodings, roundRobin, exclusions, dedup, setAside, finder)
-openDispatch(keyQueues, store, messages, roundRobin, dedup)
+local direct = openDirectDispatch(store, encodings, roundRobin, dedup)
+openParking(keyQueues, store, messages, encodings, roundRobin, exclusions, dedup, setAside, finder, direct)
+openDispatch(keyQueues, store, messages, roundRobin, dedup, direct)
 openRepair(keyQueues, store, roundRobin, exclusions, dedup)
 return keyQueues
 end
@@ -2607,9 +2705,15 @@ local number = (s - 1) * #request.queues + queue.number
 table.insert(listsByStep[s], {key = keyQueues.base, keyQueues = keyQueues, queue = queue, left = math.huge, number = number, step = s})
 return true
 end
+local function mayShareLists()
+local names = table.concat(request.queues, '\n') .. '\n'
+for _, step in ipairs(request.steps) do
+if step ~= '' and string.find(names, step .. '\n', 1, true) then return true end
+end
+end
 local function scanKeyQueues(queue)
 queue.keyQueues = openKeyQueues(worker.lists, queue.name, queue.rule, time)
-queue.keyQueues.maintain(request.steps, inFlight .. '\n' .. worker.tagHead)
+queue.keyQueues.maintain(request.steps, inFlight .. '\n' .. worker.tagHead, not (hasDeaths or mayShareLists()))
 addKeyQueuesAsList(queue, 0)
 end
 for q, name in ipairs(request.queues) do
@@ -2796,7 +2900,9 @@ for wakeList in pairs(wakeLists) do wakeWorker(wakeList) end
 return moved
 """
 END_UNIQUE_LUA = r"""
-""" + _IO_BROKERS_KEYED_QUEUES_OPEN_KEY_QUEUES_LUA + r"""local prefix, header, id, how, outcome = unpack(ARGV)
+""" + _IO_BROKERS_KEYED_QUEUES_OPEN_KEY_QUEUES_LUA + r"""local prefix = ARGV[1]
+local function report(header, id, how, outcome)
+if how == 'Ended' then outcome = nil end
 local name, queue = string.match(header, '^(%x+) (.+)')
 if not name then return 'Done' end
 local base = prefix .. 'arp:lines:' .. queue .. '$'
@@ -2823,6 +2929,10 @@ end
 keyQueues.close()
 if keyQueues.count() > 0 then wakeWorker(prefix .. 'arp:bell:' .. queue) end
 return 'Done'
+end
+local replies = {}
+for at = 2, #ARGV, 4 do replies[#replies + 1] = report(unpack(ARGV, at, at + 3)) end
+return table.concat(replies, ' ')
 """
 POLL_PRIMARY_LUA = r"""
 """ + _IO_BROKERS_KEYED_QUEUES_OPEN_KEY_QUEUES_LUA + _IO_BROKERS_REVOKES_DISCARDS_LUA + r"""local prefix, header, id, activity = unpack(ARGV)

@@ -1,3 +1,5 @@
+import { readFileSync } from 'node:fs';
+import { runInNewContext } from 'node:vm';
 import type { Redis } from 'ioredis';
 import { queueKeySuffixes, prioritySeparator, queueKey } from '#core/celery/queue-key.ts';
 import { encodeTrafficRules, type TrafficRules } from '#core/traffic/traffic-rules.ts';
@@ -7,6 +9,7 @@ import type { KeyQueuesReading } from '#io/brokers/keyed-queues/key-queues.ts';
 import * as currentScripts from '#io/brokers/lua-scripts.ts';
 import { messagePriority } from '#io/brokers/message-text.ts';
 import { redisScript } from '#io/redis/redis-script.ts';
+import { unpackProgram } from '../released/program-archive.ts';
 
 export const queue = 'jobs';
 const keys = new BrokerKeys('');
@@ -19,6 +22,22 @@ export interface Taken {
 
 /** The scripts that a worker of any release carries. */
 export type WorkerScripts = Pick<typeof currentScripts, 'takeFromRedisLua' | 'endUniqueLua'>;
+
+export function scriptsOf(commit: string): WorkerScripts {
+  const worker = unpackProgram(commit, 'worker');
+  const source = readFileSync(worker.main, 'utf8');
+  worker.remove();
+  // A script is a template literal, or a call of `concat` with such literals and the names of shared parts.
+  const literal = String.raw`\x60(?:\\.|[^\\\x60])*\x60`;
+  const script = (name: string): string => {
+    const [, value = ''] = new RegExp(String.raw`\b${name}=(${literal}|concat\((?:${literal}|[\w,])*\))`, 's').exec(
+      source,
+    )!;
+    const parts = value.replace(/^concat/, '').match(new RegExp(String.raw`${literal}|\w+`, 'gs')) ?? [];
+    return parts.map((part) => (/^\w/.test(part) ? script(part) : (runInNewContext(part) as string))).join('');
+  };
+  return { takeFromRedisLua: script('takeFromRedisLua'), endUniqueLua: script('endUniqueLua') };
+}
 
 const compiled = new Map<string, ReturnType<typeof redisScript>>();
 
@@ -48,6 +67,11 @@ export class ScriptedQueue {
 
   async openDeath(death: string): Promise<void> {
     await this.#client.hset(keys.deaths, death, 1);
+  }
+
+  /** Marks a task as cancelled, so that a worker discards it. */
+  async mark(id: string): Promise<void> {
+    await this.#client.zadd(keys.marked, this.nowMs + 600_000, id);
   }
 
   async send(text: string): Promise<void> {

@@ -1,6 +1,7 @@
 // Measures a worker's throughput on plain tasks: it puts all messages into the queue at one moment, and takes the time
 // until every result is in Redis.
 import { randomUUID } from 'node:crypto';
+import { once } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Redis } from 'ioredis';
 import type { JsonText } from '#core/base/json-text.ts';
@@ -64,6 +65,39 @@ export async function timedDrain(workerQueue: WorkerQueue, calls: Calls): Promis
   } finally {
     await queue.close();
     redis.disconnect();
+  }
+}
+
+/**
+ * Like `timedDrain`, on Redis and without a backlog: `waveSize` messages appear at once, and the next wave follows when
+ * the last of them has a result.
+ */
+export async function timedWaves(workerQueue: WorkerQueue, calls: Calls, waveSize: number) {
+  const [{ name: queue, redisUrl }, { task, tasks, kwargsOf = () => ({}) }] = [workerQueue, calls];
+  const [redis, subscriber] = [new Redis(redisUrl), new Redis(redisUrl)];
+  try {
+    const ids = Array.from({ length: tasks }, () => randomUUID());
+    const [lastResults, announced] = [[] as string[], new Set<string>()];
+    const sendStartMs = performance.now();
+    for (let sent = 0; sent < tasks; sent += waveSize) {
+      const wave = ids.slice(sent, sent + waveSize);
+      const texts = wave.map((id, at) => messageFor({ queue, task, id, kwargs: kwargsOf(sent + at) }));
+      await redis.lpush(`${queue}:wave:${lastResults.length}`, ...texts);
+      lastResults.push(resultKey(wave.at(-1) ?? ''));
+    }
+    await subscriber.on('message', (channel: string) => announced.add(channel)).subscribe(...lastResults);
+    const started = performance.now();
+    for (const [at, last] of lastResults.entries()) {
+      await redis.rename(`${queue}:wave:${at}`, queue);
+      while (!announced.has(last)) await once(subscriber, 'message', { signal: AbortSignal.timeout(STALL_TIMEOUT_MS) });
+    }
+    await untilStored(redis, stagedQueue(workerQueue, redis), ids);
+    const ranMs = performance.now() - started;
+    await assertNoFailures(redis, task, ids);
+    return { sentMs: started - sendStartMs, ranMs };
+  } finally {
+    redis.disconnect();
+    subscriber.disconnect();
   }
 }
 

@@ -2,9 +2,9 @@
 -- `unique`, round-robin over the keys. It also estimates how many tasks could start, which the operator needs for
 -- scaling.
 
--- Uses `store` (`store.lua`), `messages` (`read-message.lua`), `roundRobin` (`round-robin.lua`) and `dedup`
--- (`unique.lua`). Adds the methods for scripts to `keyQueues`.
-local function openDispatch(keyQueues, store, messages, roundRobin, dedup)
+-- Uses `store` (`store.lua`), `messages` (`read-message.lua`), `roundRobin` (`round-robin.lua`), `dedup` (`unique.lua`)
+-- and `direct` (`direct-dispatch.lua`). Adds the methods for scripts to `keyQueues`.
+local function openDispatch(keyQueues, store, messages, roundRobin, dedup, direct)
   local call = redis.call
   local queue, state, now, nowUs = store.queue, store.state, store.now, store.nowUs
   local digits, maxInFlight, intervalUs, NO_KEY = store.digits, store.maxInFlight, store.intervalUs, store.NO_KEY
@@ -54,6 +54,14 @@ local function openDispatch(keyQueues, store, messages, roundRobin, dedup)
     call('ZADD', dedup.setOf(keyQueues.expedited), digits(entry.score), entry.id)
   end
 
+  local function asPrimary(entry) return messages.withHeader(entry.text, 'UNIQUE_HEADER', entry.call .. ' ' .. queue) end
+
+  local function takeDirectly(entry, inFlight, tag)
+    direct.take(keyQueues.worker, tag)
+    if entry.call then dedup.recordDirectClaim(entry, inFlight, tag) end
+    return entry.call and asPrimary(entry) or entry.text, entry.key
+  end
+
   local function takeFromNextKey(inFlight, tag, mayRun)
     while skippedCount < MAX_SKIPPED_KEYS do
       local set, key, roundScore = roundRobin.nextInRoundRobin()
@@ -68,15 +76,14 @@ local function openDispatch(keyQueues, store, messages, roundRobin, dedup)
           call('ZADD', set, digits(roundScore), key)
           return keyQueues.remove(entry.id)
         end
-        local isDue, roundEnd = roundRobin.isInRound(roundScore)
-        if not isDue then state[roundEnd] = state.number end
+        roundRobin.advanceRound(roundScore)
         entry.score = tonumber(firstTwo[2])
         roundRobin.dequeue(key, entry.id)
         store.deleteEntry(entry, store.callLater)
         roundRobin.recordStart(entry, keyQueues.worker, tag)
         if firstTwo[3] then roundRobin.joinRoundRobin(roundRobin.rotationKey, key, tonumber(firstTwo[4])) end
         local isPrimary = entry.call and dedup.recordClaim(entry, inFlight, tag)
-        return isPrimary and messages.withHeader(entry.text, 'UNIQUE_HEADER', entry.call .. ' ' .. queue) or entry.text, key
+        return isPrimary and asPrimary(entry) or entry.text, key
       end
       if entry and at == 0 then skipped[#skipped + 1] = {set, key, roundScore} end
       if entry and key == NO_KEY and firstTwo[3] then
@@ -92,6 +99,13 @@ local function openDispatch(keyQueues, store, messages, roundRobin, dedup)
   -- first. The caller may set `keyQueues.isDiscarded` to a function that says whether the worker will discard a text.
   function keyQueues.take(inFlight, tag, mayStart, mayRun)
     if not keyQueues.isOpen or keyQueues.isPaused then return end
+    if direct.isOpen then
+      state.mergedSince = 0
+      local entry = mayStart and direct.nextEntry()
+      if not entry then return end
+      if not (keyQueues.isDiscarded and keyQueues.isDiscarded(entry.text)) then return takeDirectly(entry, inFlight, tag) end
+      direct.close()
+    end
     -- The caller records the message before `finish` deletes it here.
     keyQueues.defersDeletions = store.mayRefuseMidway
     local mergedMs = now - state.mergedSince
@@ -107,6 +121,7 @@ local function openDispatch(keyQueues, store, messages, roundRobin, dedup)
 
   function keyQueues.finish()
     store.sendWrites()
+    direct.finish()
     for _, each in ipairs(skipped) do call('ZADD', each[1], digits(each[3]), each[2]) end
     skipped = {}
   end
@@ -114,6 +129,7 @@ local function openDispatch(keyQueues, store, messages, roundRobin, dedup)
   -- Returns the priority rank of the message that would be dispatched next. Nil if there is none.
   function keyQueues.nextRank()
     if not keyQueues.isOpen then return end
+    if direct.isOpen then return direct.nextEntry() and roundRobin.rankOf(direct.nextEntry().score) end
     if not refusesDuplicates and call('EXISTS', dedup.endedKey) == 1 then return 0 end
     local _, _, score = roundRobin.nextInRoundRobin()
     return score and roundRobin.rankOf(score)
@@ -126,8 +142,9 @@ local function openDispatch(keyQueues, store, messages, roundRobin, dedup)
     return entry and entry.text
   end
 
-  function keyQueues.hasMerged() return keyQueues.isOpen and not keyQueues.isPaused and dedup.nextMerged() ~= nil end
-  function keyQueues.hasReadyKeys() return keyQueues.isOpen and call('EXISTS', roundRobin.newcomersKey, roundRobin.rotationKey) > 0 end
+  local function mayHaveParked() return keyQueues.isOpen and not direct.isOpen end
+  function keyQueues.hasMerged() return mayHaveParked() and not keyQueues.isPaused and dedup.nextMerged() ~= nil end
+  function keyQueues.hasReadyKeys() return mayHaveParked() and call('EXISTS', roundRobin.newcomersKey, roundRobin.rotationKey) > 0 end
 
   -- Returns the milliseconds until a rate limit or a debounce lets a task start. Infinite if no task waits for one.
   function keyQueues.nextInMs()
@@ -139,7 +156,7 @@ local function openDispatch(keyQueues, store, messages, roundRobin, dedup)
   -- Returns the milliseconds after which a worker with a free slot should poll again.
   function keyQueues.againMs()
     if keyQueues.hasWorkLeft then return 0 end
-    return call('EXISTS', store.textsKey) == 0 and EMPTY_MS or math.max(5, math.min(WAITING_MS, keyQueues.nextInMs()))
+    return (direct.isOpen or call('EXISTS', store.textsKey) == 0) and EMPTY_MS or math.max(5, math.min(WAITING_MS, keyQueues.nextInMs()))
   end
 
   local function startsOfKey(key, withinMs)

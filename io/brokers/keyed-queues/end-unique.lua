@@ -12,39 +12,48 @@
 -- - `Gone`: the primary has not done its work, because it was revoked or has expired. A duplicate runs instead.
 -- - `Replaced`: the primary has not ended, but has called `self.replace`. The tasks that replace it report the end.
 -- - `Cancelled`: a member of a chord in the primary's replacement was revoked. The later end counts as `Gone`.
--- Returns `Wanted` if duplicates wait, so that the worker must call again with a text. Otherwise returns `Done`. The
--- script is idempotent.
+-- Further reports may follow, each as four arguments: header, id, word and text.
+-- Returns a word for each report, separated by spaces: `Wanted` if duplicates wait, so that the worker must call again
+-- with a text, and otherwise `Done`. The script is idempotent.
 
 --include open-key-queues.lua
 
-local prefix, header, id, how, outcome = unpack(ARGV)
-local name, queue = string.match(header, '^(%x+) (.+)')
-if not name then return 'Done' end
+local prefix = ARGV[1]
 
--- Fast path: most primaries have no duplicate. Opening the per-key queues would cost several times as much as deleting
--- such a group directly.
-local base = prefix .. 'KEY_QUEUES_KEY' .. queue .. '$'
-local group = cjson.decode(redis.call('HGET', base .. 'calls', name) or '{}')
-local alone = how ~= 'Replaced' and how ~= 'Cancelled' and not group.waiting and not group.family and group.running
-local isAlone = alone and alone.id == id and not alone.mark
-if isAlone and redis.call('EXISTS', base .. 'merged$' .. alone.merged, base .. 'family$' .. name) == 0 then
-  redis.call('HDEL', base .. 'calls', name)
-  if alone.awayUntil then redis.call('ZREM', base .. 'timers', name) end
+local function report(header, id, how, outcome)
+  if how == 'Ended' then outcome = nil end
+  local name, queue = string.match(header, '^(%x+) (.+)')
+  if not name then return 'Done' end
+
+  -- Fast path: most primaries have no duplicate. Opening the per-key queues would cost several times as much as
+  -- deleting such a group directly.
+  local base = prefix .. 'KEY_QUEUES_KEY' .. queue .. '$'
+  local group = cjson.decode(redis.call('HGET', base .. 'calls', name) or '{}')
+  local alone = how ~= 'Replaced' and how ~= 'Cancelled' and not group.waiting and not group.family and group.running
+  local isAlone = alone and alone.id == id and not alone.mark
+  if isAlone and redis.call('EXISTS', base .. 'merged$' .. alone.merged, base .. 'family$' .. name) == 0 then
+    redis.call('HDEL', base .. 'calls', name)
+    if alone.awayUntil then redis.call('ZREM', base .. 'timers', name) end
+    return 'Done'
+  end
+
+  allowBoundedWrites(base)
+  local keyQueues = openKeyQueues(prefix, queue, redis.call('HGET', prefix .. 'RULES_KEY', queue), redis.call('TIME'))
+  keyQueues.beginWrites()
+  if how == 'Gone' or group.running and group.running.isCancelled then outcome = false end
+  if how == 'Replaced' then
+    keyQueues.recordReplaced(name, id)
+  elseif how == 'Cancelled' then
+    keyQueues.recordCancelled(name, id)
+  elseif keyQueues.endPrimary(name, id, outcome, how == 'Unshared') then
+    keyQueues.close()
+    return 'Wanted'
+  end
+  keyQueues.close()
+  if keyQueues.count() > 0 then wakeWorker(prefix .. 'WAKE_LIST_KEY' .. queue) end
   return 'Done'
 end
 
-allowBoundedWrites(base)
-local keyQueues = openKeyQueues(prefix, queue, redis.call('HGET', prefix .. 'RULES_KEY', queue), redis.call('TIME'))
-keyQueues.beginWrites()
-if how == 'Gone' or group.running and group.running.isCancelled then outcome = false end
-if how == 'Replaced' then
-  keyQueues.recordReplaced(name, id)
-elseif how == 'Cancelled' then
-  keyQueues.recordCancelled(name, id)
-elseif keyQueues.endPrimary(name, id, outcome, how == 'Unshared') then
-  keyQueues.close()
-  return 'Wanted'
-end
-keyQueues.close()
-if keyQueues.count() > 0 then wakeWorker(prefix .. 'WAKE_LIST_KEY' .. queue) end
-return 'Done'
+local replies = {}
+for at = 2, #ARGV, 4 do replies[#replies + 1] = report(unpack(ARGV, at, at + 3)) end
+return table.concat(replies, ' ')

@@ -43,6 +43,7 @@ local function openKeyQueues(prefix, queue, rule, time)
 --include set-aside.lua
 --include find-dedup-group.lua
 --include running-primary.lua
+--include direct-dispatch.lua
 --include park-by-key.lua
 --include dispatch.lua
 --include repair.lua
@@ -59,8 +60,9 @@ local function openKeyQueues(prefix, queue, rule, time)
   local setAside = openSetAside(keyQueues, store, roundRobin, dedup)
   local finder = openGroupFinder(keyQueues, store, encodings, appHeaders, exclusions, dedup)
   openRunningPrimary(keyQueues, store, messages, roundRobin, dedup)
-  openParking(keyQueues, store, messages, encodings, roundRobin, exclusions, dedup, setAside, finder)
-  openDispatch(keyQueues, store, messages, roundRobin, dedup)
+  local direct = openDirectDispatch(store, encodings, roundRobin, dedup)
+  openParking(keyQueues, store, messages, encodings, roundRobin, exclusions, dedup, setAside, finder, direct)
+  openDispatch(keyQueues, store, messages, roundRobin, dedup, direct)
   openRepair(keyQueues, store, roundRobin, exclusions, dedup)
   return keyQueues
 end

@@ -3,9 +3,9 @@
 -- point, for workers and the operator.
 
 -- Uses `store` (`store.lua`), `messages` (`read-message.lua`), `encodings` (`key-encodings.lua`), `roundRobin`
--- (`round-robin.lua`), `exclusions` (`exclusion-groups.lua`), `dedup` (`unique.lua`), `setAside` (`set-aside.lua`) and
--- `finder` (`find-dedup-group.lua`). Adds the methods for scripts to `keyQueues`.
-local function openParking(keyQueues, store, messages, encodings, roundRobin, exclusions, dedup, setAside, finder)
+-- (`round-robin.lua`), `exclusions` (`exclusion-groups.lua`), `dedup` (`unique.lua`), `setAside` (`set-aside.lua`),
+-- `finder` (`find-dedup-group.lua`) and `direct` (`direct-dispatch.lua`). Adds the methods for scripts to `keyQueues`.
+local function openParking(keyQueues, store, messages, encodings, roundRobin, exclusions, dedup, setAside, finder, direct)
   local call = redis.call
   local prefix, queue, base, state, now = store.prefix, store.queue, store.base, store.state, store.now
   local nowUs, digits, RANK, NO_KEY = store.nowUs, store.digits, store.RANK, store.NO_KEY
@@ -48,15 +48,17 @@ local function openParking(keyQueues, store, messages, encodings, roundRobin, ex
     local unique = message.id and keyRules.unique[message.task or false]
     local names, lacksKey
     if unique then names, lacksKey = encodings.callNamesOf(message, key, unique) end
+    direct.closeIfRelated(message.id, key, names)
     local name, group, fields = finder.findGroup(message, key, names, unique, keyRules.strictOrder and message.id and key ~= NO_KEY)
     local isPrimary = dedup.isPrimaryBack(group, message)
     -- The running call waits for the members of its replacement, so they must not wait for it.
     if not isPrimary and finder.continues(group, message) and group.running.isReplaced then name, group = nil, nil end
-    key = group and group.key or roundRobin.encodingInUse(key)
+    key = group and group.key or direct.isOpen and key or roundRobin.encodingInUse(key)
     local waitsHere = names and name and unique.includeScheduled and not (isPrimary or message.isRetry)
     -- A call that was revoked before it arrived must not make equal calls wait for its eta.
     if waitsHere and isRevokedAndEarly(message) then name, waitsHere = nil, false end
     if not waitsHere and isScheduled(message, from.isRabbit and '' or prefix .. queue .. from.ending) then
+      direct.close()
       if isPrimary then dedup.recordLocation(name, group, {awayUntil = now + dedup.SCHEDULED_MS, wasScheduled = true}) end
       return false
     end
@@ -77,18 +79,28 @@ local function openParking(keyQueues, store, messages, encodings, roundRobin, ex
     end
     -- On RabbitMQ, a requeued message may arrive through any list of its queue, so it keeps its earlier rank.
     entry.score = keepsPosition and before or (before and roundRobin.rankOf(before) or from.rank) * RANK + store.nextNumber()
-    store.storeEntry(entry, message.id or '?')
-    if type(message.headers['MERGED_HEADER']) == 'string' then
-      local set = {merged = digits(store.nextNumber())}
-      call('ZADD', dedup.setOf(set), digits(entry.score % RANK), entry.id)
-      dedup.addEnded(set, '')
-    elseif name and not isPrimary then
-      local merged = state.merged
-      dedup.admitCall(group or finder.newGroup(key, fields, message.task), entry, names and unique or {}, message)
-      if state.merged > merged then call('HDEL', finder.separatedKey, message.task or '') end
+    local hasOutcome = type(message.headers['MERGED_HEADER']) == 'string'
+    function entry.park()
+      store.storeEntry(entry, message.id or '?')
+      if hasOutcome then
+        local set = {merged = digits(store.nextNumber())}
+        call('ZADD', dedup.setOf(set), digits(entry.score % RANK), entry.id)
+        dedup.addEnded(set, '')
+      elseif name and not isPrimary then
+        local merged = state.merged
+        dedup.admitCall(group or finder.newGroup(key, fields, message.task), entry, names and unique or {}, message)
+        if state.merged > merged then call('HDEL', finder.separatedKey, message.task or '') end
+      else
+        roundRobin.enqueue(key, entry.id, entry.score, before and not hasYielded)
+        if isPrimary then dedup.recordLocation(name, group, {mark = entry.id}) end
+      end
+    end
+    local mayWait = group or fields and fields.family or entry.eta or name and (unique.debounceMs or 0) > 0
+    if direct.isOpen and message.id and not (before or hasOutcome or mayWait) and direct.add(entry, message.id) then
+      if name then entry.group, entry.unique, entry.message = finder.newGroup(key, fields, message.task), unique, message end
     else
-      roundRobin.enqueue(key, entry.id, entry.score, before and not hasYielded)
-      if isPrimary then dedup.recordLocation(name, group, {mark = entry.id}) end
+      direct.close()
+      entry.park()
     end
     return before ~= nil
   end
@@ -97,15 +109,23 @@ local function openParking(keyQueues, store, messages, encodings, roundRobin, ex
   -- and whether they may include more requeued ones.
   local function parkFromList(list, from, length)
     local remaining, bytes, page, isBack = math.min(length, BATCH_SIZE), BATCH_BYTES, 1, false
+    -- How many of the messages that were read are still in the list.
+    local read = 0
+    local function trimList()
+      if read > 0 then call('LTRIM', list, 0, -read - 1) end
+      read = 0
+    end
+    direct.trimList = trimList
     while remaining > 0 and bytes > 0 do
-      local part, count, maxLength = call('LRANGE', list, -math.min(page, remaining), -1), 0, 1
+      local part, count, maxLength = call('LRANGE', list, -read - math.min(page, remaining), -read - 1), 0, 1
       -- Check the byte limit for each message, since large messages may follow small ones.
       while count < #part and bytes > 0 do
         local text = part[#part - count]
         isBack = keyQueues.admit(text, from)
         count, bytes, maxLength = count + 1, bytes - #text, math.max(maxLength, #text)
       end
-      call('LTRIM', list, 0, -count - 1)
+      read = read + count
+      if not direct.isOpen then trimList() end
       remaining, length, page =
         count > 0 and remaining - count or 0, length - count, math.max(1, math.min(page * 8, math.floor(bytes / maxLength)))
       -- After a refusal, the parked part of a page would be parked again.
@@ -181,8 +201,9 @@ local function openParking(keyQueues, store, messages, encodings, roundRobin, ex
   -- One maintenance pass: parks a batch from each list, frees permits, and fires due timers. `endings` are the suffixes
   -- of the queue's lists. `worker` is set if the caller wants to claim messages. Afterwards `keyQueues.unsorted` is the
   -- number of messages in the lists, and `keyQueues.hasWorkLeft` says whether to call again immediately. Nothing is
-  -- dispatched unless `keyQueues.isOpen`.
-  function keyQueues.maintain(endings, worker)
+  -- dispatched unless `keyQueues.isOpen`. With `mayDispatchDirectly`, the caller must be able to run any message, leave
+  -- the lists unchanged, and call `keyQueues.finish` (`direct-dispatch.lua`).
+  function keyQueues.maintain(endings, worker, mayDispatchDirectly)
     keyQueues.beginWrites()
     keyQueues.worker, keyQueues.unsorted, keyQueues.isOpen = worker, 0, keyQueues.applyRules()
     local keys = {}
@@ -192,6 +213,7 @@ local function openParking(keyQueues, store, messages, encodings, roundRobin, ex
       store.allowBoundedWrites(store.textsKey)
     end
     local isParking = keyQueues.isOpen
+    if mayDispatchDirectly and isParking and unseen <= 1 then direct.open() end
     for at, ending in ipairs(endings) do
       local length = unseen > 0 and redis.pcall('LLEN', keys[at]) or 0
       if length ~= 0 then unseen = unseen - 1 end

@@ -3,6 +3,7 @@
 // runs among equal calls.
 import type { Redis } from 'ioredis';
 import { queueKeySuffixes } from '#core/celery/queue-key.ts';
+import { CallBatcher } from '../../redis/call-batcher.ts';
 import { redisScript } from '../../redis/redis-script.ts';
 import { BrokerKeys, MESSAGE_BATCH_SIZE } from '../broker-keys.ts';
 import { endUniqueLua, parkedByIdLua, pollPrimaryLua, revokeUniqueLua, maintainKeyQueuesLua } from '../lua-scripts.ts';
@@ -17,6 +18,9 @@ const [maintainScript, byId, endUnique] = [
 ];
 const [poll, revoke] = [redisScript(pollPrimaryLua), redisScript(revokeUniqueLua)];
 
+/** The end of a primary that has duplicates takes dozens of commands, and a script blocks all other clients. */
+const MAX_REPORTS_PER_CALL = 32;
+
 export interface RedisKeyQueuesOptions {
   readonly client: Redis;
   readonly prefix: string;
@@ -26,9 +30,14 @@ export interface RedisKeyQueuesOptions {
 /** The per-key queues in one Redis (`open-key-queues.lua`). Methods throw `BrokerUnavailable` and nothing else. */
 export class RedisKeyQueues implements RunningPrimaries {
   readonly #options: RedisKeyQueuesOptions;
+  readonly #reports: CallBatcher<unknown, readonly string[]>;
 
   constructor(options: RedisKeyQueuesOptions) {
     this.#options = options;
+    this.#reports = new CallBatcher(
+      (reports) => withBrokerErrors(endUnique.run(options.client, [], [options.prefix, ...reports.flat()])),
+      MAX_REPORTS_PER_CALL,
+    );
   }
 
   /**
@@ -59,9 +68,10 @@ export class RedisKeyQueues implements RunningPrimaries {
 
   /** Passes the outcome of a primary call to its duplicates. It is idempotent, so it may be repeated after an error. */
   async endPrimary({ header, id, outcome, isUnshared = false, isMember = false }: PrimaryEnd): Promise<void> {
-    const { client, prefix } = this.#options;
-    const report = (...how: readonly string[]): Promise<unknown> =>
-      withBrokerErrors(endUnique.run(client, [], [prefix, header, id, ...how]));
+    const report = async (how: string, text = ''): Promise<string | undefined> => {
+      const { answer, at } = this.#reports.add([header, id, how, text]);
+      return String(await answer).split(' ')[at];
+    };
     if (outcome === undefined) await report(isMember ? 'Cancelled' : 'Gone');
     else if ((await report('Ended')) === 'Wanted') await report(isUnshared ? 'Unshared' : 'Outcome', outcome());
   }

@@ -90,9 +90,11 @@ local function openRoundRobin(keyQueues, store, encodings)
     return startUs > nowUs and call('ZADD', later, digits(math.ceil(startUs / 1000)), key)
   end
 
+  local function nextScore(messageScore) return rankOf(messageScore) * RANK + store.nextNumber() end
+
   -- Gives a key a round-robin entry. `score` is that of the key's first message.
   local function joinRoundRobin(set, key, score)
-    if not isHeldBack(key) then call('ZADD', set, 'LT', digits(rankOf(score) * RANK + store.nextNumber()), key) end
+    if not isHeldBack(key) then call('ZADD', set, 'LT', digits(nextScore(score)), key) end
   end
 
   local function rejoinRoundRobin(key)
@@ -127,6 +129,12 @@ local function openRoundRobin(keyQueues, store, encodings)
   local function isInRound(score)
     local name = score < RANK and 'roundEnd' or 'roundEnd' .. digits(rankOf(score))
     return score % RANK <= (state[name] or store.readField(name)), name
+  end
+
+  -- Starts a new round if the entry that is served does not belong to the current one.
+  local function advanceRound(score)
+    local isDue, roundEnd = isInRound(score)
+    if not isDue then state[roundEnd] = state.number end
   end
 
   -- Returns the round-robin entry that is served next: its set, key and score.
@@ -237,8 +245,8 @@ local function openRoundRobin(keyQueues, store, encodings)
     runningKey = running, takenKey = taken, workersKey = workers, keyQueueOf = keyQueueOf, rankOf = rankOf,
     firstIn = firstIn, encodingInUse = encodingInUse, freePermitsOf = freePermitsOf, nextStartOf = nextStartOf,
     isHeldBack = isHeldBack, joinRoundRobin = joinRoundRobin, enqueue = enqueue, dequeue = dequeue,
-    leaveRoundRobinIfEmpty = leaveRoundRobinIfEmpty, isInRound = isInRound, nextInRoundRobin = nextInRoundRobin,
+    leaveRoundRobinIfEmpty = leaveRoundRobinIfEmpty, advanceRound = advanceRound, nextInRoundRobin = nextInRoundRobin,
     recordStart = recordStart, refundStart = refundStart, isHeld = isHeld, scoreIfBack = scoreIfBack,
-    releasePermits = releasePermits, rejoinDueKeys = rejoinDueKeys,
+    releasePermits = releasePermits, rejoinDueKeys = rejoinDueKeys, nextScore = nextScore,
   }
 end

@@ -191,6 +191,14 @@ local function openDeduplication(keyQueues, store, messages, roundRobin, exclusi
     return true
   end
 
+  -- Stores a new group whose primary a worker has claimed without parking (`direct-dispatch.lua`).
+  local function recordDirectClaim(entry, inFlight, tag)
+    local group, message = entry.group, entry.message
+    group.keepsLast, group.includesScheduled = entry.unique.keepsLast, entry.unique.includeScheduled
+    group.running = {id = message.id, retries = message.retries, merged = digits(store.nextNumber()), book = inFlight, tag = tag}
+    store.callLater('HSET', calls, entry.call, cjson.encode(group))
+  end
+
   local function recordLeftWorker(name, inFlight, tag)
     local group = groupOf(name)
     local primary = group and group.running
@@ -318,6 +326,6 @@ local function openDeduplication(keyQueues, store, messages, roundRobin, exclusi
     checkExclusionGroups = checkExclusionGroups, isPartOfReplacement = isPartOfReplacement,
     isPrimaryBack = isPrimaryBack, recordLocation = recordLocation, admitCall = admitCall, recordClaim = recordClaim,
     recordLeftWorker = recordLeftWorker, leaveGroup = leaveGroup, textToRepark = textToRepark, endTimers = endTimers,
-    addEnded = addEnded, nextMerged = nextMerged, readMerged = readMerged,
+    addEnded = addEnded, nextMerged = nextMerged, readMerged = readMerged, recordDirectClaim = recordDirectClaim,
   }
 end

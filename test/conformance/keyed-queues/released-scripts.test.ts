@@ -1,27 +1,15 @@
-import { readFileSync } from 'node:fs';
-import { runInNewContext } from 'node:vm';
 import { beforeEach, describe, expect, test } from 'vitest';
 import { mergedHeader, uniqueHeader } from '#core/celery/headers/merged-call.ts';
 import { trafficRulesOf } from '#core/resources/task-queue/traffic-rules-of.ts';
 import * as current from '#io/brokers/lua-scripts.ts';
-import { unpackProgram } from '../../released/program-archive.ts';
 import { redisFixture } from '../../support/redis/fixture.ts';
 import { call, type Rules } from './keyed-queues-lab.ts';
-import { ScriptedQueue, type Taken, type WorkerScripts } from '../scripted-queue.ts';
+import { ScriptedQueue, scriptsOf, type Taken } from '../scripted-queue.ts';
 
 // Workers carry their own Lua scripts. So during an upgrade two releases sort and hand out the messages of one queue.
 
 const redis = redisFixture();
 beforeEach(() => redis.client().flushall());
-
-function scriptsOf(commit: string): WorkerScripts {
-  const worker = unpackProgram(commit, 'worker');
-  const source = readFileSync(worker.main, 'utf8');
-  worker.remove();
-  const script = (name: string): string =>
-    runInNewContext(new RegExp(String.raw`\b${name}=(\x60(?:\\.|[^\\\x60])*\x60)`, 's').exec(source)![1]!) as string;
-  return { takeFromRedisLua: script('takeFromRedisLua'), endUniqueLua: script('endUniqueLua') };
-}
 
 const scripts = { released: scriptsOf('64288eb2'), current };
 type Release = keyof typeof scripts;

@@ -1,9 +1,10 @@
 // Benchmark row `keys`: the cost of keyed queues. It measures throughput with `perKey` and with `unique`
-// (deduplication) against a plain queue and BullMQ, and how long a quiet tenant waits behind a noisy one.
+// (deduplication) against a plain queue and BullMQ, with and without a backlog, and how long a quiet tenant waits
+// behind a noisy one.
 import type { BenchOptions } from '../bench-options.ts';
 import { benchQueue, type Bench } from '../bench.ts';
 import type { TenantCalls } from '../bullmq-peer.ts';
-import { timedDrain } from '../drain-rate.ts';
+import { timedDrain, timedWaves } from '../drain-rate.ts';
 import { measureNoisyTenant, NOISY_TASK_MS } from '../noisy-tenant.ts';
 import type { Figure, Row, Values } from '../row.ts';
 import { bytesOfIdleKeyQueues, setRules, type Rules } from '../queue-rules.ts';
@@ -11,6 +12,7 @@ import { formatCount, repeats, sized } from '../size.ts';
 
 const [tasks, keys, fewKeys, backlog, warmUps] = [20_000, 10_000, 100, 100_000, 5_000];
 const key = 'kwargs.tenant';
+const inThreads = { task: 'noop_in_thread' };
 
 type Times = { readonly sentMs: number; readonly ranMs: number };
 
@@ -31,13 +33,13 @@ const sendAndRunRate = (calls: TenantCalls, { sentMs, ranMs }: Times): number =>
 
 export const keysRow: Row = {
   id: 'keys',
-  figures: (options) => [...speedFigures(options), ...backlogFigures(options)],
+  figures: (options) => [...speedFigures(options), ...waveFigures(options), ...backlogFigures(options)],
   ours: async (bench, { measureRounds }) => {
     const { warmUp } = casesOf(bench.options);
     await timedWith(bench, { perKey: { key } }, warmUp);
     await timedWith(bench, {}, warmUp);
-    await timedWith(bench, {}, warmUp, 'noop_in_thread');
-    const speeds = await measureRounds(() => ourSpeeds(bench));
+    await timedWith(bench, {}, warmUp, inThreads);
+    const speeds = await measureRounds(async () => ({ ...(await ourWaves(bench)), ...(await ourSpeeds(bench)) }));
     const noisyTenant = await measureRounds(() => measureNoisyTenant(bench, sized(bench.options, backlog)), 1);
     await setRules(bench, {});
     return { ...speeds, ...noisyTenant };
@@ -58,6 +60,8 @@ export const keysRow: Row = {
     },
   },
 };
+
+const count = { unit: '', better: 'Lower' } as const;
 
 function speedFigures(options: BenchOptions): readonly Figure[] {
   const { plain, distinct, repeated } = casesOf(options);
@@ -91,7 +95,27 @@ function speedFigures(options: BenchOptions): readonly Figure[] {
     { key: 'redisPlain', what: "Redis' processor time a task: without rules", ...cost },
     { key: 'redisTurns', what: "Redis' processor time a task: perKey", ...cost },
     { key: 'redisUnique', what: "Redis' processor time a task: unique", ...cost },
+    { key: 'commandsPlain', what: 'Redis commands a task: without rules', ...count },
+    { key: 'commandsTurns', what: 'Redis commands a task: perKey', ...count },
+    { key: 'commandsUnique', what: 'Redis commands a task: unique', ...count },
     { key: 'idleBytes', what: 'memory of the lines after all those keys', unit: 'B', better: 'Lower', target: 1_000 },
+  ];
+}
+
+function waveFigures({ concurrency }: BenchOptions): readonly Figure[] {
+  const ratio = { unit: '×', better: 'Higher' } as const;
+  return [
+    {
+      key: 'wavesPlain',
+      what: `no backlog, ${concurrency} tasks at a time: without rules`,
+      unit: '/s',
+      better: 'Higher',
+    },
+    { key: 'wavesTurns', what: 'no backlog: share of that with perKey', ...ratio, target: 0.5 },
+    { key: 'wavesUnique', what: 'no backlog: share of that with unique', ...ratio },
+    { key: 'wavesCommandsPlain', what: 'no backlog, Redis commands a task: without rules', ...count },
+    { key: 'wavesCommandsTurns', what: 'no backlog, Redis commands a task: perKey', ...count },
+    { key: 'wavesCommandsUnique', what: 'no backlog, Redis commands a task: unique', ...count },
   ];
 }
 
@@ -121,8 +145,8 @@ async function ourSpeeds(bench: Bench): Promise<Values> {
   const ofDistinct = await timedWith(bench, { unique }, distinct);
   const ofRepeated = await timedWith(bench, { unique }, repeated);
   // Last, because threads that are still starting would slow the next case down.
-  const ofThreads = await timedWith(bench, {}, plain, 'noop_in_thread');
-  const ofPerKeyInThreads = await timedWith(bench, { perKey: { key } }, plain, 'noop_in_thread');
+  const ofThreads = await timedWith(bench, {}, plain, inThreads);
+  const ofPerKeyInThreads = await timedWith(bench, { perKey: { key } }, plain, inThreads);
   const plainRate = runRate(plain, ofPlain);
   return {
     plain: plainRate,
@@ -136,20 +160,56 @@ async function ourSpeeds(bench: Bench): Promise<Values> {
     redisPlain: ofPlain.redisUs,
     redisTurns: ofPerKey.redisUs,
     redisUnique: ofDistinct.redisUs,
+    commandsPlain: ofPlain.commands,
+    commandsTurns: ofPerKey.commands,
+    commandsUnique: ofDistinct.commands,
     idleBytes: await bytesOfIdleKeyQueues(bench),
   };
 }
 
-/** Times a drain under these rules. `redisUs` is the CPU time of Redis for one task, in microseconds. */
-async function timedWith(bench: Bench, rules: Rules, { tasks: count, tenants }: TenantCalls, task = 'noop') {
-  const usedSeconds = async (): Promise<number> =>
-    [...(await bench.redis.info('cpu')).matchAll(/^used_cpu_(?:sys|user):(\S+)/gm)].reduce(
-      (sum, [, seconds]) => sum + Number(seconds),
-      0,
-    );
+async function ourWaves(bench: Bench): Promise<Values> {
+  const [{ distinct }, inWaves] = [casesOf(bench.options), { waveSize: bench.options.concurrency }];
+  const ofPlain = await timedWith(bench, {}, distinct, inWaves);
+  const ofPerKey = await timedWith(bench, { perKey: { key } }, distinct, inWaves);
+  const ofUnique = await timedWith(bench, { unique: [{ task: 'noop' }] }, distinct, inWaves);
+  return {
+    wavesPlain: runRate(distinct, ofPlain),
+    wavesTurns: ofPlain.ranMs / ofPerKey.ranMs,
+    wavesUnique: ofPlain.ranMs / ofUnique.ranMs,
+    wavesCommandsPlain: ofPlain.commands,
+    wavesCommandsTurns: ofPerKey.commands,
+    wavesCommandsUnique: ofUnique.commands,
+  };
+}
+
+/** The CPU seconds that Redis has used, and the commands that it has run, those of scripts included. */
+async function redisUsage({ redis }: Bench): Promise<{ seconds: number; commands: number }> {
+  const sum = async (section: string, pattern: RegExp): Promise<number> =>
+    [...(await redis.info(section)).matchAll(pattern)].reduce((total, [, value]) => total + Number(value), 0);
+  return {
+    seconds: await sum('cpu', /^used_cpu_(?:sys|user):(\S+)/gm),
+    commands: await sum('commandstats', /:calls=(\d+)/g),
+  };
+}
+
+/**
+ * Times the calls under these rules: all at once, or in waves. `redisUs` and `commands` are the cost of one task for
+ * Redis: its CPU time in microseconds, and its commands.
+ */
+async function timedWith(
+  bench: Bench,
+  rules: Rules,
+  { tasks: total, tenants }: TenantCalls,
+  { task = 'noop', waveSize }: { readonly task?: string; readonly waveSize?: number } = {},
+) {
   await setRules(bench, rules);
-  const kwargsOf = (nth: number): object => ({ tenant: `tenant-${nth % tenants}` });
-  const before = await usedSeconds();
-  const times = await timedDrain({ name: benchQueue, redisUrl: bench.redisUrl }, { task, tasks: count, kwargsOf });
-  return { ...times, redisUs: (((await usedSeconds()) - before) / count) * 1e6 };
+  const calls = { task, tasks: total, kwargsOf: (nth: number): object => ({ tenant: `tenant-${nth % tenants}` }) };
+  const [queue, before] = [{ name: benchQueue, redisUrl: bench.redisUrl }, await redisUsage(bench)];
+  const times = await (waveSize === undefined ? timedDrain(queue, calls) : timedWaves(queue, calls, waveSize));
+  const { seconds, commands } = await redisUsage(bench);
+  return {
+    ...times,
+    redisUs: ((seconds - before.seconds) / total) * 1e6,
+    commands: (commands - before.commands) / total,
+  };
 }

@@ -129,9 +129,16 @@ local function addKeyQueuesAsList(queue, step)
   table.insert(listsByStep[s], {key = keyQueues.base, keyQueues = keyQueues, queue = queue, left = math.huge, number = number, step = s})
   return true
 end
+-- With the separator `:`, the queues `a` and `a:3` share a list.
+local function mayShareLists()
+  local names = table.concat(request.queues, '\n') .. '\n'
+  for _, step in ipairs(request.steps) do
+    if step ~= '' and string.find(names, step .. '\n', 1, true) then return true end
+  end
+end
 local function scanKeyQueues(queue)
   queue.keyQueues = openKeyQueues(worker.lists, queue.name, queue.rule, time)
-  queue.keyQueues.maintain(request.steps, inFlight .. '\n' .. worker.tagHead)
+  queue.keyQueues.maintain(request.steps, inFlight .. '\n' .. worker.tagHead, not (hasDeaths or mayShareLists()))
   addKeyQueuesAsList(queue, 0)
 end
 for q, name in ipairs(request.queues) do
