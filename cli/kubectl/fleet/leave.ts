@@ -4,7 +4,7 @@ import { chunksOf } from '#core/base/chunks.ts';
 import { parseDurationMs } from '#core/base/duration.ts';
 import { plainLine } from '#core/base/plain-text.ts';
 import type { BacklogFields } from '#core/resources/queue-contents/backlog.ts';
-import { dataApiRegistration } from '#core/resources/queue-contents/data-api-group.ts';
+import { dataApiGroupVersion, dataApiRegistration } from '#core/resources/queue-contents/data-api-group.ts';
 import type { CronWorkflow } from '#core/resources/schedules/cron-workflow.ts';
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
 import { CLIENT_CACHE_MS } from '#core/sent-canvases/leaving.ts';
@@ -19,7 +19,6 @@ import { objectPath, resources } from '#io/kube/resource.ts';
 import { patchSpec, readObject } from '#io/kube/verbs.ts';
 import { abortableSleep, processTimers } from '#io/process-timers.ts';
 import { Unusable } from '../../exit-code.ts';
-import { checkDataApi } from '../doctor/installation-checks.ts';
 import { kinds, listAll, sortOldestFirst } from '../find-objects.ts';
 import { isSet, textOption, type Invocation } from '../invocation.ts';
 import { pluginExitCodes } from '../plugin-exit-codes.ts';
@@ -30,6 +29,8 @@ import type { Queue } from './select-queues.ts';
 
 const POLL_INTERVAL_MS = 1_000;
 const PROGRESS_INTERVAL_MS = 30_000;
+/** After one missed probe, the API server refuses requests to the data API until its next, up to 30 s later. */
+const DATA_API_RECOVERY_MS = 35_000;
 const QUEUE_BATCH_SIZE = 16;
 const MAX_RUNS_NAMED = 20;
 
@@ -74,12 +75,23 @@ async function undo(call: Invocation, queues: readonly Queue[], scope: string): 
 }
 
 /** The plugin has no other way to reach Redis and the brokers. */
-async function requireDataApi(call: Invocation): Promise<void> {
-  if ((await checkDataApi(call)).state === 'Good') return;
-  throw new Unusable(
-    'nothing was changed: the data API is not responding, and only it can check the work that is in Redis. Enable ' +
-      `it with the chart's value dataApi.enabled=true, or see kubectl get apiservice ${dataApiRegistration}`,
-  );
+async function requireDataApi({ cluster, signal }: Invocation): Promise<void> {
+  const endsAtMs = processTimers.nowMs() + DATA_API_RECOVERY_MS;
+  for (;;) {
+    try {
+      await cluster.client.call({ method: 'GET', path: `/apis/${dataApiGroupVersion}`, signal });
+      return;
+    } catch (error) {
+      if (!isKubeError(error)) throw error;
+      if (!error.retryable || processTimers.nowMs() >= endsAtMs)
+        throw new Unusable(
+          `nothing was changed: the data API is not responding (${error.message}), and only it can check the work ` +
+            "that is in Redis. Enable it with the chart's value dataApi.enabled=true, or see kubectl get " +
+            `apiservice ${dataApiRegistration}`,
+        );
+    }
+    await abortableSleep(processTimers, POLL_INTERVAL_MS, signal);
+  }
 }
 
 async function setLeaving(call: Invocation, queues: readonly Queue[]): Promise<void> {

@@ -5,6 +5,7 @@ import { trafficRulesOf } from '#core/resources/task-queue/traffic-rules-of.ts';
 import { findTroubles } from '#core/why/doctor/troubles.ts';
 import { unfinishedInQueue, uninstallEffects, type LeavingQueue } from '#core/why/queues/leaving.ts';
 import { etaPermitsCause } from '#core/why/queues/queue-limits.ts';
+import { KubeError } from '#io/kube/kube-error.ts';
 import { pool, queue } from '../../support/fixtures/why-objects.ts';
 import { listOf, performed } from '../cli/kubectl/fake-call.ts';
 
@@ -76,4 +77,18 @@ test.each([
   });
   expect([code, methods.filter((method) => method === 'PATCH').length]).toEqual([2, patches]);
   expect(err).toContain(message);
+});
+
+test('leave goes on when the data API is available again after a missed probe', async () => {
+  const errors = [new KubeError('ServerFailed', 'service unavailable', { status: 503 })];
+  const { err } = await performed(leave, {
+    answer: ({ path }) => {
+      if (!path.includes('data.arpeggio.dev'))
+        return path.endsWith('/taskqueues') ? listOf([queue('q', {})]) : queue('q', {});
+      const error = errors.pop();
+      if (error !== undefined) throw error;
+      return {};
+    },
+  });
+  expect(err).toContain('did not keep spec.leaving');
 });
