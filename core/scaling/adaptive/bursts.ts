@@ -1,7 +1,7 @@
 // Remembers the bursts of tasks for which the forecast left too few slots, and keeps pods for bursts that recur. No pod
 // that starts when a burst arrives is in time for it.
 import type { PoolModel } from './pool-model.ts';
-import type { Cohort } from './waiting-tasks.ts';
+import { reportLagMs, type Cohort } from './waiting-tasks.ts';
 
 export interface Burst {
   /** When its last task arrived. */
@@ -31,7 +31,8 @@ export function withArrivals(
   const [last, latest] = [bursts.at(-1), arrivals.at(-1)];
   if (latest === undefined) return bursts;
   const { atMs, tasks } = latest;
-  const isSame = last !== undefined && atMs - last.atMs < model.waitMs;
+  // Tasks that end between two readings are noticed only in their workers' reports, seconds after the others.
+  const isSame = last !== undefined && atMs - last.atMs < Math.max(model.waitMs, reportLagMs);
   const { slots, count } = slotsToBegin(arrivals, bursts.at(isSame ? -2 : -1), atMs, model);
   if (isSame) {
     if (slots <= last.forecast) return bursts;

@@ -3,7 +3,7 @@ import type { ScalingObservation } from '../decide-replicas.ts';
 import { workSince, type WorkDone } from '../task-time.ts';
 import { withArrivals, type Burst } from './bursts.ts';
 import { advanceForecast, averageLoad, dispersionOf, newForecast, type LoadForecast } from './load-forecast.ts';
-import type { Demand } from '../demand.ts';
+import { sumDemand, type Demand } from '../demand.ts';
 import { arrivalPeriodMs } from './pods-for-backlog.ts';
 import { startsInTime, type PoolModel } from './pool-model.ts';
 import { advanceResults, noResults, type RecentResults } from './recent-results.ts';
@@ -166,7 +166,7 @@ function budgetUseOf(
 function withNewTasks(
   { arrivals: earlier, bursts, forecast, budget, coldUntilMs }: Measurements,
   tasks: number,
-  { model, nowMs }: Sample,
+  { model, demand, nowMs }: Sample,
 ): Pick<Measurements, 'arrivals' | 'bursts'> {
   if (tasks === 0) return { arrivals: earlier, bursts };
   const sinceMs = model === undefined ? -Infinity : nowMs - 2 * arrivalPeriodMs(model);
@@ -175,6 +175,8 @@ function withNewTasks(
     { atMs: nowMs, tasks },
   );
   if (model === undefined || startsInTime(model) || nowMs <= coldUntilMs) return { arrivals, bursts };
+  // Tasks that have all ended before they are noticed may have arrived at any time since the previous decision.
+  if (sumDemand(demand) === 0) return { arrivals, bursts };
   const load = averageLoad(forecast, model);
   const slots = load + Math.max(1, safetyOf(budget, model)) * Math.sqrt(load * dispersionOf(forecast, model));
   return { arrivals, bursts: withArrivals(bursts, arrivals, slots, model) };

@@ -111,6 +111,20 @@ describe('the adaptive policy', () => {
     expect(Math.abs(busyPercent / 100 - pool.done.workedMs / pool.podMs)).toBeLessThan(0.1);
   });
 
+  test.each([
+    { when: 'while others still wait', reportedAt: 132 },
+    { when: 'after all have ended', reportedAt: 150 },
+  ])('does not take one burst for two if some of its tasks are reported $when', ({ reportedAt }) => {
+    // These 20 tasks came with the burst, and had ended before a reading could show them.
+    const facts = (second: number) => {
+      const ended =
+        Number(second > 120) + (second >= reportedAt ? 20 : 0) + 10 * Math.min(4, Math.max(0, second - 130));
+      return { done: { ended, workedMs: ended * 100 } };
+    };
+    const trace = [...tasks(1, 0, 0.1), ...tasks(40, 130, 0.1)];
+    expect(live(trace, { seconds: 200, wait: 1, facts }).pool.podStarts).toBe(1);
+  });
+
   test('keeps pods for bursts that recur', () => {
     const trace = [...first, ...[200, 800, 1_400, 2_000, 2_600].flatMap((at) => tasks(100, at, 1.5))];
     const { pool, verdicts } = live(trace, { seconds: 2_800 });
