@@ -95,7 +95,11 @@ test.each([
   expect(Number.parseFloat((await status()).adaptive?.p95Wait ?? '')).toBeGreaterThan(7);
 
   await operator.stop();
+  const checkpoint = async () => (await status()).adaptive?.measurements;
+  const inherited = await checkpoint();
   operator = await startTestOperator(cluster.chart);
+  // An operator does not count the tasks that have ended before its first decision.
+  await expect.poll(checkpoint, patiently).not.toBe(inherited);
   // Even on a loaded machine, these take less time than a pod's start.
   await send(25);
   await expect.poll(measuredTasks, patiently).toBeGreaterThan(10);
