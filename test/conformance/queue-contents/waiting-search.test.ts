@@ -123,6 +123,33 @@ describe('a search', () => {
     expect(formatPositions(found)).toEqual(['1 taken', '2 early', '3 sent', '2 late', '3 latest']);
   });
 
+  test('does not start again when a hundred due messages go ahead of those that it has read', async () => {
+    const { client, list, waiting, later, schedule } = lab();
+    await client.lpush(list, ...many(1_500, 'nap'));
+    const found = await searchAll(waiting, undefined, async (step) => {
+      if (step !== 1) return;
+      for (let at = 0; at < 100; at += 1) await later(`due${at}`, 0);
+      await expect.poll(() => schedule.releaseAll()).toBe(Infinity);
+    });
+    expect(found).toHaveLength(1_600);
+  });
+
+  test('finds a message that becomes due after the latest due message was deleted', async () => {
+    const { client, list, waiting, later, schedule } = lab();
+    const release = async (id: string): Promise<void> => {
+      await later(id, 0);
+      await expect.poll(() => schedule.releaseAll()).toBe(Infinity);
+    };
+    await release('early');
+    const found = await searchAll(waiting, undefined, async (step) => {
+      if (step !== 1) return;
+      await release('deleted');
+      await client.lrem(list, 1, (await client.lindex(list, 0)) ?? '');
+      await release('late');
+    });
+    expect(formatPositions(found)).toEqual(['1 early', '1 late']);
+  });
+
   test('reads the name and the id of any client', async () => {
     const { client, list, waiting } = lab();
     const headers = new Map([[referenceArgumentsHeader, '["mark","merge"]' as JsonText]]);

@@ -27,11 +27,14 @@ if passed > 0 and (passed > length or fingerprintOf(near) ~= anchor) then
   -- A requeued message moves the cursor's message the other way.
   local high = math.min(length, passed + math.floor(pageSize / 16))
   local low = math.max(1, high - pageSize + 1)
-  passed = findAnchor(high, low)
+  -- Due messages may have moved it much further.
+  passed = findAnchor(high, low) or findAnchor(math.min(length, high + pageSize), high + 1)
   if not passed and low > 1 then return {low - 1, anchor} end
   -- The cursor's message has left the list. If workers claimed it, they have claimed all before it too.
   passed = passed or 0
 end
+-- If the latest due message was deleted, the next ones went to the very front.
+if passed > readable then passed = 0 end
 local newestFirst, texts = passed < readable and redis.call('LRANGE', list, -math.min(readable, passed + pageSize), -passed - 1) or {}, {}
 for at = 1, #newestFirst do texts[at] = newestFirst[#newestFirst + 1 - at] end
 -- Limit the removals, because each write walks to its position from the nearer end of the list.
