@@ -86,6 +86,8 @@ export const limits = {
   publishedBytesPerCall: 8 * 1024 * 1024,
   /** Size of the texts that an operator fetches from Redis in one call. A single larger text is still fetched. */
   fetchedBytes: 8 * 1024 * 1024,
+  /** The same for in-flight messages. The operator reads those of whole fleets, so each call must be short. */
+  inFlightBytesPerCall: 1024 * 1024,
   /** Total size of the results that one pass over a run processes. A single larger result is processed alone. */
   recordedBytesPerCall: 8 * 1024 * 1024,
   /**

@@ -65,6 +65,16 @@ export const rabbitFamilies: readonly KeyFamily[] = [
     isFixed: true,
   },
   {
+    keys: ['arp:older-sets'],
+    holds: 'The Celery workers of a large fleet that may not write `arp:call`',
+    owner: 'a connection',
+    lifetime: 'a second',
+    cap: 'one name for each worker',
+    deletedBy: 'Redis',
+    lingerSeconds: 1,
+    isFixed: true,
+  },
+  {
     keys: ['arp:attempts', 'arp:retried', 'arp:done'],
     holds: 'The same data as `arp:call`, for older workers that do not read it',
     owner: 'a message',

@@ -108,6 +108,11 @@ export interface BrokerDepths {
   readonly full?: ReadonlySet<string>;
   /** The in-flight messages. Absent when there are too many to read. */
   readonly taken?: readonly InFlightCount[];
+  /**
+   * Set if the fleet was read in slices: the queues from which workers claimed meanwhile. `taken` may lack those
+   * messages.
+   */
+  readonly claimedMeanwhile?: ReadonlySet<string>;
   readonly leases: readonly WorkerLease[];
   /** The pods that were cordoned when `taken` was read, each with the milliseconds until its cordon expires. */
   readonly cordoned: ReadonlyMap<string, number>;

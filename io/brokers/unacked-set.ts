@@ -22,6 +22,11 @@ export function parseUnackedSet(name: string): UnackedSet | undefined {
   return cluster === undefined || podUid === undefined ? undefined : { name, cluster, podUid, n: Number(n) };
 }
 
+/** The pod of an unacked set, given its name. */
+export function podUidOf(name: string): string {
+  return name.slice(name.lastIndexOf(':') + 1, name.lastIndexOf('.'));
+}
+
 /**
  * After this time without a report, a worker counts as dead, and so does the operator that would have requeued its
  * messages.

@@ -1,5 +1,6 @@
 // Renews the expiry of the keys that live as long as their connection, queue or pod, so that they end some time after it.
 import type { Redis } from 'ioredis';
+import { chunksOf } from '#core/base/chunks.ts';
 import { BrokerKeys, ORPHANED_SECONDS } from '../brokers/broker-keys.ts';
 import { expireQueuesLua } from '../brokers/lua-scripts.ts';
 import { RunKeys } from '../runs/run-keys.ts';
@@ -8,6 +9,8 @@ import { readMemory } from './read-memory.ts';
 import { redisScript } from './redis-script.ts';
 
 export { ORPHANED_SECONDS };
+
+const KEY_BATCH_SIZE = 1_000;
 
 const expireQueues = redisScript(expireQueuesLua);
 /** ARGV: the keys. An account may lack the right to some of them, such as those of remote control. */
@@ -65,10 +68,12 @@ export async function renewKeys(owner: KeyOwner): Promise<readonly OrphanedLette
     (brokerEvicts ? persist : renew).run(
       broker.client,
       [],
-      [...ofBroker, ...ofPods, ...claimsOf(broker), keys.bindingDeadlines, keys.wireFormats],
+      [...ofBroker, ...claimsOf(broker), keys.bindingDeadlines, keys.wireFormats],
     ),
     (resultsEvict ? persist : renew).run(results.client, [], [...fences, runKeys.fenceHolders(), ...claimsOf(results)]),
   ]);
+  for (const part of chunksOf(ofPods, KEY_BATCH_SIZE))
+    await (brokerEvicts ? persist : renew).run(broker.client, [], part);
   return (orphans as [string, number, number][]).map(([queue, count, absentSeconds]) => ({
     queue,
     count,

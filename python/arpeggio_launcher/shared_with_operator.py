@@ -510,9 +510,21 @@ redis.call('EXPIRE', retried, RETRIED_SECONDS)
 end
 else
 local done = prefix .. 'arp:done'
+local function recordsToSearch()
+local books, cache, MAX_UNCACHED, CACHE_MS = prefix .. 'arp:books', prefix .. 'arp:older-sets', 200, 1000
+if redis.call('HLEN', books) <= MAX_UNCACHED then return redis.call('HKEYS', books) end
+local cached = redis.call('GET', cache)
+if cached then return cjson.decode(cached) end
+local all, names = redis.call('HGETALL', books), {}
+for at = 1, #all, 2 do
+if not string.find(all[at + 1], '"recordsCalls"', 1, true) then names[#names + 1] = all[at] end
+end
+redis.pcall('SET', cache, cjson.encode(names), 'PX', CACHE_MS)
+return names
+end
 function older.verdictOf(message)
 if not message.isAgain then return nil end
-for _, name in ipairs(redis.call('HKEYS', prefix .. 'arp:books')) do
+for _, name in ipairs(recordsToSearch()) do
 local other = prefix .. 'unacked:' .. name
 local count = other == inFlight and 0
 or redis.call('HEXISTS', other, message.tag) + redis.call('HEXISTS', other, message.tag .. RELEASED)
@@ -2877,7 +2889,7 @@ allowBoundedWrites(inFlight)
 redis.call('SET', request.void, string.format('%d', request.voidBelow), 'EX', 3600)
 end
 local tags = {}
-for _, tag in ipairs(redis.call('HKEYS', inFlight)) do
+for _, tag in ipairs(request.podHead and redis.call('HKEYS', inFlight) or {}) do
 if string.sub(tag, 1, #request.podHead) == request.podHead then tags[#tags + 1] = tag end
 end
 return tags
@@ -3154,6 +3166,7 @@ local RECENT_MS = 3600000
 local RETENTION_MS = 86400000
 local CORDON_MS = 10000
 local SLOW_START_REPORTS = 10
+local MAX_COMPARED = 200
 local worker, report = cjson.decode(ARGV[1]), cjson.decode(ARGV[2])
 local prefix, time = worker.prefix, redis.call('TIME')
 local nowMs = time[1] * 1000 + math.floor(time[2] / 1000)
@@ -3232,7 +3245,7 @@ end
 local function betterSiblings(task, errorType, streak, isFatal)
 if not isFatal and streak < thresholdOf(task, errorType).streak then return nil end
 local out, pods, latestMs = 1, {}, -1
-for _, pod in ipairs(redis.call('ZRANGE', poolKey, 0, -1)) do
+for _, pod in ipairs(redis.call('ZRANGE', poolKey, -MAX_COMPARED, -1)) do
 if pod ~= worker.pod and redis.call('EXISTS', leaseKey(pod)) == 1 and not isBeingRemoved(pod) then
 if isOut(read(ejectionKey(pod))) then
 out = out + 1
@@ -3289,7 +3302,8 @@ local siblings = betterSiblings(failure.task, failure.errorType, outcomes.streak
 if siblings and siblings.succeededMs > (ejection.overdueMs or 0) then
 pauseOrEject(failure, outcomes)
 elseif outcomes.streak > 2 * MIN_STREAK then
-outcomes.compareAtMs = nowMs + math.floor(redis.call('ZCARD', poolKey) ^ 2 / 10)
+local pods = redis.call('ZCARD', poolKey)
+outcomes.compareAtMs = nowMs + math.floor(pods * math.min(pods, MAX_COMPARED) / 10)
 end
 end
 write(outcomesKey(worker.pod, failure.task), outcomes, RECENT_MS)

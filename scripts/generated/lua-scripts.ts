@@ -245,6 +245,7 @@ const constants: Readonly<Record<string, number | string>> = {
   DEAD_LETTER_BATCH_SIZE,
   FETCHED_BYTES: limits.fetchedBytes,
   HEAD_BYTES,
+  IN_FLIGHT_BYTES_PER_CALL: limits.inFlightBytesPerCall,
   KEY_OVERHEAD_BYTES,
   LOG_NAMESPACE_BYTES: logLimits.namespaceBytes,
   MARK_LENGTH: markLength,

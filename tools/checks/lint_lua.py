@@ -24,7 +24,7 @@ LIBRARIES = {
     'cjson': 'decode encode null',
     'math': 'abs ceil floor huge max min',
     'redis': 'REPL_ALL call error_reply pcall sha1hex status_reply',
-    'string': 'byte char find format gmatch gsub len lower match rep sub upper',
+    'string': 'byte char find format gmatch gsub len lower match rep reverse sub upper',
     'struct': 'pack unpack',
     'table': 'concat insert remove sort',
 }

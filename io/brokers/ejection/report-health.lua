@@ -22,6 +22,8 @@ local RETENTION_MS = 86400000
 local CORDON_MS = 10000
 -- Ends the slow start of a pod that gets only other tasks than the one that it failed.
 local SLOW_START_REPORTS = 10
+-- In a larger pool, the pods that have reported last stand for all. Reading thousands would block the server.
+local MAX_COMPARED = 200
 
 local worker, report = cjson.decode(ARGV[1]), cjson.decode(ARGV[2])
 local prefix, time = worker.prefix, redis.call('TIME')
@@ -135,7 +137,7 @@ end
 local function betterSiblings(task, errorType, streak, isFatal)
   if not isFatal and streak < thresholdOf(task, errorType).streak then return nil end
   local out, pods, latestMs = 1, {}, -1
-  for _, pod in ipairs(redis.call('ZRANGE', poolKey, 0, -1)) do
+  for _, pod in ipairs(redis.call('ZRANGE', poolKey, -MAX_COMPARED, -1)) do
     if pod ~= worker.pod and redis.call('EXISTS', leaseKey(pod)) == 1 and not isBeingRemoved(pod) then
       if isOut(read(ejectionKey(pod))) then
         out = out + 1
@@ -198,8 +200,9 @@ local function recordFailure(failure)
     if siblings and siblings.succeededMs > (ejection.overdueMs or 0) then
       pauseOrEject(failure, outcomes)
     elseif outcomes.streak > 2 * MIN_STREAK then
-      -- A comparison reads every pod, and in an outage every pod fails. This keeps the pool to 10,000 reads a second.
-      outcomes.compareAtMs = nowMs + math.floor(redis.call('ZCARD', poolKey) ^ 2 / 10)
+      -- A comparison reads many pods, and in an outage every pod fails. This keeps the pool to 10,000 reads a second.
+      local pods = redis.call('ZCARD', poolKey)
+      outcomes.compareAtMs = nowMs + math.floor(pods * math.min(pods, MAX_COMPARED) / 10)
     end
   end
   write(outcomesKey(worker.pod, failure.task), outcomes, RECENT_MS)

@@ -150,7 +150,10 @@ async function readDepths(ports: DepthsPorts, request: DepthsRequest): Promise<B
     queues.findFull(request.queues),
     queuesToUnpark(ports),
   ]);
-  const counts = new Map([...counted].map(([queue, each]) => [queue, parking.countsOf(queue, each)]));
+  // While a large fleet was read, a task may have ended and sent the next one.
+  const empty = [...counted].flatMap(([queue, { waiting }]) => (waiting === 0 ? queue : []));
+  const recounted = read.claimedMeanwhile === undefined ? [] : await transport.count(empty);
+  const counts = new Map([...counted, ...recounted].map(([queue, each]) => [queue, parking.countsOf(queue, each)]));
   const keyedQueues = new Set([...(read.keyedQueues ?? []), ...toUnpark]);
   const returned = [...read.waiting].flatMap(([queue, count]) => (count > 0 && !keyedQueues.has(queue) ? [queue] : []));
   // A missing queue has no count: its depth is unknown, not zero.

@@ -15,14 +15,14 @@ import { withBoundedWrites, writeBounded } from '../../redis/full-redis.ts';
 import { redisScript } from '../../redis/redis-script.ts';
 import { countWaitingLua, markWithdrawnLua, publishLua } from '../lua-scripts.ts';
 import type { Broker, Publication, WorkerEnd } from '../broker.ts';
-import { BrokerKeys, MARKED_SECONDS, RETIRED_POD_TTL_SECONDS } from '../broker-keys.ts';
+import { BrokerKeys, MARKED_SECONDS, RETIRED_POD_TTL_SECONDS, type InFlightRecord } from '../broker-keys.ts';
 import type { TaskHolders } from '../task-holders.ts';
 import { RedisKeyQueues } from '../keyed-queues/redis-key-queues.ts';
 import { messageId, messageStepId } from '../message-text.ts';
 import { withBrokerErrors } from './broker-errors.ts';
 import { UnackedSets } from './in-flight/unacked-sets.ts';
 import { DeadWorkers } from './in-flight/dead-workers.ts';
-import { readUnackedEntries } from './in-flight/unacked-entries.ts';
+import { readTags, readUnackedEntries } from './in-flight/unacked-entries.ts';
 import { QueueLists } from './queue-lists.ts';
 import { readList } from './read-list.ts';
 import { RedisTaskHolderQuery } from './control/redis-task-holder-query.ts';
@@ -30,6 +30,7 @@ import { RedisSchedule } from './redis-schedule.ts';
 import { writeRules } from './write-rules.ts';
 
 const PUBLISH_BATCH_SIZE = 500;
+const CORDON_BATCH_SIZE = 500;
 /** Each removal searches a whole list, so larger batches would block other clients for too long. */
 const REMOVAL_BATCH_SIZE = 50;
 /**
@@ -213,7 +214,7 @@ export class RedisBroker implements Broker {
 
   async cordon(podUids: readonly string[], forMs: number): Promise<void> {
     const writes = podUids.map((uid) => ['SET', this.#keys.cordon(uid), '1', 'PX', forMs] as const);
-    if (writes.length > 0) await withBrokerErrors(writeBounded(this.#client, writes));
+    for (const part of chunksOf(writes, CORDON_BATCH_SIZE)) await withBrokerErrors(writeBounded(this.#client, part));
   }
 
   async uncordon(podUids: readonly string[]): Promise<void> {
@@ -250,19 +251,18 @@ export class RedisBroker implements Broker {
   async #findOutsideLists(queue: string, ids: ReadonlySet<string>, found: Set<string>): Promise<void> {
     const missing = [...ids].filter((id) => !found.has(id));
     for (const id of await this.#keyQueues.find(queue, missing)) found.add(id);
-    await this.#findInFlight(this.#keys.unacked, ids, found);
+    await this.#findInFlight(this.#keys, ids, found);
     await this.#findInUnackedSets(ids, found);
     for (const id of await this.#schedule.find(ids)) found.add(id);
   }
 
   async #findInUnackedSets(ids: ReadonlySet<string>, found: Set<string>): Promise<void> {
     for (const { name } of await this.#unackedSets.list())
-      await this.#findInFlight(this.#keys.unackedSet(name).unacked, ids, found);
+      await this.#findInFlight(this.#keys.unackedSet(name), ids, found);
   }
 
-  async #findInFlight(unacked: string, ids: ReadonlySet<string>, found: Set<string>): Promise<void> {
-    const tags = await withBrokerErrors(this.#client.hkeys(unacked));
-    for await (const part of readUnackedEntries(this.#client, unacked, tags))
+  async #findInFlight(record: InFlightRecord, ids: ReadonlySet<string>, found: Set<string>): Promise<void> {
+    for await (const part of readUnackedEntries(this.#client, record.unacked, await readTags(this.#client, record)))
       for (const [, entry] of part) collectBothIds(entry, ids, found);
   }
 }

@@ -18,7 +18,7 @@ import { clearSuspectsLua, listTagsLua, requeueLua } from '../lua-scripts.ts';
 import { messagePriority } from '../message-text.ts';
 import { afterStoring, type WorkerSchedule } from '../schedule.ts';
 import { withBrokerErrors } from './broker-errors.ts';
-import { readUnackedEntries } from './in-flight/unacked-entries.ts';
+import { readTags, readUnackedEntries } from './in-flight/unacked-entries.ts';
 import {
   emptyClaimResult,
   RedisClaims,
@@ -265,12 +265,9 @@ class ConsumerOnRedis implements RedisConsumer {
     const { unacked } = this.#keys;
     const incarnationNumber = Number(this.incarnation.slice(podUid.length + 1));
     const voidBelow = this.#isReplyMissing ? this.#nextTagNumber : undefined;
-    const request = JSON.stringify({
-      podHead: podTagPrefix(podUid),
-      void: this.#keys.voidedClaims(this.incarnation),
-      voidBelow,
-    });
-    const recorded = (await withBrokerErrors(listTags.run(client, [unacked], [request]))) as readonly string[];
+    const request = JSON.stringify({ void: this.#keys.voidedClaims(this.incarnation), voidBelow });
+    await withBrokerErrors(listTags.run(client, [unacked], [request]));
+    const recorded = await readTags(client, this.#keys, podTagPrefix(podUid));
     const isOrphan = (tag: string): boolean =>
       (parseTag(tag)?.n ?? Infinity) <= incarnationNumber &&
       !this.#inFlight.has(tag) &&

@@ -19,7 +19,7 @@ import { heldIds, heldMessage } from './in-flight/pod-in-flight.ts';
 import { addressesOf, pushedMessage } from './queue-address.ts';
 import { QueueLists, type QueueListsOptions } from './queue-lists.ts';
 import { readBeat } from './read-beat.ts';
-import { readBrokerDepths } from './depths/read-depths.ts';
+import { readBrokerDepths, type UnackedSetTags } from './depths/read-depths.ts';
 import { readdress } from './readdress.ts';
 import { RedisBroker } from './redis-broker.ts';
 import { RedisCanvases } from './canvases/redis-canvases.ts';
@@ -135,19 +135,20 @@ function depthReaders(
 ): Pick<OperatorBroker, 'readDepths' | 'hasMessages'> {
   const keys = new BrokerKeys(prefix);
   const inFlightCounter = new CeleryInFlightCounter(client, keys);
+  const isOwn = ({ name, silentSeconds }: UnackedSetTags): boolean => ownsUnackedSet(name, cluster, silentSeconds);
+  // The messages of short tasks would be gone by the end of the reading, and their pods would seem idle.
+  const onSlice = (sets: readonly UnackedSetTags[]): Promise<void> => inFlightCounter.readNew(sets.filter(isOwn));
   let unackedSetKeys: readonly string[] = [];
   return {
     readDepths: async ({ queues, podUids }) => {
       await Promise.all([lists.learnFormats(podUids.length > 0 ? FORMATS_REFRESH_MS : undefined), lists.learn(queues)]);
       const [read, scheduled] = await Promise.all([
-        readBrokerDepths(client, prefix, { queues, podUids, cluster, separators: lists.separators(queues) }),
+        readBrokerDepths(client, prefix, { queues, podUids, cluster, separators: lists.separators(queues), onSlice }),
         schedule.count(queues),
       ]);
       unackedSetKeys = read.unackedSets.map(({ name }) => keys.unackedSet(name).unacked);
-      const ownSets = read.unackedSets.filter(({ name, silentSeconds }) =>
-        ownsUnackedSet(name, cluster, silentSeconds),
-      );
-      const depths = mergeCeleryDepths(read, await inFlightCounter.count(ownSets, Date.now()));
+      const held = await inFlightCounter.count(read.unackedSets.filter(isOwn), Date.now(), read.cordoned);
+      const depths = mergeCeleryDepths(read, held);
       const unread = unreadOf(depths, lists);
       const unreadByPools = new Set([...unread].filter((queue) => lists.isReported(queue)));
       return { ...depths, schedule: scheduled, unread, unreadByPools };

@@ -5,7 +5,7 @@ import { startableKeyedLoad } from '#core/scaling/keyed-demand.ts';
 import type { QueueLoad } from '#core/scaling/divide-demand.ts';
 import { startingSoon } from '#core/scaling/starting-soon.ts';
 import { parseTrafficRules } from '#core/traffic/traffic-rules.ts';
-import { type DepthReading, takenFromQueues } from '../../maintenance/depths/depth-reading.ts';
+import { type DepthReading, hasUnseenTask, takenFromQueues } from '../../maintenance/depths/depth-reading.ts';
 
 interface LoadSources {
   readonly reading: DepthReading;
@@ -15,11 +15,11 @@ interface LoadSources {
 
 /** Returns the load of each queue. A queue is omitted unless all its counts are known. */
 export function loadsOf(queueNames: ReadonlySet<string>, sources: LoadSources): ReadonlyMap<string, QueueLoad> {
-  const { waiting, held, taken } = sources.reading;
+  const { held, taken } = sources.reading;
   const loads = new Map<string, { waiting: number; held: number; inFlight: Map<string, number> }>();
   if (taken === undefined) return loads;
   for (const queue of queueNames) {
-    const count = waiting.get(queue);
+    const count = waitingOf(sources.reading, queue);
     if (count !== undefined) loads.set(queue, { waiting: count, held: held.get(queue) ?? 0, inFlight: new Map() });
   }
   for (const { podUid, queue, count } of takenFromQueues(taken, [...queueNames])) {
@@ -29,6 +29,10 @@ export function loadsOf(queueNames: ReadonlySet<string>, sources: LoadSources): 
     inFlight.set(key, (inFlight.get(key) ?? 0) + count);
   }
   return new Map([...loads].map(([queue, load]) => [queue, applyQueueLimits(queue, load, sources)]));
+}
+
+function waitingOf(reading: DepthReading, queue: string): number | undefined {
+  return hasUnseenTask(reading, queue) ? 1 : reading.waiting.get(queue);
 }
 
 function applyQueueLimits(queue: string, load: QueueLoad, { reading, tasksPerSlotOf }: LoadSources): QueueLoad {

@@ -48,6 +48,8 @@ export interface DepthReading {
   readonly full?: ReadonlySet<string>;
   /** The messages that workers have claimed. Absent when unknown. */
   readonly taken?: readonly InFlightCount[];
+  /** Queues from which workers claimed during the reading. `taken` may lack those messages. */
+  readonly claimedMeanwhile?: ReadonlySet<string>;
   readonly leases: readonly WorkerLease[];
   /** The pods that were cordoned when `taken` was read, each with the milliseconds until it takes tasks again. */
   readonly cordoned?: ReadonlyMap<string, number>;
@@ -84,6 +86,12 @@ export function inFlightOf(reading: DepthReading, queue: string): number | undef
   return reading.taken && takenFromQueues(reading.taken, [queue]).reduce((sum, { count }) => sum + count, 0);
 }
 
+/** Whether a queue seems idle only because its messages were claimed while the fleet was read in slices. */
+export function hasUnseenTask(reading: DepthReading, queue: string): boolean {
+  const { claimedMeanwhile, waiting } = reading;
+  return claimedMeanwhile?.has(queue) === true && waiting.get(queue) === 0 && inFlightOf(reading, queue) === 0;
+}
+
 /** The queues that differ between two readings. All of them if there was no earlier reading. */
 export function changedQueues(before: DepthReading | undefined, after: DepthReading): ReadonlySet<string> {
   if (before === undefined) return new Set(after.waiting.keys());
@@ -96,6 +104,7 @@ export function changedQueues(before: DepthReading | undefined, after: DepthRead
 }
 
 function isQueueUnchanged(queue: string, before: DepthReading, after: DepthReading): boolean {
+  if (hasUnseenTask(before, queue) !== hasUnseenTask(after, queue)) return false;
   const [one, other] = [before, after].map(({ waiting, held, scheduled, schedule, dead, full, rules, keyQueues }) => {
     const rule = rules?.get(queue);
     // Pods for the next task must start in time, even if nothing else changes on the queue.

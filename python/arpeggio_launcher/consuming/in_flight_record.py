@@ -135,6 +135,8 @@ def open_in_flight_record(pod: Pod, servers: Servers) -> InFlightRecord:
         'celery': celery.__version__,
         'kombu': kombu.__version__,
         'broker': 'RabbitMQ' if servers.is_rabbitmq else 'Redis',
+        # On RabbitMQ, other workers need not search this record for copies (`older-workers.lua`).
+        'recordsCalls': True,
     }
     logged = None
     while True:

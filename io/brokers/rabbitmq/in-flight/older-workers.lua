@@ -52,9 +52,23 @@ else
   -- its copies are dropped. 0.2.0 knows only the bare tag, and `<tag>#` says that the bare tag is not from such a
   -- worker.
   local done = prefix .. 'arp:done'
+  -- Searching thousands of records for each redelivery would block the server. So a large fleet caches which records
+  -- may be those of older workers, for less time than a worker needs to start.
+  local function recordsToSearch()
+    local books, cache, MAX_UNCACHED, CACHE_MS = prefix .. 'arp:books', prefix .. 'arp:older-sets', 200, 1000
+    if redis.call('HLEN', books) <= MAX_UNCACHED then return redis.call('HKEYS', books) end
+    local cached = redis.call('GET', cache)
+    if cached then return cjson.decode(cached) end
+    local all, names = redis.call('HGETALL', books), {}
+    for at = 1, #all, 2 do
+      if not string.find(all[at + 1], '"recordsCalls"', 1, true) then names[#names + 1] = all[at] end
+    end
+    redis.pcall('SET', cache, cjson.encode(names), 'PX', CACHE_MS)
+    return names
+  end
   function older.verdictOf(message)
     if not message.isAgain then return nil end
-    for _, name in ipairs(redis.call('HKEYS', prefix .. 'arp:books')) do
+    for _, name in ipairs(recordsToSearch()) do
       local other = prefix .. 'unacked:' .. name
       local count = other == inFlight and 0
         or redis.call('HEXISTS', other, message.tag) + redis.call('HEXISTS', other, message.tag .. RELEASED)

@@ -1,6 +1,7 @@
 // Merges the in-flight messages of Celery workers into a reading of queue depths, so that the scaler can treat them
 // like Arpeggio's own workers.
 import type { InFlightCount, WorkerLease } from '../../broker-depths.ts';
+import { podUidOf } from '../../unacked-set.ts';
 import type { RedisDepths } from './read-depths.ts';
 
 /**
@@ -46,10 +47,6 @@ function earlyAckedTasks(
 }
 
 /** Parses the name of an unacked set: see `UnackedSet`. */
-function podUidOf(name: string): string {
-  return name.slice(name.lastIndexOf(':') + 1, name.lastIndexOf('.'));
-}
-
 function numberOf(name: string): number {
   return Number(name.slice(name.lastIndexOf('.') + 1));
 }

@@ -4,17 +4,17 @@ import { refusalReport } from '#core/execution/refused-write.ts';
 import type { StartupReport } from '#core/execution/startup-report.ts';
 import { keyRulesVersions } from '#core/resources/task-queue/key-rules-version.ts';
 import type { InFlightCount, WorkerLease } from '../../broker-depths.ts';
+import { parseTag } from '../../delivery-tag.ts';
 
 /** A script's reply in which each record is several consecutive values. */
 export type FlatReply = readonly (string | number)[];
 
-export function parseInFlight(flat: FlatReply): InFlightCount[] {
-  return tuplesOf(flat, 4).map(([podUid, incarnation, queue, count]) => ({
-    podUid: String(podUid),
-    incarnation: Number(incarnation),
-    queue: String(queue),
-    count: Number(count),
-  }));
+/** Counts the messages of TypeScript workers by their tags (`delivery-tag.ts`), which differ only in the last part. */
+export function countInFlight(tags: readonly string[]): InFlightCount[] {
+  return [...Map.groupBy(tags, (tag) => tag.slice(0, tag.lastIndexOf(':')))].flatMap(([head, { length: count }]) => {
+    const tag = parseTag(`${head}:0`);
+    return tag === undefined ? [] : [{ podUid: tag.podUid, incarnation: tag.n, queue: tag.queue, count }];
+  });
 }
 
 export function tuplesOf<T>(flat: readonly T[], size: number): (readonly T[])[] {

@@ -1,5 +1,5 @@
--- Reads the depths of queues and the in-flight messages of workers, for the operator's scaling and status. The reading
--- is atomic, so a message that moves is counted once.
+-- Reads the depths of queues and the in-flight messages of workers, for the operator's scaling and status. One call
+-- covers a small fleet, so a message that moves is counted once. `read-slices.ts` reads a larger one with several.
 --
 -- ARGV: a JSON object.
 -- - request.prefix: the prefix of all keys.
@@ -7,8 +7,12 @@
 -- - request.steps: the suffixes of a queue's priority lists, except the most urgent list, which has none.
 -- - request.soonMs: for a queue with per-key limits, the reply counts the tasks that can start within this time.
 -- - request.cluster: optional. The cluster in the names of this operator's own unacked sets.
--- - request.podUids: optional. Also read the leases of these pods, and the data that is not per queue, such as the
---   messages in flight.
+-- - request.podUids: optional. Also read the data that is not per queue, the leases of these pods, and the messages in
+--   flight. If the fleet is too large for the last two, the field `setNames` lists its unacked sets instead.
+-- - request.maxSets: a fleet with more unacked sets is too large. -1 says that it is too large in any case.
+-- - request.externalTags: optional. The tags from which `servedElsewhere` is read if the fleet is too large.
+-- - request.sets: optional. Read only a slice of the fleet. For each of its pods, this has the names of the unacked
+--   sets. The first are those of `podUids`. The field `pods` says how many of them the reply covers.
 --
 -- Returns alternating names and values. Each included file lists the fields that it adds. Values are flat lists, unless
 -- it says otherwise.
@@ -54,10 +58,17 @@ local function readRules()
 end
 
 readQueues(request.queues)
-if request.podUids then
-  readHeld()
+if request.sets then
+  readPods(request.podUids, math.min(#request.podUids, add('pods', readSetsOfPods(request.sets))))
+elseif request.podUids then
   if anyOf({prefix .. 'arp:unknown', prefix .. 'arp:traffic', prefix .. 'arp:traffic:failed'}) then readRules() end
   add('linedQueues', keyedQueues)
-  readPods(request.podUids)
+  local names = redis.call('HKEYS', prefix .. 'arp:books')
+  if #names <= request.maxSets and readAllHeld(names) then
+    readPods(request.podUids, #request.podUids)
+  else
+    add('setNames', names)
+    readServedElsewhere(request.externalTags or {})
+  end
 end
 return reply

@@ -7,13 +7,21 @@ import { queueKeySuffixes, defaultPriorityLists } from '#core/celery/queue-key.t
 import { SOON_MS } from '#core/scaling/starting-soon.ts';
 import { redisScript } from '../../../redis/redis-script.ts';
 import type { BrokerDepths, DepthsRequest, KeyQueuesDepth, StoredRules } from '../../broker-depths.ts';
+import { BrokerKeys } from '../../broker-keys.ts';
 import { readDepthsLua } from '../../lua-scripts.ts';
-import { parseLeases, parseInFlight, tuplesOf, type FlatReply } from './parse-depths.ts';
+import { MAX_LISTED_TAGS } from '../in-flight/unacked-entries.ts';
+import { podUidOf } from '../../unacked-set.ts';
+import { parseLeases, countInFlight, tuplesOf, type FlatReply } from './parse-depths.ts';
+import { PODS_PER_CALL, readSlices, type PodsReply } from './read-slices.ts';
 
 /**
  * How many queues one call covers, since a script blocks all other clients. All calls of one reading are sent together.
  */
 const queuesPerCall = 200;
+/** If Celery workers hold more messages than this, they are not counted. */
+const maxInFlight = 500_000;
+/** The script reads no more messages of workers outside of WorkerPools. */
+const maxExternalTags = 1_000;
 
 const readDepths = redisScript(readDepthsLua);
 
@@ -22,6 +30,8 @@ export interface RedisDepthsRequest extends DepthsRequest {
   readonly separators?: Iterable<string>;
   /** The cluster in the names of this operator's own unacked sets. */
   readonly cluster?: string | undefined;
+  /** Called with each slice of a large fleet, before the next one is read. */
+  readonly onSlice?: (unackedSets: readonly UnackedSetTags[]) => Promise<void>;
 }
 
 export interface RedisDepths extends Omit<BrokerDepths, 'unread'> {
@@ -46,14 +56,61 @@ export interface UnackedSetTags {
 export async function readBrokerDepths(
   broker: Redis,
   prefix: string,
-  { queues, podUids, cluster, separators = [defaultPriorityLists.separator] }: RedisDepthsRequest,
+  { queues, podUids, cluster, separators = [defaultPriorityLists.separator], onSlice }: RedisDepthsRequest,
 ): Promise<RedisDepths> {
+  const common = { prefix, cluster, steps: queueKeySuffixes(separators).slice(1), soonMs: SOON_MS, queues: [] };
+  const call = async (request: object): Promise<Reply> => {
+    const flat = await readDepths.run(broker, [], [JSON.stringify({ ...common, ...request })]);
+    return Object.fromEntries(tuplesOf(flat as FlatReply, 2)) as Reply;
+  };
   const [first = [], ...rest] = chunksOf(queues, queuesPerCall);
-  const steps = queueKeySuffixes(separators).slice(1);
-  const requests = [{ queues: first, podUids, cluster }, ...rest.map((chunk) => ({ queues: chunk }))];
-  const common = { prefix, steps, soonMs: SOON_MS };
-  const calls = requests.map((request) => readDepths.run(broker, [], [JSON.stringify({ ...common, ...request })]));
-  const replies = (await Promise.all(calls)).map((flat) => Object.fromEntries(tuplesOf(flat as FlatReply, 2)) as Reply);
+  const readQueues = (workers: object): Promise<[Reply, ...Reply[]]> =>
+    Promise.all([call({ queues: first, ...workers }), ...rest.map((chunk) => call({ queues: chunk }))]);
+  const tooLarge = { podUids: [], maxSets: -1 };
+  const before = await readQueues(podUids.length > PODS_PER_CALL ? tooLarge : { podUids, maxSets: PODS_PER_CALL });
+  const { setNames } = before[0];
+  if (setNames === undefined) return { ...parseQueuesReplies(queues, before), ...parseWorkersReply(before[0]) };
+
+  const readSlice = async (request: object): Promise<Reply> => {
+    const slice = await call(request);
+    await onSlice?.(slice.books.map(parseUnackedSetTags));
+    return slice;
+  };
+  const pods = await readSlices(readSlice, podUids, setNames);
+  const { unacked } = new BrokerKeys(prefix);
+  const sharedTags = (await broker.hlen(unacked)) > MAX_LISTED_TAGS ? undefined : await broker.hkeys(unacked);
+  const externalTags = sharedTags?.filter((tag) => !tag.startsWith('arp:')).slice(0, maxExternalTags);
+  // The lists are read last. A message that is not in them by then was either in flight throughout, or claimed meanwhile.
+  const after = await readQueues({ ...tooLarge, externalTags });
+  const [{ takenEver }, depths] = [parseQueuesReplies(queues, before), parseQueuesReplies(queues, after)];
+  const claimedMeanwhile = new Set(queues.filter((queue) => takenEver?.get(queue) !== depths.takenEver?.get(queue)));
+  const workers = parseWorkersReply({ ...after[0], ...pods, sharedTags });
+  // A worker that has started meanwhile may hold messages in an unacked set that was not read.
+  const known = new Set(setNames);
+  for (const name of after[0].setNames ?? []) if (!known.has(name)) workers.cordoned.delete(podUidOf(name));
+  return { ...depths, ...workers, claimedMeanwhile };
+}
+
+/** The script's reply. Only the first call of a reading returns the optional fields. */
+interface Reply extends PodsReply {
+  readonly waiting: readonly number[];
+  readonly takenEver: readonly number[];
+  readonly lists: readonly string[];
+  readonly dead: FlatReply;
+  readonly lines: readonly string[];
+  readonly pods: number;
+  readonly setNames?: readonly string[];
+  readonly sharedTags?: readonly string[] | undefined;
+  readonly servedElsewhere?: readonly string[];
+  readonly unknown?: FlatReply;
+  readonly rules?: FlatReply;
+  readonly keptFailures?: FlatReply;
+  readonly linedQueues?: readonly string[];
+}
+
+type QueueDepths = Pick<RedisDepths, 'waiting' | 'takenEver' | 'dead' | 'lists' | 'keyQueues'>;
+
+function parseQueuesReplies(queues: readonly string[], replies: readonly Reply[]): QueueDepths {
   const [waiting, takenEver] = [replies.flatMap((each) => each.waiting), replies.flatMap((each) => each.takenEver)];
   return {
     waiting: new Map(queues.map((queue, at) => [queue, waiting[at] ?? 0])),
@@ -61,40 +118,18 @@ export async function readBrokerDepths(
     dead: numbersByName(replies.flatMap(({ dead }) => dead)),
     lists: listsByQueue(replies.flatMap(({ lists }) => tuplesOf(lists, 2))),
     keyQueues: keyQueueDepthsByQueue(replies.flatMap(({ lines }) => tuplesOf(lines, 2))),
-    ...parseWorkersReply(replies[0] ?? {}),
   };
 }
 
-/** The script's reply for the queues of one call. */
-interface Reply extends WorkersReply {
-  readonly waiting: readonly number[];
-  readonly takenEver: readonly number[];
-  readonly lists: readonly string[];
-  readonly dead: FlatReply;
-  readonly lines: readonly string[];
-}
-
-/** The fields that only the first call returns. */
-interface WorkersReply {
-  readonly taken?: FlatReply;
-  readonly servedElsewhere?: readonly string[];
-  readonly books?: readonly FlatReply[];
-  readonly leases?: readonly string[];
-  readonly resting?: FlatReply;
-  readonly ejections?: readonly string[];
-  readonly unknown?: FlatReply;
-  readonly rules?: FlatReply;
-  readonly keptFailures?: FlatReply;
-  readonly linedQueues?: readonly string[];
-}
-
-function parseWorkersReply(reply: WorkersReply): Omit<RedisDepths, keyof Omit<Reply, keyof WorkersReply>> {
-  const { taken, books = [], leases = [], resting = [], unknown = [], rules = [], keptFailures = [] } = reply;
+function parseWorkersReply(reply: Reply): Omit<RedisDepths, keyof QueueDepths> & { cordoned: Map<string, number> } {
+  const { sharedTags, books, leases, resting, unknown = [], rules = [], keptFailures = [] } = reply;
+  const unackedSets = books.map(parseUnackedSetTags);
+  const isCounted = sharedTags !== undefined && unackedSets.reduce((sum, { count }) => sum + count, 0) <= maxInFlight;
   return {
-    unackedSets: books.map(parseUnackedSetTags),
+    unackedSets: isCounted ? unackedSets : [],
     keyedQueues: new Set(reply.linedQueues),
     servedElsewhere: new Set(reply.servedElsewhere),
-    ...(taken === undefined ? {} : { taken: parseInFlight(taken) }),
+    ...(isCounted ? { taken: countInFlight(sharedTags) } : {}),
     leases: parseLeases(leases),
     rules: parseStoredRules(rules, keptFailures),
     cordoned: numbersByName(resting),
@@ -106,7 +141,7 @@ function parseWorkersReply(reply: WorkersReply): Omit<RedisDepths, keyof Omit<Re
   };
 }
 
-function parseEjections(flat: readonly string[] = []): Pick<BrokerDepths, 'ejections'> {
+function parseEjections(flat: readonly string[]): Pick<BrokerDepths, 'ejections'> {
   const entries = tuplesOf(flat, 2).flatMap(([podUid = '', text = '']) => {
     const ejection = decodeEjection(text);
     return ejection === undefined ? [] : [[podUid, ejection] as const];
@@ -114,7 +149,7 @@ function parseEjections(flat: readonly string[] = []): Pick<BrokerDepths, 'eject
   return entries.length === 0 ? {} : { ejections: new Map(entries) };
 }
 
-function numbersByName(flat: FlatReply): ReadonlyMap<string, number> {
+function numbersByName(flat: FlatReply): Map<string, number> {
   return new Map(tuplesOf(flat, 2).map(([name, number]) => [String(name), Number(number)]));
 }
 

@@ -1,13 +1,12 @@
 // Counts the in-flight messages of Celery workers by worker and queue, for the operator's reading of queue depths. Each
 // message's queue and eta are read from Redis once, and then cached by tag.
 import type { Redis } from 'ioredis';
-import { chunksOf } from '#core/base/chunks.ts';
 import { msOf } from '#core/base/iso-date.ts';
 import { redisScript } from '../../../redis/redis-script.ts';
 import { readEntryTailsLua } from '../../lua-scripts.ts';
 import type { InFlightCount } from '../../broker-depths.ts';
 import type { BrokerKeys } from '../../broker-keys.ts';
-import { parseUnackedSet, type UnackedSet } from '../../unacked-set.ts';
+import { parseUnackedSet } from '../../unacked-set.ts';
 import { withBrokerErrors } from '../broker-errors.ts';
 import { CeleryQueueResolver, routingIn } from './celery-queue-resolver.ts';
 import { LargeUnackedSets } from './large-unacked-sets.ts';
@@ -42,20 +41,29 @@ export class CeleryInFlightCounter {
    * Counts the messages by worker and queue. Messages that wait for their eta are not counted, but their worker is
    * listed, with 0 if it holds nothing else. Throws `BrokerUnavailable`.
    */
-  async count(read: readonly UnackedSetTags[], nowMs: number): Promise<readonly InFlightCount[]> {
-    const unackedSets = (await this.#largeSets.complete(read, nowMs)).flatMap(({ name, tags }) => {
+  async count(
+    read: readonly UnackedSetTags[],
+    nowMs: number,
+    cordoned: ReadonlyMap<string, number> = new Map(),
+  ): Promise<readonly InFlightCount[]> {
+    const complete = await this.#largeSets.complete(read, nowMs, cordoned);
+    const unackedSets = complete.flatMap(({ name, tags }) => {
       const unackedSet = parseUnackedSet(name);
       return unackedSet === undefined ? [] : [{ unackedSet, tags }];
     });
     const newest = new Map<string, number>();
     for (const { unackedSet } of unackedSets)
       newest.set(unackedSet.podUid, Math.max(unackedSet.n, newest.get(unackedSet.podUid) ?? 0));
-    await this.#refreshCache(unackedSets);
+    await this.readNew(complete);
+    // Messages that are no longer in flight are evicted.
+    const known = this.#cache;
+    this.#cache = new Map();
     return unackedSets.flatMap(({ unackedSet, tags }) => {
       const counts = new Map<string, number>();
       for (const tag of tags) {
-        const message = this.#cache.get(tag);
+        const message = known.get(tag);
         if (message === undefined) continue;
+        this.#cache.set(tag, message);
         counts.set(message.queue, (counts.get(message.queue) ?? 0) + (message.dueMs > nowMs ? 0 : 1));
       }
       const isOver = unackedSet.n < (newest.get(unackedSet.podUid) ?? 0);
@@ -69,37 +77,26 @@ export class CeleryInFlightCounter {
     });
   }
 
-  /** Reads the messages that are new, and evicts those that are no longer in flight. */
-  async #refreshCache(
-    unackedSets: readonly { readonly unackedSet: UnackedSet; readonly tags: readonly string[] }[],
-  ): Promise<void> {
-    const known = new Map<string, HeldMessage>();
-    const fresh: (readonly [unackedSet: UnackedSet, tag: string])[] = [];
-    for (const { unackedSet, tags } of unackedSets) {
-      for (const tag of tags) {
-        const message = this.#cache.get(tag);
-        if (message === undefined) fresh.push([unackedSet, tag]);
-        else known.set(tag, message);
-      }
-    }
-    for (const part of chunksOf(fresh, TAG_BATCH_SIZE)) {
-      for (const [tag, message] of await this.#readMessages(part)) known.set(tag, message);
-    }
-    this.#cache = known;
+  /** Reads and caches the messages that are new. Throws `BrokerUnavailable`. */
+  async readNew(unackedSets: readonly Pick<UnackedSetTags, 'name' | 'tags'>[]): Promise<void> {
+    const fresh = unackedSets.flatMap(({ name, tags }) =>
+      tags.filter((tag) => !this.#cache.has(tag)).map((tag) => ({ name, tag })),
+    );
+    for (let at = 0; at < fresh.length;) at += await this.#readFirst(fresh.slice(at, at + TAG_BATCH_SIZE));
   }
 
-  async #readMessages(messages: readonly (readonly [UnackedSet, string])[]): Promise<readonly [string, HeldMessage][]> {
-    const keys = messages.map(([{ name }]) => this.#keys.unackedSet(name).unacked);
-    const tags = messages.map(([, tag]) => tag);
+  /** Resolves to the number of messages that one call has covered. */
+  async #readFirst(messages: readonly { readonly name: string; readonly tag: string }[]): Promise<number> {
+    const keys = messages.map(({ name }) => this.#keys.unackedSet(name).unacked);
+    const tags = messages.map(({ tag }) => tag);
     const tails = (await withBrokerErrors(readEntryTails.run(this.#client, keys, tags))) as string[];
-    const found: [string, HeldMessage][] = [];
-    for (const [index, [{ name }, tag]] of messages.entries()) {
+    for (const [index, { name, tag }] of messages.slice(0, tails.length / 2).entries()) {
       const [end = '', eta = ''] = tails.slice(index * 2, index * 2 + 2);
       const routing = routingIn(end);
       const queue = routing && (await this.#queues.queueOf(name, routing));
-      if (queue !== undefined) found.push([tag, { queue, dueMs: dueMsOf(eta) }]);
+      if (queue !== undefined) this.#cache.set(tag, { queue, dueMs: dueMsOf(eta) });
     }
-    return found;
+    return tails.length / 2;
   }
 }
 

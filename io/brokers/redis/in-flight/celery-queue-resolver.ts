@@ -58,7 +58,7 @@ export class CeleryQueueResolver {
     if (known !== undefined) return known;
     const queues = queuesIn((await withBrokerErrors(this.#client.hget(this.#keys.unackedSets, setName))) ?? '{}');
     // Clearing the whole cache is enough, since an unacked set seldom outlives the others by much.
-    if (this.#served.size > 1_000) this.#served.clear();
+    if (this.#served.size > 20_000) this.#served.clear();
     this.#served.set(setName, queues);
     return queues;
   }

@@ -6,6 +6,7 @@ import { hadStarted } from '../../lost-messages.ts';
 import { withBrokerErrors } from '../broker-errors.ts';
 import { requeueInFlight, type RequeuePorts } from './requeue-in-flight.ts';
 import { SharedScan } from './shared-scan.ts';
+import { readTags } from './unacked-entries.ts';
 
 /** How often workers renew their claimed messages. */
 const RENEW_INTERVAL_MS = 2_000;
@@ -18,7 +19,7 @@ export class DeadWorkers {
   constructor(ports: RequeuePorts) {
     this.#ports = ports;
     this.#tagsByPod = new SharedScan(
-      async () => Map.groupBy(await ports.client.hkeys(ports.keys.unacked), (tag) => parseTag(tag)?.podUid),
+      async () => Map.groupBy(await readTags(ports.client, ports.keys), (tag) => parseTag(tag)?.podUid),
       ({ size }) => size,
     );
   }
@@ -30,7 +31,8 @@ export class DeadWorkers {
   async requeue(podUid: string, end: WorkerEnd): Promise<number> {
     const { client, keys } = this.#ports;
     const firstLiveIncarnation = Number(await withBrokerErrors(client.get(keys.incarnationCounter(podUid))));
-    return this.#moveAll(podUid, firstLiveIncarnation, end);
+    // A pod's first process has no predecessor, so a new pod need not scan the messages of the whole fleet.
+    return firstLiveIncarnation <= 1 ? 0 : this.#moveAll(podUid, firstLiveIncarnation, end);
   }
 
   /** Requeues the messages of all worker processes, although the latest may be alive. */
@@ -55,7 +57,7 @@ export class DeadWorkers {
 
   /** The tags of worker processes below `firstLiveIncarnation`, in the order in which the messages were claimed. */
   async #tagsOf(podUid: string, firstLiveIncarnation: number): Promise<readonly string[]> {
-    const tags = (await withBrokerErrors(this.#tagsByPod.run())).get(podUid) ?? [];
+    const tags = (await this.#tagsByPod.run()).get(podUid) ?? [];
     return tags.filter((tag) => (parseTag(tag)?.n ?? Infinity) < firstLiveIncarnation).sort(byClaimOrder);
   }
 }

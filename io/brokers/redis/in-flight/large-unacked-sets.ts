@@ -4,6 +4,7 @@
 import type { Redis } from 'ioredis';
 import type { BrokerKeys } from '../../broker-keys.ts';
 import { withBrokerErrors } from '../broker-errors.ts';
+import { podUidOf } from '../../unacked-set.ts';
 import type { UnackedSetTags } from '../depths/read-depths.ts';
 
 const TAG_BATCH_SIZE = 5_000;
@@ -29,12 +30,18 @@ export class LargeUnackedSets {
   }
 
   /** Adds the tags that a reading left out. Throws `BrokerUnavailable`. */
-  async complete(unackedSets: readonly UnackedSetTags[], nowMs: number): Promise<readonly UnackedSetTags[]> {
+  async complete(
+    unackedSets: readonly UnackedSetTags[],
+    nowMs: number,
+    cordoned: ReadonlyMap<string, number>,
+  ): Promise<readonly UnackedSetTags[]> {
     const known = new Map<string, CachedTags>();
     for (const { name, count, tags } of unackedSets) {
       if (tags.length >= count) continue;
       const before = this.#cache.get(name);
-      const forMs = before?.count === count ? UNCHANGED_TTL_MS : CHANGED_TTL_MS;
+      // A cordoned pod is removed if it seems idle.
+      const changedTtlMs = cordoned.has(podUidOf(name)) ? 0 : CHANGED_TTL_MS;
+      const forMs = before?.count === count ? UNCHANGED_TTL_MS : changedTtlMs;
       const isFresh = before !== undefined && nowMs - before.atMs < forMs;
       known.set(name, isFresh ? before : { tags: await this.#read(name), count, atMs: nowMs });
     }

@@ -3,10 +3,10 @@
 import type { Redis } from 'ioredis';
 import { BrokerKeys } from '../../broker-keys.ts';
 import { parseUnackedSet } from '../../unacked-set.ts';
-import { parseTag } from '../../delivery-tag.ts';
+import { podTagPrefix } from '../../delivery-tag.ts';
 import { messageId, messageStepId } from '../../message-text.ts';
 import { withBrokerErrors } from '../broker-errors.ts';
-import { readUnackedEntries } from './unacked-entries.ts';
+import { readTags, readUnackedEntries } from './unacked-entries.ts';
 import { messageInEntry } from './requeue-target.ts';
 
 /** Maximum number of ids that are returned. A user would not read more. */
@@ -45,10 +45,9 @@ async function* heldTexts(
   const setNames = (await withBrokerErrors(client.hkeys(keys.unackedSets))).filter(
     (name) => parseUnackedSet(name)?.podUid === podUid,
   );
-  for (const unacked of [keys.unacked, ...setNames.map((name) => keys.unackedSet(name).unacked)]) {
-    const tags = await withBrokerErrors(client.hkeys(unacked));
-    const podTags = unacked === keys.unacked ? tags.filter((tag) => parseTag(tag)?.podUid === podUid) : tags;
-    for await (const part of readUnackedEntries(client, unacked, podTags.slice(0, maxPerRecord)))
+  for (const record of [keys, ...setNames.map((name) => keys.unackedSet(name))]) {
+    const tags = await readTags(client, record, record === keys ? podTagPrefix(podUid) : '');
+    for await (const part of readUnackedEntries(client, record.unacked, tags.slice(0, maxPerRecord)))
       yield part.map(([, entry]) => messageInEntry(entry));
   }
 }

@@ -1,16 +1,13 @@
 -- Deletes the empty unacked sets (the Redis keys of a worker's unacknowledged messages) of Celery workers that have no
 -- lease. A worker that is about to start registers its set again.
 --
--- ARGV: the key prefix.
--- Returns the number of sets that it has examined.
+-- ARGV: the key prefix, then the names of the sets to examine.
 
 local prefix, list = ARGV[1], ARGV[1] .. 'arp:books'
-local names = redis.call('HKEYS', list)
-for _, name in ipairs(names) do
+for _, name in ipairs({unpack(ARGV, 2)}) do
   local lease = prefix .. 'arp:w:' .. string.match(name, '[^:]*$')
   if redis.call('EXISTS', prefix .. 'unacked:' .. name, lease) == 0 then
     redis.call('HDEL', list, name)
     redis.call('DEL', prefix .. 'unacked_index:' .. name)
   end
 end
-return #names

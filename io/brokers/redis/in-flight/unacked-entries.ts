@@ -1,17 +1,36 @@
-// Reads in-flight messages by tag from a Redis hash in the format of kombu's `unacked`. It reads in batches that are
-// limited in bytes, because a few large messages could exceed the maximum reply size.
+// Reads the tags and messages of a Redis hash in the format of kombu's `unacked`. It reads in batches, because Redis
+// serves no other client while it copies a reply.
 import type { Redis } from 'ioredis';
-import { limits } from '#core/base/limits.ts';
 import { redisScript } from '../../../redis/redis-script.ts';
+import type { InFlightRecord } from '../../broker-keys.ts';
 import { readUnackedEntriesLua } from '../../lua-scripts.ts';
 import { withBrokerErrors } from '../broker-errors.ts';
 
 const TAG_BATCH_SIZE = 500;
+/** The most tags that one HKEYS may list. */
+export const MAX_LISTED_TAGS = 20_000;
+const SCAN_BATCH_SIZE = 1_000;
 
 const readFirst = redisScript(readUnackedEntriesLua);
 
 /** A tag with its entry in kombu's key `unacked`. */
 export type UnackedEntry = readonly [tag: string, entry: string];
+
+/** The tags that begin with `head`. None is missing that was in flight throughout. Throws `BrokerUnavailable`. */
+export async function readTags(client: Redis, record: InFlightRecord, head = ''): Promise<readonly string[]> {
+  const count = await withBrokerErrors(client.hlen(record.unacked));
+  const tags = new Set(
+    count > 0 && count <= MAX_LISTED_TAGS ? await withBrokerErrors(client.hkeys(record.unacked)) : [],
+  );
+  // HSCAN would also return the messages.
+  for (let cursor = count > MAX_LISTED_TAGS ? '0' : undefined; cursor !== undefined;) {
+    const scan = client.zscan(record.unackedIndex, cursor, 'MATCH', `${head}*`, 'COUNT', SCAN_BATCH_SIZE);
+    const [next, scored]: [string, string[]] = await withBrokerErrors(scan);
+    for (let at = 0; at < scored.length; at += 2) tags.add(scored[at] ?? '');
+    cursor = next === '0' ? undefined : next;
+  }
+  return [...tags].filter((tag) => tag.startsWith(head));
+}
 
 /** Yields the entries of these tags in batches, in the same order. Throws `BrokerUnavailable`. */
 export async function* readUnackedEntries(
@@ -21,9 +40,7 @@ export async function* readUnackedEntries(
 ): AsyncGenerator<readonly UnackedEntry[], void> {
   for (let at = 0; at < tags.length;) {
     const batch = tags.slice(at, at + TAG_BATCH_SIZE);
-    const entries = (await withBrokerErrors(
-      readFirst.run(client, [unacked], [limits.fetchedBytes, ...batch]),
-    )) as string[];
+    const entries = (await withBrokerErrors(readFirst.run(client, [unacked], batch))) as string[];
     at += entries.length;
     yield entries.flatMap((entry, index): UnackedEntry[] => (entry === '' ? [] : [[batch[index] ?? '', entry]]));
   }

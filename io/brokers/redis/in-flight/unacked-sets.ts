@@ -1,5 +1,6 @@
 // Requeues the in-flight messages of dead or unresponsive Celery workers, and deletes abandoned unacked sets. Each
 // start of a Celery worker's container records its in-flight messages in its own unacked set in Redis.
+import { chunksOf } from '#core/base/chunks.ts';
 import { redisScript } from '../../../redis/redis-script.ts';
 import { removeAbandonedSetsLua } from '../../lua-scripts.ts';
 import type { WorkerEnd } from '../../broker.ts';
@@ -16,6 +17,8 @@ import { SharedScan } from './shared-scan.ts';
 /** The member of an unacked set's index that is not a message. Its score is the time of the worker's last report. */
 export const LAST_REPORT_MEMBER = 'arp:reported';
 
+const SET_BATCH_SIZE = 500;
+
 const removeAbandoned = redisScript(removeAbandonedSetsLua);
 
 /** The unacked sets of all Celery workers on one broker. Methods throw `BrokerUnavailable`. */
@@ -23,7 +26,7 @@ export class UnackedSets {
   readonly #ports: RequeuePorts;
   readonly #queues: CeleryQueueResolver;
   readonly #byPod: SharedScan<ReadonlyMap<string, readonly UnackedSet[]>>;
-  readonly #removeAbandoned: SharedScan<unknown>;
+  readonly #removeAbandoned: SharedScan<number>;
 
   constructor(ports: RequeuePorts) {
     this.#ports = ports;
@@ -32,7 +35,12 @@ export class UnackedSets {
       async () => Map.groupBy(await this.list(), ({ podUid }) => podUid),
       ({ size }) => size,
     );
-    this.#removeAbandoned = new SharedScan(() => removeAbandoned.run(ports.client, [], [ports.keys.list('')]), Number);
+    this.#removeAbandoned = new SharedScan(async () => {
+      const names = await ports.client.hkeys(ports.keys.unackedSets);
+      for (const part of chunksOf(names, SET_BATCH_SIZE))
+        await removeAbandoned.run(ports.client, [], [ports.keys.list(''), ...part]);
+      return names.length;
+    }, Number);
   }
 
   /** The unacked sets of all pods, the oldest first. */
