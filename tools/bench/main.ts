@@ -51,7 +51,7 @@ async function measureAll(
     process.once(signal, () => void stage.stop().then(() => process.exit(130)));
   for (const each of chosen) {
     progress(`row ${each.row.id}`);
-    const outcome = await measureRow(each, stage, options);
+    const outcome = await measureRow(each, stage, options, baseline);
     measured.push(...outcome.measured);
     failures.push(...outcome.failures.map((failure) => `row ${each.row.id}: ${failure}`));
     if (outcome.failures.length === 0) continue;

@@ -3,7 +3,7 @@
 import { errorText } from '#core/base/error-text.ts';
 import type { BenchOptions } from './bench-options.ts';
 import { progress } from './progress.ts';
-import type { Figure, PeerName, Peers, PeerSides, Row } from './row.ts';
+import type { Figure, MeasureOptions, PeerName, Peers, PeerSides, Row } from './row.ts';
 import type { SystemsUnderTest } from './systems-under-test.ts';
 import type { Measured } from './table.ts';
 import { runInterleaved, type Side, type Values } from './rounds.ts';
@@ -27,19 +27,21 @@ export interface RowOutcome {
 type StageAccess = Pick<SystemsUnderTest, 'bench' | 'baseline' | 'peer' | 'settle'>;
 
 /** Never rejects. After a failure, work of the row may still be running. */
-export async function measureRow(chosen: ChosenRow, stage: StageAccess, options: BenchOptions): Promise<RowOutcome> {
+export async function measureRow(
+  chosen: ChosenRow,
+  stage: StageAccess,
+  options: BenchOptions,
+  baselineOptions?: BenchOptions,
+): Promise<RowOutcome> {
   const { row, isWhole, peers } = chosen;
   const values = new Map<string, Values>();
   const failures: string[] = [];
   try {
-    const bench = await stage.bench();
-    const baseline = await stage.baseline();
+    const own = await ownSides(chosen, stage, [baselineOptions, options]);
     const sides: Side[] = [];
     for (const name of peers) sides.push(peerSide(name, await stage.peer(name), row.peers ?? {}, isWhole));
-    if (baseline !== undefined)
-      sides.push({ name: baselineName, measure: (measureRounds) => row.ours(baseline, { measureRounds, isWhole }) });
     // Arpeggio comes last, so that if it has only one round, a peer has rounds before and after it.
-    sides.push({ name: arpeggioName, measure: (measureRounds) => row.ours(bench, { measureRounds, isWhole }) });
+    sides.push(...own);
     const onRound = (name: string, round: Values): void => progress(`  ${name}: ${formatValues(round)}`);
     const measuring = runInterleaved(sides, { rounds: options.rounds, settle: () => stage.settle(), onRound });
     for (const [at, result] of (await withDeadline(deadlineSeconds(row, options), measuring)).entries()) {
@@ -59,6 +61,26 @@ export async function measureRow(chosen: ChosenRow, stage: StageAccess, options:
     peers: Object.fromEntries(peers.flatMap((name) => peerValue(figure, name, values.get(name)))),
   }));
   return { measured, failures: failures.length > 0 ? failures : measured.flatMap(describeMissingValues) };
+}
+
+/** The baseline commit, if there is one, and Arpeggio. */
+async function ownSides(
+  { row, isWhole }: ChosenRow,
+  stage: StageAccess,
+  options: readonly [baseline: BenchOptions | undefined, ours: BenchOptions],
+): Promise<Side[]> {
+  const sidesOf = <T>(
+    [baseline, ours]: readonly [T | undefined, T],
+    measure: (subject: T, measureOptions: MeasureOptions) => Promise<Values>,
+  ): Side[] => {
+    const sideOf = (name: string, subject: T): Side => {
+      return { name, measure: (measureRounds) => measure(subject, { measureRounds, isWhole }) };
+    };
+    return [...(baseline === undefined ? [] : [sideOf(baselineName, baseline)]), sideOf(arpeggioName, ours)];
+  };
+  if ('alone' in row) return sidesOf(options, row.alone);
+  const bench = await stage.bench();
+  return sidesOf([await stage.baseline(), bench], row.ours);
 }
 
 function peerSide<Name extends PeerName>(name: Name, peer: Peers[Name], sides: PeerSides, isWhole: boolean): Side {

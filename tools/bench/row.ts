@@ -57,7 +57,10 @@ export type Row = {
   /** True for a row that takes minutes: it is measured only with `--scale` or when it is named. Default false. */
   readonly isHeavy?: true;
   readonly figures: (options: BenchOptions) => readonly Figure[];
-  readonly ours: (bench: Bench, measureOptions: MeasureOptions) => Promise<Values>;
   /** The same measurement for each peer that has such a feature. */
   readonly peers?: PeerSides;
-};
+} & (
+  | { readonly ours: (bench: Bench, measureOptions: MeasureOptions) => Promise<Values> }
+  /** For a row that needs no cluster and no operator. */
+  | { readonly alone: (options: BenchOptions, measureOptions: MeasureOptions) => Promise<Values> }
+);

@@ -14,6 +14,7 @@ import { everyTaskRow } from './rows/every-task.ts';
 import { fairRow } from './rows/fair.ts';
 import { fanOutRow } from './rows/fan-out.ts';
 import { fleetRow } from './rows/fleet.ts';
+import { fleetRedisRow } from './rows/fleet-redis.ts';
 import { floodRow } from './rows/flood.ts';
 import { growthRow } from './rows/growth.ts';
 import { idleWorkersRow } from './rows/idle-workers.ts';
@@ -86,6 +87,7 @@ export const rows: readonly Row[] = [
   schedulesRow,
   dashboardRow,
   fleetRow,
+  fleetRedisRow,
   everyTaskRow,
   growthRow,
   listsRow,

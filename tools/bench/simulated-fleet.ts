@@ -16,7 +16,7 @@ const TASK_MS = 30_000;
 const REPORT_INTERVAL_MS = 2_000;
 const TICK_MS = 100;
 /** A longer script would block Redis, which real workers do not. */
-const REPORTS_PER_CALL = 100;
+const REPORTS_PER_CALL = 25;
 
 /** One script reports for many workers, because a command for each would cost the benchmark more than the operator. */
 const reportLua = `

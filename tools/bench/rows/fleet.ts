@@ -13,6 +13,7 @@ import { progress } from '../progress.ts';
 import { withNamespace } from '../row-isolation.ts';
 import type { Figure, Row, Values } from '../row.ts';
 import { formatCount, sized, waitMs } from '../size.ts';
+import { longestCommandMs } from '../slow-log.ts';
 import { slowestChain } from '../slowest-chain.ts';
 import { viewerToken } from './dashboard.ts';
 
@@ -29,6 +30,7 @@ const figuresOfOneSize: readonly Omit<Figure, 'better'>[] = [
   { key: 'writesAdded', what: 'the same for each pod beyond the next smaller fleet', unit: '' },
   { key: 'rollout', what: 'time to replace all pods', unit: 's' },
   { key: 'steady', what: 'operator while all pods work, share of one core', unit: '%' },
+  { key: 'longest', what: 'longest command or script in Redis', unit: 'ms', target: 20 },
   { key: 'restart', what: 'operator started → a chain of 3 has ended', unit: 's' },
   { key: 'chain', what: 'slowest chain of 3 in another namespace', unit: 's', target: 2 },
 ];
@@ -71,7 +73,11 @@ async function measureAllSizes(bench: Bench): Promise<Values> {
     const measured = await withNamespace(bench, { name: namespace, db: 5 + index }, async (place) => {
       const cycle = new FleetCycle(bench, place, size);
       await cycle.createPools();
-      return cycle.whileSimulated(() => measure(bench, cycle, namespace, podsIn(size)));
+      let figures: Values = {};
+      const longest = await longestCommandMs(place.redis, async () => {
+        figures = await cycle.whileSimulated(() => measure(bench, cycle, namespace, podsIn(size)));
+      });
+      return { ...figures, longest };
     });
     progress(`  ${name}: ${JSON.stringify(measured)}`);
     for (const [key, value] of Object.entries(measured)) values[key + name] = value;
