@@ -2,10 +2,12 @@
 // The worker first requests the sole right to continue from that step (`core/sent-canvases/step-claim.ts`), and the
 // reply says whether it may publish the next steps or must leave them to the operator.
 import { decodeTaskId, run48Of } from '../base/task-id.ts';
+import { utf8Length } from '../base/utf8-length.ts';
 import { emptyEmbed } from '../celery/embed.ts';
 import type { ResultMeta } from '../celery/results/result-meta.ts';
 import { stepIdOf } from '../celery/headers/step-id-header.ts';
 import type { TaskMessage } from '../celery/task-message.ts';
+import { endsInOneTrip, MAX_ONE_TRIP_RESULT_BYTES } from '../sent-canvases/one-trip-step.ts';
 import { canvasHeader, decodeCanvasHeader } from '../sent-canvases/step-claim.ts';
 import type { CanvasHeader, ClaimVerdict, StepClaim, StepOutcome } from '../sent-canvases/step-claim.ts';
 import { taskTuple } from './apply-signature.ts';
@@ -47,6 +49,21 @@ export function stepEndOf(
     return result === undefined ? effects : { ...effects, store: [...effects.store, result] };
   };
   return { claim, settled };
+}
+
+/** The effects of a granted claim, if one script may claim the step and apply them. */
+export function oneTripEffectsOf({ claim, settled }: StepEnd, sharesServer: boolean): TaskEffects | undefined {
+  const effects = settled('Granted');
+  const sizes = effects.store.map(({ resultText }) => utf8Length(resultText.slice(0, MAX_ONE_TRIP_RESULT_BYTES + 1)));
+  const isOneTrip = endsInOneTrip({
+    outcome: claim.outcome,
+    sharesServer,
+    hasChord: claim.isChordMember || effects.chords.size > 0,
+    hasHooks: false,
+    storesPlainResult: effects.store.some(({ id }) => id === claim.stepId),
+    resultBytes: Math.max(0, ...sizes),
+  });
+  return isOneTrip ? effects : undefined;
 }
 
 /** A lost or unregistered task is `Stopped`, not `Failed`: the engine can repeat it, or find a worker that knows it. */

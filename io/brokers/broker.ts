@@ -2,6 +2,7 @@
 // They are implemented for Redis, for RabbitMQ and in memory.
 import type { TaskMessage } from '#core/celery/task-message.ts';
 import type { ControlRequest } from '#core/celery/control/control-message.ts';
+import type { StepClaim } from '#core/sent-canvases/step-claim.ts';
 import type { TrafficRules } from '#core/traffic/traffic-rules.ts';
 import type { ResultWrite } from '../results/result-store.ts';
 import type { TaskHolders } from './task-holders.ts';
@@ -51,6 +52,12 @@ export interface Settlement {
    * Set if the task has ended but no result proves it: the task stores none, or it had to report to a chord afterwards.
    */
   readonly endsWithoutProof?: boolean;
+  /**
+   * Set for a step of a worker-driven run that is not claimed yet, and only where `Consumer.canEndSteps`. The consumer
+   * claims it and performs the settlement atomically. If it cannot confirm that, it calls `onDeclined` before `settle`
+   * resolves: the message stays with the worker, which must then claim the step itself.
+   */
+  readonly step?: { readonly claim: StepClaim; readonly onDeclined: () => void };
   /** The tag of the message to acknowledge. If undefined, the message stays in flight. */
   readonly tag: string | undefined;
 }
@@ -191,6 +198,8 @@ export interface Consumer {
    * are not sent again.
    */
   settle(batch: readonly Settlement[]): Promise<void>;
+  /** Whether `settle` accepts `Settlement.step`, because one script reaches the queues and the results. */
+  readonly canEndSteps?: boolean;
   /**
    * Whether the worker may claim for the slots of this batch without waiting for the reply to its `settle`. This is only
    * a forecast that one request will do and that no limit applies: start no task before `settle` has succeeded.

@@ -3089,11 +3089,9 @@ local field, resultsAt = string.format('%d', step.index), at + #step.messages
 selectDb(resultsDb)
 local run = readRun(request.prefix, step.uid, field)
 if not run.index or run.owner or run.earlier then return false end
-for _, result in ipairs(step.results) do
-if not isWritable(result.key) then return false end
-end
 for i, result in ipairs(step.results) do
 local key, text = result.key, ARGV[resultsAt + i]
+if not isWritable(key) then return false end
 if result.ttl == 0 then redis.call('SET', key, text) else redis.call('SETEX', key, result.ttl, text) end
 undo[#undo + 1] = {resultsDb, 'DEL', key}
 end

@@ -11,6 +11,7 @@ const crashes: readonly TakeoverFault[] = ['CrashAfterFreeze', 'CrashAfterRestor
 
 const rows: readonly (readonly [name: string, setting: TakeoverSetting, ...faults: TakeoverFault[]])[] = [
   ['a chain', { shape: 'chain', sender: 'Client' }, 'None', ...always, ...crashes],
+  ['a chain of one-trip steps', { shape: 'chain', sender: 'Client', hasOneTripSteps: true }, 'None', ...always],
   [
     'a chord',
     { shape: 'chord', sender: 'SendTask', hasClientTaskIds: true, isElsewhere: true },

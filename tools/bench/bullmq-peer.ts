@@ -34,6 +34,8 @@ export type BullMqPeer = {
   fanIn(children: number): Promise<number>;
   /** Runs a flow of nested jobs, and returns the milliseconds from the first job to the last. */
   spanMs(length: number): Promise<number>;
+  /** Like `spanMs`, but each job reads the result of the job before it. */
+  passingSpanMs(length: number): Promise<number>;
   /** Sends flows of three nested jobs. */
   readonly chains: ChainClient;
   stop(): Promise<void>;
@@ -48,6 +50,7 @@ type Flow = {
   readonly opts?: { readonly failParentOnFailure: boolean };
   readonly children?: readonly Flow[];
 };
+type AddedFlow = { readonly job: { readonly id: string } };
 type Job = { readonly returnvalue: unknown; readonly finishedOn?: number; readonly failedReason?: string };
 type Settings = { readonly connection: { readonly url: string } };
 
@@ -75,7 +78,7 @@ interface Library {
     close(): Promise<void>;
   };
   readonly FlowProducer: new (settings: Settings) => {
-    add(flow: Flow): Promise<{ readonly job: { readonly id: string } }>;
+    add(flow: Flow): Promise<AddedFlow>;
     close(): Promise<void>;
   };
 }
@@ -137,7 +140,8 @@ export async function startBullMqPeer(options: BenchOptions, url: string): Promi
       const flow = { name: 'count', queueName, children: Array.from({ length: count }, () => noop) };
       return timed(count + 1, async () => [(await flows.add(flow)).job.id], count);
     },
-    spanMs: async (length) => Number(await resultOf(queue, (await flows.add(spanChain(length))).job.id)),
+    spanMs: async (length) => Number(await resultOf(queue, flows.add(spanChain(length)))),
+    passingSpanMs: async (length) => durationOf(await resultOf(queue, flows.add(spanChain(length, 'Passing')))),
     chains: {
       send: async (fails) => (await flows.add(fails ? failingChain : chain)).job.id,
       hasFailed: (id) => queue.getJob(id).then(hasFailed),
@@ -149,11 +153,18 @@ export async function startBullMqPeer(options: BenchOptions, url: string): Promi
   };
 }
 
-function spanChain(length: number): Flow {
-  return length === 1 ? { name: 'begin', queueName } : { name: 'span', queueName, children: [spanChain(length - 1)] };
+function spanChain(length: number, suffix: '' | 'Passing' = ''): Flow {
+  if (length === 1) return { name: `begin${suffix}`, queueName };
+  return { name: `span${suffix}`, queueName, children: [spanChain(length - 1, suffix)] };
 }
 
-async function resultOf(queue: InstanceType<Library['Queue']>, id: string): Promise<unknown> {
+function durationOf(span: unknown): number {
+  const [beganMs, endedMs] = span as [number, number];
+  return endedMs - beganMs;
+}
+
+async function resultOf(queue: InstanceType<Library['Queue']>, added: Promise<AddedFlow>): Promise<unknown> {
+  const { id } = (await added).job;
   for (;;) {
     // Frequent polls would take CPU time from the steps that are measured.
     await sleep(10 * POLL_INTERVAL_MS);

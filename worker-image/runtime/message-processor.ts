@@ -9,7 +9,7 @@ import { markRequeued, markYielded } from '#core/celery/headers/redelivery.ts';
 import { markUnknownTask } from '#core/celery/headers/unknown-since.ts';
 import type { Outcome } from '#core/execution/outcome.ts';
 import { settle, type TaskEffects } from '#core/execution/settle.ts';
-import { stepEndOf, type StepEnd } from '#core/execution/settle-step.ts';
+import { oneTripEffectsOf, stepEndOf, type StepEnd } from '#core/execution/settle-step.ts';
 import type { ClaimVerdict } from '#core/sent-canvases/step-claim.ts';
 import type { SettleContext } from '#core/execution/settle-context.ts';
 import type { Delivery } from '#io/brokers/broker.ts';
@@ -22,7 +22,7 @@ import type { SkippedCalls } from './intake/skipped-calls.ts';
 import { handleCarrier } from './errback-carrier.ts';
 import { explainLoss } from './explain-loss.ts';
 import { stopDeadline } from '../tasks/stop-notice.ts';
-import { applyEffects, type ApplyEffectsPorts } from './apply-effects.ts';
+import { applyEffects, settlementOf, type ApplyEffectsPorts } from './apply-effects.ts';
 import type { TriageDecision } from './intake/triage-message.ts';
 import { reportFailedChord, reportPrimaryEnd } from './report-primary.ts';
 import { Settler, type FreeingSlots } from './settler.ts';
@@ -260,18 +260,37 @@ export class MessageProcessor {
     const context = this.#settleContext();
     const native = settle(message, outcome, context);
     const step = stepEndOf(message, outcome, native, context);
-    const effects = withMergedInto(step === undefined ? native : step.settled(await this.#claim(step)), mergedInto);
     // This comes before the result is stored: a client that has seen the result and calls again must not be merged into
     // this run.
-    if (isAwaited(message)) await reportPrimaryEnd({ message, outcome, ended: effects.ended }, ports);
-    await applyEffects(delivery, message, effects, { ports: this.#performPorts, context });
+    if (isAwaited(message)) await reportPrimaryEnd({ message, outcome, ended: native.ended }, ports);
+    const apply = (effects: TaskEffects): Promise<void> =>
+      applyEffects(delivery, message, withMergedInto(effects, mergedInto), { ports: this.#performPorts, context });
+    let { ended } = native;
+    if (step === undefined) await apply(native);
+    else ({ ended } = await this.#endStep(delivery, step, { mergedInto, apply }));
     // Events come last, so that whoever receives one finds the result.
-    reportEnd(effects.ended);
+    reportEnd(ended);
   }
 
-  #claim({ claim }: StepEnd): Promise<ClaimVerdict> {
-    const { ports } = this.#options;
-    return tryUntilStored(ports, () => ports.claims?.claim(claim) ?? Promise.resolve('Unrecorded'));
+  /** Ends a step with one script if it can, and otherwise claims it first. Resolves to the effects that it had. */
+  async #endStep(
+    delivery: Delivery,
+    step: StepEnd,
+    { mergedInto, apply }: Pick<TaskEnd, 'mergedInto'> & { readonly apply: (effects: TaskEffects) => Promise<void> },
+  ): Promise<TaskEffects> {
+    const [{ ports }, { claim }] = [this.#options, step];
+    const granted = oneTripEffectsOf(step, ports.consumer.canEndSteps === true);
+    if (granted !== undefined) {
+      const settlement = settlementOf(delivery, withMergedInto(granted, mergedInto));
+      if (await this.#settler.endStep(settlement, claim)) return granted;
+    }
+    const verdict = await tryUntilStored<ClaimVerdict>(
+      ports,
+      () => ports.claims?.claim(claim) ?? Promise.resolve('Unrecorded'),
+    );
+    const effects = step.settled(verdict);
+    await apply(effects);
+    return effects;
   }
 
   #settleContext(): SettleContext {

@@ -3,6 +3,7 @@
 import { resultKeyPrefix } from '#core/celery/results/result-meta.ts';
 import { isTemporaryRefusal } from '#core/connection/temporary-refusals.ts';
 import { refusalIn } from '#core/execution/refused-write.ts';
+import type { StepClaim } from '#core/sent-canvases/step-claim.ts';
 import { BrokerUnavailable, type Consumer, type Settlement } from '#io/brokers/broker.ts';
 import { isRedisFull } from '#io/redis/full-redis.ts';
 import { tryUntilStored, type RetryPorts } from './try-until-stored.ts';
@@ -54,6 +55,16 @@ export class Settler {
       if (this.#isAlone()) process.nextTick(() => void this.#send());
       else setImmediate(() => void this.#send());
     });
+  }
+
+  /** Settles a step together with its claim (`Settlement.step`). Resolves to false if it must still be claimed. */
+  async endStep(settlement: Settlement, claim: StepClaim): Promise<boolean> {
+    let isEnded = true;
+    const onDeclined = (): void => {
+      isEnded = false;
+    };
+    await this.settle({ ...settlement, step: { claim, onDeclined } });
+    return isEnded;
   }
 
   async #send(): Promise<void> {

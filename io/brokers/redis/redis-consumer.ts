@@ -174,6 +174,10 @@ class ConsumerOnRedis implements RedisConsumer {
     return deliveries;
   }
 
+  get canEndSteps(): boolean {
+    return this.#settlements.sharesServer;
+  }
+
   canPipelineClaim(batch: readonly Settlement[]): boolean {
     return this.#isUnlimited && !this.isCordoned && this.#settlements.isOneCall(batch) && !batch.some(sendsTaskAgain);
   }
@@ -187,9 +191,10 @@ class ConsumerOnRedis implements RedisConsumer {
   async settle(batch: readonly Settlement[]): Promise<void> {
     const performing = this.#settlements.perform(batch);
     if (this.#sendsToItself(batch) && this.canPipelineClaim(batch)) this.#wake.wakeNow();
-    await performing;
+    const declined = new Set(await performing);
+    for (const { step } of declined) step?.onDeclined();
     const deaths: string[] = [];
-    for (const { tag, publications } of batch) {
+    for (const { tag, publications } of batch.filter((each) => !declined.has(each))) {
       if (tag === undefined) continue;
       const death = this.#inFlight.get(tag);
       this.#inFlight.delete(tag);

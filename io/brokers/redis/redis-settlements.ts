@@ -3,7 +3,7 @@
 // script call.
 import type { Redis } from 'ioredis';
 import { redisScript } from '../../redis/redis-script.ts';
-import { settleLua } from '../lua-scripts.ts';
+import { endStepsLua, settleLua } from '../lua-scripts.ts';
 import type { ResultStore, ResultWrite } from '../../results/result-store.ts';
 import type { Publication, Settlement } from '../broker.ts';
 import { withBrokerErrors } from './broker-errors.ts';
@@ -13,11 +13,13 @@ import {
   noResultsLocation,
   withOnlyPublications,
   settlementArguments,
+  stepArguments,
   type ScriptResultsLocation,
   type SettlementPorts,
 } from './settlement-call.ts';
 
 const settleAll = redisScript(settleLua);
+const endSteps = redisScript(endStepsLua);
 const emptySettlement: Settlement = { publications: [], results: [], deadLetters: [], tag: undefined };
 
 /**
@@ -53,7 +55,7 @@ export interface RedisSettlementsOptions extends SettlementPorts {
 export class RedisSettlements {
   readonly #options: RedisSettlementsOptions;
   /** What was sent or stored before an error, so that it is skipped when its settlement is repeated. */
-  readonly #done = new WeakSet<Publication | ResultWrite>();
+  readonly #done = new WeakSet<Publication | ResultWrite | Settlement>();
   #hasMetCompressed = false;
   readonly #isDone = (part: Publication | ResultWrite): boolean => this.#done.has(part);
 
@@ -61,15 +63,36 @@ export class RedisSettlements {
     this.#options = options;
   }
 
-  isOneCall(batch: readonly Settlement[]): boolean {
-    const { results, workerPublisher } = this.#options;
-    return workerPublisher === undefined && 'db' in results && !this.#hasMetCompressed && !batch.some(mustKeepEnd);
+  /** Whether one script reaches both the queues and the results. */
+  get sharesServer(): boolean {
+    return this.#options.workerPublisher === undefined && 'db' in this.#options.results;
   }
 
-  async perform(settlements: readonly Settlement[]): Promise<void> {
+  isOneCall(batch: readonly Settlement[]): boolean {
+    return this.sharesServer && !this.#hasMetCompressed && !batch.some(mustKeepEnd);
+  }
+
+  /** Resolves to the settlements whose `step` was declined. The two scripts share a round trip. */
+  async perform(batch: readonly Settlement[]): Promise<readonly Settlement[]> {
+    const steps = batch.filter((each) => each.step !== undefined && !this.#done.has(each));
+    const ending = this.#endSteps(steps);
+    await this.#settle(batch.filter(({ step }) => step === undefined));
+    await ending;
+    return steps.filter((each) => !this.#done.has(each));
+  }
+
+  /** Never rejects: after an error, the worker's own claim shows whether the script has run. */
+  async #endSteps(steps: readonly Settlement[]): Promise<void> {
+    const { client, keys, results } = this.#options;
+    if (steps.length === 0 || !('db' in results)) return;
+    const call = endSteps.run(client, [keys.unacked, keys.unackedIndex], stepArguments(steps, results, this.#options));
+    const replies = (await call.catch(() => [])) as readonly string[];
+    for (const [at, each] of steps.entries()) if (replies[at] === 'Ended') this.#done.add(each);
+  }
+
+  async #settle(settlements: readonly Settlement[]): Promise<void> {
     const { results, workerPublisher } = this.#options;
-    const isOneCall = workerPublisher === undefined && 'db' in results;
-    const remaining = isOneCall ? settlements : await this.#storeRetries(settlements);
+    const remaining = this.sharesServer ? settlements : await this.#storeRetries(settlements);
     const forRedis = await workerPublisher?.send(remaining.flatMap(({ publications }) => publications));
     const batch = forRedis === undefined ? remaining : remaining.map((each) => withOnlyPublications(each, forRedis));
     if ('db' in results && (await this.#call(batch, { ...results, isHere: true }))) return;

@@ -1,5 +1,6 @@
 // Encodes a batch of settlements (the messages, results, dead letters and acknowledgements of finished tasks) as the
-// arguments of `settle.lua`, for `redis-settlements.ts`.
+// arguments of `settle.lua` or `end-steps.lua`, for `redis-settlements.ts`.
+import { decodeTaskId } from '#core/base/task-id.ts';
 import { resultKeyPrefixesOf } from '#core/celery/results/result-key.ts';
 import { resultKeyPrefix } from '#core/celery/results/result-meta.ts';
 import type { ScriptArgument } from '../../redis/redis-script.ts';
@@ -51,6 +52,27 @@ export function settlementArguments(
     );
   args.push(...tags);
   return args;
+}
+
+/** The arguments of `end-steps.lua`, for settlements that have a `step`. */
+export function stepArguments(
+  batch: readonly Settlement[],
+  { db: resultsDb, prefix, expiresSeconds: ttl }: Omit<ScriptResultsLocation, 'isHere'>,
+  { keys, lists, db: brokerDb }: SettlementPorts,
+): readonly ScriptArgument[] {
+  const keyPrefix = resultKeyPrefixesOf(prefix)[0] + resultKeyPrefix;
+  const steps = batch.map(({ step, publications, results, tag }) => ({
+    uid: step?.claim.uid,
+    index: decodeTaskId(step?.claim.stepId ?? '')?.step,
+    messages: publications.map(({ queue, priority }) => ({
+      list: lists.listFor(queue, priority),
+      wakeList: keys.wakeList(queue),
+    })),
+    results: results.map(({ id }) => ({ key: keyPrefix + id, ttl })),
+    tag,
+  }));
+  const texts = batch.flatMap(({ publications, results }) => [...publications, ...results].map(({ text }) => text));
+  return [JSON.stringify({ prefix, brokerDb, resultsDb, steps }), ...texts];
 }
 
 /** The same settlement with only the publications that are in `wanted`. */

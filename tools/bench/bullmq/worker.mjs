@@ -13,6 +13,9 @@ const tasks = {
   // A variable passes the time on, because reading a child's result would cost each step a round trip.
   begin: async () => (chainBeganMs = performance.now()),
   span: async () => performance.now() - chainBeganMs,
+  // These pass the time on as a result, as the steps of a chain in Arpeggio and Celery do.
+  beginPassing: async () => [performance.now(), performance.now()],
+  spanPassing: async (job) => [Object.values(await job.getChildrenValues())[0][0], performance.now()],
   count: async (job) => Object.keys(await job.getChildrenValues()).length,
 };
 

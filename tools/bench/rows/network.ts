@@ -22,6 +22,7 @@ const canvasQueue = 'network';
 
 const plain = { key: 'plain', what: 'plain tasks, messages there beforehand', unit: '/s', better: 'Higher' } as const;
 const step = { key: 'step', what: 'a step of a chain that a client sends', unit: 'ms', better: 'Lower' } as const;
+const passingStep = { ...step, key: 'passingStep', what: 'a step that passes its result on' } as const;
 const chains = { key: 'chains', what: 'chains of 3 that a client sends', unit: '/s', better: 'Higher' } as const;
 
 /** The targets hold with a network. Other rows have those for loopback. */
@@ -76,12 +77,13 @@ export const networkTypeScriptRow: Row = {
   id: 'network-typescript',
   isHeavy: true,
   figures: (options) =>
-    [plain, chains, step].flatMap((figure) =>
+    [plain, chains, step, passingStep].flatMap((figure) =>
       ['Threads', 'Inline'].map((mode) => ({
         ...figure,
         key: `${figure.key}${mode}`,
         what: `TypeScript worker, ${mode.toLowerCase()}: ${figure.what}`,
-        ...targetOf(options, { times: 1.2, of: ['BullMQ'] }),
+        ...targetOf(options, { times: figure === chains ? 1.5 : 1.2, of: ['BullMQ'] }),
+        ...(figure === step ? { note: "BullMQ's steps pass no result on here, which saves them a round trip" } : {}),
       })),
     ),
   ours: measureTypeScript,
@@ -103,7 +105,9 @@ interface NodeSide {
   readonly options: BenchOptions;
   readonly chains: ChainClient;
   drained(tasks: number): Promise<number>;
-  spanMs(length: number): Promise<number>;
+  readonly spanMs: (length: number) => Promise<number>;
+  /** Absent if the steps of `spanMs` pass their results on. */
+  readonly passingSpanMs?: (length: number) => Promise<number>;
 }
 
 function measureTypeScript(bench: Bench, { measureRounds }: MeasureOptions): Promise<Values> {
@@ -132,10 +136,15 @@ function measureTypeScript(bench: Bench, { measureRounds }: MeasureOptions): Pro
 async function nodeRound(side: NodeSide): Promise<Values> {
   const { options } = side;
   const [length, count] = [chainLength(options), sized(options, shortChains)];
-  const spans: number[] = [];
-  while (spans.length < repeats(options, longChains)) spans.push(await side.spanMs(length));
+  const stepMsOf = async (spanMs: NodeSide['spanMs']): Promise<number> => {
+    const spans: number[] = [];
+    while (spans.length < repeats(options, longChains)) spans.push(await spanMs(length));
+    return median(spans) / (length - 1);
+  };
+  const stepMs = await stepMsOf(side.spanMs);
   return {
-    step: median(spans) / (length - 1),
+    step: stepMs,
+    passingStep: side.passingSpanMs === undefined ? stepMs : await stepMsOf(side.passingSpanMs),
     plain: await side.drained(sized(options, nodeTasks)),
     chains: count / (await timeChains(side.chains, { count }, options)),
   };

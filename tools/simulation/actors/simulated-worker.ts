@@ -80,6 +80,7 @@ export class SimulatedWorker {
       {
         actor: this.actor,
         call: (server, what, perform) => this.#retryUntilDone(what, perform, server),
+        callResultsOnce: (what, perform) => this.#toResults.call(what, perform),
         mayDie: () => (this.#diesHere('WorkerDiesBeforeResult') ? this.#never() : Promise.resolve()),
       },
       context,

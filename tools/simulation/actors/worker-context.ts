@@ -49,12 +49,14 @@ export interface KeyedQueueHooks {
   readonly execute: (call: PlainCall) => TaskOutcome;
 }
 
+export type OneTripReply = 'Ended in one trip' | 'Declined in one trip';
+
 /** Runs the tasks of canvases that a Celery client has sent, and sees the verdicts on their claims. */
 export interface SentCanvasHooks {
   execute(called: Pick<TaskInvocation, 'task' | 'args' | 'given' | 'retries'>): TaskOutcome;
   /** Whether the task of this message has failed in some execution. */
   hasFailed(id: string): boolean;
-  claimed(verdict: ClaimVerdict): void;
+  claimed(verdict: ClaimVerdict | OneTripReply): void;
 }
 
 /** `Worker` is the type of the worker process that the callbacks receive. */
@@ -73,6 +75,8 @@ export interface WorkerContext<Worker> {
   readonly keys: KeyedQueueHooks | undefined;
   /** Undefined in a world without a Celery client's canvases. */
   readonly sent: SentCanvasHooks | undefined;
+  /** As in `SentSwarmConfig`. */
+  readonly oneTripSteps: number;
   readonly hasFailed: (id: string) => boolean;
   /** Whether the task runs its container out of memory every time. */
   readonly isGreedy: (id: string) => boolean;

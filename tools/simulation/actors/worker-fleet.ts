@@ -188,6 +188,7 @@ export class WorkerFleet {
         witness: undefined,
         keys: this.keys,
         sent: this.sent,
+        oneTripSteps: swarm.sent?.oneTripSteps ?? 0,
         onPoll: () => this.#world.oracle.onPoll(),
         claimed: (delivery) => this.#world.oracle.claimed(delivery),
         execute: (called) => this.#executeAny(called),

@@ -72,6 +72,7 @@ const expected: Readonly<Record<string, readonly string[]>> = {
   Task: ['Died with its neighbours', 'Given up', 'Cut off by three planned stops'],
   [drivenRun]: [
     ...['Sent by Client', 'Sent by Starter', 'Sent by Worker', 'Granted', 'Duplicate', 'TakenOver', 'Unrecorded'],
+    ...['Ended in one trip', 'Declined in one trip'],
     ...['Owed a Workflow', 'In the backlog', 'Cancelled', 'Frozen', 'Finished'],
     ...drivenRunFaults,
   ],

@@ -18,6 +18,8 @@ export interface TakeoverSetting
   extends FixedCanvasOptions, Partial<Pick<SwarmConfig, 'isElsewhere' | 'reportsStarted'>> {
   /** `Client` sends directly. The operator starts the canvases of the others. */
   readonly sender: 'Client' | 'SendTask' | 'ArpeggioCelery';
+  /** Whether workers end a step with one script where they can. Default false. */
+  readonly hasOneTripSteps?: boolean;
 }
 
 /** The calls of a takeover after which the operator dies. */
@@ -88,7 +90,7 @@ export async function runTakeover(setting: TakeoverSetting, forcing?: ForcedTake
 }
 
 function worldOf(
-  { isElsewhere = false, reportsStarted = false, sender, ...writing }: TakeoverSetting,
+  { isElsewhere = false, reportsStarted = false, hasOneTripSteps = false, sender, ...writing }: TakeoverSetting,
   operators: number,
 ): SeedOptions {
   const sent: Partial<SentSwarmConfig> = {
@@ -98,6 +100,7 @@ function worldOf(
     maxRunning: undefined,
     engineFullUntilMs: 0,
     hasOldWorkers: false,
+    oneTripSteps: Number(hasOneTripSteps),
     asCelery: sender === 'ArpeggioCelery',
     direct: Number(sender === 'Client'),
     isBurst: false,

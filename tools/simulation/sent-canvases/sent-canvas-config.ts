@@ -19,6 +19,8 @@ export interface SentSwarmConfig {
   readonly engineFullUntilMs: number;
   /** Whether the pool does not declare that its workers continue canvases. The engine then drives all of them. */
   readonly hasOldWorkers: boolean;
+  /** The probability that a worker ends a step with one script where it can. Older workers never do. */
+  readonly oneTripSteps: number;
   /** The probability that a task has a callback, and separately that it has an errback. */
   readonly handlers: number;
   /** Whether the canvases are sent together and have wide groups, so that they exceed the backpressure limit. */
@@ -93,6 +95,7 @@ export function withSentCanvases<Config extends BaseConfig>(chance: SeededRandom
       maxRunning: undefined,
       workflowAfterMs: undefined,
     }),
+    oneTripSteps: chance.split('one-trip steps').pick([0, 0.5, 1]),
   };
   // A greedy task fails permanently, and long outages of the broker are checked in other worlds.
   for (const kind of ['TaskGreedy', 'BrokerAway'] as const) drawn.strengths.delete(kind);

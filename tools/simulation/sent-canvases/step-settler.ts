@@ -1,6 +1,6 @@
 // What a simulated worker does when a step of a worker-driven run ends: it claims the step, publishes the next one,
-// stores the result and reports to a chord. The product's code decides and performs that. Each call to a server is
-// separate, as in a Celery pool, so the worker can die between any two.
+// stores the result and reports to a chord. The product's code decides and performs that. Unless one script does it
+// all, each call to a server is separate, as in a Celery pool, so the worker can die between any two.
 import { eventTtlMs, eventTimes, type AttemptEvent } from '#core/attempts/attempt-event.ts';
 import { entries } from '#core/base/json-span.ts';
 import { nullText, type JsonText } from '#core/base/json-text.ts';
@@ -10,11 +10,11 @@ import { stepIdOf } from '#core/celery/headers/step-id-header.ts';
 import type { TaskMessage } from '#core/celery/task-message.ts';
 import type { EndOutcome } from '#core/execution/outcome.ts';
 import { settle } from '#core/execution/settle.ts';
-import { stepEndOf } from '#core/execution/settle-step.ts';
+import { oneTripEffectsOf, stepEndOf, type StepEnd } from '#core/execution/settle-step.ts';
 import { canvasHeader, type ClaimVerdict, type StepClaim } from '#core/sent-canvases/step-claim.ts';
 import type { Delivery, Settlement } from '#io/brokers/broker.ts';
 import type { ChordCounter } from '#io/results/chord-counter.ts';
-import { applyEffects, type ApplyEffectsPorts } from '#worker/runtime/apply-effects.ts';
+import { applyEffects, settlementOf, type ApplyEffectsPorts } from '#worker/runtime/apply-effects.ts';
 import type { StoredOutcome } from '../actors/run-message.ts';
 import type { WorkerContext } from '../actors/worker-context.ts';
 import type { Actor } from '../kernel/actor.ts';
@@ -31,6 +31,8 @@ export interface SettlingWorker {
   readonly actor: Actor;
   /** Repeats the call until it gets a reply. */
   readonly call: <T>(server: FakeRedis, what: string, perform: () => T | Promise<T>) => Promise<T>;
+  /** Rejects without a reply, also if the server has performed the call. */
+  readonly callResultsOnce: <T>(what: string, perform: () => T) => Promise<T>;
   /** Never resolves if the worker dies here. */
   readonly mayDie: () => Promise<void>;
 }
@@ -86,10 +88,29 @@ export class StepSettler {
     const outcome = outcomeOf(performed);
     const native = settle(message, outcome, context);
     const step = stepEndOf(message, outcome, native, context);
+    if (step !== undefined && (await this.#endInOneTrip(delivery, step))) return;
     const effects = step === undefined ? native : step.settled(await this.#claim(step.claim));
     const settler = { settle: (settlement: Settlement) => this.#settle(settlement) };
     const ports = { settler, chords: this.#chords() } as unknown as ApplyEffectsPorts;
     await applyEffects(delivery, message, effects, { ports, context });
+  }
+
+  /** Models `end-steps.lua`. Resolves to false if the step must still be claimed. */
+  async #endInOneTrip(delivery: Delivery, step: StepEnd): Promise<boolean> {
+    const { broker, results: redis, chance, oneTripSteps, sent } = this.#context;
+    const effects = oneTripEffectsOf(step, broker === redis);
+    if (effects === undefined || oneTripSteps === 0 || !chance.happens(oneTripSteps)) return false;
+    const { publications, results: writes } = settlementOf(delivery, effects);
+    const ids = writes.map(({ id }) => id);
+    const endStep = (): boolean => {
+      if (!redis.change(({ objectless }) => objectless.records.claimIfFirst(step.claim, ids))) return false;
+      publishAs('Worker', broker, publications);
+      redis.change(({ results }) => void results.store(writes));
+      return true;
+    };
+    const isEnded = await this.#worker.callResultsOnce('end step', endStep).catch(() => false);
+    sent?.claimed(isEnded ? 'Ended in one trip' : 'Declined in one trip');
+    return isEnded;
   }
 
   async #claim(claim: StepClaim): Promise<ClaimVerdict> {

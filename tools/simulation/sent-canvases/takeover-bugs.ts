@@ -21,6 +21,23 @@ export const takeoverBugs: Readonly<Record<string, PlantedBug>> = {
     within: 20,
     options: { ...drivenWorlds(['WorkerDiesBeforeAck']), spoil: () => grantedInsteadOf('Duplicate') },
   },
+  oneTripUnclaimed: {
+    what: 'the script that ends a step in one trip sends the next one although its claim is refused',
+    within: 20,
+    options: {
+      ...drivenWorlds(['WorkerDiesBeforeAck'], { promotions: 1, oneTripSteps: 1 }),
+      spoil: () =>
+        patchMethod(
+          store,
+          'claimIfFirst',
+          (claimIfFirst) =>
+            function (this: MemoryRecordStore, claim, resultIds) {
+              claimIfFirst.call(this, claim, resultIds);
+              return true;
+            },
+        ),
+    },
+  },
   notFrozen: {
     what: 'a record still grants claims while the engine takes its run over',
     within: 50,

@@ -46,11 +46,11 @@ export function withTargetedFaults(drawn: SwarmConfig, kinds: readonly TargetedF
 
 /** Options for worlds in which workers drive four canvases under these faults. */
 export function drivenWorlds(kinds: readonly TargetedFaultKind[], change: Partial<SentSwarmConfig> = {}) {
-  const driven = { canvases: 4, workflowAfterMs: neverMs, maxRunning: undefined, hasOldWorkers: false, ...change };
+  const usual = { canvases: 4, workflowAfterMs: neverMs, maxRunning: undefined, hasOldWorkers: false, oneTripSteps: 0 };
   return {
     canvasesSent: true,
     kinds: [],
     swarm: (drawn: SwarmConfig) =>
-      withTargetedFaults({ ...drawn, isCelery: false, sent: { ...drawn.sent!, ...driven } }, kinds),
+      withTargetedFaults({ ...drawn, isCelery: false, sent: { ...drawn.sent!, ...usual, ...change } }, kinds),
   };
 }

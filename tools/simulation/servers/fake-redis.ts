@@ -47,7 +47,7 @@ const neverRefusedCalls: ReadonlySet<string> = new Set([
 /** Calls that a full Redis accepts until its reserve is used up (`reserve.lua`). */
 const reserveCalls: ReadonlySet<string> = new Set([
   ...['begin', 'advance', 'restore', 'publish', 'publish again', 'store result', 'store results', 'probe the reserve'],
-  ...['publish next', 'expect chord', 'report to chord', 'find in cache'],
+  ...['end step', 'publish next', 'expect chord', 'report to chord', 'find in cache'],
   ...['write', 'add', 'freeze'].map((method) => `${method} objectless`),
 ]);
 

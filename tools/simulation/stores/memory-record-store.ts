@@ -88,6 +88,14 @@ export class MemoryRecordStore implements RecordStore, StepClaims {
     return Promise.resolve(this.#claim(claim));
   }
 
+  /** The claim of `end-steps.lua`. If it is granted, the caller sends and stores before anything else happens. */
+  claimIfFirst(claim: StepClaim, resultIds: readonly string[]): boolean {
+    const record = this.#find(run48Of(claim.uid))?.record;
+    const isFirst = record?.owner === 'Workers' && !record.claims.has(decodeTaskId(claim.stepId)?.step ?? NaN);
+    const hasEnd = resultIds.some((id) => this.#hasResult(id, ['SUCCESS', 'FAILURE', 'REVOKED']));
+    return isFirst && !hasEnd && this.#claim(claim) === 'Granted';
+  }
+
   request(name: string, request: CanvasRunRequest): Promise<boolean> {
     const entry = this.#find(name);
     if (entry === undefined) return Promise.resolve(false);

@@ -8,7 +8,6 @@ import { decodeResultMeta, statusOf } from '#core/celery/results/result-meta.ts'
 import { stepIdOf } from '#core/celery/headers/step-id-header.ts';
 import type { TaskMessage } from '#core/celery/task-message.ts';
 import type { WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
-import type { ClaimVerdict } from '#core/sent-canvases/step-claim.ts';
 import type { RecordEntry } from '../../stores/record-data.ts';
 import type { TaskOutcome } from '../../actors/run-message.ts';
 import type { SentCanvasHooks } from '../../actors/worker-context.ts';
@@ -113,7 +112,7 @@ export class SentCanvasChecker implements SentCanvasHooks {
     });
   }
 
-  claimed(verdict: ClaimVerdict): void {
+  claimed(verdict: Parameters<SentCanvasHooks['claimed']>[0]): void {
     this.#count(verdict);
   }
 

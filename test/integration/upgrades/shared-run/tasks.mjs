@@ -1,0 +1,4 @@
+export function increment(value) {
+  console.log(`ran step ${value}.`);
+  return value + 1;
+}
