@@ -105,6 +105,10 @@ class WatchedSocket:
         self.asked_at, self._wait, self.received_at = None, None, time.monotonic()
         return received
 
+    def expect_reply(self) -> None:
+        """Gives the next reply of a pipeline a deadline, also that of a command which blocks only briefly."""
+        self.asked_at, self._head = time.monotonic(), b''
+
     def is_reply_lost(self) -> bool:
         """For a loop that polls the socket instead of reading it. It must read what arrives between two calls."""
         asked_at, now = self.asked_at, time.monotonic()

@@ -128,7 +128,7 @@ class Replacements:
             'task_ready',
         ):
             yield rely_on(f'celery.worker.state:{name}')
-        for name in ('_context', '_announce_revoked', '_announce_cancelled'):
+        for name in ('_context', '_payload', '_announce_revoked', '_announce_cancelled'):
             yield rely_on(f'celery.worker.request:Request.{name}')
 
     def _receiving(self) -> Iterator[Replacement]:

@@ -2676,6 +2676,17 @@ if unfound > 0 and first < tonumber(redis.call('GET', worker.void) or '0') then 
 for _, tag in ipairs(request.ended or {}) do
 if type(redis.pcall('HDEL', inFlight, tag)) == 'table' then facts.keepsEnded = true else redis.call('ZREM', index, tag) end
 end
+if request.parent then
+local front = redis.pcall('LINDEX', worker.lists .. request.queues[1] .. request.defaultStep, -1)
+local function header(name)
+local _, last = string.find(type(front) == 'string' and front or '', '"' .. name .. '":', 1, true)
+return last and string.match(front, '^%s*"?([^",}]*)', last + 1)
+end
+if header('parent_id') ~= request.parent or header('retries') ~= '0' then
+facts.againMs = 0
+return {cjson.encode(facts)}
+end
+end
 local queues, listsByStep, isAnyFilled = {}, {}, false
 local function checkList(queue, s, key)
 local length = redis.pcall('LLEN', key)

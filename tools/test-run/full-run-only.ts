@@ -131,6 +131,8 @@ export const FULL_RUN_PARTS: Readonly<Record<string, string>> = {
   'test/cluster/launcher-config-map.ts': 'the upgrade of a busy Celery pool on real pods',
   'test/simulation/exhaustive.test.ts': 'every order with at most two preemptions',
   'test/integration/celery-pools/task-layers.test.ts': 'every pool type on both brokers, and spawned processes',
+  'test/integration/celery-pools/celery-successor-claims.test.ts':
+    'other releases of Celery and Redis, and a lost reply',
   'test/support/celery/suite-fixtures.ts': 'older releases of Celery outside pools',
   'test/integration/sent-canvases/celery-worker-driven.test.ts': 'RabbitMQ with the oldest Celery',
   'test/integration/sent-canvases/canvases-routed.test.ts': 'Redis with an older Celery',

@@ -33,6 +33,12 @@ def check_claim(register: Callable[..., None], poller: MultiChannelPoller, chann
     register(poller, channel)
 
 
+def expect_reply(connection: object) -> None:
+    sock = getattr(connection, '_sock', None)
+    if isinstance(sock, WatchedSocket):
+        sock.expect_reply()
+
+
 def check_broadcasts(
     reconnect: Callable[[], None], register: Callable[..., None], poller: MultiChannelPoller, channel: Channel
 ) -> None:

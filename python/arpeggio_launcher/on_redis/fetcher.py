@@ -7,17 +7,20 @@ Requests use kombu's own connection, so kombu's loop waits for the reply and det
 
 from __future__ import annotations
 
+import contextlib
 import hashlib
 import math
 import time
-from typing import Any, Callable
+from typing import Any, Callable, Sequence
 
+from celery.worker import state
 from celery.worker.consumer import Consumer
 from kombu.transport.redis import Channel
 from kombu.utils.scheduling import priority_cycle, round_robin_cycle, sorted_cycle
 from redis.exceptions import NoScriptError, ResponseError
 
 from ..connections.refused_writes import refused_writes
+from ..connections.silent_redis import expect_reply
 from ..consuming.in_flight_record import InFlightRecord
 from ..full_redis.refused_calls import is_redis_full
 from ..pod_status import log
@@ -25,6 +28,7 @@ from ..shared_with_operator import TAKE_FROM_REDIS_LUA
 from .held_messages import HeldMessages, Request, Taken
 from .idle_wait import IdleWait
 from .list_watch import ListWatch
+from .successor_claim import BLOCK_SECONDS, PARENT_SECONDS, step_with_successor
 from .waiting_acks import WaitingAcks
 
 TAKE_SHA = hashlib.sha1(TAKE_FROM_REDIS_LUA.encode()).hexdigest()
@@ -37,11 +41,13 @@ IDLE_POLL_SECONDS = 0.24
 # The poll interval if no connection watches one of the lists in use.
 POLL_SECONDS = 0.1
 
+Command = Sequence[object]
+
 
 class Fetcher:
     """Serves the channel for tasks of one connection."""
 
-    def __init__(self, consumer: Consumer, in_flight: InFlightRecord, held: HeldMessages) -> None:
+    def __init__(self, consumer: Consumer, in_flight: InFlightRecord, held: HeldMessages, is_prefork: bool) -> None:
         self.channel: Channel = consumer.task_consumer.channel
         self.hub = consumer.hub
         self.watch = ListWatch(in_flight.client, self.hub, self.channel.connection.cycle, self._wake)
@@ -56,6 +62,15 @@ class Fetcher:
         self.sent_at = time.monotonic()
         # Whether Redis has refused the last request or poll.
         self.is_refused = False
+        # Whether the latest claim has waited for a step's successor (`successor_claim.py`).
+        self.has_waited = False
+        # With other pools, the end of a task does not wake the loop.
+        self._is_prefork = is_prefork
+        # The step whose successor the next claim may wait for. No connection watches the list until then.
+        self._step: Any = None
+        # The unread replies to commands that were pipelined ahead of the claim.
+        self._replies_ahead = 0
+        self._in_flight = in_flight
         self._held = held
         self._steps: list[str] = [self.channel._q_for_pri('', step) for step in self.channel.priority_steps]
         self._is_round_robin = type(self.channel._queue_cycle) is round_robin_cycle
@@ -82,24 +97,36 @@ class Fetcher:
             self._claim_at, self._claimed_rules = 0, rules
             return False
         self._block()
-        self._send('EXISTS', *self.idle.keys_to_poll(self._open_queues))
+        self._send(('EXISTS', *self.idle.keys_to_poll(self._open_queues)))
         return True
 
     def fetch(self, queues: list[str], limit: int, at_work: int) -> None:
         limit = min(limit, self._batch_size) if self._is_order_known else 1
-        self._has_ended_since_request = False
-        inputs = self._held.build_request(
-            queues, self._steps, limit, at_work, self._is_round_robin, self.acks.take_all(), **self.idle.request_fields
-        )
-        self.request = self._held.request
-        script = ('EVALSHA', TAKE_SHA) if self._has_sent_script else ('EVAL', TAKE_FROM_REDIS_LUA)
-        self._has_sent_script = True
-        self._send(*script, *inputs)
+        self._send(self._claim(queues, limit, at_work, self.acks.take_all()))
+
+    def fetch_successor(self, slots: int) -> bool:
+        """Sends a claim that waits for the successor of the step that was delivered last. Returns whether it has."""
+        step, self._step = self._step, None
+        if step is None:
+            return False
+        self._claim_at = 0
+        queues, at_work, in_flight = list(self.channel.active_queues), len(state.reserved_requests), self._in_flight
+        key = self.idle.only_list(queues)
+        if not key or at_work >= slots or step not in state.reserved_requests:
+            return False
+        # Acknowledgements must not wait behind BLMOVE. The claim repeats them, and its reply confirms them.
+        ended = self.acks.take_all()
+        acks = [('HDEL', in_flight.messages_key, *ended), ('ZREM', in_flight.index_key, *ended)] if ended else []
+        block = ('BLMOVE', key, key, 'RIGHT', 'RIGHT', BLOCK_SECONDS)
+        self._send(*acks, block, self._claim(queues, 1, at_work, ended, parent=step.id))
+        return True
 
     def read(self, deliver: Callable[[Taken], None]) -> None:
         """Without a request or poll, the connection is readable only because it has ended. That raises the error."""
         connection = self.channel.client.connection
         try:
+            if not self._skip_replies_ahead(connection):
+                return
             reply = connection.read_response()
         except NoScriptError:
             self._has_sent_script = False
@@ -110,11 +137,10 @@ class Fetcher:
             self._pause_after_refusal(error)
             return
         except BaseException:
+            self.channel._in_poll = None
             self.abandon_request()
             connection.disconnect()
             raise
-        finally:
-            self.channel._in_poll = None
         request, self.is_refused = self.request, False
         if request:
             messages, facts = self._held.read(request, reply)
@@ -134,21 +160,49 @@ class Fetcher:
         able to run a suspect.
         """
         self._has_ended_since_request = True
-        if self.waits_for_capacity:
+        if self.waits_for_capacity or self._step:
             self._wake(True)
 
-    def _send(self, *command: object) -> None:
+    def _claim(self, queues: list[str], limit: int, at_work: int, ended: list[str], **fields: object) -> Command:
+        self._has_ended_since_request, self.has_waited = False, 'parent' in fields
+        inputs = self._held.build_request(
+            queues, self._steps, limit, at_work, self._is_round_robin, ended, **self.idle.request_fields, **fields
+        )
+        self.request = self._held.request
+        script = ('EVALSHA', TAKE_SHA) if self._has_sent_script else ('EVAL', TAKE_FROM_REDIS_LUA)
+        self._has_sent_script = True
+        return (*script, *inputs)
+
+    def _send(self, *commands: Command) -> None:
+        """Only the reply to the last command is used."""
         channel, connection = self.channel, self.channel.client.connection
         channel._in_poll = connection
         self.sent_at = channel._brpop_sent_at = time.monotonic()
-        connection.send_command(*command)
+        self._replies_ahead = len(commands) - 1
+        connection.send_packed_command(connection.pack_commands(commands))
+        expect_reply(connection)
+
+    def _skip_replies_ahead(self, connection: Any) -> bool:
+        """Returns whether the last reply is next. If not, the loop waits until the connection is readable again."""
+        while self._replies_ahead:
+            self._replies_ahead -= 1
+            with contextlib.suppress(ResponseError):
+                connection.read_response()
+            expect_reply(connection)
+            if not connection.can_read():
+                return False
+        self.channel._in_poll = None
+        return True
 
     def _deliver_all(
         self, request: Request, messages: list[Taken], facts: dict[str, Any], deliver: Callable[[Taken], None]
     ) -> None:
         delivered = 0
+        # Without facts, the lists are empty now, and no limit, key or suspect is involved.
+        may_be_step = self._is_prefork and len(messages) == 1 and not facts and self.idle.only_list(request.queues)
         try:
-            self._plan(request, messages, facts)
+            if self._plan(request, messages, facts) and not may_be_step:
+                self._block()
             for taken in messages:
                 delivered += 1
                 deliver(taken)
@@ -157,6 +211,12 @@ class Fetcher:
             raise
         finally:
             self.request = None
+        if may_be_step:
+            self._step = step_with_successor(messages[0].tag)
+            if self._step:
+                self.due_at = time.monotonic() + PARENT_SECONDS if len(state.reserved_requests) > 1 else 0
+            else:
+                self._block()
 
     def _pause_after_refusal(self, error: ResponseError) -> None:
         if is_redis_full(error):
@@ -172,7 +232,8 @@ class Fetcher:
         if should_claim:
             self._claim_at = 0
 
-    def _plan(self, request: Request, messages: list[Taken], facts: dict[str, Any]) -> None:
+    def _plan(self, request: Request, messages: list[Taken], facts: dict[str, Any]) -> bool:
+        """Sets when the next request is due. Returns whether a message in a list should wake the worker earlier."""
         for taken in messages:
             self.channel._queue_cycle.rotate(taken.queue)
             self.last_taken_at = time.monotonic()
@@ -186,7 +247,7 @@ class Fetcher:
             or (self.waits_for_capacity and self._has_ended_since_request)
         ):
             self.due_at = 0
-            return
+            return False
         waits = {each['queue']: each['againMs'] / 1000 for each in shut}
         self._claimed_queues = set(request.queues)
         # A list with a message that this worker may not take would wake it at once, again and again.
@@ -197,8 +258,7 @@ class Fetcher:
         self.due_at = self._claim_at = time.monotonic() + min(
             POLL_SECONDS if is_held_back else IDLE_CLAIM_SECONDS, for_key_queues, *waits.values()
         )
-        if self._open_queues:
-            self._block()
+        return bool(self._open_queues)
 
     def _block(self) -> None:
         seconds = IDLE_POLL_SECONDS if self.idle.block(self._open_queues) else POLL_SECONDS

@@ -6,7 +6,7 @@ watchers and records the lists in use.
 
 from __future__ import annotations
 
-from typing import Any
+from typing import Any, Sequence
 
 from ..consuming.in_flight_record import InFlightRecord
 from ..shared_with_operator import LIST_IN_USE_KEY, TAG_START
@@ -43,6 +43,11 @@ class IdleWait:
         lists = sorted(self._lists_in_use(queues), key=lambda name: -self._last_used.get(name, -1))
         return self._watch.watch([self._prefix + name for name in lists])
 
+    def only_list(self, queues: Sequence[str]) -> str | None:
+        """The key of the list in use, if these queues have only one."""
+        lists = self._lists_in_use(queues)
+        return self._prefix + lists[0] if len(lists) == 1 else None
+
     def stop_watching(self, in_flight: InFlightRecord) -> None:
         """Wakes a successor if this worker is a watcher."""
         key = self._watchers_key
@@ -57,7 +62,7 @@ class IdleWait:
         unused = set() if self._standby else set(lists).difference(self._lists_in_use(queues))
         return [self._prefix + key for key in (*lists, *(LIST_IN_USE_KEY + name for name in unused))]
 
-    def _lists_in_use(self, queues: list[str]) -> list[str]:
+    def _lists_in_use(self, queues: Sequence[str]) -> list[str]:
         return [
             queue + step
             for step in self._steps

@@ -55,7 +55,8 @@ class RedisIntake(Intake):
     def start_taking(self, consumer: Consumer) -> None:
         self.stop_taking()
         self._channel = consumer.task_consumer.channel
-        self.fetcher = self._channel.arpeggio_fetcher = Fetcher(consumer, self._in_flight, self._held)
+        is_prefork = self._pod.pool_type == 'prefork'
+        self.fetcher = self._channel.arpeggio_fetcher = Fetcher(consumer, self._in_flight, self._held, is_prefork)
 
     def stop_taking(self) -> None:
         fetcher, self.fetcher = self.fetcher, None
@@ -78,7 +79,7 @@ class RedisIntake(Intake):
             if self._held.is_unsure():
                 with contextlib.suppress(*REDIS_ERRORS):
                     self.compare_record()
-            if not fetcher.poll(self._instructions.queue_rules):
+            if not (fetcher.fetch_successor(self.slots()) or fetcher.poll(self._instructions.queue_rules)):
                 self._fetch(fetcher)
 
     def read_reply(self, brpop_read: Callable[..., Any], channel: Channel, **options: Any) -> Any:
@@ -216,6 +217,12 @@ class RedisIntake(Intake):
         fetcher.fetch(queues, max(1, limit), len(state.reserved_requests))
 
     def _deliver(self, channel: Channel, taken: Taken) -> None:
+        # While its claim waited, the worker may have lost its free slot, or have been told to leave the queue.
+        if channel.arpeggio_fetcher.has_waited and (self.is_closed() or taken.queue not in channel.active_queues):
+            self._held.abandon([taken.tag])
+            with contextlib.suppress(*REDIS_ERRORS):
+                self.compare_record()
+            return
         self._delivering = (None, taken.tag)
         try:
             envelope = self._screening.envelope_of(taken.queue, taken.text, lambda: self._in_flight.forget(taken.tag))

@@ -26,6 +26,8 @@
 -- - request.ended: optional. Tags to remove from the in-flight record first, because their tasks have ended.
 -- - request.defaultStep: optional. The suffix of the list that is always in use. With it, the reply says how to wait.
 -- - request.wasIdle: optional. The previous reply had `isIdle`.
+-- - request.parent: optional. The id of a task that the worker runs, if this call has waited behind a `BLMOVE` on the
+--   default list of its only queue. Unless that task has sent the list's next message, the reply is `againMs: 0`.
 --
 -- Returns a JSON object, and then for each message the number of its list (step * queues + queue, all from 0) and its
 -- text. The object omits empty fields. `at` is the index of a message in the reply, from 0.
@@ -81,6 +83,20 @@ if unfound > 0 and first < tonumber(redis.call('GET', worker.void) or '0') then 
 -- `pcall`, so that a server that refuses writes can still report that nothing waits.
 for _, tag in ipairs(request.ended or {}) do
   if type(redis.pcall('HDEL', inFlight, tag)) == 'table' then facts.keepsEnded = true else redis.call('ZREM', index, tag) end
+end
+
+-- A worker may have frozen or lost its network while its claim waited. A message from its own task shows that it has
+-- not. A retry is left to all workers, because it may fare better with another.
+if request.parent then
+  local front = redis.pcall('LINDEX', worker.lists .. request.queues[1] .. request.defaultStep, -1)
+  local function header(name)
+    local _, last = string.find(type(front) == 'string' and front or '', '"' .. name .. '":', 1, true)
+    return last and string.match(front, '^%s*"?([^",}]*)', last + 1)
+  end
+  if header('parent_id') ~= request.parent or header('retries') ~= '0' then
+    facts.againMs = 0
+    return {cjson.encode(facts)}
+  end
 end
 
 -- The lists that have messages, by priority step. A key of another type counts as empty.
