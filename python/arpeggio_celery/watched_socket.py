@@ -53,6 +53,9 @@ class WatchedSocket:
         # When the request was sent to which no reply has begun.
         self.asked_at: float | None = None
         self.is_subscribed = False
+        # A caller sets it when it has read all replies, so that redis-py has none in its buffer. A request clears it.
+        self.is_drained = False
+        self.fileno = sock.fileno
         self._head = b''
         self._request_bytes = 0
         self._wait: _Wait | None = None
@@ -72,6 +75,7 @@ class WatchedSocket:
         self._sock.settimeout(self._step)
 
     def sendall(self, data: bytes | memoryview) -> None:
+        self.is_drained = False
         if self.asked_at is None:
             self.asked_at, self._head, self._request_bytes = time.monotonic(), bytes(data[:HEAD_BYTES]), 0
             self.is_subscribed = self.is_subscribed or b'SUBSCRIBE\r\n' in self._head[:32]

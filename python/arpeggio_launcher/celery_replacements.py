@@ -35,6 +35,7 @@ from .attempts.stopping import OwnRevocations
 from .connections import silent_redis
 from .connections.changing_servers import ChangingServers
 from .connections.forked_pools import replace_inherited_locks
+from .connections.script_calls import run_on_busy_connection
 from .connections.sentinel_failover import SentinelFailover
 from .consuming.message_origin import record_origin
 from .consuming.refused_consumer import reconnect_if_refused
@@ -417,11 +418,12 @@ class Replacements:
 
     def _redis_client(self) -> Iterator[Replacement]:
         servers, full, addresses = self._servers, self._parts.full_redis, self._parts.servers
-        # These two repeat a call that Redis has refused.
+        # These two repeat a call that Redis has refused. The first also runs a script with less work.
         yield wrap(
             'redis.client:Redis.execute_command(self)',
             refused_results.repeat_chord_command,
             partial(refused_calls.execute_command, full.find_handler),
+            run_on_busy_connection,
         )
         yield wrap(
             'redis.client:Pipeline.execute(self, raise_on_error)',

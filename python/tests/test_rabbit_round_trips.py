@@ -93,8 +93,8 @@ def test_tasks_begin_and_end_while_a_batch_is_written_and_go_into_the_next_one(w
 
 
 def test_a_requeue_is_written_after_the_batch_that_records_its_task(worker):
-    is_waiting, wait = threading.Event(), worker.record._lock.wait
-    worker.record._lock.wait = lambda *args: is_waiting.set() or wait(*args)
+    is_waiting, wait = threading.Event(), worker.record._written.wait
+    worker.record._written.wait = lambda *args: is_waiting.set() or wait(*args)
     worker.begin('a')
     with ThreadPoolExecutor() as loop:
         worker.redis.before_reply.append(lambda: loop.submit(worker.record.finish, 'a.0', 0) and is_waiting.wait(30))

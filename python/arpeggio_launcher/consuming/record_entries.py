@@ -21,7 +21,7 @@ def tag_of(message: Message) -> str:
     """Celery's retries have the same id, and are messages of their own. In protocol 1 the body has both values."""
     body = message._decoded_cache  # Empty if the body cannot be read.
     fields = {**body, **message.headers} if isinstance(body, dict) else message.headers
-    return '{}.{}'.format(fields.get('id'), fields.get('retries') or 0)
+    return f'{fields.get("id")}.{fields.get("retries") or 0}'
 
 
 def call_of(message: Message) -> str:

@@ -31,6 +31,7 @@ from .republish import republish
 LOST_ACK_SECONDS = 86_400
 # An unresponsive connection is closed within this time.
 UNSURE_SECONDS = 120
+MAY_RUN = Reply(Verdict.RUN)
 
 
 class HeldMessages:
@@ -51,17 +52,18 @@ class HeldMessages:
 
     def enter(self, message: Message, queue: str, may_batch: bool) -> Reply:
         """Never returns `UNSURE`: such a message is `HELD` until RabbitMQ has replied on its channel."""
-        if self.has(message) or (hasattr(message, 'probe') and not message.probe.has_reply()):
+        tag = tag_of(message)
+        if self._in_flight.has(tag) or (hasattr(message, 'probe') and not message.probe.has_reply()):
             return Reply(Verdict.HELD)
         if may_batch and self._batcher.try_enter(message, queue):
-            reply = Reply(Verdict.RUN)
-        else:
-            reply = self._in_flight.enter(message, queue, getattr(message, 'known_copies', None))
+            message.record_tag, message.entered_at = tag, time.monotonic()
+            return MAY_RUN
+        reply = self._in_flight.enter(message, queue, getattr(message, 'known_copies', None))
         if reply.verdict is Verdict.UNSURE:
             message.known_copies, message.probe = reply.copies, ChannelProbe(message.channel)
             return Reply(Verdict.HELD)
         if reply.verdict.is_entered:
-            message.record_tag, message.entered_at = tag_of(message), time.monotonic()
+            message.record_tag, message.entered_at = tag, time.monotonic()
         return reply
 
     def enter_unrecorded(self, message: Message, queue: str) -> Reply:
@@ -70,7 +72,7 @@ class HeldMessages:
             return Reply(Verdict.HELD)
         self._in_flight.enter_unrecorded(message, queue)
         message.record_tag, message.entered_at = tag_of(message), time.monotonic()
-        return Reply(Verdict.RUN)
+        return MAY_RUN
 
     def remove(self, message: Message, done_seconds: int = 0) -> None:
         """`done_seconds`: for how long a copy of the message must not run. With 0 the task runs again."""

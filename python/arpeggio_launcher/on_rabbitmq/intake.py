@@ -210,6 +210,8 @@ class RabbitIntake(Intake):
             verdict, again_ms, _ = self._record(request, queue)
         finally:
             self._entering -= 1
+        if verdict is Verdict.RUN:
+            return True
         if verdict is Verdict.WITHDRAWN:
             state.revoked.add(request.id)  # So Celery does not run it.
         elif verdict is Verdict.HELD:
@@ -267,7 +269,9 @@ class RabbitIntake(Intake):
         """A batched call needs no free slot. It waits for a loaded process, and for a suspect to run alone."""
         if is_batched(request):
             return bool(self._isolation.waiting) or not self.slots()
-        return self._is_full()
+        reserved = state.reserved_requests
+        # The tasks in work are among the other reserved requests, which are much quicker to count.
+        return len(reserved) - (request in reserved) + self._entering >= self.slots() and self._is_full()
 
     def _is_full(self) -> bool:
         slots = self.slots()

@@ -127,7 +127,8 @@ class RabbitRecord:
         self._finished: list[Finished] = []
         self._unrecorded: dict[str, Message] = {}
         self._taken_by_queue: Counter[str] = Counter()
-        self._lock = threading.Condition(threading.RLock())
+        self._lock = threading.RLock()
+        self._written = threading.Condition(self._lock)
         self._is_writing = False
 
     def has(self, tag: str) -> bool:
@@ -257,7 +258,7 @@ class RabbitRecord:
     def flush(self) -> None:
         """Writes the pending changes, after any that `flush_in_background` is writing."""
         with self._lock:
-            self._lock.wait_for(lambda: not self._is_writing)
+            self._written.wait_for(lambda: not self._is_writing)
             self._write_batch(bool(self._taken_by_queue))
 
     def flush_in_background(self) -> None:
@@ -292,7 +293,7 @@ class RabbitRecord:
         finally:
             self._lock.acquire()
             self._is_writing = False
-            self._lock.notify_all()
+            self._written.notify_all()
 
     def _write_batch(
         self, renews_permit: bool, waiting: Callable[[], ContextManager[None]] = contextlib.nullcontext
