@@ -6,6 +6,7 @@ import { credentialsIn } from '#io/kube/kubeconfig/load-kubeconfig.ts';
 import { plainConnection } from '../../test/support/connection.ts';
 import { startApiCluster, type ApiCluster } from '../cluster/api-level.ts';
 import type { KubeApi } from '../cluster/kube-api.ts';
+import { quickestBinary } from '../cluster/prebuilt.ts';
 import { installChart } from '../../test/support/kubernetes/chart.ts';
 import { openTestNamespace, type TestNamespace } from '../../test/support/kubernetes/namespace.ts';
 import { progress } from './progress.ts';
@@ -60,7 +61,7 @@ async function start(options: BenchOptions, redisUrl: string, undo: Undo[], stop
   progress('bundling the programs');
   await bundlePrograms(options);
   progress('starting a Kubernetes API server');
-  const cluster = await startApiCluster();
+  const cluster = await startApiCluster({ binary: await quickestBinary('api') });
   undo.push(() => cluster.stop());
   const chart = await installChart(cluster, options.chartValues, options.checkout);
   const redis = new Redis(redisUrl);

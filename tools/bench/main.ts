@@ -6,7 +6,7 @@ import { errorText } from '#core/base/error-text.ts';
 import { installPrerequisites } from '../test-run/prerequisites.ts';
 import { checkOutBaseline } from './baseline.ts';
 import type { BenchOptions } from './bench-options.ts';
-import { machine } from './machine.ts';
+import { describeMachine, type Machine } from './machine.ts';
 import { measureRow, type ChosenRow } from './measure-row.ts';
 import { parseOptions, usage, UsageError } from './options.ts';
 import { installPeers, peerKinds, type MissingPeers } from './peers.ts';
@@ -63,15 +63,22 @@ async function measureAll(
   return measured;
 }
 
+/** The conditions under which the figures were measured. */
+type Conditions = {
+  readonly machine: Machine;
+  readonly missingPeers: MissingPeers;
+  readonly roundTrip: RoundTrip | undefined;
+};
+
 function report(
   { json, size, rounds, against }: BenchOptions,
   measured: readonly Measured[],
-  missingPeers: MissingPeers,
-  roundTrip: RoundTrip | undefined,
+  { machine, missingPeers, roundTrip }: Conditions,
 ): void {
-  const { cpu, cores, memoryGb, node, redis } = machine();
-  const ran = peerNames.filter((name) => measured.some(({ peers }) => name in peers));
-  const programs = [`Node ${node}`, `Redis ${redis}`, ...ran.map((name) => peerKinds[name].label)].join(', ');
+  const { cpu, cores, memoryGb, node, redis, kubernetes } = machine;
+  const ran = peerNames.filter((name) => measured.some((figure) => name in figure.peers));
+  const peers = ran.map((name) => peerKinds[name].label);
+  const programs = [`Node ${node}`, `Redis ${redis}`, `Kubernetes ${kubernetes}`, ...peers].join(', ');
   console.log(`${cores} × ${cpu}, ${memoryGb} GB; ${programs}; size ${size}, rounds ${rounds}\n`);
   if (roundTrip !== undefined) console.log(`${describeRoundTrip(roundTrip)}\n`);
   console.log(formatTable(measured, against));
@@ -79,7 +86,7 @@ function report(
   for (const failure of failures) console.log(`\nFAILED: ${failure}`);
   if (json === undefined) return;
   const figures = measured.map(figureJson);
-  const all = { machine: machine(), size, rounds, roundTrip, against, missingPeers, failures, figures };
+  const all = { machine, size, rounds, roundTrip, against, missingPeers, failures, figures };
   writeFileSync(json, `${JSON.stringify(all, null, 2)}\n`);
 }
 
@@ -102,10 +109,11 @@ async function main(): Promise<void> {
   }
   const baseline = checkOutBaseline(options);
   await installPrerequisites(['integration']);
+  const machine = await describeMachine();
   const missing = await installPeers(peerNames.filter((name) => chosen.some(({ peers }) => peers.includes(name))));
   const runnable = chosen.map((each) => ({ ...each, peers: each.peers.filter((name) => !(name in missing)) }));
   const roundTrip = await measureRoundTrip(options);
-  report(options, await measureAll(options, baseline, runnable), missing, roundTrip);
+  report(options, await measureAll(options, baseline, runnable), { machine, missingPeers: missing, roundTrip });
 }
 
 // Each server and worker adds an exit listener to this process.

@@ -10,6 +10,7 @@ import { startApiCluster, type ApiCluster } from '../cluster/api-level.ts';
 import { runCommand } from '../cluster/command.ts';
 import { REPOSITORY } from '../cluster/folders.ts';
 import { until } from '../cluster/kube-api.ts';
+import { quickestBinary } from '../cluster/prebuilt.ts';
 import { tokenIn } from '../cluster/service-account.ts';
 import { changeSampleWorkflow, createSampleNamespace, createSampleWorkflow } from './sample-objects.ts';
 
@@ -55,7 +56,7 @@ async function main(): Promise<void> {
     return;
   }
   const workflows = Number(values.workflows);
-  const cluster = await startApiCluster();
+  const cluster = await startApiCluster({ binary: await quickestBinary('api') });
   const token = await prepare(cluster, workflows);
   const kubeConfig = credentialsIn(cluster.kubeconfigPath);
   const pageFolder = join(cluster.folder, 'page');

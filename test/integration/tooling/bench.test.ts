@@ -38,6 +38,7 @@ it('every row of the benchmark finishes at a tiny size, beside its peers', { tim
   const words = ['--scale', '--size', '0.002', '--rounds', '1', '--deadline', '600'];
   const { code, stdout, stderr } = await bench([...words, '--json', join(folder, 'all.json')]);
   expect(code, stderr + stdout).toBe(0);
+  expect(stdout).toMatch(/, Kubernetes 1\.\d+\.\d+, /);
 
   const { figures, missingPeers } = reportIn('all.json');
   const ids = (await bench(['--list'])).stdout.trim().split('\n');
