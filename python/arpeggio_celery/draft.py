@@ -64,7 +64,10 @@ class Draft:
 
     def capture(self, app: Celery, name: str, args: Any, kwargs: Any, options: Options) -> Any:
         self._captured.append((name, tuple(args or ()), dict(kwargs or {}), options))
-        return app.AsyncResult(options.get('task_id'))
+        result = app.AsyncResult(options.get('task_id'))
+        if not self._call.has_hooks:
+            result.backend = None  # Nothing keeps it, and its finalizer would send an UNSUBSCRIBE to Redis.
+        return result
 
     def complete(self, is_errback: bool, is_sent_immediately: bool) -> None:
         """Gives the call the arguments and options of its message. Raises what Celery would raise for it."""
