@@ -26,7 +26,7 @@ export interface Fault extends FaultTerms {
   readonly setup?: Setup;
   /** Clients cannot send during it, so the test does not try. */
   readonly blocksClients?: true;
-  /** Default: `All`. */
+  /** Default: `WithRuns` on Redis, and `All` on RabbitMQ. */
   readonly mix?: Mix;
   /** The workers start during the fault, and find a backlog. */
   readonly startsWorkers?: true;

@@ -1,11 +1,13 @@
 // One worker of a row: its container, its queue and its workload. It also does the two jobs of the operator on which plain
 // tasks depend, so that the matrix needs no API server.
 import { join } from 'node:path';
+import type { RecordMeta } from '#core/sent-canvases/run-record.ts';
 import { BrokerKeys } from '#io/brokers/broker-keys.ts';
 import type { OperatorBroker } from '#io/brokers/operator-broker.ts';
 import { openAmqp, type AmqpTransport } from '#io/brokers/rabbitmq/amqp/amqp-transport.ts';
 import { republishPending } from '#io/brokers/rabbitmq/republish.ts';
 import { operatorBrokerOnRedis } from '#io/brokers/redis/redis-operator-broker.ts';
+import { RecordWriter } from '#io/sent-canvases/redis/record-writer.ts';
 import { forRelease } from '../../support/celery/celery.ts';
 import type { TestConnection } from '../../support/connection.ts';
 import { brokerAddressOf, type RedisLocation } from '../../support/redis/clients.ts';
@@ -39,6 +41,7 @@ export class MatrixWorker {
       task: spec.kind === 'asyncio' ? 'work_async' : 'work',
       mix,
       publish: (messages) => this.#publish(messages),
+      addRecord: spec.kind === 'native' ? undefined : (meta) => this.#addRecord(meta),
       readResults: async (ids) => (await servers.client(RESULTS_DB)).mget(ids.map(keyOf)),
     });
   }
@@ -91,6 +94,13 @@ export class MatrixWorker {
 
   #connection(password = FIRST_PASSWORD): TestConnection {
     return forRelease(this.spec.release, this.#servers.connectionOf(nameOf(this.spec), password));
+  }
+
+  async #addRecord(meta: RecordMeta): Promise<void> {
+    const [client, prefix] = [await this.#servers.client(RESULTS_DB), this.#connection().resultKeyPrefix ?? ''];
+    const records = new RecordWriter({ client, prefix, indexPrefix: `${prefix}arp:${nameOf(this.spec)}:` }, '');
+    const verdict = await records.add({ name: meta.id, meta, message: '' });
+    if (verdict !== 'Added') throw new Error(`the record of ${meta.id} was not added: ${verdict}`);
   }
 
   async #publish(messages: readonly string[]): Promise<boolean> {

@@ -36,7 +36,8 @@ export async function runRow(row: Row, folder: string): Promise<RowOutcome> {
   await using stack = new AsyncDisposableStack();
   const fault = faults[row.fault];
   const servers = await Servers.start(row.broker, fault.setup, stack);
-  const context = { servers, folder, mix: fault.mix ?? 'All', stack };
+  const mix = fault.mix ?? (row.broker === 'Redis' ? 'WithRuns' : 'All');
+  const context = { servers, folder, mix, stack };
   const workers: MatrixWorker[] = [];
   for (const spec of [control, ...row.workers]) workers.push(await MatrixWorker.open(spec, context));
   const forAll = async (action: (worker: MatrixWorker) => Promise<unknown>): Promise<void> => {

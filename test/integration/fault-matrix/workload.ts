@@ -3,10 +3,14 @@
 import { randomUUID } from 'node:crypto';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { JsonText } from '#core/base/json-text.ts';
+import { stringifyJson, type JsonText } from '#core/base/json-text.ts';
 import { emptyEmbed } from '#core/celery/embed.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
-import type { TaskMessageDraft } from '#core/celery/task-message.ts';
+import { stepIdHeader } from '#core/celery/headers/step-id-header.ts';
+import { keyHeader, type TaskMessageDraft } from '#core/celery/task-message.ts';
+import { encodedIdOf, type RecordMeta } from '#core/sent-canvases/run-record.ts';
+import { canvasHeader, preparedOption } from '#core/sent-canvases/step-claim.ts';
+import { newCanvasRunUid } from '#operator/sent-canvases/canvas-runs/canvas-run-uid.ts';
 import type { TaskRecord } from './judge.ts';
 
 export const QUEUE = 'celery';
@@ -15,13 +19,15 @@ export const QUEUE = 'celery';
 export const TASK_SECONDS = 2;
 const COUNTDOWN_MS = 5_000;
 
-type Shape = 'Plain' | 'Chain' | 'Countdown' | 'Long';
+/** `Chain` is Celery's own, and `Run` is the same chain as a worker-driven run. */
+type Shape = 'Plain' | 'Chain' | 'Run' | 'Countdown' | 'Long';
 
-export type Mix = 'All' | 'IgnoredResults';
+export type Mix = 'All' | 'WithRuns' | 'IgnoredResults';
 
 /** The tasks that a workload repeats. */
 const mixes: Readonly<Record<Mix, readonly Shape[]>> = {
   All: ['Plain', 'Chain', 'Plain', 'Plain', 'Countdown', 'Plain'],
+  WithRuns: ['Plain', 'Run', 'Plain', 'Chain', 'Countdown', 'Run'],
   IgnoredResults: ['Plain'],
 };
 
@@ -31,6 +37,8 @@ export interface WorkloadOptions {
   readonly mix: Mix;
   /** Resolves to whether the broker has confirmed the messages. */
   readonly publish: (messages: readonly string[]) => Promise<boolean>;
+  /** Adds the record of a run. Absent for the control, which gets a `Chain` instead. */
+  readonly addRecord: ((meta: RecordMeta) => Promise<void>) | undefined;
   /** Resolves to the stored results of these tasks. */
   readonly readResults: (ids: readonly string[]) => Promise<readonly (string | null)[]>;
 }
@@ -59,9 +67,9 @@ export class Workload {
 
   async send(shapes: readonly Shape[], seconds = TASK_SECONDS): Promise<void> {
     const before = this.#sent.length;
-    const messages = shapes.map((shape) => this.#addMessage(shape, seconds));
+    const messages = Promise.all(shapes.map((shape) => this.#addMessage(shape, seconds)));
     const added = this.#sent.slice(before);
-    const isAccepted = await this.#options.publish(messages).catch(() => false);
+    const isAccepted = await messages.then(this.#options.publish).catch(() => false);
     for (const each of added) each.isAccepted = isAccepted;
   }
 
@@ -93,19 +101,34 @@ export class Workload {
     });
   }
 
-  #addMessage(shape: Shape, seconds: number): string {
-    const { task } = this.#options;
+  async #addMessage(shape: Shape, seconds: number): Promise<string> {
+    const { task, addRecord } = this.#options;
     const [id, sentAtMs] = [`${shape.toLowerCase()}-${this.#sent.length}`, Date.now()];
-    this.#sent.push({ id, kind: shape === 'Chain' ? 'Plain' : shape, sentAtMs, isAccepted: false });
+    const isChain = shape === 'Chain' || shape === 'Run';
+    this.#sent.push({ id, kind: isChain ? 'Plain' : shape, sentAtMs, isAccepted: false });
     const args = shape === 'Long' ? [id, 3_600, 'long'] : [id, seconds, 'short'];
     const [argsText, kwargsText] = [JSON.stringify(args) as JsonText, '{}' as JsonText];
     const draft: TaskMessageDraft = { id, task, argsText, kwargsText, queue: QUEUE, deliveryTag: randomUUID() };
     const eta = shape === 'Countdown' ? new Date(sentAtMs + COUNTDOWN_MS).toISOString() : null;
-    if (shape !== 'Chain') return encodeTaskMessage({ ...draft, eta, ignoreResult: this.#ignoresResults });
+    if (!isChain) return encodeTaskMessage({ ...draft, eta, ignoreResult: this.#ignoresResults });
     const next = `${id}-next`;
     this.#sent.push({ id: next, kind: 'NextStep', sentAtMs, isAccepted: false });
     const options = { task_id: next, queue: QUEUE };
     const step = { task, args: [next, seconds, 'short'], kwargs: {}, options, subtask_type: null, immutable: true };
-    return encodeTaskMessage({ ...draft, embed: { ...emptyEmbed, chain: [JSON.stringify(step) as JsonText] } });
+    if (shape === 'Chain' || addRecord === undefined) return encodeChain(draft, step);
+    const uid = newCanvasRunUid('0123abcd', Math.random);
+    const steps = [id, next].map((each, at) => ({ step: at + 1, id: each, queue: QUEUE, needs: at === 0 ? [] : [1] }));
+    await addRecord({ uid, id, taskQueue: QUEUE, steps });
+    const headers = new Map(Object.entries(headersOf(uid, 1, id)).map(([name, it]) => [name, stringifyJson(it)]));
+    const prepared = { ...options, [preparedOption]: true, headers: headersOf(uid, 2, next) };
+    return encodeChain({ ...draft, headers }, { ...step, options: prepared });
   }
+}
+
+function encodeChain(first: TaskMessageDraft, next: object): string {
+  return encodeTaskMessage({ ...first, embed: { ...emptyEmbed, chain: [JSON.stringify(next) as JsonText] } });
+}
+
+function headersOf(uid: string, step: number, id: string) {
+  return { [keyHeader]: `${uid}/${step}/0`, [canvasHeader]: { uid }, [stepIdHeader]: [encodedIdOf(uid, step), id] };
 }
