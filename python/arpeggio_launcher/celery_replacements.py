@@ -60,8 +60,7 @@ from .request_placeholders.added_members import add_to_own_chord
 from .request_placeholders.own_ends import hold_own_end
 from .request_placeholders.replacement import replace_and_mark
 from .results import chord_members, ignored_results, refused_results, result_store
-from .results.client_ids import ClientIdResults, track_failing_body
-from .results.one_trip_results import OneTripResults
+from .results.client_ids import track_failing_body
 from .settings.address_settings import hiding_user_names
 from .startup.child_processes import allow_children, end_with_parent
 from .unique.merged_calls import add_primary_id
@@ -80,8 +79,6 @@ class Replacements:
         self._parts = parts
         self._servers = ChangingServers(parts.pod, parts.servers, parts.locked_out)
         self._revocations = OwnRevocations(parts.withdrawals)
-        self._client_ids = ClientIdResults()
-        self._one_trip = OneTripResults(parts.servers.results_url, self._client_ids.second_keys)
         self._if_shared = parts.settings.other_apps.unless_own_backend
         self._rabbit: RabbitReplacements | None = None
         if parts.servers.is_rabbitmq:
@@ -205,7 +202,7 @@ class Replacements:
             'celery.app.task:Task.retry(self, args, kwargs, exc, throw, eta)',
             IN_THREAD,
             REFUSE_IF_LATE,
-            self._one_trip.read_before_retry,
+            parts.one_trip.read_before_retry,
             parts.stop_notice.retry_unless_requeued,
         )
         # Keeps the run and the large values in a retry.
@@ -312,7 +309,7 @@ class Replacements:
         )
 
     def _storing(self) -> Iterator[Replacement]:
-        parts, client_ids, if_shared = self._parts, self._client_ids, self._if_shared
+        parts, client_ids, if_shared = self._parts, self._parts.client_ids, self._if_shared
         large = LargeResults(parts.values, parts.servers.results_prefix) if parts.values else None
         # Stores a large value by reference, also under a client's id, and in one round trip. Waits while Redis refuses.
         yield wrap(
@@ -322,7 +319,7 @@ class Replacements:
             large.store_by_reference if large else None,
             client_ids.store_twice,
             if_shared(refused_results.repeat_if_refused),
-            self._one_trip.store,
+            parts.one_trip.store,
         )
         # Adds what the operator reads beside a result.
         yield wrap(

@@ -43,9 +43,12 @@ from .liveness.main_loop import MainLoop
 from .liveness.work_done import WorkDone
 from .on_redis.intake import RedisIntake
 from .pod import Pod
+from .results.client_ids import ClientIdResults
+from .results.one_trip_results import OneTripResults
 from .results.second_result_store import SecondResultStore
 from .results.step_claims import Claims
 from .sending.retrying_publisher import RetryingPublisher
+from .sent_canvases.one_trip_steps import OneTripSteps
 from .sent_canvases.prepared_sending import PreparedSending
 from .sent_canvases.step_endings import StepEndings
 from .settings.app_settings import AppSettings
@@ -75,7 +78,12 @@ class WorkerParts:
         self.work = WorkDone()
         self.values = _value_store_of(pod)
         self.primary_calls = PrimaryCalls(in_flight)
-        self.canvas_steps = StepEndings(Claims(servers.connect_to_results(), servers.results_prefix))
+        self.client_ids = ClientIdResults()
+        self.one_trip = OneTripResults(servers.results_url, self.client_ids.second_keys)
+        self.canvas_steps = StepEndings(
+            Claims(servers.connect_to_results(), servers.results_prefix),
+            OneTripSteps(servers, in_flight.client, self.one_trip),
+        )
         self.merged_calls = MergedCalls(self.primary_calls, self.canvas_steps)
         self.arguments = LargeArguments(
             self.values, results_reader(servers.connect_to_results(), servers.results_prefix)

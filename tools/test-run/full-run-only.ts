@@ -59,6 +59,7 @@ export const FULL_RUN_FILES: Readonly<Record<string, string>> = {
   'test/integration/celery-compatibility/celery-missing-messages.test.ts': 'lost messages of workers outside pools',
   'test/integration/sent-canvases/canvases-sent.test.ts': 'canvases sent without the Python package',
   'test/integration/sent-canvases/canvases-waiting.test.ts': 'sent canvases that have to wait',
+  'test/integration/sent-canvases/celery-step-round-trips.test.ts': 'further pool types, and older releases of Celery',
   'test/integration/sent-canvases/canvases-routed.test.ts': "sent canvases with the app's router",
   'test/integration/data-api/data-api-runs.test.ts': 'runs through the data API',
   'test/integration/data-api/waiting-tasks.test.ts': 'searching and dropping waiting tasks',

@@ -5,6 +5,7 @@ It provides the URLs and options that Celery needs, and creates the launcher's o
 
 from __future__ import annotations
 
+import re
 import ssl
 from typing import Any, Mapping
 from urllib.parse import SplitResult, unquote, urlencode, urlsplit
@@ -48,6 +49,11 @@ class Servers:
             ['CELERY_BROKER_URL', 'CELERY_BROKER_READ_URL', 'CELERY_BROKER_WRITE_URL'], self.broker_url
         )
         return broker if self._pod.keeps_result_store else {**broker, 'CELERY_RESULT_BACKEND': self.results_url}
+
+    def is_one_redis(self) -> bool:
+        """Whether the broker and the results have the same server and account, whatever their databases."""
+        broker, results = (re.sub(r'/\d*(?=[;?]|$)', '', url) for url in (self.broker_url, self.results_url))
+        return broker == results and self.broker_sentinels == self.results_sentinels
 
     def connect_to_in_flight_store(self) -> Redis:
         """Connects to the Redis with the in-flight record: the broker if that is a Redis, otherwise the

@@ -37,6 +37,12 @@ def has_changed_successors(request: Context) -> bool:
     return hasattr(request, RECEIVED) and getattr(request, RECEIVED) != _successors_in(request)
 
 
+def has_edited_successors(request: Context) -> bool:
+    """Also notices an edit within a signature."""
+    texts = request.get(RECEIVED_TEXTS)
+    return bool(texts) and any(repr(list(getattr(request, name) or ())) != texts[name] for name in CLEARABLE)
+
+
 def drop_successors(request: Context) -> None:
     """After this, Celery sends nothing, calls no errback and ends no later id."""
     request.chain = request.callbacks = request.errbacks = request.chord = None

@@ -11,10 +11,12 @@ import contextlib
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from celery import current_app, current_task, states
+from celery.app.task import Context
 
 from ..attempts.record import start_of_results
 from ..connections.redis_errors import REDIS_ERRORS
 from ..pod_status import log
+from ..request_placeholders.children import Child
 from ..shared_with_operator import CANVAS_HEADER, CLAIM_STEPS_LUA
 from ..step_ids import step_id_of
 from .result_store import call_with_retries
@@ -53,6 +55,18 @@ def canvas_step_of(task_id: object, fields: Any) -> CanvasStep | None:
     return None
 
 
+def request_of_run(step: CanvasStep) -> Context:
+    """The request with which the last step stores its value under the id of the canvas."""
+    request = Context(id=step.header['resultId'])
+    request.children.extend(Child([[each, None], None]) for each in step.header['children'])
+    return request
+
+
+def seconds_of_copy(result_expires: float) -> float:
+    """A retry or a takeover needs the copy under the encoded id, however soon the app lets results expire."""
+    return result_expires and max(result_expires, MIN_COPY_SECONDS)
+
+
 class Claims:
     def __init__(self, results: Redis, results_prefix: str) -> None:
         self._claim = results.register_script(CLAIM_STEPS_LUA)
@@ -87,7 +101,6 @@ class Claims:
         return current_app.backend.decode(stored)['status'] in (states.SUCCESS, states.FAILURE)
 
     def keep_result(self, step: CanvasStep, result_expires: float | None) -> None:
-        """A retry or a takeover needs the copy under the encoded id, however soon the app lets results expire."""
-        if result_expires and result_expires < MIN_COPY_SECONDS:
+        if result_expires and result_expires < seconds_of_copy(result_expires):
             with contextlib.suppress(*REDIS_ERRORS):
                 self._results.expire(self._result_key_prefix + step.encoded_id, MIN_COPY_SECONDS)

@@ -11,6 +11,8 @@ chose.
 
 from __future__ import annotations
 
+import contextlib
+import functools
 from typing import TYPE_CHECKING, Any, Callable
 
 from celery.canvas import Signature
@@ -22,6 +24,7 @@ from arpeggio_celery.redis_lists import RedisLists, envelope_of
 from arpeggio_celery.shared_with_operator import PREPARED_OPTION
 
 from ..connections.redis_errors import REDIS_ERRORS
+from .one_trip_steps import PENDING_END, HeldMessage
 from .step_endings import STEP_HEADERS
 
 if TYPE_CHECKING:
@@ -66,25 +69,27 @@ class PreparedSending:
         if not sig.immutable:
             sig = Signature(sig.task, (*(args or ()), *sig.args), {**sig.kwargs, **(kwargs or {})})
         body, publish_options = message_of(app, sig, options)
-        if not self._push(app, body, publish_options):
-            with app.producer_or_acquire(given.get('producer')) as producer:
-                self._sending.publish(producer, body, publish_options)
+        publish = functools.partial(self._publish, app, given.get('producer'), body, publish_options)
+        if self._broker is None:
+            publish()
+        else:
+            self._lists = self._lists or RedisLists(app.conf.broker_transport_options)
+            key = self._lists.key_of(publish_options)
+            envelope = envelope_of(serialization.dumps(body, serializer='json')[2], publish_options)
+            push = functools.partial(_push, self._broker, key, envelope, publish)
+            pending = parent and parent.request.get(PENDING_END)
+            if pending:
+                pending.messages.append(HeldMessage(key, envelope, push))
+            else:
+                push()
         result = app.AsyncResult(publish_options['correlation_id'])
         if parent and given.get('add_to_parent', True):
             parent.add_trail(result)
         return result
 
-    def _push(self, app: Celery, body: object, options: dict[str, Any]) -> bool:
-        """Pushes directly to a Redis broker. After an error, kombu sends the message and waits for the broker."""
-        if self._broker is None:
-            return False
-        self._lists = self._lists or RedisLists(app.conf.broker_transport_options)
-        text = serialization.dumps(body, serializer='json')[2]
-        try:
-            self._broker.lpush(self._lists.key_of(options), envelope_of(text, options))
-        except REDIS_ERRORS:
-            return False
-        return True
+    def _publish(self, app: Celery, given: Producer | None, body: object, options: dict[str, Any]) -> None:
+        with app.producer_or_acquire(given) as producer:
+            self._sending.publish(producer, body, options)
 
     def _send_original(
         self, apply: Callable[..., Any], sig: Signature, args: Any, kwargs: Any, given: dict[str, Any]
@@ -116,6 +121,14 @@ class PreparedSending:
             return send(producer, name, message, *args, **options)
 
         return send_as_recorded
+
+
+def _push(broker: Redis, key: str, envelope: str, publish: Callable[[], None]) -> None:
+    """Pushes directly to a Redis broker. After an error, kombu sends the message and waits for the broker."""
+    with contextlib.suppress(*REDIS_ERRORS):
+        broker.lpush(key, envelope)
+        return
+    publish()
 
 
 def _inherit(options: dict[str, Any], parent: Any) -> None:

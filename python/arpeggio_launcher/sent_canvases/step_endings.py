@@ -4,10 +4,13 @@ The operator may take such a run over at any time, and no step may be sent twice
 or stores the result, the worker claims the sole right to continue (`results/step_claims.py`). If the claim is granted,
 Celery continues the canvas as usual. Otherwise the next steps are removed from the request, and the operator's engine
 sends them. The engine also takes over if a task does something that the run's record in Redis cannot express.
+
+Most successes are claimed later, by the script that also sends the next steps (`one_trip_steps.py`).
 """
 
 from __future__ import annotations
 
+from operator import length_hint
 from typing import TYPE_CHECKING, Any, Callable, Mapping
 
 from billiard.exceptions import Terminated, WorkerLostError
@@ -21,7 +24,7 @@ from kombu.exceptions import EncodeError
 
 from ..replacing import Wrapper
 from ..request_placeholders import placeholders
-from ..request_placeholders.children import Child, add_children
+from ..request_placeholders.children import add_children
 from ..request_placeholders.successors import (
     drop_successors,
     has_changed_successors,
@@ -39,8 +42,10 @@ from ..results.step_claims import (
     CanvasStep,
     Claims,
     canvas_step_of,
+    request_of_run,
 )
 from ..shared_with_operator import CANVAS_HEADER, KEY_HEADER, STEP_ID_HEADER
+from .one_trip_steps import PENDING_END, OneTripSteps, PendingEnd
 
 if TYPE_CHECKING:
     from celery.worker.consumer import Consumer
@@ -59,8 +64,9 @@ UNSENT_BODY_ERRORS = ('Callback error', 'Join error')
 
 
 class StepEndings:
-    def __init__(self, claims: Claims) -> None:
+    def __init__(self, claims: Claims, one_trip: OneTripSteps) -> None:
         self._claims = claims
+        self._one_trip = one_trip
 
     def call_before_start(self, call: Wrapper, task: Task, request: Context, args: Any, kwargs: Any) -> Any:
         if request.get(CANVAS_HEADER):
@@ -80,19 +86,30 @@ class StepEndings:
         finally:
             request.arpeggio_has_returned = True  # See `sending/retrying_publisher.py`.
         if is_step:
-            if not isinstance(value, ALWAYS_STORABLE) and _step_of(request):
-                _check_encodable(task, value)
-            self.claim_success(task)
+            self.claim_success(task, _size_if_encodable(task, request, value))
         return value
 
-    def claim_success(self, task: Task) -> None:
+    def claim_success(self, task: Task, value_bytes: int = 0) -> None:
         request = task.request
         step = _step_of(request)
+        if not step:
+            return
         # The audit would take a successor that the task has removed for lost, and send it.
         outcome = STOPPED if has_changed_successors(request) else SUCCEEDED
-        if step and not self._may_continue(step, request, outcome):
+        if self._one_trip.can_end(task, request, outcome, value_bytes):
+            setattr(request, PENDING_END, PendingEnd(task, request, step))
+        elif not self._may_continue(step, request, outcome):
             pass_to_engine(request)
             add_children(task)
+
+    def _claim_and_send(self, pending: PendingEnd, request: Context) -> None:
+        if self._may_continue(pending.step, request, SUCCEEDED):
+            for message in pending.messages:
+                message.send()
+        else:
+            request.chain, request.children[:] = pending.chain, pending.children
+            pass_to_engine(request)
+            add_children(pending.task)
 
     def mark_as_done(
         self,
@@ -104,12 +121,16 @@ class StepEndings:
         *args: Any,
         **kwargs: Any,
     ) -> None:
-        step, verdict = getattr(request, 'arpeggio_claims', {}).get(SUCCEEDED, (None, None))
         result = None if hasattr(request, 'arpeggio_drops_value') else result
+        pending = _take_pending_end(request, task_id)
+        if pending:
+            if self._one_trip.end(pending, backend, request, result):
+                return
+            self._claim_and_send(pending, request)
+        step, verdict = getattr(request, 'arpeggio_claims', {}).get(SUCCEEDED, (None, None))
         # The step's own result comes last: after it, neither the audit nor a redelivery makes up for anything.
         if step and 'children' in step.header and _owns_result(backend, step, verdict, states.SUCCESS):
-            of_run = Context(id=step.header['resultId'])
-            of_run.children.extend(Child([[each, None], None]) for each in step.header['children'])
+            of_run = request_of_run(step)
             backend.store_result(of_run.id, result, states.SUCCESS, request=of_run)
         mark(backend, task_id, result, request, *args, **kwargs)
         if step and verdict == GRANTED and step.encoded_id != task_id:
@@ -129,6 +150,7 @@ class StepEndings:
         step = _step_of(request) if isinstance(request, Context) and request.id == task_id else None
         ends_run = False
         if step:
+            _take_pending_end(request, task_id)  # Its messages are not sent, and the errbacks must not join them.
             outcome = STOPPED if isinstance(exc, STOPPING_ERRORS) else FAILED
             if not self._may_continue(step, request, outcome):
                 drop_successors(request)
@@ -230,14 +252,21 @@ class StepEndings:
         return claims[outcome][1]
 
 
-def _check_encodable(task: Task, value: object) -> None:
-    """Celery would raise this EncodeError only after the success has been claimed."""
+def _size_if_encodable(task: Task, request: Context, value: object) -> int:
+    """About how many bytes the value has. Celery would raise its EncodeError only after the success is claimed."""
+    if isinstance(value, ALWAYS_STORABLE) or not _step_of(request):
+        return len(value) if isinstance(value, str) else 0
     try:
-        task.backend.encode(task.backend.encode_result(value, states.SUCCESS))
+        return length_hint(task.backend.encode(task.backend.encode_result(value, states.SUCCESS)))
     except EncodeError:
-        if not is_unread(task.app, task.request):
+        if not is_unread(task.app, request):
             raise
-        task.request.arpeggio_drops_value = True
+        request.arpeggio_drops_value = True
+        return 0
+
+
+def _take_pending_end(request: Any, task_id: str) -> PendingEnd | None:
+    return vars(request).pop(PENDING_END) if hasattr(request, PENDING_END) and request.id == task_id else None
 
 
 def _step_of(request: Context) -> CanvasStep | None:

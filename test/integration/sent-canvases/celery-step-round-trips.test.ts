@@ -1,0 +1,112 @@
+// Counts the round trips to Redis with which a Celery worker ends a step of a worker-driven run, and compares what it
+// writes with a worker of 0.6.0, which needs three. No operator runs: the test stores the rule that it would have left.
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import type { DirectRule } from '#core/sent-canvases/direct-rule.ts';
+import { BrokerKeys } from '#io/brokers/broker-keys.ts';
+import { REPOSITORY } from '../../../tools/cluster/folders.ts';
+import { releasedLauncher } from '../../released/released-launcher.ts';
+import { runPython, withGreenPools, type CeleryOptions } from '../../support/celery/celery.ts';
+import { startLaunched } from '../../support/launched-celery.ts';
+import type { BoundProcess } from '../../support/processes/bound-process.ts';
+import { OLDEST_PYTHON } from '../../support/python/interpreters.ts';
+import { redisFixture } from '../../support/redis/fixture.ts';
+import { inFullRun } from '../../support/vitest/full-run.ts';
+
+const app = fileURLToPath(new URL('../celery/counted_steps.py', import.meta.url));
+const env = { PYTHONPATH: join(REPOSITORY, 'python'), PYTHONDONTWRITEBYTECODE: '1' };
+const rule: DirectRule = {
+  version: 1,
+  taskQueue: 'workflows',
+  prefix: '',
+  indexPrefix: 'arp:test:',
+  uidTag: '0123abcd',
+  queues: { celery: { app: 'counted' }, released: { app: 'counted' }, parked: { app: 'counted' } },
+};
+
+const redis = redisFixture();
+
+describe.each([
+  { pool: 'prefork', db: 0, celery: { release: '5.7.0' } },
+  ...inFullRun(
+    { pool: 'threads', db: 2, celery: { release: '5.2.7', pythonVersion: OLDEST_PYTHON } } as const,
+    { pool: 'solo', db: 4, celery: { release: '5.4.0' } } as const,
+    { pool: 'gevent', db: 6, celery: { requirements: withGreenPools } } as const,
+    { pool: 'eventlet', db: 10, celery: { requirements: withGreenPools } } as const,
+    { pool: 'asyncio', db: 8, celery: { requirements: withGreenPools } } as const,
+  ),
+] as const)('the end of a step in the pool $pool', ({ pool, db, celery }) => {
+  const workers: BoundProcess[] = [];
+  // The app reads raw keys, so they have no prefix.
+  const servers = (): CeleryOptions => ({
+    app,
+    ...celery,
+    connection: { broker: redis.url(db), results: redis.url(db + 1) },
+  });
+
+  async function python(source: string): Promise<unknown> {
+    const start = 'from driven import *\nfrom counted_steps import *\narpeggio_celery.install(app, fallback=False)';
+    return JSON.parse(await runPython({ ...servers(), env }, `${start}\n${source}`)) as unknown;
+  }
+
+  beforeAll(async () => {
+    const [keys, broker] = [new BrokerKeys(''), redis.client({ db })];
+    await broker.hset(keys.traffic, 'workflows', '0 0 0 0 1');
+    await broker.hset(keys.directRule('workflows'), 'rule', JSON.stringify(rule));
+    await redis.client({ db: db + 1 }).sadd(`${rule.indexPrefix}direct`, 'workflows');
+    const released = { podUid: 'released', queues: ['released'], launcher: releasedLauncher('ecaf97a1') };
+    workers.push(await startLaunched({ ...servers(), podUid: 'pod', pool }));
+    workers.push(await startLaunched({ ...servers(), ...released }));
+    // Opens the connections, and loads the scripts.
+    await python("show(trips_of('', (counted.s(1, '') | counted.s('') | hooked.s())()))");
+  });
+  afterAll(() => Promise.all(workers.map((each) => each.stop())));
+
+  test('takes one round trip, also with a callback, a countdown or the state STARTED', async () => {
+    const shown = await python(`
+show([
+    trips_of('chain', (counted.s({'a': 1}, 'chain') | counted.s('chain') | counted.s('chain'))()),
+    trips_of('callback', (counted.s(1, 'callback').set(link=echo.s()) | echo.s())()),
+    trips_of('countdown', (counted.s(1, 'countdown') | echo.s().set(countdown=0.1))()),
+    trips_of('started', (tracked.s(1, 'started') | echo.s())()),
+])`);
+    expect(shown).toEqual([[1, 1, 1], [1], [1], [1]]);
+  });
+
+  test('is claimed first if a hook, a group, a large value or a patched backend needs Celery’s own order', async () => {
+    const shown = await python(`
+trips = [
+    trips_of('hook', (counted.s(1, 'hook') | hooked.s())()),
+    trips_of('group', (counted.s(1, 'group') | group(echo.s(), echo.s()))()),
+    trips_of('large', (counted.s(1, 'large') | echo.si(1))()),
+]
+redact.delay(True).get(timeout=100)
+redacted = (echo.s(1) | echo.s())().get(timeout=100)
+redact.delay(False).get(timeout=100)
+show([[each >= 3 for [each] in trips], redacted])`);
+    expect(shown).toEqual([[true, true, true], '*']);
+  });
+
+  test('sends the next step once if the reply of Redis is lost, and not at all after a takeover', async () => {
+    const shown = await python(`
+trips_of('lost reply', (counted.s(1, 'lost reply') | note.s('after'))())
+result = (echo.s('taken') | held.s() | note.s('taken'))()
+notes.blpop('taken:began', 100)
+notes.hset('arp:canvas:' + json.loads(record_of(result)['meta'])['uid'][:13].replace('-', ''), 'owner', 'Operator')
+notes.rpush('taken:open', 1)
+drain()
+stored = app.backend.get_task_meta(result.parent.id)
+show([notes.llen('after'), notes.llen('taken'), claims_of(result), stored['status'], 'arpeggio_cleared' in stored])`);
+    expect(shown).toEqual([1, 0, ['Succeeded', null, null], 'SUCCESS', false]);
+  });
+
+  test('writes the same bytes as a worker of 0.6.0, with which it shares a run', async () => {
+    const shown = await python(`
+shared = chain(invert.s(2), *(invert.s().set(queue=queue) for queue in ('released', 'celery', 'released')))()
+show([shared.get(timeout=100), claims_of(shared), written_by('celery'), written_by('released')])`);
+    const [value, claims, written, ofRelease] = shown as unknown[];
+    expect([value, claims]).toEqual([2, ['Succeeded', 'Succeeded', 'Succeeded', 'Succeeded']]);
+    expect(written).toEqual(ofRelease);
+  });
+});
