@@ -16,7 +16,7 @@ from ..pod import Pod
 from ..suspects.isolation import Isolation
 from .instructions import Instructions
 from .rate_limits import RateLimits
-from .running_tasks import requests_in_work, slots_taken_by
+from .running_tasks import requests_in_work, slots_taken_by, unreported_requests, unsettled_requests
 
 
 class Intake(ABC):
@@ -58,6 +58,7 @@ class Intake(ABC):
 
     def keep_slots(self, on_close: Callable[..., Any], consumer: Consumer) -> Any:
         """After a lost connection, keeps the slots of the tasks that still run, and lets all other slots be filled."""
+        unsettled_requests.update(unreported_requests())
         closed = on_close(consumer)
         # Celery before 5.7 forgets these tasks. A thread may end one of them between the two steps.
         in_work = requests_in_work()

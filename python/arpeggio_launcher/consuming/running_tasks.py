@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Callable, Collection, Iterable
+from typing import TYPE_CHECKING, Any, Callable, Collection, Iterable
 from weakref import WeakSet
 
 from celery.worker import state
@@ -14,7 +14,7 @@ if TYPE_CHECKING:
     from celery.concurrency.asynpool import AsynPool
 
 # Requests that Celery does not count as active, although their messages must not go back to their queues: they wait
-# for a thread of the pool, or their tasks are ending.
+# for a thread or process of the pool, or their tasks are ending.
 unsettled_requests: WeakSet[Request] = WeakSet()
 # The names of the tasks whose calls go to the buffers of celery-batches (`batching/buffers.py`).
 batched_tasks: set[str] = set()
@@ -24,20 +24,34 @@ def keep_running_jobs(flush: Callable[..., None], pool: AsynPool) -> None:
     """Wraps the prefork pool's `flush`, so that the pool still knows its running jobs afterwards.
 
     Without this, Celery 5.3 and 5.4 would miss the ends of those jobs. Up to 5.6, Celery would also give more tasks to
-    the processes that run them.
+    the processes that run them. And all releases would forget a job whose process has not reported the start yet.
     """
     running = {key: job for key, job in pool._cache.items() if getattr(job, '_accepted', False)}
+    unreported = {key: job for key, job in pool._cache.items() if _is_unreported(job)}
     flush(pool)
+    running.update((key, job) for key, job in unreported.items() if _is_unreported(job))  # A process may have died.
     pool._cache.update(running)
-    processes = {job._worker_pid for job in running.values() if not job.ready()}
+    processes = {job._worker_pid or job._write_to.pid for job in running.values() if not job.ready()}
     pool._busy_workers.update(each.inqW_fd for each in pool._pool if each.pid in processes)
+
+
+def unreported_requests() -> list[Request]:
+    """The requests that a prefork process has been sent and will run, but whose start it has not reported yet."""
+    reserved = snapshot_of(state.reserved_requests)
+    return [each for each in reserved if each._apply_result and _is_unreported(each._apply_result())]
+
+
+def _is_unreported(job: Any) -> bool:
+    process = getattr(job, '_write_to', None)
+    return bool(process and not job._accepted and process._is_alive())
 
 
 def requests_in_work() -> list[Request]:
     """The requests that the worker will finish even if its connection breaks. A shutdown drops unstarted ones."""
     goes_on = state.should_stop is None
     active = snapshot_of(state.active_requests)
-    return active + [each for each in snapshot_of(unsettled_requests) if goes_on or each.time_start]
+    unsettled = {*snapshot_of(unsettled_requests), *unreported_requests()}
+    return active + [each for each in unsettled if goes_on or each.time_start]
 
 
 def running_requests() -> set[Request]:

@@ -5,6 +5,8 @@ import type { AttemptEventBatch } from '#core/attempts/event-batch.ts';
 import type { JsonText } from '#core/base/json-text.ts';
 import { decodeTaskMessage } from '#core/celery/decode-task-message.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
+import { trafficRulesOf } from '#core/resources/task-queue/traffic-rules-of.ts';
+import { encodeTrafficRules } from '#core/traffic/traffic-rules.ts';
 import { attemptEventListKey } from '#io/attempts/attempt-event-writer.ts';
 import { BrokerKeys } from '#io/brokers/broker-keys.ts';
 import type { AmqpTransport } from '#io/brokers/rabbitmq/amqp/amqp-transport.ts';
@@ -96,6 +98,11 @@ export class EndingLab {
     const place = { ...brokerOf(this.#connection), cluster: 'here' };
     await operatorBrokerOnRedis({ ...place, openSubscriber: () => redis.client() }).retire(this.#queue, 'Died');
     await this.start();
+  }
+
+  async addPerKey(): Promise<void> {
+    const rules = encodeTrafficRules(trafficRulesOf({ perKey: { key: 'task' } }) ?? {});
+    await this.brokerKeys.hset(new BrokerKeys('').traffic, this.#queue, rules);
   }
 
   cutBrokerConnections(): void {

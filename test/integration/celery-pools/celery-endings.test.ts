@@ -190,6 +190,30 @@ test.concurrent('a task that waits for a thread when the connection to Redis bre
   await ends({ first: succeeded(), second: succeeded() });
 });
 
+test.concurrent.for([
+  ['Redis', 'plain', '5.7.0'],
+  ['RabbitMQ', 'keyed', '5.4.0'],
+] as const)(
+  'a task whose process has not reported its start when the connection to %s breaks runs once, in a %s queue',
+  async ([broker, queue, release], context) => {
+    const kind = { pool: 'prefork', isNative: false, slots: 1, release } as const;
+    const { lab, ends, hasFreeSlots, holdsNothing } = await open(context, broker, kind);
+    if (queue === 'keyed') await lab.addPerKey();
+    await hasFreeSlots('first');
+    const pid = Number((await lab.client.get('latest pid')) ?? 'unknown');
+    process.kill(pid, 'SIGSTOP');
+    await lab.send('unreported', { way: 'return' });
+    await lab.until(() => expect(lab.log).toContain('plain[unreported] received'));
+    lab.cutBrokerConnections();
+    await lab.until(() => expect(lab.log).toMatch(/Connected to[^]*Connected to/));
+    process.kill(pid, 'SIGCONT');
+    await hasFreeSlots('last');
+    await holdsNothing();
+    expect(await lab.client.hget('runs', 'unreported')).toBe('1');
+    await ends({ unreported: succeeded() });
+  },
+);
+
 test.concurrent("the app's own settings count as those of a task do, and onLost: Fail wins over them", async (context) => {
   const settings = { task_acks_late: true, task_reject_on_worker_lost: true };
   const { lab, ends, holdsNothing } = await open(context, 'Redis', {

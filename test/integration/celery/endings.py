@@ -158,6 +158,7 @@ def end(task: Task, way: str, detail: Any = None, times: int = PATIENCE) -> str:
     """The first runs end in this way, and any later one with a value."""
     # Celery stores RETRY after it has sent the task again, which could replace the result of this run.
     wait_for(lambda: way != 'Retry' or int(notes.hget('left', task.request.id) or 0) >= task.request.retries)
+    notes.set('latest pid', os.getpid())
     if notes.hincrby('runs', task.request.id) <= times:
         WAYS[way](task, detail)
     return 'value'
