@@ -170,7 +170,7 @@ print(json.dumps({each.id: [each.state, each.result] for each in results}, defau
     ['expired-1', 'Gone', 'REVOKED'],
   ])('hear of %s as %s before anybody sees %s', async (id, how, status) => {
     const before = await commandsBeforeResult(id, status);
-    expect(before.filter((each) => each.endsWith(` ${id} ${how}`))).not.toEqual([]);
+    expect(before.filter((each) => each.includes(` ${id} ${how} `))).not.toEqual([]);
   });
 
   // A stored revoke removes the survivor in Redis, so no worker has to report it.
