@@ -65,6 +65,7 @@ export const FULL_RUN_FILES: Readonly<Record<string, string>> = {
   'test/integration/data-api/waiting-tasks.test.ts': 'searching and dropping waiting tasks',
   'test/integration/task-attempts.test.ts': 'the task history through kubectl',
   'test/integration/cli/kubectl-plugin.test.ts': 'every command of the plugin',
+  'test/integration/cli/tutorial.test.ts': 'the output that the tutorial shows',
   'test/integration/cli/manifest-lists.test.ts': 'lists of manifests',
   'test/integration/dashboard-page/every-page.test.ts': 'every page in a browser, which real pods show too',
   'test/integration/observability/diagnoses.test.ts': 'the causes of backlogs',
