@@ -41,7 +41,7 @@ def run_on_busy_connection(execute: Callable[..., Any], client: Redis, *args: An
     if connection is not None:
         try:
             if _is_clean(connection):
-                connection.send_packed_command([_pack(args, connection.encoder)])
+                connection.send_packed_command([pack(args, connection.encoder)])
                 sock, reply = connection._sock, connection.read_response()
                 sock.is_drained = True
                 return reply
@@ -102,7 +102,7 @@ def _give_back(pool: ConnectionPool, connection: Connection) -> None:
     pool.release(connection)
 
 
-def _pack(args: Sequence[Any], encoder: Any) -> bytes:
+def pack(args: Sequence[Any], encoder: Any) -> bytes:
     parts = [b'*%d\r\n' % len(args)]
     for each in args:
         word = each.encode(encoder.encoding, encoder.encoding_errors) if type(each) is str else encoder.encode(each)

@@ -20,6 +20,7 @@ from kombu.utils.scheduling import priority_cycle, round_robin_cycle, sorted_cyc
 from redis.exceptions import NoScriptError, ResponseError
 
 from ..connections.refused_writes import refused_writes
+from ..connections.script_calls import pack
 from ..connections.silent_redis import expect_reply
 from ..consuming.in_flight_record import InFlightRecord
 from ..full_redis.refused_calls import is_redis_full
@@ -179,7 +180,7 @@ class Fetcher:
         channel._in_poll = connection
         self.sent_at = channel._brpop_sent_at = time.monotonic()
         self._replies_ahead = len(commands) - 1
-        connection.send_packed_command(connection.pack_commands(commands))
+        connection.send_packed_command([b''.join(pack(each, connection.encoder) for each in commands)])
         expect_reply(connection)
 
     def _skip_replies_ahead(self, connection: Any) -> bool:

@@ -41,7 +41,7 @@ def echo(client, word='word'):
 
 def path_of(client):
     """Who has run a script: `shortcut` or `redis-py`."""
-    with mock.patch.object(script_calls, '_pack', wraps=script_calls._pack) as pack:
+    with mock.patch.object(script_calls, 'pack', wraps=script_calls.pack) as pack:
         reply = echo(client)
     assert reply == 'word' or not pack.called
     return 'shortcut' if pack.called else 'redis-py'
