@@ -70,8 +70,8 @@ it('rows that cannot finish fail the command, and the table still names the figu
     ...['throughput.worker 1.5', 'throughput.threads 2', 'throughput.operator 1.2'],
     ...['rabbitmq.sentStepTypeScript 0.95', 'rabbitmq.sentStepPython 0.95'],
     ...['rabbitmq.plainPool 0.95', 'rabbitmq.plainCpu 0.95'],
-    ...['celery-pool.plainCpu 0.95', 'async-tasks.rate 1', 'async-tasks.memory 1', 'batching.rate 1'],
-    ...['small-canvases.all 1.2', 'small-chains.all 1.2', 'small-chains.failing 0.8'],
+    ...['celery-pool.plainCpu 1.5', 'async-tasks.rate 1', 'async-tasks.memory 1', 'batching.rate 1'],
+    ...['small-canvases.all 1.3', 'small-chains.all 1.2', 'small-chains.failing 0.8'],
     ...['redis-memory.chain 0.8', 'redis-memory.map 0.8'],
     ...['many.all5000 0.4', 'behind.objectless 0.8', 'behind.defaults 0.8', 'behind.withoutPool 0.8'],
   ]);

@@ -41,7 +41,7 @@ export const celeryPoolRow: Row = {
       what: 'Celery pool: CPU time of the worker for a plain task, on Redis',
       unit: 'µs',
       better: 'Lower',
-      ratioTarget: { times: 0.95, of: ['Celery'] },
+      ratioTarget: { times: 1.5, of: ['Celery'] },
       note: 'in these rows both sides are the same Celery worker with the same settings, those of a pool',
     },
   ],

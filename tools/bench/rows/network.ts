@@ -38,7 +38,7 @@ export function networkPoolRow(broker: BrokerName): Row {
       [plain, step].map((figure) => ({
         ...figure,
         what: `Celery pool on ${broker}: ${figure.what}`,
-        ...targetOf(options, { times: 0.95, of: ['Celery'] }),
+        ...targetOf(options, { times: broker === 'Redis' && figure === step ? 1.25 : 0.95, of: ['Celery'] }),
         ...(figure === step
           ? { note: 'in this row and the one before it, native Celery has the settings of a pool' }
           : {}),

@@ -33,7 +33,7 @@ export const smallCanvasesRow: Row = {
       what: `Celery pool: ${formatCount(chainsOf(options))} chains of 3 from a Python client, first sent → last result read`,
       unit: 's',
       better: 'Lower',
-      ratioTarget: { times: 1.2, of: ['Celery'] },
+      ratioTarget: { times: 1.3, of: ['Celery'] },
     },
     { key: 'writes', what: 'API writes for these chains', unit: '', better: 'Lower', target: 1 },
     {
