@@ -9,10 +9,11 @@ import {
   type WaitTarget,
 } from '../decide-replicas.ts';
 import { sumDemand } from '../demand.ts';
-import { meanTaskMs } from '../task-time.ts';
+import { meanTaskMs, type WorkDone } from '../task-time.ts';
 import {
   firstMeasurements,
   measure,
+  workUntil,
   type AdaptiveObservation,
   type LearnedLoad,
   type Measurements,
@@ -68,7 +69,7 @@ export function decideAdaptive(
   const { history } = memory;
   if (demand === undefined) return { verdict: decideReplicas(spec, seen, history, nowMs), state: memory.state };
   const { slotsPerReplica: slotsPerPod, maxReplicas, scaleDownDelayMs, target } = spec;
-  const model = modelOf(spec, seen, memory.state?.measured ?? memory.checkpoint);
+  const model = modelOf(spec, seen, memory.state ? workUntil(memory.state.measured, seen) : memory.checkpoint?.work);
   const isLimited = seen.readyPods >= maxReplicas || seen.blockedBy !== undefined;
   const sample = { seen, demand, slotsPerPod, waitMs: target.waitMs, model, isLimited, nowMs };
   const before = memory.state ?? firstState(memory.checkpoint, sample);
@@ -86,10 +87,10 @@ export function decideAdaptive(
 function modelOf(
   { target: { waitMs, taskMs: latestMs }, slotsPerReplica: slotsPerPod }: AdaptiveSpec,
   { startMs }: AdaptiveObservation,
-  learned: LearnedLoad | undefined,
+  work: WorkDone | undefined,
 ): PoolModel | undefined {
   if (latestMs === undefined || startMs === undefined) return undefined;
-  const taskMs = Math.max(0.01, latestMs / 1.5, Math.min(latestMs * 1.5, meanTaskMs(learned?.work) ?? latestMs));
+  const taskMs = Math.max(0.01, latestMs / 1.5, Math.min(latestMs * 1.5, meanTaskMs(work) ?? latestMs));
   return { waitMs, taskMs, startMs, slotsPerPod };
 }
 

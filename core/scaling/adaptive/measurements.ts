@@ -110,10 +110,9 @@ export function firstMeasurements(learned: LearnedLoad | undefined, sample: Samp
 export function measure(before: Measurements, sample: Sample): Measurements {
   const { seen, model, nowMs } = sample;
   const { waiting, running } = tasksOf(sample);
-  const [timeMs, work] = [Math.max(0, nowMs - before.atMs), workSince(before.done, seen.done)];
+  const [timeMs, { workedMs }] = [Math.max(0, nowMs - before.atMs), workSince(before.done, seen.done)];
   const waitedBefore = countTasks(before.queue.cohorts);
   const step = advanceQueue(before.queue, { waiting, total: waiting + running + seen.done.ended }, nowMs);
-  const { workedMs } = work;
   const begun = step.begun.map(({ atMs, tasks }) => ({ waitedMs: nowMs - atMs, tasks }));
   const slotMs = (seen.readyPods + seen.startingForMs.length) * sample.slotsPerPod * timeMs;
   const isActive = waiting + running + step.arrived + waitedBefore + before.running > 0;
@@ -126,7 +125,7 @@ export function measure(before: Measurements, sample: Sample): Measurements {
     forecast: advanceForecast(before.forecast, { timeMs, workedMs, growth: waiting - waitedBefore }, model),
     budget: advanceBudget(before.budget, { timeMs, workedMs, afterPause, ...budgetUseOf(known, step.begun, sample) }),
     results: advanceResults(before.results, { timeMs, workedMs, slotMs, begun }),
-    work: withWork(before.work, work),
+    work: workUntil(before, seen),
     ...withNewTasks(known, step.arrived, sample),
     done: seen.done,
     queue: step.queue,
@@ -182,7 +181,9 @@ function withNewTasks(
   return { arrivals, bursts: withArrivals(bursts, arrivals, slots, model) };
 }
 
-function withWork(known: WorkDone, more: WorkDone): WorkDone {
+/** The remembered work, with what the workers have reported since. */
+export function workUntil({ work: known, done }: Measurements, seen: AdaptiveObservation): WorkDone {
+  const more = workSince(done, seen.done);
   const ended = known.ended + more.ended;
   const kept = Math.min(1, rememberedTasks / ended);
   return { ended: ended * kept, workedMs: (known.workedMs + more.workedMs) * kept };

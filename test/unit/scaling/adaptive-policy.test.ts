@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { maxCheckpointLength, type AdaptiveStatus } from '#core/resources/worker-pool/adaptive.ts';
 import { decodeCheckpoint } from '#core/scaling/adaptive/checkpoint.ts';
+import { decideAdaptive, type AdaptiveState } from '#core/scaling/adaptive/decide-adaptive.ts';
 import { advanceQueue, type WaitingTasks } from '#core/scaling/adaptive/waiting-tasks.ts';
 import type { AutoscalingSpec, ScalingVerdict } from '#core/scaling/decide-replicas.ts';
 import { addWork, meanTaskMs, workSince, type WorkDone } from '#core/scaling/task-time.ts';
@@ -251,6 +252,20 @@ describe('a pool with the adaptive policy whose device another pool waits for', 
       .filter(({ reason, replicas }) => reason === 'ExpectedLoad' && replicas >= (sizes[1_399] ?? 0));
     expect(retaken).toEqual([]);
   });
+});
+
+test('a decision uses the task time of the report that it is given, so that repeating it changes nothing', () => {
+  const limits = { kind: 'Auto', minReplicas: 0, maxReplicas: 9, scaleDownDelayMs: 60_000 } as const;
+  const demand = { waiting: 3, held: 0, inFlight: 2 };
+  const pods = { demand, replicas: 2, readyPods: 2, startingForMs: [], startMs: 40_000 };
+  let state: AdaptiveState | undefined;
+  const taskMsAfter = (ended: number, workedMs: number) => {
+    const spec = { ...limits, slotsPerReplica: 1, tasksPerSlot: 1, target: { waitMs: 30_000, taskMs: 12_000 } };
+    ({ state } = decideAdaptive(spec, { ...pods, done: { ended, workedMs } }, { history: undefined, state }, 0));
+    return state?.model?.taskMs;
+  };
+  taskMsAfter(0, 0);
+  expect([taskMsAfter(1, 10_000), taskMsAfter(1, 14_000), taskMsAfter(1, 14_000)]).toEqual([10_000, 14_000, 14_000]);
 });
 
 test('a checkpoint fits into status, and a damaged one is ignored', () => {
