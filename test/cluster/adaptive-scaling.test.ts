@@ -140,7 +140,7 @@ test.concurrent.for(['TypeScript', 'Celery'] as const)(
 
 test('the model of the replay agrees with real pods within 15 %', async () => {
   // On many traces this short, a report that comes a second later decides on a pod, and the model differs from itself
-  // by more than 15 %. On this one it varies by 8 % at most.
+  // by more than 15 %. On this one, such a pod changes the mean wait by about 11 %.
   const random = new SeededRandom(12, 'real pods');
   const rateAt = (second: number): number => (second < 100 ? 0.08 : 0.4);
   const trace = traceOf(arrivals(random, 170, 0.4, rateAt), () => logNormal(random, 10));
@@ -159,7 +159,7 @@ test('the model of the replay agrees with real pods within 15 %', async () => {
     nowMs < horizonMs ? Math.min(horizonMs, autoscaler(each, nowMs)) : Infinity,
   );
   const model = { podMs: pool.podMs, p95Ms: percentile(pool.waitsMs, 0.95), meanMs: meanOf(pool.waitsMs) };
-  console.log(JSON.stringify({ tasks: trace.length, podStartMs, real, model }));
+  console.log(JSON.stringify({ tasks: trace.length, podStartMs, real, model, waitsMs }));
   for (const figure of ['podMs', 'p95Ms', 'meanMs'] as const)
     expect(Math.abs(model[figure] / real[figure] - 1), figure).toBeLessThanOrEqual(0.15);
 });

@@ -6,6 +6,7 @@ import { parseOptions } from '../../../tools/bench/options.ts';
 import { arpeggio } from '../../../tools/bench/scaling/arpeggio.ts';
 import { bestKeda, keda } from '../../../tools/bench/scaling/keda.ts';
 import { builtInLoads } from '../../../tools/bench/scaling/loads.ts';
+import { ModelPool } from '../../../tools/bench/scaling/model-pool.ts';
 import { replay, runPool } from '../../../tools/bench/scaling/replay.ts';
 import { reportScaling } from '../../../tools/bench/scaling/report.ts';
 import { parseTrace } from '../../../tools/bench/scaling/trace.ts';
@@ -45,6 +46,19 @@ test('a pod costs from its creation until its removal, and a busy pod stays unti
     return nowMs < 200_000 ? nowMs + 50_000 : Infinity;
   });
   expect({ podMs, waitsMs }).toEqual({ podMs: 110_000 + 50_000, waitsMs: [10_000, 10_000, 15_000] });
+});
+
+test('a worker reports its work every two seconds from its own start, and when its pod is removed', () => {
+  const pool = new ModelPool(parseTrace('0,3', 'a.csv'), { podStartMs: 10_500, slots: 1 });
+  pool.resize(1);
+  const reportedAt = (atMs: number) => {
+    pool.advanceTo(atMs);
+    return pool.readReports();
+  };
+  expect(reportedAt(12_400)).toEqual({ ended: 0, workedMs: 0 });
+  expect(reportedAt(14_400)).toEqual({ ended: 0, workedMs: 2_000 });
+  pool.resize(0);
+  expect(pool.readReports()).toEqual({ ended: 1, workedMs: 3_000 });
 });
 
 test('the model of the HPA adds at most four pods, or doubles them, every 15 s', () => {

@@ -9,7 +9,6 @@ import { maxPods, nextPollMs, type Autoscaler, type Scenario } from './replay.ts
 
 /** The operator reads depths four times as often. */
 const readingIntervalMs = 1_000;
-const leaseIntervalMs = 2_000;
 
 /** `QueueDepth` has its default of one task for each slot. */
 export function arpeggio({ slots, podStartMs, targetWaitMs }: Scenario, policy: 'Adaptive' | 'QueueDepth'): Autoscaler {
@@ -32,14 +31,15 @@ export function arpeggio({ slots, podStartMs, targetWaitMs }: Scenario, policy: 
   };
   let [seenChanges, recheckAtMs] = [0, 0];
   return (pool, nowMs) => {
-    reports.read(pool, nowMs);
-    if (pool.changes !== seenChanges || nowMs >= recheckAtMs) {
+    // A report alone does not wake the operator, but other events do: several a second while pods start.
+    const hasNewReport = reports.read(pool);
+    if (hasNewReport || pool.changes !== seenChanges || nowMs >= recheckAtMs) {
       const verdict = decide(pool, nowMs);
       [history, seenChanges, recheckAtMs] = [verdict.history, pool.changes, verdict.recheckAtMs ?? Infinity];
       pool.resize(verdict.replicas);
     }
-    const reportAtMs = reports.isBehind(pool) ? nextPollMs(nowMs, nowMs, leaseIntervalMs) : Infinity;
-    return nextPollMs(Math.min(pool.nextEventAtMs, recheckAtMs, reportAtMs), nowMs, readingIntervalMs);
+    const atMs = reports.isBehind(pool) ? nowMs : Math.min(pool.nextEventAtMs, recheckAtMs);
+    return nextPollMs(atMs, nowMs, readingIntervalMs);
   };
 }
 
@@ -48,10 +48,12 @@ class WorkerReports {
   total: WorkDone = { ended: 0, workedMs: 0 };
   recent: WorkDone | undefined;
 
-  read(pool: ModelPool, nowMs: number): void {
-    if (nowMs % leaseIntervalMs !== 0) return;
-    this.recent = addWork(this.recent, workSince(this.total, pool.done));
-    this.total = pool.done;
+  /** Returns whether a worker has reported more work. */
+  read(pool: ModelPool): boolean {
+    const total = pool.readReports();
+    const work = workSince(this.total, total);
+    [this.total, this.recent] = [total, addWork(this.recent, work)];
+    return work.ended + work.workedMs > 0;
   }
 
   isBehind(pool: ModelPool): boolean {

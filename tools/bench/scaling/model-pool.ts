@@ -2,6 +2,7 @@
 // creation until its removal. Starting pods are removed first, then idle ones, and a busy one after its tasks.
 import type { WorkDone } from '#core/scaling/task-time.ts';
 import type { Trace } from './trace.ts';
+import { WorkerLease } from './worker-lease.ts';
 
 export interface PoolShape {
   readonly podStartMs: number;
@@ -10,6 +11,7 @@ export interface PoolShape {
 
 interface ModelPod {
   readonly createdAtMs: number;
+  readonly lease: WorkerLease;
   isReady: boolean;
   isCordoned: boolean;
   running: number;
@@ -29,6 +31,7 @@ export class ModelPool {
   readonly #shape: PoolShape;
   /** The task that ends first is the last. */
   readonly #running: { readonly endsAtMs: number; readonly pod: ModelPod }[] = [];
+  #reported: WorkDone = { ended: 0, workedMs: 0 };
   #arrived = 0;
   #workedMs = 0;
   #nowMs = 0;
@@ -60,6 +63,12 @@ export class ModelPool {
     );
   }
 
+  /** The part of `done` that the workers have reported by now. */
+  readReports(): WorkDone {
+    for (const { lease, running } of this.pods) lease.advanceTo(this.#nowMs, running);
+    return this.#reported;
+  }
+
   advanceTo(untilMs: number): void {
     for (let atMs = this.nextEventAtMs; atMs <= untilMs; atMs = this.nextEventAtMs) {
       this.#elapse(atMs);
@@ -73,13 +82,20 @@ export class ModelPool {
   resize(wanted: number): void {
     if (wanted === this.#wanted && wanted === this.pods.length) return;
     this.#wanted = wanted;
-    for (; this.pods.length < wanted; this.podStarts += 1)
-      this.pods.push({ createdAtMs: this.#nowMs, isReady: false, isCordoned: false, running: 0 });
+    for (; this.pods.length < wanted; this.podStarts += 1) this.pods.push(this.#newPod());
     const byRemoval = this.pods.toSorted(compareRemovalOrder);
     for (const [at, pod] of byRemoval.entries()) pod.isCordoned = at < byRemoval.length - wanted;
+    for (const { isCordoned, running, lease } of this.pods) if (isCordoned && running === 0) lease.flush();
     this.pods = this.pods.filter(({ isCordoned, running }) => !isCordoned || running > 0);
     this.#nextReady = this.pods.find(({ isReady }) => !isReady);
     this.#beginTasks();
+  }
+
+  #newPod(): ModelPod {
+    const lease = new WorkerLease(this.#nowMs + this.#shape.podStartMs, ({ ended, workedMs }) => {
+      this.#reported = { ended: this.#reported.ended + ended, workedMs: this.#reported.workedMs + workedMs };
+    });
+    return { createdAtMs: this.#nowMs, lease, isReady: false, isCordoned: false, running: 0 };
   }
 
   #nextReadyAtMs(): number {
@@ -97,6 +113,8 @@ export class ModelPool {
     const ending = this.#running.at(-1);
     if (ending !== undefined && ending.endsAtMs <= this.#nowMs) {
       this.#running.pop();
+      ending.pod.lease.advanceTo(this.#nowMs, ending.pod.running);
+      ending.pod.lease.countEnd();
       ending.pod.running -= 1;
       if (this.pods.length > this.#wanted) this.resize(this.#wanted);
     } else if (this.#nextReady !== undefined && this.#nextReadyAtMs() <= this.#nowMs) {
@@ -113,6 +131,7 @@ export class ModelPool {
       const endsAtMs = this.#nowMs + task.durationMs;
       this.#running.splice(this.#running.findLastIndex((each) => each.endsAtMs > endsAtMs) + 1, 0, { endsAtMs, pod });
       this.waitsMs.push(this.#nowMs - task.arrivalMs);
+      pod.lease.advanceTo(this.#nowMs, pod.running);
       pod.running += 1;
     }
   }
