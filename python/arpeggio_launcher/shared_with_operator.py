@@ -3112,17 +3112,18 @@ redis.call('LPUSH', message.list, ARGV[at + i])
 undo[#undo + 1] = {brokerDb, 'LTRIM', message.list, 1, -1}
 end
 selectDb(resultsDb)
+recordClaim(run, field, 'Succeeded')
 for i, result in ipairs(step.results) do
 if not result.isSilent then redis.call('PUBLISH', result.key, ARGV[resultsAt + i]) end
 end
-recordClaim(run, field, 'Succeeded')
 return true
 end
 local hasMemory, at = useReserve(recordKey(request.prefix, '')), 1
 for i, step in ipairs(request.steps) do
 local undo = {}
 local isEnded = hasMemory and select(2, pcall(endStep, step, at, undo)) == true
-replies[i], at = isEnded and 'Ended' or 'Declined', at + #step.messages + #step.results
+replies[i] = isEnded and 'Ended' or 'Declined'
+at = at + #step.messages + #step.results
 if isEnded then
 tags[#tags + 1] = step.tag
 for _, message in ipairs(step.messages) do

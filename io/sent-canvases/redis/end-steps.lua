@@ -1,6 +1,7 @@
 -- Ends succeeded steps of worker-driven runs (small canvases whose workers send each next step) in one round trip. For
--- each step it records the claim, sends the next messages and stores the results: all of that, or nothing. Python and
--- TypeScript workers call it on the broker's database, for the steps that `core/sent-canvases/one-trip-step.ts` allows.
+-- each step it records the claim, sends the next messages and stores the results. If it declines a step, no message is
+-- sent and no result is stored. Python and TypeScript workers call it on the broker's database, for the steps that
+-- `core/sent-canvases/one-trip-step.ts` allows.
 --
 -- It handles only the first claim of a step in a run that the workers still drive, and declines any other. After
 -- `Declined`, an error or a lost reply, the caller claims with `claim.lua` and continues as for any other step. If this
@@ -38,8 +39,8 @@ local function isWritable(key)
   return status and status ~= 'SUCCESS' and status ~= 'FAILURE' and status ~= 'REVOKED'
 end
 
--- The step's texts follow `ARGV[at]`. Redis does not roll back a script, so each write adds the command that reverts it
--- to `undo`. The claim is the last write, and needs none.
+-- Returns whether the step has ended. Its texts follow `ARGV[at]`. Redis does not roll back a script, so a write adds
+-- the command that reverts it to `undo`. An overwritten state is not restored, since the caller stores the result next.
 local function endStep(step, at, undo)
   local field, resultsAt = string.format('%d', step.index), at + #step.messages
   selectDb(resultsDb)
@@ -57,18 +58,22 @@ local function endStep(step, at, undo)
     undo[#undo + 1] = {brokerDb, 'LTRIM', message.list, 1, -1}
   end
   selectDb(resultsDb)
+  -- The claim needs no undo, because `claim.lua` grants it again while no result is stored.
+  recordClaim(run, field, 'Succeeded')
+  -- Publishing cannot be undone, so it comes last.
   for i, result in ipairs(step.results) do
     if not result.isSilent then redis.call('PUBLISH', result.key, ARGV[resultsAt + i]) end
   end
-  recordClaim(run, field, 'Succeeded')
   return true
 end
 
 local hasMemory, at = useReserve(recordKey(request.prefix, '')), 1
 for i, step in ipairs(request.steps) do
   local undo = {}
+  -- An error only declines the step. The caller's separate calls meet it again, and report it.
   local isEnded = hasMemory and select(2, pcall(endStep, step, at, undo)) == true
-  replies[i], at = isEnded and 'Ended' or 'Declined', at + #step.messages + #step.results
+  replies[i] = isEnded and 'Ended' or 'Declined'
+  at = at + #step.messages + #step.results
   if isEnded then
     tags[#tags + 1] = step.tag
     for _, message in ipairs(step.messages) do

@@ -59,11 +59,16 @@ export function endStepsSuite(redis: ReturnType<typeof redisFixture>, resultsDb:
   }
   type Runs = Awaited<ReturnType<typeof openRuns>>;
 
+  async function subscribeTo(...channels: string[]): Promise<readonly string[][]> {
+    const [subscriber, published] = [redis.client(), [] as string[][]];
+    await subscriber.subscribe(...channels);
+    subscriber.on('message', (channel, text) => published.push([channel, text]));
+    return published;
+  }
+
   test('one call claims a step, sends its messages, stores and publishes its results, and acknowledges it', async () => {
     const { broker, results, records, end, poll } = await openRuns();
-    const [subscriber, published] = [redis.client(), [] as string[][]];
-    await subscriber.subscribe(keyOf('a'), 'client-a1');
-    subscriber.on('message', (channel, text) => published.push([channel, text]));
+    const published = await subscribeTo(keyOf('a'), 'client-a1');
     await results.set(keyOf('a'), '{"status": "STARTED"}');
     expect(await end([stepOf('a')])).toEqual(['Ended']);
     const lists = await Promise.all(['first-a', 'second-a', 'wake'].map((list) => broker.lrange(list, 0, -1)));
@@ -106,18 +111,31 @@ export function endStepsSuite(redis: ReturnType<typeof redisFixture>, resultsDb:
     expect(await runs.broker.lrange('first-b', 0, -1)).toEqual(['1 of tag-b']);
   });
 
+  async function clientWith(rules: readonly string[]): Promise<Redis> {
+    const [client, username] = [redis.client(), randomUUID()];
+    await client.call('ACL', 'SETUSER', username, 'on', '>secret', '+@all', ...rules);
+    await client.auth(username, 'secret');
+    return client;
+  }
+
   test.each([
-    ['publish', ['~*', 'resetchannels']],
     ['use the second queue', ['~arp:*', '~c*', '~first-*', '~unacked', '~index', 'allchannels']],
     ['write the claim', ['~*', 'allchannels', '-hset']],
-  ])('a step is declined and changes nothing if the account may not %s', async (_title, rules) => {
+  ])('a step is declined, and changes and publishes nothing, if the account may not %s', async (_title, rules) => {
     const { broker, end, dump } = await openRuns();
-    const username = randomUUID();
-    await broker.call('ACL', 'SETUSER', username, 'on', '>secret', '+@all', ...rules);
-    const [client, before] = [redis.client(), await dump()];
-    await client.auth(username, 'secret');
+    const [client, before, published] = [await clientWith(rules), await dump(), await subscribeTo('client-a1')];
     expect(await end([stepOf('a')], { client })).toEqual(['Declined']);
     expect(await dump()).toEqual(before);
+    await broker.publish('client-a1', 'later');
+    await expect.poll(() => published.length).toBeGreaterThan(0);
+    expect(published).toEqual([['client-a1', 'later']]);
+  });
+
+  test('a step whose result may not be published is left to the next claim, and counted once', async () => {
+    const { broker, results, end, claim, poll } = await openRuns();
+    expect(await end([stepOf('a')], { client: await clientWith(['~*', 'resetchannels']) })).toEqual(['Declined']);
+    expect([await broker.exists('first-a', 'second-a'), await results.exists(keyOf('a'), 'client-a1')]).toEqual([0, 0]);
+    expect([await claim('a'), await poll()]).toMatchObject(['Granted', { counts: { done: 1 } }]);
   });
 
   test('a Redis that has used up its reserve declines a step', async () => {
