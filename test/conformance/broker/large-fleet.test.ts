@@ -97,13 +97,32 @@ describe('the work of one call', () => {
     const results = { db: 0, prefix: '', expiresSeconds: 60 };
     const options = { client, openBlocking: () => redis.client(), db: 0, prefix: '', results };
     const consumer = await openRedisConsumer({ ...options, queues: ['other'], podUid: restarted });
-    onTestFinished(() => consumer.close());
+    onTestFinished(async () => {
+      consumer.close();
+      await client.ping();
+    });
     client.emit('ready');
     await admin.config('RESETSTAT');
     await consumer.claim(1);
     expect(await admin.llen(fleetQueue)).toBe(128);
     expect(await admin.info('commandstats')).not.toContain('cmdstat_hkeys');
     expect(most.entries).toBeLessThan(5_000);
+  });
+
+  test('includes no tags of other pods when a worker of a large fleet reconnects', async () => {
+    const [podUid = ''] = await seedBusyFleet(admin, { runtime: 'TypeScript', pods: 500, slots: 4, bodyBytes: 10 });
+    const { client, most } = await observedBroker();
+    const results = { db: 0, prefix: '', expiresSeconds: 60 };
+    const options = { client, openBlocking: () => redis.client(), db: 0, prefix: '', results };
+    const consumer = await openRedisConsumer({ ...options, queues: ['other'], podUid });
+    onTestFinished(async () => {
+      consumer.close();
+      await client.ping();
+    });
+    client.emit('ready');
+    await consumer.claim(1);
+    expect(await admin.llen(fleetQueue)).toBe(4);
+    expect(most.entries).toBeLessThan(20);
   });
 
   test('is bounded by the size of large messages', async () => {

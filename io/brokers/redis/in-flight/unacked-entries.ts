@@ -19,17 +19,23 @@ export type UnackedEntry = readonly [tag: string, entry: string];
 /** The tags that begin with `head`. None is missing that was in flight throughout. Throws `BrokerUnavailable`. */
 export async function readTags(client: Redis, record: InFlightRecord, head = ''): Promise<readonly string[]> {
   const count = await withBrokerErrors(client.hlen(record.unacked));
-  const tags = new Set(
-    count > 0 && count <= MAX_LISTED_TAGS ? await withBrokerErrors(client.hkeys(record.unacked)) : [],
-  );
-  // HSCAN would also return the messages.
-  for (let cursor = count > MAX_LISTED_TAGS ? '0' : undefined; cursor !== undefined;) {
-    const scan = client.zscan(record.unackedIndex, cursor, 'MATCH', `${head}*`, 'COUNT', SCAN_BATCH_SIZE);
+  if (count === 0) return [];
+  // A scan filters on the server. After a fail-over, every worker would otherwise fetch the tags of the whole fleet.
+  if (count > (head === '' ? MAX_LISTED_TAGS : SCAN_BATCH_SIZE)) return scanTags(client, record, head);
+  return (await withBrokerErrors(client.hkeys(record.unacked))).filter((tag) => tag.startsWith(head));
+}
+
+/** Scans the index, because HSCAN would also return the messages. */
+async function scanTags(client: Redis, { unackedIndex }: InFlightRecord, head: string): Promise<readonly string[]> {
+  const tags = new Set<string>();
+  let cursor = '0';
+  do {
+    const scan = client.zscan(unackedIndex, cursor, 'MATCH', `${head}*`, 'COUNT', SCAN_BATCH_SIZE);
     const [next, scored]: [string, string[]] = await withBrokerErrors(scan);
     for (let at = 0; at < scored.length; at += 2) tags.add(scored[at] ?? '');
-    cursor = next === '0' ? undefined : next;
-  }
-  return [...tags].filter((tag) => tag.startsWith(head));
+    cursor = next;
+  } while (cursor !== '0');
+  return [...tags];
 }
 
 /** Yields the entries of these tags in batches, in the same order. Throws `BrokerUnavailable`. */
