@@ -5,7 +5,8 @@
 --
 -- It handles only the first claim of a step in a run that the workers still drive, and declines any other. After
 -- `Declined`, an error or a lost reply, the caller claims with `claim.lua` and continues as for any other step. If this
--- script has ended the step, that claim finds the result and is not granted, so nothing is sent twice.
+-- script has ended the step, that claim finds the result and is not granted. So nothing is sent twice, unless the run
+-- has finished and lost its record in between: the claim then says `Unrecorded`.
 --
 -- KEYS: optional. The worker's in-flight record and its index.
 -- ARGV: a JSON object, and then for each step the texts of its messages and of its results, in that order.
