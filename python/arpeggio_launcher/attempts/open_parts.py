@@ -60,4 +60,5 @@ class OpenParts:
                     pipe.hset(key, ran, int(time.time() * 1000)).pexpire(key, KEPT_MS)
                 else:
                     pipe.hdel(key, ran, *([] if event['attempt'] in GOES_ON else [event['id']]))
-            pipe.execute()
+            if len(pipe):  # An app's tracer would report even an empty pipeline, four times a second.
+                pipe.execute()
