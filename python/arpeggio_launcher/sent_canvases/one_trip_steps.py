@@ -16,6 +16,7 @@ from typing import TYPE_CHECKING, Any, Callable, Iterator, NamedTuple
 from celery import Task, states
 from celery.app.task import Context
 from kombu.exceptions import EncodeError
+from kombu.utils.encoding import ensure_bytes
 
 from arpeggio_celery.effects import is_of_app
 from arpeggio_celery.prepared import ORIGINAL_OPTION
@@ -25,6 +26,7 @@ from ..connections.redis_errors import REDIS_ERRORS
 from ..large_values.results import may_be_stored
 from ..request_placeholders.successors import has_edited_successors
 from ..results.one_trip_results import OneTripResults, encode_result
+from ..results.result_store import call_with_retries
 from ..results.step_claims import SUCCEEDED, CanvasStep, request_of_run, seconds_of_copy
 from ..shared_with_operator import END_STEPS_LUA, MAX_ONE_TRIP_RESULT_BYTES
 
@@ -57,6 +59,13 @@ class PendingEnd:
         # Celery changes these two as it sends the next steps.
         self.chain = request.chain and list(request.chain)
         self.children = list(request.children)
+        # The text of the step's result, as the script got it. It has the time, so no other execution stores the same.
+        self.result: str | bytes | None = None
+
+    def is_stored(self, backend: RedisBackend, task_id: str) -> bool:
+        """Whether the script has stored the result, and so has sent the messages too."""
+        stored = call_with_retries(backend.get, backend.get_key_for_task(task_id))
+        return self.result is not None and stored == ensure_bytes(self.result)
 
 
 class OneTripSteps:
@@ -96,6 +105,7 @@ class OneTripSteps:
         step, messages = pending.step, pending.messages
         try:
             results, texts = zip(*_results_of(step, backend, request, value))
+            pending.result = texts[-1]
             if len(texts[-1]) > MAX_ONE_TRIP_RESULT_BYTES:  # With `result_extended` it has the arguments too.
                 return False
             lists = [{'list': each.list_key} for each in messages]

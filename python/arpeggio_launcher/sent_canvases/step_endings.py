@@ -126,6 +126,9 @@ class StepEndings:
         if pending:
             if self._one_trip.end(pending, backend, request, result):
                 return
+            # The script's reply may be lost, and its run may have finished and lost its record since.
+            if self._verdict(pending.step, request, SUCCEEDED) == UNRECORDED and pending.is_stored(backend, task_id):
+                return
             self._claim_and_send(pending, request)
         step, verdict = getattr(request, 'arpeggio_claims', {}).get(SUCCEEDED, (None, None))
         # The step's own result comes last: after it, neither the audit nor a redelivery makes up for anything.

@@ -8,9 +8,14 @@ from unittest.mock import patch
 
 from celery import current_task, signals
 from celery.backends.redis import RedisBackend
+from celery.exceptions import SoftTimeLimitExceeded
 from driven import app, drain, notes, until
 
 send, receive = socket.socket.send, socket.socket.recv
+
+
+def record_key_of(uid):
+    return 'arp:canvas:' + uid[:13].replace('-', '')
 
 
 def counting():
@@ -27,8 +32,12 @@ def receive_and_count(sock, *args):
     reply, count = receive(sock, *args), counting()
     if count and count.pop('has_asked', False):
         count['trips'] += 1
-        if count['key'] == 'lost reply' and count['trips'] == 1:
+        if count['key'].startswith('lost reply') and count['trips'] == 1:
+            if count['key'] == 'lost reply and record':  # As when other workers have finished the run meanwhile.
+                notes.delete(record_key_of(current_task.request.arpeggio_canvas['uid']))
             raise ConnectionResetError
+        if count['key'] == 'time limit' and count['trips'] == 1:
+            raise SoftTimeLimitExceeded
     return reply
 
 
@@ -37,6 +46,8 @@ socket.socket.send, socket.socket.recv = send_and_note, receive_and_count
 
 @app.task(name='counted', bind=True)
 def counted(self, value, key):
+    if key == 'lost reply without record':
+        notes.delete(record_key_of(self.request.arpeggio_canvas['uid']))
     self.request.counting = {'key': key, 'trips': 0}
     return 'x' * 100_000 if key == 'large' else value
 

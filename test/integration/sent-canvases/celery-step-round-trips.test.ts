@@ -93,12 +93,29 @@ show([[each >= 3 for [each] in trips], redacted])`);
 trips_of('lost reply', (counted.s(1, 'lost reply') | note.s('after'))())
 result = (echo.s('taken') | held.s() | note.s('taken'))()
 notes.blpop('taken:began', 100)
-notes.hset('arp:canvas:' + json.loads(record_of(result)['meta'])['uid'][:13].replace('-', ''), 'owner', 'Operator')
+notes.hset(record_key_of(json.loads(record_of(result)['meta'])['uid']), 'owner', 'Operator')
 notes.rpush('taken:open', 1)
 drain()
 stored = app.backend.get_task_meta(result.parent.id)
 show([notes.llen('after'), notes.llen('taken'), claims_of(result), stored['status'], 'arpeggio_cleared' in stored])`);
     expect(shown).toEqual([1, 0, ['Succeeded', null, null], 'SUCCESS', false]);
+  });
+
+  test('sends the next step once if the reply is lost and the record of the run is gone', async () => {
+    const shown = await python(`
+keys = ['lost reply and record', 'lost reply without record']
+for key in keys:
+    trips_of(key, (counted.s(1, key) | note.s(key))())
+show([notes.llen(key) for key in keys])`);
+    expect(shown).toEqual([1, 1]);
+  });
+
+  test('stays a success if a soft time limit interrupts the wait for the reply', async () => {
+    const shown = await python(`
+result = (counted.s(1, 'time limit').on_error(note.s('errback')) | note.s('limited'))()
+trips_of('time limit', result)
+show([result.parent.state, claims_of(result).count('Succeeded'), notes.llen('limited'), notes.llen('errback')])`);
+    expect(shown).toEqual(['SUCCESS', 2, 1, 0]);
   });
 
   test('writes the same bytes as a worker of 0.6.0, with which it shares a run', async () => {
