@@ -39,7 +39,7 @@ from .connections.script_calls import run_on_busy_connection
 from .connections.sentinel_failover import SentinelFailover
 from .consuming.message_origin import record_origin
 from .consuming.refused_consumer import reconnect_if_refused
-from .consuming.running_tasks import keep_running_jobs
+from .consuming.running_tasks import keep_running_jobs, keep_waiting_jobs_unsent
 from .coroutines.deferred_wrappers import DROP_IF_LATE, IN_THREAD, REFUSE_IF_LATE, STORE_IN_THREAD
 from .coroutines.receivers import connect_and_await
 from .dead_letters.unknown_task import name_pool_in_result
@@ -451,8 +451,12 @@ class Replacements:
 
     def _prefork(self) -> Iterator[Replacement]:
         processes, waits = self._parts.startup.processes, self._parts.full_redis.waits
-        # These three follow a process while it loads, and stop it in a shutdown.
-        yield wrap('celery.concurrency.asynpool:AsynPool._create_worker_process(self, i)', processes.start_process)
+        # These three follow a process while it loads, and stop it in a shutdown. Meanwhile it has no job.
+        yield wrap(
+            'celery.concurrency.asynpool:AsynPool._create_worker_process(self, i)',
+            keep_waiting_jobs_unsent,
+            processes.start_process,
+        )
         yield wrap('celery.concurrency.asynpool:AsynPool.on_process_alive(self, pid)', processes.on_process_alive)
         yield wrap('celery.concurrency.prefork:TaskPool.on_stop(self)', processes.stop_pool)
         # Replaces locks that were held when the process forked.

@@ -35,6 +35,13 @@ def keep_running_jobs(flush: Callable[..., None], pool: AsynPool) -> None:
     pool._busy_workers.update(each.inqW_fd for each in pool._pool if each.pid in processes)
 
 
+def keep_waiting_jobs_unsent(create_process: Callable[..., Any], pool: AsynPool, index: int) -> Any:
+    """Celery marks a dead process's job as written to its replacement, although the job waits in the pool again."""
+    for job in pool.outbound_buffer:
+        job._write_to = None
+    return create_process(pool, index)
+
+
 def unreported_requests() -> list[Request]:
     """The requests that a prefork process has been sent and will run, but whose start it has not reported yet."""
     reserved = snapshot_of(state.reserved_requests)

@@ -214,6 +214,26 @@ test.concurrent.for([
   },
 );
 
+test.concurrent('a task that waits for the replacement of its process when the connection breaks runs once', async (context) => {
+  const settings = { loads_while_told: true, worker_proc_alive_timeout: 600 };
+  const kind = { pool: 'prefork', isNative: false, slots: 1, settings } as const;
+  const { lab, ends, hasFreeSlots, holdsNothing } = await open(context, 'Redis', kind);
+  await hasFreeSlots('first');
+  const pid = Number((await lab.client.get('latest pid')) ?? 'unknown');
+  process.kill(pid, 'SIGSTOP');
+  await lab.send('waiting', { way: 'return' });
+  await lab.until(() => expect(lab.log).toContain('plain[waiting] received'));
+  await lab.client.set('keep loading', '1');
+  process.kill(pid, 'SIGKILL');
+  await lab.until(async () => expect(await lab.client.get('loads')).toBe('2'));
+  lab.cutBrokerConnections();
+  await lab.until(() => expect(lab.log).toMatch(/Connected to[^]*Connected to/));
+  await lab.client.del('keep loading');
+  await ends({ waiting: succeeded() });
+  await hasFreeSlots('last');
+  await holdsNothing();
+});
+
 test.concurrent("the app's own settings count as those of a task do, and onLost: Fail wins over them", async (context) => {
   const settings = { task_acks_late: true, task_reject_on_worker_lost: true };
   const { lab, ends, holdsNothing } = await open(context, 'Redis', {

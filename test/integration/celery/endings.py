@@ -32,6 +32,15 @@ class OwnRequest(Request):
             notes.sadd('accepted', f'{self.id} {pid}')
 
 
+def load_while_told(**_: object) -> None:
+    notes.incr('loads')
+    wait_for(lambda: not notes.exists('keep loading'))
+
+
+if app.conf.get('loads_while_told'):
+    signals.worker_process_init.connect(load_while_told)
+
+
 def kill_process(task: Task, _: object) -> None:
     """If a process dies before prefork has heard that it began, prefork may give its task to another one."""
     wait_for(lambda: notes.sismember('accepted', f'{task.request.id} {os.getpid()}'))
