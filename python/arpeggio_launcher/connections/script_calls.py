@@ -26,7 +26,7 @@ try:
 
     _records_metrics = get_observability_instance().is_enabled
 except ImportError:
-    _records_metrics = bool
+    _records_metrics = bool  # Returns False: older releases of redis-py have no metrics.
 
 # A later release of redis-py may do more for a command.
 POOLS = (ConnectionPool, SentinelConnectionPool) if VERSION < (9,) else ()

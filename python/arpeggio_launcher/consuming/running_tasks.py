@@ -26,12 +26,16 @@ def keep_running_jobs(flush: Callable[..., None], pool: AsynPool) -> None:
     Without this, Celery 5.3 and 5.4 would miss the ends of those jobs. Up to 5.6, Celery would also give more tasks to
     the processes that run them. And all releases would forget a job whose process has not reported the start yet.
     """
-    running = {key: job for key, job in pool._cache.items() if getattr(job, '_accepted', False)}
-    unreported = {key: job for key, job in pool._cache.items() if _is_unreported(job)}
+    kept = {key: job for key, job in pool._cache.items() if _is_kept(job)}
+    if not all(job._accepted for job in kept.values()):
+        pool.maintain_pool()  # The job of a dead process then waits again, and its pipe is replaced.
+    waiting = [job for job in pool.outbound_buffer if job._job in kept]
     flush(pool)
-    running.update((key, job) for key, job in unreported.items() if _is_unreported(job))  # A process may have died.
-    pool._cache.update(running)
-    processes = {job._worker_pid or job._write_to.pid for job in running.values() if not job.ready()}
+    pool._cache.update(kept)
+    pool.outbound_buffer.extend(waiting)
+    for job in kept.values():
+        job.arpeggio_is_kept = True
+    processes = {job._worker_pid or job._write_to.pid for job in kept.values() if not (job.ready() or job in waiting)}
     pool._busy_workers.update(each.inqW_fd for each in pool._pool if each.pid in processes)
 
 
@@ -46,6 +50,11 @@ def unreported_requests() -> list[Request]:
     """The requests that a prefork process has been sent and will run, but whose start it has not reported yet."""
     reserved = snapshot_of(state.reserved_requests)
     return [each for each in reserved if each._apply_result and _is_unreported(each._apply_result())]
+
+
+def _is_kept(job: Any) -> bool:
+    """A job that was kept once is kept even if its process has died since, because nothing requeues its message."""
+    return getattr(job, '_accepted', False) or _is_unreported(job) or hasattr(job, 'arpeggio_is_kept')
 
 
 def _is_unreported(job: Any) -> bool:

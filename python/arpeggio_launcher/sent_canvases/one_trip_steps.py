@@ -101,7 +101,7 @@ class OneTripSteps:
         )
 
     def end(self, pending: PendingEnd, backend: RedisBackend, request: Context, value: object) -> bool:
-        """False if the script has done nothing, or its reply is lost. A claim tells the two apart."""
+        """False if the script has done nothing, or its reply is lost. A claim or the result tells the two apart."""
         step, messages = pending.step, pending.messages
         try:
             results, texts = zip(*_results_of(step, backend, request, value))

@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { createServer, type AddressInfo } from 'node:net';
 import { beforeAll, expect, test, vi, type TestContext } from 'vitest';
-import { isFullRun } from '../../support/vitest/full-run.ts';
+import { inFullRun, isFullRun } from '../../support/vitest/full-run.ts';
 import { encodeTaskId, latestAttemptEventIdOf } from '#core/base/task-id.ts';
 import { openAmqp, type AmqpTransport } from '#io/brokers/rabbitmq/amqp/amqp-transport.ts';
 import { withGreenPools } from '../../support/celery/celery.ts';
@@ -214,25 +214,37 @@ test.concurrent.for([
   },
 );
 
-test.concurrent('a task that waits for the replacement of its process when the connection breaks runs once', async (context) => {
-  const settings = { loads_while_told: true, worker_proc_alive_timeout: 600 };
-  const kind = { pool: 'prefork', isNative: false, slots: 1, settings } as const;
-  const { lab, ends, hasFreeSlots, holdsNothing } = await open(context, 'Redis', kind);
-  await hasFreeSlots('first');
-  const pid = Number((await lab.client.get('latest pid')) ?? 'unknown');
-  process.kill(pid, 'SIGSTOP');
-  await lab.send('waiting', { way: 'return' });
-  await lab.until(() => expect(lab.log).toContain('plain[waiting] received'));
-  await lab.client.set('keep loading', '1');
-  process.kill(pid, 'SIGKILL');
-  await lab.until(async () => expect(await lab.client.get('loads')).toBe('2'));
-  lab.cutBrokerConnections();
-  await lab.until(() => expect(lab.log).toMatch(/Connected to[^]*Connected to/));
-  await lab.client.del('keep loading');
-  await ends({ waiting: succeeded() });
-  await hasFreeSlots('last');
-  await holdsNothing();
-});
+test.concurrent.for([
+  { breaks: 'once', release: '5.7.0' },
+  { breaks: 'twice', release: '5.7.0' },
+  ...inFullRun({ breaks: 'twice', release: '5.4.0' } as const),
+] as const)(
+  'a task that waits for the replacement of its process runs once if the connection breaks $breaks, in Celery $release',
+  async ({ breaks, release }, context) => {
+    const settings = { loads_while_told: true, worker_proc_alive_timeout: 600 };
+    const kind = { pool: 'prefork', isNative: false, slots: 1, settings, release } as const;
+    const { lab, ends, hasFreeSlots, holdsNothing } = await open(context, 'Redis', kind);
+    const reconnect = async (): Promise<void> => {
+      const from = lab.log.length;
+      lab.cutBrokerConnections();
+      await lab.until(() => expect(lab.log.slice(from)).toContain('Connected to'));
+    };
+    await hasFreeSlots('first');
+    const pid = Number((await lab.client.get('latest pid')) ?? 'unknown');
+    process.kill(pid, 'SIGSTOP');
+    await lab.send('waiting', { way: 'return' });
+    await lab.until(() => expect(lab.log).toContain('plain[waiting] received'));
+    if (breaks === 'twice') await reconnect();
+    await lab.client.set('keep loading', '1');
+    process.kill(pid, 'SIGKILL');
+    await lab.until(async () => expect(await lab.client.get('loads')).toBe('2'));
+    await reconnect();
+    await lab.client.del('keep loading');
+    await ends({ waiting: succeeded() });
+    await hasFreeSlots('last');
+    await holdsNothing();
+  },
+);
 
 test.concurrent("the app's own settings count as those of a task do, and onLost: Fail wins over them", async (context) => {
   const settings = { task_acks_late: true, task_reject_on_worker_lost: true };
