@@ -1,4 +1,5 @@
 from types import SimpleNamespace
+from unittest.mock import Mock
 
 import pytest
 from celery.bootsteps import CLOSE, RUN
@@ -54,7 +55,7 @@ def passes(worker):
 
 def has_task(worker):
     for name in ('reserved_requests', 'active_requests'):
-        worker.monkeypatch.setattr(state, name, {'a task'})
+        worker.monkeypatch.setattr(state, name, {Mock(_apply_result=None)})
 
 
 def has_work(worker):
