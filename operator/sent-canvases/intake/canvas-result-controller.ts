@@ -29,6 +29,8 @@ const minOutcomeAgeMs = 60_000;
 /** How long after a revoke Celery's workers may still write REVOKED under the id, whatever the canvas does. */
 const revokeRaceMs = 5_000;
 const pollIntervalMs = 500;
+/** How long the outcome of a deleted Workflow waits for its connection, which may be gone with the namespace. */
+const connectionWaitMs = 10 * 60_000;
 
 export interface CanvasResultDeps extends Omit<ControllerDeps, 'ports'> {
   readonly ports: CanvasPortsRegistry;
@@ -47,7 +49,7 @@ export class CanvasResultController implements Controller {
   readonly #storedRevs = new Map<string, number>();
   readonly #revokeRaceUntilMs = new Map<string, number>();
   /** Deleted Workflows whose client may not have got an outcome yet. */
-  readonly #deleted = new Map<string, Workflow>();
+  readonly #deleted = new Map<string, { readonly workflow: Workflow; readonly untilMs: number }>();
 
   constructor(deps: CanvasResultDeps) {
     this.#deps = deps;
@@ -63,13 +65,23 @@ export class CanvasResultController implements Controller {
 
   /** Call it when this Workflow was deleted. Its client still waits for an outcome. */
   markDeleted(workflow: Workflow): void {
-    this.#deleted.set(keyOf(workflow), workflow);
+    this.#deleted.set(keyOf(workflow), { workflow, untilMs: this.#deps.nowMs() + connectionWaitMs });
+  }
+
+  /** The deleted Workflows whose outcome is not stored yet. Reconcile them when their connection changes. */
+  listDeleted(): readonly Workflow[] {
+    return [...this.#deleted.values()].map(({ workflow }) => workflow);
   }
 
   async reconcile(key: string): Promise<Requeue | undefined> {
     const workflow = this.#deps.canvasRuns.workflowAt(key);
     const deleted = this.#deleted.get(key);
-    if (workflow === undefined && deleted !== undefined) await this.#syncResult(key, this.#asCancelled(deleted));
+    if (workflow === undefined && deleted !== undefined) {
+      const [canvas, waitMs] = [sentCanvasOf(deleted.workflow), deleted.untilMs - this.#deps.nowMs()];
+      if (canvas && waitMs > 0 && this.#portsOf(deleted.workflow, canvas) === undefined)
+        return { requeueAfterMs: waitMs };
+      await this.#syncResult(key, this.#asCancelled(deleted.workflow));
+    }
     this.#deleted.delete(key);
     if (workflow !== undefined) return this.#syncResult(key, workflow);
     this.#lastStored.delete(key);

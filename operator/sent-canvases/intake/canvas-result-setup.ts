@@ -44,7 +44,7 @@ export function createCanvasResultController(deps: ControllerDeps): ControllerSe
         connections.subscribe(({ namespace, name }) => {
           ports.closeUnused();
           listen(namespace, name);
-          for (const workflow of [...workflows.group(namespace), ...canvasRuns.list()])
+          for (const workflow of [...workflows.group(namespace), ...canvasRuns.list(), ...controller.listDeleted()])
             if (workflow.metadata.namespace === namespace && sentCanvasOf(workflow) !== undefined)
               controllerLoop.enqueue(keyOf(workflow));
         }),

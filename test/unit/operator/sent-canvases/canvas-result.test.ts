@@ -69,3 +69,34 @@ test.for([0, 1])('what a worker stores for a revoked id is not the end of its ca
   texts.set(id, `{"status": "REVOKED", "result": null, "task_id": "${id}"}`);
   expect(await show(canvas(retries, { state: 'Cancelling' }), true)).toBe('PROGRESS');
 });
+
+describe('a sent canvas that is deleted while its connection is not ready', () => {
+  async function deleteCanvas() {
+    const texts = new Map<string, string>();
+    const ports = { results: new MemoryResultStore(texts), connection: { ref: { namespace: 'team', name: 'redis' } } };
+    const world = { nowMs: Date.parse(finishedAt), isReady: false };
+    const leader = new CanvasResultController({
+      nowMs: () => world.nowMs,
+      canvasRuns: { workflowAt: () => undefined, settle: () => Promise.resolve() },
+      reflectors: { taskQueues: { get: () => undefined, group: () => [] } },
+      ports: { get: () => (world.isReady ? ports : undefined) },
+      revoked: new Set(),
+    } as unknown as CanvasResultDeps);
+    leader.markDeleted(canvas(0, { state: 'Running' }));
+    return { texts, world, leader, requeue: await leader.reconcile(key) };
+  }
+
+  test('is REVOKED for its client once the connection is ready', async () => {
+    const { texts, world, leader } = await deleteCanvas();
+    world.isReady = true;
+    await leader.reconcile(key);
+    expect([statusOf(texts.get(id) ?? ''), leader.listDeleted()]).toEqual(['REVOKED', []]);
+  });
+
+  test('is forgotten if the connection does not return', async () => {
+    const { world, leader, requeue } = await deleteCanvas();
+    expect(leader.listDeleted()).toHaveLength(1);
+    world.nowMs += requeue?.requeueAfterMs ?? 0;
+    expect([await leader.reconcile(key), leader.listDeleted()]).toEqual([undefined, []]);
+  });
+});
