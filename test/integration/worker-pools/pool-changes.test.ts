@@ -3,6 +3,7 @@ import { setTimeout as wait } from 'node:timers/promises';
 import type { V1Deployment, V1Pod, V1Secret } from '@kubernetes/client-node';
 import { afterAll, beforeAll, describe, test, type TestContext } from 'vitest';
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
+import { connectionDigestAnnotation } from '#operator/desired/deployment.ts';
 import type { RunningOperator } from '#operator/operator.ts';
 import { unpackProgram } from '../../released/program-archive.ts';
 import { testedReleases } from '../../released/tested-releases.ts';
@@ -281,6 +282,9 @@ describe('the connection Secret', { timeout: 600_000 }, () => {
         await startOperator();
       }
       const before = await lab.uids();
+      // Until the digest is recorded, any write to the Secret counts as a change. `Ready` may be the old operator's.
+      const annotations = async () => (await lab.deployment()).metadata?.annotations;
+      await expect.poll(annotations, patiently).toHaveProperty([connectionDigestAnnotation]);
       await untilSeen(lab);
       await lab.kubectl('annotate secret arpeggio stamped=now');
       await untilSeen(lab);
