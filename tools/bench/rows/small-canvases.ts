@@ -16,8 +16,6 @@ import { formatCount, repeats, waitMs } from '../size.ts';
 const length = 3;
 const canvasQueue = 'workflows';
 const warmUps = 200;
-/** Only one round, because it takes a minute on each side. */
-const rounds = 1;
 /** The wait before counting API writes. The operator writes an Event shortly after the change that it reports. */
 const settleMs = 1_500;
 
@@ -53,7 +51,7 @@ export const smallCanvasesRow: Row = {
         const round = async (): Promise<Values> => ({
           all: (await native.drive<Took>('uploads', chainsOf(peer.options), length)).ms / 1_000,
         });
-        return measureRounds(round, rounds);
+        return measureRounds(round);
       }),
   },
 };
@@ -79,5 +77,5 @@ async function measureArpeggio(
     const { ms } = await send(chainsOf(options));
     const cpu = ((cpuSeconds(operatorPid) - cpuBefore) * 1e6) / chainsOf(options);
     return { all: ms / 1_000, writes: (await writes()) - writesBefore, cpu };
-  }, rounds);
+  });
 }
