@@ -43,6 +43,8 @@ from .request_placeholders.around_tasks import call_as_step, call_hook_after_end
 from .settings.pool_type import type_of
 
 if TYPE_CHECKING:
+    from types import TracebackType
+
     from .worker_parts import WorkerParts
 
 HOOKS_AFTER_END = ('on_success', 'on_failure', 'on_retry', 'after_return')
@@ -174,11 +176,15 @@ class TaskLayers:
 
 def _surround(task: Task, function: Callable[..., Any], layers: Sequence[Wrapper | None]) -> Callable[..., Any]:
     """The arguments stay packed, because a task's own keywords may have any name."""
-    call = nest(list(filter(None, layers)), lambda _task, _request, args, kwargs: function(*args, **kwargs))
+    call = nest(list(filter(None, layers)), functools.partial(_call_function, function))
 
     @functools.wraps(function)
     def call_with_layers(*args: Any, **kwargs: Any) -> Any:
-        return call(task, task.request, args, kwargs)
+        try:
+            return call(task, task.request, args, kwargs)
+        except BaseException as error:
+            _omit_layers_from(error.__traceback__)
+            raise
 
     return call_with_layers
 
@@ -188,12 +194,32 @@ def _surround_call_of(kind: Any, layers: Sequence[Wrapper | None]) -> None:
     function = kind.__call__
     if getattr(function, 'arpeggio_class', None) is kind:
         return
-    call = nest(list(filter(None, layers)), lambda _task, _request, args, kwargs: function(*args, **kwargs))
+    call = nest(list(filter(None, layers)), functools.partial(_call_function, function))
 
     @functools.wraps(function)
     def call_with_layers(*args: Any, **kwargs: Any) -> Any:
         task = args[0]
-        return call(task, task.request, args, kwargs) if task.__class__ is kind else function(*args, **kwargs)
+        try:
+            return call(task, task.request, args, kwargs) if task.__class__ is kind else function(*args, **kwargs)
+        except BaseException as error:
+            _omit_layers_from(error.__traceback__)
+            raise
 
     vars(call_with_layers)['arpeggio_class'] = kind
     kind.__call__ = call_with_layers
+
+
+def _call_function(function: Callable[..., Any], _task: Task, _request: Any, args: Any, kwargs: Any) -> Any:
+    return function(*args, **kwargs)
+
+
+def _omit_layers_from(first: TracebackType | None) -> None:
+    """Removes the frames of layers that an exception only passed through. A layer that raised it keeps its frame.
+
+    A traceback is stored with each failed result, where these frames would double its size.
+    """
+    entry = first
+    while entry and entry.tb_frame.f_code is not _call_function.__code__:
+        entry = entry.tb_next
+    if first and entry:
+        first.tb_next = entry.tb_next

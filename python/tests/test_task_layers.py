@@ -1,5 +1,7 @@
+import traceback
 from unittest.mock import Mock
 
+import pytest
 from celery import Celery, Task
 
 from arpeggio_launcher.task_layers import TaskLayers
@@ -33,3 +35,45 @@ def test_tasks_that_share_a_class_each_pass_the_layers_once():
 
     assert [app.tasks[name]() for name in kinds] == list(kinds)
     assert seen == list(kinds)
+
+
+def functions_in_traceback(layer, base=Task):
+    app = Celery(set_as_current=False)
+
+    @app.task(base=base, lazy=False, shared=False)
+    def charge():
+        raise ValueError('declined')
+
+    layers = TaskLayers(Mock(), None)
+    layers.around_call, layers.around_run = lambda: [passing, passing], lambda _: [passing, layer]
+    layers.apply_to(charge, app)
+    with pytest.raises(ValueError, match='declined') as raised:
+        charge()
+    return [frame.name for frame in traceback.extract_tb(raised.value.__traceback__)][1:]
+
+
+def passing(call, *others):
+    return call(*others)
+
+
+class WithOwnCall(Task):
+    def __call__(self):
+        return self.run()
+
+
+@pytest.mark.parametrize(
+    ('base', 'expected'),
+    [
+        (Task, ['__call__', 'call_with_layers', 'call_with_layers', 'charge']),
+        (WithOwnCall, ['call_with_layers', '__call__', 'call_with_layers', 'charge']),
+    ],
+)
+def test_a_traceback_omits_the_layers_that_the_exception_passed_through(base, expected):
+    assert functions_in_traceback(passing, base) == expected
+
+
+def test_a_traceback_keeps_the_layer_that_raised_the_exception():
+    def failing(*_):
+        raise ValueError('declined')
+
+    assert functions_in_traceback(failing)[-1] == 'failing'
