@@ -16,6 +16,11 @@ const SAMPLE_INTERVAL_MS = 200;
 /** When idle, the operator, the worker and Kubernetes together use about half of this fraction of a core. */
 const QUIET_CORE_FRACTION = 0.2;
 const SETTLE_TIMEOUT_MS = 10_000;
+/**
+ * Arpeggio's operator is idle while the baseline starts, so the baseline's idles as long. Otherwise the same code runs a
+ * large map 15 % faster as the baseline.
+ */
+const BASELINE_IDLE_MS = 20_000;
 
 export class SystemsUnderTest {
   readonly #options: BenchOptions;
@@ -36,8 +41,10 @@ export class SystemsUnderTest {
 
   /** The commit of `--against`, if there is one. */
   async baseline(): Promise<Bench | undefined> {
-    if (this.#baselineOptions === undefined) return undefined;
-    return (this.#baseline ??= await this.#start(startBench, this.#baselineOptions));
+    if (this.#baselineOptions === undefined || this.#baseline !== undefined) return this.#baseline;
+    this.#baseline = await this.#start(startBench, this.#baselineOptions);
+    await sleep(waitMs(this.#options, BASELINE_IDLE_MS));
+    return this.#baseline;
   }
 
   async peer<Name extends PeerName>(name: Name): Promise<Peers[Name]> {
