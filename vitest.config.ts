@@ -21,6 +21,7 @@ const setupFiles = [
   'test/support/vitest/record-file-time.ts',
   'test/support/vitest/seed-properties.ts',
   'test/support/vitest/print-failures.ts',
+  'test/support/vitest/concurrent-polls.ts',
 ];
 
 function suite(name: SuiteName, settings: object = {}) {

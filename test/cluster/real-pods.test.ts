@@ -70,7 +70,7 @@ function tidyLabOf(namespace: string): EffectsLab {
 
 /**
  * Most of a test's time is waiting for Kubernetes. So lanes run side by side, and the tests of each in their order.
- * Vitest runs at most five at once. In a lane, `expect.poll` must be that of the test's context.
+ * Vitest runs at most five at once.
  */
 function lane(name: string, declare: () => void): void {
   describe.concurrent(name, () => {

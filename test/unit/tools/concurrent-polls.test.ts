@@ -1,0 +1,17 @@
+import { expect, test } from 'vitest';
+
+const sibling = Promise.withResolvers<undefined>();
+
+test.concurrent('a concurrent test can poll after its sibling has ended', async () => {
+  await sibling.promise;
+  await expect.poll(() => 'polled').toBe('polled');
+});
+
+test.concurrent('the sibling ends while the other test runs', ({ task, onTestFinished }) => {
+  expect(task.concurrent).toBe(true);
+  const resolveWhenEnded = (): void => {
+    if (task.result?.duration === undefined) setImmediate(resolveWhenEnded);
+    else sibling.resolve(undefined);
+  };
+  onTestFinished(resolveWhenEnded);
+});
