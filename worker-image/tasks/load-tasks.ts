@@ -4,7 +4,7 @@ import { basename, delimiter, dirname, join, parse, relative, resolve } from 'no
 import { runWithOrigin } from './context.ts';
 import { methodWarningsOf } from './warn-about-methods.ts';
 import type { BackgroundError } from './errors/background-error.ts';
-import { assertRunnable, moduleError, ModuleUnusable } from './module-error.ts';
+import { assertRunnable, moduleError, ModuleUnusable, withDeepStacks } from './module-error.ts';
 import { isTypeScript } from './loader/module-format.ts';
 import { importModule, metadataWarnings, prepareToLoad } from './loader/module-hooks.ts';
 import { toRaisedError } from './errors/to-celery-exception.ts';
@@ -34,14 +34,13 @@ export async function loadTasks(
   const files = path.split(delimiter).flatMap((each) => filesAt(resolve(each)));
   for (const file of files) assertRunnable(file);
   await prepareToLoad(files);
-  const loaded = await Promise.allSettled(
-    files.map(async (file) => {
-      const name = basename(file).replace(/\.\w+$/, '');
-      const takeError = (error: unknown): void =>
-        onBackgroundError({ request: undefined, ...toRaisedError(error, name) });
-      return { name, exports: await runWithOrigin({ takeError }, () => exportsOf(file)) };
-    }),
-  );
+  const load = async (file: string) => {
+    const name = basename(file).replace(/\.\w+$/, '');
+    const takeError = (error: unknown): void =>
+      onBackgroundError({ request: undefined, ...toRaisedError(error, name) });
+    return { name, exports: await runWithOrigin({ takeError }, () => exportsOf(file)) };
+  };
+  const loaded = await withDeepStacks(() => Promise.allSettled(files.map(load)));
   const modules = valuesOrThrow(loaded);
   for (const warning of [...modules.flatMap(methodWarningsOf), ...metadataWarnings()]) console.warn(warning);
   return registryOf(modules);
@@ -61,7 +60,7 @@ function valuesOrThrow<T>(loaded: readonly PromiseSettledResult<T>[]): readonly 
 export async function importCompiled(file: string): Promise<object> {
   assertRunnable(file);
   await prepareToLoad([file], true);
-  return exportsOf(file);
+  return withDeepStacks(() => exportsOf(file));
 }
 
 async function exportsOf(file: string): Promise<object> {

@@ -28,6 +28,22 @@ export function moduleError(file: string, thrown: unknown): ModuleUnusable {
   return new ModuleUnusable(text, { cause: thrown });
 }
 
+/** Node's `require` alone has more frames than the ten that a stack keeps by default. */
+const FRAMES_WHILE_LOADING = 31;
+
+/** Makes the stacks of errors in `load` deep enough to reach the line that imports a module. */
+export async function withDeepStacks<T>(load: () => Promise<T>): Promise<T> {
+  const before = Error.stackTraceLimit;
+  if (before >= FRAMES_WHILE_LOADING) return load();
+  Error.stackTraceLimit = FRAMES_WHILE_LOADING;
+  try {
+    return await load();
+  } finally {
+    // A module may have set its own limit.
+    if (Error.stackTraceLimit === FRAMES_WHILE_LOADING) Error.stackTraceLimit = before;
+  }
+}
+
 /**
  * The folder of this program's own files, in the sources and in the bundle. These files are in the stack of every
  * module that they load.
