@@ -9,11 +9,12 @@ const program = new URL('../memory/heavy-run.ts', import.meta.url).pathname;
 const mib = 1024 * 1024;
 
 test('an operator of 128 MiB drives a run whose results weigh 200 MB, and takes it up anew, within its share', async () => {
-  // Node gets the option that it has in the operator's image. Without it, more garbage waits on a busy machine.
-  const args = ['--max-semi-space-size=16', program, redis.url(), '200', String(128 * mib)];
+  // Node gets the option of the operator's image, and the heap limit that it chooses in a container of this size. Without
+  // them, the test would measure how long V8 leaves garbage uncollected.
+  const args = ['--max-semi-space-size=16', '--max-old-space-size=64', program, redis.url(), '200', String(128 * mib)];
   const { stdout } = await run(process.execPath, args);
   const { done, why, grownBytes } = JSON.parse(stdout) as { done: number; why: string; grownBytes: number };
   expect([done, why]).toEqual([200, expect.stringMatching(/ResultTooLarge.*payloads\.maxListBytes/)]);
   // Beside 12 MiB that are held, what is being read and written, each several times over, and what waits to be collected.
-  expect(grownBytes).toBeLessThan(150 * mib);
+  expect(grownBytes).toBeLessThan(100 * mib);
 }, 600_000);
