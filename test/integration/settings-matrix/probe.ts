@@ -87,17 +87,25 @@ export async function probePool(configuration: Configuration, context: ProbeCont
   });
   await createObjects(api, space, text);
   const read = startClient();
-  for (const name of (await read('failed-runs.json')) as string[]) {
-    const hasEnded = async () => (await space.workflowStatus(name)).finishedAt !== undefined;
-    await until(`the operator concludes ${name}`, 3_000 * patienceSeconds, hasEnded);
+  for (const driver of ['Workers', 'Operator']) {
+    await untilConcluded(space, (await read(`failed-runs-${driver}.json`)) as string[]);
+    writeFileSync(join(folder, `concluded-${driver}`), '');
   }
+  await read('sent.json');
   const { status } = (await api.expect('GET', `${path}/workerpools/probe`)) as WorkerPool;
   const settingsSafe = status?.conditions?.find(({ type }) => type === 'SettingsSafe');
   writeFileSync(join(folder, 'settings-safe.json'), JSON.stringify(settingsSafe ?? null));
   const refusesWorkflows = ['JsonRefused', 'ResultsNotJson'].includes(settingsSafe?.reason ?? '');
   const run = refusesWorkflows ? undefined : await space.run('probe', workflow, 1_000 * patienceSeconds);
-  writeFileSync(join(folder, 'concluded'), '');
+  writeFileSync(join(folder, 'workflow-ended'), '');
   return { ...((await read('observed.json')) as Observed), run, settingsSafe };
+}
+
+async function untilConcluded(space: TestNamespace, runs: readonly string[]): Promise<void> {
+  for (const name of runs) {
+    const hasEnded = async () => (await space.workflowStatus(name)).finishedAt !== undefined;
+    await until(`the operator concludes ${name}`, 3_000 * patienceSeconds, hasEnded);
+  }
 }
 
 const step = (label: string) => ({ task: 'step', kwargs: { at: 'workflow', label } });

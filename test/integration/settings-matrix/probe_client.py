@@ -181,6 +181,13 @@ def save(name, value):
     (FOLDER / 'next').rename(FOLDER / name)
 
 
+def wait_for_conclusion(driver):
+    """At the end of a failed run the operator may send messages, which `wait_for_messages` would count."""
+    save(f'failed-runs-{driver}.json', failed_runs)
+    wait_for((FOLDER / f'concluded-{driver}').exists, 600)
+    drain()
+
+
 def main():
     if not NATIVE:
         from arpeggio_launcher.app_reports.app_description import describe
@@ -200,10 +207,11 @@ def main():
             drivers[driver] = use_driver(driver)
             send_while_busy(driver)
             send_canvases(driver)
+            wait_for_conclusion(driver)
         tasks.die_once.apply_async(kwargs={'at': 'killed worker', 'with_worker': True}, priority=5)
         wait_for(lambda: len(entries_of('killed worker')) > 1, 3 * PROBE['patienceSeconds'])
-        save('failed-runs.json', failed_runs)
-        wait_for((FOLDER / 'concluded').exists, 600)
+        save('sent.json', True)
+        wait_for((FOLDER / 'workflow-ended').exists, 600)
         drain()
     observed = {
         'scenarios': {at: each.observe() for at, each in scenarios.items()},
