@@ -28,19 +28,26 @@ export function moduleError(file: string, thrown: unknown): ModuleUnusable {
   return new ModuleUnusable(text, { cause: thrown });
 }
 
-/** Node's `require` alone has more frames than the ten that a stack keeps by default. */
+/**
+ * Node's `require` alone has more frames than the ten that a stack keeps by default. The number is unusual, so that a
+ * limit that a module sets can be told from it.
+ */
 const FRAMES_WHILE_LOADING = 31;
+let activeLoads = 0;
+let usualFrames = 0;
 
 /** Makes the stacks of errors in `load` deep enough to reach the line that imports a module. */
 export async function withDeepStacks<T>(load: () => Promise<T>): Promise<T> {
-  const before = Error.stackTraceLimit;
-  if (before >= FRAMES_WHILE_LOADING) return load();
-  Error.stackTraceLimit = FRAMES_WHILE_LOADING;
+  if (activeLoads === 0) usualFrames = Error.stackTraceLimit;
+  activeLoads += 1;
+  // `Reflect.set` does not throw if the app has frozen `Error`.
+  if (Error.stackTraceLimit < FRAMES_WHILE_LOADING) Reflect.set(Error, 'stackTraceLimit', FRAMES_WHILE_LOADING);
   try {
     return await load();
   } finally {
-    // A module may have set its own limit.
-    if (Error.stackTraceLimit === FRAMES_WHILE_LOADING) Error.stackTraceLimit = before;
+    activeLoads -= 1;
+    const isOurs = activeLoads === 0 && Error.stackTraceLimit === FRAMES_WHILE_LOADING;
+    if (isOurs) Reflect.set(Error, 'stackTraceLimit', usualFrames);
   }
 }
 

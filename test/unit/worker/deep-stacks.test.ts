@@ -1,0 +1,26 @@
+import { afterEach, beforeEach, expect, test } from 'vitest';
+import { withDeepStacks } from '#worker/tasks/module-error.ts';
+
+const original = Error.stackTraceLimit;
+beforeEach(() => {
+  Error.stackTraceLimit = 10;
+});
+afterEach(() => {
+  Error.stackTraceLimit = original;
+});
+
+test('stacks stay deep until the last of several loads has ended', async () => {
+  const [first, second] = [Promise.withResolvers<undefined>(), Promise.withResolvers<undefined>()];
+  const loads = [first, second].map(({ promise }) => withDeepStacks(() => promise));
+  first.resolve(undefined);
+  await loads[0];
+  expect(Error.stackTraceLimit).toBeGreaterThan(10);
+  second.resolve(undefined);
+  await loads[1];
+  expect(Error.stackTraceLimit).toBe(10);
+});
+
+test('a module keeps the stack trace limit that it has set', async () => {
+  await withDeepStacks(() => Promise.resolve((Error.stackTraceLimit = 5)));
+  expect(Error.stackTraceLimit).toBe(5);
+});
