@@ -155,7 +155,7 @@ describe.each(testedRecordings(3))('after $version', ({ commit, programs }) => {
 
   // A new leader takes no such task for lost in its first ten minutes, so this reads what it would go by.
   test('the task by which a Celery pod replaced a step is known, in case it vanishes', async () => {
-    const { resultTaskId: id = '' } = await lab.space.workflowStatus('vanishing');
+    const id = (await lab.space.workflowStatus('vanishing')).steps?.[0]?.taskId ?? '';
     const [field = '', place = ''] = (await callRedis(lab.redis.url, 'HGETALL', openPartsKey + id)) as string[];
     expect(decodeOpenParts(new Map([[field, place]]))).toEqual([{ id, queue: 'nobody', isEndKnown: true }]);
   });
