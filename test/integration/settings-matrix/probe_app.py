@@ -122,7 +122,7 @@ def errback(request, error, traceback, at):
 def retry(self, at):
     write(at, f'try {self.request.retries}')
     if not self.request.retries:
-        raise self.retry(countdown=1)  # On a quorum queue, Celery rejects a task with a shorter one.
+        raise self.retry(countdown=1)  # On a quorum queue, Celery rejects a countdown under one second.
     return 'retried'
 
 

@@ -81,6 +81,7 @@ test.concurrent.for(configurations)(
     const { scenarios, errors } = native.observed;
     const evidence = `settings, journals and logs are in ${folder}`;
     expect(scenarios['chain']?.executions, evidence).toEqual(['a', 'b["a"]', 'c']);
+    expect(scenarios['retry']?.executions, evidence).toEqual(['try 0', 'try 1']);
 
     const pool = await probePool(configuration, context, native);
     for (const [name, observed] of Object.entries(pool.scenarios))
