@@ -216,7 +216,7 @@ def _call_function(function: Callable[..., Any], _task: Task, _request: Any, arg
 def _omit_layers_from(first: TracebackType | None) -> None:
     """Removes the frames of layers that an exception only passed through. A layer that raised it keeps its frame.
 
-    A traceback is stored with each failed result, where these frames would double its size.
+    A traceback is stored with each failed result, so each frame takes memory in Redis.
     """
     entry = first
     while entry and entry.tb_frame.f_code is not _call_function.__code__:

@@ -17,8 +17,8 @@ const SAMPLE_INTERVAL_MS = 200;
 const QUIET_CORE_FRACTION = 0.2;
 const SETTLE_TIMEOUT_MS = 10_000;
 /**
- * Arpeggio's operator is idle while the baseline starts, so the baseline's idles as long. Otherwise the same code runs a
- * large map 15 % faster as the baseline.
+ * An operator that was idle after its start runs a large map more slowly. Arpeggio's is idle while the baseline starts,
+ * so the baseline waits about as long before it is measured.
  */
 const BASELINE_IDLE_MS = 20_000;
 

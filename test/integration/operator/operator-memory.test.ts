@@ -9,8 +9,8 @@ const program = new URL('../memory/heavy-run.ts', import.meta.url).pathname;
 const mib = 1024 * 1024;
 
 test('an operator of 128 MiB drives a run whose results weigh 200 MB, and takes it up anew, within its share', async () => {
-  // Node gets the option of the operator's image, and the heap limit that it chooses in a container of this size. Without
-  // them, the test would measure how long V8 leaves garbage uncollected.
+  // The first option is that of the operator's image. The second makes V8 collect early, so that the test bounds the
+  // memory in use. A real operator has a heap of at least 256 MiB, in which garbage may add over 100 MiB.
   const args = ['--max-semi-space-size=16', '--max-old-space-size=64', program, redis.url(), '200', String(128 * mib)];
   const { stdout } = await run(process.execPath, args);
   const { done, why, grownBytes } = JSON.parse(stdout) as { done: number; why: string; grownBytes: number };
