@@ -124,7 +124,10 @@ class WatchedSocket:
 
     def _keep_waiting(self, error: OSError, call: Callable[..., Any], *args: Any) -> Any:
         """Repeats a call whose first step has timed out."""
-        began, self._wait = time.monotonic() - self._step, None
+        began = time.monotonic() - self._step
+        # A subscription is polled with reads that time out, so its wait spans them (`is_reply_lost`).
+        if not self.is_subscribed:
+            self._wait = None
         while self._step != self._timeout and not self._is_over(began):
             try:
                 return call(*args)

@@ -157,3 +157,18 @@ def test_a_slow_reply_arrives_over_the_tls_of_old_eventlet():
     errors = [ssl.SSLError('timed out'), ssl.SSLError('timed out'), ssl.SSLError('bad record mac')]
     with OldEventletSocket() as sock, pytest.raises(ssl.SSLError, match='bad record mac'):
         watched_socket.WatchedSocket(sock, 10, lambda: True, lambda: None).recv(1)
+
+
+@pytest.mark.parametrize('poll_seconds', [0.05, 0.1])
+def test_a_subscription_is_found_silent_although_reads_time_out_between_the_checks(server, poll_seconds):
+    """Up to version 5, redis-py polls a subscription with such reads."""
+    with socket.create_connection(('127.0.0.1', server.port), poll_seconds) as plain:
+        sock = watched_socket.WatchedSocket(plain, DEADLINE, lambda: True, lambda: None)
+        server.paused_until = time.monotonic() + 60
+        sock.sendall(b'*1\r\n$9\r\nSUBSCRIBE\r\n')
+        for _ in range(100):
+            with pytest.raises(socket.timeout):
+                sock.recv(100)
+            if sock.is_reply_lost():
+                return
+    pytest.fail('the reply is still awaited')
