@@ -80,8 +80,10 @@ test.concurrent.for(configurations)(
     const native = await probeNative(configuration, context);
     const { scenarios, errors } = native.observed;
     const evidence = `settings, journals and logs are in ${folder}`;
-    expect(scenarios['chain']?.executions, evidence).toEqual(['a', 'b["a"]', 'c']);
-    expect(scenarios['retry']?.executions, evidence).toEqual(['try 0', 'try 1']);
+    expect(scenarios, evidence).toMatchObject({
+      chain: { executions: ['a', 'b["a"]', 'c'] },
+      retry: { executions: ['try 0', 'try 1'] },
+    });
 
     const pool = await probePool(configuration, context, native);
     for (const [name, observed] of Object.entries(pool.scenarios))

@@ -347,7 +347,7 @@ describe('a module that cannot be loaded is told by its place and the way out, a
     { file: 'broken.ts', text: 'export function x( {', said: ':1: SyntaxError: ' },
     { file: 'throws.ts', text: '\n\nthrow new TypeError("at load");', said: ':3: TypeError: at load' },
     { file: 'text.mjs', text: 'throw "just text";', said: ' threw just text' },
-    { file: 'far.ts', text: 'import "./nowhere.ts";', said: ": Error: Cannot find module '" },
+    { file: 'far.ts', text: 'import "./nowhere.ts";', said: ":1: Error: Cannot find module '" },
   ])('$file', async ({ file, text, said }) => {
     const folder = mkdtempSync(join(tmpdir(), 'arpeggio-cli-'));
     const path = join(folder, file);
