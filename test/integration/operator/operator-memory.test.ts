@@ -8,21 +8,24 @@ const redis = redisFixture();
 const run = promisify(execFile);
 const program = new URL('../memory/heavy-run.ts', import.meta.url).pathname;
 const mib = 1024 * 1024;
+const imageFlags = ['--max-semi-space-size=16', '--liftoff-only'];
 
 // Beside 12 MiB that are held, the process has what is being read and written, each several times over, and garbage.
+// V8 tolerates more garbage the higher the heap limit is, so without a fixed limit the result would depend on the host.
 test.for([
-  { heap: "the image's options", options: [], maxGrownMib: 150 },
-  // V8 then collects early, so this bounds the memory in use.
-  { heap: 'a heap of 64 MiB', options: ['--max-old-space-size=64'], maxGrownMib: 100 },
+  // Node chooses this limit in every container of up to 512 MiB.
+  { heap: "its container's heap limit", heapMib: 256 },
+  // This limit is close to the heap in use, so the test fails if the engine retains more.
+  { heap: 'a heap of 48 MiB', heapMib: 48 },
 ])(
   'an operator of 128 MiB drives and resumes a run whose results weigh 200 MB, with $heap',
   { timeout: 600_000 },
-  async ({ options, maxGrownMib }) => {
+  async ({ heapMib }) => {
     await callRedis(redis.url(), 'FLUSHALL');
-    const args = ['--max-semi-space-size=16', ...options, program, redis.url(), '200', String(128 * mib)];
+    const args = [...imageFlags, `--max-old-space-size=${heapMib}`, program, redis.url(), '200', String(128 * mib)];
     const { stdout } = await run(process.execPath, args);
     const { done, why, grownBytes } = JSON.parse(stdout) as { done: number; why: string; grownBytes: number };
     expect([done, why]).toEqual([200, expect.stringMatching(/ResultTooLarge.*payloads\.maxListBytes/)]);
-    expect(grownBytes).toBeLessThan(maxGrownMib * mib);
+    expect(grownBytes).toBeLessThan(100 * mib);
   },
 );
