@@ -13,6 +13,12 @@ export interface Burst {
   readonly forecast: number;
 }
 
+/** The tasks that one decision has noticed. */
+export interface Arrival extends Cohort {
+  /** Those that had already ended, dated to the previous decision. They may have arrived one after another since then. */
+  readonly ended?: Cohort;
+}
+
 export const maxBursts = 20;
 /** The period over which the weight of a burst decays. */
 export const burstMemoryMs = 3_600_000;
@@ -24,7 +30,7 @@ const maxOutlier = 4;
 /** Records the last of `arrivals`, which has just come. `forecast` is in slots. */
 export function withArrivals(
   bursts: readonly Burst[],
-  arrivals: readonly Cohort[],
+  arrivals: readonly Arrival[],
   forecast: number,
   model: PoolModel,
 ): readonly Burst[] {
@@ -43,12 +49,14 @@ export function withArrivals(
 }
 
 /** The slots with which the tasks that came after the `earlier` burst would have begun a little before their deadline. */
-function slotsToBegin(arrivals: readonly Cohort[], earlier: Burst | undefined, nowMs: number, model: PoolModel) {
+function slotsToBegin(arrivals: readonly Arrival[], earlier: Burst | undefined, nowMs: number, model: PoolModel) {
   let [slots, count] = [0, 0];
-  for (const { atMs, tasks } of arrivals.toReversed()) {
+  const slotsFor = (tasks: number, sinceMs: number): number =>
+    tasks / (1 + (nowMs - sinceMs + 0.9 * model.waitMs) / model.taskMs);
+  for (const { atMs, tasks, ended = { atMs, tasks: 0 } } of arrivals.toReversed()) {
     if (atMs <= (earlier?.atMs ?? -Infinity)) break;
     count += tasks;
-    slots = Math.max(slots, count / (1 + (nowMs - atMs + 0.9 * model.waitMs) / model.taskMs));
+    slots = Math.max(slots, slotsFor(count - ended.tasks, atMs), slotsFor(count, ended.atMs));
   }
   return { slots, count };
 }
@@ -71,7 +79,8 @@ export function slotsForBursts(
   const lateWith = (given: number): number =>
     recent.reduce((sum, { slots }, at) => sum + (weights[at] ?? 0) * Math.max(0, slots - given), 0);
   if (lateWith(0) <= allowedLate) return 0;
-  let [low, high] = [0, Math.min(largest, maxOutlier * second)];
+  // Tasks that one slot began in time are no reason to expect a burst that needs more.
+  let [low, high] = [0, Math.min(largest, maxOutlier * second, second <= 1 ? 1 : Infinity)];
   while (high - low > 0.25) {
     const middle = (low + high) / 2;
     [low, high] = lateWith(middle) > allowedLate ? [middle, high] : [low, middle];

@@ -1,7 +1,7 @@
 // Everything that the adaptive policy measures about a pool, and how one observation updates it.
 import type { ScalingObservation } from '../decide-replicas.ts';
 import { workSince, type WorkDone } from '../task-time.ts';
-import { withArrivals, type Burst } from './bursts.ts';
+import { withArrivals, type Arrival, type Burst } from './bursts.ts';
 import { advanceForecast, averageLoad, dispersionOf, newForecast, type LoadForecast } from './load-forecast.ts';
 import { sumDemand, type Demand } from '../demand.ts';
 import { arrivalPeriodMs } from './pods-for-backlog.ts';
@@ -54,7 +54,7 @@ export interface LearnedLoad {
 export interface Measurements extends LearnedLoad {
   readonly done: WorkDone;
   readonly queue: WaitingTasks;
-  readonly arrivals: readonly Cohort[];
+  readonly arrivals: readonly Arrival[];
   readonly running: number;
   /** When a task last began, or none was waiting for a running one. */
   readonly progressAtMs: number;
@@ -163,18 +163,20 @@ function budgetUseOf(
 }
 
 function withNewTasks(
-  { arrivals: earlier, bursts, forecast, budget, coldUntilMs }: Measurements,
+  { atMs: previousAtMs, arrivals: earlier, bursts, forecast, budget, coldUntilMs }: Measurements,
   tasks: number,
   { model, demand, nowMs }: Sample,
 ): Pick<Measurements, 'arrivals' | 'bursts'> {
   if (tasks === 0) return { arrivals: earlier, bursts };
   const sinceMs = model === undefined ? -Infinity : nowMs - 2 * arrivalPeriodMs(model);
+  const ended = { atMs: previousAtMs, tasks: Math.max(0, tasks - sumDemand(demand)) };
+  const arrival: Arrival = { atMs: nowMs, tasks, ended };
   const arrivals = withCohort(
     earlier.filter(({ atMs }) => atMs > sinceMs),
-    { atMs: nowMs, tasks },
+    arrival,
   );
   if (model === undefined || startsInTime(model) || nowMs <= coldUntilMs) return { arrivals, bursts };
-  // Tasks that have all ended before they are noticed may have arrived at any time since the previous decision.
+  // Reports come late, so tasks that have all ended may be even older than the previous decision.
   if (sumDemand(demand) === 0) return { arrivals, bursts };
   const load = averageLoad(forecast, model);
   const slots = load + Math.max(1, safetyOf(budget, model)) * Math.sqrt(load * dispersionOf(forecast, model));

@@ -19,11 +19,13 @@ interface Setup {
   readonly wait?: number;
   readonly spec?: Partial<AutoscalingSpec>;
   readonly restartAt?: number;
+  /** The operator makes no decision while nothing changes the depth of the queue. */
+  readonly skips?: (second: number) => boolean;
   readonly facts?: (second: number) => Partial<AdaptiveFacts> & { readonly closedSlots?: number };
 }
 
 /** Decides once a second for a pool with one slot in each pod. Times are in seconds. */
-function live(trace: Trace, { seconds, start = 120, wait = 30, spec: changes, restartAt, facts }: Setup) {
+function live(trace: Trace, { seconds, start = 120, wait = 30, spec: changes, restartAt, skips, facts }: Setup) {
   const pool = new ModelPool(trace, { podStartMs: start * 1_000, slots: 1 });
   const [verdicts, statuses]: [ScalingVerdict[], (AdaptiveStatus | undefined)[]] = [[], []];
   let [scaling, recent, done]: [PoolAutoscaler, WorkDone | undefined, WorkDone] = [
@@ -35,6 +37,7 @@ function live(trace: Trace, { seconds, start = 120, wait = 30, spec: changes, re
     const nowMs = second * 1_000;
     pool.advanceTo(nowMs);
     [recent, done] = [addWork(recent, workSince(done, pool.done)), pool.done];
+    if (skips?.(second) === true) continue;
     if (second === restartAt) scaling = new PoolAutoscaler();
     const taskMs = meanTaskMs(recent);
     const target = { waitMs: wait * 1_000, ...(taskMs === undefined ? {} : { taskMs }) };
@@ -87,6 +90,22 @@ describe('the adaptive policy', () => {
     const trace = [...tasks(1, 0, 1.5), ...tasks(9, 47, 1.5, 1.7), ...tasks(16, 63, 1.5)];
     expect(live(trace, { seconds: 300, start: 45, wait: 5 }).pool.podStarts).toBeLessThanOrEqual(3);
   });
+
+  test.each([
+    { duration: 1.5, pause: 0, interval: 7 },
+    { duration: 0.3, pause: 0, interval: 7 },
+    { duration: 0.3, pause: 20, interval: 7 },
+    { duration: 1.5, pause: 20, interval: 1 },
+  ])(
+    'does not take consecutive tasks of $duration s for a burst, $pause s before one, with $interval s between decisions',
+    ({ duration, pause, interval }) => {
+      const singles = tasks(Math.floor(15 / duration), 47, duration, duration);
+      const trace = [...tasks(1, 0, duration), ...singles, ...tasks(24 / duration, 62 + pause, duration)];
+      const skips = (second: number) => second > 47 && second < 62 && (second - 47) % interval !== 0;
+      const { verdicts } = live(trace, { seconds: 300, start: 45, wait: 5, skips });
+      expect(verdicts.filter(({ reason, replicas }) => reason === 'RecurringBursts' && replicas > 1)).toEqual([]);
+    },
+  );
 
   test('starts no pod for a backlog that is gone before the pod is ready', () => {
     expect(live([...first, ...tasks(100, 130, 1)], { seconds: 600 }).pool.podStarts).toBe(1);
