@@ -132,7 +132,7 @@ function programOf(folder: 'dashboard' | 'operator' | 'worker', options: BenchOp
   const profiled = profile === undefined ? [] : ['--cpu-prof', `--cpu-prof-dir=${join(profile, folder)}`];
   // The same options as in the images.
   const imageFlags = folder === 'worker' ? ['--enable-source-maps'] : ['--max-semi-space-size=16', '--liftoff-only'];
-  // In a container, Node limits its heap to half of the memory.
+  // In a container of 512 MiB or more, Node limits its heap to half of the memory.
   if (options.hasMemoryLimits === true && folder !== 'worker')
     imageFlags.push(`--max-old-space-size=${memoryLimitBytes(folder, options) / 2 / 2 ** 20}`);
   return [process.execPath, ...imageFlags, ...profiled, join(bundlesOf(options), folder, 'main.mjs')];

@@ -14,8 +14,8 @@ export interface RunMemoryBudget {
 }
 
 /**
- * Derives the budget from the container's memory, half of which Node gives its heap. `copiesBytes` is what the cached
- * Workflow objects take of that.
+ * Derives the budget from the container's memory, at least half of which Node gives its heap. `copiesBytes` is what
+ * the cached Workflow objects take of that.
  */
 export function runMemoryBudgetOf(memoryBytes: number, copiesBytes: number): RunMemoryBudget {
   return {

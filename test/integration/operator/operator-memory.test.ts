@@ -13,9 +13,9 @@ const imageFlags = ['--max-semi-space-size=16', '--liftoff-only'];
 // Beside 12 MiB that are held, the process has what is being read and written, each several times over, and garbage.
 // V8 tolerates more garbage the higher the heap limit is, so without a fixed limit the result would depend on the host.
 test.for([
-  // Node chooses this limit in every container of up to 512 MiB.
+  // Node 24 chooses this limit in containers of 128 to 512 MiB.
   { heap: "its container's heap limit", heapMib: 256 },
-  // This limit is close to the heap in use, so the test fails if the engine retains more.
+  // With this limit, the process aborts if the engine uses the memory budgets of a 1 GiB operator.
   { heap: 'a heap of 48 MiB', heapMib: 48 },
 ])(
   'an operator of 128 MiB drives and resumes a run whose results weigh 200 MB, with $heap',
