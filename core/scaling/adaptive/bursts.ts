@@ -79,7 +79,7 @@ export function slotsForBursts(
   const lateWith = (given: number): number =>
     recent.reduce((sum, { slots }, at) => sum + (weights[at] ?? 0) * Math.max(0, slots - given), 0);
   if (lateWith(0) <= allowedLate) return 0;
-  // Tasks that one slot began in time are no reason to expect a burst that needs more.
+  // If the second largest burst needed one slot at most, a burst that needs more has not recurred.
   let [low, high] = [0, Math.min(largest, maxOutlier * second, second <= 1 ? 1 : Infinity)];
   while (high - low > 0.25) {
     const middle = (low + high) / 2;

@@ -152,6 +152,13 @@ describe('the adaptive policy', () => {
     expect(percentile(pool.waitsMs.slice(-200), 0.95)).toBeLessThanOrEqual(30_000);
   });
 
+  test('keeps pods for recurring bursts of which many tasks end between two decisions', () => {
+    const bursts = Array.from({ length: 12 }, (_, index) => tasks(150, 200.5 + 300 * index, 0.1)).flat();
+    const { pool, verdicts } = live([...tasks(1, 0, 0.1), ...bursts], { seconds: 3_600, wait: 3 });
+    expect(verdicts[3_490]?.reason).toBe('RecurringBursts');
+    expect(percentile(pool.waitsMs.slice(-900), 0.95)).toBeLessThanOrEqual(3_000);
+  });
+
   test.each([
     ['take a hundred times as long', 100, 120, 200],
     ['wait for each other', 1e6, 120, 200],
