@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { defined } from '#core/base/defined.ts';
 import { maxCheckpointLength, type AdaptiveStatus } from '#core/resources/worker-pool/adaptive.ts';
 import { decodeCheckpoint } from '#core/scaling/adaptive/checkpoint.ts';
 import { decideAdaptive, type AdaptiveState } from '#core/scaling/adaptive/decide-adaptive.ts';
@@ -39,11 +40,10 @@ function live(trace: Trace, { seconds, start = 120, wait = 30, spec: changes, re
     [recent, done] = [addWork(recent, workSince(done, pool.done)), pool.done];
     if (skips?.(second) === true) continue;
     if (second === restartAt) scaling = new PoolAutoscaler();
-    const taskMs = meanTaskMs(recent);
-    const target = { waitMs: wait * 1_000, ...(taskMs === undefined ? {} : { taskMs }) };
+    const target = { waitMs: wait * 1_000, ...defined({ taskMs: meanTaskMs(recent) }) };
     const limits = { minReplicas: 0, maxReplicas: 50, scaleDownDelayMs: 60_000, ...changes };
     const startingForMs = pool.pods.filter(({ isReady }) => !isReady).map(({ createdAtMs }) => nowMs - createdAtMs);
-    const { closedSlots = 0, ...more } = facts?.(second) ?? {};
+    const { closedSlots = 0, ...more } = { ...facts?.(second) };
     const pods = { readyPods: pool.pods.length - startingForMs.length, startingForMs, startMs: start * 1_000 };
     const seen = {
       currentReplicas: pool.pods.length,
