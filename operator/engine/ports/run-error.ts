@@ -2,6 +2,7 @@
 // conditions.
 import { errorText } from '#core/base/error-text.ts';
 import type { Verdict } from '#core/workflow/status/verdict.ts';
+import { isRedisFull } from '#io/redis/full-redis.ts';
 
 /** Why a run makes no progress for now. The operator retries by itself. */
 export interface RunError extends Pick<Verdict, 'message'> {
@@ -16,6 +17,13 @@ export function runErrorOf(error: unknown): RunError {
   const text = errorText(error);
   if (defects.some((defect) => error instanceof defect)) {
     return { reason: 'OperatorError', message: `the operator hit an internal error and will retry: ${text}` };
+  }
+  // A run can find its Redis full before the connection reports that, or while the connection still has a reserve.
+  if (isRedisFull(error)) {
+    const message =
+      'the Redis that stores the run is full and rejects writes, and the run continues when it has room: raise its ' +
+      `maxmemory, or delete unneeded keys (server reply: ${text})`;
+    return { reason: 'ConnectionNotReady', message };
   }
   return {
     reason: 'ConnectionNotReady',

@@ -1,0 +1,17 @@
+import { expect, test } from 'vitest';
+import { runErrorOf } from '#operator/engine/ports/run-error.ts';
+import { RunStoreUnavailable } from '#io/runs/run-store.ts';
+
+test.each([
+  "OOM command not allowed when used memory > 'maxmemory'. script: 4ffdc289, on @user_script:198.",
+  'ERR DB capacity quota exceeded',
+])('a run whose write is refused with "%s" says that Redis is full, and what to do', (reply) => {
+  const { reason, message } = runErrorOf(new RunStoreUnavailable(reply));
+  expect(reason).toBe('ConnectionNotReady');
+  expect(message).toMatch(/is full and rejects writes.*raise its maxmemory/);
+  expect(message).toContain(reply);
+});
+
+test('a run whose Redis does not answer says that it is unavailable', () => {
+  expect(runErrorOf(new RunStoreUnavailable('Connection is closed.')).message).toContain('is unavailable');
+});
