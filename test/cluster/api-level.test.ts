@@ -93,6 +93,20 @@ describe('a cluster at the api level', () => {
     });
   });
 
+  test('keeps a deleted pod terminating if its label says that its shutdown hangs', async () => {
+    const pods = '/api/v1/namespaces/default/pods';
+    await run('hanging', { containers: [container] }, { 'test.arpeggio.dev/shutdown': 'hangs' });
+    await run('stopping', { containers: [container] });
+    for (const name of ['hanging', 'stopping']) {
+      await until('the pod runs', 120_000, async () => (await read(name)).status.phase === 'Running');
+      await cluster.api.expect('DELETE', `${pods}/${name}`);
+    }
+    await until('the pod that was deleted last is gone', 120_000, async () => {
+      return (await cluster.api.call('GET', `${pods}/stopping`)).status === 404;
+    });
+    expect(await read('hanging')).toMatchObject({ metadata: { deletionGracePeriodSeconds: 30 } });
+  });
+
   test('allows a ServiceAccount what its role says, and nothing else', async () => {
     const { api } = cluster;
     const role = { kind: 'Role', apiGroup: 'rbac.authorization.k8s.io', name: 'reader' };

@@ -1,5 +1,6 @@
 # How a node and a pod that do not exist behave: kwok plays these stages in place of a kubelet.
 # A pod whose template carries the label test.arpeggio.dev/image-pull: fails stays in ImagePullBackOff.
+# A deleted pod with the label test.arpeggio.dev/shutdown: hangs stays terminating until it is deleted by force.
 apiVersion: kwok.x-k8s.io/v1alpha1
 kind: Stage
 metadata:
@@ -171,5 +172,6 @@ spec:
   selector:
     matchExpressions:
       - { key: .metadata.deletionTimestamp, operator: Exists }
+      - { key: '.metadata.labels["test.arpeggio.dev/shutdown"]', operator: NotIn, values: [hangs] }
   next:
     delete: true

@@ -73,9 +73,9 @@ async function openLab({ pool, broker, launch, queue = {} }: Setup) {
     const containers = [
       { name: 'worker', image: 'none', env: [{ name: 'ARPEGGIO_DRAIN_SECONDS', value: String(drainSeconds) }] },
     ];
-    const spec = { schedulerName: 'none', automountServiceAccountToken: false, containers };
+    const spec = { nodeName: 'cpu-1', automountServiceAccountToken: false, containers };
     const created = await cluster.api.expect('POST', pods, {
-      metadata: { name: pod, labels: labelsOfPool('gpu') },
+      metadata: { name: pod, labels: { ...labelsOfPool('gpu'), 'test.arpeggio.dev/shutdown': 'hangs' } },
       spec,
     });
     const names = { ARPEGGIO_POOL: 'gpu', ARPEGGIO_POD_NAME: pod, ARPEGGIO_POD_NAMESPACE: name };
@@ -87,8 +87,6 @@ async function openLab({ pool, broker, launch, queue = {} }: Setup) {
       child.kill('SIGKILL');
     });
     const remove = async (graceSeconds: number): Promise<string> => {
-      // On a node without a simulated kubelet, the pod stays terminating.
-      await cluster.api.call('POST', `${pods}/${pod}/binding`, { metadata: { name: pod }, target: { name: 'absent' } });
       const deleted = await cluster.api.expect('DELETE', `${pods}/${pod}?gracePeriodSeconds=${graceSeconds}`);
       return (deleted as { metadata: PodMetadata }).metadata.deletionTimestamp;
     };
