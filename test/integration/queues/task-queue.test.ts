@@ -1,7 +1,7 @@
 import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { Redis } from 'ioredis';
-import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest';
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, onTestFinished, test } from 'vitest';
 import type { RunningOperator } from '#operator/operator.ts';
 import { until } from '../../../tools/cluster/kube-api.ts';
 import type { TestConnection } from '../../support/connection.ts';
@@ -240,6 +240,7 @@ describe('a task queue', () => {
   test('says when its server takes no writes, as its pool and its workflows do, and when it does again', async () => {
     const own = await startRedis();
     const redis = new Redis(own.url);
+    onTestFinished(() => redis.disconnect());
     await putSecret(own.connection());
     await createQueue('full');
     await create('workerpools', 'WorkerPool', { name: 'full', spec: { queues: ['full'], image: 'none', replicas: 0 } });
