@@ -301,7 +301,7 @@ export class RunDriver {
       fields,
       isDefect
         ? 'the operator failed to process the run; trying again'
-        : 'the Redis that stores the run is unavailable; trying again',
+        : "cannot use the run's Redis or broker; trying again",
     );
     ports.clock.after(this.#retryMs, () => this.schedule());
     this.#retryMs = Math.min(maxRetryDelayMs, this.#retryMs * 2);

@@ -1,12 +1,16 @@
-// Classifies an exception from driving a run as an unreachable server or as a bug in the operator, for the Workflow's
-// conditions.
+// Classifies an exception from driving a run as an unreachable or full server or as a bug in the operator, for the
+// Workflow's conditions.
 import { errorText } from '#core/base/error-text.ts';
 import type { Verdict } from '#core/workflow/status/verdict.ts';
+import { BrokerUnavailable } from '#io/brokers/broker.ts';
 import { isRedisFull } from '#io/redis/full-redis.ts';
 
 /** Why a run makes no progress for now. The operator retries by itself. */
 export interface RunError extends Pick<Verdict, 'message'> {
-  /** `ConnectionNotReady`: the store or broker does not respond. `OperatorError`: the operator itself is at fault. */
+  /**
+   * `ConnectionNotReady`: the store or broker does not respond, or rejects writes. `OperatorError`: the operator itself
+   * is at fault.
+   */
   readonly reason: Extract<Verdict['reason'], 'ConnectionNotReady' | 'OperatorError'>;
 }
 
@@ -18,15 +22,18 @@ export function runErrorOf(error: unknown): RunError {
   if (defects.some((defect) => error instanceof defect)) {
     return { reason: 'OperatorError', message: `the operator hit an internal error and will retry: ${text}` };
   }
-  // A run can find its Redis full before the connection reports that, or while the connection still has a reserve.
+  const isOfBroker = error instanceof BrokerUnavailable;
+  // Redis can refuse a write before the connection is reported as not ready, or while part of the reserve remains.
   if (isRedisFull(error)) {
+    const redis = isOfBroker ? "the Redis of the run's broker" : 'the Redis that stores the run';
     const message =
-      'the Redis that stores the run is full and rejects writes, and the run continues when it has room: raise its ' +
-      `maxmemory, or delete unneeded keys (server reply: ${text})`;
+      `${redis} is full and rejects writes, and the run continues when it has room: raise its maxmemory, or delete ` +
+      `unneeded keys (${text})`;
     return { reason: 'ConnectionNotReady', message };
   }
+  const server = isOfBroker ? "the run's broker" : 'the Redis that stores the run';
   return {
     reason: 'ConnectionNotReady',
-    message: `the Redis that stores the run is unavailable, and the run continues when it recovers: ${text}`,
+    message: `${server} is unavailable, and the run continues when it recovers: ${text}`,
   };
 }

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { runErrorOf } from '#operator/engine/ports/run-error.ts';
+import { BrokerUnavailable } from '#io/brokers/broker.ts';
 import { RunStoreUnavailable } from '#io/runs/run-store.ts';
 
 test.each([
@@ -14,4 +15,11 @@ test.each([
 
 test('a run whose Redis does not answer says that it is unavailable', () => {
   expect(runErrorOf(new RunStoreUnavailable('Connection is closed.')).message).toContain('is unavailable');
+});
+
+test.each([
+  ["OOM command not allowed when used memory > 'maxmemory'.", "the Redis of the run's broker is full"],
+  ['RabbitMQ did not confirm a message in time', "the run's broker is unavailable"],
+])('a run whose broker fails with "%s" names the broker', (text, expected) => {
+  expect(runErrorOf(new BrokerUnavailable(text)).message).toContain(expected);
 });
