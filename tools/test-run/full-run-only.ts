@@ -126,6 +126,7 @@ export const FULL_RUN_PARTS: Readonly<Record<string, string>> = {
   'test/integration/sent-canvases/canvases-sent.test.ts': 'RabbitMQ, and older releases of Celery',
   'test/integration/sent-canvases/celery-package.test.ts': 'an older Celery',
   'test/integration/sent-canvases/celery-step-round-trips.test.ts': 'pool types other than prefork, and older Celery',
+  'test/integration/worker-pools/ejected-pod-latency.test.ts': 'threads and TypeScript',
   'test/integration/worker-pools/healthy-pods.test.ts':
     'each runtime on its second broker, further pool types, siblings of 0.6.0, and the return after a minute',
   'test/integration/worker-pools/broken-pods.test.ts':

@@ -41,8 +41,9 @@ export class Ejection {
     this.#options = options;
   }
 
+  /** `Wait` and `Restart` skip every task: the worker may have claimed a message before the pod was cordoned. */
   skips(task: string): boolean {
-    return task === this.#skippedTask;
+    return task === this.#skippedTask || this.#verdict === 'Wait' || this.#verdict === 'Restart';
   }
 
   /** Resolves after the first report, because the pod may have been ejected before this worker started. */
@@ -107,12 +108,13 @@ export class Ejection {
     const { nowMs, busy, skipped, onCapacityChange } = this.#options;
     const reply = nowMs() < this.#backoffUntilMs ? 'Serve' : await this.#send(this.#takeReport(failure));
     const verdict = this.#hasFatalError ? 'Restart' : reply;
+    const isNew = verdict !== this.#verdict;
     this.#setVerdict(verdict);
     this.capacity = verdict === 'Serve' || this.#skippedTask !== undefined ? Infinity : busy() + 1;
     // No cordon stops the claims in a pause, or after a fatal error that Redis does not know of.
     if (verdict === 'Pause' || verdict !== reply) this.capacity = 0;
     if (verdict === 'Pause') this.#scheduleTick();
-    if (this.#skippedTask === undefined) skipped.requeue();
+    if (isNew || this.#skippedTask === undefined) skipped.requeue();
     onCapacityChange();
   }
 

@@ -42,7 +42,7 @@ export interface HealthReport {
  * - `SlowStart`: until the next report, run at most one task more than now.
  * - `Pause`: take no tasks, and report again soon.
  * - `Skip:<task>`: take tasks, but only hold the calls of this one. Any other verdict requeues them at the front.
- * - `Wait`: take no tasks. The script has cordoned the pod.
+ * - `Wait`: take no tasks, and requeue those that still arrive. The script has cordoned the pod.
  * - `Restart`: like `Wait`, and exit once no task runs.
  */
 export type HealthVerdict = 'Serve' | 'SlowStart' | 'Pause' | `Skip:${string}` | 'Wait' | 'Restart';

@@ -17,10 +17,23 @@ class Instructions:
         # Whether messages of cancelled tasks may still wait in a queue.
         self.has_withdrawn = False
         self._cordoned_until = 0.0
-        # Set by `liveness/ejection.py`. A pod that returns from an ejection opens its slots one by one.
-        self.is_ejected = False
+        # `liveness/ejection.py` sets these from another thread, so each property below reads the verdict only once.
+        self.health_verdict = 'Serve'
+        # A pod that returns from an ejection opens its slots one by one.
         self.max_slots = sys.maxsize
-        self.skipped_task: str | None = None
+
+    @property
+    def is_ejected(self) -> bool:
+        """Whether the verdict forbids all tasks."""
+        return self.health_verdict in ('Wait', 'Restart')
+
+    @property
+    def skipped_task(self) -> str | None:
+        return self.health_verdict.partition(':')[2] or None
+
+    def skips(self, task: str) -> bool:
+        """`Wait` and `Restart` skip every task: the worker may have claimed a message before the pod was cordoned."""
+        return self.health_verdict in ('Wait', 'Restart', f'Skip:{task}')
 
     def update(self, cordon_ms: int, has_withdrawn: bool, queue_rules: dict[bytes, bytes]) -> None:
         self.take_rules(queue_rules)

@@ -65,7 +65,7 @@ class RateLimits:
     def may_begin(self, worker: WorkController, request: Request) -> bool:
         """Takes a token if the task needs one. A revoked or merged task will not run, so it needs none."""
         bucket = worker.consumer.task_buckets[request.task.name] if self._is_on else None
-        is_skipped = request.task.name == self._instructions.skipped_task
+        is_skipped = self._instructions.skips(request.task.name)
         if not (bucket or is_skipped) or request in self._with_token or request.id in state.revoked:
             return True
         if is_merged(request) or (is_batched(request) and not is_skipped):  # celery-batches ignores rate limits.
@@ -79,7 +79,7 @@ class RateLimits:
         """Frees the slot of the request. It goes to the worker again when it has its token."""
         state.task_ready(request)
         self._waited.add(request)
-        if request.task.name == self._instructions.skipped_task:
+        if self._instructions.skips(request.task.name):
             self._skip(worker, request)
             return
         self._count += 1
@@ -122,7 +122,8 @@ class RateLimits:
     def _return_skipped(self, worker: WorkController, requests: list[Request]) -> None:
         if self._skipped is not requests or self._is_shutting_down():
             return
-        if self._instructions.skipped_task:
+        skipped_task = self._instructions.skipped_task
+        if all(request.task.name == skipped_task for request in requests):
             worker.consumer.timer.call_after(SKIPPED_RECHECK_SECONDS, self._return_skipped, (worker, requests))
             return
         self._skipped = []
@@ -151,7 +152,10 @@ class RateLimits:
         self._count -= 1
         if self._count < self._capacity:
             self._adjust_capacity(worker.consumer, -1)
-        self._begin(worker, request)
+        if self._instructions.skips(request.task.name):
+            self._skip(worker, request)
+        else:
+            self._begin(worker, request)
 
     def _begin(self, worker: WorkController, request: Request) -> None:
         self._with_token.add(request)

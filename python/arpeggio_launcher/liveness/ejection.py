@@ -89,10 +89,9 @@ class Ejection:
             verdict = 'Restart' if self._has_fatal_error else reply
             if verdict.startswith(OUT) and not self._verdict.startswith(OUT):
                 log("this pod is ejected for now; see its WorkerPool's status.ejections")
-            self._verdict, (kind, _, task) = verdict, verdict.partition(':')
+            self._verdict = self._instructions.health_verdict = verdict
+            kind = verdict.partition(':')[0]
             slots = {'Serve': sys.maxsize, 'Skip': sys.maxsize, 'Pause': 0}
-            self._instructions.is_ejected = kind in ('Wait', 'Restart')
-            self._instructions.skipped_task = task or None
             self._instructions.max_slots = slots[kind] if kind in slots else len(requests_in_work()) + 1
 
     def _record_success(self, request: Request) -> None:

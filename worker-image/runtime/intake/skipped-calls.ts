@@ -1,4 +1,5 @@
-// The calls of its failing task that an ejected pod holds, in order to reach the other tasks behind them.
+// The calls that an ejected pod holds until it requeues them: those of its failing task, in order to reach the other
+// tasks behind them, and any that arrive after it was cordoned.
 import { healthReportLimits } from '#core/attempts/ejection.ts';
 import type { Delivery } from '#io/brokers/broker.ts';
 import type { WorkerPorts } from '../worker-ports.ts';
