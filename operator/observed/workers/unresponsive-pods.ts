@@ -45,7 +45,7 @@ export class UnresponsivePods {
     for (const worker of workers) {
       const { uid, object, held, isReady } = worker;
       const lacks = lackOf(leaseByPod.get(uid));
-      const state = lacks === undefined ? 'Reporting' : silenceOf(worker, this.#states.get(uid), nowMs);
+      const state = lacks === undefined ? 'Reporting' : silenceOf(worker, lacks, this.#states.get(uid), nowMs);
       if (state !== undefined) states.set(uid, state);
       if (lacks === undefined || !isSilence(state) || !state.isDue) continue;
       const [name, node] = [object.metadata.name, object.spec?.nodeName ?? ''];
@@ -64,14 +64,16 @@ function lackOf(lease: WorkerLease | undefined): UnresponsivePod['lacks'] | unde
 
 /**
  * Undefined for a pod that is starting or restarting. A worker that holds messages has been online, even if its first
- * task blocked it before its pod became ready.
+ * task blocked it before its pod became ready. A ready pod whose lease reports an unreachable server has been online
+ * too: this operator may have started after the connection failed.
  */
 function silenceOf(
   { object, held, isReady }: WorkerPod,
+  lacks: UnresponsivePod['lacks'],
   known: WorkerState | undefined,
   nowMs: number,
 ): Silence | undefined {
-  const wasOnline = held > 0 || (isReady && known !== undefined);
+  const wasOnline = held > 0 || (isReady && (known !== undefined || lacks !== 'Lease'));
   // Kubernetes replaces the pods of a lost node.
   if (!wasOnline || isNodeLost(object)) return undefined;
   const { sinceMs, dueAtMs } = isSilence(known)

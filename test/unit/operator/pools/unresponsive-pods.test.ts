@@ -106,3 +106,12 @@ test('a worker that reports that it lacks RabbitMQ is unresponsive', () => {
     'has had no connection to the RabbitMQ at rabbit:5672',
   );
 });
+
+test.each([{ lacksBroker: true }, { lacksResults: true }])(
+  'a ready pod whose lease already says %j when the operator starts is unresponsive after 40 s',
+  (lease) => {
+    const at = watchPool();
+    expect([at(0, { lease }).message, at(39, { lease }).message]).toEqual([undefined, undefined]);
+    expect(at(40, { lease }).message).toContain('has had no connection to');
+  },
+);
