@@ -40,8 +40,7 @@ const LOCKED_OUT =
  */
 async function run(config: Config, log: Logger): Promise<number> {
   let isConnected = false;
-  let isOnline = false;
-  const state: { loaded?: Runners } = {};
+  const state: { loaded?: Runners; lease?: LeaseManager } = {};
   const stopped = new AbortController();
   void stopSignal.then(async (signal) => {
     stopped.abort();
@@ -50,7 +49,7 @@ async function run(config: Config, log: Logger): Promise<number> {
     exitBeforeConnected(log, signal);
   });
   const internalError = firstInternalError(log, () => isConnected);
-  const health = openHealth(config.healthPort, () => isOnline && state.loaded?.threads.isDown !== true);
+  const health = openHealth(config.healthPort, () => state.lease?.isOnline === true && !state.loaded?.threads.isDown);
   const runnerFailed = Promise.withResolvers<RunnerFailure>();
   const connected = Promise.withResolvers<Connections>();
   const logCapture = openLogs(config, log, async (logs) => (await connected.promise).keptLogs.write(logs));
@@ -66,7 +65,7 @@ async function run(config: Config, log: Logger): Promise<number> {
   loads.reportTo((report) => lease.reportStartup(report));
   // The first task may be the one that killed the last process, and may do so again at once.
   await Promise.all([lease.begun(), logCapture?.logs.flush()]);
-  isOnline = true;
+  state.lease = lease;
   worker.start();
 
   const reason = await Promise.race([stopSignal, internalError, runnerFailed.promise]);

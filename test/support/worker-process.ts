@@ -3,6 +3,7 @@
 import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { join } from 'node:path';
+import { readinessHeader } from '#core/execution/readiness-header.ts';
 import type { TestConnection } from './connection.ts';
 import { boundToParent } from './processes/bound-process.ts';
 import { builtOnce } from './vitest/built-once.ts';
@@ -95,4 +96,9 @@ export async function startWorker(options: WorkerOptions): Promise<WorkerProcess
     return code;
   }
   return { child, output, stop };
+}
+
+/** Resolves to the HTTP status with which the worker with this `ARPEGGIO_HEALTH_PORT` answers a readiness probe. */
+export async function probeReadiness(port: number): Promise<number> {
+  return (await fetch(`http://127.0.0.1:${port}/healthz`, { headers: { [readinessHeader]: 'true' } })).status;
 }

@@ -30,6 +30,7 @@ export interface LeaseEvents {
 export class LeaseManager implements LeaseTracker, Heartbeat {
   readonly #worker: Worker;
   readonly #started = Promise.withResolvers<undefined>();
+  #isOnline = false;
   #isEnding = false;
   readonly #mayBlock: () => boolean;
   #claimed = new Set<string>();
@@ -47,6 +48,11 @@ export class LeaseManager implements LeaseTracker, Heartbeat {
     });
     this.#worker.on('error', (error: unknown) => this.#onThreadExit(events, errorText(error)));
     this.#worker.on('exit', (code) => this.#onThreadExit(events, `code ${code}`));
+  }
+
+  /** Whether the worker has reached its broker, and has begun to claim messages. */
+  get isOnline(): boolean {
+    return this.#isOnline;
   }
 
   /** Resolves when the lease thread runs. From then on it renews every message that this worker claims. */
@@ -92,6 +98,7 @@ export class LeaseManager implements LeaseTracker, Heartbeat {
   }
 
   goOnline(): void {
+    this.#isOnline = true;
     this.#post({ kind: 'Online' });
   }
 

@@ -8,6 +8,7 @@ import { whyQueue } from '#core/why/queues/why-queue.ts';
 import { conditionOf, type ObservedPool, type ObservedQueue } from '#core/why/why.ts';
 import type { RunningOperator } from '#operator/operator.ts';
 import { REPOSITORY } from '../../../tools/cluster/folders.ts';
+import { freePort } from '../../../tools/cluster/free-port.ts';
 import { withAccount, withBroker, withPort, type TestConnection } from '../../support/connection.ts';
 import { readObject } from '../../support/kubernetes/conditions.ts';
 import { openTestNamespace } from '../../support/kubernetes/namespace.ts';
@@ -19,7 +20,7 @@ import { startRedis, type RunningRedis } from '../../support/redis.ts';
 import { restartLoading, slowLoadSettings } from '../../support/redis/loading-redis.ts';
 import { borrowCluster, type BorrowedCluster } from '../../support/shared-clusters/borrow-cluster.ts';
 import { inFullRun } from '../../support/vitest/full-run.ts';
-import { startWorker } from '../../support/worker-process.ts';
+import { probeReadiness, startWorker } from '../../support/worker-process.ts';
 
 const rabbit = rabbitFixture();
 const within = { timeout: 90_000, interval: 500 };
@@ -283,8 +284,12 @@ async function runFirstPod(namespace: string, connection: TestConnection, runtim
     });
     closers.push(() => pod.stop(0));
   } else {
-    const worker = await startWorker({ connection, tasks, queues: 'jobs', concurrency: 4, podUid });
+    const port = await freePort();
+    const env = { ARPEGGIO_HEALTH_PORT: String(port) };
+    const worker = await startWorker({ connection, tasks, queues: 'jobs', concurrency: 4, podUid, env });
     closers.push(() => worker.stop('SIGKILL'));
+    // A simulated pod is always ready, so the test waits for the probe as a kubelet would.
+    await vi.waitUntil(async () => (await probeReadiness(port)) === 200, within);
   }
   return name;
 }

@@ -1,12 +1,16 @@
 import { expect, onTestFinished, test } from 'vitest';
-import { readinessHeader } from '#core/execution/readiness-header.ts';
 import { freePort } from '../../../tools/cluster/free-port.ts';
+import { withBroker, withPort } from '../../support/connection.ts';
+import { openFaultyProxy } from '../../support/network/faulty-proxy.ts';
 import { gateFixture } from '../../support/processes/task-gates.ts';
+import { rabbitFixture } from '../../support/rabbitmq/rabbitmq.ts';
 import { startRedis } from '../../support/redis.ts';
-import { startWorker } from '../../support/worker-process.ts';
+import { brokerKeysOf } from '../../support/redis/clients.ts';
+import { probeReadiness, startWorker } from '../../support/worker-process.ts';
 
 const tasks = new URL('../worker/gated-import.ts', import.meta.url).pathname;
 const newGate = gateFixture();
+const rabbit = rabbitFixture();
 
 test('a worker is alive while it imports its tasks, and ready once it is online', async () => {
   const [redis, port, gate] = [await startRedis(), await freePort(), newGate()];
@@ -17,11 +21,33 @@ test('a worker is alive while it imports its tasks, and ready once it is online'
     await (await starting).stop('SIGKILL');
     await redis.stop();
   });
-  const ask = async (headers = {}) => (await fetch(`http://127.0.0.1:${port}/healthz`, { headers })).status;
-  const probe = () => ask({ [readinessHeader]: 'true' });
+  const ask = async () => (await fetch(`http://127.0.0.1:${port}/healthz`)).status;
+  const probe = () => probeReadiness(port);
 
   await expect.poll(ask, { timeout: 60_000 }).toBe(200);
   expect(await probe()).toBe(503);
   gate.open();
   await expect.poll(probe, { timeout: 60_000 }).toBe(200);
+});
+
+test('a worker that reaches Redis but not RabbitMQ is not ready until it does', async () => {
+  const [redis, port, gate] = [await startRedis(), await freePort(), newGate()];
+  const proxy = await openFaultyProxy(Number(new URL(rabbit.url).port));
+  const connection = withBroker(redis.connection(), withPort(rabbit.url, proxy.port));
+  const env = { ARPEGGIO_HEALTH_PORT: String(port), IMPORT_GATE: gate.path };
+  gate.open();
+  proxy.silenceNew(true);
+  const worker = await startWorker({ connection, tasks, env });
+  onTestFinished(async () => {
+    await worker.stop('SIGKILL');
+    proxy.close();
+    await redis.stop();
+  });
+
+  // The start is complete, except for RabbitMQ, once the lease is written and a connection attempt has timed out.
+  await expect.poll(() => brokerKeysOf(connection).keys('arp:w:*'), { timeout: 60_000 }).toHaveLength(1);
+  await expect.poll(worker.output, { timeout: 60_000 }).toContain('RabbitMQ is not reachable');
+  expect(await probeReadiness(port)).toBe(503);
+  proxy.silenceNew(false);
+  await expect.poll(() => probeReadiness(port), { timeout: 60_000 }).toBe(200);
 });
