@@ -30,7 +30,7 @@ test('a worker is alive while it imports its tasks, and ready once it is online'
   await expect.poll(probe, { timeout: 60_000 }).toBe(200);
 });
 
-test('a worker that reaches Redis but not RabbitMQ is not ready until it does', async () => {
+test('a worker is not ready until it has connected to RabbitMQ', async () => {
   const [redis, port, gate] = [await startRedis(), await freePort(), newGate()];
   const proxy = await openFaultyProxy(Number(new URL(rabbit.url).port));
   const connection = withBroker(redis.connection(), withPort(rabbit.url, proxy.port));
@@ -44,7 +44,7 @@ test('a worker that reaches Redis but not RabbitMQ is not ready until it does', 
     await redis.stop();
   });
 
-  // The start is complete, except for RabbitMQ, once the lease is written and a connection attempt has timed out.
+  // Wait for the lease and a failed connection attempt, so that only RabbitMQ can explain the 503.
   await expect.poll(() => brokerKeysOf(connection).keys('arp:w:*'), { timeout: 60_000 }).toHaveLength(1);
   await expect.poll(worker.output, { timeout: 60_000 }).toContain('RabbitMQ is not reachable');
   expect(await probeReadiness(port)).toBe(503);
