@@ -1,11 +1,11 @@
 import pg from 'pg';
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
-import { readinessHeader } from '#core/execution/readiness-header.ts';
 import { freePort } from '../../../tools/cluster/free-port.ts';
 import { gateFixture } from '../../support/processes/task-gates.ts';
 import { WorkerHarness } from '../../support/processes/worker-harness.ts';
 import { startPostgres, type RunningPostgres } from '../../support/servers/postgres.ts';
 import { inFullRun } from '../../support/vitest/full-run.ts';
+import { probeReadiness } from '../../support/worker-process.ts';
 
 const patiently = { timeout: 90_000 };
 const newGate = gateFixture();
@@ -103,8 +103,7 @@ describe.each(['thread', 'inline', ...inFullRun('process')])('with %s tasks,', (
 test('a worker without any thread is not ready, and becomes ready again without a task', async () => {
   const port = await freePort();
   const { run } = await start('thread', { ARPEGGIO_HEALTH_PORT: String(port) });
-  const probe = async () =>
-    (await fetch(`http://127.0.0.1:${port}/healthz`, { headers: { [readinessHeader]: 'true' } })).status;
+  const probe = () => probeReadiness(port);
   await run('thread', null);
   await admin.query('ALTER ROLE app NOLOGIN');
   await dropConnections();
