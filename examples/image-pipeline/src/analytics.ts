@@ -11,7 +11,10 @@ export async function track(name: string): Promise<void> {
 
 async function flush(): Promise<void> {
   const batch = pending.slice();
-  await database.query('INSERT INTO events SELECT unnest($1::text[])', [batch]);
+  const insert = (): Promise<unknown> => database.query('INSERT INTO events SELECT unnest($1::text[])', [batch]);
+  // The pool may hand out a connection that the server has just dropped, and a shutdown hook runs only once.
+  // If only the reply was lost, the retry writes the batch twice.
+  await insert().catch(insert);
   pending.splice(0, batch.length);
 }
 

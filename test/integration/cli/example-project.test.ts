@@ -7,8 +7,25 @@ import { expect, test } from 'vitest';
 import { REPOSITORY } from '../../../tools/cluster/folders.ts';
 import { startCli } from '../../scenarios/cli/bundled-cli.ts';
 import { startPostgres } from '../../support/servers/postgres.ts';
+import { writeFiles } from '../../support/write-files.ts';
 import { addTarballUrls } from '../install/tarball-urls.ts';
 import { typed } from '../install/users-shell.ts';
+
+async function eventsIn(url: string): Promise<string[]> {
+  const database = new pg.Client(url);
+  await database.connect();
+  const { rows } = await database.query<{ name: string }>('SELECT name FROM events').finally(() => database.end());
+  return rows.map(({ name }) => name);
+}
+
+/** This hook runs just before the one that flushes, so the pool has not yet noticed that its connection is gone. */
+const dropConnection = `import { onShutdown } from 'arpeggio';
+import '@/analytics';
+import { database } from '@/database';
+
+onShutdown(async () => process.kill((await database.query('SELECT pg_backend_pid() AS pid')).rows[0].pid));
+export const unused = () => null;
+`;
 
 test("the image pipeline runs with what init's Dockerfile installs, and flushes its events", async ({
   onTestFinished,
@@ -27,11 +44,12 @@ test("the image pipeline runs with what init's Dockerfile installs, and flushes 
   await typed(steps.join('\n'), { cwd });
   const { out, err } = await arpeggio('run', 'workflow.yaml', '--tasks', 'src');
   expect(out, err).toBe('"user-42 has a thumbnail of 128 x 96"\n');
+  expect(await eventsIn(postgres.url)).toEqual(['notified']);
 
-  const database = new pg.Client(postgres.url);
-  await database.connect();
-  const { rows } = await database.query('SELECT name FROM events').finally(() => database.end());
-  expect(rows).toEqual([{ name: 'notified' }]);
+  writeFiles(cwd, { 'src/drop-tasks.ts': dropConnection });
+  const dropped = await arpeggio('run', 'workflow.yaml', '--tasks', 'src');
+  expect(await eventsIn(postgres.url), dropped.err).toEqual(['notified', 'notified']);
+  rmSync(join(cwd, 'src/drop-tasks.ts'));
 
   // `npm run check` lacks the example's dependencies, so its lint and types are checked here.
   rmSync(join(cwd, 'node_modules/@types'), { recursive: true, force: true });
