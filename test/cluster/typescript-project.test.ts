@@ -130,7 +130,7 @@ test('docs/start/typescript.md leads to a result, and a dropped connection and a
     "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE pid <> pg_backend_pid() AND backend_type = 'client backend'",
   );
   await expect.poll(() => type('kubectl logs deployment/image-pipeline'), slowly).toContain('uncaught');
-  // The thread that is replaced writes its event first.
+  // The replaced thread's shutdown hook flushes its event. The other event is from the run on the laptop.
   await expect.poll(() => count('events'), slowly).toBe(2);
   expect(await resultOf('image-pipeline', { group: [{ task: 'query' }, { task: 'query' }] })).toEqual([1, 1]);
   await type('kubectl arpeggio submit workflow.yaml --generate-name --wait', project);

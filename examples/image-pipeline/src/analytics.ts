@@ -3,17 +3,18 @@ import { onShutdown } from 'arpeggio';
 import { database } from '@/database';
 
 const batchSize = 100;
-const pending: string[] = [];
+const pending: { id: string; name: string }[] = [];
 
 export async function track(name: string): Promise<void> {
-  if (pending.push(name) >= batchSize) await flush();
+  if (pending.push({ id: crypto.randomUUID(), name }) >= batchSize) await flush();
 }
 
 async function flush(): Promise<void> {
   const batch = pending.slice();
-  const insert = (): Promise<unknown> => database.query('INSERT INTO events SELECT unnest($1::text[])', [batch]);
+  const sql = 'INSERT INTO events SELECT * FROM json_populate_recordset(NULL::events, $1) ON CONFLICT DO NOTHING';
+  const insert = (): Promise<unknown> => database.query(sql, [JSON.stringify(batch)]);
   // The pool may hand out a connection that the server has just dropped, and a shutdown hook runs only once.
-  // If only the reply was lost, the retry writes the batch twice.
+  // Each event has an id, so the retry writes none twice.
   await insert().catch(insert);
   pending.splice(0, batch.length);
 }

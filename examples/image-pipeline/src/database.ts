@@ -2,7 +2,7 @@ import { onShutdown } from 'arpeggio';
 import pg from 'pg';
 
 // Each thread of a worker loads this module, and so has its own pool.
-export const database = new pg.Pool({ connectionString: process.env['DATABASE_URL'], max: 2 });
+export const database = new pg.Pool({ connectionString: process.env['DATABASE_URL'], max: 1 });
 // The pool replaces an idle connection that was dropped. Without a listener, that would be an uncaught error.
 database.on('error', (error) => console.warn(`lost a database connection: ${error.message}`));
 onShutdown(() => database.end());
@@ -11,4 +11,4 @@ onShutdown(() => database.end());
 await database.query(`
   SELECT pg_advisory_xact_lock(1);
   CREATE TABLE IF NOT EXISTS notifications (key text PRIMARY KEY, recipient text NOT NULL, thumbnail bytea NOT NULL);
-  CREATE TABLE IF NOT EXISTS events (name text NOT NULL)`);
+  CREATE TABLE IF NOT EXISTS events (id uuid PRIMARY KEY, name text NOT NULL)`);

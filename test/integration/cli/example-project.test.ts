@@ -14,20 +14,24 @@ import { typed } from '../install/users-shell.ts';
 async function eventsIn(url: string): Promise<string[]> {
   const database = new pg.Client(url);
   await database.connect();
-  const { rows } = await database.query<{ name: string }>('SELECT name FROM events').finally(() => database.end());
+  const sql = 'SELECT name FROM events ORDER BY name';
+  const { rows } = await database.query<{ name: string }>(sql).finally(() => database.end());
   return rows.map(({ name }) => name);
 }
 
-/** This hook runs just before the one that flushes, so the pool has not yet noticed that its connection is gone. */
+/** A shutdown hook that terminates the pool's connection just before the flush, which then gets a dead client. */
 const dropConnection = `import { onShutdown } from 'arpeggio';
 import '@/analytics';
 import { database } from '@/database';
 
-onShutdown(async () => process.kill((await database.query('SELECT pg_backend_pid() AS pid')).rows[0].pid));
+onShutdown(async () => {
+  const { rows } = await database.query("INSERT INTO events VALUES (gen_random_uuid(), 'dropped') RETURNING pg_backend_pid()");
+  process.kill(rows[0].pg_backend_pid);
+});
 export const unused = () => null;
 `;
 
-test("the image pipeline runs with what init's Dockerfile installs, and flushes its events", async ({
+test("the image pipeline runs with what init's Dockerfile installs, and flushes its events, also on a dropped connection", async ({
   onTestFinished,
 }) => {
   const cwd = mkdtempSync(join(tmpdir(), 'arpeggio-example-'));
@@ -48,7 +52,7 @@ test("the image pipeline runs with what init's Dockerfile installs, and flushes 
 
   writeFiles(cwd, { 'src/drop-tasks.ts': dropConnection });
   const dropped = await arpeggio('run', 'workflow.yaml', '--tasks', 'src');
-  expect(await eventsIn(postgres.url), dropped.err).toEqual(['notified', 'notified']);
+  expect(await eventsIn(postgres.url), dropped.err).toEqual(['dropped', 'notified', 'notified']);
   rmSync(join(cwd, 'src/drop-tasks.ts'));
 
   // `npm run check` lacks the example's dependencies, so its lint and types are checked here.
