@@ -39,7 +39,7 @@ from .connections.script_calls import run_on_busy_connection
 from .connections.sentinel_failover import SentinelFailover
 from .consuming.message_origin import record_origin
 from .consuming.refused_consumer import reconnect_if_refused
-from .consuming.running_tasks import keep_running_jobs, keep_waiting_jobs_unsent
+from .consuming.running_tasks import keep_running_jobs, keep_waiting_jobs_unsent, skip_exiting_process
 from .coroutines.deferred_wrappers import DROP_IF_LATE, IN_THREAD, REFUSE_IF_LATE, STORE_IN_THREAD
 from .coroutines.receivers import connect_and_await
 from .dead_letters.unknown_task import name_pool_in_result
@@ -469,6 +469,8 @@ class Replacements:
         yield wrap('billiard.pool:TimeoutHandler.handle_timeouts(self)', waits.handle_timeouts)
         # Keeps running tasks when the connection breaks.
         yield wrap('celery.concurrency.asynpool:AsynPool.flush(self)', keep_running_jobs)
+        # Lets the worker reconnect while a process exits.
+        yield wrap('celery.concurrency.asynpool:AsynPool._track_child_process(self, proc, hub)', skip_exiting_process)
         # These two continue a partial read of a result, after a lost connection and in a shutdown.
         yield wrap(
             'celery.concurrency.asynpool:ResultHandler._recv_message(self, add_reader, fd, callback)',

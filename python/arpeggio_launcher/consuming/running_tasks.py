@@ -46,6 +46,16 @@ def keep_waiting_jobs_unsent(create_process: Callable[..., Any], pool: AsynPool,
     return create_process(pool, index)
 
 
+def skip_exiting_process(track: Callable[..., None], pool: AsynPool, process: Any, hub: Any) -> None:
+    """Keeps a reconnect from crashing the worker while a process is exiting but is not yet reaped.
+
+    Celery has set its copy of the process's sentinel descriptor to None, and would add that to the event loop. The
+    pool's `maintain_pool` timer reaps the process.
+    """
+    if getattr(process, '_sentinel_poll', True) is not None:
+        track(pool, process, hub)
+
+
 def unreported_requests() -> list[Request]:
     """The requests that a prefork process has been sent and will run, but whose start it has not reported yet."""
     reserved = snapshot_of(state.reserved_requests)

@@ -246,6 +246,24 @@ test.concurrent.for([
   },
 );
 
+test.concurrent.for([
+  { broker: 'Redis', release: '5.7.0' },
+  ...inFullRun({ broker: 'RabbitMQ', release: '5.2.7' } as const),
+] as const)(
+  'a worker reconnects to $broker while one of its processes exits, in Celery $release',
+  async ({ broker, release }, context) => {
+    const { lab, ends } = await open(context, broker, { pool: 'prefork', isNative: false, slots: 1, release });
+    await lab.send('exiting', { way: 'close sentinel' });
+    await ends({ exiting: succeeded() });
+    lab.cutBrokerConnections();
+    await lab.until(() => expect(lab.log).toMatch(/Connected to[^]*Connected to/));
+    await lab.send('last', { way: 'return' });
+    await lab.until(() => expect(lab.log).toMatch(/plain\[last\] received|Unrecoverable error/));
+    expect(lab.log).not.toContain('Unrecoverable error');
+    await ends({ last: succeeded() });
+  },
+);
+
 test.concurrent("the app's own settings count as those of a task do, and onLost: Fail wins over them", async (context) => {
   const settings = { task_acks_late: true, task_reject_on_worker_lost: true };
   const { lab, ends, holdsNothing } = await open(context, 'Redis', {

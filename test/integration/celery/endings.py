@@ -47,6 +47,14 @@ def kill_process(task: Task, _: object) -> None:
     os.kill(os.getpid(), signal.SIGKILL)
 
 
+def close_sentinel(*_: object) -> None:
+    """To the pool, the process then looks like one that is exiting and cannot be reaped yet."""
+    frame = sys._getframe()
+    while 'child_w' not in frame.f_locals:
+        frame = frame.f_back
+    os.close(frame.f_locals['child_w'])
+
+
 def throw(error: BaseException) -> None:
     raise error
 
@@ -136,6 +144,7 @@ def meet(task: Task, count: int) -> None:
 
 WAYS: dict[str, Callable[[Task, Any], object]] = {
     'return': lambda *_: None,
+    'close sentinel': close_sentinel,
     'ValueError': lambda *_: throw(ValueError('no')),
     'MemoryError': lambda *_: bytearray(1 << 60),
     'sys.exit': lambda *_: sys.exit(1),
