@@ -1,7 +1,7 @@
 // Installs pinned versions of servers and tools from conda-forge, once for each machine.
-import { spawnSync } from 'node:child_process';
 import { existsSync, rmSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
+import { runCommand } from './command.ts';
 import { withRetries } from './retry.ts';
 import { cacheFolder } from './folders.ts';
 import { withLock } from './lock.ts';
@@ -20,17 +20,13 @@ export async function condaPackages(name: string, packages: readonly string[]): 
     // Remove what an interrupted installation left behind.
     rmSync(folder, { recursive: true, force: true });
     console.error(`installing from conda-forge: ${packages.join(' ')}`);
-    await withRetries('micromamba', () => Promise.resolve().then(() => install(folder, packages)));
+    await withRetries('micromamba', () => install(folder, packages));
     writeFileSync(completeMarker, `${packages.join('\n')}\n`);
   });
   return folder;
 }
 
-function install(folder: string, packages: readonly string[]): void {
+function install(folder: string, packages: readonly string[]): Promise<string> {
   const args = ['create', '--yes', '--quiet', '--prefix', folder, '--override-channels', '--channel', 'conda-forge'];
-  const options = { encoding: 'utf8', timeout: INSTALL_TIMEOUT_MS } as const;
-  const { status, stderr, error } = spawnSync('micromamba', [...args, ...packages], options);
-  if (status === 0) return;
-  const reason = error?.message ?? `it ended with ${String(status)}: ${stderr.slice(-800)}`;
-  throw new Error(`micromamba cannot install ${packages.join(' and ')} (${reason})`);
+  return runCommand('micromamba', [...args, ...packages], { timeoutMs: INSTALL_TIMEOUT_MS });
 }

@@ -63,7 +63,7 @@ export function beginProvisions(
   return (some) => Promise.all(begun.filter(({ provision }) => isFor(provision, some)).map(({ made }) => made));
 }
 
-/** Installers block their process, which here would delay the output of the tests that run meanwhile. */
+/** In its own process, a provision can run at a low priority and does not delay the output of running tests. */
 function provideInChildProcess(name: ProvisionName): Promise<unknown> {
   return runLineBuffered({ name, argv: ['node', join(import.meta.dirname, 'provide.ts'), name] });
 }

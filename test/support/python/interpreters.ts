@@ -14,6 +14,9 @@ export const BASELINE_PYTHON = '3.11';
 /** The newest Python that the newest Celery supports, by its classifiers. */
 export const NEWEST_PYTHON = '3.14';
 
+export const PYTHON_ADVICE =
+  'Python 3 with venv is needed (Debian: apt-get install python3-venv), and a package index to install from';
+
 export interface Interpreter {
   readonly program: string;
   /** `sys.version`. */
@@ -64,17 +67,12 @@ function minorVersionOf({ version }: Interpreter): string {
 }
 
 function interpreterAt(name: string): Interpreter {
-  const printed = runInterpreter(name, ['-c', 'import sys; print(sys.executable); print(sys.version)']);
-  const [program = name, version = ''] = printed.split('\n');
+  const args = ['-c', 'import sys; print(sys.executable); print(sys.version)'];
+  const { status, stdout, stderr, error } = spawnSync(name, args, { encoding: 'utf8', timeout: RUN_TIMEOUT_MS });
+  if (status !== 0) {
+    const reason = error?.message ?? `it ended with ${String(status)}: ${stderr.slice(-800)}`;
+    throw new Error(`cannot run ${name}: ${reason}. ${PYTHON_ADVICE}`);
+  }
+  const [program = name, version = ''] = stdout.trim().split('\n');
   return { program, version };
-}
-
-/** Runs Python until it exits, and returns its stdout. */
-export function runInterpreter(program: string, args: readonly string[]): string {
-  const { status, stdout, stderr, error } = spawnSync(program, args, { encoding: 'utf8', timeout: RUN_TIMEOUT_MS });
-  if (status === 0) return stdout.trim();
-  const reason = error?.message ?? `it ended with ${String(status)}: ${stderr.slice(-800)}`;
-  const advice =
-    'Python 3 with venv is needed (Debian: apt-get install python3-venv), and a package index to install from';
-  throw new Error(`${program} ${args.join(' ')} failed: ${reason}. ${advice}`);
 }

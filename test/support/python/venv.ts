@@ -2,10 +2,14 @@
 import { createHash } from 'node:crypto';
 import { existsSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { errorText } from '#core/base/error-text.ts';
+import { runCommand } from '../../../tools/cluster/command.ts';
 import { withRetries } from '../../../tools/cluster/retry.ts';
 import { cacheFolder } from '../../../tools/cluster/folders.ts';
 import { withLock } from '../../../tools/cluster/lock.ts';
-import { interpreterOf, runInterpreter } from './interpreters.ts';
+import { interpreterOf, PYTHON_ADVICE } from './interpreters.ts';
+
+const STEP_TIMEOUT_MS = 5 * 60_000;
 
 /**
  * Returns the `python` of a virtual environment with these packages. The first call creates it in the cache folder,
@@ -32,10 +36,19 @@ export async function pythonWith(
     // Remove what an interrupted build left behind.
     rmSync(folder, { recursive: true, force: true });
     console.error(`making a Python environment with ${requirements.join(', ')}`);
-    runInterpreter(program, ['-m', 'venv', folder]);
+    await runPython(program, ['-m', 'venv', folder]);
     const install = ['-m', 'pip', 'install', '--quiet', '--disable-pip-version-check', ...requirements];
-    await withRetries('pip install', () => Promise.resolve().then(() => runInterpreter(python, install)));
+    await withRetries('pip install', () => runPython(python, install));
     writeFileSync(completeMarker, `${requirements.join('\n')}\n`);
   });
   return python;
+}
+
+/** Does not block the event loop: a step can take minutes, and the calling test may have connections open. */
+async function runPython(program: string, args: readonly string[]): Promise<void> {
+  try {
+    await runCommand(program, args, { timeoutMs: STEP_TIMEOUT_MS });
+  } catch (error) {
+    throw new Error(`${errorText(error)}. ${PYTHON_ADVICE}`, { cause: error });
+  }
 }

@@ -1,0 +1,62 @@
+// A test may install a dependency while it has connections open. If the installer blocked the event loop, servers would
+// close those connections unnoticed, and the test's next request would fail.
+import { once } from 'node:events';
+import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { tmpdir } from 'node:os';
+import { delimiter, join } from 'node:path';
+import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
+import { condaPackages } from '../../../tools/cluster/conda-packages.ts';
+import { pythonWith } from '../../support/python/venv.ts';
+
+let folder: string;
+
+beforeEach(() => {
+  folder = mkdtempSync(join(tmpdir(), 'arpeggio-installers-'));
+  vi.stubEnv('XDG_CACHE_HOME', folder);
+});
+
+afterEach(() => {
+  vi.unstubAllEnvs();
+  rmSync(folder, { recursive: true, force: true });
+});
+
+test('the event loop runs while pip installs', async () => {
+  // Another Python than the machine's would be installed in the temporary cache, and remembered for later tests.
+  vi.stubEnv('ARPEGGIO_TEST_PYTHON', undefined);
+  vi.stubEnv('no_proxy', '127.0.0.1');
+  const requested: (string | undefined)[] = [];
+  const server = createServer((request, response) => {
+    requested.push(request.url);
+    response.end('pip\n');
+  });
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  onTestFinished(() => void server.close());
+  const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}/requirements.txt`;
+
+  const python = await pythonWith(['--no-index', '--retries=0', '--requirement', url]);
+
+  expect(requested).toEqual(['/requirements.txt']);
+  expect(existsSync(python)).toBe(true);
+});
+
+test('the event loop runs while micromamba installs', async () => {
+  const [log, released] = [join(folder, 'log'), join(folder, 'released')];
+  // A slow micromamba: it fails unless the test releases it within a minute.
+  const script = `#!/bin/sh
+mkdir '${folder}/slow' && echo started >> '${log}'
+for _ in $(seq 600); do [ -e '${released}' ] && exit 0; sleep 0.1; done
+echo 'timed out' >> '${log}'
+exit 1
+`;
+  writeFileSync(join(folder, 'micromamba'), script, { mode: 0o755 });
+  vi.stubEnv('PATH', `${folder}${delimiter}${process.env['PATH']}`);
+
+  const installed = condaPackages(join(folder, 'slow'), ['slow=1']);
+  await expect.poll(() => existsSync(log)).toBe(true);
+  writeFileSync(released, '');
+  await installed;
+
+  expect(readFileSync(log, 'utf8')).toBe('started\n');
+});
