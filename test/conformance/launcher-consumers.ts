@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import type { Broker, Delivery } from '#io/brokers/broker.ts';
 import { REPOSITORY } from '../../tools/cluster/folders.ts';
-import { boundToParent } from '../support/processes/bound-process.ts';
+import { boundToParent } from '../../tools/cluster/command.ts';
 import { celeryPython } from '../support/celery/celery.ts';
 import type { Taker } from './broker/suspects-suite.ts';
 

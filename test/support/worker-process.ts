@@ -5,7 +5,7 @@ import { once } from 'node:events';
 import { join } from 'node:path';
 import { readinessHeader } from '#core/execution/readiness-header.ts';
 import type { TestConnection } from './connection.ts';
-import { boundToParent } from './processes/bound-process.ts';
+import { boundToParent } from '../../tools/cluster/command.ts';
 import { builtOnce } from './vitest/built-once.ts';
 import { endWithFile } from './vitest/leftovers.ts';
 

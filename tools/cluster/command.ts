@@ -1,6 +1,6 @@
 // Runs external programs for the developer tools and tests, with a timeout and captured output.
 import { spawn } from 'node:child_process';
-import { accessSync, constants } from 'node:fs';
+import { accessSync, constants, existsSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 
 export type CommandOptions = {
@@ -74,6 +74,20 @@ export async function runCommandWithLog(
   throw new Error(
     `${command} ${args.join(' ')} ended with ${code === null ? 'a signal' : `code ${code}`}: ${outputTail}`,
   );
+}
+
+/**
+ * As `runCommand`, for a program that writes to the cache under a lock. It is killed when this process dies, because
+ * the next process then takes the lock over and writes to the same folder.
+ */
+export function runInstaller(command: string, args: readonly string[], timeoutMs: number): Promise<string> {
+  const [program, ...programArgs] = boundToParent([command, ...args]);
+  return runCommand(program, programArgs, { timeoutMs });
+}
+
+/** The command that runs a program so that the kernel kills it when its parent dies. */
+export function boundToParent(argv: readonly [string, ...string[]]): readonly [string, ...string[]] {
+  return existsSync('/usr/bin/setpriv') ? ['/usr/bin/setpriv', '--pdeathsig', 'KILL', ...argv] : argv;
 }
 
 /** Quotes any text as one word of a shell command. */

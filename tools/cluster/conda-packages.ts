@@ -1,7 +1,7 @@
 // Installs pinned versions of servers and tools from conda-forge, once for each machine.
 import { existsSync, rmSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { runCommand } from './command.ts';
+import { findProgram, runInstaller } from './command.ts';
 import { withRetries } from './retry.ts';
 import { cacheFolder } from './folders.ts';
 import { withLock } from './lock.ts';
@@ -17,6 +17,8 @@ export async function condaPackages(name: string, packages: readonly string[]): 
   const completeMarker = join(folder, 'whole');
   await withLock(`${folder}.lock`, async () => {
     if (existsSync(completeMarker)) return;
+    if (findProgram('micromamba') === undefined)
+      throw new Error(`cannot install ${packages.join(' and ')}: micromamba is missing; put it on the PATH`);
     // Remove what an interrupted installation left behind.
     rmSync(folder, { recursive: true, force: true });
     console.error(`installing from conda-forge: ${packages.join(' ')}`);
@@ -28,5 +30,5 @@ export async function condaPackages(name: string, packages: readonly string[]): 
 
 function install(folder: string, packages: readonly string[]): Promise<string> {
   const args = ['create', '--yes', '--quiet', '--prefix', folder, '--override-channels', '--channel', 'conda-forge'];
-  return runCommand('micromamba', [...args, ...packages], { timeoutMs: INSTALL_TIMEOUT_MS });
+  return runInstaller('micromamba', [...args, ...packages], INSTALL_TIMEOUT_MS);
 }

@@ -15,7 +15,7 @@ import {
 } from '#io/brokers/rabbitmq/in-flight/in-flight-recorder.ts';
 import { REPOSITORY } from '../../../tools/cluster/folders.ts';
 import { unpackProgram } from '../../released/program-archive.ts';
-import { boundToParent } from '../../support/processes/bound-process.ts';
+import { boundToParent } from '../../../tools/cluster/command.ts';
 import { celeryPython } from '../../support/celery/celery.ts';
 
 const RELEASED = '776d909e';

@@ -7,7 +7,9 @@ import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
+import { tryCommand } from '../../../tools/cluster/command.ts';
 import { condaPackages } from '../../../tools/cluster/conda-packages.ts';
+import { isRunning } from '../../../tools/cluster/processes.ts';
 import { pythonWith } from '../../support/python/venv.ts';
 
 let folder: string;
@@ -23,7 +25,7 @@ afterEach(() => {
 });
 
 test('the event loop runs while pip installs', async () => {
-  // Another Python than the machine's would be installed in the temporary cache, and remembered for later tests.
+  // `interpreterOf` would install any Python but the machine's in the temporary cache, and return it to later tests.
   vi.stubEnv('ARPEGGIO_TEST_PYTHON', undefined);
   vi.stubEnv('no_proxy', '127.0.0.1');
   const requested: (string | undefined)[] = [];
@@ -35,7 +37,7 @@ test('the event loop runs while pip installs', async () => {
   onTestFinished(() => void server.close());
   const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}/requirements.txt`;
 
-  const python = await pythonWith(['--no-index', '--retries=0', '--requirement', url]);
+  const python = await pythonWith(['--no-index', '--retries=0', '--timeout=30', '--requirement', url]);
 
   expect(requested).toEqual(['/requirements.txt']);
   expect(existsSync(python)).toBe(true);
@@ -59,4 +61,19 @@ exit 1
   await installed;
 
   expect(readFileSync(log, 'utf8')).toBe('started\n');
+});
+
+test('an installer ends when the process that holds its lock is killed', async () => {
+  const pidFile = join(folder, 'pid');
+  const script = `#!/bin/sh\necho $$ > '${pidFile}'\nkill -9 $PPID\nexec sleep 120\n`;
+  writeFileSync(join(folder, 'micromamba'), script, { mode: 0o755 });
+  const module = import.meta.resolve('../../../tools/cluster/conda-packages.ts');
+  const source = `await (await import('${module}')).condaPackages('slow', ['slow=1'])`;
+  const env = { PATH: `${folder}${delimiter}${process.env['PATH']}` };
+
+  const { code } = await tryCommand(process.execPath, ['--input-type=module', '-e', source], { env });
+
+  expect(code).toBeNull();
+  const pid = Number(readFileSync(pidFile, 'utf8'));
+  await expect.poll(() => isRunning(pid)).toBe(false);
 });

@@ -8,7 +8,7 @@ import { createInterface } from 'node:readline';
 import type { Redis } from 'ioredis';
 import { expect, vi } from 'vitest';
 import { BrokerKeys } from '#io/brokers/broker-keys.ts';
-import { boundToParent } from '../processes/bound-process.ts';
+import { boundToParent } from '../../../tools/cluster/command.ts';
 import { celeryPython } from '../celery/celery.ts';
 
 export const tableTasks = join(import.meta.dirname, 'table_tasks.py');

@@ -7,9 +7,9 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import type { Server } from 'node:net';
 import { hostname, tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { findProgram, runCommand } from '../../../tools/cluster/command.ts';
+import { boundToParent, findProgram, runCommand } from '../../../tools/cluster/command.ts';
 import { until } from '../../../tools/cluster/kube-api.ts';
-import { boundToParent, startBoundProcess, type BoundProcess } from '../processes/bound-process.ts';
+import { startBoundProcess, type BoundProcess } from '../processes/bound-process.ts';
 
 /** From the range that RFC 5737 reserves for documentation. */
 const addresses = { client: '192.0.2.1', first: '192.0.2.2', second: '192.0.2.3' };

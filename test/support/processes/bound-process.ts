@@ -2,8 +2,8 @@
 // workers behind.
 import { spawn, type ChildProcess, type ChildProcessByStdio } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync } from 'node:fs';
 import type { Readable } from 'node:stream';
+import { boundToParent } from '../../../tools/cluster/command.ts';
 import { endWithFile } from '../vitest/leftovers.ts';
 
 const MAX_OUTPUT_LENGTH = 4000;
@@ -52,11 +52,6 @@ export function startBoundProcess(
   child.once('exit', () => process.removeListener('exit', onExit));
   child.once('exit', endWithFile({ end: onExit }));
   return { pid: child.pid ?? -1, child, output: () => text, stop: (graceMs = 10_000) => stop(child, graceMs) };
-}
-
-/** The command that runs a program so that the kernel kills it when its parent dies. */
-export function boundToParent(argv: readonly [string, ...string[]]): readonly [string, ...string[]] {
-  return existsSync('/usr/bin/setpriv') ? ['/usr/bin/setpriv', '--pdeathsig', 'KILL', ...argv] : argv;
 }
 
 /** The command as the arguments of another, such as `nsenter`. Unchanged without a prefix. */

@@ -14,8 +14,7 @@ export const BASELINE_PYTHON = '3.11';
 /** The newest Python that the newest Celery supports, by its classifiers. */
 export const NEWEST_PYTHON = '3.14';
 
-export const PYTHON_ADVICE =
-  'Python 3 with venv is needed (Debian: apt-get install python3-venv), and a package index to install from';
+export const PYTHON_ADVICE = 'Python 3 with venv is needed (Debian: apt-get install python3-venv)';
 
 export interface Interpreter {
   readonly program: string;

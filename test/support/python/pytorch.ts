@@ -3,7 +3,7 @@
 import { createHash } from 'node:crypto';
 import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { runCommand } from '../../../tools/cluster/command.ts';
+import { runInstaller } from '../../../tools/cluster/command.ts';
 import { withLock } from '../../../tools/cluster/lock.ts';
 import { withRetries } from '../../../tools/cluster/retry.ts';
 import { condaPackages } from '../../../tools/cluster/conda-packages.ts';
@@ -35,7 +35,7 @@ export async function pythonWithPyTorch(): Promise<PyTorchInstallation> {
   const key = createHash('sha256').update([...FROM_CONDA, ...FROM_PYPI, MODEL].join('\n'));
   const folder = await condaPackages(`pytorch-${key.digest('hex').slice(0, 12)}`, FROM_CONDA);
   const [python, model] = [join(folder, 'bin', 'python'), join(folder, 'model')];
-  const run = (...args: string[]): Promise<string> => runCommand(python, args, { timeoutMs: STEP_TIMEOUT_MS });
+  const run = (...args: string[]): Promise<string> => runInstaller(python, args, STEP_TIMEOUT_MS);
   const completeMarker = join(model, 'whole');
   await withLock(`${folder}.lock`, async () => {
     if (existsSync(completeMarker)) return;

@@ -3,13 +3,13 @@ import { createHash } from 'node:crypto';
 import { existsSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { errorText } from '#core/base/error-text.ts';
-import { runCommand } from '../../../tools/cluster/command.ts';
+import { runInstaller } from '../../../tools/cluster/command.ts';
 import { withRetries } from '../../../tools/cluster/retry.ts';
 import { cacheFolder } from '../../../tools/cluster/folders.ts';
 import { withLock } from '../../../tools/cluster/lock.ts';
 import { interpreterOf, PYTHON_ADVICE } from './interpreters.ts';
 
-const STEP_TIMEOUT_MS = 5 * 60_000;
+const INSTALL_TIMEOUT_MS = 5 * 60_000;
 
 /**
  * Returns the `python` of a virtual environment with these packages. The first call creates it in the cache folder,
@@ -44,11 +44,11 @@ export async function pythonWith(
   return python;
 }
 
-/** Does not block the event loop: a step can take minutes, and the calling test may have connections open. */
+/** Does not block the event loop: an installation can take minutes, and the calling test may have connections open. */
 async function runPython(program: string, args: readonly string[]): Promise<void> {
   try {
-    await runCommand(program, args, { timeoutMs: STEP_TIMEOUT_MS });
+    await runInstaller(program, args, INSTALL_TIMEOUT_MS);
   } catch (error) {
-    throw new Error(`${errorText(error)}. ${PYTHON_ADVICE}`, { cause: error });
+    throw new Error(`${errorText(error)}. ${PYTHON_ADVICE}, and a package index to install from`, { cause: error });
   }
 }

@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { freePort } from '../../../tools/cluster/free-port.ts';
 import { realisticConnection } from '../connection.ts';
-import { boundToParent } from '../processes/bound-process.ts';
+import { boundToParent } from '../../../tools/cluster/command.ts';
 import { endWithFile } from '../vitest/leftovers.ts';
 import { TEST_SERVER_ARGS, type RedisOptions, type RunningRedis } from './running-redis.ts';
 
