@@ -116,8 +116,6 @@ async function main(): Promise<void> {
   report(options, await measureAll(options, baseline, runnable), { machine, missingPeers: missing, roundTrip });
 }
 
-// Each server and worker adds an exit listener to this process.
-process.setMaxListeners(50);
 // A failed row's work may still reject later. That must not end the process and lose the figures of the other rows.
 process.on('unhandledRejection', (error) => {
   progress(`unhandled: ${errorText(error)}`);

@@ -24,8 +24,6 @@ async function runCeleryTest(options: EndureOptions): Promise<boolean> {
     return false;
   }
   await installPrerequisites(['end-to-end']);
-  // Each child process adds an exit listener to this one.
-  process.setMaxListeners(0);
   const began = performance.now();
   const tell = (text: string): void => console.log(`${durationText(performance.now() - began).padStart(10)}  ${text}`);
   const ended = await endureCelery({

@@ -100,6 +100,8 @@ export class Servers {
     const known = this.#clients.get(url);
     if (known !== undefined && known.status !== 'end') return known;
     const client = new Redis(url, { retryStrategy: () => null }).on('error', () => undefined);
+    // `MatrixWorker` creates an `OperatorBroker` for each poll, and each adds a `ready` listener to this client.
+    client.setMaxListeners(0);
     this.#clients.set(url, client);
     return client;
   }

@@ -4,7 +4,7 @@ import { spawn, type ChildProcess, type ChildProcessByStdio } from 'node:child_p
 import { once } from 'node:events';
 import type { Readable } from 'node:stream';
 import { boundToParent } from '../../../tools/cluster/command.ts';
-import { endWithFile } from '../vitest/leftovers.ts';
+import { endWithTests } from './end-with-tests.ts';
 
 const MAX_OUTPUT_LENGTH = 4000;
 
@@ -47,10 +47,7 @@ export function startBoundProcess(
   child.stdout.on('data', appendOutput);
   child.stderr.on('data', appendOutput);
   child.on('error', (error) => appendOutput(Buffer.from(`${argv[0]} could not be started: ${error.message}\n`)));
-  const onExit = (): void => killGroup(child);
-  process.once('exit', onExit);
-  child.once('exit', () => process.removeListener('exit', onExit));
-  child.once('exit', endWithFile({ end: onExit }));
+  endWithTests(child, () => killGroup(child));
   return { pid: child.pid ?? -1, child, output: () => text, stop: (graceMs = 10_000) => stop(child, graceMs) };
 }
 

@@ -63,6 +63,8 @@ function sharedClient(url: string, keyPrefix: string): Redis {
   const client = new Redis(url, { keyPrefix, lazyConnect: true });
   // Tests stop their servers. A command that cannot be sent still rejects.
   client.on('error', () => undefined);
+  // The tests of a file share this client, and each `RedisBroker` that they create adds a `ready` listener to it.
+  client.setMaxListeners(0);
   const keys = client.keys.bind(client);
   client.keys = async (pattern) => (await keys(keyPrefix + pattern)).map((key) => key.slice(keyPrefix.length));
   clients.set(name, client);

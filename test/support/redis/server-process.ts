@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { freePort } from '../../../tools/cluster/free-port.ts';
 import { realisticConnection } from '../connection.ts';
 import { boundToParent } from '../../../tools/cluster/command.ts';
-import { endWithFile } from '../vitest/leftovers.ts';
+import { endWithTests } from '../processes/end-with-tests.ts';
 import { TEST_SERVER_ARGS, type RedisOptions, type RunningRedis } from './running-redis.ts';
 
 const READY_TIMEOUT_MS = 120_000;
@@ -76,10 +76,7 @@ async function launch(port: number, folder: string, options: RedisOptions): Prom
 function spawnBound(command: string, args: readonly string[]): ChildProcess {
   const [program, ...programArgs] = boundToParent([command, ...args]);
   const child = spawn(program, programArgs, { stdio: ['ignore', 'pipe', 'pipe'] });
-  const onExit = (): void => void child.kill('SIGKILL');
-  process.once('exit', onExit);
-  child.once('exit', endWithFile({ end: onExit }));
-  child.once('exit', () => process.removeListener('exit', onExit));
+  endWithTests(child);
   return child;
 }
 

@@ -8,7 +8,7 @@ import { freePort } from '../../../tools/cluster/free-port.ts';
 import { until } from '../../../tools/cluster/kube-api.ts';
 import type { TestCertificate } from '../network/certificate.ts';
 import { condaPackages } from '../../../tools/cluster/conda-packages.ts';
-import { endWithFile } from '../vitest/leftovers.ts';
+import { endWithTests } from '../processes/end-with-tests.ts';
 
 /** A running MinIO on the loopback address, with one bucket. */
 export interface ObjectStore {
@@ -63,12 +63,9 @@ export async function startObjectStore(certificate?: TestCertificate): Promise<O
   });
   const stderr: string[] = [];
   child.stderr.on('data', (text: Buffer) => stderr.push(text.toString('utf8')));
-  const onExit = (): void => void child.kill('SIGKILL');
-  process.once('exit', onExit);
-  child.once('exit', endWithFile({ end: onExit }));
+  endWithTests(child);
   const endpoint = `${certificate === undefined ? 'http' : 'https'}://127.0.0.1:${port}`;
   const stop = async (): Promise<void> => {
-    process.removeListener('exit', onExit);
     if (child.exitCode === null && child.kill('SIGKILL')) await once(child, 'exit');
     for (const folder of [data, certificates]) rmSync(folder, { recursive: true, force: true });
   };

@@ -9,7 +9,7 @@ import { freePort } from '../../../tools/cluster/free-port.ts';
 import { until } from '../../../tools/cluster/kube-api.ts';
 import type { TestCertificate } from '../network/certificate.ts';
 import { condaPackages } from '../../../tools/cluster/conda-packages.ts';
-import { endWithFile } from '../vitest/leftovers.ts';
+import { endWithTests } from '../processes/end-with-tests.ts';
 
 /** A PostgreSQL on the loopback address, with an empty database. */
 export interface RunningPostgres {
@@ -52,9 +52,7 @@ export async function startPostgres(certificate?: TestCertificate): Promise<Runn
   });
   const stderr: string[] = [];
   server.stderr.on('data', (text: Buffer) => stderr.push(text.toString('utf8')));
-  const onExit = (): void => void server.kill('SIGKILL');
-  process.once('exit', onExit);
-  server.once('exit', endWithFile({ end: onExit }));
+  endWithTests(server);
   await until('PostgreSQL takes connections', 60_000, () => {
     if (server.exitCode !== null) throw new Error(`postgres has ended: ${stderr.join('').slice(-800)}`);
     return Promise.resolve(stderr.join('').includes('ready to accept connections'));
@@ -62,7 +60,6 @@ export async function startPostgres(certificate?: TestCertificate): Promise<Runn
   return {
     url: `postgres://test@127.0.0.1:${port}/postgres`,
     stop: async () => {
-      process.removeListener('exit', onExit);
       // SIGINT requests a fast shutdown. SIGKILL would leave the server's child processes behind.
       if (server.exitCode === null && server.kill('SIGINT')) await once(server, 'exit');
       rmSync(folder, { recursive: true, force: true });

@@ -42,7 +42,6 @@ export async function endureMemory(minutes: number): Promise<boolean> {
   await installPrerequisites(['integration']);
   // `bench_app.py` reads it, in the client and in the worker.
   process.env['BENCH_RESULT_EXPIRES'] = String(resultExpiresSeconds);
-  process.setMaxListeners(50);
   const systems = new SystemsUnderTest({ ...parseOptions([]).options, chartValues }, undefined);
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const)
     process.once(signal, () => void systems.stop().then(() => process.exit(130)));
