@@ -1,5 +1,5 @@
-// A test may install a dependency while it has connections open. If the installer blocked the event loop, servers would
-// close those connections unnoticed, and the test's next request would fail.
+// Tests the installers of test dependencies. They must not block the event loop: a test may have connections open, which
+// servers would close unnoticed, and its next request would fail.
 import { once } from 'node:events';
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
@@ -61,6 +61,14 @@ exit 1
   await installed;
 
   expect(readFileSync(log, 'utf8')).toBe('started\n');
+});
+
+test('a missing micromamba is reported with the packages that need it', async () => {
+  vi.stubEnv('PATH', folder);
+
+  await expect(condaPackages('servers', ['one=1', 'two=2'])).rejects.toThrow(
+    'cannot install one=1 and two=2: micromamba is missing; put it on the PATH',
+  );
 });
 
 test('an installer ends when the process that holds its lock is killed', async () => {
