@@ -53,7 +53,7 @@ export default defineConfig({
   test: {
     experimental,
     sequence: { sequencer: LongestFirst },
-    globalSetup: ['test/support/shared-clusters/lender.ts', 'test/support/vitest/built-once.ts'],
+    globalSetup: ['test/support/shared-clusters/lender.ts', 'test/support/vitest/shared-temp-folder.ts'],
     projects: [
       suite('unit', inOneProcess),
       suite('golden', inOneProcess),

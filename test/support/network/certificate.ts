@@ -1,8 +1,8 @@
 // Generates a throwaway certificate authority and a server certificate, for tests of TLS connections.
 import { execFileSync } from 'node:child_process';
 import { mkdtempSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { sharedTempFolder } from '../vitest/shared-temp-folder.ts';
 
 /** The paths of a server certificate, of its key, and of the certificate of the authority that signed it. */
 export interface TestCertificate {
@@ -13,7 +13,7 @@ export interface TestCertificate {
 
 /** Creates an untrusted authority and a certificate that it signs, by default for `localhost`. Requires `openssl`. */
 export function makeCertificate(names = 'DNS:localhost,IP:127.0.0.1'): TestCertificate {
-  const folder = mkdtempSync(join(tmpdir(), 'arpeggio-tls-'));
+  const folder = mkdtempSync(join(sharedTempFolder(), 'tls-'));
   const file = (name: string): string => join(folder, name);
   const run = (...args: readonly string[]): void => {
     execFileSync('openssl', args, { stdio: 'ignore' });

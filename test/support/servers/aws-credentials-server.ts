@@ -3,10 +3,10 @@
 import { mkdtempSync, writeFileSync } from 'node:fs';
 import { createServer, type IncomingMessage } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { AwsClient } from 'aws4fetch';
+import { sharedTempFolder } from '../vitest/shared-temp-folder.ts';
 import type { ObjectStore } from './object-store.ts';
 
 /** The running fake, which listens on the loopback address. */
@@ -25,7 +25,7 @@ export interface AwsCredentialsServer {
 
 /** Starts the fake. It issues real temporary credentials of `store`, which rejects them without their session token. */
 export async function startAwsCredentialsServer(store: ObjectStore): Promise<AwsCredentialsServer> {
-  const tokenFile = join(mkdtempSync(join(tmpdir(), 'arpeggio-token-')), 'token');
+  const tokenFile = join(mkdtempSync(join(sharedTempFolder(), 'token-')), 'token');
   const role = 'arn:aws:iam::111122223333:role/values';
   let [token, issued] = ['', 0];
   const respond = async (request: IncomingMessage): Promise<readonly [number, string]> => {
