@@ -18,10 +18,11 @@ const run = promisify(execFile);
 const redis = redisFixture();
 const options = { app: join(import.meta.dirname, '../celery/newest_python.py'), pythonVersion: NEWEST_PYTHON };
 
-test('the tests in python/tests pass', async () => {
+// This runs a whole suite, which can take longer than the default timeout while other test files use the CPU.
+test('the tests in python/tests pass', { timeout: 900_000 }, async ({ signal }) => {
   const python = await celeryPython({ ...options, requirements: withPythonChecks });
   const words = ['-B', '-m', 'pytest', '--quiet', '-p', 'no:cacheprovider', 'python/tests'];
-  const { stdout } = await run(python, words, { cwd: REPOSITORY }).catch(
+  const { stdout } = await run(python, words, { cwd: REPOSITORY, signal }).catch(
     (error: unknown) => error as { stdout: string },
   );
   expect(stdout).toMatch(/^\d+ passed/m);
