@@ -76,7 +76,12 @@ def revoke(task: Task, task_id: str, terminate: bool = False) -> None:
 
 
 def revoke_itself(task: Task, seconds: float, terminate: bool) -> None:
-    revoke(task, task.request.id, terminate)
+    """SIGTERM waits for the publish to end: kombu runs `Redis.__del__` in it, where Python ignores a `SystemExit`."""
+    signal.pthread_sigmask(signal.SIG_BLOCK, {signal.SIGTERM})
+    try:
+        revoke(task, task.request.id, terminate)
+    finally:
+        signal.pthread_sigmask(signal.SIG_UNBLOCK, {signal.SIGTERM})
     time.sleep(seconds)
 
 
