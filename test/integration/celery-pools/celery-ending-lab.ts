@@ -167,7 +167,7 @@ export class EndingLab {
     try {
       await vi.waitFor(check, { timeout: 300_000, interval: 400 });
     } catch (error) {
-      console.error(`${this.#queue}: ${this.log.slice(-6_000)}`);
+      console.error(`${this.#queue}: ${String(error)}\n${this.log.slice(-6_000)}`);
       throw error;
     }
   }
