@@ -76,7 +76,11 @@ def revoke(task: Task, task_id: str, terminate: bool = False) -> None:
 
 
 def revoke_itself(task: Task, seconds: float, terminate: bool) -> None:
-    """SIGTERM waits for the publish to end: kombu runs `Redis.__del__` in it, where Python ignores a `SystemExit`."""
+    """Blocks SIGTERM while the revoke is published.
+
+    In a prefork child, the handler of SIGTERM raises `SystemExit`. Python ignores that exception in `Redis.__del__`,
+    which runs when kombu drops its temporary client, so the task would keep running.
+    """
     signal.pthread_sigmask(signal.SIG_BLOCK, {signal.SIGTERM})
     try:
         revoke(task, task.request.id, terminate)
