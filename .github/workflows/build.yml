@@ -6,6 +6,9 @@ on:
   schedule:
     - cron: '47 3 * * *'
   workflow_call:
+    outputs:
+      artifact-id:
+        value: ${{ jobs.build.outputs.artifact-id }}
 
 permissions:
   contents: read
@@ -14,6 +17,8 @@ jobs:
   build:
     runs-on: ubuntu-24.04
     timeout-minutes: 30
+    outputs:
+      artifact-id: ${{ steps.upload.outputs.artifact-id }}
     defaults:
       run:
         shell: micromamba-shell {0}
@@ -32,6 +37,7 @@ jobs:
       # The SBOM does not list the Debian packages of the base image.
       - run: grype --only-fixed --fail-on high "registry:$(sed -n 's/^ARG BASE_IMAGE=//p' operator/Dockerfile)"
       - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
+        id: upload
         if: github.ref_type == 'tag'
         with:
           name: release

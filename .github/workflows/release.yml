@@ -35,7 +35,8 @@ jobs:
           environment-file: scripts/release/environment.yml
       - uses: actions/download-artifact@3e5f45b2cfb9172054b4087a40e8e0b5a5461e7c # v8.0.1
         with:
-          name: release
+          # Any job of this run, also that of the tests, can upload other files under the same name, but not under the same id.
+          artifact-ids: ${{ needs.build.outputs.artifact-id }}
           path: dist
       - run: docker login ghcr.io --username "$GITHUB_ACTOR" --password-stdin <<<"$GH_TOKEN"
         shell: bash

@@ -61,10 +61,10 @@ function partsOf({ packages = [], node, base }: ReleaseFile): readonly Component
   return [...libraries, ...(node === undefined ? [] : [nodeOf(node)]), ...(base === undefined ? [] : [baseOf(base)])];
 }
 
-/** Vulnerability scanners identify Node by its CPE. */
+/** Vulnerability scanners identify Node by its CPE. Grype would skip it with CycloneDX's type `platform`. */
 function nodeOf(version: string): Component {
   const cpe = `cpe:2.3:a:nodejs:node.js:${version}:*:*:*:*:*:*:*`;
-  return withPackageUrl(`pkg:generic/node@${version}`, { type: 'platform', name: 'node', version, cpe });
+  return withPackageUrl(`pkg:generic/node@${version}`, { type: 'application', name: 'node', version, cpe });
 }
 
 function baseOf(name: string): Component {

@@ -1,11 +1,14 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { load } from 'js-yaml';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test } from 'vitest';
 import { ROOT } from '../../../scripts/command.ts';
 import { buildPinnedDockerfile, pinnedDockerfilePaths } from '../../../scripts/generated/dockerfile-pins.ts';
+import { writeBillOfMaterials } from '../../../scripts/release/bill-of-materials.ts';
 import { refuseSecrets } from '../../../scripts/release/chart.ts';
 import { destinationOf } from '../../../scripts/release/destination.ts';
+import type { Release } from '../../../scripts/release/release.ts';
 
 describe('where a release belongs', () => {
   test.each([
@@ -40,7 +43,18 @@ test.each(pinnedDockerfilePaths)('%s gets the digests that Dependabot has update
   expect(() => buildPinnedDockerfile(path, '')).toThrow('has NODE_IMAGE; add the stage');
 });
 
-type Step = { uses?: string; run?: string; with?: Record<string, unknown> };
+test('the SBOM lists Node as an application with its CPE, because Grype skips other types', () => {
+  const folder = mkdtempSync(join(tmpdir(), 'arpeggio-sbom-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  writeFileSync(join(folder, 'plugin.tar'), '');
+  const release = { version: '1.0.0', homepage: 'https://example.com' } as Release;
+  const { name } = writeBillOfMaterials(release, [{ name: 'plugin.tar', node: '24.1.0' }], folder);
+  expect(JSON.parse(readFileSync(join(folder, name), 'utf8'))).toMatchObject({
+    components: [{ name: 'plugin.tar' }, { type: 'application', cpe: 'cpe:2.3:a:nodejs:node.js:24.1.0:*:*:*:*:*:*:*' }],
+  });
+});
+
+type Step = { id?: string; uses?: string; run?: string; with?: Record<string, unknown> };
 type Job = { uses?: string; needs?: string[]; permissions?: object; steps?: Step[] };
 type Workflow = { on: object; permissions: object; jobs: Record<string, Job> };
 
@@ -82,5 +96,18 @@ describe("GitHub's workflows", () => {
         expect(job.steps?.map(({ run }) => run)).not.toContain('npm run release');
       }
     }
+  });
+
+  test("the release's files are downloaded by the id of the build's upload, which no other job can replace", () => {
+    const stepOf = (action: string): Step | undefined => steps.find(({ uses }) => uses?.startsWith(`${action}@`));
+    expect(load(texts['build.yml'] ?? '')).toMatchObject({
+      on: { workflow_call: { outputs: { 'artifact-id': { value: '${{ jobs.build.outputs.artifact-id }}' } } } },
+      jobs: { build: { outputs: { 'artifact-id': '${{ steps.upload.outputs.artifact-id }}' } } },
+    });
+    expect(stepOf('actions/upload-artifact')?.id).toBe('upload');
+    expect(stepOf('actions/download-artifact')?.with).toEqual({
+      'artifact-ids': '${{ needs.build.outputs.artifact-id }}',
+      path: 'dist',
+    });
   });
 });
