@@ -21,10 +21,10 @@ updates:
     cooldown: { default-days: 7 }
 
   # Its pull requests need `npm run generate`, which copies the digests into the Dockerfiles.
+  # No cooldown: Dependabot sees only the newest digest of a tag, so it would never update an image that is rebuilt weekly.
   - package-ecosystem: docker
     directory: /scripts/images
     schedule: { interval: weekly }
-    cooldown: { default-days: 7 }
     groups:
       base-images:
         patterns: ['*']
