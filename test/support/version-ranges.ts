@@ -1,5 +1,5 @@
-// Both ends of each version range that the manual states. The full run takes its rows from here, and a unit test
-// compares the table in `docs/look-up/limits.md` with it.
+// Both ends of the version ranges in the table of `docs/look-up/limits.md`, which a unit test compares with this one.
+// The full run takes its rows from here. Python, Redis, Kubernetes and Helm are pinned where their tests install them.
 
 export const versionRanges = {
   Celery: { oldest: '5.2.0', newest: '5.7.0' },

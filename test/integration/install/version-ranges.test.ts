@@ -1,9 +1,11 @@
-// Runs the README's first Workflow at both ends of the ranges of Node, npm and pnpm.
+// Runs the README's first Workflow at both ends of the ranges of Node, npm and pnpm, and loads projects at those of Node.
 import { cpSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { REPOSITORY } from '../../../tools/cluster/folders.ts';
+import { home } from '../../scenarios/cli/bundled-cli.ts';
+import { shapes, writeProject } from '../../scenarios/cli/project-shapes.ts';
 import { rangeEnds, versionRanges } from '../../support/version-ranges.ts';
 import { npmArchive } from './npm-archive.ts';
 import { typed } from './users-shell.ts';
@@ -36,5 +38,26 @@ describe.each(rangeEnds)('the %s Node', { timeout: 900_000 }, (end) => {
     const clone = { cwd: REPOSITORY, bin: await pathWith(node, `npm@${versionRanges.npm[end]}`) };
     const command = 'npm run -s arpeggio -- run examples/ml-pipeline/train.yaml --tasks examples/ml-pipeline --quiet';
     expect(await typed(`node --version && ${command}`, clone)).toBe(`v${node}\n${result}\n`);
+  });
+});
+
+// Node's module hooks differ between releases, and all other tests of the loader run on one.
+describe.each(rangeEnds)('arpeggio run on the %s Node loads', (end) => {
+  const node = versionRanges.Node[end];
+  const metadata = { name: 'probe' };
+  const workflow = { apiVersion: 'arpeggio.dev/v1alpha1', kind: 'Workflow', metadata, spec: { task: 'probe' } };
+  let bin = '';
+  beforeAll(async () => {
+    bin = await pathWith(node, '');
+    expect(await typed('node --version', { cwd: top, bin })).toBe(`v${node}\n`);
+  });
+
+  test.each(shapes)('$name', async ({ files, result: expected }) => {
+    const cwd = writeProject({ ...files, 'probe.json': workflow });
+    onTestFinished(() => rmSync(cwd, { recursive: true }));
+    // Node 26 deprecates the `module.register` of one project. Anything else on stderr is a fault.
+    const env = { NODE_OPTIONS: '--disable-warning=DEP0205' };
+    const command = `node ${home}/cli/arpeggio.mjs run probe.json --tasks . --quiet 2>&1`;
+    expect(await typed(command, { cwd, bin, env })).toBe(`${JSON.stringify(expected)}\n`);
   });
 });
