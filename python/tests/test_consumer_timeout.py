@@ -1,23 +1,32 @@
 """Gives py-amqp's channel the two frames by which RabbitMQ 4.3 reports a `consumer_timeout`. Neither names it."""
 
 import time
+from typing import Callable
 from unittest.mock import MagicMock
 
 import pytest
 from amqp import Channel
 from amqp.exceptions import RecoverableConnectionError
 
-from arpeggio_launcher.on_rabbitmq.intake import RabbitIntake
+from arpeggio_launcher.on_rabbitmq.keyed_intake import KeyedIntake
+from arpeggio_launcher.on_rabbitmq.replacements import RabbitReplacements
 
 CLOSED = 'PRECONDITION_FAILED - delivery acknowledgement on channel 1 timed out. Timeout value used: -1 ms.'
 
 
-def cancel(timeout, channel):
-    timeout.learn_from_cancel(Channel._on_basic_cancel, channel, 'tag')
+def patched(intake: KeyedIntake, method: str) -> Callable[..., None]:
+    """The channel's method with the launcher's patch, so that a missing patch fails the test."""
+    parts = MagicMock(intake=intake, servers=MagicMock(broker_url='amqp://rabbitmq'))
+    patches = {each.target: each.make for each in RabbitReplacements(parts, MagicMock())}
+    return patches[f'kombu.transport.pyamqp:Channel.{method}'](getattr(Channel, method))
 
 
-def close(timeout, channel):
-    timeout.reconnect(Channel._on_close, channel, 406, CLOSED, 0, 0)
+def cancel(intake: KeyedIntake, channel: Channel) -> None:
+    patched(intake, '_on_basic_cancel')(channel, 'tag')
+
+
+def close(intake: KeyedIntake, channel: Channel) -> None:
+    patched(intake, '_on_close')(channel, 406, CLOSED, 0, 0)
 
 
 @pytest.mark.parametrize('frame', [cancel, close])
@@ -34,7 +43,9 @@ def close(timeout, channel):
 )
 def test_the_worker_reconnects_and_learns_from_its_oldest_message(monkeypatch, frame, age, state, hold_seconds):
     monkeypatch.setattr('arpeggio_launcher.on_rabbitmq.intake.RabbitRecord', MagicMock())
-    intake = RabbitIntake(MagicMock(options={}, queues=['celery']), MagicMock(), MagicMock(), MagicMock(), '')
+    monkeypatch.setattr('arpeggio_launcher.on_rabbitmq.keyed_intake.KeyedMessages', MagicMock())
+    pod = MagicMock(options={}, queues=['celery'])
+    intake = KeyedIntake(pod, MagicMock(), MagicMock(), MagicMock(), MagicMock(), '')
     channel = Channel(MagicMock(channels={}), 1)
     channel.arpeggio_delivers_tasks = True
 
@@ -51,5 +62,5 @@ def test_the_worker_reconnects_and_learns_from_its_oldest_message(monkeypatch, f
     intake._in_work = lambda: requests
 
     with pytest.raises(RecoverableConnectionError):
-        frame(intake.consumer_timeout, channel)
+        frame(intake, channel)
     assert intake.consumer_timeout.hold_seconds == pytest.approx(hold_seconds, abs=2)
