@@ -11,10 +11,10 @@ import { shapes, writeProject, type Files } from './project-shapes.ts';
 const program = join(dirname(await bundledWorker()), 'prepare-image.mjs');
 const workflow = { apiVersion: 'arpeggio.dev/v1alpha1', kind: 'Workflow', metadata: { name: 'probe' } };
 
-function prepare(files: Files) {
+function prepare(files: Files, tasks = '') {
   const folder = writeProject({ ...files, '.tmp/kept': '' });
   onTestFinished(() => rmSync(folder, { recursive: true }));
-  const env = { ARPEGGIO_TASKS: folder };
+  const env = { ARPEGGIO_TASKS: join(folder, tasks) };
   const { status, stderr } = spawnSync(process.execPath, [program], { cwd: folder, env, encoding: 'utf8' });
   const run = async () => {
     const stdin = JSON.stringify({ ...workflow, spec: { task: 'probe' } });
@@ -69,7 +69,18 @@ test('the build runs no code, and only warns of optional imports', () => {
   expect(warned).toEqual(['wrapped', 'tried', 'below', 'caught']);
 });
 
-test.each<{ what: string; files: Files; says: RegExp }>([
+test('the build accepts a generated client of Prisma 4, which has no file default.js', () => {
+  const { status, stderr } = prepare({
+    ...prisma,
+    'node_modules/@prisma/client/index.js': `module.exports = require('.prisma/client/index');`,
+    'node_modules/.prisma/client/index.js': '',
+  });
+  expect({ status, stderr }).toEqual({ status: 0, stderr: '' });
+});
+
+test.each<{ what: string; files: Files; tasks?: string; says: RegExp }>([
+  { what: 'a missing task module', files: {}, tasks: 'dist/tasks.js', says: /tasks\.js does not exist.*ignore file/s },
+  { what: 'a missing file', files: { 'tasks.mts': `import './generated.js';` }, says: /generated\.js.*ignore file/s },
   {
     what: 'missing packages of an ES module',
     files: { 'tasks.mts': `import 'sharp'; export * from 'pg';` },
@@ -111,8 +122,8 @@ test.each<{ what: string; files: Files; says: RegExp }>([
     },
     says: /node_modules\/odd lacks its patch/,
   },
-])('the build fails with $what', ({ files, says }) => {
-  const { status, stderr } = prepare(files);
+])('the build fails with $what', ({ files, tasks, says }) => {
+  const { status, stderr } = prepare(files, tasks);
   expect(stderr).toMatch(says);
   expect(status).toBe(1);
 });

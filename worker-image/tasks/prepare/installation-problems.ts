@@ -32,12 +32,16 @@ export function missingPrismaClients(imports: readonly TaskImport[]): readonly s
     );
 }
 
+/** Older releases of Prisma generate no `default.js`. */
 function isGenerated(client: string): boolean {
+  const entry = generatedText(client, 'default') ?? generatedText(client, 'index');
+  return entry?.includes('did not initialize') === false;
+}
+
+function generatedText(client: string, name: string): string | undefined {
   try {
-    return !readFileSync(createRequire(client).resolve('.prisma/client/default'), 'utf8').includes(
-      'did not initialize',
-    );
+    return readFileSync(createRequire(client).resolve(`.prisma/client/${name}`), 'utf8');
   } catch {
-    return false;
+    return undefined;
   }
 }

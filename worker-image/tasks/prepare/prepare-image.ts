@@ -22,6 +22,10 @@ const problems = await findProblems(process.env['ARPEGGIO_TASKS'] ?? '/app/tasks
   errorText(error),
 ]);
 if (problems.length > 0) {
-  console.error(['error: the tasks cannot run in this image:', ...new Set(problems)].join('\n  '));
+  const lacksFile = problems.some((problem) => /does not exist|Cannot find module '[./]/.test(problem));
+  const advice = lacksFile
+    ? ["if your project has the file, check that the build's ignore file does not exclude it"]
+    : [];
+  console.error(['error: the tasks cannot run in this image:', ...new Set(problems), ...advice].join('\n  '));
   process.exitCode = 1;
 }
