@@ -1,6 +1,6 @@
 // Generates the Dockerfile of `arpeggio init`.
 import { posix } from 'node:path';
-import { buildSecretsOf, homeNpmrcMount, secretMounts } from './build-secrets.ts';
+import { credentialsCheck, homeNpmrcMount, secretMounts, type BuildSecrets } from './build-secrets.ts';
 import { packageManagerOf } from './package-manager.ts';
 import { packagesOf, type Project } from './project.ts';
 
@@ -24,9 +24,13 @@ export interface ImageOptions {
   readonly modules: readonly string[];
   readonly workerImage: string;
   readonly dockerignore: string;
+  readonly secrets: BuildSecrets;
 }
 
-export function dockerfileText(project: Project, { modules, workerImage, dockerignore }: ImageOptions): string {
+export function dockerfileText(
+  project: Project,
+  { modules, workerImage, dockerignore, secrets }: ImageOptions,
+): string {
   const workdir = posix.join(imageFolder, project.path);
   return `${generatedHeader}ARG WORKER_IMAGE=${workerImage}
 
@@ -34,7 +38,7 @@ export function dockerfileText(project: Project, { modules, workerImage, dockeri
 # No build script runs: if the tasks import the output of a build, run that build first.
 FROM ${buildImage} AS build
 WORKDIR ${imageFolder}
-${installSteps(project, dockerignore === '.dockerignore').join('\n')}
+${installSteps(project, secrets, dockerignore === '.dockerignore').join('\n')}
 # This file may hold a registry's token.
 RUN rm -f .npmrc
 
@@ -49,12 +53,13 @@ RUN ["/usr/local/bin/node", "/app/prepare-image.mjs"]
 }
 
 /** All files are copied first, because an installation may read any of them: patches, Prisma's schema, a script. */
-function installSteps(project: Project, isIgnoreFileRead: boolean): readonly string[] {
+function installSteps(project: Project, secrets: BuildSecrets, isIgnoreFileRead: boolean): readonly string[] {
   const cache = project.lockFile === 'pnpm-lock.yaml' ? [] : ['--mount=type=cache,target=/root/.npm'];
-  const install = [...cache, ...secretMounts(buildSecretsOf(project), imageFolder), installCommand(project)];
+  const install = [...cache, ...secretMounts(secrets, imageFolder), installCommand(project)];
   return [
     "# Keep this version equal to the project's.",
     `RUN ${homeNpmrcMount} npm install --global '${packageManagerOf(project)}'`,
+    ...(secrets.mountsNpmrc ? [] : credentialsCheck),
     'COPY . .',
     ...(isIgnoreFileRead ? [] : removeIgnored),
     ...reducePrepareScripts(project),

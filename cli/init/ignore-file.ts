@@ -2,9 +2,9 @@
 // this one must repeat the project's own, which often exclude secrets.
 import { globSync } from 'node:fs';
 import { join, posix, resolve } from 'node:path';
-import { buildSecretsOf } from './build-secrets.ts';
+import type { BuildSecrets } from './build-secrets.ts';
 import { generatedHeader } from './dockerfile.ts';
-import { readIfPresent, type Project } from './project.ts';
+import { packagesOf, readIfPresent, type Project } from './project.ts';
 
 /** The ignore files at the top of a build's context. Podman and buildah prefer the first. */
 export const contextIgnoreFiles = ['.containerignore', '.dockerignore'];
@@ -39,16 +39,49 @@ function nestedIgnoreFiles(root: string): readonly string[] {
   return found.map((file) => file.replaceAll('\\', '/')).sort();
 }
 
-export function ignoreFileText(project: Project, inherited: readonly InheritedFile[]): string {
+/** Whether the project ignores a file at the top of the build's context. */
+export function isIgnored(name: string, inherited: readonly InheritedFile[]): boolean {
+  const matches = (pattern: string): boolean => {
+    const glob = pattern.replace(/^!?(\.?\/)?(\*\*\/)?/, '');
+    const source = glob
+      .replaceAll(/[^\w*?]/g, '\\$&')
+      .replaceAll('?', '.')
+      .replaceAll(/\*+/g, '.*');
+    return new RegExp(`^${source}$`).test(name);
+  };
+  return (
+    inherited
+      .flatMap(({ patterns }) => patterns)
+      .findLast(matches)
+      ?.startsWith('!') === false
+  );
+}
+
+export function ignoreFileText(project: Project, inherited: readonly InheritedFile[], secrets: BuildSecrets): string {
   const copies = inherited.flatMap(({ file, patterns }) => [
     `# Copied from ${file}, which this file replaces. Repeat later changes here.`,
     ...patterns,
     '',
   ]);
-  const npmrc = buildSecretsOf(project).mountsNpmrc ? ['.npmrc'] : [];
-  // The ignore file of an image with compiled code may exclude these files, but the worker reads them.
-  const tsconfigs = inherited.length === 0 ? [] : ['', project.path].map((base) => below(base, '!tsconfig*.json'));
-  return `${generatedHeader}${[...copies, ...defaults, ...npmrc, ...new Set(tsconfigs)].join('\n')}\n`;
+  const npmrc = secrets.mountsNpmrc ? ['.npmrc'] : [];
+  const exceptions = inherited.length === 0 ? [] : neededFiles(project).map((pattern) => `!${pattern}`);
+  return `${generatedHeader}${[...copies, ...defaults, ...npmrc, ...new Set(exceptions)].join('\n')}\n`;
+}
+
+/**
+ * Another image's ignore file may exclude these files, and no import would miss them: patch-package succeeds without
+ * its patches, and the worker compiles without `tsconfig.json`.
+ */
+function neededFiles(project: Project): readonly string[] {
+  const patchFolders = packagesOf(project).flatMap(({ file, manifest: { scripts = {} } }) => {
+    const commands = Object.values(scripts).join('\n');
+    const [, folder = 'patches'] = /patch-package.* --patch-dir[ =]["']?([^\s"';&]+)/.exec(commands) ?? [];
+    return file === 'package.json' || commands.includes('patch-package') ? posix.join(posix.dirname(file), folder) : [];
+  });
+  return [
+    ...patchFolders.map((folder) => `${folder}/*.patch`),
+    ...['', project.path].map((base) => below(base, 'tsconfig*.json')),
+  ];
 }
 
 /** One line for each inherited file: a warning if `target` lacks any of its exclusions, otherwise a note. */

@@ -6,7 +6,14 @@ import { packagesOf, readIfPresent, relativePath, type Project } from './project
 
 export async function imageWarnings(project: Project, modules: readonly string[]): Promise<readonly string[]> {
   const imported = await importedDevDependencies(project, modules);
-  return [...new Set([...imported, ...developmentBases(project), ...skippedScripts(project)])];
+  return [
+    ...new Set([
+      ...imported,
+      ...developmentBases(project),
+      ...developmentCommands(project),
+      ...skippedScripts(project),
+    ]),
+  ];
 }
 
 async function importedDevDependencies(project: Project, modules: readonly string[]): Promise<readonly string[]> {
@@ -34,6 +41,41 @@ function developmentBases({ folder, root, manifest, rootManifest }: Project): re
   return Object.keys({ ...rootManifest.devDependencies, ...manifest.devDependencies })
     .filter((name) => bases.includes(`"${name}/`) || bases.includes(`"${name}"`))
     .map((name) => `tsconfig.json extends ${name}, which the image will lack; ${remedy}`);
+}
+
+function developmentCommands(project: Project): readonly string[] {
+  const { folder, root, rootManifest } = project;
+  return packagesOf(project).flatMap(({ file, manifest }) => {
+    const installed = { ...rootManifest.dependencies, ...manifest.dependencies, ...manifest.optionalDependencies };
+    const omitted = Object.keys({ ...rootManifest.devDependencies, ...manifest.devDependencies }).filter(
+      (name) => !Object.hasOwn(installed, name),
+    );
+    const places = [join(root, dirname(file)), root];
+    return ['preinstall', 'install', 'postinstall', 'prepare'].flatMap((script) => {
+      const programs = programsRunBy(script, manifest.scripts?.[script] ?? '');
+      return omitted
+        .filter((name) => programs.some((program) => hasProgram(name, program, places)))
+        .map(
+          (name) =>
+            `the script ${script} of ${relativePath(folder, join(root, file))} runs the devDependency ${name}, which the image's build may lack; move it to dependencies`,
+        );
+    });
+  });
+}
+
+/** The first word of each command of a script that the build runs. */
+function programsRunBy(script: string, text: string): readonly string[] {
+  const commands = text.split('&&').filter((each) => script !== 'prepare' || keptOfPrepare.test(each));
+  return commands.flatMap((each) => each.split(/[;|]/)).flatMap((each) => /\S+/.exec(each)?.[0] ?? []);
+}
+
+/** Whether a package, as installed in one of these folders, provides a program. */
+function hasProgram(name: string, program: string, folders: readonly string[]): boolean {
+  const manifests = folders.map((folder) => readIfPresent(folder, 'node_modules', name, 'package.json'));
+  return (
+    name === program ||
+    manifests.some((text) => /"bin"\s*:\s*\{[^}]*/.exec(text)?.[0].includes(`"${program}"`) === true)
+  );
 }
 
 function skippedScripts(project: Project): readonly string[] {

@@ -8,9 +8,9 @@ import { readTaskNames, taskModulesIn } from '../local/task-modules.ts';
 import type { InitCommand } from '../parse-command.ts';
 import type { Terminal } from '../show/terminal.ts';
 import { version } from '../version.ts';
-import { buildSecretsOf, secretOptions } from './build-secrets.ts';
+import { buildSecretsOf, secretOptions, type BuildSecrets } from './build-secrets.ts';
 import { dockerfileText, generatedHeader } from './dockerfile.ts';
-import { contextIgnoreFiles, ignoreFileText, inheritanceReport, inheritedFiles } from './ignore-file.ts';
+import { contextIgnoreFiles, ignoreFileText, inheritanceReport, inheritedFiles, isIgnored } from './ignore-file.ts';
 import { imageWarnings } from './image-warnings.ts';
 import { poolsYaml, workflowYaml } from './project-manifests.ts';
 import { readIfPresent, readProject, relativePath, type Project } from './project.ts';
@@ -31,15 +31,16 @@ export async function runInitCommand(command: InitCommand, terminal: Terminal): 
     terminal.err(exists ? `kept ${file}, which exists\n` : `wrote ${file}\n`);
   };
   terminal.err(`task modules: ${modules.join(', ')}\n`);
-  write(dockerfile, dockerfileText(project, { modules, workerImage, dockerignore }));
   const inherited = inheritedFiles(project, dockerignore);
-  write(dockerignore, ignoreFileText(project, inherited));
+  const secrets = buildSecretsOf(project, isIgnored('.npmrc', inherited));
+  write(dockerfile, dockerfileText(project, { modules, workerImage, dockerignore, secrets }));
+  write(dockerignore, ignoreFileText(project, inherited, secrets));
   for (const line of inheritanceReport(inherited, dockerignore)) terminal.err(`${line}\n`);
   write('pools.yaml', poolsYaml(name, image));
   for (const warning of await imageWarnings(project, modules)) terminal.err(`warning: ${warning}\n`);
   // Only this file needs the modules loaded, which may fail without their database.
   write('workflow.yaml', existsSync('workflow.yaml') ? '' : workflowYaml(name, await readTasks(modules)));
-  terminal.out(nextCommands(project, dockerfile, image));
+  terminal.out(nextCommands(project, dockerfile, image, secrets));
   return exitCodes.Succeeded;
 }
 
@@ -97,10 +98,10 @@ async function readTasks(modules: readonly string[]): Promise<ReadonlySet<string
   }
 }
 
-function nextCommands(project: Project, dockerfile: string, image: string): string {
+function nextCommands(project: Project, dockerfile: string, image: string, secrets: BuildSecrets): string {
   const context = relativePath(project.folder, project.root);
   const file = dockerfile === 'Dockerfile' && context === '.' ? [] : [`-f ${dockerfile}`];
-  const build = [...file, ...secretOptions(buildSecretsOf(project), context), `-t ${image}`].join(' ');
+  const build = [...file, ...secretOptions(secrets, context), `-t ${image}`].join(' ');
   const imageCommands = image.includes('/')
     ? [`docker build --platform linux/amd64 ${build} ${context}  # your nodes' platform`, `docker push ${image}`]
     : [

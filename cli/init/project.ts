@@ -1,6 +1,6 @@
 // Reads what `arpeggio init` needs to know of a Node.js project: its package.json, its package manager and the
 // workspace that it belongs to.
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync, readFileSync, statSync } from 'node:fs';
 import { dirname, join, posix, relative, resolve } from 'node:path';
 import { errorText } from '#core/base/error-text.ts';
 import { Unusable } from '../exit-code.ts';
@@ -36,6 +36,14 @@ export interface Project {
 }
 
 const lockFiles = ['pnpm-lock.yaml', 'npm-shrinkwrap.json', 'package-lock.json'] as const;
+
+/** The files that each package manager writes into `node_modules`. */
+const installationMarks = [
+  { file: '.modules.yaml', name: 'pnpm' },
+  { file: '.package-lock.json', name: 'npm' },
+  { file: '.yarn-integrity', name: 'yarn' },
+  { file: '.yarn-state.yml', name: 'yarn' },
+] as const;
 
 /** Throws `Unusable` if the project's production dependencies could not be installed in an image. */
 export function readProject(folder: string): Project {
@@ -108,11 +116,28 @@ function findLockFile(folder: string, root: string): Pick<Project, 'root' | 'pat
   });
   // The lock file of a former package manager has other versions.
   const lockFile = listing.find((file) => {
-    const declared = declaredManagers(readPackageJson(root));
-    return declared.length === 0 || declared.some(({ name }) => name === managerOf(file));
+    const managers = managersInUse(root);
+    return managers.length === 0 || managers.includes(managerOf(file));
   });
   if (lockFile !== undefined) return { root, path, lockFile };
   return dirname(root) === root ? undefined : findLockFile(folder, dirname(root));
+}
+
+/** The package managers that package.json allows, or else the one that installed last. Throws `Unusable` for Yarn. */
+function managersInUse(root: string): readonly string[] {
+  const declared = declaredManagers(readPackageJson(root));
+  if (declared.length > 0) return declared.map(({ name }) => name);
+  const timeOf = (file: string): number =>
+    statSync(join(root, 'node_modules', file), { throwIfNoEntry: false })?.mtimeMs ?? -1;
+  const [last] = installationMarks
+    .filter(({ file }) => timeOf(file) >= 0)
+    .sort((a, b) => timeOf(b.file) - timeOf(a.file));
+  if (last?.name === 'yarn')
+    throw new Unusable(
+      `${join(root, 'node_modules')} was installed by Yarn, which is not supported, so the image could get other ` +
+        'versions; run npm install or pnpm install first',
+    );
+  return last === undefined ? [] : [last.name];
 }
 
 function assertDependenciesInContext(project: Project): void {

@@ -1,4 +1,5 @@
-import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { spawnSync } from 'node:child_process';
+import { existsSync, mkdtempSync, readFileSync, rmSync, utimesSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { loadAll } from 'js-yaml';
@@ -17,6 +18,7 @@ function projectOf(files: Files, path = '') {
   writeFiles(root, files);
   const cwd = join(root, path);
   return {
+    root,
     arpeggio: (...argv: string[]) => startCli(argv, { cwd }).ended,
     read: (file: string) => readFileSync(join(cwd, file), 'utf8'),
     has: (file: string) => existsSync(join(cwd, file)),
@@ -64,7 +66,7 @@ test.each([
   expect((await arpeggio('init')).err).toContain(`has the patterns of ${file};`);
   const patterns = patternsOf(read('arpeggio.Dockerfile.dockerignore'));
   expect(patterns.slice(0, 4)).toEqual(['secrets/', '*.pem', '!ca.pem', '**/node_modules']);
-  expect(patterns.at(-1)).toBe('!tsconfig*.json');
+  expect(patterns.slice(-2)).toEqual(['!patches/*.patch', '!tsconfig*.json']);
 });
 
 test("a package's ignore file has each package's patterns below its path, and those of the workspace", async () => {
@@ -85,6 +87,18 @@ test("a package's ignore file has each package's patterns below its path, and th
   await arpeggio('init');
   const patterns = patternsOf(read('arpeggio.Dockerfile.dockerignore'));
   expect(patterns.slice(0, 5)).toEqual(['api/key.json', 'apps/web/certs', 'jobs/*.pem', '!jobs/ca.pem', 'secrets/']);
+});
+
+test('the ignore file keeps the patches of each package that runs patch-package', async () => {
+  const { arpeggio, read } = projectOf({
+    ...shop,
+    '.dockerignore': '**/*.patch',
+    'package-lock.json': { packages: { library: {} } },
+    'library/package.json': { scripts: { postinstall: 'patch-package --patch-dir ./other/patches' } },
+    'workflow.yaml': '',
+  });
+  await arpeggio('init');
+  expect(patternsOf(read('arpeggio.Dockerfile.dockerignore'))).toContain('!library/other/patches/*.patch');
 });
 
 test('init warns of the patterns that an ignore file of an earlier run lacks', async () => {
@@ -178,6 +192,27 @@ test.each<{ what: string; files: Files; manager: RegExp }>([
 });
 
 test.each([
+  { last: '.package-lock.json', says: /npm ci/ },
+  { last: '.modules.yaml', says: /pnpm install --prod/ },
+  { last: '.yarn-integrity', says: /was installed by Yarn/ },
+  { last: '.yarn-state.yml', says: /was installed by Yarn/ },
+])('of several lock files, the last installation decides, which wrote $last', async ({ last, says }) => {
+  const { root, arpeggio, read } = projectOf({
+    ...shop,
+    'pnpm-lock.yaml': 'importers:',
+    'node_modules/.package-lock.json': {},
+    'node_modules/.modules.yaml': 'packageManager: pnpm@9.15.0',
+    'node_modules/.yarn-integrity': '',
+    'node_modules/.yarn-state.yml': '',
+    'workflow.yaml': '',
+  });
+  const later = new Date(Date.now() + 60_000);
+  utimesSync(join(root, 'node_modules', last), later, later);
+  const { code, err } = await arpeggio('init');
+  expect(code === 0 ? read('Dockerfile') : err).toMatch(says);
+});
+
+test.each([
   { npmrc: 'fund=false', options: '', isCopied: true },
   { npmrc: '//npm.example/:_authToken=${TOKEN}', options: '--secret id=TOKEN,env=TOKEN ', isCopied: true },
   { npmrc: '//npm.example/:_authToken = abc', options: '--secret id=project-npmrc,src=./.npmrc ', isCopied: false },
@@ -186,6 +221,49 @@ test.each([
   const { arpeggio, read } = projectOf({ ...shop, '.npmrc': npmrc, 'workflow.yaml': '' });
   expect((await arpeggio('init')).out).toContain(`docker build ${options}-t shop-js:1 .`);
   expect(patternsOf(read('.dockerignore')).includes('.npmrc')).toBe(!isCopied);
+});
+
+test.each([
+  { patterns: '**/.npmrc', isMounted: true },
+  { patterns: '/.*', isMounted: true },
+  { patterns: '*\n!.npmrc', isMounted: false },
+  { patterns: 'web/.npmrc\n.n.mrc', isMounted: false },
+])('an .npmrc is a build secret if the project ignores it: $patterns', async ({ patterns, isMounted }) => {
+  const files = { '.npmrc': 'legacy-peer-deps=true', '.dockerignore': patterns, 'workflow.yaml': '' };
+  const { arpeggio, read } = projectOf({ ...shop, ...files });
+  const texts = [(await arpeggio('init')).out, read('arpeggio.Dockerfile')];
+  expect(texts.map((text) => text.includes('id=project-npmrc'))).toEqual([isMounted, isMounted]);
+});
+
+test('a token that is added to .npmrc after init fails the build before any file is copied', async () => {
+  const { root, arpeggio, read } = projectOf({ ...shop, 'workflow.yaml': '' });
+  await arpeggio('init');
+  const [, command = ''] = /^RUN --mount=type=bind,target=\/context (.*?)\nCOPY \. \./ms.exec(read('Dockerfile')) ?? [];
+  const check = (files: Files) => {
+    writeFiles(root, files);
+    return spawnSync(command.replaceAll('\\\n', '').replace('/context', root), { shell: true, encoding: 'utf8' });
+  };
+  expect(check({}).status).toBe(0);
+  expect(check({ '.npmrc': `//npm.example/:_authToken='\${TOKEN}'` }).status).toBe(0);
+  const { status, stderr } = check({ '.npmrc': '//npm.example/:_authToken=abc' });
+  expect([status, stderr]).toEqual([1, expect.stringContaining('run arpeggio init again')]);
+});
+
+test('init warns of each devDependency that a script of the installation runs', async () => {
+  const { arpeggio } = projectOf({
+    ...shop,
+    'package.json': {
+      dependencies: { prisma: '1' },
+      devDependencies: { 'patch-package': '1', prisma: '1', husky: '1', typescript: '1', vitest: '1' },
+      scripts: { postinstall: 'prisma generate; tsc', prepare: 'husky && patch-package || true', test: 'vitest' },
+    },
+    'node_modules/typescript/package.json': { bin: { tsc: 'tsc.js' } },
+    'workflow.yaml': '',
+  });
+  expect((await arpeggio('init')).err.match(/warning: .*/g)).toEqual([
+    expect.stringMatching(/script postinstall of package.json runs the devDependency typescript, .* to dependencies/),
+    expect.stringContaining('script prepare of package.json runs the devDependency patch-package,'),
+  ]);
 });
 
 test('init warns of each devDependency that the tasks import, and of skipped commands of prepare', async () => {
