@@ -8,6 +8,7 @@ import { RedisResultStore } from '#io/results/redis/redis-result-store.ts';
 import { RedisRunStore } from '#io/runs/redis/redis-run-store.ts';
 import { memoryLimitsFor, payloadsWithin } from '#operator/engine/memory/memory-limits.ts';
 import { RunsMemory } from '#operator/engine/memory/runs-memory.ts';
+import { peakResidentMb } from '../../../tools/bench/process-usage.ts';
 import { RunWorld } from '../../scenarios/run-world.ts';
 import { redisClient } from '../../support/runs/run-stores.ts';
 
@@ -63,6 +64,7 @@ while (driver.run.view.evaluation.stage !== 'Ended') {
 }
 const { plan, view } = driver.run;
 const count = plan.steps.findIndex((step) => step.kind === 'Task' && step.task === 'count');
-const grownBytes = process.resourceUsage().maxRSS * 1024 - idleBytes;
+// On Linux, a process inherits `maxRSS` from its parent, so that figure would be the size of the test runner.
+const grownBytes = peakResidentMb(process.pid) * 1e6 - idleBytes;
 process.stdout.write(JSON.stringify({ done, grownBytes, why: decodeFailure(view.state.kept.get(count)).exc }));
 process.exit(0);
