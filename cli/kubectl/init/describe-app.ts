@@ -1,11 +1,11 @@
 // Finds a way to start Python in the user's image, in pods that the namespace admits, and has the app described there.
 import { plainLine } from '#core/base/plain-text.ts';
+import { redacted } from '#core/celery/command-line/credentials.ts';
 import { describeAppProtocol } from '#core/celery/describe-app-protocol.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
 import { Unusable } from '../../exit-code.ts';
 import { formatCommandError } from '../format-error.ts';
 import type { Invocation } from '../invocation.ts';
-import { redacted } from './from/credentials.ts';
 import type { InitOptions, PodFields } from './init-options.ts';
 import type { StartMethod } from './inspection-pod.ts';
 import { fieldsForRefusal } from './policy-fields.ts';

@@ -1,12 +1,13 @@
 // Writes the command that creates a connection Secret from the URLs of a worker. It reads each URL that may have a
 // password from the cluster.
+import { isCredential } from '#core/celery/command-line/credentials.ts';
+import type { Variable } from '#core/celery/command-line/shell-commands.ts';
 import { shellQuote } from '#core/why/suggested-commands.ts';
 import { priorityKeysOf } from '../app-description.ts';
-import { ContainerReader, isCredential } from './credentials.ts';
+import { ContainerReader } from './credentials.ts';
 import type { Process } from './find-workers.ts';
 import type { PoolDraft } from './pool-draft.ts';
 import type { Step } from './switch-steps.ts';
-import type { Variable } from './variables.ts';
 import { titleOf } from './workload.ts';
 
 const settings = {

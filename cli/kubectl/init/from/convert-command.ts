@@ -1,10 +1,10 @@
 // Translates the command of a Celery worker into fields of a WorkerPool.
 import { posix } from 'node:path';
+import { isCredential } from '#core/celery/command-line/credentials.ts';
+import { assignment } from '#core/celery/command-line/shell-commands.ts';
 import { workerOptions } from '#core/celery/settings/worker-options.ts';
 import { shellQuote } from '#core/why/suggested-commands.ts';
-import { isCredential } from './credentials.ts';
 import type { Process } from './find-workers.ts';
-import { assignment } from './shell-commands.ts';
 import { withoutDefaults, type Fields } from './workload.ts';
 
 export interface ConvertedCommand {

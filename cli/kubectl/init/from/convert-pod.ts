@@ -1,9 +1,9 @@
 // Translates the pod of a Celery worker into fields of a WorkerPool. It handles those that a pool writes differently,
 // and passes all others on: `fit-to-schema.ts` reports each that a pool does not have.
+import { redacted } from '#core/celery/command-line/credentials.ts';
 import { selectorOfPool } from '#core/resources/worker-pool/worker-labels.ts';
 import { fieldsOf } from '../../../manifest/manifest.ts';
 import { convertVolumes, mountsOf } from './convert-volumes.ts';
-import { redacted } from './credentials.ts';
 import type { Process } from './find-workers.ts';
 import { withoutDefaults, type Container, type Fields } from './workload.ts';
 

@@ -1,35 +1,8 @@
 // Keeps literal credentials out of what `init --from` prints. They move to a Secret, by a command that reads them from
 // the cluster.
+import { isCredential } from '#core/celery/command-line/credentials.ts';
 import { shellQuote } from '#core/why/suggested-commands.ts';
 import { titleOf, type Container, type Workload } from './workload.ts';
-
-const secretWord = String.raw`(?:pass(?:word|wd|phrase)?|pwd?|secret|token|key|credentials?|dsn|salt|auth|authorization)`;
-const secretName = new RegExp(String.raw`${secretWord}s?(?![a-z])|webhook`, 'i');
-const harmlessName =
-  /[_-](file|path|dir|name|prefix|type|enabled|host|port|seconds|minutes|days|timeout|lifetime|ttl|length)$/i;
-/** Each matches only the credential: in a URL, after a name or an option, or a private key. A reference is none. */
-const credentials = new RegExp(
-  [
-    String.raw`(?<=://[^\s/:@]*:)(?!\$[({]?\w+[)}]?@)[^\s@]\S*(?=@)|(?<=https?://)[\w-]{16,}(?=@)`,
-    String.raw`(?<=(?:${secretWord}["']?(?:=|: ?)|--[\w.-]*${secretWord} |Bearer |-cli .*-a |mysql.* -p))(?:"[^"$][^"]*"|'[^']+'|(?!\d+/|true\b|false\b)[^\s"'$/]\S*)`,
-    String.raw`PRIVATE KEY-----[^]*`,
-  ].join('|'),
-  'gi',
-);
-
-export function redacted(text: string): string {
-  return text.replaceAll(credentials, '***');
-}
-
-/** `name` is that of a variable, or the option before the value. */
-export function isCredential(name: string, value: string): boolean {
-  if (redacted(value) !== value) return true;
-  return (
-    secretName.test(name) &&
-    !harmlessName.test(name) &&
-    !/^(|[Tt]rue|[Ff]alse|\d|\$\(\w+\)|(\/[a-z_.-]+){2,})$/.test(value)
-  );
-}
 
 /** Commands that print the values of a deployed container. `kubectl` includes the flags that select its namespace. */
 export class ContainerReader {

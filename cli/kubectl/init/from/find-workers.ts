@@ -1,8 +1,9 @@
 // Decides which containers of an app are Celery workers, and which are its beat.
+import { celeryCommandsOf, type CeleryCommand } from '#core/celery/command-line/celery-command.ts';
+import type { Variables } from '#core/celery/command-line/shell-commands.ts';
 import { Unusable } from '../../../exit-code.ts';
-import { celeryCommandsOf, type CeleryCommand } from './celery-command.ts';
 import type { Source } from './read-objects.ts';
-import { variablesOf, type Variables } from './variables.ts';
+import { variablesOf } from './variables.ts';
 import { titleOf, workloadsOf, type Container, type Workload } from './workload.ts';
 
 /** A container, and one of the commands that it runs. */

@@ -1,5 +1,6 @@
 // The command `kubectl arpeggio init --from`: converts existing Celery workers into TaskQueues and WorkerPools.
 import { defined } from '#core/base/defined.ts';
+import { isCredential, redacted } from '#core/celery/command-line/credentials.ts';
 import { shellQuote } from '#core/why/suggested-commands.ts';
 import { Unusable } from '../../../exit-code.ts';
 import { readConnectionSecret } from '../../connection-secret.ts';
@@ -11,7 +12,6 @@ import { readGivenOptions, type GivenOptions } from '../init-options.ts';
 import { entrypointComments } from '../pool-sections.ts';
 import { findUrl } from './connection-command.ts';
 import { convertedManifests } from './converted-manifests.ts';
-import { isCredential, redacted } from './credentials.ts';
 import { findWorkers } from './find-workers.ts';
 import { draftPools, type PoolDraft } from './pool-draft.ts';
 import { readClusterSource, readFileSource } from './read-objects.ts';

@@ -1,5 +1,6 @@
 // Writes the WorkerPool of one converted worker, with a comment for each choice and for each field that it lacks.
 import { defined } from '#core/base/defined.ts';
+import { isCredential, redacted } from '#core/celery/command-line/credentials.ts';
 import { reservedAnnotation, reservedLabel } from '#core/resources/worker-pool/worker-labels.ts';
 import { formatObjectYaml, type SpecSection } from '../../../manifest/commented-yaml.ts';
 import { batchingOf } from '../batching.ts';
@@ -9,7 +10,7 @@ import { commandOf, envSection, poolTypeOf } from '../pool-sections.ts';
 import { isRedis, schemeOf } from './connection-command.ts';
 import { convertContainer } from './convert-pod.ts';
 import { scalingSection } from './convert-scaling.ts';
-import { ContainerReader, isCredential, redacted, type CredentialSecret } from './credentials.ts';
+import { ContainerReader, type CredentialSecret } from './credentials.ts';
 import type { Process } from './find-workers.ts';
 import { fitToSchema } from './fit-to-schema.ts';
 import type { PoolDraft } from './pool-draft.ts';

@@ -1,15 +1,7 @@
 // Resolves the environment of a container, as far as its ConfigMaps and Secrets are known.
+import type { Variable, Variables } from '#core/celery/command-line/shell-commands.ts';
 import { fieldsOf } from '../../../manifest/manifest.ts';
 import type { Container, SourceObject } from './workload.ts';
-
-export interface Variable {
-  /** Undefined if it is not known. */
-  readonly value: string | undefined;
-  /** Absent if the container itself has the value. */
-  readonly from?: { readonly kind: 'Secret' | 'ConfigMap'; readonly name: string; readonly key: string };
-}
-
-export type Variables = ReadonlyMap<string, Variable>;
 
 export function variablesOf({ env, envFrom }: Container, objects: readonly SourceObject[]): Variables {
   const imported = envFrom.flatMap(({ prefix = '', secretRef, configMapRef }) => {

@@ -1,7 +1,14 @@
 // Finds `celery worker` or `celery beat` in the command of a container, and reads its options.
-import { assignment, printableValueOf, simpleCommandsOf } from './shell-commands.ts';
-import type { Variables } from './variables.ts';
-import type { Container } from './workload.ts';
+import { assignment, printableValueOf, simpleCommandsOf, type Variables } from './shell-commands.ts';
+
+/** The fields of a container that show how it starts Celery. */
+export interface Container {
+  readonly command?: readonly string[] | undefined;
+  readonly args?: readonly string[] | undefined;
+  readonly livenessProbe?: unknown;
+  readonly readinessProbe?: unknown;
+  readonly startupProbe?: unknown;
+}
 
 export interface CeleryCommand {
   /** Undefined if the command does not show it. */
@@ -48,7 +55,7 @@ const optionVariables = {
 const isCelery = (word: string): boolean => /(^|\/)celery$/.test(word) && !assignment.test(word);
 
 export function celeryCommandsOf(container: Container, variables: Variables): readonly CeleryCommand[] {
-  const commands = simpleCommandsOf([...container.command, ...container.args], variables);
+  const commands = simpleCommandsOf([...(container.command ?? []), ...(container.args ?? [])], variables);
   const fromVariables = Object.entries(optionVariables).flatMap(([option, name]) => {
     const value = printableValueOf(name, variables);
     return value === undefined || value === '' ? [] : [[option, value] as const];
@@ -81,7 +88,7 @@ const scriptVariables = {
 
 /** What the rest of a container shows of the options that its script hides. A probe often names the app. */
 function hiddenOptionsOf(container: Container, variables: Variables): readonly (readonly [string, string])[] {
-  const probes = JSON.stringify(['livenessProbe', 'readinessProbe', 'startupProbe'].map((field) => container[field]));
+  const probes = JSON.stringify([container.livenessProbe, container.readinessProbe, container.startupProbe]);
   const [, app] =
     /\bcelery\b[^;&|]*?[ "](?:-A|--app)[ =",]+(\w[\w.:]*)/.exec(probes) ??
     /from ([\w.]+\.celery) import app\b/.exec(probes) ??

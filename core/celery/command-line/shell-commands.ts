@@ -1,14 +1,23 @@
 // Splits the command of a container into simple commands, also within `sh -c`. It runs nothing, and leaves in place what
 // only a shell could expand.
 import { isCredential } from './credentials.ts';
-import type { Variables } from './variables.ts';
+
+export interface Variable {
+  /** Undefined if it is not known. */
+  readonly value: string | undefined;
+  /** Absent if the container itself has the value. */
+  readonly from?: { readonly kind: 'Secret' | 'ConfigMap'; readonly name: string; readonly key: string };
+}
+
+/** The environment of a container, by name. */
+export type Variables = ReadonlyMap<string, Variable>;
 
 /** A comment, a redirection, a separator or a word. */
 const token =
   /#.*|(?:\d?[<>]+&?|&>+) *[^\s;&|]+|(?<end>[;&|\n()]+)|(?<word>(?:'[^']*'|"(?:\\[^]|[^"\\])*"|\$\([^)]*\)+|\$\{[^}]*\}|`[^`]*`|\\.|[^\s;&|<>()'"\\])+)/g;
 const wordPart = /'([^']*)'|"((?:\\[^]|[^"\\])*)"|\\(.)|([^'"\\]+)/g;
 
-export const assignment = /^([A-Za-z_]\w*)=(.*)$/s;
+export const assignment: RegExp = /^([A-Za-z_]\w*)=(.*)$/s;
 
 export function simpleCommandsOf(words: readonly string[], variables: Variables): readonly (readonly string[])[] {
   const expanded = words.map((word) =>
@@ -26,7 +35,7 @@ export function printableValueOf(name: string, variables: Variables): string | u
   return value === undefined || isCredential(name, value) ? undefined : value;
 }
 
-type Scope = Map<string, NonNullable<ReturnType<Variables['get']>>>;
+type Scope = Map<string, Variable>;
 
 function splitShell(words: readonly string[], scope: Scope): readonly (readonly string[])[] {
   const shell = words.findIndex((word) => /(^|\/)(ba|da|a|z)?sh$/.test(word));
