@@ -68,6 +68,7 @@ function unrollProperties(
     Object.entries(properties).map(([key, property]) => {
       const inner = unroll(property, element, contextFor(key, context));
       if (isHandlers(key)) return [key, finishHandlers(inner, context)];
+      if (key === 'chord') return [key, finishChord(inner)];
       return [key, key === 'map' ? finishMap(inner, context) : inner];
     }),
   );
@@ -89,6 +90,19 @@ function finishMap(map: OpenApiSchema, { rules }: UnrollContext): OpenApiSchema 
     key === 'map' ? uncheckedObject(field.description ?? '') : field;
   const fields = mapProperties(map, (field, key) => (key === 'each' ? mapProperties(field, uncheckMap) : field));
   return rules ? { ...fields, 'x-kubernetes-validations': mapRules } : fields;
+}
+
+/** The header and the body of a chord directly inside another are left to the operator, to keep the CRD small. */
+function finishChord(chord: OpenApiSchema): OpenApiSchema {
+  const uncheckElements = (field: OpenApiSchema, key: string) => {
+    if (key === 'body') return uncheckedObject(field.description ?? '');
+    return key === 'header' ? { ...field, items: uncheckedObject(elementDescription) } : field;
+  };
+  const uncheckChord = (element: OpenApiSchema) =>
+    mapProperties(element, (field, key) => (key === 'chord' ? mapProperties(field, uncheckElements) : field));
+  return mapProperties(chord, (part) =>
+    part.items === undefined ? uncheckChord(part) : { ...part, items: uncheckChord(part.items) },
+  );
 }
 
 /**
