@@ -60,6 +60,11 @@ export function keepTemplate(desired: DesiredDeployment, inputs: TemplateInputs)
   );
 }
 
+/** The release that the operator last applied to a Deployment, even if it has restored an earlier template since. */
+export function appliedReleaseOf(deployment: Deployment | undefined): string | undefined {
+  return deployment?.metadata.annotations?.[appliedForAnnotation]?.split('.')[2];
+}
+
 function annotated(
   { metadata, spec }: DesiredDeployment,
   annotations: Readonly<Record<string, string>>,

@@ -11,6 +11,8 @@ export interface Release {
   readonly pool: string;
   readonly revision: string;
   readonly image: string;
+  /** The pool's `status.template.hash` for these pods, which a restart does not change. `packAttempts` omits it. */
+  readonly release?: string;
 }
 
 /** Where an attempt ran. */

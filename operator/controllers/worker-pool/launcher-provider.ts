@@ -15,7 +15,7 @@ import {
 import type { Deployment, Pod } from '../../observed/observed-objects.ts';
 import { isLivePod, podFactsOf, workerContainerOf } from '../../observed/workers/pod-facts.ts';
 import type { ControllerDeps } from '../controller-deps.ts';
-import { templateHashOf } from './template-verifier.ts';
+import { templateHashOf } from '../../observed/releases/release.ts';
 
 /** The operator may not watch ConfigMaps, so it checks this often that the pool's still exists. */
 const checkIntervalMs = 5 * 60_000;

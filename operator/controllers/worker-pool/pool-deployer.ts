@@ -24,7 +24,7 @@ import { findForbiddenAnnotation, findForbiddenLabel } from '../../desired/pod-a
 import { isOwnedBy } from '../../observed/diagnoses/replica-sets.ts';
 import { isWebhookDown, rejectionProblem } from './deployment-applier.ts';
 import { DigestKey } from './digest-key.ts';
-import { templateHashOf } from './template-verifier.ts';
+import { templateHashOf, withRelease } from '../../observed/releases/release.ts';
 import { findUnservedQueue } from './unserved-queue.ts';
 
 export interface DeployResult {
@@ -116,11 +116,12 @@ export class PoolDeployer {
       pool,
       { deployment, pods, replicas: target.replicas },
       ({ mountsLauncher, isTemplateBroken }) => {
-        const desired = buildDeployment(pool, { ...inputs, mountsLauncher });
+        const release = templateHashOf(pool.spec);
+        const desired = withRelease(buildDeployment(pool, { ...inputs, mountsLauncher }), release, deployment);
         const probed = pool.spec.runtime === 'Celery' ? desired : withReadinessProbe(desired, deployment);
         const adjusted = keepTemplate(probed, {
           pool,
-          specHash: templateHashOf(pool.spec),
+          specHash: release,
           deployment,
           operatorVersion: version,
           chartValues: [this.imageOf(pool), this.#deps.config.namespaceChoosesUser],

@@ -42,7 +42,7 @@ import type { PodAnnotator } from './pod-annotator.ts';
 import type { PoolObservation } from './pool-observation.ts';
 import type { PoolReconcileResult } from './pool-reconcile-result.ts';
 import { rolloutFactsOf, rolloutProblemOf } from './rollout-facts.ts';
-import { templateHashOf } from './template-verifier.ts';
+import { templateHashOf } from '../../observed/releases/release.ts';
 import { withUnservedQueue } from './unserved-queue.ts';
 
 const troubleRecheckMs = 1_000;

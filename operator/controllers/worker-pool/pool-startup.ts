@@ -11,7 +11,7 @@ import { formatConditionTime } from '../../conditions/condition-list.ts';
 import type { PodFacts } from '../../conditions/pod-facts.ts';
 import type { Pod } from '../../observed/observed-objects.ts';
 import { podFactsOf, workerContainerOf } from '../../observed/workers/pod-facts.ts';
-import { templateHashOf } from './template-verifier.ts';
+import { templateHashOf } from '../../observed/releases/release.ts';
 
 interface Worker {
   readonly pod: Pod;

@@ -2,7 +2,6 @@
 // `core/scaling/verify-template.ts` decides what follows.
 import { defined } from '#core/base/defined.ts';
 import { formatDuration } from '#core/base/format-duration.ts';
-import { canonicalJson } from '#core/base/json-text.ts';
 import { plainText } from '#core/base/plain-text.ts';
 import { truncateText } from '#core/base/truncate.ts';
 import type { WorkerPoolEventReason } from '#core/resources/reasons.ts';
@@ -11,7 +10,7 @@ import {
   type TemplateFailure,
   type TemplateStatus,
 } from '#core/resources/worker-pool/template-status.ts';
-import type { WorkerPool, WorkerPoolSpec } from '#core/resources/worker-pool/worker-pool.ts';
+import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
 import {
   judgeTemplate,
   needsVerifyingPod,
@@ -27,19 +26,9 @@ import type { PodFacts } from '../../conditions/pod-facts.ts';
 import { isTemplateRefusal, type PoolProblem, type PoolReadyFacts } from '../../conditions/pool-ready-facts.ts';
 import { describeTemplateFailure, findPoolProblem } from '../../conditions/pool-ready.ts';
 import { judgeStuck } from '../../conditions/pool-stuck.ts';
-import { digestOf } from '../../desired/digest.ts';
 import { isQuotaFull } from '../../observed/diagnoses/quota-refusal.ts';
 import type { Deployment } from '../../observed/observed-objects.ts';
-
-/**
- * Hashes the spec and not the Deployment's template, which also changes with the operator's version and with the
- * connection's Secret. Neither is a release of the user's.
- */
-export function templateHashOf(spec: WorkerPoolSpec): string {
-  const { autoscaling: _a, replicas: _r, paused: _p, preference: _f, verifyTemplate: _v, celery, ...ofPods } = spec;
-  const { beat: _beat, ...ofWorker } = celery ?? {};
-  return digestOf(canonicalJson({ ...ofPods, celery: ofWorker }));
-}
+import { templateHashOf } from '../../observed/releases/release.ts';
 
 /** The state of a pool after a reconcile. */
 export interface TemplateObservation {

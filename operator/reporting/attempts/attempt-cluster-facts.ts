@@ -15,9 +15,10 @@ import { TerminationHistory } from '../../observed/diagnoses/termination-history
 import { isNodeLost } from '../../observed/diagnoses/lost-node.ts';
 import { podUidGroup, type Reflectors } from '../../observed/reflectors.ts';
 import { queuesOf, queuesOnWire } from '../../observed/task-queues.ts';
+import { releaseOfPod } from '../../observed/releases/release.ts';
 import { templateLabel } from '../../observed/workers/worker-pods.ts';
 
-type Observed = Pick<Reflectors, 'pods' | 'taskQueues'>;
+type Observed = Pick<Reflectors, 'pods' | 'taskQueues' | 'deployments'>;
 
 /** What the operator observes of the pods and queues that attempt events name. */
 export class AttemptClusterFacts {
@@ -48,7 +49,9 @@ export class AttemptClusterFacts {
     if (pod === undefined) return undefined;
     const { uid = '', labels = {} } = pod.metadata;
     const image = pod.spec?.containers?.find((container) => container.name === 'worker')?.image ?? '';
-    return { uid, pool: labels[poolLabel] ?? '', revision: labels[templateLabel] ?? '', image };
+    const pool = labels[poolLabel] ?? '';
+    const release = releaseOfPod(pod, this.#reflectors.deployments.get(`${namespace}/${pool}`));
+    return { uid, pool, revision: labels[templateLabel] ?? '', image, release };
   }
 
   /** `users` are the connections that share one attempt record. */

@@ -11,7 +11,7 @@ import { parseLeases } from '#io/brokers/redis/depths/parse-depths.ts';
 import { judgePoolReady } from '#operator/conditions/pool-ready.ts';
 import { judgeStuck } from '#operator/conditions/pool-stuck.ts';
 import { observeStartup } from '#operator/controllers/worker-pool/pool-startup.ts';
-import { templateHashOf } from '#operator/controllers/worker-pool/template-verifier.ts';
+import { templateHashOf } from '#operator/observed/releases/release.ts';
 import { buildDeployment } from '#operator/desired/deployment.ts';
 import type { Pod } from '#operator/observed/observed-objects.ts';
 

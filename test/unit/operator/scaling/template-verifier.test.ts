@@ -4,7 +4,8 @@ import { verifyTimeoutMs } from '#core/scaling/verify-template.ts';
 import type { PodFacts } from '#operator/conditions/pod-facts.ts';
 import type { PoolReadyFacts } from '#operator/conditions/pool-ready-facts.ts';
 import { judgePoolReady } from '#operator/conditions/pool-ready.ts';
-import { templateHashOf, TemplateVerifier } from '#operator/controllers/worker-pool/template-verifier.ts';
+import { TemplateVerifier } from '#operator/controllers/worker-pool/template-verifier.ts';
+import { templateHashOf } from '#operator/observed/releases/release.ts';
 import { pool } from '../../../support/fixtures/why-objects.ts';
 
 const starting = (name: string): PodFacts => ({ name, isReady: false, isUnscheduled: false, restarts: 0 });
