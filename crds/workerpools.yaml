@@ -94,6 +94,8 @@ spec:
           x-kubernetes-validations:
             - rule: self.metadata.name.size() <= 63
               message: the name of a WorkerPool must be at most 63 characters, because it is used as a label value on its pods
+            - rule: '!has(self.spec.workloadRef) || self.spec.workloadRef.name != self.metadata.name'
+              message: 'spec.workloadRef.name must differ from the pool''s name, because the pool creates a Deployment of its own name: give the pool another name'
           properties:
             apiVersion:
               type: string
@@ -633,6 +635,35 @@ spec:
                   x-kubernetes-validations:
                     - rule: self.pool == 'prefork' || !(has(self.maxTasksPerChild) || has(self.maxMemoryPerChild))
                       message: 'maxTasksPerChild and maxMemoryPerChild need pool: prefork, because the other pool types have no child processes to replace'
+                  nullable: true
+                workloadRef:
+                  description: 'A Deployment from which the pool takes its pod. The pool rolls out whenever that pod template changes, and never writes to the Deployment: keep it at 0 replicas. The command comes from spec.celery. Pod fields of the pool win: env, envFrom, volumes, volumeMounts, podLabels, podAnnotations and securityContext are merged with the Deployment''s, and the others replace them. Needs runtime Celery, and the right to update the Deployment.'
+                  type: object
+                  properties:
+                    apiVersion:
+                      description: Always apps/v1.
+                      type: string
+                      enum:
+                        - apps/v1
+                    kind:
+                      description: Always Deployment.
+                      type: string
+                      enum:
+                        - Deployment
+                    name:
+                      type: string
+                      minLength: 1
+                      maxLength: 253
+                      pattern: ^[a-z0-9]+((-+|\.)[a-z0-9]+)*$
+                      description: The name of the Deployment, in the namespace of the pool.
+                    container:
+                      description: The container of the worker. The default is the only one, or the only one that runs celery worker.
+                      type: string
+                      minLength: 1
+                      maxLength: 63
+                      nullable: true
+                  required:
+                    - name
                   nullable: true
                 image:
                   description: 'The image of the workers. With runtime TypeScript, build it FROM the Arpeggio worker image, with the task modules in /app/tasks. The default is workerImage of the Helm chart, which works only if you set it to an image with your tasks: the plain worker image has none. With runtime Celery, use any image in which Celery and your Celery app are installed.'
@@ -3811,7 +3842,7 @@ spec:
                   message: 'celery needs runtime: Celery; set that, or leave celery out'
                 - rule: self.runtime != 'Celery' || has(self.celery)
                   message: 'runtime: Celery needs celery.app: set it to the value that you pass to celery -A, such as proj'
-                - rule: self.runtime != 'Celery' || has(self.image)
+                - rule: self.runtime != 'Celery' || has(self.image) || has(self.workloadRef)
                   message: 'runtime: Celery needs image: set it to the image that contains your Celery app'
                 - rule: self.runtime != 'Celery' || !(has(self.maxTasksPerChild) || has(self.maxMemoryPerChild))
                   message: 'with runtime: Celery, use celery.maxTasksPerChild and celery.maxMemoryPerChild instead of the top-level fields'
@@ -3843,6 +3874,8 @@ spec:
                   message: 'readinessProbe.httpGet.port does not match a name in ports: add the port there, or write its number without quotes'
                 - rule: '!(has(self.readinessProbe) && has(self.readinessProbe.tcpSocket) && type(self.readinessProbe.tcpSocket.port) == string) || (self.runtime != ''Celery'' && self.readinessProbe.tcpSocket.port == ''health'') || (has(self.ports) && self.ports.exists(each, each.name == self.readinessProbe.tcpSocket.port))'
                   message: 'readinessProbe.tcpSocket.port does not match a name in ports: add the port there, or write its number without quotes'
+                - rule: self.runtime == 'Celery' || !has(self.workloadRef)
+                  message: 'workloadRef needs runtime: Celery; set that and celery.app, or give the pool an image instead'
               description: The workers, their queues and their kind of node.
             status:
               type: object
@@ -3903,6 +3936,95 @@ spec:
                   required:
                     - hash
                     - state
+                workload:
+                  description: 'With spec.workloadRef: what the pool took from the Deployment, and what it changed.'
+                  type: object
+                  properties:
+                    name:
+                      type: string
+                      minLength: 1
+                      maxLength: 253
+                      pattern: ^[a-z0-9]+((-+|\.)[a-z0-9]+)*$
+                      description: The name of the Deployment.
+                    observedGeneration:
+                      type: integer
+                      minimum: 0
+                      maximum: 2147483647
+                      description: The metadata.generation of the pool that this was computed for.
+                      format: int64
+                    container:
+                      description: The Deployment's container that becomes the worker.
+                      type: string
+                      maxLength: 63
+                    templateHash:
+                      description: A digest of the Deployment's pod template.
+                      type: string
+                      maxLength: 64
+                    commandHash:
+                      description: A digest of the options in the container's command when the pool was last edited.
+                      type: string
+                      maxLength: 64
+                    image:
+                      description: The image of the workers.
+                      type: string
+                      maxLength: 2048
+                    accelerator:
+                      description: The devices in the container's limits, which count as spec.accelerator.
+                      type: object
+                      properties:
+                        resource:
+                          type: string
+                          maxLength: 317
+                          description: The extended resource, such as nvidia.com/gpu.
+                        count:
+                          type: integer
+                          minimum: 0
+                          maximum: 2147483647
+                          description: How many devices each pod gets.
+                          format: int64
+                      required:
+                        - resource
+                        - count
+                    changes:
+                      description: How the pool's pods differ from those of the Deployment, and why.
+                      maxItems: 32
+                      type: array
+                      items:
+                        type: string
+                        maxLength: 2048
+                      x-kubernetes-list-type: atomic
+                    services:
+                      description: The Services that select the pool's pods. Absent if that is not known.
+                      maxItems: 32
+                      type: array
+                      items:
+                        type: string
+                        minLength: 1
+                        maxLength: 253
+                        pattern: ^[a-z0-9]+((-+|\.)[a-z0-9]+)*$
+                      x-kubernetes-list-type: atomic
+                    problems:
+                      description: What is wrong with the Deployment, the most serious first.
+                      maxItems: 32
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          reason:
+                            type: string
+                            maxLength: 64
+                            description: A reason of the condition WorkloadFollowed.
+                          message:
+                            type: string
+                            maxLength: 2048
+                            description: What is wrong, and what to do.
+                        required:
+                          - reason
+                          - message
+                      x-kubernetes-list-type: atomic
+                  required:
+                    - name
+                    - observedGeneration
                 ejections:
                   description: The pods that were ejected in the last day. Those that are still out come first.
                   maxItems: 20
@@ -4102,7 +4224,7 @@ spec:
                   type: string
                   maxLength: 64
                 conditions:
-                  description: 'Ready: the pool matches its spec. ScalingLimited: the load needs more pods than maxReplicas allows. PodsSchedulable: every pod is scheduled. SettingsSafe, with runtime Celery: no setting of the app loses, duplicates or hides tasks. BeatSending, with celery.beat: a pod is sending the periodic tasks.'
+                  description: 'Ready: the pool matches its spec. ScalingLimited: the load needs more pods than maxReplicas allows. PodsSchedulable: every pod is scheduled. SettingsSafe, with runtime Celery: no setting of the app loses, duplicates or hides tasks. BeatSending, with celery.beat: a pod is sending the periodic tasks. WorkloadFollowed, with workloadRef: the Deployment exists, fits the pool and has no pods of its own.'
                   maxItems: 16
                   type: array
                   items:

@@ -6,6 +6,7 @@ import { cronWorkflowStatusSchema } from '../schedules/cron-workflow-status.ts';
 import { taskQueueSpecSchema, taskQueueStatusSchema } from '../task-queue/task-queue.ts';
 import { workflowTemplateStatusSchema } from '../templates/workflow-template.ts';
 import { workerPoolNameRule, workerPoolSpecSchema, workerPoolStatusSchema } from '../worker-pool/worker-pool.ts';
+import { workloadNameRule } from '../worker-pool/workload-ref.ts';
 import { workflowStatusSchema } from '../workflow/workflow-status.ts';
 import { deduplicateDescriptions } from './deduplicate-descriptions.ts';
 import { withFieldSummaries, withRestoredDescriptions } from './restored-descriptions.ts';
@@ -65,7 +66,7 @@ const kindDefinitions: Readonly<Record<ResourceKind, KindDefinition>> = {
       'scale them with the load.',
     spec: () => withPatternMessages(toOpenApiSchema(workerPoolSpecSchema)),
     status: () => toOpenApiSchema(workerPoolStatusSchema),
-    rules: [workerPoolNameRule],
+    rules: [workerPoolNameRule, workloadNameRule],
     scale: {
       specReplicasPath: '.spec.replicas',
       statusReplicasPath: '.status.replicas',

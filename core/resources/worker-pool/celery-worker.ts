@@ -159,7 +159,7 @@ export const celeryRules = [
     message: 'runtime: Celery needs celery.app: set it to the value that you pass to celery -A, such as proj',
   },
   {
-    rule: "self.runtime != 'Celery' || has(self.image)",
+    rule: "self.runtime != 'Celery' || has(self.image) || has(self.workloadRef)",
     message: 'runtime: Celery needs image: set it to the image that contains your Celery app',
   },
   {

@@ -27,6 +27,7 @@ import {
 } from './start-ahead.ts';
 import { startupStatusSchema } from './startup-status.ts';
 import { templateStatusSchema } from './template-status.ts';
+import { workloadRefRule, workloadRefSchema, workloadStatusSchema } from './workload-ref.ts';
 
 const noPodsMessage = 'must be 1 or more; to stop all pods of the pool, set spec.paused: true';
 
@@ -130,6 +131,7 @@ export const workerPoolSpecSchema = z
       .describe(
         'The Celery app and the settings of its worker. Required with runtime Celery, and not allowed otherwise.',
       ),
+    workloadRef: workloadRefSchema,
     ...podSettings,
     concurrency: z
       .number()
@@ -221,6 +223,7 @@ export const workerPoolSpecSchema = z
       },
       ...celeryRules,
       ...portRules,
+      workloadRefRule,
     ],
   })
   .describe('The workers, their queues and their kind of node.');
@@ -263,6 +266,7 @@ export const workerPoolStatusSchema = z
     template: templateStatusSchema
       .exactOptional()
       .describe('Whether the current pod template has had a ready pod, or why it failed.'),
+    workload: workloadStatusSchema,
     ejections: ejectionsSchema,
     wrongClocks: wrongClocksSchema.exactOptional(),
     remoteControl: remoteControlStatusSchema.exactOptional(),
@@ -282,7 +286,8 @@ export const workerPoolStatusSchema = z
       .describe(
         'Ready: the pool matches its spec. ScalingLimited: the load needs more pods than maxReplicas allows. ' +
           'PodsSchedulable: every pod is scheduled. SettingsSafe, with runtime Celery: no setting of the app ' +
-          'loses, duplicates or hides tasks. BeatSending, with celery.beat: a pod is sending the periodic tasks.',
+          'loses, duplicates or hides tasks. BeatSending, with celery.beat: a pod is sending the periodic tasks. ' +
+          'WorkloadFollowed, with workloadRef: the Deployment exists, fits the pool and has no pods of its own.',
       ),
     selector: z
       .string()
@@ -340,5 +345,7 @@ export interface WorkerPool {
   readonly kind: 'WorkerPool';
   readonly metadata: ObjectMetadata;
   readonly spec: WorkerPoolSpec;
+  /** The spec as it is stored, if `withWorkload` has made `spec` the effective one. */
+  readonly ownSpec?: WorkerPoolSpec;
   readonly status?: WorkerPoolStatus;
 }

@@ -1,0 +1,97 @@
+// The schemas of `spec.workloadRef` and `status.workload` of a WorkerPool that takes its pod from a Deployment of the
+// user's, and the effective spec of such a pool.
+import { z } from 'zod';
+import { defined } from '#core/base/defined.ts';
+import { count, objectName } from '../scalar-schemas.ts';
+
+export const maxWorkloadEntries = 32;
+export const maxWorkloadMessageLength = 512;
+
+const message = () => z.string().max(maxWorkloadMessageLength * 4);
+const list = <T extends z.ZodType>(item: T) =>
+  z.array(item).max(maxWorkloadEntries).meta({ 'x-kubernetes-list-type': 'atomic' }).exactOptional();
+
+export const workloadRefSchema = z
+  .strictObject({
+    apiVersion: z.enum(['apps/v1']).exactOptional().describe('Always apps/v1.'),
+    kind: z.enum(['Deployment']).exactOptional().describe('Always Deployment.'),
+    name: objectName().describe('The name of the Deployment, in the namespace of the pool.'),
+    container: z
+      .string()
+      .min(1)
+      .max(63)
+      .exactOptional()
+      .describe('The container of the worker. The default is the only one, or the only one that runs celery worker.'),
+  })
+  .exactOptional()
+  .describe(
+    'A Deployment from which the pool takes its pod. The pool rolls out whenever that pod template changes, and ' +
+      'never writes to the Deployment: keep it at 0 replicas. The command comes from spec.celery. Pod fields of ' +
+      "the pool win: env, envFrom, volumes, volumeMounts, podLabels, podAnnotations and securityContext are merged with the Deployment's, " +
+      'and the others replace them. Needs runtime Celery, and the right to update the Deployment.',
+  );
+
+export const workloadRefRule = {
+  rule: "self.runtime == 'Celery' || !has(self.workloadRef)",
+  message: 'workloadRef needs runtime: Celery; set that and celery.app, or give the pool an image instead',
+} as const;
+
+/** A rule over the whole pool. */
+export const workloadNameRule = {
+  rule: '!has(self.spec.workloadRef) || self.spec.workloadRef.name != self.metadata.name',
+  message:
+    "spec.workloadRef.name must differ from the pool's name, because the pool creates a Deployment of its own name: " +
+    'give the pool another name',
+} as const;
+
+export const workloadStatusSchema = z
+  .strictObject({
+    name: objectName().describe('The name of the Deployment.'),
+    observedGeneration: count().describe('The metadata.generation of the pool that this was computed for.'),
+    container: z.string().max(63).exactOptional().describe("The Deployment's container that becomes the worker."),
+    templateHash: z.string().max(64).exactOptional().describe("A digest of the Deployment's pod template."),
+    commandHash: z
+      .string()
+      .max(64)
+      .exactOptional()
+      .describe("A digest of the options in the container's command when the pool was last edited."),
+    image: z.string().max(2048).exactOptional().describe('The image of the workers.'),
+    accelerator: z
+      .strictObject({
+        resource: z.string().max(317).describe('The extended resource, such as nvidia.com/gpu.'),
+        count: count().describe('How many devices each pod gets.'),
+      })
+      .exactOptional()
+      .describe("The devices in the container's limits, which count as spec.accelerator."),
+    changes: list(message()).describe("How the pool's pods differ from those of the Deployment, and why."),
+    services: list(objectName()).describe("The Services that select the pool's pods. Absent if that is not known."),
+    problems: list(
+      z.strictObject({
+        reason: z.string().max(64).describe('A reason of the condition WorkloadFollowed.'),
+        message: message().describe('What is wrong, and what to do.'),
+      }),
+    ).describe('What is wrong with the Deployment, the most serious first.'),
+  })
+  .exactOptional()
+  .describe('With spec.workloadRef: what the pool took from the Deployment, and what it changed.');
+
+export type WorkloadStatus = NonNullable<z.output<typeof workloadStatusSchema>>;
+
+interface FollowingPool {
+  readonly spec: { readonly workloadRef?: { readonly name: string } };
+  readonly status?: { readonly workload?: WorkloadStatus };
+  readonly ownSpec?: FollowingPool['spec'];
+}
+
+/**
+ * Returns the pool with its effective spec, which has the image and the accelerator of the Deployment that it follows.
+ * That spec also has the digest of the Deployment's template, so that a new template is a new spec. The rest of the
+ * template stays out of status, because its variables are not for everybody who may read pools.
+ */
+export function withWorkload<Pool extends FollowingPool>(pool: Pool): Pool {
+  const ownSpec = pool.ownSpec ?? pool.spec;
+  if (ownSpec.workloadRef === undefined) return pool;
+  const { image, accelerator, templateHash } = { ...pool.status?.workload };
+  const workloadRef = { ...ownSpec.workloadRef, ...defined({ templateHash }) };
+  return { ...pool, ownSpec, spec: { ...defined({ image, accelerator }), ...ownSpec, workloadRef } };
+}
