@@ -17,6 +17,8 @@ export interface CeleryCommand {
   readonly script: string | undefined;
   /** The options by their long names. An option without a value has an empty one. */
   readonly options: ReadonlyMap<string, string>;
+  /** The settings that follow the options, such as `worker.max_tasks_per_child=10`. */
+  readonly settings: readonly string[];
   /** The words that start Celery, such as `uv run celery`. */
   readonly program: readonly string[];
   /** The other commands of the shell script. */
@@ -41,32 +43,39 @@ const longNames: Readonly<Record<string, string>> = {
   '-C': '--no-color',
   '-S': '--statedb',
   '--maxtasksperchild': '--max-tasks-per-child',
+  '--discard': '--purge',
 };
-const airflowNames = { '-q': '--queues', '-a': '--autoscale', '-H': '--hostname', '-l': '--logfile' };
+/** `shape` splits a word into an option, = and a value. For Celery, the = in -Q=mail is part of the value. */
+const celerySyntax = { names: longNames, shape: /^(--[^=]+|-\w)((?<!^-\w)=|)(.*)$/s };
+const airflowSyntax = {
+  names: { ...longNames, '-q': '--queues', '-a': '--autoscale', '-H': '--hostname', '-l': '--logfile' },
+  shape: /^(--[^=]+|-\w)(=?)(.*)$/s,
+};
 const takesNoValue =
   /^(-E|--(without-.*|beat|detach|quiet|no-color|skip-checks|(task-)?events|purge|discard|disable-prefetch))$/;
-/** Celery reads each option from a variable too. */
-const optionVariables = {
-  '--app': 'CELERY_APP',
-  '--queues': 'CELERY_WORKER_QUEUES',
-  '--concurrency': 'CELERY_WORKER_CONCURRENCY',
-  '--pool': 'CELERY_WORKER_POOL',
-};
+/** Celery reads each option from a variable too. These are the options of a worker that a pool sets or refuses. */
+export const optionVariables: Readonly<Record<string, string>> = Object.fromEntries(
+  'queues exclude-queues concurrency autoscale pool prefetch-multiplier max-tasks-per-child max-memory-per-child beat purge'
+    .split(' ')
+    .map((name) => [`--${name}`, `CELERY_WORKER_${name.toUpperCase().replaceAll('-', '_')}`]),
+);
+const setting = /^[\w.]+=/;
 const isCelery = (word: string): boolean => /(^|\/)celery$/.test(word) && !assignment.test(word);
 
 export function celeryCommandsOf(container: Container, variables: Variables): readonly CeleryCommand[] {
   const commands = simpleCommandsOf([...(container.command ?? []), ...(container.args ?? [])], variables);
-  const fromVariables = Object.entries(optionVariables).flatMap(([option, name]) => {
-    const value = printableValueOf(name, variables);
-    return value === undefined || value === '' ? [] : [[option, value] as const];
-  });
-  const all = commands.map((words) => {
+  const all = commands.map((words, at) => {
     const read = readCommand(words);
+    const exported = [...commands.slice(0, at).filter(([first]) => first === 'export'), read.program].flat();
+    const assigned = exported.flatMap((word) => {
+      const [, name, value] = assignment.exec(word) ?? [];
+      return name === undefined ? [] : [[name, { value }] as const];
+    });
     return {
       ...read,
       options: new Map([
         ...(read.script === undefined ? [] : hiddenOptionsOf(container, variables)),
-        ...fromVariables,
+        ...variableOptionsOf(read, new Map([...variables, ...assigned])),
         ...read.options,
       ]),
       others: commands.filter((each) => each !== words),
@@ -76,6 +85,21 @@ export function celeryCommandsOf(container: Container, variables: Variables): re
   if (visible.length > 0) return visible;
   const named = all.findLast(({ script = '' }) => /worker|celery/.test(script) && !script.startsWith('echo'));
   return named === undefined ? all.slice(-1) : [named];
+}
+
+/** A value that is not known becomes `$NAME`. Of two variables for one option, the later one wins. */
+function variableOptionsOf({ role, script }: Omit<CeleryCommand, 'others'>, variables: Variables) {
+  const names = [
+    ['--app', 'CELERY_APP'] as const,
+    // A script may mean anything by APP.
+    ...(script === undefined ? [['--app', 'APP'] as const] : []),
+    ...Object.entries(role === 'beat' ? { '--scheduler': 'CELERY_BEAT_SCHEDULER' } : optionVariables),
+  ];
+  return names.flatMap(([option, name]): (readonly [string, string])[] => {
+    const value = variables.has(name) ? (printableValueOf(name, variables) ?? `$${name}`) : '';
+    if (takesNoValue.test(option)) return /^(1|true|t|yes|y|on)$/i.test(value.trim()) ? [[option, '']] : [];
+    return value === '' ? [] : [[option, value]];
+  });
 }
 
 /** By convention, a script passes variables such as SHOP_CELERY_WORKER_CONCURRENCY to Celery. */
@@ -106,25 +130,32 @@ function readCommand(words: readonly string[]): Omit<CeleryCommand, 'others'> {
   const at = words.findIndex((word, index) => isCelery(word) && !isCelery(words[index + 1] ?? ''));
   const program = words.slice(0, at + 1);
   const isAirflow = words.some((word) => word.endsWith('airflow'));
-  const { options, operands } = parseOptions(words.slice(at + 1), isAirflow);
+  const { options, operands } = parseOptions(words.slice(at + 1), isAirflow ? airflowSyntax : celerySyntax);
   // The image's ENTRYPOINT may be celery.
   const isVisible = (at >= 0 || /^(-A|--app)/.test(words.join())) && !/^(echo|printf)\b/.test(words.join());
   const role = (['worker', 'beat'] as const).find((each) => isVisible && each === operands[0]);
   const isOwnProgram =
     !options.has('--app') && /[^-]\S \S*celery$/.test(program.filter((word) => word !== 'exec').join(' '));
   if (isAirflow) options.set('--app', 'airflow.providers.celery.executors.celery_executor.app');
-  for (const word of role === undefined ? [] : operands.slice(1)) options.set(word, '');
-  if (role !== undefined && !isOwnProgram) return { role, options, program, script: undefined };
-  return { role, options, program: [], script: words.join(' ') };
+  const extra = role === undefined ? [] : operands.slice(1);
+  const settings = extra.filter((word) => setting.test(word));
+  for (const word of extra.filter((each) => !setting.test(each))) options.set(word, '');
+  if (role !== undefined && !isOwnProgram) return { role, options, settings, program, script: undefined };
+  return { role, options, settings, program: [], script: words.join(' ') };
 }
 
-function parseOptions(words: readonly string[], isAirflow: boolean) {
-  const names = { ...longNames, ...(isAirflow && airflowNames) } as typeof longNames;
-  const [options, operands, rest] = [new Map<string, string>(), [] as string[], words.filter((word) => word !== '')];
+function parseOptions(words: readonly string[], { names, shape }: typeof celerySyntax) {
+  const options = new Map<string, string>();
+  const operands: string[] = [];
+  const rest = [...words];
   for (let word = rest.shift(); word !== undefined; word = rest.shift()) {
-    const [, given, attached = ''] = /^(--[^=]+|-\w)=?(.*)$/s.exec(word) ?? [];
-    if (given === undefined) operands.push(word);
-    else options.set(names[given] ?? given, takeValue(names[given] ?? given, attached.trim(), rest));
+    const [, given, equals, attached = ''] = shape.exec(word) ?? [];
+    if (given !== undefined) {
+      const option = names[given] ?? given;
+      const value = equals === '=' ? attached : takeValue(option, attached, rest);
+      // A manifest may have an option and its value in one word, as in "-A shop".
+      options.set(option, option.endsWith('queues') ? value : value.trim());
+    } else if (!['', '--'].includes(word)) operands.push(word);
   }
   return { options, operands };
 }

@@ -31,7 +31,11 @@ export function simpleCommandsOf(words: readonly string[], variables: Variables)
 /** A value that may be printed: it is known, and no credential. Of a Secret, only the worker's options are. */
 export function printableValueOf(name: string, variables: Variables): string | undefined {
   const { value, from } = variables.get(name) ?? {};
-  if (from?.kind === 'Secret' && !/(QUEUES?|CONCURRENCY|POOL|APP|LEVEL)$/.test(name)) return undefined;
+  if (
+    from?.kind === 'Secret' &&
+    !/(QUEUES?|CONCURRENCY|AUTOSCALE|MULTIPLIER|PER_CHILD|POOL|BEAT|APP|LEVEL)$/.test(name)
+  )
+    return undefined;
   return value === undefined || isCredential(name, value) ? undefined : value;
 }
 
