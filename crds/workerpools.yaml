@@ -4302,6 +4302,12 @@ spec:
                       maximum: 2147483647
                       description: 'Idle slots: how many more tasks the pods could run now.'
                       format: int64
+                    closedForSuspects:
+                      description: Slots that stay unused so that a task that was running when a worker died can run alone.
+                      type: integer
+                      minimum: 0
+                      maximum: 2147483647
+                      format: int64
                   required:
                     - busy
                     - free

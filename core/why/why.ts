@@ -72,6 +72,7 @@ export type CauseName =
   | 'UnusedPods'
   | 'TasksExpired'
   | 'SlotsBusy'
+  | 'SuspectRunsAlone'
   | 'PodsStarting'
   | 'Backlog'
   | Exclude<Diagnosis['cause'], 'Draining' | 'Overload'>

@@ -28,6 +28,8 @@ export interface WorkerLease extends StartupReport {
    * many others run concurrently.
    */
   readonly room?: number;
+  /** Set if `room` is due to a suspect, which runs there or waits for the other tasks to end. Absent before 0.9.0. */
+  readonly isolatesSuspect?: true;
   /** Whether the worker stops taking tasks while its pod is cordoned. Workers of version 0.1.0 do not. */
   readonly canRest?: boolean;
   /**

@@ -185,6 +185,8 @@ export interface Consumer {
   screenWith?(willRun: (message: TaskMessage) => boolean): void;
   /** Whether the latest claim returned nothing because this pod is cordoned and will be removed soon. */
   readonly isCordoned: boolean;
+  /** Whether the worker must claim nothing until it has freed enough slots for a suspect. */
+  readonly isFreeingSlots?: boolean;
   /**
    * True if the latest claim is known to have emptied the queues. The worker may then call `awaitWork` without another,
    * empty claim.

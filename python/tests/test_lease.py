@@ -13,7 +13,7 @@ from arpeggio_launcher.liveness.work_done import WorkDone
 @pytest.mark.parametrize(('acknowledged', 'early'), [(True, ['q']), (False, [])])
 def test_a_pod_is_busy_until_a_terminated_task_has_cleaned_up(acknowledged, early):
     work, pod = WorkDone(), Mock(worker_pool='pool', slots=1, queues=['q'])
-    lease = Lease(pod, Mock(), Mock(is_cordoned=bool), Mock(), Mock(), work, Mock(report=dict))
+    lease = Lease(pod, Mock(), Mock(is_cordoned=bool), Mock(), Mock(room=lambda: None), work, Mock(report=dict))
     conclusion = Conclusion(Mock(), Mock(), Mock(), Mock(), work)
     ending = Ending('Stopped', {}, is_early=True)
     request = Mock(acknowledged=acknowledged, arpeggio_ending=ending, delivery_info={}, request_dict={})

@@ -71,7 +71,8 @@ function post(message: FromLeaseThread): void {
 async function renew(): Promise<void> {
   try {
     const tags = [...held];
-    const text = { pool, slots, busy: held.size, room: capacity, queues, ...startup, ...work.read(Date.now()) };
+    const isolation = capacity === undefined ? {} : { room: Math.min(capacity, slots), isolatesSuspect: true };
+    const text = { pool, slots, busy: held.size, ...isolation, queues, ...startup, ...work.read(Date.now()) };
     const refusedWrite = performance.now() < refusal.untilMs ? refusal.reply : undefined;
     const lacksBroker = isOnline && amqpConnection?.isConnected === false ? true : undefined;
     const lacksResults = performance.now() - pingedAtMs >= resultsPing.withinMs ? true : undefined;

@@ -62,7 +62,8 @@ export class LoadTracker {
 
   /** Keeps a lease while the first load is slow. A worker that loads quickly connects only afterwards. */
   async trackFirst<T>(loading: Promise<T>, report: LeaseReport, openLease: () => Promise<RedisLease>): Promise<T> {
-    const text = { ...report, isLoading: true, loadingSinceMs: Date.now(), loadingSlots: report.slots };
+    const work = { ended: 0, workedMs: 0, running: 0 };
+    const text = { ...report, ...work, isLoading: true, loadingSinceMs: Date.now(), loadingSlots: report.slots };
     let isLoading = true;
     const renew = async (): Promise<void> => {
       const lease = await openLease();

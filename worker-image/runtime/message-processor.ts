@@ -67,6 +67,7 @@ export class MessageProcessor {
   readonly #primaryWatcher: PrimaryWatcher | undefined;
   readonly #context: Required<Omit<SettleContext, 'nowMs'>>;
   #busy = 0;
+  #reportedCapacity = Infinity;
   /**
    * The suspects among the messages: tasks that may be the reason for a worker's death. Maps the tag of each to the
    * number of tasks that may run while it runs, itself included.
@@ -116,8 +117,8 @@ export class MessageProcessor {
   /** Handles a message, then releases it. */
   handle(delivery: Delivery, received: ReadyMessage): void {
     const { ports, runs } = this.#options;
-    // Deduplicated calls take no time, and would make the tasks that the pool is scaled for look quick.
-    const meter = received.todo === 'End' && received.mergedInto !== undefined ? undefined : runs.tally.work;
+    // Duplicate, expired and revoked calls take no time, and would make the tasks that the pool is scaled for look quick.
+    const meter = received.todo === 'End' ? undefined : runs.tally.work;
     meter?.began(ports.nowMs());
     const work = this.#handleIfRedelivered(delivery, received) ?? this.#handle(delivery, received);
     void this.#occupySlot(delivery, work, meter);
@@ -157,7 +158,7 @@ export class MessageProcessor {
     this.#busy += 1;
     if (delivery.suspicion !== undefined) {
       this.#suspectLimits.set(delivery.tag, delivery.suspicion.atOnce);
-      this.#reportCapacity();
+      this.reportCapacity();
     }
     try {
       await work;
@@ -168,9 +169,15 @@ export class MessageProcessor {
     this.#release(delivery);
   }
 
-  /** Reports how many tasks may run beside suspects. The autoscaler must not count capacity that has to stay unused. */
-  #reportCapacity(): void {
-    this.#options.ports.lease.reportCapacity?.(this.#suspectLimits.size === 0 ? undefined : this.concurrencyLimit);
+  /**
+   * Reports how many tasks may run while a suspect runs here, or waits for the others to end. The autoscaler must not
+   * count capacity that has to stay unused.
+   */
+  reportCapacity(): void {
+    const { consumer, lease } = this.#options.ports;
+    const capacity = Math.min(this.concurrencyLimit, consumer.isFreeingSlots === true ? this.#busy || 1 : Infinity);
+    if (capacity !== this.#reportedCapacity) lease.reportCapacity?.(capacity === Infinity ? undefined : capacity);
+    this.#reportedCapacity = capacity;
   }
 
   #release(delivery: Delivery): void {
@@ -178,7 +185,8 @@ export class MessageProcessor {
     this.#attemptEvents?.ended(delivery);
     const { ports, runs, onRelease } = this.#options;
     this.#busy -= 1;
-    if (this.#suspectLimits.delete(tag)) this.#reportCapacity();
+    this.#suspectLimits.delete(tag);
+    this.reportCapacity();
     runs.takeLost(tag);
     ports.lease.released([tag]);
     onRelease();

@@ -225,6 +225,7 @@ export class TaskWorker implements ControlledWorker {
     const deliveries = await consumer.claim(Math.min(Math.max(free, this.#minClaimSize), MAX_CLAIM_SIZE), running);
     // If the settlements have failed, their slots stay in use, and `#dispatch` requeues the surplus.
     await settling;
+    this.#processor.reportCapacity();
     // The worker was asked to stop while the claim was in progress.
     if (this.#stop.signal.aborted) return requeue(deliveries, this.#ports);
     // This pod is ejected, or will be removed soon. Another worker can wait until these messages are due.

@@ -300,6 +300,9 @@ export const workerPoolStatusSchema = z
       .strictObject({
         busy: count().describe('How many tasks the pods are running. Each uses one slot.'),
         free: count().describe('Idle slots: how many more tasks the pods could run now.'),
+        closedForSuspects: count()
+          .exactOptional()
+          .describe('Slots that stay unused so that a task that was running when a worker died can run alone.'),
       })
       .exactOptional()
       .describe('The slots of all pods. A slot runs one task at a time. Absent while it is not known.'),

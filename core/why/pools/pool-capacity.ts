@@ -51,7 +51,24 @@ export function startingPodsCause(pool: ObservedPool, context: WhyContext): Caus
 /** Returns why a full pool gets no further pod. Undefined unless its slots are known to be busy. */
 export function fullPoolCause(pool: ObservedPool, context: WhyContext): Cause | undefined {
   const fault = faultCause(pool, context) ?? restartsCause(pool);
-  return fault ?? otherScalerCauses(pool)[0] ?? sizeCause(pool);
+  return fault ?? otherScalerCauses(pool)[0] ?? suspectCause(pool) ?? sizeCause(pool);
+}
+
+/** Returns the cause if slots stay unused after a worker's death. Only another pod helps until the suspect has ended. */
+export function suspectCause(pool: ObservedPool): Cause | undefined {
+  const { metadata, status: { slots, replicas = 0 } = {} } = pool;
+  if (slots?.closedForSuspects === undefined) return undefined;
+  const fact =
+    `a worker of WorkerPool ${metadata.name} died, and each task that it was running is a suspect and runs alone, ` +
+    `to find the cause; this closes ${pluralize(slots.closedForSuspects, 'slot')} until those tasks have ended`;
+  const cause = { cause: 'SuspectRunsAlone', pool: metadata.name } as const;
+  return replicas < maxPodsOf(pool)
+    ? { ...cause, sentence: fact }
+    : {
+        ...tooSmallCause(pool),
+        ...cause,
+        sentence: `${fact}, and the pool is limited to ${pluralize(maxPodsOf(pool), 'pod')}`,
+      };
 }
 
 function sizeCause(pool: ObservedPool): Cause | undefined {
@@ -113,6 +130,7 @@ function busySlotsCause({ metadata, spec }: ObservedPool): Cause {
 
 /** Formats the slots of a pool: `2 of 6 slots busy`. */
 export function slotsText({ status }: ObservedPool): string {
-  const { busy = 0, free = 0 } = status?.slots ?? {};
-  return `${busy} of ${pluralize(busy + free, 'slot')} busy`;
+  const { busy = 0, free = 0, closedForSuspects: closed = 0 } = status?.slots ?? {};
+  const text = `${busy} of ${pluralize(busy + free + closed, 'slot')} busy`;
+  return closed === 0 ? text : `${text}, and ${closed} closed so that a suspect of a worker's death runs alone`;
 }

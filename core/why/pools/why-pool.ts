@@ -106,7 +106,7 @@ function restartWarnings(pool: ObservedPool, known: readonly Trouble[]): readonl
   return cause === undefined ? [] : [{ ...troubleOf(cause), level: 'Warning' }];
 }
 
-const capacityCauses: ReadonlySet<string> = new Set(['PoolTooSmall', 'Burst', 'WorkerRestarts']);
+const capacityCauses: ReadonlySet<string> = new Set(['PoolTooSmall', 'Burst', 'WorkerRestarts', 'SuspectRunsAlone']);
 
 function tooSmall(pool: ObservedPool, context: WhyContext): readonly Trouble[] {
   const small = waitsOf(pool, context).filter(({ cause }) => capacityCauses.has(cause.cause));

@@ -9,7 +9,7 @@ import { appendCommand, pluginCommand } from '../suggested-commands.ts';
 import { keyLimitCause } from './key-waits.ts';
 import { queueLocationOf, poolsByQueue, queuesByLocation } from '../object-indexes.ts';
 import { faultCause, poolBlockerOf, poolBlockersOf } from '../pools/pool-blockers.ts';
-import { fullPoolCause, poolHasFreeSlot, slotsText, startingPodsCause } from '../pools/pool-capacity.ts';
+import { fullPoolCause, poolHasFreeSlot, slotsText, startingPodsCause, suspectCause } from '../pools/pool-capacity.ts';
 import { clientLimitCause, connectionTrouble, valueStoreProblem } from './queue-trouble.ts';
 import {
   conditionOf,
@@ -136,6 +136,8 @@ function throughputCauseOf(queue: ObservedQueue, working: readonly ObservedPool[
   const full = working.flatMap((pool) => fullPoolCause(pool, context) ?? []);
   // A worker's slot stays busy while it tries to store a result.
   const busy = full.length === 0 ? undefined : (valueStoreProblem(queue) ?? full[0]);
+  const [suspect] = working.flatMap((pool) => suspectCause(pool) ?? []);
+  if (starting && suspect) return { ...starting, sentence: `${starting.sentence}; ${suspect.sentence}` };
   return (
     starting ??
     busy ??

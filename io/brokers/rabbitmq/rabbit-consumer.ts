@@ -128,6 +128,10 @@ class ConsumerOnRabbit implements RabbitConsumer {
     return this.#redisConsumer.isCordoned;
   }
 
+  get isFreeingSlots(): boolean {
+    return this.#redisConsumer.isFreeingSlots;
+  }
+
   get isDrained(): boolean {
     return this.#redisConsumer.isDrained === true && !this.isCordoned && !this.#outage.isOn && this.#feed.isDrained;
   }

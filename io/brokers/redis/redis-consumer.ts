@@ -51,7 +51,6 @@ export interface RedisConsumerOptions extends Omit<RedisControlOptions, 'openSub
 
 export interface RedisConsumer extends Consumer {
   readonly schedule: WorkerSchedule;
-  /** Whether the worker must claim nothing until it has freed enough slots for a suspect. */
   readonly isFreeingSlots: boolean;
   /** How many tasks may still be claimed from each queue that has limits, as of the latest claim. */
   readonly left: ReadonlyMap<string, QueueAllowance>;

@@ -21,6 +21,8 @@ export interface LeaseReport extends StartupReport {
   readonly busy: number;
   /** How many tasks the worker may run at present. Undefined: as many as `slots`. */
   readonly room?: number | undefined;
+  /** See `WorkerLease`. */
+  readonly isolatesSuspect?: boolean;
   readonly queues: readonly string[];
   /** See `WorkerLease`. */
   readonly lacksBroker?: boolean | undefined;

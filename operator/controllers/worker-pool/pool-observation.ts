@@ -73,7 +73,7 @@ export interface PoolObservation {
   /** Its live pods with the number of tasks that each has claimed. Absent while unknown. */
   readonly workers?: readonly WorkerPod[];
   /** The busy and free slots of its workers. Absent while unknown. */
-  readonly slots?: { readonly busy: number; readonly free: number };
+  readonly slots?: { readonly busy: number; readonly free: number; readonly closedForSuspects?: number };
   /** The leases of its workers. Absent while unknown. */
   readonly leases?: readonly WorkerLease[];
   /** The slots of its pods that no task may use at present. Absent if there are none. */
@@ -303,7 +303,11 @@ function slotsOf(pods: readonly Pod[], { leases, cordoned, ejections }: DepthRea
   );
   const freeOf = (lease: WorkerLease): number =>
     Math.max(0, (lease.room ?? lease.slots) - busyOf(lease) - (lease.loadingSlots ?? 0));
-  return { busy, free: uncordoned.reduce((sum, lease) => sum + freeOf(lease), 0) };
+  const closedForSuspects = poolLeases
+    .filter(({ isolatesSuspect }) => isolatesSuspect)
+    .reduce((sum, { slots, room = slots }) => sum + Math.max(0, slots - room), 0);
+  const free = uncordoned.reduce((sum, lease) => sum + freeOf(lease), 0);
+  return { busy, free, ...(closedForSuspects === 0 ? {} : { closedForSuspects }) };
 }
 
 function ejectionsOf(pods: readonly Pod[], { ejections }: DepthReading): ReadonlyMap<Pod, StoredEjection> {

@@ -56,6 +56,8 @@ class InFlightRecord:
         self.early = EarlyAckPermits(client, prefix + shared.EARLY_TAGS_KEY + self.messages_key)
         # Tags of ended tasks whose entries still exist. The next lease renewal removes them.
         self.to_remove: set[str] = set()
+        # Whether the latest claim has chosen this worker to free its slots for a suspect (`suspects.lua`).
+        self.is_freeing_slots = False
         # The arguments of the HSETNX that registers this record.
         self.enlisting = (prefix + shared.UNACKED_SETS_KEY, self.name, about)
         self._counter = (prefix + shared.STARTS_KEY + pod.uid, start)

@@ -115,7 +115,8 @@ def _event_fields_of(error: BaseException, now: float) -> tuple[str, dict[str, A
     if isinstance(error, Retry):
         when = error.when  # Celery takes an eta without a zone for UTC.
         until = maybe_make_aware(when).timestamp() if isinstance(when, datetime) else now + float(when or 0)
-        return 'Retrying', {'error': brief(error.exc or error), 'untilMs': int(until * 1000)}
+        text = brief(error.exc) if error.exc else f'Retry({str(error)[: MAX_ERROR_CHARACTERS // 2]!r})'
+        return 'Retrying', {'error': text, 'untilMs': int(until * 1000)}
     return 'Raised', {'error': brief(error)}
 
 

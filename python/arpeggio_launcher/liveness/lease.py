@@ -102,6 +102,9 @@ class Lease:
             **self.reachability.report(),
             'concerns': {**self.concerns, 'SignaturesDiffer': differing[:5]} if differing else self.concerns,
         }
+        room = self.isolation.room()
+        if room is not None:
+            report.update(room=min(room, self.pod.slots), isolatesSuspect=True)
         if cluster_clock.offset_ms():
             report['clockOffsetMs'] = cluster_clock.offset_ms()
         self._reported_startup = self.startup.report()

@@ -89,6 +89,7 @@ class HeldMessages:
         self._in_flight.held.update(each.tag for each in messages)
         self._known_below, self.request = request.first + request.most, None
         facts = json.loads(reply[0])
+        self._in_flight.is_freeing_slots = 'makesRoom' in facts
         if 'withdrawn' in facts:
             remember_revoked(messages[at].text for at in facts['withdrawn'])
         if 'lined' in facts:

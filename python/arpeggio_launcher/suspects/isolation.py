@@ -26,6 +26,7 @@ class Suspicion(NamedTuple):
 
 class Isolation:
     def __init__(self, in_flight: InFlightRecord) -> None:
+        self._in_flight = in_flight
         self._client = in_flight.client
         self._deaths_key = in_flight.prefix + DEATHS_KEY
         self.running: dict[Request, Suspicion] = {}
@@ -40,6 +41,15 @@ class Isolation:
 
     def max_concurrency(self, without_suspects: float) -> float:
         return min([without_suspects, *(suspicion.concurrency for suspicion in self.running.values())])
+
+    def room(self) -> int | None:
+        """How many tasks may run while a suspect runs here, or waits for the others to end. Any thread may call it."""
+        limits = [
+            each.concurrency for request, each in self.running.copy().items() if request in state.reserved_requests
+        ]
+        if self.waiting or self._in_flight.is_freeing_slots:
+            limits.append(max(1, len(state.active_requests)))
+        return min(limits, default=None)
 
     def blocks_intake(self) -> bool:
         if self.waiting:

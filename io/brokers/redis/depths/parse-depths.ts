@@ -53,14 +53,13 @@ function parseLease(text: string): Omit<WorkerLease, 'podUid'> | undefined {
   }
 }
 
-function flagsOf(
-  lease: Readonly<Record<string, unknown>>,
-): Pick<WorkerLease, 'isLoading' | 'keyRulesVersion' | 'continuesCanvases' | 'lacksBroker' | 'lacksResults'> {
+function flagsOf(lease: Readonly<Record<string, unknown>>): Partial<WorkerLease> {
   // Workers of 0.4.0 report only `knowsKeys`.
   const { isLoading, knowsKeys, keyRulesVersion = knowsKeys === true ? keyRulesVersions.first : undefined } = lease;
   return {
     ...(isLoading === true ? { isLoading } : {}),
     ...(lease['continuesCanvases'] === true ? { continuesCanvases: true } : {}),
+    ...(lease['isolatesSuspect'] === true ? { isolatesSuspect: true } : {}),
     ...(lease['lacksBroker'] === true ? { lacksBroker: true } : {}),
     ...(lease['lacksResults'] === true ? { lacksResults: true } : {}),
     ...(typeof keyRulesVersion === 'number' ? { keyRulesVersion } : {}),

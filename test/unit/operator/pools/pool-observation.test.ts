@@ -51,6 +51,12 @@ describe('the slots of a pool', () => {
       leases: [{ ...lease, room: 1 }],
       want: { busy: 1, free: 0 },
     },
+    {
+      why: 'include those that are closed for a suspect',
+      pods: [aPod('a', 'True')],
+      leases: [{ ...lease, slots: 8, room: 1, isolatesSuspect: true as const }],
+      want: { busy: 1, free: 0, closedForSuspects: 7 },
+    },
     { why: 'are those of its own pods', pods: [], leases: [lease], want: { busy: 0, free: 0 } },
     { why: 'are not known before a ready pod has told', pods: [aPod('a', 'True')], leases: [], want: undefined },
     {

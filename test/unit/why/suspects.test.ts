@@ -1,0 +1,38 @@
+import { expect, test } from 'vitest';
+import { whyPool } from '#core/why/pools/why-pool.ts';
+import { whyQueue } from '#core/why/queues/why-queue.ts';
+import type { ObservedPool, ObservedQueue } from '#core/why/why.ts';
+
+/** A pool of at most two pods with eight slots each. Each ready pod runs a suspect. */
+function explain(replicas: number, readyReplicas: number, waiting = 2) {
+  const conditions = [{ type: 'Ready', status: 'True', reason: 'Ready', message: '' }];
+  const slots = { busy: readyReplicas, free: 0, closedForSuspects: 7 * readyReplicas };
+  const pool = {
+    metadata: { name: 'work', namespace: 'ml' },
+    spec: { queues: ['jobs'], autoscaling: { maxReplicas: 2 } },
+    status: { conditions, replicas, readyReplicas, slots },
+  } as unknown as ObservedPool;
+  const queue = {
+    metadata: { name: 'jobs', namespace: 'ml' },
+    spec: { connection: 'arpeggio' },
+    status: { conditions, waiting },
+  } as unknown as ObservedQueue;
+  const context = { pools: [pool], queues: [queue] };
+  return { ofPool: whyPool(pool, context), ofQueue: whyQueue(queue, context) };
+}
+
+test('tasks that wait behind suspects in a pool at its maximum size get that cause, and the advice to add pods', () => {
+  const { ofPool, ofQueue } = explain(2, 2);
+  expect(ofQueue.cause).toBe('SuspectRunsAlone');
+  expect(ofQueue.command).toContain('"maxReplicas":4');
+  expect(ofQueue.sentence).toMatch(/^2 tasks wait: a worker of WorkerPool work died, .* closes 14 slots .* to 2 pods/);
+  expect(ofPool.cause).toBe('SuspectRunsAlone');
+});
+
+test('while another pod starts, the explanation still names the suspect', () => {
+  expect(explain(2, 1).ofQueue.sentence).toMatch(/1 pod of WorkerPool work is starting; .* runs alone/);
+});
+
+test('a pool without waiting tasks counts its closed slots', () => {
+  expect(explain(1, 1, 0).ofPool.sentence).toContain('1 of 8 slots busy, and 7 closed');
+});
