@@ -39,7 +39,7 @@ export function amqpFromText(text: string): AmqpMessage | undefined {
   const properties = objectOf(envelope['properties']) ?? {};
   return {
     body: properties['body_encoding'] === 'base64' ? body : utf8Base64(body),
-    headers,
+    headers: withRoutedHeader(headers, properties),
     contentType: stringOf(envelope['content-type']),
     contentEncoding: stringOf(envelope['content-encoding']),
     deliveryMode: properties['delivery_mode'] === 1 ? 1 : 2,
@@ -48,6 +48,14 @@ export function amqpFromText(text: string): AmqpMessage | undefined {
     replyTo: stringOf(properties['reply_to']),
     expiration: stringOf(properties['expiration']),
   };
+}
+
+/** Marks a message that an exchange once routed. It is republished straight to its queue, which hides that. */
+export const routedHeader = 'arpeggio_routed';
+
+function withRoutedHeader(headers: Fields, properties: Fields): Fields {
+  const exchange = stringOf(objectOf(properties['delivery_info'])?.['exchange']) ?? '';
+  return exchange === '' ? headers : { ...headers, [routedHeader]: true };
 }
 
 /**

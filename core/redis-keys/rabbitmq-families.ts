@@ -8,7 +8,7 @@ export const rabbitFamilies: readonly KeyFamily[] = [
     holds: 'Which worker holds a task message, or that its task has finished. Used to deduplicate redeliveries',
     owner: 'a message',
     lifetime: 'while the task runs, at most 7 days. Then 10 s, or up to a day if a redelivery is likely',
-    cap: 'one for each call',
+    cap: 'one for each call in each queue',
     lingerSeconds: 7 * days,
   },
   {

@@ -131,10 +131,10 @@ export class BrokerKeys {
 
   /**
    * What happened to a task whose worker died. RabbitMQ requeues the message unchanged, so the message cannot carry
-   * this.
+   * this. All queues share the list, so the queue's suffix of a tag is dropped (`on_rabbitmq/rabbit_record.py`).
    */
   lost(tag: string): string {
-    return `${this.#prefix}arp:lost:${tag}`;
+    return `${this.#prefix}arp:lost:${tag.replace(/\+[\da-f]{8}$/, '')}`;
   }
 
   /**

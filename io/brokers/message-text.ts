@@ -2,6 +2,7 @@
 // expression, so that scanning a queue need not parse every message.
 import type { JsonText } from '#core/base/json-text.ts';
 import { parsePythonJson } from '#core/base/python-json.ts';
+import { routedHeader } from '#core/celery/amqp-message.ts';
 import { decodeString } from '#core/celery/signature.ts';
 import { stepIdHeader, stepIdIn } from '#core/celery/headers/step-id-header.ts';
 
@@ -54,6 +55,14 @@ export function endsWithResult(text: string): boolean {
   } catch {
     return false;
   }
+}
+
+/**
+ * Whether a RabbitMQ exchange has routed the message, and so may have given it to other queues too. Their tasks have
+ * the same id, so a stored result does not prove that this one has run.
+ */
+export function wasRouted(text: string): boolean {
+  return /"exchange":\s*"[^"]/.test(text) || text.includes(`"${routedHeader}"`);
 }
 
 /** The priority in a message's properties. 0 if it cannot be read. */

@@ -160,6 +160,7 @@ SUSPECT_HEADER = "arpeggio_suspect"
 NAME_WORKER_HEADER = "arpeggio_name_worker"
 SENT_AGAIN_HEADER = "arpeggio_sent_again"
 SENT_ANEW_HEADER = "arpeggio_sent_anew"
+ROUTED_HEADER = "arpeggio_routed"
 BEAT_SENDING_HEADER = "arpeggio_beat_copy"
 TELLING_HEADERS = ["task","parent_id","replaced_task_nesting","eta"]
 
@@ -543,16 +544,14 @@ function older.verdictOf(message)
 if not message.isAgain then return nil end
 for _, name in ipairs(recordsToSearch()) do
 local other = prefix .. 'unacked:' .. name
-local count = other == inFlight and 0
-or redis.call('HEXISTS', other, message.tag) + redis.call('HEXISTS', other, message.tag .. RELEASED)
-if count > 0 then return 'Held' end
+if other ~= inFlight and queueOfEntry(other, message.tag) == message.queue then return 'Held' end
 end
 end
 function older.isOver(message)
 if not message.isAgain then return false end
 local times = redis.call('ZMSCORE', done, message.call, message.tag, message.tag .. '#')
 local function has(at) return (tonumber(times[at]) or 0) > request.now end
-return has(1) or (has(2) and not has(3))
+return (has(1) and times[1] % 1 ~= 0) or (has(2) and not has(3))
 end
 function older.recordNewCall(message) redis.call('ZREM', done, message.tag, message.call) end
 function older.recordHeld(message)
@@ -583,14 +582,35 @@ if type(reply) ~= 'table' or not reply.err then return reply end
 allow(inFlight)
 return redis.call(...)
 end
-local function keyOf(message)
-message.key = message.key or prefix .. 'arp:call:' .. message.call
-return message.key
+local function sharedKeyOf(message) return prefix .. 'arp:call:' .. message.call end
+local function queueKeyOf(message) return prefix .. 'arp:call:' .. message.call .. '@' .. message.queue end
+local queueMarks = {}
+local function markOf(queue)
+queueMarks[queue] = queueMarks[queue] or '@' .. string.sub(redis.sha1hex(queue), 1, 8)
+return queueMarks[queue]
+end
+local function queueOfEntry(record, tag)
+local entry = redis.call('HGET', record, tag) or redis.call('HGET', record, tag .. RELEASED)
+local queue = entry and string.match(entry, '^.*, "", (".*")%]$')
+return queue and cjson.decode(queue) or nil
 end
 local function stateIn(text)
 if not text then return {} end
 local kind, flags, holderRecord, tag = string.match(text, '^(%a+)([^\n]*)\n([^\n]*)\n(.*)')
-return {isHeld = kind == 'Held', over = kind == 'Over' and tonumber(flags), flags = flags, inFlight = holderRecord, tag = tag}
+local mark, afterMark = string.match(holderRecord, '^(@%x+) (.*)')
+return {
+text = text, isHeld = kind == 'Held', over = kind == 'Over' and tonumber(flags), flags = flags,
+mark = mark or string.match(flags, '@%x+'), inFlight = afterMark or holderRecord, tag = tag,
+}
+end
+local function readState(message)
+local sharedText, queueText = unpack(redis.call('MGET', sharedKeyOf(message), queueKeyOf(message)))
+local state = stateIn(sharedText)
+local heldIn = state.isHeld and not state.mark and queueOfEntry(state.inFlight, state.tag)
+local mark = heldIn and markOf(heldIn) or state.mark
+local isShared = mark == markOf(message.queue) or not (mark or queueText)
+message.key = isShared and sharedKeyOf(message) or queueKeyOf(message)
+return isShared and state or stateIn(queueText)
 end
 local function hasFlag(state, flag) return state.isHeld and string.find(state.flags, flag, 1, true) end
 local function isOwn(state, message) return state.tag == message.tag and state.inFlight == inFlight end
@@ -599,12 +619,16 @@ if not state.isHeld then return nil end
 if redis.call('HEXISTS', state.inFlight, state.tag) == 1 then return hasFlag(state, 'bookReturns') and 'Book' or 'RabbitMQ' end
 return redis.call('HEXISTS', state.inFlight, state.tag .. RELEASED) == 1 and 'Book' or nil
 end
-""" + _IO_BROKERS_RABBITMQ_IN_FLIGHT_OLDER_WORKERS_LUA + r"""local heldHere = 'Held' .. (worker.bookReturns and ' bookReturns' or '') .. (worker.resultIsLast and ' resultIsLast' or '')
-.. '\n' .. inFlight .. '\n'
+""" + _IO_BROKERS_RABBITMQ_IN_FLIGHT_OLDER_WORKERS_LUA + r"""local function heldTextOf(message)
+return ((worker.bookReturns or message.isLined) and 'Held bookReturns ' or 'Held ')
+.. (worker.resultIsLast and 'resultIsLast ' or '') .. markOf(message.queue) .. '\n' .. inFlight .. '\n' .. message.tag
+end
 local function recordHeld(message)
-local isReturned = message.isLined and not worker.bookReturns
-local held = isReturned and string.gsub(heldHere, '^Held', 'Held bookReturns') or heldHere
-redis.call('SET', keyOf(message), held .. message.tag, 'EX', HELD_SECONDS)
+local text = heldTextOf(message)
+if message.key or not redis.call('SET', sharedKeyOf(message), text, 'EX', HELD_SECONDS, 'NX') then
+if not message.key then readState(message) end
+redis.call('SET', message.key, text, 'EX', HELD_SECONDS)
+end
 older.recordHeld(message)
 end
 """
@@ -617,6 +641,16 @@ _IO_BROKERS_RABBITMQ_IN_FLIGHT_COPIES_LUA = _IO_RESULTS_REDIS_STORED_STATUS_LUA 
 local SENDING_SECONDS = 86400
 local function copiesKeyOf(message) return prefix .. 'arp:copies-begun:' .. message.call end
 local function lossKeyOf(message) return prefix .. 'arp:lost:' .. string.match(message.call, '^(.*)#') end
+local function lossesOf(message)
+local losses = {}
+for _, headers in ipairs(redis.call('LRANGE', lossKeyOf(message), 0, -1)) do
+if (cjson.decode(headers).arpeggio_lost_from or message.queue) == message.queue then losses[#losses + 1] = headers end
+end
+return losses
+end
+local function forgetLosses(message)
+for _, headers in ipairs(lossesOf(message)) do redis.call('LREM', lossKeyOf(message), 1, headers) end
+end
 local function isSecondSending(message)
 if not message.sending then return false end
 local key = prefix .. 'arp:first-copy:' .. message.queue .. ':' .. string.match(message.call, '^(.*)#')
@@ -631,7 +665,7 @@ local function copiesOf(message) return tonumber(redis.call('GET', copiesKeyOf(m
 local function refusalOfCopy(message, state, requeueSource)
 if requeueSource == 'RabbitMQ' then
 if not hasFlag(state, 'isAwaited') then
-redis.call('SET', keyOf(message), 'Held' .. state.flags .. ' isAwaited\n' .. state.inFlight .. '\n' .. state.tag, 'KEEPTTL')
+redis.call('SET', message.key, 'Held' .. state.flags .. ' isAwaited\n' .. state.inFlight .. '\n' .. state.tag, 'KEEPTTL')
 end
 return {verdict = 'Held'}
 end
@@ -639,16 +673,16 @@ if requeueSource then return {verdict = 'Copy'} end
 local ofOlder = older.verdictOf(message)
 if ofOlder then return {verdict = ofOlder} end
 if state.over or older.isOver(message) or (message.endsWithResult and hasFinalResult(message, state)) then
-redis.call('DEL', lossKeyOf(message))
+forgetLosses(message)
 return {verdict = 'Ended'}
 end
 local copies = copiesOf(message)
 if copies > (message.knownCopies or 0) then return {verdict = 'Unsure', copies = copies} end
-local headers = not message.knowsLoss and redis.call('LINDEX', lossKeyOf(message), -1)
+local headers = not message.knowsLoss and table.remove(lossesOf(message))
 if headers then return {verdict = 'Lost', headers = headers} end
 end
 local function recordCopyStarted(message)
-redis.call('DEL', lossKeyOf(message))
+forgetLosses(message)
 redis.call('INCR', copiesKeyOf(message))
 redis.call('EXPIRE', copiesKeyOf(message), COPIES_SECONDS)
 redis.call('SET', prefix .. 'arp:last-copy', table.concat(serverTime(), '.'), 'EX', COPIES_SECONDS)
@@ -2458,9 +2492,11 @@ end
 local hasRevokes
 local function isPlain(message, entry)
 if message.isAgain or message.sending then return false end
-local key = keyOf(message)
+local key = sharedKeyOf(message)
 local result = worker.resultIsLast and worker.results .. message.id or key
-local found = redis.call('EXISTS', key, copiesKeyOf(message), result, rules, marks, cordon, older.endedKey or key, revoked)
+local found = redis.call(
+'EXISTS', key, queueKeyOf(message), copiesKeyOf(message), result, rules, marks, cordon, older.endedKey or key, revoked
+)
 if found ~= 1 then return found == 0 end
 if hasRevokes == nil then hasRevokes = redis.call('EXISTS', revoked) == 1 end
 return hasRevokes and not isRevokedMessage(revokesOf(false), entry, message.queue, message.id)
@@ -2472,8 +2508,8 @@ local copies = copiesOf(message)
 local mayBeOvertaken = copies > (message.knownCopies or 0)
 or (not message.knownCopies and (hasFinalResult(message, {}) or older.isOver(message)))
 if mayBeOvertaken then return {verdict = 'Unsure', copies = copies} end
-redis.call('SET', keyOf(message) .. ':none', '', 'XX')
-if state.over then redis.call('DEL', keyOf(message)) end
+redis.call('SET', message.key .. ':none', '', 'XX')
+if state.over then redis.call('DEL', message.key) end
 older.recordNewCall(message)
 end
 local function refusalOfQueue(queue)
@@ -2498,7 +2534,7 @@ recordHeld(message)
 return mayRun
 end
 local function claimWithChecks(message, entry)
-local state = stateIn(redis.call('GET', keyOf(message)))
+local state = readState(message)
 local isRecorded = redis.call('HEXISTS', inFlight, message.tag) == 1
 if isRecorded then allowBoundedWrites(inFlight) else admit(inFlight) end
 local isRepeated = isRecorded and state.isHeld and isOwn(state, message)
@@ -2542,17 +2578,33 @@ FINISH_ON_RABBIT_LUA = r"""
 local AWAITED_SECONDS = 3600
 local function write(message, seconds, ...)
 local digits = string.format('%d', seconds > 0 and seconds or FREE_SECONDS)
-local text = (seconds > 0 and 'Over ' .. digits or 'Free') .. '\n' .. inFlight .. '\n' .. message.tag
-return callOrAllow(allowBoundedWrites, 'SET', keyOf(message), text, 'EX', digits, ...)
+local holder = markOf(message.queue) .. ' ' .. inFlight .. '\n' .. message.tag
+local text = (seconds > 0 and 'Over ' .. digits or 'Free') .. '\n' .. holder
+return callOrAllow(allowBoundedWrites, 'SET', message.key, text, 'EX', digits, ...)
+end
+local function writeBack(key, state)
+if not state.text then return redis.call('DEL', key) end
+redis.call('SET', key, state.text, 'EX', state.isHeld and HELD_SECONDS or state.over or FREE_SECONDS)
+end
+local function leaveRecord(message)
+redis.call('ZREM', index, message.tag, message.tag .. RELEASED)
+return redis.call('HDEL', inFlight, message.tag, message.tag .. RELEASED) > 0
 end
 local function recordFinished(message)
 local seconds = message.overSeconds
+message.key = sharedKeyOf(message)
 local text = write(message, seconds, 'GET')
-if text == heldHere .. message.tag then return older.recordFinished(message, seconds > 0) end
+local wasRecorded = not message.leavesBook or leaveRecord(message)
+if text == heldTextOf(message) then return older.recordFinished(message, seconds > 0) end
 local before = stateIn(text)
+if (text or wasRecorded) and before.mark ~= markOf(message.queue) then
+writeBack(message.key, before)
+before = readState(message)
+write(message, seconds)
+end
 local longer = before.over or (seconds > 0 and hasFlag(before, 'isAwaited') and AWAITED_SECONDS)
 if before.isHeld and not isOwn(before, message) then
-redis.call('SET', keyOf(message), text, 'EX', HELD_SECONDS)
+writeBack(message.key, before)
 elseif longer and longer > seconds then
 write(message, longer)
 end
@@ -2560,11 +2612,7 @@ older.recordFinished(message, false)
 end
 for at, message in ipairs(request.messages) do
 if (ARGV[at + 2] or '') ~= '' then callOrAllow(allowBoundedWrites, 'RPUSH', prefix .. 'arp:back', ARGV[at + 2]) end
-if message.call then recordFinished(message) end
-if message.leavesBook then
-redis.call('HDEL', inFlight, message.tag, message.tag .. RELEASED)
-redis.call('ZREM', index, message.tag, message.tag .. RELEASED)
-end
+if message.call then recordFinished(message) elseif message.leavesBook then leaveRecord(message) end
 end
 return #request.messages
 """
@@ -2573,7 +2621,7 @@ KEEP_ON_RABBIT_LUA = r"""
 local isReleased = message.isReleased or message.isReleasing
 local tag = isReleased and message.tag .. RELEASED or message.tag
 if redis.call('HEXISTS', inFlight, tag) == 1 then return true end
-local state = stateIn(redis.call('GET', keyOf(message)))
+local state = readState(message)
 local wasUnreleased = isReleased and redis.call('HEXISTS', inFlight, message.tag) == 1
 local isReturned = isOwn(state, message) and (state.isHeld or request.canStop)
 local isOthers = requeueSourceOf(state) or older.verdictOf(message)
@@ -2601,11 +2649,17 @@ local MAX_BYTES_WHEN_FULL = 256 * 1024
 local SHUT = {verdict = 'Shut', againMs = 250}
 local queue = request.queue
 local rule = redis.call('HGET', prefix .. 'arp:traffic', queue)
-local function parkedMarkerOf(name) return prefix .. 'arp:parked:' .. name end
-local isRefused = type(redis.pcall('SET', parkedMarkerOf(''), '', 'XX')) == 'table'
-local isShut = isRefused and not (isRedisFull(parkedMarkerOf('')) and useReserve(parkedMarkerOf(''), 0.5))
-for _, name in ipairs(request.acknowledged or {}) do redis.call('EXPIRE', parkedMarkerOf(name), ACKNOWLEDGED_SECONDS) end
-for _, name in ipairs(request.doubted or {}) do redis.pcall('SET', parkedMarkerOf(name), '', 'EX', DOUBTED_SECONDS) end
+local parkedMarkers = prefix .. 'arp:parked:'
+local function parkedMarkerOf(call, itsQueue)
+local sharedKey, queueKey = parkedMarkers .. call, parkedMarkers .. call .. '@' .. itsQueue
+local first, own = unpack(redis.call('MGET', sharedKey, queueKey))
+if own or (first and first ~= '' and first ~= itsQueue) then return queueKey, own end
+return sharedKey, first
+end
+local isRefused = type(redis.pcall('SET', parkedMarkers, '', 'XX')) == 'table'
+local isShut = isRefused and not (isRedisFull(parkedMarkers) and useReserve(parkedMarkers, 0.5))
+for _, each in ipairs(request.acknowledged or {}) do redis.call('EXPIRE', parkedMarkerOf(unpack(each)), ACKNOWLEDGED_SECONDS) end
+for _, each in ipairs(request.doubted or {}) do redis.pcall('SET', parkedMarkerOf(unpack(each)), each[2], 'EX', DOUBTED_SECONDS) end
 local keyQueues = openKeyQueues(prefix, queue, rule, serverTime())
 local parker, caller = redis.call('GET', keyQueues.parkerKey), request.parker or ''
 if request.aloneMs == 0 and parker == caller then redis.call('DEL', keyQueues.parkerKey) end
@@ -2643,8 +2697,8 @@ if not message.isAgain then
 local copies = copiesOf(message)
 return copies > (message.knownCopies or 0) and {verdict = 'Unsure', copies = copies} or nil
 end
-if redis.call('EXISTS', parkedMarkerOf(message.call)) == 1 or isAlreadyParked(message, text) then return {verdict = 'Copy'} end
-local state = stateIn(redis.call('GET', keyOf(message)))
+if select(2, parkedMarkerOf(message.call, queue)) or isAlreadyParked(message, text) then return {verdict = 'Copy'} end
+local state = readState(message)
 return refusalOfCopy(message, state, requeueSourceOf(state))
 end
 local function park(message, text)
@@ -2655,7 +2709,7 @@ else
 keyQueues.admit(text, {ending = endingOf(rank), rank = rank, isRabbit = true})
 if keyQueues.state.bytes == bytes then return end
 end
-redis.call('SET', parkedMarkerOf(message.call), '', 'EX', DOUBTED_SECONDS)
+redis.call('SET', parkedMarkerOf(message.call, queue), queue, 'EX', DOUBTED_SECONDS)
 if message.isAgain then recordCopyStarted(message) end
 end
 local replies, hasParked = {}, false

@@ -10,7 +10,7 @@ import { awsDomains, defaultAwsDomain } from '#core/connection/aws-hosts.ts';
 import { noIdentityMessage, issuerErrorAdvice, renewKeysBeforeMs } from '#core/connection/pod-identity.ts';
 import { TEMPORARY_REFUSAL_PATTERN } from '#core/connection/temporary-refusals.ts';
 import { limits } from '#core/base/limits.ts';
-import { republishedHeader } from '#core/celery/amqp-message.ts';
+import { republishedHeader, routedHeader } from '#core/celery/amqp-message.ts';
 import { binaryHeader, defaultTensorKey } from '#core/celery/values/binary-value.ts';
 import { streamHeader, listReadLimits } from '#core/celery/values/streamed-arguments.ts';
 import { copyResultsHeader, copyResultsTask } from '#core/celery/results/copy-request.ts';
@@ -163,6 +163,7 @@ const sections: Readonly<Record<string, Readonly<Record<string, unknown>>>> = {
     NAME_WORKER_HEADER: message.nameWorkerHeader,
     SENT_AGAIN_HEADER: message.resentHeader,
     SENT_ANEW_HEADER: republishedHeader,
+    ROUTED_HEADER: routedHeader,
     BEAT_SENDING_HEADER: message.beatSendingHeader,
     TELLING_HEADERS: identityHeaders,
   },

@@ -359,3 +359,23 @@ test('a full Redis without reserve parks nothing, and loses nothing', async () =
   await tendUntil({ parked: 3, unsorted: 0 });
   expect(idsOf(await claimAll(await worker(), 3))).toBe('a1 a2 a3');
 });
+
+test('a task that an exchange gives to two keyed queues is parked once in each, also when it is redelivered', async () => {
+  const { queue, client, prefix, broker, transport, textOf } = await lab();
+  const queues = [queue, `${queue}-audit`];
+  const byKey = { key: ['kwargs', 'tenant'], unique: {}, parkedBytes: 1e9 };
+  await broker.records.setRules(new Map(queues.map((name) => [name, { byKey }])));
+  for (const name of queues) {
+    await transport.prepare({ queue: name });
+    await transport.publish([{ queue: name, priority: 0, text: markRequeued(textOf('a1'))! }]);
+  }
+  // No message is acknowledged, so RabbitMQ delivers each of them twice.
+  for (const name of [...queues, ...queues]) {
+    const [tap, messages] = [transport.tap(name), new ParkingBuffer({ client, prefix, queue: name })];
+    while (messages.waiting < 1) messages.add((await tap.take(1)).deliveries);
+    await messages.parkAll(tap, {});
+    await tap.close();
+  }
+  const { keyQueues } = await broker.readDepths({ queues, podUids: [] });
+  expect(queues.map((name) => keyQueues?.get(name)?.parked)).toEqual([1, 1]);
+});

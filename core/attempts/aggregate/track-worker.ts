@@ -181,14 +181,14 @@ class WorkerAttempts {
   applyBatch({ notes, running, tracebacks = {}, atMs }: AttemptEventBatch, memory: MemoryTrend | undefined): void {
     this.#memory = memory;
     // The snapshot also reveals attempts whose `Begun` event was lost.
-    for (const event of running ?? []) this.running.set(keyOf(event), this.#begunAttemptOf(event));
+    for (const event of running ?? []) this.running.set(this.#keyOf(event), this.#begunAttemptOf(event));
     for (const event of notes) {
-      if (event.attempt === 'Begun') this.running.set(keyOf(event), this.#begunAttemptOf(event));
+      if (event.attempt === 'Begun') this.running.set(this.#keyOf(event), this.#begunAttemptOf(event));
       else this.#end(event, states[event.attempt], tracebacks);
     }
     if (running === undefined) return;
     const end = { state: 'Unknown', endedAtMs: atMs, error: undefined, untilMs: undefined } as const;
-    this.abandon(atMs - snapshotMarginMs, end, new Set(running.map(keyOf)));
+    this.abandon(atMs - snapshotMarginMs, end, new Set(running.map((event) => this.#keyOf(event))));
   }
 
   /** Ends the attempts that began before `beforeMs`, except those in `spared`, and returns them. */
@@ -209,13 +209,17 @@ class WorkerAttempts {
     // running and waiting times describe the task.
     const isMerged = mergedInto !== undefined && state !== 'Revoked';
     this.ended.push(isMerged ? { ...ended, state: 'Merged', mergedInto, waitedMs: undefined } : ended);
-    this.running.delete(keyOf(event));
+    this.running.delete(this.#keyOf(event));
     const traceback = error !== undefined && Object.hasOwn(tracebacks, id) ? tracebacks[id] : undefined;
     if (traceback !== undefined) this.tracebacks.set(attemptName(event), traceback);
   }
 
+  #keyOf({ id, retries, beganAtMs, queue }: AttemptEvent): string {
+    return keyOf({ id, retries, beganAtMs, queue: this.#cluster.taskQueueOf(queue) });
+  }
+
   #begunAttemptOf(event: AttemptEvent): BegunAttempt {
-    const known = this.running.get(keyOf(event));
+    const known = this.running.get(this.#keyOf(event));
     if (known !== undefined) return known;
     const { id, stepId, parentId, canvas, groupIndex, task, retries, beganAtMs, dueAtMs } = event;
     const isWaitEstimated = dueAtMs === undefined;
@@ -241,6 +245,12 @@ class WorkerAttempts {
   }
 }
 
-function keyOf({ id, retries, beganAtMs }: Pick<BegunAttempt, 'id' | 'retries' | 'beganAtMs'>): string {
-  return `${beganAtMs} ${retries} ${id}`;
+/** An exchange may route a task to several queues, whose copies can begin in the same millisecond. */
+function keyOf({
+  id,
+  retries,
+  beganAtMs,
+  queue,
+}: Pick<BegunAttempt, 'id' | 'retries' | 'beganAtMs' | 'queue'>): string {
+  return `${beganAtMs} ${retries} ${queue} ${id}`;
 }

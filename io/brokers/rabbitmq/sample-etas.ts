@@ -65,7 +65,7 @@ async function takeWhileEarly(reader: QueueReader): Promise<readonly AmqpDeliver
 async function requeueSample(ports: SamplePorts, reader: QueueReader, taken: readonly AmqpDelivery[]): Promise<void> {
   const toRepublish: AmqpDelivery[] = [];
   for (const each of taken) {
-    if (!each.isRedelivered && (isEarlyNow(each) || (await hasRun(ports, each.text)))) toRepublish.push(each);
+    if (!each.isRedelivered && (isEarlyNow(each) || (await hasRun(ports, each)))) toRepublish.push(each);
     else reader.release(each, 'Back');
   }
   if (toRepublish.length === 0) return;
@@ -76,12 +76,15 @@ async function requeueSample(ports: SamplePorts, reader: QueueReader, taken: rea
 }
 
 /** Checks the keys in which the workers of both runtimes would find an earlier execution of a redelivered message. */
-async function hasRun({ client, prefix, resultPrefix = '' }: SamplePorts, text: string): Promise<boolean> {
+async function hasRun(
+  { client, prefix, resultPrefix = '' }: SamplePorts,
+  { text, queue }: AmqpDelivery,
+): Promise<boolean> {
   const [id, attempt = ''] = [messageId(text), attemptKey(text)];
   if (id === undefined) return false;
-  const keys = new BrokerKeys(prefix);
+  const callKey = new BrokerKeys(prefix).call(callOf(text, id).call);
   const found = await Promise.all([
-    client.exists(resultKeyPrefixesOf(resultPrefix)[0] + resultKeyPrefix + id, keys.call(callOf(text, id).call)),
+    client.exists(resultKeyPrefixesOf(resultPrefix)[0] + resultKeyPrefix + id, callKey, `${callKey}@${queue}`),
     // The keys of older workers (`in-flight/older-workers.lua`).
     client.zscore(`${prefix}arp:retried`, attempt),
     client.zscore(`${prefix}arp:done`, `${id}.${attempt.split('.', 1).join('')}`),

@@ -14,7 +14,7 @@ from typing import Any
 
 from kombu.message import Message
 
-from ..shared_with_operator import SENT_AGAIN_HEADER, TELLING_HEADERS
+from ..shared_with_operator import ROUTED_HEADER, SENT_AGAIN_HEADER, TELLING_HEADERS
 
 
 def tag_of(message: Message) -> str:
@@ -33,11 +33,18 @@ def call_of(message: Message) -> str:
     return f'{tag_of(message)}#{digest.hexdigest()[:16]}'
 
 
+def was_routed(message: Message) -> bool:
+    """Whether an exchange may have given the message to other queues too, as in `io/brokers/message-text.ts`."""
+    return bool(message.delivery_info.get('exchange')) or ROUTED_HEADER in message.headers
+
+
 def sendable_headers(message: Message) -> dict[str, Any]:
     """The headers that match `message.body`, which kombu may have decompressed, without RabbitMQ's delivery counts."""
     headers = dict(message.headers)
     for stale in ('x-delivery-count', 'x-acquired-count', *([] if message.errors else ['compression'])):
         headers.pop(stale, None)
+    if was_routed(message):
+        headers[ROUTED_HEADER] = True
     return headers
 
 

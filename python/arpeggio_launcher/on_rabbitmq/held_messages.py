@@ -22,9 +22,9 @@ from celery.worker.request import Request
 from kombu.message import Message
 
 from ..connections.redis_errors import REDIS_ERRORS
-from ..consuming.record_entries import tag_of
+from ..consuming.message_origin import origin_of
 from .channel_probe import ChannelProbe
-from .rabbit_record import RELEASED, RabbitRecord, Reply, Verdict, may_be_copy
+from .rabbit_record import RELEASED, Held, RabbitRecord, Reply, Verdict, may_be_copy
 from .record_batcher import RecordBatcher
 from .republish import republish
 
@@ -42,28 +42,27 @@ class HeldMessages:
         self._batcher = RecordBatcher(in_flight)
         self._done_seconds = math.ceil(done_seconds)
         # The last acknowledged messages: the time, the tag and the call of each.
-        self._acknowledged: deque[tuple[float, str, str]] = deque(maxlen=10_000)
+        self._acknowledged: deque[tuple[float, str, Held]] = deque(maxlen=10_000)
         # Messages that Celery's loop is about to settle, and whether each goes back to its queue.
         self._expected: dict[Message, bool] = {}
 
     def has(self, message: Message) -> bool:
-        """Whether this worker runs the task of this message or of a copy."""
-        return self._in_flight.has(tag_of(message))
+        """Whether this worker runs the task of this message or of a copy in the same queue."""
+        return self._in_flight.has(self._in_flight.tag_for(message, origin_of(message)))
 
     def enter(self, message: Message, queue: str, may_batch: bool) -> Reply:
         """Never returns `UNSURE`: such a message is `HELD` until RabbitMQ has replied on its channel."""
-        tag = tag_of(message)
-        if self._in_flight.has(tag) or (hasattr(message, 'probe') and not message.probe.has_reply()):
+        if self.has(message) or (hasattr(message, 'probe') and not message.probe.has_reply()):
             return Reply(Verdict.HELD)
         if may_batch and self._batcher.try_enter(message, queue):
-            message.record_tag, message.entered_at = tag, time.monotonic()
+            self._mark_entered(message, queue)
             return MAY_RUN
         reply = self._in_flight.enter(message, queue, getattr(message, 'known_copies', None))
         if reply.verdict is Verdict.UNSURE:
             message.known_copies, message.probe = reply.copies, ChannelProbe(message.channel)
             return Reply(Verdict.HELD)
         if reply.verdict.is_entered:
-            message.record_tag, message.entered_at = tag, time.monotonic()
+            self._mark_entered(message, queue)
         return reply
 
     def enter_unrecorded(self, message: Message, queue: str) -> Reply:
@@ -71,8 +70,11 @@ class HeldMessages:
         if self.has(message) or hasattr(message, 'probe'):
             return Reply(Verdict.HELD)
         self._in_flight.enter_unrecorded(message, queue)
-        message.record_tag, message.entered_at = tag_of(message), time.monotonic()
+        self._mark_entered(message, queue)
         return MAY_RUN
+
+    def _mark_entered(self, message: Message, queue: str) -> None:
+        message.record_tag, message.entered_at = self._in_flight.tag_for(message, queue), time.monotonic()
 
     def remove(self, message: Message, done_seconds: int = 0) -> None:
         """`done_seconds`: for how long a copy of the message must not run. With 0 the task runs again."""

@@ -33,7 +33,7 @@ from .consumer_timeout import ConsumerTimeout
 from .held_messages import HeldMessages, may_be_repeated_call
 from .prefetch_count import PrefetchCount
 from .queue_limits import QueueLimits
-from .rabbit_record import Batching, RabbitRecord, Reply, Verdict, may_be_copy
+from .rabbit_record import RELEASED, Batching, RabbitRecord, Reply, Verdict, may_be_copy
 from .record_batcher import PERMIT_SECONDS
 from .redis_outage import RedisOutage
 from .silence_watch import SilenceWatch
@@ -140,7 +140,7 @@ class RabbitIntake(Intake):
 
     def expect_settlement(self, request: Request, returns: bool) -> None:
         if not returns and not request.task.acks_late:
-            self._acknowledged_early.append(tag_of(request.message))
+            self._acknowledged_early.append((self.tag_of(request) or tag_of(request.message)).rstrip(RELEASED))
         self.held.expect(request, returns)
 
     def refill_after(self, settle: Callable[..., None], message: Message, *args: Any, **kwargs: Any) -> None:

@@ -56,9 +56,9 @@ class Parking:
         self._last_errors: dict[str, str] = {}
         # By queue, whether the last reply said that this worker should subscribe.
         self._listens: dict[str, bool] = {}
-        # The last parked calls with their times, and the updates about such calls that Redis has not received yet.
-        self._parked: deque[tuple[float, str]] = deque(maxlen=10_000)
-        self._updates: dict[str, list[str]] = {}
+        # The last parked calls with their times and queues, and the updates about them that Redis has not received yet.
+        self._parked: deque[tuple[float, tuple[str, str]]] = deque(maxlen=10_000)
+        self._updates: dict[str, list[tuple[str, str]]] = {}
 
     def begin(self, subscriptions: Subscriptions) -> None:
         """Resets the state for a new connection. RabbitMQ has requeued the messages of the last one."""
@@ -167,7 +167,7 @@ class Parking:
         return reply
 
     def _acknowledge(self, message: Message, verdict: Verdict) -> None:
-        call = call_of(message)
+        call = (call_of(message), origin_of(message))
         self._parked.append((time.monotonic(), call))
         with contextlib.suppress(Exception):  # Celery's loop notices a broken connection by itself.
             message.ack()
@@ -189,7 +189,7 @@ class Parking:
                 name: updates.get(name, []) + self._updates.get(name, []) for name in {*updates, *self._updates}
             }
             for each in messages:
-                self._mark_unanswered(each['call'])
+                self._mark_unanswered(each['call'], queue)
             raise
         self._last_errors.pop(queue, None)
         has_rule = 'room' in reply
@@ -198,10 +198,10 @@ class Parking:
         self._follow(queue, has_rule and reply['listens'])
         return reply
 
-    def _mark_unanswered(self, call: str) -> None:
+    def _mark_unanswered(self, call: str, queue: str) -> None:
         """Marks the message as redelivered: Redis may have parked it anyway, so the next request must check."""
         for message in self._waiting:
-            if call_of(message) == call:
+            if call_of(message) == call and origin_of(message) == queue:
                 message.delivery_info['redelivered'] = True
                 return
 

@@ -8,10 +8,12 @@ They are in `io/brokers/rabbitmq/in-flight/`, and document their requests and re
 from __future__ import annotations
 
 import contextlib
+import functools
 import json
 import re
 import threading
 import time
+import zlib
 from collections import Counter
 from dataclasses import dataclass
 from enum import Enum
@@ -23,7 +25,7 @@ from .. import shared_with_operator as shared
 from ..cluster_clock import cluster_clock
 from ..connections.redis_errors import REDIS_ERRORS
 from ..consuming.in_flight_record import InFlightRecord
-from ..consuming.record_entries import call_of, entry_of, tag_of
+from ..consuming.record_entries import call_of, entry_of, tag_of, was_routed
 from ..suspects.losses import count_in
 
 # The suffix of the tag of a message that RabbitMQ no longer has.
@@ -135,14 +137,20 @@ class RabbitRecord:
     def has(self, tag: str) -> bool:
         return tag in self._held
 
+    def tag_for(self, message: Message, queue: str) -> str:
+        """The tag that a message has or would get. It has a suffix if the same task of another queue came first."""
+        tag = tag_of(message)
+        first, suffixed = self._held.get(tag), tag + _suffix_of(queue)
+        return suffixed if suffixed in self._held or (first and first.queue != queue) else tag
+
     def enter(self, message: Message, queue: str, known_copies: int | None = None) -> Reply:
         """If the task may run, the headers of its message say afterwards what happened to it before."""
         query = described(message, queue)
-        tag, call = query['tag'], query['call']
         if known_copies is not None:
             query['knownCopies'] = known_copies
         with self._lock:
             self.flush()
+            tag = query['tag'] = self.tag_for(message, queue)
             entry = entry_of(message, queue)
             reply = self._call_take(query, entry)
             if reply['verdict'] == 'Lost':
@@ -151,7 +159,7 @@ class RabbitRecord:
                 reply = self._call_take({**query, 'knowsLoss': True}, entry)
             verdict = Verdict(reply['verdict'])
             if verdict.is_entered:
-                self._held[tag] = Held(call, queue, entry)
+                self._held[tag] = Held(query['call'], queue, entry)
         return Reply(verdict, reply.get('againMs', 0), reply.get('copies', 0))
 
     def enter_batched(self, message: Message, queue: str, epoch: int) -> bool:
@@ -165,8 +173,8 @@ class RabbitRecord:
 
     def enter_unrecorded(self, message: Message, queue: str) -> None:
         """Like `enter_batched`, but needs no permit."""
-        tag = tag_of(message)
         with self._lock:
+            tag = self.tag_for(message, queue)
             self._held[tag] = Held(call_of(message), queue, entry='', is_batched=True)
             self._unrecorded[tag] = message
             self._taken_by_queue[queue] += 1
@@ -195,7 +203,7 @@ class RabbitRecord:
     def finish_keyed(self, tag: str, over_seconds: int, removes_entry: bool) -> bool:
         """Returns whether the end was written. If not, it is written before any other request."""
         with self._lock, contextlib.suppress(*REDIS_ERRORS):
-            leaving = _leaving(tag, self._held.pop(tag).call, over_seconds)
+            leaving = _leaving(tag, self._held.pop(tag), over_seconds)
             self._finished.append(Finished({**leaving, 'leavesBook': removes_entry}))
             self.flush()
             return True
@@ -233,7 +241,7 @@ class RabbitRecord:
             del self._held[tag]
             self._unrecorded.pop(tag, None)
             if held.entry or self._is_writing or self.permit.queues or len(self._finished) < MAX_UNRECORDED_ENDS:
-                self._finished.append(Finished(_leaving(tag, held.call, over_seconds)))
+                self._finished.append(Finished(_leaving(tag, held, over_seconds)))
         return True
 
     def finish(self, tag: str, over_seconds: int) -> None:
@@ -242,19 +250,24 @@ class RabbitRecord:
             held = self._held.pop(tag)
             self._unrecorded.pop(tag, None)
             text = _sendable(held.entry) if held.is_released and not over_seconds else ''
-            self._finished.append(Finished(_leaving(tag, held.call, over_seconds), text))
+            self._finished.append(Finished(_leaving(tag, held, over_seconds), text))
             with contextlib.suppress(*REDIS_ERRORS):
                 self.flush()
 
-    def prolong(self, ended: Iterable[tuple[str, str]], over_seconds: int) -> None:
-        """Extends how long copies of these ended tasks, given as (tag, call), must not run. Never raises."""
+    def prolong(self, ended: Iterable[tuple[str, Held]], over_seconds: int) -> None:
+        """Extends how long copies of these ended tasks, given with their tags, must not run. Never raises."""
         with self._lock, contextlib.suppress(*REDIS_ERRORS):
-            messages = [{'tag': tag, 'call': call, 'overSeconds': over_seconds} for tag, call in ended]
-            self._finished += [Finished(each) for each in messages if not self.has(str(each['tag']))]
+            self._finished += [
+                Finished({**_leaving(tag, held, over_seconds), 'leavesBook': False})
+                for tag, held in ended
+                if not (self.has(tag) and self._held[tag].queue == held.queue)
+            ]
             self.flush()
 
-    def call_under(self, tag: str) -> str:
-        return self._held[tag].call
+    def call_under(self, tag: str) -> Held:
+        """Only the call and its queue, since the entry may be large."""
+        held = self._held[tag]
+        return Held(held.call, held.queue, entry='')
 
     def flush(self) -> None:
         """Writes the pending changes, after any that `flush_in_background` is writing."""
@@ -364,7 +377,7 @@ class RabbitRecord:
             replies: list[dict[str, Any]] = json.loads(self._run(self._take, [query], [entry], nowMs=now_ms))
         except REDIS_ERRORS:
             # Perhaps only the reply was lost. Remove the entry, or every copy would wait for this worker.
-            self._finished.append(Finished(_leaving(query['tag'], query['call'], 0)))
+            self._finished.append(Finished(_leaving(query['tag'], Held(query['call'], query['queue'], entry), 0)))
             raise
         return replies[0]
 
@@ -395,12 +408,17 @@ def _arrival_of(message: Message) -> dict[str, Any]:
     if may_be_copy(message):
         end = message.body[-100:]
         has_no_chord = ENDS_WITHOUT_CHORD.search(end.encode() if isinstance(end, str) else bytes(end))
-        arrival.update(isAgain=True, endsWithResult=bool(has_no_chord))
+        arrival.update(isAgain=True, endsWithResult=bool(has_no_chord) and not was_routed(message))
     return arrival
 
 
-def _leaving(tag: str, call: str, over_seconds: int) -> dict[str, Any]:
-    return {'tag': tag, 'call': call, 'overSeconds': over_seconds, 'leavesBook': True}
+@functools.lru_cache(maxsize=1000)
+def _suffix_of(queue: str) -> str:
+    return f'+{zlib.crc32(queue.encode()):08x}'
+
+
+def _leaving(tag: str, held: Held, over_seconds: int) -> dict[str, Any]:
+    return {'tag': tag, 'call': held.call, 'queue': held.queue, 'overSeconds': over_seconds, 'leavesBook': True}
 
 
 def _sendable(entry: str) -> str:

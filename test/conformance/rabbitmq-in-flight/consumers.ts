@@ -19,6 +19,8 @@ import { boundToParent } from '../../../tools/cluster/command.ts';
 import { celeryPython } from '../../support/celery/celery.ts';
 
 const RELEASED = '776d909e';
+/** 0.7.0, whose scripts for RabbitMQ are also those of 0.8.0. */
+const WITHOUT_QUEUE_MARKS = '6ff87cfa';
 export const queue = 'work';
 const keys = new BrokerKeys('');
 
@@ -29,9 +31,10 @@ export type Arrival = 'First' | 'Again' | 'Overtaken' | 'AgainOvertaken';
 export interface Taker {
   readonly podUid: string;
   readonly book: string;
-  take(text: string, arrival?: Arrival): Promise<Verdict>;
+  /** `from` is the message's queue. Default: `queue`. */
+  take(text: string, arrival?: Arrival, from?: string): Promise<Verdict>;
   /** The task has ended, and a copy must not run for so many seconds. With 0 it is passed on. */
-  finish(text: string, seconds: number): Promise<void>;
+  finish(text: string, seconds: number, from?: string): Promise<void>;
 }
 
 export interface CurrentTaker extends Taker {
@@ -49,17 +52,24 @@ export async function typeScriptTaker(client: Redis, podUid: string): Promise<Cu
   return {
     podUid,
     book: keys.unacked,
-    async take(text, arrival = 'First') {
+    async take(text, arrival = 'First', from = queue) {
       const tag = head + String((number += 1));
       const isStillOurs = () => Promise.resolve(!arrival.endsWith('Overtaken'));
-      const message = { tag, queue, text, isAgain: arrival.startsWith('Again'), isStillOurs, ...callOf(text, tag) };
+      const message = {
+        tag,
+        queue: from,
+        text,
+        isAgain: arrival.startsWith('Again'),
+        isStillOurs,
+        ...callOf(text, tag),
+      };
       const [entered] = await books.record([message]);
-      if (entered?.verdict === 'Run') held.set(text, message);
+      if (entered?.verdict === 'Run') held.set(from + text, message);
       return entered!.verdict;
     },
-    async finish(text, overSeconds) {
-      await books.finish([{ ...held.get(text)!, overSeconds, leavesBook: true }]);
-      held.delete(text);
+    async finish(text, overSeconds, from = queue) {
+      await books.finish([{ ...held.get(from + text)!, overSeconds, leavesBook: true }]);
+      held.delete(from + text);
     },
     release: () => Promise.resolve(),
     async compare() {
@@ -105,6 +115,7 @@ export async function startLauncher() {
   const files = [
     join(import.meta.dirname, 'launcher.py'),
     join(REPOSITORY, 'test/released', RELEASED, 'features/launcher.txt'),
+    join(REPOSITORY, 'test/released', WITHOUT_QUEUE_MARKS, 'features/config-maps.json'),
   ];
   const [program, ...args] = boundToParent([await celeryPython({}), ...files]);
   const env = { ...process.env, PYTHONPATH: join(REPOSITORY, 'python'), PYTHONDONTWRITEBYTECODE: '1' };
@@ -120,16 +131,16 @@ export async function startLauncher() {
 
   return {
     open: async (
-      kind: 'Current' | 'Busy' | 'Released',
+      kind: 'Current' | 'Busy' | 'Released' | 'WithoutQueueMarks',
       url: string,
       podUid: string,
       prefix = '',
     ): Promise<CurrentTaker> => ({
       podUid,
       book: await call(podUid, kind, url, podUid, prefix),
-      take: (text, arrival = 'First') =>
-        call(podUid, 'take', text, queue, arrival.startsWith('Again'), arrival.endsWith('Overtaken')),
-      finish: (text, seconds) => call(podUid, 'finish', text, seconds),
+      take: (text, arrival = 'First', from = queue) =>
+        call(podUid, 'take', text, from, arrival.startsWith('Again'), arrival.endsWith('Overtaken')),
+      finish: (text, seconds, from = queue) => call(podUid, 'finish', text, seconds, from),
       release: (text) => call(podUid, 'release', text),
       compare: () => call(podUid, 'compare'),
     }),

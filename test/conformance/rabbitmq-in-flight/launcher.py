@@ -1,6 +1,7 @@
 """Lets a test call the launcher's code for RabbitMQ's books, today's and a released one: a JSON line in, one out."""
 
 import base64
+import gzip
 import json
 import sys
 import tempfile
@@ -37,7 +38,7 @@ def delivered(text, queue, is_again):
         content_type=envelope['content-type'],
         content_encoding=envelope['content-encoding'],
         headers=envelope['headers'],
-        delivery_info={'redelivered': is_again, 'arpeggio_queue': queue},
+        delivery_info={**envelope['properties']['delivery_info'], 'redelivered': is_again, 'arpeggio_queue': queue},
     )
 
 
@@ -52,7 +53,7 @@ def books_of(kind, url, pod_uid, prefix):
 class Current:
     def __init__(self, url, pod_uid, prefix):
         self.books = books_of(InFlightRecord, url, pod_uid, prefix)
-        self.record = RabbitRecord(self.books, pod_uid, 'celery-task-meta-', Batching(['work'], permit_seconds=600))
+        self.record = RabbitRecord(self.books, pod_uid, 'celery-task-meta-', Batching(['work', 'audit'], permit_seconds=600))
 
     def take(self, text, queue, is_again, is_channel_dead):
         message = delivered(text, queue, is_again)
@@ -63,8 +64,8 @@ class Current:
             answer = self.record.enter(message, queue, answer.copies)
         return answer.verdict.value
 
-    def finish(self, text, seconds):
-        self.record.finish(tag_of(delivered(text, '', False)), seconds)
+    def finish(self, text, seconds, queue):
+        self.record.finish(self.record.tag_for(delivered(text, queue, False), queue), seconds)
 
     def release(self, text):
         self.record.release(tag_of(delivered(text, '', False)))
@@ -72,6 +73,18 @@ class Current:
     def compare(self):
         self.books.client.hsetnx(*self.books.enlisting)  # As the report before it does.
         self.record.compare()
+
+
+class WithoutQueueMarks(Current):
+    """Runs the scripts of a release that took the same call in two queues for one."""
+
+    def __init__(self, url, pod_uid, prefix):
+        super().__init__(url, pod_uid, prefix)
+        (packed,) = json.loads(Path(sys.argv[2]).read_text())[0]['binaryData'].values()
+        sources, scripts = json.loads(gzip.decompress(base64.b64decode(packed))), {}
+        exec(sources['arpeggio_launcher/shared_with_operator.py'], scripts)
+        self.record._take = self.books.client.register_script(scripts['TAKE_FROM_RABBIT_LUA'])
+        self.record._finish = self.books.client.register_script(scripts['FINISH_ON_RABBIT_LUA'])
 
 
 class Channel:
@@ -97,18 +110,18 @@ class Busy(Current):
         self.held._batcher._last_delivery_at = time.monotonic()
 
     def take(self, text, queue, is_again, is_channel_dead):
-        message = self.messages[text] = delivered(text, queue, is_again)
+        message = self.messages[queue, text] = delivered(text, queue, is_again)
         message.channel, self.channel.is_dead = self.channel, is_channel_dead
         return self.held.enter(message, queue, may_batch=True).verdict.value
 
-    def finish(self, text, seconds):
+    def finish(self, text, seconds, queue):
         if seconds:
-            self.held.acknowledge(lambda *_: None, self.messages[text])
+            self.held.acknowledge(lambda *_: None, self.messages[queue, text])
         else:
-            self.held.reject(lambda *_: None, self.messages[text], requeue=True)
+            self.held.reject(lambda *_: None, self.messages[queue, text], requeue=True)
 
     def release(self, text):
-        self.held.release(self.messages[text])
+        self.held.release(self.messages['work', text])
 
 
 class Released:
@@ -123,7 +136,7 @@ class Released:
         verdict = self.held.enter(message, queue).value if verdict == 'Run' else verdict
         return 'Ended' if verdict == 'Done' else verdict
 
-    def finish(self, text, seconds):
+    def finish(self, text, seconds, _queue):
         self.held.remove(self.messages[text], seconds)
 
 
@@ -133,7 +146,7 @@ with tempfile.TemporaryDirectory() as folder:
     for line in sys.stdin:
         name, method, *values = json.loads(line)
         try:
-            if method in ('Current', 'Busy', 'Released'):
+            if method in ('Current', 'Busy', 'Released', 'WithoutQueueMarks'):
                 workers[name] = globals()[method](*values)
                 answer = {'value': workers[name].books.messages_key}
             else:

@@ -11,6 +11,10 @@
 -- - `Over <seconds>`: the task has ended. The key expires after that time.
 -- - `Free`: the worker has given the message up without ending its task, so a copy may run.
 --
+-- An exchange may route one message to several queues, and its task then runs once for each. So a state has the mark of
+-- its queue, `@<digest>`, where workers of 0.8.0 and before overlook it: among the flags of `Held`, or else at the start
+-- of the second line. The first queue uses the key that those workers know, and each other queue a key of its own.
+--
 -- KEYS: the worker's in-flight record, a hash of `[message, "", queue]` by tag; and its index, the tags by time.
 -- ARGV: two JSON objects, `worker` and `request`. Then one text for each of `request.messages`, which is not parsed.
 -- - worker.prefix: the prefix of all keys (`BrokerKeys`).
@@ -23,7 +27,7 @@
 --   Without this flag, that delivery counts as a copy.
 -- - worker.olderFormat: which keys of releases up to 0.3.0 the worker also uses (`older-workers.lua`).
 -- - request.now: optional. The time in seconds, for an in-flight record that uses its worker's clock.
--- - request.messages: each has its `tag` and its `call`, and the fields that the including script lists.
+-- - request.messages: each has its `tag`, `call` and `queue`, and the fields that the including script lists.
 
 --include ../../../redis/reserve.lua
 
@@ -55,15 +59,42 @@ local function callOrAllow(allow, ...)
   return redis.call(...)
 end
 
-local function keyOf(message)
-  message.key = message.key or prefix .. 'arp:call:' .. message.call
-  return message.key
+local function sharedKeyOf(message) return prefix .. 'arp:call:' .. message.call end
+local function queueKeyOf(message) return prefix .. 'arp:call:' .. message.call .. '@' .. message.queue end
+
+local queueMarks = {}
+local function markOf(queue)
+  queueMarks[queue] = queueMarks[queue] or '@' .. string.sub(redis.sha1hex(queue), 1, 8)
+  return queueMarks[queue]
+end
+
+-- The queue of an entry in an in-flight record, or nil if there is no such entry.
+local function queueOfEntry(record, tag)
+  local entry = redis.call('HGET', record, tag) or redis.call('HGET', record, tag .. RELEASED)
+  local queue = entry and string.match(entry, '^.*, "", (".*")%]$')
+  return queue and cjson.decode(queue) or nil
 end
 
 local function stateIn(text)
   if not text then return {} end
   local kind, flags, holderRecord, tag = string.match(text, '^(%a+)([^\n]*)\n([^\n]*)\n(.*)')
-  return {isHeld = kind == 'Held', over = kind == 'Over' and tonumber(flags), flags = flags, inFlight = holderRecord, tag = tag}
+  local mark, afterMark = string.match(holderRecord, '^(@%x+) (.*)')
+  return {
+    text = text, isHeld = kind == 'Held', over = kind == 'Over' and tonumber(flags), flags = flags,
+    mark = mark or string.match(flags, '@%x+'), inFlight = afterMark or holderRecord, tag = tag,
+  }
+end
+
+-- Reads the state of a message's call in its queue, and sets `message.key` to the key that has it. A state without a
+-- mark counts for every queue, unless its holder's record says which.
+local function readState(message)
+  local sharedText, queueText = unpack(redis.call('MGET', sharedKeyOf(message), queueKeyOf(message)))
+  local state = stateIn(sharedText)
+  local heldIn = state.isHeld and not state.mark and queueOfEntry(state.inFlight, state.tag)
+  local mark = heldIn and markOf(heldIn) or state.mark
+  local isShared = mark == markOf(message.queue) or not (mark or queueText)
+  message.key = isShared and sharedKeyOf(message) or queueKeyOf(message)
+  return isShared and state or stateIn(queueText)
 end
 
 local function hasFlag(state, flag) return state.isHeld and string.find(state.flags, flag, 1, true) end
@@ -80,13 +111,18 @@ end
 
 --include older-workers.lua
 
-local heldHere = 'Held' .. (worker.bookReturns and ' bookReturns' or '') .. (worker.resultIsLast and ' resultIsLast' or '')
-  .. '\n' .. inFlight .. '\n'
-
-local function recordHeld(message)
+local function heldTextOf(message)
   -- A message that was parked exists only in the in-flight record, no longer in RabbitMQ.
-  local isReturned = message.isLined and not worker.bookReturns
-  local held = isReturned and string.gsub(heldHere, '^Held', 'Held bookReturns') or heldHere
-  redis.call('SET', keyOf(message), held .. message.tag, 'EX', HELD_SECONDS)
+  return ((worker.bookReturns or message.isLined) and 'Held bookReturns ' or 'Held ')
+    .. (worker.resultIsLast and 'resultIsLast ' or '') .. markOf(message.queue) .. '\n' .. inFlight .. '\n' .. message.tag
+end
+
+-- Most calls have no state yet, and need one command.
+local function recordHeld(message)
+  local text = heldTextOf(message)
+  if message.key or not redis.call('SET', sharedKeyOf(message), text, 'EX', HELD_SECONDS, 'NX') then
+    if not message.key then readState(message) end
+    redis.call('SET', message.key, text, 'EX', HELD_SECONDS)
+  end
   older.recordHeld(message)
 end

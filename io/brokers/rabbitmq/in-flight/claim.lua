@@ -7,6 +7,7 @@
 -- - message.queue, message.id: the message's queue and task id.
 -- - message.isAgain: the message may have been delivered or published before.
 -- - message.endsWithResult: storing the result is the task's last action. It does not report to a chord, for example.
+--   It is not set if an exchange may have routed the message to other queues too, whose tasks store the same result.
 -- - message.sending: optional. Differs each time that Celery's beat sends the same message. Only the first one runs.
 -- - message.knownCopies: when retrying after the verdict `Unsure`, the field `copies` of that reply.
 -- - message.knowsLoss: set when retrying after the verdict `Lost`.
@@ -44,9 +45,11 @@ end
 local hasRevokes
 local function isPlain(message, entry)
   if message.isAgain or message.sending then return false end
-  local key = keyOf(message)
+  local key = sharedKeyOf(message)
   local result = worker.resultIsLast and worker.results .. message.id or key
-  local found = redis.call('EXISTS', key, copiesKeyOf(message), result, rules, marks, cordon, older.endedKey or key, revoked)
+  local found = redis.call(
+    'EXISTS', key, queueKeyOf(message), copiesKeyOf(message), result, rules, marks, cordon, older.endedKey or key, revoked
+  )
   if found ~= 1 then return found == 0 end
   if hasRevokes == nil then hasRevokes = redis.call('EXISTS', revoked) == 1 end
   return hasRevokes and not isRevokedMessage(revokesOf(false), entry, message.queue, message.id)
@@ -61,9 +64,9 @@ local function refusalOfFirst(message, state, requeueSource)
   if mayBeOvertaken then return {verdict = 'Unsure', copies = copies} end
   -- A full Redis without reserve refuses this write, which changes nothing. It must come first, since Redis refuses no
   -- write after a removal in the same script.
-  redis.call('SET', keyOf(message) .. ':none', '', 'XX')
+  redis.call('SET', message.key .. ':none', '', 'XX')
   -- If this call is requeued, the recorded end of the earlier one must not stop it.
-  if state.over then redis.call('DEL', keyOf(message)) end
+  if state.over then redis.call('DEL', message.key) end
   older.recordNewCall(message)
 end
 
@@ -97,7 +100,7 @@ local function claimFastPath(message, entry)
 end
 
 local function claimWithChecks(message, entry)
-  local state = stateIn(redis.call('GET', keyOf(message)))
+  local state = readState(message)
   -- A message that was requeued through Redis is already in the in-flight record, and has its permit.
   local isRecorded = redis.call('HEXISTS', inFlight, message.tag) == 1
   if isRecorded then allowBoundedWrites(inFlight) else admit(inFlight) end

@@ -74,12 +74,12 @@ export class ClaimedMessages {
    */
   release(done: readonly ClaimedMessage[], over?: ReadonlySet<ClaimedMessage>): void {
     const finished = done.map((each) => {
-      const { tag, call } = each;
+      const { tag, call, queue } = each;
       this.byTag.delete(tag);
-      if (over?.has(each) !== true) return { tag, call, overSeconds: overSeconds.notOver };
+      if (over?.has(each) !== true) return { tag, call, queue, overSeconds: overSeconds.notOver };
       this.#recent.add(each);
       const hasNoCopy = each.isLined === true || this.isAtRabbit(each);
-      return { tag, call, overSeconds: hasNoCopy ? overSeconds.usual : overSeconds.unheard };
+      return { tag, call, queue, overSeconds: hasNoCopy ? overSeconds.usual : overSeconds.unheard };
     });
     this.ackOrRequeue(done, 'Done');
     // If this fails, the call still has no holder, since its tag is gone.
@@ -96,8 +96,8 @@ export class ClaimedMessages {
   }
 
   /** Records that the tasks of these messages have ended, and for how long their copies are dropped. */
-  recordEnded(messages: readonly Pick<ClaimedMessage, 'tag' | 'call'>[], seconds: number): Promise<void> {
-    return this.recorder.finish(messages.map(({ tag, call }) => ({ tag, call, overSeconds: seconds })));
+  recordEnded(messages: readonly Pick<ClaimedMessage, 'tag' | 'call' | 'queue'>[], seconds: number): Promise<void> {
+    return this.recorder.finish(messages.map((each) => ({ ...each, overSeconds: seconds })));
   }
 
   /**
@@ -120,7 +120,7 @@ export class ClaimedMessages {
     this.release(candidates.filter((each) => !restored.has(each)));
     // Redis may have restored a message whose task has ended meanwhile. Nobody else would ever remove it.
     const ended = [...restored].filter(({ tag }) => !this.byTag.has(tag));
-    const leaving = ended.map(({ tag, call }) => ({ tag, call, overSeconds: overSeconds.notOver, leavesBook: true }));
+    const leaving = ended.map((each) => ({ ...each, overSeconds: overSeconds.notOver, leavesBook: true }));
     await this.recorder.finish(leaving).catch(() => undefined);
     return tags.filter((tag) => !this.byTag.has(tag));
   }

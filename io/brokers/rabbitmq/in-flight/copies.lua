@@ -9,6 +9,20 @@ local SENDING_SECONDS = 86400
 local function copiesKeyOf(message) return prefix .. 'arp:copies-begun:' .. message.call end
 local function lossKeyOf(message) return prefix .. 'arp:lost:' .. string.match(message.call, '^(.*)#') end
 
+-- The headers that record the deaths of this message's workers, the oldest first (`rabbit-requeue-target.ts`). The list
+-- also has those of other queues. An operator of 0.8.0 or before named no queue.
+local function lossesOf(message)
+  local losses = {}
+  for _, headers in ipairs(redis.call('LRANGE', lossKeyOf(message), 0, -1)) do
+    if (cjson.decode(headers).arpeggio_lost_from or message.queue) == message.queue then losses[#losses + 1] = headers end
+  end
+  return losses
+end
+
+local function forgetLosses(message)
+  for _, headers in ipairs(lossesOf(message)) do redis.call('LREM', lossKeyOf(message), 1, headers) end
+end
+
 local function isSecondSending(message)
   if not message.sending then return false end
   local key = prefix .. 'arp:first-copy:' .. message.queue .. ':' .. string.match(message.call, '^(.*)#')
@@ -28,7 +42,7 @@ local function copiesOf(message) return tonumber(redis.call('GET', copiesKeyOf(m
 local function refusalOfCopy(message, state, requeueSource)
   if requeueSource == 'RabbitMQ' then
     if not hasFlag(state, 'isAwaited') then
-      redis.call('SET', keyOf(message), 'Held' .. state.flags .. ' isAwaited\n' .. state.inFlight .. '\n' .. state.tag, 'KEEPTTL')
+      redis.call('SET', message.key, 'Held' .. state.flags .. ' isAwaited\n' .. state.inFlight .. '\n' .. state.tag, 'KEEPTTL')
     end
     return {verdict = 'Held'}
   end
@@ -36,17 +50,17 @@ local function refusalOfCopy(message, state, requeueSource)
   local ofOlder = older.verdictOf(message)
   if ofOlder then return {verdict = ofOlder} end
   if state.over or older.isOver(message) or (message.endsWithResult and hasFinalResult(message, state)) then
-    redis.call('DEL', lossKeyOf(message))
+    forgetLosses(message)
     return {verdict = 'Ended'}
   end
   local copies = copiesOf(message)
   if copies > (message.knownCopies or 0) then return {verdict = 'Unsure', copies = copies} end
-  local headers = not message.knowsLoss and redis.call('LINDEX', lossKeyOf(message), -1)
+  local headers = not message.knowsLoss and table.remove(lossesOf(message))
   if headers then return {verdict = 'Lost', headers = headers} end
 end
 
 local function recordCopyStarted(message)
-  redis.call('DEL', lossKeyOf(message))
+  forgetLosses(message)
   redis.call('INCR', copiesKeyOf(message))
   redis.call('EXPIRE', copiesKeyOf(message), COPIES_SECONDS)
   -- This key is for the workers that start first deliveries without calling Redis (`record-batch.lua`).

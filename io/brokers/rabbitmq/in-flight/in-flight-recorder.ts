@@ -8,7 +8,7 @@ import { resultKeyPrefix } from '#core/celery/results/result-meta.ts';
 import { redisScript, type RedisScript } from '../../../redis/redis-script.ts';
 import type { BrokerKeys } from '../../broker-keys.ts';
 import { finishOnRabbitLua, keepOnRabbitLua, takeFromRabbitLua } from '../../lua-scripts.ts';
-import { endsWithResult } from '../../message-text.ts';
+import { endsWithResult, wasRouted } from '../../message-text.ts';
 import { withBrokerErrors } from '../../redis/broker-errors.ts';
 import type { Call } from './call-identity.ts';
 
@@ -52,7 +52,7 @@ export interface RecordedMessage {
 }
 
 /** See `finish.lua`. */
-export interface FinishedMessage extends Pick<TaggedMessage, 'tag' | 'call'> {
+export interface FinishedMessage extends Pick<TaggedMessage, 'tag' | 'call' | 'queue'> {
   readonly overSeconds: number;
   readonly leavesBook?: boolean;
 }
@@ -114,7 +114,13 @@ export class InFlightRecorder {
    */
   async finish(finished: readonly FinishedMessage[]): Promise<void> {
     if (finished.length === 0) return;
-    const messages = finished.map(({ tag, call, overSeconds, leavesBook }) => ({ tag, call, overSeconds, leavesBook }));
+    const messages = finished.map(({ tag, call, queue, overSeconds, leavesBook }) => ({
+      tag,
+      call,
+      queue,
+      overSeconds,
+      leavesBook,
+    }));
     await withBrokerErrors(
       finish.run(this.#client, this.#recordKeys, [this.#finishWorkerJson, JSON.stringify({ messages })]),
     );
@@ -163,7 +169,7 @@ export function mayBeCopy({
 function requestOf(requested: VerdictRequest): object {
   const { tag, call, id, queue, text, sending, isAgain, isLined, knownCopies, knowsLoss } = requested;
   if (isLined === true) return { tag, call, id, queue, isLined };
-  const ofCopy = isAgain ? { isAgain, knowsLoss, endsWithResult: endsWithResult(text) } : {};
+  const ofCopy = isAgain ? { isAgain, knowsLoss, endsWithResult: endsWithResult(text) && !wasRouted(text) } : {};
   return { tag, call, id, queue, sending, knownCopies, ...ofCopy };
 }
 

@@ -70,16 +70,15 @@ else
     if not message.isAgain then return nil end
     for _, name in ipairs(recordsToSearch()) do
       local other = prefix .. 'unacked:' .. name
-      local count = other == inFlight and 0
-        or redis.call('HEXISTS', other, message.tag) + redis.call('HEXISTS', other, message.tag .. RELEASED)
-      if count > 0 then return 'Held' end
+      if other ~= inFlight and queueOfEntry(other, message.tag) == message.queue then return 'Held' end
     end
   end
   function older.isOver(message)
     if not message.isAgain then return false end
     local times = redis.call('ZMSCORE', done, message.call, message.tag, message.tag .. '#')
     local function has(at) return (tonumber(times[at]) or 0) > request.now end
-    return has(1) or (has(2) and not has(3))
+    -- A whole second is from a newer worker, which has also recorded the end under the call, for the right queue.
+    return (has(1) and times[1] % 1 ~= 0) or (has(2) and not has(3))
   end
   function older.recordNewCall(message) redis.call('ZREM', done, message.tag, message.call) end
   function older.recordHeld(message)

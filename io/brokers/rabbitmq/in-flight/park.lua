@@ -9,8 +9,8 @@
 -- - request.aloneMs: optional. Locks out other parkers for this long, which preserves the order. 0 releases the lock.
 -- - request.parker: the name of the calling worker. Absent for the operator, which can take the lock from a worker.
 -- - request.exceeds: optional. Park the messages even beyond the size limit `maxParked`, as they cannot be requeued.
--- - request.acknowledged: optional. The identities (`call`) of parked messages that the caller has since acknowledged.
--- - request.doubted: optional. The identities of parked messages whose acknowledgement may be lost with a connection.
+-- - request.acknowledged: optional. `[call, queue]` for parked messages that the caller has since acknowledged.
+-- - request.doubted: optional. The same for parked messages whose acknowledgement may be lost with a connection.
 -- - request.messages: oldest first. Each has `call`, `id`, `priority`, and the fields by which `claim.lua` detects
 --   copies.
 --
@@ -39,14 +39,23 @@ local SHUT = {verdict = 'Shut', againMs = 250}
 
 local queue = request.queue
 local rule = redis.call('HGET', prefix .. 'RULES_KEY', queue)
-local function parkedMarkerOf(name) return prefix .. 'PARKED_KEY' .. name end
+local parkedMarkers = prefix .. 'PARKED_KEY'
+
+-- Returns the key that marks a call as parked in a queue, and whether it exists. As in `calls.lua`, the first queue uses
+-- the key that older parkers know. Its value is the queue, or empty if such a parker wrote it.
+local function parkedMarkerOf(call, itsQueue)
+  local sharedKey, queueKey = parkedMarkers .. call, parkedMarkers .. call .. '@' .. itsQueue
+  local first, own = unpack(redis.call('MGET', sharedKey, queueKey))
+  if own or (first and first ~= '' and first ~= itsQueue) then return queueKey, own end
+  return sharedKey, first
+end
 
 -- A full Redis refuses this write, which changes nothing. It must come first, since Redis refuses no write after a
 -- removal in the same script.
-local isRefused = type(redis.pcall('SET', parkedMarkerOf(''), '', 'XX')) == 'table'
-local isShut = isRefused and not (isRedisFull(parkedMarkerOf('')) and useReserve(parkedMarkerOf(''), ADMISSION_SHARE))
-for _, name in ipairs(request.acknowledged or {}) do redis.call('EXPIRE', parkedMarkerOf(name), ACKNOWLEDGED_SECONDS) end
-for _, name in ipairs(request.doubted or {}) do redis.pcall('SET', parkedMarkerOf(name), '', 'EX', DOUBTED_SECONDS) end
+local isRefused = type(redis.pcall('SET', parkedMarkers, '', 'XX')) == 'table'
+local isShut = isRefused and not (isRedisFull(parkedMarkers) and useReserve(parkedMarkers, ADMISSION_SHARE))
+for _, each in ipairs(request.acknowledged or {}) do redis.call('EXPIRE', parkedMarkerOf(unpack(each)), ACKNOWLEDGED_SECONDS) end
+for _, each in ipairs(request.doubted or {}) do redis.pcall('SET', parkedMarkerOf(unpack(each)), each[2], 'EX', DOUBTED_SECONDS) end
 
 local keyQueues = openKeyQueues(prefix, queue, rule, serverTime())
 local parker, caller = redis.call('GET', keyQueues.parkerKey), request.parker or ''
@@ -90,8 +99,8 @@ local function refusalOf(message, text)
     local copies = copiesOf(message)
     return copies > (message.knownCopies or 0) and {verdict = 'Unsure', copies = copies} or nil
   end
-  if redis.call('EXISTS', parkedMarkerOf(message.call)) == 1 or isAlreadyParked(message, text) then return {verdict = 'Copy'} end
-  local state = stateIn(redis.call('GET', keyOf(message)))
+  if select(2, parkedMarkerOf(message.call, queue)) or isAlreadyParked(message, text) then return {verdict = 'Copy'} end
+  local state = readState(message)
   return refusalOfCopy(message, state, requeueSourceOf(state))
 end
 
@@ -106,7 +115,7 @@ local function park(message, text)
     -- count as a copy then.
     if keyQueues.state.bytes == bytes then return end
   end
-  redis.call('SET', parkedMarkerOf(message.call), '', 'EX', DOUBTED_SECONDS)
+  redis.call('SET', parkedMarkerOf(message.call, queue), queue, 'EX', DOUBTED_SECONDS)
   if message.isAgain then recordCopyStarted(message) end
 end
 

@@ -7,14 +7,14 @@ const CAPACITY = 10_000;
 /** An unresponsive connection is closed within this time. */
 const UNCONFIRMED_MS = 120_000;
 
-type Ack = Pick<FinishedMessage, 'tag' | 'call'>;
+type Ack = Pick<FinishedMessage, 'tag' | 'call' | 'queue'>;
 
 export class RecentAcks {
   #acks: (Ack & { readonly atMs: number })[] = [];
   #next = 0;
 
-  add({ tag, call }: Ack): void {
-    this.#acks[this.#next] = { tag, call, atMs: processTimers.nowMs() };
+  add({ tag, call, queue }: Ack): void {
+    this.#acks[this.#next] = { tag, call, queue, atMs: processTimers.nowMs() };
     this.#next = (this.#next + 1) % CAPACITY;
   }
 

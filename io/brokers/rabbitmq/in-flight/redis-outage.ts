@@ -155,8 +155,8 @@ export class RedisOutage {
     return hasRoom && !this.#isRecovering && this.#ports.mayClaim();
   }
 
-  #recordLater({ tag, call }: ClaimedMessage, seconds: number): void {
-    this.#ended.push({ tag, call, overSeconds: seconds, leavesBook: true });
+  #recordLater({ tag, call, queue }: ClaimedMessage, seconds: number): void {
+    this.#ended.push({ tag, call, queue, overSeconds: seconds, leavesBook: true });
   }
 
   #requeue(messages: readonly ClaimedMessage[]): void {

@@ -21,7 +21,7 @@ local function restore(message, entry)
   local isReleased = message.isReleased or message.isReleasing
   local tag = isReleased and message.tag .. RELEASED or message.tag
   if redis.call('HEXISTS', inFlight, tag) == 1 then return true end
-  local state = stateIn(redis.call('GET', keyOf(message)))
+  local state = readState(message)
   local wasUnreleased = isReleased and redis.call('HEXISTS', inFlight, message.tag) == 1
   -- Redis has a separate key for each message, which names its holder (`state`). A data loss would have removed that
   -- key too. So if the key still names this worker, the operator removed the entry on purpose, to requeue it. If the

@@ -100,7 +100,7 @@ export class ParkingBuffer {
     for (const { delivery, call, end } of this.#buffered) {
       if (end === undefined) continue;
       tap.release(delivery, 'Done');
-      this.#recent.add({ tag: '', call });
+      this.#recent.add({ tag: '', call, queue: delivery.queue });
       if (end === 'Parked') this.#acknowledged.push(call);
     }
     this.#buffered = this.#buffered.filter(({ end }) => end === undefined);
@@ -139,7 +139,10 @@ export class ParkingBuffer {
     const messages = part.map(({ call, id, sending, delivery, isAgain, knownCopies, knowsLoss }) => {
       return { call, id, sending, priority: delivery.priority, isAgain, knownCopies, knowsLoss };
     });
-    const acknowledgements = { acknowledged: this.#acknowledged, doubted: this.#doubted };
+    const acknowledgements = {
+      acknowledged: this.#acknowledged.map((call) => [call, queue]),
+      doubted: this.#doubted.map((call) => [call, queue]),
+    };
     // The prefetch enforces the size limit. Requeueing a message would cost it its position, and quorum queues count
     // redeliveries.
     const request = JSON.stringify({ queue, parker, ...presence, ...acknowledgements, exceeds: true, messages });

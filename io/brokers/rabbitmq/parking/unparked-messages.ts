@@ -44,7 +44,8 @@ export async function unparkBatch(
   if (texts.length === 0) return 0;
   const keys = new BrokerKeys(prefix);
   // If the rules come back, these messages must not count as copies of parked ones.
-  await withBrokerErrors(client.del(texts.map((text) => keys.parked(callOf(text, '?').call))));
+  const markers = texts.map((text) => keys.parked(callOf(text, '?').call));
+  await withBrokerErrors(client.del(markers.flatMap((marker) => [marker, `${marker}@${queue}`])));
   const outcomes = await queues.publish(
     texts.map(asBeforeParking).map((text) => {
       return { queue, priority: messagePriority(text), text: kind === 'Again' ? markAsRepublished(text) : text };

@@ -17,16 +17,18 @@ const ACKNOWLEDGED_SUFFIX = '!';
 export function requeueMovesOnRabbit({ keys, lists }: RequeuePorts): (lost: LostMessage, tag: string) => RequeueMove {
   return (lost, tag) => {
     if (parseTag(tag) !== undefined) return requeueMoveOf(lost, { keys, lists });
-    const { entry, loss } = lost;
+    const { entry, loss, queue } = lost;
     const original = messageInEntry(entry);
     const text = (loss === undefined ? undefined : markLost(original, loss)) ?? original;
     return tag.endsWith(ACKNOWLEDGED_SUFFIX)
       ? [keys.toRepublish, '', text]
-      : [keys.lost(tag), '', arpeggioHeaders(text)];
+      : [keys.lost(tag), '', arpeggioHeaders(text, queue)];
   };
 }
 
-function arpeggioHeaders(text: string): string {
+/** Names the queue, because a message with the same id may be redelivered in another one (`copies.lua`). */
+function arpeggioHeaders(text: string, queue: string): string {
   const headers = entries(entries(text)?.get('headers') ?? '') ?? new Map<string, string>();
-  return objectOf(new Map([...headers].filter(([name]) => name.startsWith('arpeggio_'))));
+  const own = [...headers].filter(([name]) => name.startsWith('arpeggio_'));
+  return objectOf(new Map([...own, ['arpeggio_lost_from', JSON.stringify(queue)]]));
 }

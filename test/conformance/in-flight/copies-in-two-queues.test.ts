@@ -1,0 +1,152 @@
+// An exchange routes one task to the queues `work` and `audit`. Each queue's message runs, and only once.
+import type { Redis } from 'ioredis';
+import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
+import type { JsonText } from '#core/base/json-text.ts';
+import { amqpFromText, textFromAmqp } from '#core/celery/amqp-message.ts';
+import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
+import { deathsHeader } from '#core/celery/task-message.ts';
+import { BrokerKeys } from '#io/brokers/broker-keys.ts';
+import { RedisBroker } from '#io/brokers/redis/redis-broker.ts';
+import { redisFixture } from '../../support/redis/fixture.ts';
+import { queue, startLauncher, typeScriptTaker, type CurrentTaker } from '../rabbitmq-in-flight/consumers.ts';
+
+const runtimes = ['TypeScript', 'Celery'] as const;
+const keys = new BrokerKeys('');
+const redis = redisFixture();
+let launcher: Awaited<ReturnType<typeof startLauncher>>;
+let client: Redis;
+let broker: RedisBroker;
+let pods = 0;
+
+beforeAll(async () => {
+  launcher = await startLauncher();
+  client = redis.client();
+  broker = new RedisBroker({ client, prefix: '' });
+});
+beforeEach(() => client.flushall());
+afterAll(() => launcher.stop());
+
+function open(kind: (typeof runtimes)[number] | 'Busy' | 'WithoutQueueMarks'): Promise<CurrentTaker> {
+  const podUid = `pod-${(pods += 1)}`;
+  if (kind === 'TypeScript') return typeScriptTaker(client, podUid);
+  return launcher.open(kind === 'Celery' ? 'Current' : kind, redis.url(), podUid);
+}
+
+function sentThrough(exchange: string, text: string): string {
+  return textFromAmqp(amqpFromText(text)!, { exchange, routingKey: queue });
+}
+
+function message(id: string): string {
+  const [argsText, kwargsText] = ['[]' as JsonText, '{}' as JsonText];
+  return sentThrough('orders', encodeTaskMessage({ id, task: 'demo', argsText, kwargsText, queue, deliveryTag: id }));
+}
+
+const order = message('order');
+const besideHolder = { TypeScript: 'Copy', Celery: 'Held' } as const;
+const entriesOf = async ({ book }: CurrentTaker) =>
+  (await client.hvals(book)).map((each) => JSON.parse(each) as [{ headers: Record<string, unknown> }, '', string]);
+
+describe.each(runtimes.flatMap((a) => runtimes.map((b) => [a, b] as const)))('%s first, and then %s', (a, b) => {
+  let first: CurrentTaker;
+  let second: CurrentTaker;
+
+  beforeEach(async () => {
+    [first, second] = [await open(a), await open(b)];
+  });
+
+  test.each(['First', 'Again'] as const)('both queues run the task at the same time: delivery %s', async (arrival) => {
+    expect([await first.take(order), await second.take(order, arrival, 'audit')]).toEqual(['Run', 'Run']);
+  });
+
+  test.each([
+    ['requeued', order],
+    ['republished straight to its queue', sentThrough('', order)],
+  ])('a message that was %s runs after the other queue has stored the result', async (_how, text) => {
+    await first.take(order);
+    await client.set('celery-task-meta-order', '{"status": "SUCCESS", "result": 1}');
+    await first.finish(order, 3_600);
+    expect(await second.take(text, 'Again', 'audit')).toBe('Run');
+  });
+
+  test.each([queue, 'audit'])('a redelivery is recognized in each queue when %s ends first', async (early) => {
+    const third = await open(a);
+    await first.take(order);
+    await second.take(order, 'First', 'audit');
+    const redeliver = async () => [await third.take(order, 'Again'), await third.take(order, 'Again', 'audit')];
+    const finish = (from: string) => (from === queue ? first : second).finish(order, 10, from);
+    expect(await redeliver()).toEqual([besideHolder[a], besideHolder[b]]);
+    await finish(early);
+    expect(await redeliver()).toEqual(early === queue ? ['Ended', besideHolder[b]] : [besideHolder[a], 'Ended']);
+    await finish(early === queue ? 'audit' : queue);
+    expect(await redeliver()).toEqual(['Ended', 'Ended']);
+  });
+
+  test('the end in the second queue is recorded after that in the first has expired', async () => {
+    await first.take(order);
+    await second.take(order, 'First', 'audit');
+    await first.finish(order, 10);
+    await client.del((await client.keys(keys.call('*'))).filter((key) => !key.endsWith('@audit')));
+    await second.finish(order, 10, 'audit');
+    const [key, ...others] = await client.keys(keys.call('*'));
+    expect([await client.get(key!), others]).toEqual([expect.stringMatching(/^Over 10\n/), []]);
+    expect([await first.take(order, 'Again', 'audit'), await first.take(order, 'Again')]).toEqual(['Ended', 'Run']);
+  });
+
+  test('a message that its worker has given up runs, although the task has ended in the other queue', async () => {
+    await first.take(order);
+    await second.take(order, 'First', 'audit');
+    await second.finish(order, 0, 'audit');
+    await first.finish(order, 10);
+    expect(await first.take(order, 'Again', 'audit')).toBe('Run');
+  });
+});
+
+describe.each(runtimes)('a worker of %s', (runtime) => {
+  test('holds the messages of both queues at once', async () => {
+    const worker = await open(runtime);
+    expect([await worker.take(order), await worker.take(order, 'First', 'audit')]).toEqual(['Run', 'Run']);
+    await worker.finish(order, 10);
+    expect((await entriesOf(worker)).map((entry) => entry[2])).toEqual(['audit']);
+    await worker.finish(order, 10, 'audit');
+    expect(await entriesOf(worker)).toEqual([]);
+  });
+
+  test.each([[[queue]], [[queue, 'audit']]])('counts a death only against what the worker held: %s', async (held) => {
+    const [dead, worker] = [await open('Celery'), await open(runtime)];
+    for (const from of held) await dead.take(order, 'First', from);
+    await broker.retire(dead.podUid, 'Died');
+    for (const from of ['audit', queue]) expect(await worker.take(order, 'Again', from)).toBe('Run');
+    const marked = (await entriesOf(worker)).filter(([{ headers }]) => 'arpeggio_lost_from' in headers);
+    expect(marked.map((entry) => entry[2]).sort()).toEqual(held.toSorted());
+    if (held.length === 1) expect(marked[0]![0].headers[deathsHeader]).toEqual([0, 1]);
+    expect(await client.keys(keys.lost('*'))).toEqual([]);
+  });
+
+  test('recognizes the redelivery of a task that a worker of 0.8.0 runs, and runs the other queue', async () => {
+    const [older, worker] = [await open('WithoutQueueMarks'), await open(runtime)];
+    await older.take(order);
+    expect([await worker.take(order, 'Again'), await worker.take(order, 'Again', 'audit')]).toEqual(['Held', 'Run']);
+    await older.finish(order, 10);
+    expect(await worker.take(order, 'Again')).toBe('Ended');
+  });
+
+  test('leaves a record by which a worker of 0.8.0 recognizes a redelivery', async () => {
+    const [older, worker] = [await open('WithoutQueueMarks'), await open(runtime)];
+    await worker.take(order);
+    expect(await older.take(order, 'Again')).toBe(besideHolder[runtime]);
+    await worker.finish(order, 10);
+    expect(await older.take(order, 'Again')).toBe('Ended');
+  });
+});
+
+test('a busy Celery worker, which records in batches, keeps the two queues apart', async () => {
+  const [busy, other] = [await open('Busy'), await open('Celery')];
+  await busy.take(message('earlier'));
+  await busy.finish(message('earlier'), 10);
+  await busy.compare();
+  expect([await busy.take(order), await busy.take(order, 'First', 'audit')]).toEqual(['Run', 'Run']);
+  await busy.compare();
+  await busy.finish(order, 10);
+  await busy.compare();
+  expect([await other.take(order, 'Again'), await other.take(order, 'Again', 'audit')]).toEqual(['Ended', 'Held']);
+});
