@@ -197,7 +197,7 @@ export const queueFamilies: readonly KeyFamily[] = [
     holds: "kombu's bindings, and replies to remote control",
     owner: 'a Celery client or worker',
     lifetime: 'as in Celery. Late replies to the operator last up to 7 days',
-    cap: 'by the number of queues and clients',
+    cap: 'by the number of queues and clients. All pods share one binding for remote control',
     deletedBy: 'kombu',
     lingerSeconds: undefined,
     isFixed: true,

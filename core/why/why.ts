@@ -121,6 +121,7 @@ export interface ObservedQueue {
     | 'routes'
     | 'perKey'
     | 'unique'
+    | 'queueArguments'
   >;
   readonly status?: TaskQueueStatus;
 }

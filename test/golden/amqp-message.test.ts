@@ -55,7 +55,8 @@ describe('a message that Celery sent to RabbitMQ', () => {
     expect(decoded.ok && decoded.value.id).toBe(sent.headers['id']);
     // The broker of a quorum queue adds this one.
     const { 'x-delivery-count': _count, ...headers } = sent.headers;
-    expect(amqpFromText(text)).toEqual({ ...sent, headers });
+    const routed = routeOf(captured).exchange === '' ? {} : { arpeggio_routed: true };
+    expect(amqpFromText(text)).toEqual({ ...sent, headers: { ...headers, ...routed } });
   });
 
   test('differs from the one in Redis only by its ids', () => {

@@ -295,7 +295,7 @@ describe('a worker on RabbitMQ', () => {
     ends.push(() => launcher.stop());
     const celery = await launcher.open('Current', redis.url(), 'pod-celery', prefix);
     const [worker, sent] = [await open('pod-z'), message(queue, 'z1')];
-    await celery.take(sent.text);
+    await celery.take(sent.text, 'First', queue);
     await transport.publish([{ ...sent, text: markAsRepublished(sent.text) }]);
     expect(await worker.claim(1)).toEqual([]);
     // A worker without room does not ask again.

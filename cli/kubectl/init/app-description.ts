@@ -16,6 +16,8 @@ export const appDescriptionSchema = z.object({
       arguments: z.record(z.string(), z.unknown()),
       exchanges: z.array(z.string()),
       isTransient: z.boolean(),
+      /** The options that make it transient, such as `auto_delete=True`. */
+      transientOptions: z.array(z.string()).exactOptional(),
     }),
   ),
   hasBroadcasts: z.boolean().exactOptional(),

@@ -1,5 +1,6 @@
 // Generates the YAML that `kubectl arpeggio init` prints: TaskQueues and WorkerPools for an existing Celery app.
 import { chunksOf } from '#core/base/chunks.ts';
+import { formatDuration } from '#core/base/format-duration.ts';
 import { describeUnsafeSettings } from '#core/celery/settings/setting-concerns.ts';
 import { noticesOf } from '#core/celery/settings/setting-notices.ts';
 import { taskQueuesOfApp } from '#core/from-celery/app/task-queues-of-app.ts';
@@ -123,8 +124,22 @@ export function queueComments({
     'CHOOSE: this queue receives the dead letters of another queue, so no pool consumes it. To run them, add ' +
     'it to a pool.';
   const transient =
-    'CHOOSE: the app declares this queue as transient, and the operator creates a durable one. On RabbitMQ, make it durable in the app.';
-  return [...(isServed ? [] : [dead]), ...(queue?.isTransient === true ? [transient] : [])];
+    `CHOOSE: the app declares this queue with ${queue?.transientOptions?.join(', ') ?? 'transient options'}, but a ` +
+    "pool needs a queue that outlasts its pods. On RabbitMQ, remove that from the app's Queue, or clients cannot " +
+    'send to the queue that the operator creates.';
+  return [...(isServed ? ttlComments(queue) : [dead]), ...(queue?.isTransient === true ? [transient] : [])];
+}
+
+/** How long a pod takes to start is not known yet. On a new node it often takes this long. */
+const slowPodStartMs = 120_000;
+
+function ttlComments(queue: Queue | undefined): readonly string[] {
+  const ttlMs = queue?.arguments['x-message-ttl'];
+  if (typeof ttlMs !== 'number' || ttlMs > slowPodStartMs) return [];
+  return [
+    `CHOOSE: RabbitMQ drops a task that waits here for ${formatDuration(ttlMs)} (x-message-ttl), and a pod may take ` +
+      'longer to start. Raise that TTL, or give the pool autoscaling.minReplicas: 1.',
+  ];
 }
 
 function poolsFor(queues: readonly string[], { name, hasPoolPerQueue }: Options) {

@@ -110,7 +110,7 @@ function queueOf(entry: Entry, defaultBinding: Binding, warnings: TranslationWar
   if (entry['durable'] === false || entry['auto_delete'] === true || entry['exclusive'] === true)
     warnings.add(
       `transient ${name}`,
-      `the queue ${excerpt(name)} is declared as transient, but a TaskQueue is always durable`,
+      `the queue ${excerpt(name)} is declared as transient (durable=False, auto_delete or exclusive), but a TaskQueue is always durable`,
     );
   const bound = Array.isArray(bindings) ? bindings.filter(isFields) : [];
   return {

@@ -94,7 +94,7 @@ export function poolTroubles(pool: ObservedPool, context: WhyContext = {}): read
     ...unsafeSetting(pool),
     ...remoteControlTroubles(pool, context),
     ...missedRuns(pool),
-    ...expiredTaskTroubles(pool),
+    ...expiredTaskTroubles(pool, context),
     ...sharedQueueTroubles(pool, context),
     ...unusedPodTroubles(pool),
   ];

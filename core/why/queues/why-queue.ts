@@ -2,6 +2,7 @@
 // problems of the queue and its connection.
 import type { TaskQueueReason } from '#core/resources/reasons.ts';
 import { explainBacklog } from '../backlog/explain-backlog.ts';
+import { shortTtlTroubles } from '../pools/expired-tasks.ts';
 import { withBacklogWait } from './backlog-wait.ts';
 import { canvasLimitCause } from './canvas-limit.ts';
 import { leavingTroubles } from './leaving.ts';
@@ -67,6 +68,7 @@ export function queueTroubles(queue: ObservedQueue, context: WhyContext = {}): r
     ...readyConditionTrouble(queue, named),
     ...lowMemory(queue),
     ...lostMessages(queue),
+    ...shortTtlTroubles(queue, context),
     ...missingKeys(queue),
     ...leavingTroubles(queue),
   ];

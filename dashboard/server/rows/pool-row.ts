@@ -48,6 +48,7 @@ function observedPoolOf({ metadata, spec, status = {} }: WorkerPool): ObservedPo
       ejections,
       unusedPods,
       expiredTasks: status.expiredTasks,
+      podStart: status.podStart,
     }),
   };
 }

@@ -40,7 +40,7 @@ function observedQueueOf({ metadata, spec, status = {} }: TaskQueue): ObservedQu
     spec: {
       connection,
       ...defined({ queueName, paused, maxInFlight, rateLimit, etaWaitsIn, canvases, routes }),
-      ...defined({ perKey, unique, leaving: spec.leaving }),
+      ...defined({ perKey, unique, leaving: spec.leaving, queueArguments: spec.queueArguments }),
     },
     status,
   };

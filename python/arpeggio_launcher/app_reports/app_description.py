@@ -141,11 +141,14 @@ def _queue_fields(name: str, queue: Queue | None) -> dict[str, Any]:
         return {'name': name, 'arguments': {}, 'exchanges': [], 'isTransient': False}
     keys = ('expires', 'message_ttl', 'max_length', 'max_length_bytes', 'max_priority')
     options = {key: getattr(queue, key) for key in keys}
+    lasting = {'durable': True, 'auto_delete': False, 'exclusive': False}
+    transient = [f'{key}={not value}' for key, value in lasting.items() if bool(getattr(queue, key)) != value]
     return {
         'name': name,
         'arguments': to_rabbitmq_queue_arguments(queue.queue_arguments or {}, **options),
         'exchanges': [each.exchange.name for each in queue.bindings or [queue] if each.exchange is not None],
         'isTransient': bool(not queue.durable or queue.auto_delete or queue.exclusive),
+        **({'transientOptions': transient} if transient else {}),
     }
 
 

@@ -29,6 +29,9 @@ MAX_ARGUMENTS = 20
 
 Arguments = Mapping[str, Any]
 
+# The pool's queues that RabbitMQ deletes, with their messages, as soon as their last consumer is cancelled.
+auto_deleted_queues: set[str] = set()
+
 
 class Difference(NamedTuple):
     """The values are in quotes, or `none`."""
@@ -45,15 +48,19 @@ class ExistingQueues:
 
     def declare_or_accept(self, declare: Callable[..., Any], channel: Channel, *args: Any, **options: Any) -> Any:
         queue = options.get('queue')
-        # kombu names all options. Queues for remote control and events belong to one worker.
-        if args or not queue or any(options.get(name) for name in ('passive', 'exclusive', 'auto_delete')):
+        is_served = queue in self._lease.pod.queues
+        # kombu names all options.
+        if args or not queue or options.get('passive') or (not is_served and _is_of_one_client(options)):
             return declare(channel, *args, **options)
+        options['exclusive'] = False  # The operator and the pool's other pods need the queue too.
         attempt = functools.partial(_declare_aside, declare, channel, options)
         arguments = options.get('arguments') or {}
         reply = attempt(arguments)
-        if queue in self._lease.pod.queues and _is_stream(attempt, arguments, reply):
+        if is_served and _is_stream(attempt, arguments, reply):
             refuse_while(self._lease.pod, 'QueueIsStream', lambda: _stream_problem(queue, attempt, arguments))
             reply = attempt(arguments)
+        if is_served:
+            _record_auto_delete(queue, bool(options.get('auto_delete')), reply)
         if not isinstance(reply, Difference):
             self._record_difference(queue, None)
             return reply
@@ -73,6 +80,20 @@ class ExistingQueues:
             del self._differences[queue]
         # A new dictionary, since another thread may be serializing the old one for the lease.
         self._lease.concerns = {**self._lease.concerns, 'QueueArgumentsDiffer': sorted(self._differences.values())[:5]}
+
+
+def _is_of_one_client(options: Arguments) -> bool:
+    """Such are the queues for remote control, events and replies."""
+    return bool(options.get('exclusive') or (options.get('auto_delete') and not options.get('durable')))
+
+
+def _record_auto_delete(queue: str, is_declared: bool, reply: object) -> None:
+    """RabbitMQ compares `durable` first, then `auto_delete`, and then the arguments."""
+    differing = reply.name if isinstance(reply, Difference) else None
+    if differing != 'durable' and is_declared != (differing == 'auto_delete'):
+        auto_deleted_queues.add(queue)
+    else:
+        auto_deleted_queues.discard(queue)
 
 
 def _declare_aside(declare: Callable[..., Any], channel: Channel, options: Arguments, arguments: Arguments) -> Any:

@@ -22,7 +22,6 @@ from celery.worker.request import Request
 from kombu.message import Message
 
 from ..connections.redis_errors import REDIS_ERRORS
-from ..consuming.message_origin import origin_of
 from .channel_probe import ChannelProbe
 from .rabbit_record import RELEASED, Held, RabbitRecord, Reply, Verdict, may_be_copy
 from .record_batcher import RecordBatcher
@@ -46,13 +45,13 @@ class HeldMessages:
         # Messages that Celery's loop is about to settle, and whether each goes back to its queue.
         self._expected: dict[Message, bool] = {}
 
-    def has(self, message: Message) -> bool:
+    def has(self, message: Message, queue: str) -> bool:
         """Whether this worker runs the task of this message or of a copy in the same queue."""
-        return self._in_flight.has(self._in_flight.tag_for(message, origin_of(message)))
+        return self._in_flight.has(self._in_flight.tag_for(message, queue))
 
     def enter(self, message: Message, queue: str, may_batch: bool) -> Reply:
         """Never returns `UNSURE`: such a message is `HELD` until RabbitMQ has replied on its channel."""
-        if self.has(message) or (hasattr(message, 'probe') and not message.probe.has_reply()):
+        if self.has(message, queue) or (hasattr(message, 'probe') and not message.probe.has_reply()):
             return Reply(Verdict.HELD)
         if may_batch and self._batcher.try_enter(message, queue):
             self._mark_entered(message, queue)
@@ -67,7 +66,7 @@ class HeldMessages:
 
     def enter_unrecorded(self, message: Message, queue: str) -> Reply:
         """For a task that may begin while Redis is unavailable (`redis_outage.py`)."""
-        if self.has(message) or hasattr(message, 'probe'):
+        if self.has(message, queue) or hasattr(message, 'probe'):
             return Reply(Verdict.HELD)
         self._in_flight.enter_unrecorded(message, queue)
         self._mark_entered(message, queue)

@@ -30,6 +30,7 @@ from ..pod import Pod
 from ..suspects.isolation import Isolation
 from ..user_app.broadcast_queues import broadcast_queues_of
 from .consumer_timeout import ConsumerTimeout
+from .existing_queues import auto_deleted_queues
 from .held_messages import HeldMessages, may_be_repeated_call
 from .prefetch_count import PrefetchCount
 from .queue_limits import QueueLimits
@@ -263,7 +264,8 @@ class RabbitIntake(Intake):
 
     def _leave_shut_queue(self, request: Request, queue: str) -> None:
         self._subscriptions.leave(queue)
-        if _may_requeue(request):
+        # A subscription that stays would get the message again at once.
+        if _may_requeue(request) and queue not in auto_deleted_queues:
             _requeue(request)
         else:
             self._blocked.append(Waiting(request, time.monotonic()))
@@ -273,7 +275,7 @@ class RabbitIntake(Intake):
         return [each for each in dispatched if each not in self._remembered or self._holds(each)]
 
     def _holds(self, request: Request) -> bool:
-        return self.held.has(request.message)
+        return self.held.has(request.message, self.queue_of(request))
 
     def _must_wait(self, request: Request) -> bool:
         """A batched call needs no free slot. It waits for a loaded process, and for a suspect to run alone."""

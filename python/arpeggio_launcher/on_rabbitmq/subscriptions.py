@@ -14,6 +14,7 @@ from kombu import Consumer, Queue
 from kombu.common import Broadcast
 from kombu.message import Message
 
+from .existing_queues import auto_deleted_queues
 from .queue_limits import QueueLimits
 
 # How long deliveries may still arrive after the worker has cancelled its subscriptions.
@@ -46,7 +47,7 @@ class Subscriptions:
         return self.consumer is not None and isinstance(self.consumer._queues.get(queue), Broadcast)
 
     def leave(self, queue: str) -> None:
-        if self.is_broadcast(queue):
+        if self.is_broadcast(queue) or queue in auto_deleted_queues:
             return  # RabbitMQ would delete the queue with its only consumer.
         tag = self.consumer._active_tags.pop(queue, None)
         if tag:

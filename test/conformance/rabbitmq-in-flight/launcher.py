@@ -53,7 +53,8 @@ def books_of(kind, url, pod_uid, prefix):
 class Current:
     def __init__(self, url, pod_uid, prefix):
         self.books = books_of(InFlightRecord, url, pod_uid, prefix)
-        self.record = RabbitRecord(self.books, pod_uid, 'celery-task-meta-', Batching(['work', 'audit'], permit_seconds=600))
+        batching = Batching(['work', 'audit'], permit_seconds=600)
+        self.record = RabbitRecord(self.books, pod_uid, 'celery-task-meta-', batching)
 
     def take(self, text, queue, is_again, is_channel_dead):
         message = delivered(text, queue, is_again)

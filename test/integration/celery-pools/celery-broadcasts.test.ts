@@ -1,7 +1,7 @@
 // Runs an app with a Broadcast queue and without a result backend, and sends commands to its workers.
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { runPython } from '../../support/celery/celery.ts';
+import { forRelease, runPython } from '../../support/celery/celery.ts';
 import { CeleryWorkflows } from '../../support/celery/celery-workflows.ts';
 import { withBroker, type TestConnection } from '../../support/connection.ts';
 import { startLaunched } from '../../support/launched-celery.ts';
@@ -30,6 +30,24 @@ print(*(each.decode() for name in ('idle', 'full') for each in sorted(notes.lran
 print(notes.keys('*celery-task-meta-*'))`;
   expect(await runPython({ app, connection }, source)).toBe('celery@a celery@b celery@a celery@b\n[]');
   expect(await brokerKeysOf(connection).get('arp:w:a.1')).not.toContain('BroadcastsMissed');
+});
+
+test.each([
+  ['5.7.0', 3],
+  ['5.4.0', 4],
+] as const)('pods of Celery %s leave no binding of their own in Redis, however they end', async (release, db) => {
+  const connection = forRelease(release, redis.connection(db));
+  const settings = { consumeBroadcasts: true };
+  for (const [podUid, graceMs] of Object.entries({ stopped: 60_000, killed: 0 })) {
+    const pod = await startLaunched({ app, release, connection, podUid, pool: 'threads', settings });
+    onTestFinished(() => pod.stop(0));
+    const replies = await runPython({ app, release, connection }, 'print(app.control.ping(timeout=60, limit=1))');
+    expect(replies).toContain(`celery@${podUid}`);
+    await pod.stop(graceMs);
+  }
+  const keys = brokerKeysOf(connection);
+  const bound = await Promise.all(['celery.pidbox', 'everyone'].map((name) => keys.smembers(`_kombu.binding.${name}`)));
+  expect(bound).toEqual([['\x06\x16\x06\x16arpeggio.celery.pidbox'], ['celery\x06\x16\x06\x16arpeggio.everyone']]);
 });
 
 test('a pod reports missed broadcasts, stores the results of steps, refuses to grow, and lists a message without headers', async () => {

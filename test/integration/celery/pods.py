@@ -13,6 +13,8 @@ app = Celery("pods", broker="redis://127.0.0.1:1/0", backend="redis://127.0.0.1:
 app.conf.update(broker_read_url="redis://127.0.0.1:1/0", task_acks_late=False)
 media = Exchange("media", type="topic")
 app.conf.task_queues = [Queue("images", media, "image.#"), Queue("videos", media, "video.*")]
+if "AUTO_DELETE" in os.environ:
+    app.conf.task_queues.append(Queue(os.environ["AUTO_DELETE"], auto_delete=True))
 app.conf.update(json.loads(os.environ.get("OWN_SETTINGS", "{}")))
 notes = redis.Redis.from_url(os.environ["CELERY_RESULT_BACKEND"])
 

@@ -73,6 +73,28 @@ test.each(['5.7.0', '5.2.7'] as const)(
   },
 );
 
+test.each([
+  ['without', false],
+  ['with', true],
+])('a full pod loses no task of an auto_delete queue that RabbitMQ has %s that flag', async (word, autoDelete) => {
+  const queue = `previews-${word}`;
+  await rabbit.manage('PUT', `/queues/VHOST/${queue}`, { durable: true, auto_delete: autoDelete });
+  const place = { app, connection: withBroker(redis.connection(), rabbit.url) };
+  const pod = await startLaunched({ ...place, env: { AUTO_DELETE: queue }, queues: [queue], podUid: queue });
+  onTestFinished(() => pod.stop(0));
+  const send = (task: string, args: string, id: string) =>
+    `app.send_task('${task}', ${args}, task_id='${id}', queue='${queue}', declare=[])`;
+  const ids = ['a', 'b', 'c'].map((each) => `${queue}-${each}`);
+  // The first task keeps the only slot for longer than a full pod waits before it cancels its subscription.
+  const sends = [send('wait', `['${queue}']`, queue), ...ids.map((id) => send('add', '[1, 2]', id))];
+  await runPython(
+    place,
+    `import time\n${sends.join('\n')}\ntime.sleep(4)\nfrom pods import notes\nnotes.set('open:${queue}', 1)`,
+  );
+  for (const id of ids) await expect.poll(() => resultOf(id)).toContain('"result": 3');
+  expect(pod.output().includes("auto_delete is 'true' in the app and 'false' in RabbitMQ")).toBe(!autoDelete);
+});
+
 test('a pod that only hands a message back does not use up the delivery limit of its queue, and a task does', async () => {
   const deadLetters = { 'x-dead-letter-exchange': '', 'x-dead-letter-routing-key': 'given-up' };
   const args = { 'x-queue-type': 'quorum', 'x-delivery-limit': 1, ...deadLetters };

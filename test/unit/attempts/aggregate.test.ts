@@ -56,6 +56,11 @@ test('a merged call names its survivor, and counts neither as a failure nor with
   expect([worker.failed, tally]).toMatchObject([0, { failed: 0, other: 1, waited: emptyHistogram() }]);
 });
 
+test('the copies of a task in two queues are two attempts, even if they begin in the same millisecond', () => {
+  const { ended, worker } = follow({ notes: [begun, { ...begun, queue: 'audit' }, { ...returned, queue: 'audit' }] });
+  expect([ended, worker.running]).toMatchObject([[{ queue: 'audit' }], [{ queue: 'q' }]]);
+});
+
 describe('an attempt that has begun', () => {
   test.each<[string, readonly Partial<AttemptEventBatch>[], readonly string[], number]>([
     ['runs until its end is noted', [{}], [], 1],

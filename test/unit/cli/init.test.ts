@@ -232,6 +232,14 @@ describe('what init prints', () => {
       app: { queues: [queue('site'), queue('a,b')] },
       says: 'the queue a,b has a name that is not valid for a TaskQueue',
     },
+    {
+      app: { queues: [queue('site', { isTransient: true, transientOptions: ['auto_delete=True'] })] },
+      says: 'the app declares this queue with auto_delete=True',
+    },
+    {
+      app: { queues: [queue('site', { arguments: { 'x-message-ttl': 2_000 } })] },
+      says: 'RabbitMQ drops a task that waits here for 2s (x-message-ttl)',
+    },
     { app: { hasSchedule: true }, says: 'the app has a beat schedule' },
     { app: { gpuModules: ['torch'] }, says: 'the app imports torch' },
     { app: { broker: 'sqs' }, says: "the app's broker is sqs" },

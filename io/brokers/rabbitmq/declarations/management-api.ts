@@ -17,7 +17,7 @@ import type { QueueSettings } from './queue-settings.ts';
 
 const SILENCE_TIMEOUT_MS = 5_000;
 const settingColumns =
-  'name,arguments,policy,operator_policy,effective_policy_definition,messages_ready,messages_unacknowledged';
+  'name,auto_delete,arguments,policy,operator_policy,effective_policy_definition,messages_ready,messages_unacknowledged';
 
 /** The management API cannot be used. The message is for users, and contains no password. */
 export class ManagementUnavailable extends Error {
@@ -91,6 +91,7 @@ function settingsOf(row: Row): QueueSettings {
   return {
     arguments: (args ?? {}) as Row,
     policySettings: (settings ?? {}) as Row,
+    ...(row['auto_delete'] === true ? { isAutoDeleted: true } : {}),
     ...(typeof policy === 'string' ? { policy } : {}),
     ...(typeof ready === 'number' ? { ready } : {}),
     ...(typeof unacknowledged === 'number' ? { unacknowledged } : {}),

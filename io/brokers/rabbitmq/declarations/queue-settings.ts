@@ -12,6 +12,7 @@ export interface QueueSettings {
   readonly policy?: string;
   /** The settings that come from policies. Their names lack the `x-`. */
   readonly policySettings: Readonly<Record<string, unknown>>;
+  readonly isAutoDeleted?: boolean;
   readonly ready?: number;
   /** The number of messages that are delivered to any worker and not yet acknowledged. */
   readonly unacknowledged?: number;
@@ -22,7 +23,15 @@ export function factsOf(settings: QueueSettings): QueueFacts {
   return { loss: lossOf(settings), unacknowledged: settings.unacknowledged };
 }
 
+const autoDeleteLoss: QueueLoss = {
+  reason: 'QueueExpires',
+  says:
+    'is deleted with its messages when its last worker stops, and their tasks never run (auto_delete): remove ' +
+    'auto_delete from the app, and delete the queue when it is empty',
+};
+
 function lossOf(settings: QueueSettings): QueueLoss | undefined {
+  if (settings.isAutoDeleted === true) return autoDeleteLoss;
   const loss = lossySettings.find(
     ({ setting }) => find(settings, setting) !== undefined && !isHarmless(settings, setting),
   );

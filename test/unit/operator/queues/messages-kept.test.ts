@@ -49,6 +49,12 @@ test.each([
   expect(verdict.message).toContain(says);
 });
 
+test('a queue with auto_delete is said to lose its messages with its last worker', () => {
+  const facts = factsOf({ arguments: {}, policySettings: {}, isAutoDeleted: true });
+  const verdict = judgeMessagesKept('jobs', { state: 'Known', facts }, mq);
+  expect([verdict.reason, verdict.message]).toEqual(['QueueExpires', expect.stringContaining('remove auto_delete')]);
+});
+
 test('what is not known is said to be unknown, with the way out', () => {
   expect(judgeMessagesKept('jobs', { state: 'NotAsked' }, mq)).toMatchObject({
     status: 'Unknown',
