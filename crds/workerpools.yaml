@@ -74,6 +74,11 @@ spec:
           jsonPath: .spec.image
           description: The image of the workers.
           priority: 1
+        - name: Follows
+          type: string
+          jsonPath: .spec.workloadRef.name
+          description: The Deployment from which the pool takes its pod.
+          priority: 1
         - name: Message
           type: string
           jsonPath: .status.conditions[?(@.type=="Ready")].message

@@ -62,6 +62,10 @@ export interface Config {
   readonly allowedPodAnnotations: readonly string[];
   /** Labels that WorkerPools may set on their pods, in the format of `allowedPodAnnotations`. Default: none. */
   readonly allowedPodLabels?: readonly string[];
+  /** Namespaces in which a pool with `workloadRef` keeps root and `hostPath` volumes. Default: none. */
+  readonly rootAndHostPathNamespaces?: readonly string[];
+  /** Whether admission checks that the author of a pool may update the Deployment of its `workloadRef`. Default: no. */
+  readonly checksPoolAuthors?: boolean;
   /** Whether pods leave their user unset because the namespace assigns one, as on OpenShift. */
   readonly namespaceChoosesUser: boolean;
   /** How many ended runs of each namespace the history retains, and for how long. */
@@ -108,6 +112,8 @@ export function parseConfig(env: Environment): Config {
     workerImage: parseImage(env, 'ARPEGGIO_WORKER_IMAGE'),
     allowedPodAnnotations: parseList(env['ARPEGGIO_ALLOWED_POD_ANNOTATIONS'] ?? '', ','),
     allowedPodLabels: parseList(env['ARPEGGIO_ALLOWED_POD_LABELS'] ?? '', ','),
+    rootAndHostPathNamespaces: parseNames(env, 'ARPEGGIO_ROOT_AND_HOST_PATH_NAMESPACES'),
+    checksPoolAuthors: parseBoolean(env, 'ARPEGGIO_CHECKS_POOL_AUTHORS', false),
     namespaceChoosesUser: parseBoolean(env, 'ARPEGGIO_NAMESPACE_CHOOSES_USER', false),
     history: parseHistory(env),
     ...defined({ recordsMaxAgeMs: parseAge(env, 'ARPEGGIO_RECORDS_MAX_AGE'), defaultTtl: parseDefaultTtl(env) }),

@@ -25,6 +25,8 @@ podUser: auto # namespace on OpenShift, else fixed
 allowedPodAnnotations: []
 # Labels that WorkerPools may set on their pods, such as azure.workload.identity/use, kueue.x-k8s.io/* or team.
 allowedPodLabels: []
+# Namespaces in which a WorkerPool with workloadRef keeps the root user and the hostPath volumes of its Deployment.
+rootAndHostPathNamespaces: []
 
 replicas: 2 # operator pods partition the namespaces, and fail over to each other
 divideWork: true # false: one pod is the leader for all namespaces, and the others are standbys

@@ -4,6 +4,7 @@ import { nearestWord } from '#core/base/nearest-word.ts';
 import { canvasRunListSelectors } from '#core/queue-contents/select-canvas-runs.ts';
 import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
+import { withWorkload } from '#core/resources/worker-pool/workload-ref.ts';
 import type { WhyContext } from '#core/why/why.ts';
 import { listObjects } from '#io/kube/list.ts';
 import { keyOf, type KubeObject } from '#io/kube/object.ts';
@@ -138,7 +139,7 @@ export async function readWhyContext(call: Invocation, namespace?: string): Prom
     list<WorkerPool & KubeObject>(resources.workerPools),
     readOperatorPresences(call),
   ]);
-  return { queues, pools, nowMs: Date.now(), staleNamespaces: staleNamespacesOf(presences) };
+  return { queues, pools: pools?.map(withWorkload), nowMs: Date.now(), staleNamespaces: staleNamespacesOf(presences) };
 }
 
 /** Splits a cluster-wide context into one for each namespace. */

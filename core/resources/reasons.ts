@@ -287,6 +287,11 @@ export const workerPoolReadyReasons = {
   AnnotationNotAllowed:
     'spec.podAnnotations has an annotation that is not listed in allowedPodAnnotations of the Helm chart.',
   LabelNotAllowed: 'spec.podLabels has a label that is not listed in allowedPodLabels of the Helm chart.',
+  WorkloadNotFound:
+    'The Deployment of spec.workloadRef does not exist, and the pool has no earlier pod template of it.',
+  WorkloadRefused:
+    'The Deployment of spec.workloadRef has a privileged container or shares a namespace of the node, or it is not ' +
+    'clear which container is the worker.',
   SideContainerFailing:
     'A sidecar, an init container or an injected container cannot start or keeps failing; the message names it.',
   DeploymentNotOurs: 'A Deployment with the same name already exists and is not owned by this pool.',

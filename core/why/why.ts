@@ -86,6 +86,8 @@ export type CauseName =
   | 'TemplateInvalid'
   | 'BeatNotSending'
   | 'BeatNotReplaced'
+  | 'SecondBeat'
+  | 'WorkloadDiffers'
   | 'BeatEntryFails'
   | 'BeatTaskFails'
   | 'Unknown';
@@ -149,6 +151,7 @@ export interface ObservedPool {
     | 'unusedPods'
     | 'expiredTasks'
     | 'podStart'
+    | 'workload'
     | 'lastDecision'
   >;
 }

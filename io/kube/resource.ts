@@ -39,6 +39,7 @@ export const resources = {
   namespaces: { group: '', version: 'v1', plural: 'namespaces', kind: 'Namespace' },
   configMaps: { group: '', version: 'v1', plural: 'configmaps', kind: 'ConfigMap' },
   secrets: { group: '', version: 'v1', plural: 'secrets', kind: 'Secret' },
+  services: { group: '', version: 'v1', plural: 'services', kind: 'Service' },
   events: { group: 'events.k8s.io', version: 'v1', plural: 'events', kind: 'Event' },
   apiServices: { group: 'apiregistration.k8s.io', version: 'v1', plural: 'apiservices', kind: 'APIService' },
   leases: { group: 'coordination.k8s.io', version: 'v1', plural: 'leases', kind: 'Lease' },

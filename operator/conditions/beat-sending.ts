@@ -20,6 +20,8 @@ export interface BeatFacts extends Omit<PoolReadyFacts, 'replicas' | 'readyRepli
   readonly reading?: StoredBeatState;
   /** The new `status.beat`. Absent if Redis could not be read. */
   readonly beat?: BeatStatus;
+  /** Describes the pods outside of pools that run a beat of the same app. */
+  readonly otherBeats?: readonly string[];
 }
 
 /** Returns the `BeatSending` condition for what was observed. */
@@ -45,7 +47,13 @@ export function judgeBeatSending(facts: BeatFacts): Verdict {
   return sendingVerdict(pod, facts);
 }
 
-function sendingVerdict(pod: string, { beat }: BeatFacts): Verdict {
+function sendingVerdict(pod: string, { beat, otherBeats = [] }: BeatFacts): Verdict {
+  if (otherBeats.length > 0) {
+    const message =
+      `pod ${pod} is sending the scheduled tasks, and a second beat of the app runs in ${otherBeats.slice(0, 3).join(' and ')}. ` +
+      'If it uses the same broker, every entry is sent twice: stop it, or remove spec.celery.beat';
+    return verdict('True', 'SecondBeat', message);
+  }
   const failed = failedEntriesText(beat);
   return verdict(
     'True',

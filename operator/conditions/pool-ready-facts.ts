@@ -12,7 +12,14 @@ export interface PoolProblem {
 
 /** Whether the API server or the operator's own policy keeps the pool's pod template out of its Deployment. */
 export function isTemplateRefusal(problem: PoolProblem | undefined): boolean {
-  return ['DeploymentRefused', 'LabelNotAllowed', 'AnnotationNotAllowed'].some((reason) => reason === problem?.reason);
+  const reasons = [
+    'DeploymentRefused',
+    'LabelNotAllowed',
+    'AnnotationNotAllowed',
+    'WorkloadRefused',
+    'WorkloadNotFound',
+  ];
+  return reasons.some((reason) => reason === problem?.reason);
 }
 
 /** The facts that decide whether a pool matches its spec. */

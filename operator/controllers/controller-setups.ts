@@ -8,12 +8,14 @@ import { createWorkerPoolController } from './worker-pool/worker-pool-setup.ts';
 import { createWorkflowTemplateController } from './workflow-template/workflow-template.ts';
 import { createRanAnnotationController } from './workflow/ran-annotation-controller.ts';
 import { createWorkflowController } from './workflow/workflow-setup.ts';
+import { createWorkloadController } from './workload/workload.ts';
 
 /** The factories of all controllers of the operator. The leader creates them, and runs them while it leads. */
 export const controllerSetups: readonly ((deps: ControllerDeps) => ControllerSetup)[] = [
   createTaskQueueController,
   createWorkerPoolController,
   createBeatController,
+  createWorkloadController,
   createWorkflowController,
   createWorkflowTemplateController,
   createCronWorkflowController,

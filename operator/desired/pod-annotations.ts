@@ -41,6 +41,6 @@ export function findForbiddenLabel(
   return { reason: 'LabelNotAllowed', message: `pods may not have the label ${name}: ${advice}` };
 }
 
-function isAllowed(name: string, allowed: readonly string[]): boolean {
+export function isAllowed(name: string, allowed: readonly string[]): boolean {
   return allowed.some((each) => (each.endsWith('*') ? name.startsWith(each.slice(0, -1)) : name === each));
 }

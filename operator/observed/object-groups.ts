@@ -45,12 +45,18 @@ export function poolGroups({ metadata: { namespace }, spec }: WorkerPool): reado
     ...spec.queues.map((name) => servingGroup(namespace, name)),
     ...(spec.autoscaling?.startAhead === undefined ? [] : [aheadGroup(namespace)]),
     ...(spec.celery?.beat === undefined ? [] : [beatGroup(namespace)]),
+    ...(spec.workloadRef === undefined ? [] : [followingGroup(namespace)]),
   ];
 }
 
 /** The WorkerPools of a namespace that have `startAhead`. */
 export function aheadGroup(namespace: string): string {
   return `ahead:${namespace}`;
+}
+
+/** The WorkerPools of a namespace that have `workloadRef`. */
+export function followingGroup(namespace: string): string {
+  return `following:${namespace}`;
 }
 
 /** The WorkerPools of a namespace that have a beat. */

@@ -27,7 +27,9 @@ export function celeryPoolsOn(ref: ConnectionRef, reflectors: Observed): readonl
 export function appOf({ spec }: WorkerPool): string {
   const known = appIdCache.get(spec);
   if (known !== undefined) return known;
-  const text = JSON.stringify([spec.image, spec.celery?.app, spec.env, spec.envFrom]);
+  // The effective `workloadRef` has the digest of the followed template, and so of its variables.
+  const followed = spec.workloadRef === undefined ? [] : [spec.workloadRef];
+  const text = JSON.stringify([spec.image, spec.celery?.app, spec.env, spec.envFrom, ...followed]);
   const app = createHash('sha256').update(text).digest('hex').slice(0, 16);
   appIdCache.set(spec, app);
   return app;

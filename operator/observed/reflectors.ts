@@ -9,6 +9,7 @@ import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
 import type { WorkflowTemplate } from '#core/resources/templates/workflow-template.ts';
 import { poolLabel, workerSelector } from '#core/resources/worker-pool/worker-labels.ts';
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
+import { withWorkload } from '#core/resources/worker-pool/workload-ref.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import type { Telemetry } from '#core/telemetry/telemetry.ts';
 import type { KubeClient } from '#io/kube/client.ts';
@@ -52,6 +53,13 @@ interface OpenReflectorsOptions {
   readonly telemetry?: Telemetry | undefined;
 }
 
+/** The cache has the effective spec of a pool that follows a Deployment, so no reader needs to know where it is from. */
+const poolOptions = {
+  scope: { resource: resources.workerPools },
+  indexKeysOf: poolGroups,
+  refine: (pool: WorkerPool): WorkerPool => withWorkload(withoutEmptySpecKeys(pool)),
+};
+
 /** Starts watching all resources that controllers read. */
 export function openReflectors(
   client: KubeClient,
@@ -86,9 +94,8 @@ export function openReflectors(
       indexKeysOf: queueGroups,
     }),
     workerPools: new Reflector<WorkerPool>({
-      ...customResource,
-      scope: { resource: resources.workerPools },
-      indexKeysOf: poolGroups,
+      ...base,
+      ...poolOptions,
     }),
     // Deployments stay whole, because a busy pool's pod template is applied again from this cache.
     deployments: new Reflector<Deployment>({

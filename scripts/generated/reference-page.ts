@@ -6,6 +6,7 @@ import { buildObjectSchema } from '#core/resources/crd/custom-resource-definitio
 import type { OpenApiSchema } from '#core/resources/crd/open-api-schema.ts';
 import { isPatternRule } from '#core/resources/crd/pattern-messages.ts';
 import { beatSendingReasons } from '#core/resources/worker-pool/beat-sending-reasons.ts';
+import { workloadFollowedReasons } from '#core/resources/worker-pool/workload-ref.ts';
 import {
   failureTypes,
   messagesKeptReasons,
@@ -45,6 +46,7 @@ export const reasonTables = {
   'WorkerPool, condition PodsSchedulable': podsSchedulableReasons,
   'WorkerPool, condition SettingsSafe': settingsSafeReasons,
   'WorkerPool, condition BeatSending': beatSendingReasons,
+  'WorkerPool, condition WorkloadFollowed': workloadFollowedReasons,
   'WorkerPool, Kubernetes events': workerPoolEventReasons,
   'WorkerPool, status.lastDecision': scalingDecisionReasons,
 } as const;

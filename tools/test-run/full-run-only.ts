@@ -7,6 +7,7 @@ export const FULL_RUN_FILES: Readonly<Record<string, string>> = {
   'test/cluster/adaptive-scaling.test.ts': 'the adaptive policy and the model of its replay, on real pods',
   'test/cluster/shared-cluster.test.ts': "one team's mistakes beside another team, and the APIService, on real pods",
   'test/cluster/moving-in.test.ts': 'a native Deployment that moves to a pool and back, under pod policies',
+  'test/cluster/following.test.ts': 'a pool that follows the Deployment of a chart through its upgrade and rollback',
   'test/cluster/typescript-project.test.ts': 'TypeScript projects, from arpeggio init to real pods',
   'test/integration/install/init-builds.test.ts': 'images from arpeggio init, with patches and private registries',
   'test/integration/tooling/bench.test.ts': 'every row of the benchmark at a tiny size',

@@ -22,7 +22,7 @@ export function poolColumns(contextIn: (namespace: string) => WhyContext): reado
     { title: 'READY', of: ({ status }) => (status === undefined ? undefined : readyText(status)) },
     { title: 'MOST', of: ({ spec }) => spec.autoscaling?.maxReplicas ?? spec.replicas ?? 1 },
     { title: 'BUSY', of: ({ status }) => (status?.slots === undefined ? undefined : busyText(status.slots)) },
-    { title: 'IMAGE', of: ({ spec }) => spec.image, isWide: true },
+    { title: 'IMAGE', of: ({ spec, status }) => spec.image ?? status?.workload?.image, isWide: true },
     { title: 'DECISION', of: ({ status }) => status?.lastDecision?.reason, isWide: true },
     { title: 'WHY', of: (pool) => formatWhyOnOneLine(whyPool(pool, contextIn(pool.metadata.namespace))) },
   ];

@@ -3,6 +3,7 @@ import type { CronWorkflow } from '#core/resources/schedules/cron-workflow.ts';
 import type { WorkflowTemplate } from '#core/resources/templates/workflow-template.ts';
 import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
+import { withWorkload } from '#core/resources/worker-pool/workload-ref.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import { canvasLimitCause } from '#core/why/queues/canvas-limit.ts';
 import { observedRunOf } from '#core/why/doctor/run-troubles.ts';
@@ -73,7 +74,7 @@ const explainers: Readonly<Record<Kind, Explainer>> = {
     const [queue = object as TaskQueue & KubeObject] = await withErrorTexts(call, [object as TaskQueue & KubeObject]);
     return withKeyDetails(call, queue, await withWaitingNames(call, queue.metadata.name, whyQueue(queue, context)));
   },
-  pool: (object, context) => whyPool(object as WorkerPool & KubeObject, context),
+  pool: (object, context) => whyPool(withWorkload(object as WorkerPool & KubeObject), context),
 };
 
 async function whyOf(call: Invocation, word: string, context: WhyContext): Promise<Why> {

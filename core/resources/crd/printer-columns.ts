@@ -176,6 +176,13 @@ export const printerColumns: Readonly<Record<ResourceKind, readonly PrinterColum
     },
     { name: 'Image', type: 'string', jsonPath: '.spec.image', description: 'The image of the workers.', priority: 1 },
     {
+      name: 'Follows',
+      type: 'string',
+      jsonPath: '.spec.workloadRef.name',
+      description: 'The Deployment from which the pool takes its pod.',
+      priority: 1,
+    },
+    {
       name: 'Message',
       type: 'string',
       jsonPath: conditionPath('Ready', 'message'),

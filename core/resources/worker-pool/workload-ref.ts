@@ -77,6 +77,17 @@ export const workloadStatusSchema = z
 
 export type WorkloadStatus = NonNullable<z.output<typeof workloadStatusSchema>>;
 
+/** The reasons of the condition WorkloadFollowed, which a pool with `workloadRef` has. */
+export const workloadFollowedReasons = {
+  Followed: 'The Deployment exists, fits the pool and has no pods of its own.',
+  WorkloadNotFound: 'The Deployment does not exist. The pool keeps the last pod template that it has applied.',
+  WorkloadRefused: 'The pool cannot use the pod template, and keeps its previous one. The message says why.',
+  CommandDiffers: "The Deployment's command has an app, a queue, a beat or a changed option that the pool lacks.",
+  WorkloadRunning: "The Deployment has replicas, so its own workers run beside the pool's.",
+} as const;
+
+export type WorkloadFollowedReason = keyof typeof workloadFollowedReasons;
+
 interface FollowingPool {
   readonly spec: { readonly workloadRef?: { readonly name: string } };
   readonly status?: { readonly workload?: WorkloadStatus };

@@ -67,6 +67,11 @@ export function beatTroubles(pool: ObservedPool): readonly Trouble[] {
       }),
       ...ofEntries,
     ];
+  if (reason === 'SecondBeat') {
+    const sentence = `${subject} is not the only one: ${message}`;
+    // The other beat may use another broker.
+    return [{ ...troubleOf({ cause: 'SecondBeat', sentence, command }), level: 'Warning' }, ...ofEntries];
+  }
   if (status === undefined || status === 'True' || reason === 'BeatStarting') return ofEntries;
   const sentence = `${subject} ${status === 'False' ? 'is not' : 'may not be'} sending scheduled tasks: ${message}`;
   return [troubleOf({ cause: 'BeatNotSending', sentence, command }, rootCauseInMessage(message)), ...ofEntries];

@@ -8,6 +8,7 @@ import { describeCommand, doctorCommand, patchCommand } from '../suggested-comma
 import { queuesByName } from '../object-indexes.ts';
 import { ejectionTroubles } from './ejected-pods.ts';
 import { expiredTaskTroubles } from './expired-tasks.ts';
+import { describeWorkload, workloadTroubles } from './followed-workload.ts';
 import { otherScalerCauses } from './other-scaler-cause.ts';
 import { withPredictions } from './pods-ahead.ts';
 import { slotsText, startingPodsCause } from './pool-capacity.ts';
@@ -43,6 +44,7 @@ export function whyPool(pool: ObservedPool, context: WhyContext = {}): Why {
     ...describePoolCommands(pool),
     ...warningsOf(troubles),
     ...memoryDeathsOf(pool, context),
+    ...describeWorkload(pool),
     ...results,
     perTaskHint(pool),
   ]);
@@ -91,6 +93,7 @@ export function poolTroubles(pool: ObservedPool, context: WhyContext = {}): read
     ...startupErrorTroubles(pool),
     ...longLoadTroubles(pool, context),
     ...beatTroubles(pool),
+    ...workloadTroubles(pool),
     ...unsafeSetting(pool),
     ...remoteControlTroubles(pool, context),
     ...missedRuns(pool),

@@ -1,6 +1,7 @@
 // Converts a WorkerPool to the compact row that the dashboard's server streams to browsers.
 import { defined } from '#core/base/defined.ts';
 import type { WorkerPool, WorkerPoolSpec, WorkerPoolStatus } from '#core/resources/worker-pool/worker-pool.ts';
+import { withWorkload } from '#core/resources/worker-pool/workload-ref.ts';
 import { failedEntries } from '#core/why/pools/beat-trouble.ts';
 import { describeScalingDecision } from '#core/why/pools/scaling-decision-text.ts';
 import type { ObservedPool } from '#core/why/why.ts';
@@ -15,7 +16,7 @@ export function poolRow(pool: WorkerPool): PoolRow {
     isReady: isConditionTrue(conditions, 'Ready'),
     isPaused: spec.paused === true,
     queues: spec.queues,
-    seen: observedPoolOf(pool),
+    seen: observedPoolOf(withWorkload(pool)),
     ...(spec.celery?.beat === undefined ? {} : { hasBeat: true }),
     ...replicaLimitsOf(spec),
     ...defined({ ready, busy: slots?.busy }),
@@ -42,6 +43,7 @@ function observedPoolOf({ metadata, spec, status = {} }: WorkerPool): ObservedPo
       readyReplicas,
       slots,
       beat,
+      workload: status.workload,
       ahead,
       keyRulesVersion,
       startup,

@@ -30,6 +30,7 @@ import { buildBeatDeployment } from '../../desired/beat-deployment.ts';
 import { connectionVersionFor } from '../../desired/connection-version.ts';
 import { mountsOf } from '../../desired/connection-volume.ts';
 import { findForbiddenAnnotation, findForbiddenLabel } from '../../desired/pod-annotations.ts';
+import { buildWithWorkload } from '../../desired/workload/workload-deployment.ts';
 import {
   isSuperseded,
   mayShowEarlierErrors,
@@ -44,7 +45,9 @@ import type { ControllerDeps } from '../controller-deps.ts';
 import { DeploymentApplier } from '../worker-pool/deployment-applier.ts';
 import { DigestKey } from '../worker-pool/digest-key.ts';
 import { LauncherProvider } from '../worker-pool/launcher-provider.ts';
+import { WorkloadReader } from '../workload/workload-reader.ts';
 import { BeatOutcomes } from './beat-outcomes.ts';
+import { OtherBeats } from './other-beats.ts';
 
 /** How often Redis is polled. There is no notification when a beat has sent a task. */
 const pollIntervalMs = 5_000;
@@ -63,6 +66,8 @@ interface BeatDeployer {
   readonly applier: DeploymentApplier;
   readonly launcher: LauncherProvider;
   readonly replicaSets: ReplicaSetReader;
+  readonly workload: WorkloadReader;
+  readonly otherBeats: OtherBeats;
 }
 
 interface TrackedBeat {
@@ -125,6 +130,7 @@ export class BeatController implements Controller {
       image: pool.spec.image ?? config.workerImage,
       ...(await this.#observePods(keyOf(pool), applied)),
       ...defined({ reading, beat }),
+      otherBeats: await this.#deployerOf(keyOf(pool)).otherBeats.find(pool, this.#deps),
     };
   }
 
@@ -180,15 +186,20 @@ export class BeatController implements Controller {
       ...mountsOf(state.connection.settings),
     };
     const key = keyOf(pool);
-    const { applier, launcher } = this.#deployerOf(key);
+    const { applier, launcher, workload } = this.#deployerOf(key);
+    const followed = await workload.podOf(pool);
+    if (!followed.ok) return followed;
     const existing = await applier.find(`${metadata.namespace}/${beatNameOf(metadata.name)}`);
     const seen = { deployment: existing, pods: this.#beats.pods.group(key), replicas: inputs.replicas };
     const version = connectionVersionFor(state.connection, await this.#digestKey.get(), existing);
     return launcher.apply(pool, seen, ({ mountsLauncher }) =>
-      applier.apply(buildBeatDeployment(pool, { ...inputs, ...version, mountsLauncher }), {
-        existing,
-        ownerUid: metadata.uid,
-      }),
+      applier.apply(
+        buildWithWorkload(buildBeatDeployment, pool, followed.value, { ...inputs, ...version, mountsLauncher }),
+        {
+          existing,
+          ownerUid: metadata.uid,
+        },
+      ),
     );
   }
 
@@ -197,6 +208,8 @@ export class BeatController implements Controller {
       applier: new DeploymentApplier(this.#deps.client, this.#beats.deployments),
       launcher: new LauncherProvider(this.#deps),
       replicaSets: new ReplicaSetReader(this.#deps),
+      workload: new WorkloadReader(this.#deps),
+      otherBeats: new OtherBeats(),
     };
     this.#deployers.set(key, deployer);
     return deployer;

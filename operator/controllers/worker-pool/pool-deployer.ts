@@ -18,6 +18,9 @@ import { type ConnectionVersion, connectionVersionFor, connectionVersionIn } fro
 import { buildDeployment } from '../../desired/deployment.ts';
 import { keepTemplate } from '../../desired/keep-template.ts';
 import { withReadinessProbe } from '../../desired/readiness-probe.ts';
+import { securityPolicyOf } from '../../desired/workload/follow-workload.ts';
+import { buildWithWorkload } from '../../desired/workload/workload-deployment.ts';
+import { hasLostPermission } from '../../desired/workload/workload-security.ts';
 import { readNamespaceUid } from '../../observed/namespace-uids.ts';
 import { isUnderKueue } from '../../observed/kueue.ts';
 import { findForbiddenAnnotation, findForbiddenLabel } from '../../desired/pod-annotations.ts';
@@ -48,13 +51,18 @@ export class PoolDeployer {
     if (applied.ok) return { deployment: applied.value };
     const [problem, { deployment, queues, currentReplicas }] = [applied.error, seen];
     if (deployment === undefined || !isOwnedBy(deployment, pool) || !mayResize(problem, seen)) return { problem };
-    if (!queues.ok || this.#hasForbiddenMetadata(pool, deployment)) {
+    if (!queues.ok || this.#isForbidden(pool, deployment)) {
       if (replicas < currentReplicas) await state.applier.resize(deployment, replicas);
       return { problem };
     }
     const resized = await state.applier.resize(deployment, replicas);
     const message = describeRefusal(problem.message, resized);
     return { ...(resized.ok ? { deployment: resized.value } : {}), problem: { ...problem, message } };
+  }
+
+  #isForbidden(pool: WorkerPool, deployment: Deployment): boolean {
+    const policy = securityPolicyOf(pool, this.#deps.config);
+    return this.#hasForbiddenMetadata(pool, deployment) || hasLostPermission(deployment, policy);
   }
 
   /** Whether the previous template has a label or annotation that is no longer allowed. It may then start no pod. */
@@ -99,6 +107,8 @@ export class PoolDeployer {
     { ref, ...target }: PoolQueues & ConnectionVersion & { readonly replicas: number },
   ): Promise<Result<Deployment, PoolProblem>> {
     const { deployment } = seen;
+    const followed = await state.workload.podOf(pool);
+    if (!followed.ok) return followed;
     const pods = this.#deps.reflectors.pods.group(keyOf(pool));
     const inputs = {
       ...target,
@@ -117,7 +127,8 @@ export class PoolDeployer {
       { deployment, pods, replicas: target.replicas },
       ({ mountsLauncher, isTemplateBroken }) => {
         const release = templateHashOf(pool.spec);
-        const desired = withRelease(buildDeployment(pool, { ...inputs, mountsLauncher }), release, deployment);
+        const built = buildWithWorkload(buildDeployment, pool, followed.value, { ...inputs, mountsLauncher });
+        const desired = withRelease(built, release, deployment);
         const probed = pool.spec.runtime === 'Celery' ? desired : withReadinessProbe(desired, deployment);
         const adjusted = keepTemplate(probed, {
           pool,
@@ -126,7 +137,9 @@ export class PoolDeployer {
           operatorVersion: version,
           chartValues: [this.imageOf(pool), this.#deps.config.namespaceChoosesUser],
           isWorking: () =>
-            !isTemplateBroken && state.idleness.isWorking(idlenessInputsOf(pool, seen), this.#deps.nowMs()),
+            !isTemplateBroken &&
+            !hasLostPermission(deployment, securityPolicyOf(pool, this.#deps.config)) &&
+            state.idleness.isWorking(idlenessInputsOf(pool, seen), this.#deps.nowMs()),
         });
         return state.applier.apply(forRollout(adjusted), { existing: deployment, ownerUid: pool.metadata.uid });
       },

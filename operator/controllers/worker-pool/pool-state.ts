@@ -7,6 +7,7 @@ import { ClockSkewCorrector } from '../../observed/workers/clock-skew-corrector.
 import { OnlineWorkers } from '../../observed/workers/online-workers.ts';
 import { UnresponsivePods } from '../../observed/workers/unresponsive-pods.ts';
 import type { ControllerDeps } from '../controller-deps.ts';
+import { WorkloadReader } from '../workload/workload-reader.ts';
 import { DeploymentApplier } from './deployment-applier.ts';
 import { DeviceMeter } from './device-meter.ts';
 import { EjectionReporter } from './ejection-reporter.ts';
@@ -30,6 +31,7 @@ export interface PoolState {
   readonly uid: string;
   readonly applier: DeploymentApplier;
   readonly launcher: LauncherProvider;
+  readonly workload: WorkloadReader;
   readonly writer: StatusWriter<WorkerPool>;
   readonly evictionAnnotations: EvictionAnnotations;
   readonly otherScaler: OtherScalerDetector;
@@ -58,6 +60,7 @@ export function newPoolState(uid: string, deps: ControllerDeps, annotator: PodAn
     sizeMemory: {},
     applier: new DeploymentApplier(client, reflectors.deployments),
     launcher: new LauncherProvider(deps),
+    workload: new WorkloadReader(deps),
     writer: new StatusWriter({
       client,
       resource: resources.workerPools,

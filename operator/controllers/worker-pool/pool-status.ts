@@ -17,6 +17,11 @@ import { describeRefusedWrite } from '../../conditions/refused-writes.ts';
 import { withRestarts } from '../../conditions/restarting-workers.ts';
 import { judgeScalingLimited } from '../../conditions/scaling-limited.ts';
 import { judgeSettingsSafe, withoutStaleSettingsSafe } from '../../conditions/settings-safe.ts';
+import {
+  judgeWorkloadFollowed,
+  withoutStaleWorkloadFollowed,
+  workloadProblemOf,
+} from '../../conditions/workload-followed.ts';
 import type { Deployment } from '../../observed/observed-objects.ts';
 import type { PoolReconcileResult } from './pool-reconcile-result.ts';
 import type { Decisions } from './scaling-decision.ts';
@@ -31,7 +36,7 @@ export function buildPoolStatus(
   const { replicas = 0 } = podCountsOf(pass);
   // Without a new verdict the old one stays, but it must not ask for a TaskQueue that has been created since.
   const current = status?.conditions?.filter(({ reason }) => reason !== 'QueueNotFound' || pass.problem !== undefined);
-  const known = withoutStaleSettingsSafe(current, pool.spec.runtime);
+  const known = withoutStaleSettingsSafe(withoutStaleWorkloadFollowed(current, pool), pool.spec.runtime);
   const judgedAt = { generation: metadata.generation, now: formatConditionTime(nowMs) };
   const verdicts = verdictsOf(pool, pass, nowMs);
   const isReady = verdicts.some((each) => each.type === 'Ready' && each.status === 'True');
@@ -50,8 +55,8 @@ export function buildPoolStatus(
     ...defined({ template: pass.template, startup: pass.seen.startup, ejections: pass.ejections }),
     ...policyStatusOf(pass),
     ...defined({ remoteControl: pass.seen.remoteControl, wrongClocks: pass.seen.wrongClocks }),
-    // The beat controller owns this field.
-    ...defined({ beat: status?.beat }),
+    // The beat and workload controllers own these fields.
+    ...defined({ beat: status?.beat, workload: status?.workload }),
     ...decisions,
   };
 }
@@ -82,6 +87,7 @@ function whyOf(
     ejectionReasonOf(pass) ??
     faultInConditions({ status: { conditions } })?.reason ??
     beatProblem?.why.cause ??
+    workloadProblemOf(pool)?.reason ??
     lastDecision.reason
   );
 }
@@ -108,6 +114,7 @@ function verdictsOf(pool: WorkerPool, pass: PoolReconcileResult, nowMs: number):
     judgeScalingLimited({ verdict, spec, ...defined({ waitsFor, otherScaler }) }),
     judgePodsSchedulable(seen.pods),
     ...(settings === undefined ? [] : [settings]),
+    ...judgeWorkloadFollowed(pool),
   ];
 }
 

@@ -16,9 +16,9 @@ import { launcher, withoutWhiteSpace } from './launcher.ts';
 /**
  * The UID of the first user that is added to an image. The files of such images are often readable by that user only.
  */
-const defaultUid = 1_000;
+export const defaultUid = 1_000;
 /** Images for OpenShift give group 0 the same access as their user. */
-const rootGroup = 0;
+export const rootGroup = 0;
 /** The group of files in volumes. It is the same as for TypeScript workers, so that both can share a claim. */
 const volumeGroup = 65_532;
 

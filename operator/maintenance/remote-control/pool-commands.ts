@@ -40,7 +40,7 @@ export class PoolCommands {
     const deployment = reflectors.deployments.get(key);
     const restartedAt = (deployment && lastRestartOf(deployment)) ?? '';
     const everyMs = reflectors.pods.group(key).length > 0 ? readEveryMs.withPods : readEveryMs.atZero;
-    const facts = [pool.metadata.generation, restartedAt, everyMs].join();
+    const facts = [pool.metadata.generation, pool.status?.workload?.templateHash, restartedAt, everyMs].join();
     if (!isForced && facts === this.#lastRead.facts && nowMs() < this.#lastRead.atMs + everyMs) return;
     await this.#adopt(pool, revisionOf(pool, restartedAt), await this.#store.readCommands(key));
     this.#lastRead = { facts, atMs: nowMs() };

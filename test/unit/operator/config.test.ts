@@ -21,6 +21,8 @@ describe('the configuration', () => {
       workerImage: 'worker:1',
       allowedPodAnnotations: [],
       allowedPodLabels: [],
+      rootAndHostPathNamespaces: [],
+      checksPoolAuthors: false,
       namespaceChoosesUser: false,
       cacheBounds: { maxEntries: 200_000, maxBytes: 128 * 1024 ** 2, maxLargeBytes: 100 * 1024 ** 3 },
       history: { maxRuns: 2_000, maxAgeMs: 30 * 86_400_000 },

@@ -23,6 +23,13 @@ spec:
         || authorizer.group('').resource('pods').namespace(request.namespace).check('create').allowed()
       message: writing a WorkerPool needs the right to create pods in its namespace, because it runs pods on your behalf
       reason: Forbidden
+    # The pool's pods get that Deployment's labels and annotations, whatever allowedPodLabels and allowedPodAnnotations list.
+    - expression: >-
+        !has(object.spec.workloadRef) || (request.operation == 'UPDATE' && object.spec == oldObject.spec)
+        || authorizer.group('apps').resource('deployments').namespace(request.namespace).name(object.spec.workloadRef.name).check('update').allowed()
+      messageExpression: >-
+        'a WorkerPool with workloadRef needs the right to update Deployment ' + object.spec.workloadRef.name + ', because it runs the pods of that Deployment on your behalf'
+      reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

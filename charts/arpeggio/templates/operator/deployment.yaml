@@ -91,6 +91,12 @@ spec:
             - name: ARPEGGIO_ALLOWED_POD_LABELS
               value: {{ join "," . | quote }}
             {{- end }}
+            {{- with .Values.rootAndHostPathNamespaces }}
+            - name: ARPEGGIO_ROOT_AND_HOST_PATH_NAMESPACES
+              value: {{ join "," . | quote }}
+            {{- end }}
+            - name: ARPEGGIO_CHECKS_POOL_AUTHORS
+              value: {{ .Values.admissionPolicy.enabled | quote }}
             - name: ARPEGGIO_NAMESPACE_CHOOSES_USER
               value: {{ include "arpeggio.namespaceChoosesUser" . | quote }}
             - name: ARPEGGIO_SHOW_RESULTS

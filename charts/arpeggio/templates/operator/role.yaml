@@ -47,6 +47,10 @@ rules:
   - apiGroups: [apps]
     resources: [replicasets]
     verbs: [list]
+  # To name the Services that select the pods of a pool with workloadRef.
+  - apiGroups: [""]
+    resources: [services]
+    verbs: [list]
   # The launcher that the pods of a Celery pool mount. It is garbage-collected with its pool.
   - apiGroups: [""]
     resources: [configmaps]

@@ -1,0 +1,49 @@
+// Gets the pod of a WorkerPool with `spec.workloadRef`, for the controllers that apply the pool's Deployments.
+import { fail, ok, type Result } from '#core/base/result.ts';
+import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
+import { keyOf } from '#io/kube/object.ts';
+import { resources } from '#io/kube/resource.ts';
+import { readObject } from '#io/kube/verbs.ts';
+import type { PoolProblem } from '../../conditions/pool-ready-facts.ts';
+import { followWorkload, type FollowedPod } from '../../desired/workload/follow-workload.ts';
+import { keptTemplateOf, templateOfWorkload, type WorkloadTemplate } from '../../desired/workload/workload-template.ts';
+import type { Deployment } from '../../observed/observed-objects.ts';
+import type { ControllerDeps } from '../controller-deps.ts';
+
+/** Returns only the template that `status.workload` names, so that the pods always match the pool's effective spec. */
+export class WorkloadReader {
+  readonly #deps: Pick<ControllerDeps, 'client' | 'reflectors' | 'config'>;
+  #template: WorkloadTemplate | undefined;
+
+  constructor(deps: Pick<ControllerDeps, 'client' | 'reflectors' | 'config'>) {
+    this.#deps = deps;
+  }
+
+  /** The value is undefined for a pool without `workloadRef`. Throws `KubeError`. */
+  async podOf(pool: WorkerPool): Promise<Result<FollowedPod | undefined, PoolProblem>> {
+    const name = pool.spec.workloadRef?.name;
+    if (name === undefined) return ok(undefined);
+    const { workload } = { ...pool.status };
+    const pending = fail({ reason: 'Progressing', message: `the operator is reading Deployment ${name}` } as const);
+    if (workload?.name !== name) return pending;
+    const { templateHash, problems = [] } = workload;
+    if (templateHash === undefined)
+      return fail({ reason: 'WorkloadNotFound', message: problems.map(({ message }) => message).join('; ') });
+    const template = await this.#read(pool, name, templateHash);
+    if (template === undefined) return pending;
+    const followed = followWorkload(pool, template, this.#deps.config);
+    return followed.ok ? followed : fail({ reason: 'WorkloadRefused', message: followed.error });
+  }
+
+  async #read(pool: WorkerPool, name: string, hash: string): Promise<WorkloadTemplate | undefined> {
+    const { client, reflectors } = this.#deps;
+    const isWanted = (): boolean => this.#template?.name === name && this.#template.hash === hash;
+    if (!isWanted()) this.#template = keptTemplateOf(reflectors.deployments.get(keyOf(pool)), name);
+    if (!isWanted()) {
+      const { namespace } = pool.metadata;
+      const deployment = await readObject<Deployment>(client, resources.deployments, { namespace, name });
+      this.#template = deployment && templateOfWorkload(deployment);
+    }
+    return isWanted() ? this.#template : undefined;
+  }
+}

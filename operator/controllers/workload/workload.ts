@@ -1,0 +1,188 @@
+// The controller for `spec.workloadRef` of WorkerPools. It watches the Deployment that a pool follows, and writes
+// `status.workload`. That changes the pool's effective spec, which the other controllers then act on.
+import { defined } from '#core/base/defined.ts';
+import { canonicalJson } from '#core/base/json-text.ts';
+import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
+import { maxWorkloadEntries, type WorkloadStatus } from '#core/resources/worker-pool/workload-ref.ts';
+import { isKubeError } from '#io/kube/kube-error.ts';
+import { listObjects } from '#io/kube/list.ts';
+import { keyOf, nameOf, type KubeObject } from '#io/kube/object.ts';
+import type { Change } from '#io/kube/object-store.ts';
+import { Reflector } from '#io/kube/reflector.ts';
+import { resources } from '#io/kube/resource.ts';
+import type { Controller, Requeue } from '../../control/controller.ts';
+import { StatusWriter } from '../../control/status-writer.ts';
+import { beatGroup, followingGroup } from '../../observed/object-groups.ts';
+import type { Deployment } from '../../observed/observed-objects.ts';
+import { wireNameOf } from '../../observed/task-queues.ts';
+import type { ControllerDeps, ControllerSetup } from '../controller-deps.ts';
+import { judgeWorkload } from './workload-status.ts';
+
+/** Services are listed and not watched, because they change rarely and the operator has no other use for them. */
+const listServicesEveryMs = 300_000;
+/** While the Deployment is gone, the template comes from the pool's own Deployment, whose changes are not followed. */
+const missingRecheckMs = 10_000;
+
+interface Service extends KubeObject {
+  readonly spec?: { readonly selector?: Readonly<Record<string, string>> };
+}
+
+/** Each watch is for one name, so the operator never receives a Deployment that no pool follows. */
+interface Watch {
+  readonly name: string;
+  readonly deployments: Reflector<Deployment>;
+  readonly stop: () => Promise<void>;
+  servicesListed?: { readonly labels: string; readonly atMs: number; readonly names: string[] | undefined };
+}
+
+export function createWorkloadController(deps: ControllerDeps): ControllerSetup {
+  const { workerPools, taskQueues } = deps.reflectors;
+  const controller = new WorkloadController(deps);
+  const stops: (() => void)[] = [];
+  return {
+    controller,
+    concurrency: 8,
+    wire: (running) => {
+      controller.onChange = (key) => running.enqueue(key);
+      // A command is compared with the queues of all pools of the namespace.
+      const onSpec = ({ key, object, previous }: Change<KubeObject>): void => {
+        if (object?.metadata.generation === previous?.metadata.generation) return;
+        for (const pool of workerPools.group(followingGroup(nameOf(key).namespace))) running.enqueue(keyOf(pool));
+      };
+      const onPool = (change: Change<WorkerPool>): void => {
+        const { key, object, previous } = change;
+        onSpec(change);
+        if (object?.spec.workloadRef === undefined && (previous?.spec.workloadRef ?? object?.status?.workload))
+          running.enqueue(key);
+      };
+      stops.push(workerPools.subscribe(onPool), taskQueues.subscribe(onSpec));
+    },
+    close: async () => {
+      for (const stop of stops) stop();
+      await controller.close();
+    },
+  };
+}
+
+class WorkloadController implements Controller {
+  readonly name = 'workload';
+  onChange: (key: string) => void = () => undefined;
+  readonly #deps: ControllerDeps;
+  readonly #writer: StatusWriter<WorkerPool>;
+  /** By the key of the pool. */
+  readonly #watches = new Map<string, Watch>();
+
+  constructor(deps: ControllerDeps) {
+    const { client, reflectors, timers } = deps;
+    this.#deps = deps;
+    const where = { resource: resources.workerPools, reflector: reflectors.workerPools };
+    this.#writer = new StatusWriter({ client, ...where, quietMs: 0, timers });
+  }
+
+  async reconcile(key: string): Promise<Requeue | undefined> {
+    const pool = this.#deps.reflectors.workerPools.get(key);
+    const name = pool?.spec.workloadRef?.name;
+    if (this.#watches.get(key)?.name !== name) await this.#stopWatch(key);
+    if (pool === undefined || name === undefined) {
+      await this.#write(pool, undefined);
+      this.#writer.forget(key);
+      return undefined;
+    }
+    const watch = this.#watches.get(key) ?? this.#watch(key, name);
+    return watch.deployments.isSynced ? this.#follow(pool, watch) : undefined;
+  }
+
+  async #follow(pool: WorkerPool, watch: Watch): Promise<Requeue> {
+    const { reflectors, config } = this.#deps;
+    const { namespace } = pool.metadata;
+    const { name } = watch;
+    const key = keyOf(pool);
+    const deployment = watch.deployments.get(`${namespace}/${name}`);
+    const { status, labels } = judgeWorkload(pool, {
+      name,
+      deployment,
+      ownDeployment: reflectors.deployments.get(key),
+      servedQueues: this.#servedQueuesIn(namespace),
+      hasBeat: reflectors.workerPools.group(beatGroup(namespace)).length > 0,
+      config,
+    });
+    // A release does not wait for the list of Services.
+    await this.#write(pool, { ...status, ...defined({ services: labels && pool.status?.workload?.services }) });
+    const services = labels && (await this.#servicesOf(watch, namespace, labels));
+    await this.#write(reflectors.workerPools.get(key), { ...status, ...defined({ services }) });
+    return { requeueAfterMs: deployment === undefined ? missingRecheckMs : listServicesEveryMs };
+  }
+
+  async close(): Promise<void> {
+    await Promise.all([...this.#watches.keys()].map((key) => this.#stopWatch(key)));
+  }
+
+  async #stopWatch(key: string): Promise<void> {
+    const watch = this.#watches.get(key);
+    this.#watches.delete(key);
+    await watch?.stop();
+  }
+
+  #watch(key: string, name: string): Watch {
+    const { client, log, timers, term } = this.#deps;
+    const scope = { resource: resources.deployments, fieldSelector: `metadata.name=${name}` };
+    const deployments = new Reflector<Deployment>({ client, log, timers, scope, namespaces: [nameOf(key).namespace] });
+    const aborter = new AbortController();
+    const running = deployments.run(AbortSignal.any([term, aborter.signal]));
+    deployments.subscribe(() => this.onChange(key));
+    void deployments.synced.then(() => this.onChange(key));
+    const stop = (): Promise<void> => {
+      aborter.abort();
+      return running;
+    };
+    const watch = { name, deployments, stop };
+    this.#watches.set(key, watch);
+    return watch;
+  }
+
+  /**
+   * A new template is a new spec, although the pool's generation stays. So the generation counts as neither observed
+   * nor rolled out until the WorkerPool controller says so again.
+   */
+  async #write(pool: WorkerPool | undefined, workload: WorkloadStatus | undefined): Promise<void> {
+    if (pool === undefined) return;
+    const { metadata, status = {} } = pool;
+    const isNew = status.observedGeneration !== undefined && workload?.templateHash !== status.workload?.templateHash;
+    const reset = isNew ? { observedGeneration: metadata.generation - 1, rolledOutGeneration: undefined } : {};
+    await this.#writer.write(pool, { ...status, ...reset, workload });
+  }
+
+  #servedQueuesIn(namespace: string): ReadonlySet<string> {
+    const { workerPools, taskQueues } = this.#deps.reflectors;
+    const names = workerPools.group(namespace).flatMap(({ spec }) => spec.queues);
+    return new Set(names.flatMap((name) => taskQueues.get(`${namespace}/${name}`) ?? []).map(wireNameOf));
+  }
+
+  /** Undefined if the operator's role is that of a release before 0.9.0, which may not list Services. */
+  async #servicesOf(
+    watch: Watch,
+    namespace: string,
+    labels: Readonly<Record<string, string>>,
+  ): Promise<string[] | undefined> {
+    const { client, nowMs, term } = this.#deps;
+    const known = watch.servicesListed;
+    const now = { labels: canonicalJson(labels), atMs: nowMs() };
+    if (known?.labels === now.labels && now.atMs < known.atMs + listServicesEveryMs) return known.names;
+    const selects = ({ spec }: Service): boolean => {
+      const wanted = Object.entries({ ...spec?.selector });
+      return wanted.length > 0 && wanted.every(([label, value]) => labels[label] === value);
+    };
+    const list = await listObjects<Service>(client, { resource: resources.services, namespace }, term).catch(
+      (error: unknown) => {
+        if (isKubeError(error, 'Forbidden')) return undefined;
+        throw error;
+      },
+    );
+    const names = list?.objects
+      .filter(selects)
+      .map(({ metadata }) => metadata.name)
+      .slice(0, maxWorkloadEntries);
+    watch.servicesListed = { ...now, names };
+    return names;
+  }
+}

@@ -1,0 +1,241 @@
+// Merges the pod template of a Deployment that a WorkerPool follows with the pool's own fields. The result is a pod like
+// the user's with the worker of a pool, and a list of all that had to change.
+import { posix } from 'node:path';
+import { defined } from '#core/base/defined.ts';
+import { parseDurationMs } from '#core/base/duration.ts';
+import { fail, ok, type Result } from '#core/base/result.ts';
+import { owningLabels } from '#core/resources/worker-pool/worker-labels.ts';
+import type { WorkerPool, WorkerPoolSpec } from '#core/resources/worker-pool/worker-pool.ts';
+import type { Config } from '../../config.ts';
+import { findForbiddenAnnotation, isAllowed } from '../pod-annotations.ts';
+import {
+  allowedVolumes,
+  findRefusedSetting,
+  getsOtherUser,
+  secureContainer,
+  securePod,
+  type Changed,
+  type SecurityPolicy,
+} from './workload-security.ts';
+import {
+  commandsOf,
+  findWorkerContainer,
+  type Container,
+  type PodSpec,
+  type WorkloadTemplate,
+} from './workload-template.ts';
+import { adaptWorker } from './workload-worker.ts';
+
+export type WorkloadConfig = Pick<
+  Config,
+  | 'allowedPodLabels'
+  | 'allowedPodAnnotations'
+  | 'namespaceChoosesUser'
+  | 'rootAndHostPathNamespaces'
+  | 'checksPoolAuthors'
+>;
+
+/** What a pool takes from its Deployment. */
+export interface FollowedPod {
+  readonly template: WorkloadTemplate;
+  /** The pool with those fields of the pod in its spec that the builders of Deployments adapt. */
+  readonly pool: WorkerPool;
+  /** The rest of the pod, without its worker. All other containers are init containers. */
+  readonly pod: Omit<PodSpec, 'containers'>;
+  readonly worker: Container;
+  readonly labels: Readonly<Record<string, string>>;
+  readonly annotations: Readonly<Record<string, string>>;
+  /** Whether the worker runs as another user than in the Deployment. */
+  readonly hasOtherUser: boolean;
+  readonly changes: readonly string[];
+}
+
+/** Annotations that name a container, or that `kubectl rollout restart` must be able to set on the pool's Deployment. */
+const droppedAnnotation = /^(kubectl\.kubernetes\.io\/|container\.apparmor\.security\.beta\.kubernetes\.io\/)/;
+
+/** Fails with a message if the pool cannot use the template. */
+export function followWorkload(
+  pool: WorkerPool,
+  template: WorkloadTemplate,
+  config: WorkloadConfig,
+): Result<FollowedPod, string> {
+  const own = pool.ownSpec ?? pool.spec;
+  const refuse = (problem: string) => fail(`Deployment ${template.name} ${problem}`);
+  if (template.metadata.labels?.[owningLabels[0]] === 'arpeggio')
+    return refuse("belongs to a WorkerPool: name your app's own Deployment in spec.workloadRef");
+  const found = findWorkerContainer(template, own.workloadRef?.container);
+  if (!found.ok) return refuse(found.error);
+  const adapted = adaptWorker(found.value, own);
+  const others = sideContainersOf(template.spec, found.value, own);
+  const merged = withOwnSecurity({ ...template.spec, containers: [adapted.value], initContainers: others.value }, own);
+  const refused = findRefusedSetting(merged);
+  if (refused !== undefined) return refuse(`has ${refused}, which no pool may have: remove it from the Deployment`);
+  const policy = securityPolicyOf(pool, config);
+  const secured = secure(merged, policy);
+  const {
+    containers: [worker = adapted.value],
+    ...pod
+  } = secured.value;
+  const metadata = metadataOf(template, config);
+  const spec = specOf(own, secured.value, worker);
+  return ok({
+    template,
+    pool: { ...pool, spec },
+    pod,
+    worker,
+    ...metadata.value,
+    hasOtherUser: getsOtherUser({ ...merged.containers[0]?.securityContext }, { ...merged.securityContext }, policy),
+    changes: [secured, adapted, others, metadata, { changes: podChangesOf(own, pod) }].flatMap(
+      ({ changes }) => changes,
+    ),
+  });
+}
+
+export function securityPolicyOf({ metadata }: WorkerPool, config: WorkloadConfig): SecurityPolicy {
+  const { rootAndHostPathNamespaces = [], namespaceChoosesUser } = config;
+  return { allowsRootAndHostPath: rootAndHostPathNamespaces.includes(metadata.namespace), namespaceChoosesUser };
+}
+
+/**
+ * The other containers become sidecars, so that a draining worker still has its proxy. As before, they start after the
+ * init containers. A second worker or a beat is left out, because it would run once for each pod of the pool.
+ */
+function sideContainersOf(pod: PodSpec, worker: Container, own: WorkerPoolSpec): Changed<readonly Container[]> {
+  const others = pod.containers.filter((each) => each !== worker);
+  const ofCelery = others.filter((each) => commandsOf(each).some(({ role }) => role !== undefined));
+  const sidecars = others
+    .filter((each) => !ofCelery.includes(each))
+    .map((each) => ({ ...each, restartPolicy: 'Always' }));
+  return {
+    value: [...(pod.initContainers ?? []), ...sidecars].filter(
+      ({ restartPolicy }) => (restartPolicy === 'Always' ? own.sidecars : own.initContainers) === undefined,
+    ),
+    changes: ofCelery.map(
+      ({ name }) => `container ${name} is left out, because it runs another Celery worker or a beat`,
+    ),
+  };
+}
+
+function withOwnSecurity(pod: PodSpec, { runAsUser, supplementalGroups, securityContext }: WorkerPoolSpec): PodSpec {
+  const { fsGroup, readOnlyRootFilesystem, ...others } = { ...securityContext };
+  const shared = { ...others, ...defined({ runAsUser }) };
+  return {
+    ...pod,
+    securityContext: { ...pod.securityContext, ...shared, ...defined({ fsGroup, supplementalGroups }) },
+    containers: pod.containers.map((worker) => ({
+      ...worker,
+      securityContext: { ...worker.securityContext, ...shared, ...defined({ readOnlyRootFilesystem }) },
+    })),
+  };
+}
+
+function secure(pod: PodSpec, policy: SecurityPolicy): Changed<PodSpec> {
+  const volumes = allowedVolumes(pod, policy);
+  const context = securePod({ ...pod.securityContext }, policy);
+  const secured = (container: Container): Changed<Container> => {
+    const { value: securityContext, changes } = secureContainer(container, { ...pod.securityContext }, policy);
+    const { name, ports = [], volumeMounts = [] } = container;
+    const value = {
+      ...container,
+      securityContext,
+      ports: ports.map(({ hostPort: _port, hostIP: _address, ...port }) => port),
+      volumeMounts: volumeMounts
+        .filter((mount) => volumes.value.some((volume) => volume.name === mount.name))
+        .map((mount) => ({ ...mount, mountPath: posix.resolve('/', mount.mountPath) })),
+    };
+    const onHost = ports.filter(({ hostPort = 0 }) => hostPort > 0);
+    return {
+      value,
+      changes: [...changes, ...onHost.map(({ hostPort }) => `container ${name} lacks hostPort ${hostPort}`)],
+    };
+  };
+  const workers = pod.containers.map(secured);
+  const others = (pod.initContainers ?? []).map(secured);
+  return {
+    value: {
+      ...pod,
+      securityContext: context.value,
+      volumes: volumes.value,
+      containers: workers.map(({ value }) => value),
+      initContainers: others.map(({ value }) => value),
+    },
+    changes: [...workers, volumes, context, ...others].flatMap(({ changes }) => changes),
+  };
+}
+
+/**
+ * Labels and annotations give a pod an identity. The allowlists do not apply if admission has checked that the author of
+ * the pool may update the Deployment, and so could already run pods with them.
+ */
+function metadataOf(
+  { metadata: { labels = {}, annotations = {} } }: WorkloadTemplate,
+  { checksPoolAuthors = false, allowedPodLabels = [], allowedPodAnnotations }: WorkloadConfig,
+): Changed<Pick<FollowedPod, 'labels' | 'annotations'>> {
+  const isReserved = (name: string): boolean =>
+    /^(arpeggio\.dev\/.*|pod-template-hash)$/.test(name) || name === owningLabels[0];
+  const keptLabels = Object.entries(labels).filter(
+    ([name]) => !isReserved(name) && (checksPoolAuthors || isAllowed(name, allowedPodLabels)),
+  );
+  const allowed = checksPoolAuthors ? ['*'] : allowedPodAnnotations;
+  const keptAnnotations = Object.entries(annotations).filter(
+    ([name]) => !droppedAnnotation.test(name) && findForbiddenAnnotation({ [name]: '' }, allowed) === undefined,
+  );
+  const value = { labels: Object.fromEntries(keptLabels), annotations: Object.fromEntries(keptAnnotations) };
+  const lost = (kind: string, given: object, kept: object, allowlist: string): readonly string[] => {
+    const names = Object.keys(given).filter((name) => !Object.hasOwn(kept, name));
+    const orUnlisted = checksPoolAuthors ? '' : `, or the chart's ${allowlist} does not list them`;
+    return names.length === 0
+      ? []
+      : [`these ${kind} are left out, because they are reserved${orUnlisted}: ${names.join(', ')}`];
+  };
+  const changes = [
+    ...lost('labels', labels, value.labels, 'allowedPodLabels'),
+    ...lost('annotations', annotations, value.annotations, 'allowedPodAnnotations'),
+  ];
+  return { value, changes };
+}
+
+/** Kubernetes has validated these fields. They have the shape of the pool's own, but not its limits. */
+function specOf(own: WorkerPoolSpec, pod: PodSpec, worker: Container): WorkerPoolSpec {
+  const { nodeSelector, tolerations, affinity, runtimeClassName, resourceClaims, topologySpreadConstraints } = pod;
+  const { image, livenessProbe, readinessProbe, ports, env = [], envFrom = [] } = worker;
+  const { celery } = own;
+  return {
+    ...defined({ nodeSelector, tolerations, affinity, runtimeClassName, resourceClaims, topologySpreadConstraints }),
+    ...defined({ image, livenessProbe, readinessProbe, ports }),
+    ...resourcesOf(worker),
+    enableServiceLinks: pod.enableServiceLinks !== false,
+    shareProcessNamespace: pod.shareProcessNamespace === true,
+    ...own,
+    celery: { ...celery, keep: [...(celery?.keep ?? []), 'Home'] },
+    // A variable of the pool takes the place of the Deployment's, because later ones may refer to it.
+    env: [...new Map([...env, ...(own.env ?? [])].map((variable) => [variable.name, variable])).values()],
+    envFrom: [...envFrom, ...(own.envFrom ?? [])],
+  } as WorkerPoolSpec;
+}
+
+/** Devices become `accelerator`, by which a pool scales, rolls out and counts its cost. */
+function resourcesOf({ resources: { limits = {}, requests = {} } = {} }: Container): Partial<WorkerPoolSpec> {
+  const resource = Object.keys(limits).find(
+    (name) => /\/.*(gpu|mig-|tpu|neuron|gaudi)|^gpu\./.test(name) && Number(limits[name]) > 0,
+  );
+  const others = (all: typeof limits) => Object.fromEntries(Object.entries(all).filter(([name]) => name !== resource));
+  return {
+    resources: { limits: others(limits), requests: others(requests) },
+    ...(resource !== undefined && { accelerator: { resource, count: Number(limits[resource]) } }),
+  };
+}
+
+function podChangesOf(own: WorkerPoolSpec, pod: FollowedPod['pod']): readonly string[] {
+  const { terminationGracePeriodSeconds: graceSeconds = 0 } = pod;
+  const isCutShort = graceSeconds * 1000 > (parseDurationMs(own.drainTimeout) ?? 0);
+  return [
+    isCutShort && `running tasks get spec.drainTimeout (${own.drainTimeout}) to finish, instead of ${graceSeconds}s`,
+    lacksToken(own, pod) &&
+      'the pod gets no token for Kubernetes, because it names no ServiceAccount; set automountServiceAccountToken if tasks need one',
+  ].filter((change) => change !== false);
+}
+
+export function lacksToken(own: WorkerPoolSpec, pod: FollowedPod['pod']): boolean {
+  return [own, pod].every((each) => (each.automountServiceAccountToken ?? each.serviceAccountName) === undefined);
+}

@@ -1,0 +1,194 @@
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
+import type { RunningOperator } from '#operator/operator.ts';
+import { kubectlFor } from '../../../tools/demo/kubectl.ts';
+import { objectPath, untilCondition } from '../../support/kubernetes/conditions.ts';
+import { openTestNamespace, type TestNamespace } from '../../support/kubernetes/namespace.ts';
+import { startTestOperator } from '../../support/operator.ts';
+import { redisFixture } from '../../support/redis/fixture.ts';
+import { borrowCluster, type BorrowedCluster } from '../../support/shared-clusters/borrow-cluster.ts';
+
+/** Pools with `workloadRef`, in a namespace that enforces Pod Security `restricted`. */
+
+const redis = redisFixture();
+const namespace = 'following';
+const deployments = `/apis/apps/v1/namespaces/${namespace}/deployments`;
+let cluster: BorrowedCluster;
+let operator: RunningOperator;
+let space: TestNamespace;
+
+beforeAll(async () => {
+  cluster = await borrowCluster();
+  operator = await startTestOperator(cluster.chart);
+  space = await openTestNamespace(cluster.api, namespace, redis.connection(1));
+  await patch(`/api/v1/namespaces/${namespace}`, {
+    metadata: { labels: { 'pod-security.kubernetes.io/enforce': 'restricted' } },
+  });
+  await space.create('TaskQueue', 'work', {});
+});
+afterAll(async () => {
+  await operator.stop();
+  await cluster.stop();
+});
+
+interface Stored {
+  metadata: { generation: number };
+  spec: { replicas: number; template: { spec: { containers: { image: string }[] } } };
+}
+
+const patch = (path: string, body: object) => cluster.api.call('PATCH', path, body, 'application/merge-patch+json');
+const until = (name: string, reason: string, type = 'WorkloadFollowed') =>
+  untilCondition(cluster.api, { kind: 'WorkerPool', namespace, name: `${name}-pool`, reason, type });
+const poolPath = (name: string): string => objectPath('WorkerPool', namespace, `${name}-pool`);
+const statusOf = async (name: string) => ((await cluster.api.expect('GET', poolPath(name))) as WorkerPool).status;
+const read = async (name: string) => (await cluster.api.expect('GET', `${deployments}/${name}`)) as Stored;
+const imageOf = (name: string) => async () => (await read(name)).spec.template.spec.containers[0]?.image;
+const worker = { name: 'main', image: 'shop:1', command: ['celery', '-A', 'shop', 'worker', '-Q', 'work'] };
+const release = (name: string, container: object) =>
+  patch(`${deployments}/${name}`, { spec: { template: { spec: { containers: [{ ...worker, ...container }] } } } });
+
+async function createDeployment(name: string, pod: object = {}): Promise<void> {
+  const labels = { 'app.kubernetes.io/name': name, team: 'shop' };
+  const template = { metadata: { labels }, spec: { containers: [worker], ...pod } };
+  await cluster.api.expect('POST', deployments, {
+    metadata: { name },
+    spec: { replicas: 0, selector: { matchLabels: labels }, template },
+  });
+}
+
+const specOf = (name: string, fields: object = {}) => ({
+  workloadRef: { name },
+  runtime: 'Celery',
+  celery: { app: 'shop' },
+  queues: ['work'],
+  ...fields,
+});
+const createPool = (name: string, fields?: object) => space.create('WorkerPool', `${name}-pool`, specOf(name, fields));
+
+test("a root pod with a hostPath becomes a restricted pod with the user's labels, and status says what it lost", async () => {
+  const env = [
+    { name: 'TOKEN', value: 'not-for-status' },
+    { name: 'CPUS', valueFrom: { resourceFieldRef: { containerName: 'main', resource: 'limits.cpu' } } },
+  ];
+  const volumeMounts = ['tmp', 'node'].map((name) => ({ name, mountPath: `/${name}` }));
+  await createDeployment('shop', {
+    securityContext: { runAsUser: 0 },
+    containers: [
+      { name: 'worker', image: 'proxy' },
+      { ...worker, env, volumeMounts, ports: [{ containerPort: 80, hostPort: 8080 }] },
+    ],
+    volumes: [
+      { name: 'tmp', emptyDir: {} },
+      { name: 'node', hostPath: { path: '/var/cache' } },
+    ],
+  });
+  for (const [name, selector] of Object.entries({ site: { team: 'shop' }, other: { team: 'ops' } })) {
+    const service = { metadata: { name }, spec: { selector, ports: [{ port: 80 }] } };
+    await cluster.api.expect('POST', `/api/v1/namespaces/${namespace}/services`, service);
+  }
+  await createPool('shop');
+  const pods = () =>
+    cluster.api.expect('GET', `/api/v1/namespaces/${namespace}/pods?labelSelector=app.kubernetes.io/name=shop`);
+  await expect.poll(pods).toMatchObject({
+    items: [
+      {
+        metadata: { labels: { team: 'shop', 'arpeggio.dev/pool': 'shop-pool' } },
+        spec: { containers: [{ name: 'worker', image: 'shop:1' }], initContainers: [{ name: 'app-worker' }] },
+      },
+    ],
+  });
+  await until('shop', 'Followed');
+  await expect.poll(async () => (await statusOf('shop'))?.workload?.services).toEqual(['site']);
+  const status = await statusOf('shop');
+  expect(status?.workload?.changes?.join('\n')).toMatch(/user 1000 instead of root[^]*hostPath volume node/);
+  expect(JSON.stringify(status)).not.toContain('not-for-status');
+  expect((await read('shop')).metadata.generation).toBe(1);
+});
+
+test('a new template is a release of the workers and the beat, and a rollback is the earlier release again', async () => {
+  await createDeployment('app');
+  await createPool('app', { celery: { app: 'shop', beat: {} } });
+  const hash = async () => (await statusOf('app'))?.template?.hash;
+  await expect.poll(imageOf('app-pool')).toBe('shop:1');
+  await until('app', 'Followed');
+  const first = await hash();
+  await release('app', { image: 'shop:2' });
+  await expect.poll(imageOf('app-pool')).toBe('shop:2');
+  await expect.poll(imageOf('app-pool-beat')).toBe('shop:2');
+  await expect.poll(hash).not.toBe(first);
+  await release('app', {});
+  await expect.poll(imageOf('app-pool')).toBe('shop:1');
+  await expect.poll(hash).toBe(first);
+});
+
+test('a pool keeps its last template when the Deployment is gone, also across a restart of the operator', async () => {
+  await createPool('gone');
+  expect((await until('gone', 'WorkloadNotFound', 'Ready')).message).toContain('there is no Deployment gone');
+  await createDeployment('gone');
+  await expect.poll(imageOf('gone-pool')).toBe('shop:1');
+  await until('gone', 'Followed');
+  const before = (await read('gone-pool')).spec.template;
+  await operator.stop();
+  await cluster.api.expect('DELETE', `${deployments}/gone`);
+  await patch(poolPath('gone'), { spec: { replicas: 2 } });
+  operator = await startTestOperator(cluster.chart);
+  expect((await until('gone', 'WorkloadNotFound')).message).toContain('keeps its last pod template');
+  await expect.poll(async () => (await read('gone-pool')).spec).toMatchObject({ replicas: 2, template: before });
+  await patch(poolPath('gone'), { spec: { workingDir: '/edited' } });
+  await expect
+    .poll(async () => (await read('gone-pool')).spec.template.spec.containers)
+    .toMatchObject([{ image: 'shop:1', workingDir: '/edited' }]);
+});
+
+test('a privileged release is refused, and the pool keeps scaling with its previous template', async () => {
+  await createDeployment('risky');
+  await createPool('risky');
+  await expect.poll(imageOf('risky-pool')).toBe('shop:1');
+  await release('risky', { image: 'shop:2', securityContext: { privileged: true } });
+  expect((await until('risky', 'WorkloadRefused', 'Ready')).message).toContain('the privileged container main');
+  await patch(poolPath('risky'), { spec: { replicas: 2 } });
+  await expect.poll(async () => (await read('risky-pool')).spec.replicas).toBe(2);
+  expect(await imageOf('risky-pool')()).toBe('shop:1');
+});
+
+test('the condition reports replicas and a new queue of the Deployment, and goes with workloadRef', async () => {
+  await createDeployment('drift');
+  await createPool('drift');
+  await patch(`${deployments}/drift`, { spec: { replicas: 2 } });
+  await until('drift', 'WorkloadRunning');
+  await patch(`${deployments}/drift`, { spec: { replicas: 0 } });
+  await release('drift', { command: ['celery', '-A', 'shop', 'worker', '-Q', 'work,mail'] });
+  expect((await until('drift', 'CommandDiffers')).message).toContain('consumes mail, which no pool serves');
+  await space.create('TaskQueue', 'mail', {});
+  await space.create('WorkerPool', 'mail', specOf('drift', { queues: ['mail'] }));
+  await until('drift', 'Followed');
+  await patch(poolPath('drift'), { spec: { workloadRef: null, image: 'own:1' } });
+  await expect.poll(imageOf('drift-pool')).toBe('own:1');
+  await expect.poll(async () => JSON.stringify(await statusOf('drift'))).not.toMatch(/workload/i);
+});
+
+test.each([
+  ['its own name', specOf('refused'), "must differ from the pool's name"],
+  ['the TypeScript runtime', { queues: ['work'], workloadRef: { name: 'a' } }, 'workloadRef needs runtime: Celery'],
+])('the API server refuses a workloadRef with %s', async (_what, spec, says) => {
+  await expect(space.create('WorkerPool', 'refused', spec)).rejects.toThrow(says);
+});
+
+test('only who may update a Deployment may have a pool follow it', async () => {
+  const kubectl = (words: string, input?: string) =>
+    kubectlFor(cluster).run([...words.split(' '), '-n', namespace], input);
+  await kubectl('create role pools --verb=create --resource=workerpools.arpeggio.dev,pods');
+  await kubectl('create role mine --verb=update --resource=deployments --resource-name=mine');
+  for (const role of ['pools', 'mine']) await kubectl(`create rolebinding ${role} --role=${role} --user=dev`);
+  const create = (name: string) => {
+    const pool = {
+      apiVersion: 'arpeggio.dev/v1alpha1',
+      kind: 'WorkerPool',
+      metadata: { name: 'a' },
+      spec: specOf(name),
+    };
+    return kubectl('create --dry-run=server --as=dev -f -', JSON.stringify(pool)).catch(String);
+  };
+  await expect.poll(() => create('mine')).toContain('created');
+  expect(await create('theirs')).toContain('needs the right to update Deployment theirs');
+});
