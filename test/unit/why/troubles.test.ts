@@ -30,6 +30,7 @@ const harmless: Readonly<Record<string, string>> = {
   'WorkerPool SettingsSafe':
     'AllSafe SilentAtZero TimeLimitsIgnored PoolTypeDiffers SettingsDormant SettingsUnknown SettingsReplaced',
   'WorkerPool BeatSending': 'Sending BeatStarting',
+  'WorkerPool WorkloadFollowed': 'Followed',
 };
 /** For these `why` has words of its own, which say more than the message. */
 const reworded = new Set(['Paused', 'NoWorkerPool', 'TasksLeftBehind', 'TooManyReplicas']);

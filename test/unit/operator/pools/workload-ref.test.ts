@@ -1,0 +1,288 @@
+import { describe, expect, test } from 'vitest';
+import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
+import { withWorkload } from '#core/resources/worker-pool/workload-ref.ts';
+import { findTroubles } from '#core/why/doctor/troubles.ts';
+import { whyPool } from '#core/why/pools/why-pool.ts';
+import { describeOtherBeat } from '#operator/controllers/beat/other-beats.ts';
+import { judgeWorkload } from '#operator/controllers/workload/workload-status.ts';
+import { buildBeatDeployment } from '#operator/desired/beat-deployment.ts';
+import { buildDeployment } from '#operator/desired/deployment.ts';
+import { followWorkload } from '#operator/desired/workload/follow-workload.ts';
+import { buildWithWorkload } from '#operator/desired/workload/workload-deployment.ts';
+import { hasLostPermission } from '#operator/desired/workload/workload-security.ts';
+import { templateOfWorkload } from '#operator/desired/workload/workload-template.ts';
+import type { Deployment } from '#operator/observed/observed-objects.ts';
+import { templateHashOf } from '#operator/observed/releases/release.ts';
+
+interface Given {
+  container?: object;
+  others?: object[];
+  pod?: object;
+  metadata?: object;
+  spec?: object;
+  config?: object;
+  status?: object;
+  generation?: number;
+}
+
+const commandOf = (line: string) => ({ command: line.split(' ') });
+const listed = { rootAndHostPathNamespaces: ['ml'] };
+const inputs = { replicas: 1, queueNames: ['cpu'], connection: 'arpeggio', defaultImage: 'worker:0' };
+
+function objectsOf({ container, others = [], pod, metadata, spec, config, status, generation = 1 }: Given) {
+  const main = { name: 'main', image: 'shop:1', ...commandOf('celery -A shop worker -Q cpu -c 4'), ...container };
+  const template = { metadata, spec: { containers: [main, ...others], ...pod } };
+  const pool = {
+    metadata: { name: 'pool', namespace: 'ml', uid: 'u', generation },
+    spec: {
+      workloadRef: { name: 'shop' },
+      queues: ['cpu'],
+      runtime: 'Celery',
+      concurrency: 4,
+      drainTimeout: '1m',
+      celery: { app: 'shop', pool: 'prefork', beat: {} },
+      ...spec,
+    },
+    status,
+  } as WorkerPool;
+  return {
+    pool: withWorkload(pool),
+    deployment: { metadata: { name: 'shop' }, spec: { replicas: 0, template } } as Deployment,
+    config: { allowedPodAnnotations: [], namespaceChoosesUser: false, checksPoolAuthors: true, ...config },
+  };
+}
+
+function built(given: Given = {}, build = buildDeployment) {
+  const { pool, deployment, config } = objectsOf(given);
+  const followed = followWorkload(pool, templateOfWorkload(deployment), config);
+  if (!followed.ok) throw new Error(followed.error);
+  const desired = buildWithWorkload(build, pool, followed.value, inputs);
+  const { metadata, spec } = desired.spec.template;
+  const worker = spec!.containers[0]!;
+  const env = Object.fromEntries(worker.env!.map(({ name, value, valueFrom }) => [name, value ?? valueFrom]));
+  return { desired, metadata: metadata!, pod: spec!, worker, env, changes: followed.value.changes.join('\n') };
+}
+
+function statusOf(given: Given = {}) {
+  const { pool, deployment, config } = objectsOf(given);
+  const facts = { name: 'shop', deployment, ownDeployment: undefined, servedQueues: new Set(['cpu']), hasBeat: false };
+  return judgeWorkload(pool, { ...facts, config }).status;
+}
+
+describe('the pod of a pool that follows a Deployment', () => {
+  test('keeps the image, variables, home, working folder, account and fields that a pool does not have', () => {
+    const container = { workingDir: '/src', env: [{ name: 'A', value: '1' }], envFrom: [{ secretRef: { name: 's' } }] };
+    const own = { serviceAccountName: 'shop', subdomain: 'shop', securityContext: { runAsUser: 50_000 } };
+    const { pod, worker, env, changes } = built({ container, pod: own });
+    expect(worker).toMatchObject({ image: 'shop:1', workingDir: '/src', envFrom: container.envFrom });
+    expect(pod).toMatchObject({ ...own, enableServiceLinks: true, shareProcessNamespace: false });
+    expect(env['A']).toBe('1');
+    for (const name of ['HOME', 'USER']) expect(env).not.toHaveProperty(name);
+    expect(pod).not.toHaveProperty('automountServiceAccountToken');
+    expect(pod.securityContext).not.toHaveProperty('fsGroup');
+    expect(changes).toBe('');
+  });
+
+  test("has the pool's own fields instead of the Deployment's", () => {
+    const variables = (...pairs: string[]) => pairs.map(([name, value]) => ({ name, value }));
+    const { pod, worker, env } = built({
+      container: {
+        env: variables('A1', 'B1'),
+        securityContext: { runAsUser: 5 },
+        volumeMounts: ['data', 'cache'].map((name) => ({ name, mountPath: `/${name}/` })),
+      },
+      pod: {
+        nodeSelector: { zone: 'a' },
+        initContainers: [{ name: 'migrate', securityContext: { privileged: true } }],
+        volumes: ['data', 'cache'].map((name) => ({ name, emptyDir: {} })),
+      },
+      spec: {
+        image: 'own:1',
+        env: variables('B2'),
+        runAsUser: 7,
+        nodeSelector: { pool: 'b' },
+        initContainers: [],
+        volumes: [{ name: 'data', mountPath: '/data', configMap: { name: 'c' } }],
+      },
+    });
+    expect(worker).toMatchObject({ image: 'own:1', securityContext: { runAsUser: 7 } });
+    expect(env).toMatchObject({ A: '1', B: '2' });
+    expect([pod.nodeSelector, pod.initContainers]).toEqual([{ pool: 'b' }, []]);
+    expect(pod.volumes?.filter(({ name }) => name === 'data')).toEqual([{ name: 'data', configMap: { name: 'c' } }]);
+    const paths = worker.volumeMounts?.map(({ mountPath }) => mountPath);
+    expect(paths?.filter((path) => /data|cache/.test(path))).toEqual(['/data', '/cache']);
+  });
+
+  test.each<[string, Given, RegExp, string]>([
+    [
+      'a probe with celery inspect',
+      { container: { livenessProbe: { exec: commandOf('celery inspect ping') } } },
+      /livenessProbe .*celery inspect/,
+      '"ping"',
+    ],
+    ['a preStop hook', { container: { lifecycle: { preStop: { exec: commandOf('sleep 77') } } } }, /preStop/, '"77"'],
+    [
+      'a broker',
+      { container: { env: [{ name: 'CELERY_BROKER_URL', value: 'amqp://old' }] } },
+      /CELERY_BROKER_URL comes from/,
+      'amqp://old',
+    ],
+    [
+      'a beat in a variable',
+      { container: { env: [{ name: 'CELERY_WORKER_BEAT', value: '1' }] } },
+      /CELERY_WORKER_BEAT is left out/,
+      'CELERY_WORKER_BEAT',
+    ],
+    [
+      'a beat in a container',
+      { others: [{ name: 'clock', ...commandOf('celery -A shop beat') }] },
+      /container clock is left out/,
+      '"clock"',
+    ],
+    [
+      'a longer grace period',
+      { pod: { terminationGracePeriodSeconds: 7_777 } },
+      /drainTimeout \(1m\) .* 7777s/,
+      ':7777',
+    ],
+    [
+      'an unconfined profile',
+      { pod: { securityContext: { seccompProfile: { type: 'Unconfined' } } }, config: listed },
+      /seccompProfile of the pod/,
+      'Unconfined',
+    ],
+    [
+      'SYS_ADMIN',
+      { container: { securityContext: { capabilities: { add: ['SYS_ADMIN'] } } }, config: listed },
+      /lacks the capabilities SYS_ADMIN/,
+      'SYS_ADMIN',
+    ],
+  ])('loses %s, and status says so', (_what, given, says, lost) => {
+    const { pod, changes } = built(given);
+    expect(changes).toMatch(says);
+    expect(JSON.stringify(pod)).not.toContain(lost);
+  });
+
+  test('keeps root and a hostPath only in a listed namespace', () => {
+    const given = {
+      container: { securityContext: { runAsUser: 0 }, volumeMounts: [{ name: 'node', mountPath: '/node' }] },
+      pod: { volumes: [{ name: 'node', hostPath: { path: '/cache' } }], initContainers: [{ name: 'setup' }] },
+    };
+    const kept = built({ ...given, config: listed });
+    expect(kept.worker.securityContext).toEqual({ runAsUser: 0 });
+    expect(kept.pod.volumes).toContainEqual(given.pod.volumes[0]);
+    const { desired, pod, worker } = built({ ...given, config: { rootAndHostPathNamespaces: ['other'] } });
+    for (const { securityContext } of [worker, ...pod.initContainers!])
+      expect(securityContext).toMatchObject({ runAsUser: 1000, runAsNonRoot: true, capabilities: { drop: ['ALL'] } });
+    expect(JSON.stringify([pod.volumes, worker.volumeMounts])).not.toContain('node');
+    expect(pod.automountServiceAccountToken).toBe(false);
+    const unlisted = { allowsRootAndHostPath: false, namespaceChoosesUser: false };
+    expect([kept.desired, desired].map((each) => hasLostPermission(each, unlisted))).toEqual([true, false]);
+  });
+
+  test.each<[string, Given]>([
+    ['says that its image is not root', { container: { securityContext: { runAsNonRoot: true } } }],
+    ['gets its user from the namespace', { config: { namespaceChoosesUser: true } }],
+  ])('gets no user if it %s', (_what, given) => {
+    expect(JSON.stringify(built(given).pod)).not.toContain('"runAsUser"');
+  });
+
+  test.each<[Given, string]>([
+    [{ pod: { hostNetwork: true }, config: listed }, 'has hostNetwork'],
+    [{ pod: { hostPID: true } }, 'has hostPID'],
+    [{ others: [{ name: 'vpn', securityContext: { privileged: true } }], config: listed }, 'privileged container vpn'],
+    [{ container: commandOf('start.sh'), others: [{ name: 'b' }] }, 'set spec.workloadRef.container to one of main, b'],
+    [{ spec: { workloadRef: { name: 'shop', container: 'x' } } }, 'has no container x'],
+    [{ metadata: { labels: { 'app.kubernetes.io/managed-by': 'arpeggio' } } }, 'belongs to a WorkerPool'],
+  ])('is refused for %j', (given, says) => {
+    expect(() => built(given)).toThrow(says);
+  });
+
+  test("has only allowed labels and annotations unless admission checks the pool's author", () => {
+    const labels = { 'app.kubernetes.io/name': 'shop', 'app.kubernetes.io/managed-by': 'Helm', team: 'a' };
+    const metadata = { labels, annotations: { 'iam/role': 'admin', 'arpeggio.dev/release': 'x' } };
+    const checked = built({ metadata });
+    expect(checked.metadata.labels).toMatchObject({ ...labels, 'app.kubernetes.io/managed-by': 'arpeggio' });
+    expect(checked.metadata.annotations).toHaveProperty(['iam/role']);
+    expect(checked.metadata.annotations).not.toHaveProperty(['arpeggio.dev/release']);
+    expect(checked.desired.metadata.labels).not.toHaveProperty('team');
+    const unchecked = built({ metadata, config: { checksPoolAuthors: false, allowedPodLabels: ['team'] } });
+    expect(unchecked.metadata.labels).toMatchObject({ 'app.kubernetes.io/name': 'arpeggio-worker', team: 'a' });
+    expect(unchecked.metadata.annotations).not.toHaveProperty(['iam/role']);
+    expect(unchecked.changes).toMatch(/allowedPodLabels.*app.kubernetes.io\/name[^]*allowedPodAnnotations.*iam\/role/);
+  });
+
+  test('counts its GPUs as the accelerator of the pool, and its beat gets neither them nor their nodes', () => {
+    const given = {
+      container: { resources: { limits: { 'nvidia.com/gpu': '2' } }, livenessProbe: { exec: commandOf('true') } },
+      pod: { nodeSelector: { gpu: 'l4' } },
+    };
+    const { pool } = objectsOf({ status: { workload: statusOf(given) } });
+    expect(pool.spec).toMatchObject({ image: 'shop:1', accelerator: { resource: 'nvidia.com/gpu', count: 2 } });
+    expect(built(given).desired.spec.strategy?.rollingUpdate).toMatchObject({ maxSurge: 0 });
+    expect(built(given).worker.resources).toEqual(given.container.resources);
+    const { pod, worker } = built(given, buildBeatDeployment);
+    expect(worker).toMatchObject({ name: 'beat', image: 'shop:1' });
+    expect(JSON.stringify(pod)).not.toMatch(/nvidia\.com\/gpu|nodeSelector|livenessProbe/);
+  });
+});
+
+test('any change of the followed template is a new release, also for a pool that is resolved twice', () => {
+  const { pool } = objectsOf({ status: { workload: statusOf() } });
+  const next = (given: Given) => withWorkload({ ...pool, status: { workload: statusOf(given) } }).spec;
+  expect(templateHashOf(next({}))).toBe(templateHashOf(pool.spec));
+  expect(templateHashOf(next({ metadata: { annotations: { checksum: '2' } } }))).not.toBe(templateHashOf(pool.spec));
+  expect(next({ container: { image: 'shop:2' } }).image).toBe('shop:2');
+});
+
+describe("a Deployment's command", () => {
+  const problemOf = (given: Given) => statusOf(given).problems?.[0]?.message;
+  const withDefault = { command: ['sh', '-c', 'celery -A shop worker -Q ${QUEUES:-mail}'] };
+
+  test.each<[object, string | undefined]>([
+    [commandOf('celery -A shop.celery:app worker -c 9'), undefined],
+    [commandOf('start-worker.sh'), undefined],
+    [{ ...withDefault, envFrom: [{ configMapRef: { name: 'c' } }] }, undefined],
+    [withDefault, 'consumes mail'],
+    [commandOf('celery -A billing worker'), 'runs the app billing, but the pool runs shop'],
+    [commandOf('celery -A shop worker -B'), 'also runs Celery beat'],
+    [commandOf('celery -A shop beat'), 'instead of a worker'],
+  ])('%j differs from the pool by: %s', (container, says) => {
+    expect(problemOf({ container })).toEqual(says && expect.stringContaining(says));
+  });
+
+  test('that gets another concurrency differs until the pool is edited', () => {
+    const changed = { container: commandOf('celery -A shop worker -c 8'), status: { workload: statusOf() } };
+    expect(problemOf(changed)).toContain('asks for 8, but spec.concurrency is 4');
+    expect(problemOf({ ...changed, status: { workload: statusOf(changed) } })).toBeDefined();
+    expect(problemOf({ ...changed, generation: 2 })).toBeUndefined();
+  });
+
+  test('that differs is a finding of doctor, and why also names the Services that select the pods', () => {
+    const workload = { ...statusOf({ container: withDefault }), services: ['site'] };
+    const { pool } = objectsOf({ status: { workload, conditions: [] } });
+    expect(findTroubles({ pools: [pool] }).map(({ why }) => why.sentence)).toEqual([
+      expect.stringMatching(/^WorkerPool pool: the command of Deployment shop consumes mail/),
+    ]);
+    expect(JSON.stringify(whyPool(pool))).toMatch(/consumes mail.*Services select its pods.*site/);
+  });
+});
+
+test.each([
+  ['celery -A shop.celery beat', 'other:1', true],
+  ['celery -A shop worker -B', 'shop:2', true],
+  ['/start-celerybeat', 'shop:2', true],
+  ['/start-celerybeat', 'other:1', false],
+  ['celery -A billing beat', 'shop:1', false],
+  ['celery -A shop worker --without-heartbeat', 'shop:1', false],
+  ['python heartbeat.py', 'shop:1', false],
+])('a pod that runs %s in the image %s is a second beat: %s', (line, image, isBeat) => {
+  const metadata = {
+    name: 'clock-5d-x',
+    labels: { 'pod-template-hash': '5d' },
+    ownerReferences: [{ apiVersion: 'apps/v1', kind: 'ReplicaSet', name: 'clock-5d', uid: 'r' }],
+  };
+  const pod = { metadata, spec: { containers: [{ name: 'main', image, ...commandOf(line) }] } };
+  const found = describeOtherBeat(pod, objectsOf({ spec: { image: 'shop:1' } }).pool);
+  expect(found).toBe(isBeat ? 'pod clock-5d-x of Deployment clock' : undefined);
+});
