@@ -22,6 +22,11 @@ export function describeEvaluationError(error: unknown, text: string): string {
   if (!isLibraryError(error)) return 'the condition cannot be evaluated: its values are nested too deeply';
   const { code, node } = error;
   const part = node === undefined ? text : text.slice(node.start, node.end);
+  if (code === 'unsupported_type')
+    return (
+      `the condition cannot be evaluated: ${shorten(part)} is only in the value store; a condition can read the ` +
+      'small fields of a binary result, if a worker of 0.9.0 or later has stored it, but not its arrays or long fields'
+    );
   return `the condition cannot be evaluated: ${code.replaceAll('_', ' ')} at ${shorten(part)}`;
 }
 

@@ -1,12 +1,19 @@
 // Converts the JSON result of a task into the values that the CEL library evaluates, keeping large integers exact.
 import { isRawNumber, parseJson, type JsonText } from '#core/base/json-text.ts';
 import { parsePythonJson, type SourceReviver } from '#core/base/python-json.ts';
+import { isOmitted } from '#core/celery/values/preview.ts';
 
 /**
  * Integers of up to this many characters are exact. A longer one becomes a double, as does every number with a point or
  * an exponent.
  */
 const exactDigits = 64;
+
+/**
+ * Stands for a part of a binary result that its preview omits. CEL has no such type, so a condition that uses the part
+ * fails, instead of deciding by a wrong value.
+ */
+const unreadable = Symbol('omitted');
 
 /**
  * Converts JSON text to a value for CEL. Integers become `bigint`, which is CEL's int, and other numbers doubles.
@@ -28,6 +35,7 @@ export function expressionValueOf(text: JsonText): unknown {
  */
 const revive: SourceReviver = (_key, value, { source }) => {
   if (typeof value === 'number') return isExact(source) ? BigInt(source) : value;
+  if (isOmitted(value)) return unreadable;
   return typeof value === 'object' && value !== null && !Array.isArray(value) ? new Map(Object.entries(value)) : value;
 };
 
@@ -37,6 +45,7 @@ function convert(value: unknown): unknown {
   if (isRawNumber(value)) return isExact(value.rawJSON) ? BigInt(value.rawJSON) : Number(value.rawJSON);
   if (typeof value !== 'object' || value === null) return value;
   if (Array.isArray(value)) return value.map(convert);
+  if (isOmitted(value)) return unreadable;
   return new Map(Object.entries(value).map(([key, item]) => [key, convert(item)]));
 }
 

@@ -9,6 +9,7 @@ import {
   statusOf,
   type StoredResult,
 } from '../celery/results/result-meta.ts';
+import { neutralizeReferences } from '../celery/values/large-value.ts';
 import { dataApiGroupVersion } from '../resources/queue-contents/data-api-group.ts';
 import type { TaskResultFields } from '../resources/queue-contents/task-result.ts';
 import type { ApiObject } from './api-object.ts';
@@ -56,7 +57,7 @@ function outcomeOf(result: StoredResult, maxCharacters: number): Partial<TaskRes
   return {
     state,
     ...defined({
-      result: error === undefined ? shorten(result.resultText, maxCharacters) : undefined,
+      result: error === undefined ? shorten(neutralizeReferences(result.resultText), maxCharacters) : undefined,
       error: error && shorten(error, maxCharacters),
       traceback: traceback === null ? undefined : shorten(traceback, maxCharacters),
       doneTime: dateDone ?? undefined,

@@ -12,6 +12,7 @@ import { TEMPORARY_REFUSAL_PATTERN } from '#core/connection/temporary-refusals.t
 import { limits } from '#core/base/limits.ts';
 import { republishedHeader, routedHeader } from '#core/celery/amqp-message.ts';
 import { binaryHeader, defaultTensorKey } from '#core/celery/values/binary-value.ts';
+import { maxPreviewLength, omittedKey, previewField } from '#core/celery/values/preview.ts';
 import { streamHeader, listReadLimits } from '#core/celery/values/streamed-arguments.ts';
 import { copyResultsHeader, copyResultsTask } from '#core/celery/results/copy-request.ts';
 import { errbackHeader } from '#core/celery/carrier.ts';
@@ -180,6 +181,9 @@ const sections: Readonly<Record<string, Readonly<Record<string, unknown>>>> = {
     VALUE_RANGE_KEY: largeValue.rangeKey,
     BINARY_HEADER: binaryHeader,
     TENSOR_KEY: defaultTensorKey,
+    PREVIEW_FIELD: previewField,
+    MAX_PREVIEW_LENGTH: maxPreviewLength,
+    OMITTED_KEY: omittedKey,
     STREAM_HEADER: streamHeader,
     LIST_AHEAD_BYTES: listReadLimits.aheadBytes,
     VALUE_READ_CONCURRENCY: listReadLimits.atOnce,

@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { runWorkflow } from 'arpeggio/testing';
 import { parseWorkflowSpec } from '#core/resources/validation/parse-workflow-spec.ts';
 import { summariseProblems } from '#core/resources/validation/spec-problem.ts';
@@ -8,8 +8,8 @@ const binary = { task: 'a', name: 'a', binary: true };
 
 test.each([
   {
-    spec: { chain: [binary, { task: 'b', when: 'result != null' }] },
-    says: 'spec.chain[0].binary: is set on a task whose result a condition reads',
+    spec: { chain: [{ map: { task: 'a', range: 2, batch: 2, binary: true } }, { task: 'b', when: 'result != null' }] },
+    says: 'spec.chain[0].map.binary: is set on a task whose result a condition reads',
   },
   {
     spec: { chain: [binary, { map: { task: 'b' } }] },
@@ -52,4 +52,25 @@ test('a test sees the arrays that its tasks got and returned, and the final ones
   const all = Float32Array.of(0, 0.5, 1);
   expect(run.callsOf('same').map(({ args, result }) => [args, result])).toStrictEqual([[[all], all]]);
   expect(run.result).toEqual([0, 0.5, 1]);
+});
+
+describe('a condition on a binary result', () => {
+  const tasks = { train: (accuracy: number) => ({ model: Float32Array.of(1, 2), accuracy }), mark: () => 'ran' };
+  const train = { task: 'train', args: [0.5], binary: true };
+
+  test.each([
+    { first: train, when: 'result.accuracy == 0.5 && !has(result.loss)' },
+    { first: { map: { task: 'train', over: [0.5, 1], binary: true } }, when: 'result.exists(r, r.accuracy == 1)' },
+  ])('reads the small fields in $when', async ({ first, when }) => {
+    const run = await runWorkflow({ chain: [first, { task: 'mark', when }] }, { tasks });
+    expect(run.result).toBe('ran');
+  });
+
+  test.each(['size(result.model) == 1', 'result.model == null', 'result.model[0] > 0'])(
+    'fails instead of guessing in %s',
+    async (when) => {
+      const run = await runWorkflow({ chain: [train, { task: 'mark', when }] }, { tasks });
+      expect(JSON.stringify(run.failures)).toContain('is only in the value store');
+    },
+  );
 });

@@ -5,7 +5,7 @@ import { elements, entries } from '#core/base/json-span.ts';
 import type { JsonText } from '#core/base/json-text.ts';
 import { limits } from '#core/base/limits.ts';
 import { isLongerThan } from '#core/base/utf8-length.ts';
-import { binaryHeader } from '#core/celery/values/binary-value.ts';
+import { binaryHeader, decodeBinaryValue, isBinaryValue } from '#core/celery/values/binary-value.ts';
 import { celeryException, type CeleryExceptionName } from '#core/celery/results/exception.ts';
 import { shouldUseValueStore, joinHeader, joinOf, type Join } from '#core/celery/values/join-header.ts';
 import {
@@ -17,6 +17,7 @@ import {
   type ValueReference,
 } from '#core/celery/values/large-value.ts';
 import { itemCount } from '#core/celery/values/list-parts.ts';
+import { previewOf } from '#core/celery/values/preview.ts';
 import { decodeString } from '#core/celery/signature.ts';
 import { keyHeader, type TaskMessage } from '#core/celery/task-message.ts';
 import {
@@ -98,6 +99,7 @@ export class LargeValues {
       url: `${values.url}/${location.run}/${location.digest}`,
       bytes: content.length,
       items: stored.items,
+      preview: previewOfStored(stored),
     };
     const fullValue = outcome.binary === undefined ? { valueText: outcome.resultText } : { valueBytes: content };
     return { kind: 'Succeeded', resultText: referenceText(reference), isReference: true, ...fullValue };
@@ -187,6 +189,10 @@ export class LargeValues {
       }
     }
   }
+}
+
+function previewOfStored({ content, items }: BinaryResult): JsonText | undefined {
+  return items === undefined && isBinaryValue(content) ? previewOf(decodeBinaryValue(content)) : undefined;
 }
 
 function isOfBatch({ headers }: TaskMessage): boolean {

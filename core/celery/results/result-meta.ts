@@ -11,6 +11,8 @@ import { addedField, clearedField, decodeCleared, type Clearable } from '../head
 import { copyMark } from './result-copy.ts';
 import { mergedIntoField } from '../headers/running-primary.ts';
 import { isUnreadableYetUnfinished, explainUnreadableResult } from './unreadable-result.ts';
+import { splitPreview, withPreview } from '../values/large-value.ts';
+import { previewField } from '../values/preview.ts';
 
 /** The prefix that Celery's Redis backend puts before a task's id, both for the key and for the pub/sub channel. */
 export const resultKeyPrefix = 'celery-task-meta-';
@@ -59,14 +61,22 @@ export function encodeResultMeta(meta: ResultMeta): string {
   const children = meta.children === null ? 'null' : `[${(meta.children ?? []).join(', ')}]`;
   const [group, parent] = [optionalField('group_id', meta.groupId), optionalField('parent_id', meta.parentId)];
   const [worker, merged] = [optionalField('worker', meta.worker), optionalField(mergedIntoField, meta.mergedInto)];
-  const reference = meta.isReference === true ? '"arpeggio_value": "reference", ' : '';
+  const { resultText, reference } =
+    meta.isReference === true ? referenceFields(meta) : { resultText: meta.resultText, reference: '' };
   return (
-    `{"status": ${JSON.stringify(meta.status)}, "result": ${meta.resultText}, ` +
+    `{"status": ${JSON.stringify(meta.status)}, "result": ${resultText}, ` +
     `"traceback": ${meta.traceback == null ? 'null' : JSON.stringify(meta.traceback)}, "children": ${children}, ` +
     `"date_done": ${meta.dateDone === null ? 'null' : JSON.stringify(meta.dateDone)}, ` +
     optionalField('name', meta.name) +
     `${group}${parent}${worker}${merged}${reference}"task_id": ${JSON.stringify(meta.id)}${meta.isCopy === true ? copyMark : '}'}`
   );
+}
+
+/** The preview of a reference is stored in a field of its own, because older operators read only a bare reference. */
+function referenceFields({ resultText }: ResultMeta): { readonly resultText: JsonText; readonly reference: string } {
+  const { bare, preview } = splitPreview(resultText);
+  const previewText = preview === undefined ? '' : `"${previewField}": ${preview}, `;
+  return { resultText: bare, reference: `"arpeggio_value": "reference", ${previewText}` };
 }
 
 function optionalField(name: string, value: string | null | undefined): string {
@@ -163,7 +173,7 @@ function decodeAnyResult(text: string): Result<StoredResult, DecodeError> {
   return ok({
     id: stringOf(meta['task_id']),
     status,
-    resultText: spanText(text, 'result'),
+    ...valueOf(text, meta),
     ...exceptionOf(status, text, meta['result']),
     traceback: stringOf(meta['traceback']) ?? null,
     childrenText: spanText(text, 'children'),
@@ -171,12 +181,20 @@ function decodeAnyResult(text: string): Result<StoredResult, DecodeError> {
     groupId: stringOf(meta['group_id']) ?? null,
     parentId: stringOf(meta['parent_id']) ?? null,
     worker: stringOf(meta['worker']),
-    isReference: meta['arpeggio_value'] === 'reference',
     ...defined({
       cleared: decodeCleared(meta[clearedField]),
       addedText: Array.isArray(meta[addedField]) ? spanText(text, addedField) : undefined,
     }),
   });
+}
+
+function valueOf(
+  text: string,
+  meta: Readonly<Record<string, unknown>>,
+): Pick<StoredResult, 'resultText' | 'isReference'> {
+  const isReference = meta['arpeggio_value'] === 'reference';
+  const preview = isReference && previewField in meta ? spanText(text, previewField) : undefined;
+  return { resultText: withPreview(spanText(text, 'result'), preview), isReference };
 }
 
 const statusPrefix = /^\{\s*"status":\s*"([^"\\]*)"/;

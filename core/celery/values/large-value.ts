@@ -77,16 +77,32 @@ export const rangeKey = 'arpeggio.dev/kept';
 const plainPrefix = '{"arpeggio.dev/';
 const storedPrefix = '{\t"arpeggio.dev/';
 
-/**
- * The reference that Celery clients see as the task's result. `items` is the length of the list of a batch or chunk.
- */
-export function referenceText({
-  url,
-  bytes,
-  items,
-}: ValueReference & { readonly items?: number | undefined }): JsonText {
+interface ResultReference extends ValueReference {
+  /** The length of the list of a batch or chunk. */
+  readonly items?: number | undefined;
+  /** The small fields of a binary result (`preview.ts`). A list of a batch or chunk has none. */
+  readonly preview?: JsonText | undefined;
+}
+
+/** The reference that stands for a task's result. */
+export function referenceText({ url, bytes, items, preview }: ResultReference): JsonText {
   const length = items === undefined ? '' : `,"items":${items}`;
-  return `{"${urlKey}":${stringifyJson(url)},"bytes":${bytes}${length}}` as JsonText;
+  return withPreview(`{"${urlKey}":${stringifyJson(url)},"bytes":${bytes}${length}}` as JsonText, preview);
+}
+
+const previewStart = ',"preview":';
+
+/** Adds a preview to the reference of a task's result. */
+export function withPreview(text: JsonText, preview: JsonText | undefined): JsonText {
+  if (preview === undefined || !text.endsWith('}')) return text;
+  return `${text.slice(0, -1)}${previewStart}${preview}}` as JsonText;
+}
+
+/** The inverse of `withPreview`. */
+export function splitPreview(text: JsonText): { readonly bare: JsonText; readonly preview?: JsonText } {
+  const at = text.indexOf(previewStart);
+  if (at === -1) return { bare: text };
+  return { bare: `${text.slice(0, at)}}` as JsonText, preview: text.slice(at + previewStart.length, -1) as JsonText };
 }
 
 /** A reference to a slice, as a run stores it. It is spliced into the enclosing list as its items. */
@@ -112,17 +128,24 @@ const reference =
  * the value store.
  */
 export function toRunStateText(text: JsonText, isReference: boolean): JsonText {
-  const found = isReference ? reference.exec(text) : null;
+  if (!isReference) return neutralizeReferences(text);
+  const { bare, preview } = splitPreview(text);
+  const found = reference.exec(bare);
   if (found === null) return neutralizeReferences(text);
   const { 1: url = '', 2: bytes = '', 3: items } = found;
-  if (items === undefined) return `{\t"${urlKey}":"${url}","bytes":${bytes}}` as JsonText;
+  // A run stores the preview as a string, so that a regular expression finds the end of the reference.
+  if (items === undefined)
+    return withPreview(`{\t"${urlKey}":"${url}","bytes":${bytes}}` as JsonText, preview && stringifyJson(preview));
   const of = Number(items);
   return `[${of === 0 ? '' : sliceText({ url, bytes: Number(bytes) }, { from: 0, count: of, of })}]` as JsonText;
 }
 
 /** Removes the marks from the references in a text, so that they are plain data and are never resolved. */
 export function neutralizeReferences(text: JsonText): JsonText {
-  return hasReference(text) ? (text.replaceAll(storedPrefix, plainPrefix) as JsonText) : text;
+  if (!hasReference(text)) return text;
+  const withPreviews = storedReferences(text).filter(({ preview, field }) => preview !== undefined && !field);
+  const plain = replaceReferences(text, withPreviews, (_, found) => referenceText(found));
+  return plain.replaceAll(storedPrefix, plainPrefix) as JsonText;
 }
 
 /** Whether a value stored by a run is or contains a reference. */
@@ -138,7 +161,7 @@ export function hasRange(text: string): boolean {
   return text.includes(`{\t"${rangeKey}":`);
 }
 
-const storedSlice = /\{\t"arpeggio\.dev\/value":"[^"]*","bytes":\d+,/;
+const storedSlice = /\{\t"arpeggio\.dev\/value":"[^"]*","bytes":\d+,(?!"preview":"(?:[^"\\]|\\.)*"\})/;
 
 /** Whether a value stored by a run has references to items of a list, or to a field. */
 export function hasListParts(text: string): boolean {
@@ -191,24 +214,29 @@ export interface FoundReference extends ValueReference {
   readonly slice?: Slice;
   /** The path of keys to select from the value, or from the single item of the slice. */
   readonly field?: readonly string[];
+  readonly preview?: JsonText;
 }
 
 const slicePattern = '(?:, ?"from": ?(\\d+), ?"count": ?(\\d+), ?"of": ?(\\d+))?';
+const previewPattern = '(?:, ?"preview": ?("(?:[^"\\\\]|\\\\.)*"))?';
 const fieldPattern = '(?:, ?"field": ?(\\[(?:"(?:[^"\\\\]|\\\\.)*",? ?)+\\]))?';
 
 /** The references in a value stored by a run. */
 export function storedReferences(text: JsonText): readonly FoundReference[] {
   if (!hasReference(text)) return [];
   const value = `"arpeggio\\.dev/value": ?"([^"\\\\]*)", ?"bytes": ?(\\d+)`;
-  const all = text.matchAll(new RegExp(`\\{\t${value}${slicePattern}${fieldPattern}\\}`, 'g'));
-  return [...all].map(({ 0: matched, 1: url = '', 2: bytes, 3: from, 4: count, 5: of, 6: field, index: start }) => ({
-    url,
-    bytes: Number(bytes),
-    start,
-    end: start + matched.length,
-    ...(from === undefined ? {} : { slice: { from: Number(from), count: Number(count), of: Number(of) } }),
-    ...(field === undefined ? {} : { field: JSON.parse(field) as string[] }),
-  }));
+  const all = text.matchAll(new RegExp(`\\{\t${value}${slicePattern}${previewPattern}${fieldPattern}\\}`, 'g'));
+  return [...all].map(
+    ({ 0: matched, 1: url = '', 2: bytes, 3: from, 4: count, 5: of, 6: preview, 7: field, index: start }) => ({
+      url,
+      bytes: Number(bytes),
+      start,
+      end: start + matched.length,
+      ...(from === undefined ? {} : { slice: { from: Number(from), count: Number(count), of: Number(of) } }),
+      ...(preview === undefined ? {} : { preview: JSON.parse(preview) as JsonText }),
+      ...(field === undefined ? {} : { field: JSON.parse(field) as string[] }),
+    }),
+  );
 }
 
 /** Replaces each reference in the text with the value that `valueOf` returns. */

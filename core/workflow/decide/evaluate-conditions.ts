@@ -4,11 +4,13 @@ import type { JsonText } from '#core/base/json-text.ts';
 import { limits } from '#core/base/limits.ts';
 import { evaluateCondition } from '#core/expressions/condition.ts';
 import type { Plan } from '#core/canvas/plan.ts';
-import { hasReference } from '#core/celery/values/large-value.ts';
+import { hasListParts, hasReference, replaceReferences, storedReferences } from '#core/celery/values/large-value.ts';
+import { omittedText } from '#core/celery/values/preview.ts';
 import type { ElementState } from '#core/workflow/evaluate/element-state.ts';
 import { referredAt } from '#core/workflow/state/passes.ts';
 import { isDone } from '../evaluate/element-state.ts';
 import type { ConditionEvaluator, ConditionResult } from '../evaluate/evaluation.ts';
+import { hasBinaryStep } from '../publish/value-headers.ts';
 import { slotOf } from '../state/layout.ts';
 import { TextsLeft } from '../state/unfetched-texts.ts';
 import { missingInputOf } from '../evaluate/missing-input.ts';
@@ -36,14 +38,14 @@ export function conditionEvaluatorOf(plan: Plan, state: RunState, run: RunFacts)
     try {
       const evaluated = evaluateCondition(when.condition, {
         result: when.condition.usesResult
-          ? readForCondition(() => inputOf(plan, state, { step: step.index, member }))
+          ? readForCondition(plan, () => inputOf(plan, state, { step: step.index, member }))
           : undefined,
         // `Continued` only concerns what follows the step. For a condition, the step failed.
         stepState: (name) => (stateOf(name) === 'Continued' ? 'Failed' : stateOf(name)),
         stepResult: (name) => {
           const at = find(name);
           return at !== undefined && isDone(stateOf(name))
-            ? readForCondition(() => valueOf(plan, state, at))
+            ? readForCondition(plan, () => valueOf(plan, state, at))
             : undefined;
         },
         run,
@@ -65,10 +67,12 @@ export function conditionEvaluatorOf(plan: Plan, state: RunState, run: RunFacts)
  */
 const tooLong = ' '.repeat(limits.conditionValueBytes + 1) as JsonText;
 
-function readForCondition(value: () => JsonText | undefined): JsonText | undefined {
+function readForCondition(plan: Plan, value: () => JsonText | undefined): JsonText | undefined {
   try {
     const text = value();
-    return text !== undefined && hasReference(text) ? tooLong : text;
+    if (text === undefined || !hasReference(text)) return text;
+    if (hasListParts(text) || !hasBinaryStep(plan)) return tooLong;
+    return replaceReferences(text, storedReferences(text), (_, { preview }) => preview ?? omittedText);
   } catch (error) {
     if (error instanceof TextsLeft && error.length > limits.conditionValueBytes) return tooLong;
     throw error;

@@ -26,7 +26,7 @@ export function needsNewWorker(plan: Plan, step: TaskStep, { args, kwargs }: Cal
 
 const hasBinaryByPlan = new WeakMap<Plan, boolean>();
 
-function hasBinaryStep(plan: Plan): boolean {
+export function hasBinaryStep(plan: Plan): boolean {
   const has = hasBinaryByPlan.get(plan) ?? plan.steps.some((step) => step.kind === 'Task' && step.binary === true);
   hasBinaryByPlan.set(plan, has);
   return has;

@@ -44,8 +44,11 @@ export function entryRequirementsOf(
   const images = cache.images?.wanted(route?.taskQueue) ?? [];
   const maxBytes = resultLimitOf(view.plan, step.index, view.payloadLimits);
   const storedAbove = Math.min(valuesAboveOf(view, step, route) ?? Infinity, alsoStoredAbove(view, step, member));
+  const needsPreview = step.binary === true && tasksReadByConditions(view.plan).has(step.index);
   const fits = ({ result, folder, largeBytes, origin }: CacheEntry): boolean => {
     if (policy.sameImage === true && !isProducedByImages(origin, images)) return false;
+    // The entries of releases before 0.9.0 have no preview.
+    if (needsPreview && storedReferences(result).some(({ preview }) => preview === undefined)) return false;
     return folder === '' ? !isLongerThan(result, maxBytes) : largeBytes > storedAbove;
   };
   return { maxAgeMs: policy.ttlMs, images, fits };

@@ -82,7 +82,7 @@ def decode_stored(content: bytes) -> Any:
     if content[LENGTH_BYTES - 1 : LENGTH_BYTES] != b'\0':
         return kombu_json.loads(content.decode())
     start = LENGTH_BYTES + int.from_bytes(content[:LENGTH_BYTES], 'little')
-    header, data = json.loads(content[LENGTH_BYTES:start]), memoryview(content)[start:]
+    header, data = header_of(content), memoryview(content)[start:]
     key = header['__metadata__']['key']
     typed = getattr(kombu_json, 'object_hook', lambda fields: fields)  # Celery 5.2 has no typed values.
 
@@ -93,6 +93,11 @@ def decode_stored(content: bytes) -> Any:
         return _value_of(Tensor(entry['dtype'], tuple(entry['shape']), data[slice(*entry['data_offsets'])]), fields)
 
     return json.loads(header['__metadata__']['value'], object_hook=value_of)
+
+
+def header_of(content: bytes) -> Any:
+    """The header of a binary object."""
+    return json.loads(content[LENGTH_BYTES : LENGTH_BYTES + int.from_bytes(content[:LENGTH_BYTES], 'little')])
 
 
 def _is_number(value: Any) -> bool:

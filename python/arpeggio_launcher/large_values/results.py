@@ -20,6 +20,7 @@ from .. import shared_with_operator as shared
 from ..connections.redis_errors import REDIS_ERRORS
 from ..connections.refused_writes import refused_writes
 from .binary import encode_binary
+from .preview import preview_of
 from .reader import is_list
 from .store import STORE_ERRORS, StoreRefused, ValueStore, is_run, run_of, with_retries
 from .volume import Volume
@@ -57,6 +58,7 @@ class Reference(Dict[str, object]):
         self.size = size
         self.value = value
         self.is_binary = is_binary
+        self.preview: object | None = None
 
 
 class LargeResults:
@@ -107,6 +109,8 @@ class LargeResults:
         reference = Reference(self._store.url_of(name), len(content), result, is_binary)
         if items is not None:
             reference['items'] = items
+        elif is_binary:
+            reference.preview = preview_of(content)
         return reference
 
     def _is_large(self, backend: RedisBackend, size: int, request: Context) -> bool:
@@ -193,4 +197,6 @@ def mark_reference(
     meta = get_meta(backend, result, *args, **kwargs)
     if isinstance(result, Reference):
         meta['arpeggio_value'] = 'reference'
+        if result.preview is not None:
+            meta[shared.PREVIEW_FIELD] = result.preview
     return meta

@@ -56,3 +56,7 @@ async function shown(value: unknown): Promise<unknown> {
   const entries = Object.entries(value).map(async ([key, each]) => [key, await shown(each)] as const);
   return Object.fromEntries(await Promise.all(entries));
 }
+
+export function trained(accuracy: number): object {
+  return { model: Float32Array.of(1, 2), accuracy, losses: Array.from({ length: 2_000 }, () => 0.5) };
+}

@@ -138,3 +138,9 @@ def pass_on(self, items, how, queue=None):
     if how == 'replace by a chord':
         return self.replace(chord([show.s(0, items).set(**there)], show.s(items).set(**there)))
     return items
+
+
+@app.task(name='trained')
+def trained(accuracy):
+    model, accuracy = (numpy.array([1, 2], 'f4'), numpy.float32(accuracy)) if numpy else (b'weights', accuracy)
+    return {'model': model, 'accuracy': accuracy, 'losses': [0.5] * 2000}

@@ -101,6 +101,18 @@ describe.each(['numpy', 'old', 'typescript', 'laptop'] as const)('in %s', (place
     expect(await endOf(place, ...maps.map((map) => ({ map })))).toEqual([['bytes 00'], ['bytes 01'], ['bytes 02']]);
   });
 
+  test('a condition reads the metrics beside a model, and the next step still gets the model', async () => {
+    const gated = (when: string) =>
+      endOf(
+        place,
+        task('trained', place, { ...binary, name: 'fit', args: [0.75] }),
+        task('show', place, { when, immutable: true, args: [{ $result: 'fit.model' }] }),
+      );
+    const model = place === 'old' ? 'bytes 77656967687473' : 'float32 [1,2]';
+    expect(await gated('result.accuracy > 0.5')).toEqual([model]);
+    expect(JSON.stringify(await gated('size(result.losses) > 0'))).toContain('is only in the value store');
+  });
+
   test('a binary batch with too few rows fails', async () => {
     const got = await endOf(place, { map: task('too_few', place, { ...binary, range: 3, batch: 3 }) });
     expect(JSON.stringify(got)).toContain('the task received 3 items and returned a list of 2');
