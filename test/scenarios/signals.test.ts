@@ -22,6 +22,7 @@ describe('a wait', () => {
     const { status } = await run.seen();
     expect(status).toMatchObject({
       state: 'WaitingForSignal',
+      step: 'ok',
       waitingFor: [{ signal: 'ok', path: 'spec.chain[1]', type: 'boolean' }],
     });
     expect([status.nextDueAt, status.steps?.[1]?.state]).toEqual([undefined, 'WaitingForSignal']);

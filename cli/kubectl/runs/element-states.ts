@@ -33,10 +33,25 @@ export function elementStates({ graph, status, tasks, nowMs }: ObservedRun): Obs
   for (const [path, members] of Map.groupBy(tasks, ({ path }) => path)) byPath.set(path, mergeMembers(members, nowMs));
   const { steps = [], handlers = [], failures = [] } = status;
   for (const row of [...steps, ...handlers]) byPath.set(row.path, { ...byPath.get(row.path), ...row });
+  steps.forEach((row) => recordMapTime(byPath, row, tasks));
   for (const failure of failures) recordFailure(byPath, failure);
   for (const { type, ...handler } of handlers) if (type !== undefined) recordFailure(byPath, { ...handler, type });
   derive(graph, byPath, status.state === 'Succeeded' ? 'Succeeded' : undefined);
   return byPath;
+}
+
+/** A map of one task is one element of the tree. Its time is known only if all its members are listed. */
+function recordMapTime(
+  byPath: Map<string, ObservedElement>,
+  { path, progress }: StepStatus,
+  tasks: readonly WorkflowTaskFields[],
+): void {
+  const memberPath = `${path}.map`;
+  const spentMs = byPath.get(memberPath)?.spentMs;
+  const known = byPath.get(path);
+  if (spentMs === undefined || known === undefined) return;
+  const listed = tasks.filter((task) => task.path === memberPath).length;
+  if (progress?.endsWith(`/${listed}`) === true) byPath.set(path, { ...known, spentMs });
 }
 
 function recordFailure(

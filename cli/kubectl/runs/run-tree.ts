@@ -112,13 +112,18 @@ function formatStateCounts(elements: readonly GraphElement[], seen: ObservedElem
     .join(', ');
 }
 
-/** Returns the path of the task that took longest, if the durations of at least two are known. */
+/**
+ * Returns the path of the task or map that took longest, if the durations of at least two are known. A map of unknown
+ * duration may well be the slowest, so then nothing is.
+ */
 function slowest(graph: GraphElement, seen: ObservedElements): string | undefined {
   const leaves = leavesOf(graph).flatMap(({ path }) => {
     const { spentMs } = seen.get(path) ?? {};
     return spentMs === undefined ? [] : [{ path, spentMs }];
   });
-  if (leaves.length < 2) return undefined;
+  const isUntimedMap = ({ path, kind }: GraphElement): boolean =>
+    kind === 'map' && /^[1-9]/.test(seen.get(path)?.progress ?? '') && seen.get(path)?.spentMs === undefined;
+  if (leaves.length < 2 || leavesOf(graph).some(isUntimedMap)) return undefined;
   return leaves.reduce((longest, each) => (each.spentMs > longest.spentMs ? each : longest)).path;
 }
 

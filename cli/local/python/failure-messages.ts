@@ -6,8 +6,8 @@ import type { JobEnd } from './python-job.ts';
 
 const workerLostPattern = /^WorkerLostError\(.Worker exited prematurely: (.*)\..\)$/;
 const notJsonAdvice =
-  "The task's result must be JSON-serializable: return lists, dictionaries, strings and numbers, such as " +
-  'array.tolist().';
+  "The task's result must be JSON-serializable: return lists, dictionaries, strings and numbers. For NumPy " +
+  'arrays, set binary: true on the step.';
 
 /**
  * Returns the user's frames of a failed task's traceback, plus advice if they do not show the cause. Returns an empty

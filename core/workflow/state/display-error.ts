@@ -56,8 +56,14 @@ function visibleMessageOf(
   return isEngineFailure(failure) ? (error.own ?? error.message) : undefined;
 }
 
+/** Python's error for an array, a NumPy scalar or a tensor in a result. */
+const binaryTypeError = /Object of type (ndarray|memmap|bytearray|Tensor|bool_?|u?int\d+|float\d+) is not JSON/;
+const binaryAdvice =
+  'to return NumPy arrays and numbers, set binary: true on the step; for a tensor, return its numpy()';
+
 /** For a time limit, Celery's message is only the number of seconds (celery/worker/request.py, `on_timeout`). */
 function readableMessageOf({ type, module, message }: ParsedError): string {
+  if (type === 'EncodeError' && binaryTypeError.test(message)) return `${message}; ${binaryAdvice}`;
   const isSeconds = module === 'billiard.exceptions' && type === 'TimeLimitExceeded' && /^\d+(\.\d+)?$/.test(message);
   return isSeconds ? `the task ran longer than its time limit of ${message} s, and was terminated` : message;
 }

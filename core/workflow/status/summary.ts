@@ -6,6 +6,7 @@ import { strictJson } from '#core/base/python-json.ts';
 import { parseJson } from '#core/base/json-text.ts';
 import { limits } from '#core/base/limits.ts';
 import { stepAt, type PlanStep, itemMapOf } from '#core/canvas/plan.ts';
+import { neutralizeReferences } from '#core/celery/values/large-value.ts';
 import { positionsOf } from '#core/workflow/state/map-instance.ts';
 import { forEachCurrentSlotOf } from '#core/workflow/state/passes.ts';
 import { describeEndedChains } from './ended-chains.ts';
@@ -20,7 +21,7 @@ import { displayedTaskIdOf, type RunIdentity } from '../publish/message.ts';
 import type { Reports } from '../decide/observation.ts';
 import { isInFlight, readSlot, slotStateAt } from '../state/slots.ts';
 import { itemAndPassOf } from './signal-rows.ts';
-import { nameOf, stepRowsOf, type TaskSlot } from './step-rows.ts';
+import { nameOf, stateOfAll, stepRowsOf, type TaskSlot } from './step-rows.ts';
 import { formatFailedHandlerColumn, handlerRows, countIfFailed, type FailedHandlers } from './handler-rows.ts';
 import { displayError } from '../state/display-error.ts';
 import { expectedTasks } from './expected-tasks.ts';
@@ -113,8 +114,9 @@ export function summarise(run: RunIdentity, view: RunDisplayView, reports: Repor
   const tally = tallyOf(view, failedHandlers);
   const why = whyItFailed(view);
   const stopped = tally.cancelled.map((each) => failureRow(run, view, each));
-  const [first] = tally.active;
-  const others = tally.active.size - 1;
+  const active = tally.active.size > 0 ? tally.active : openWaitsOf(view);
+  const [first] = active;
+  const others = active.size - 1;
   return {
     done: tally.done,
     total: tally.total,
@@ -136,6 +138,12 @@ export function summarise(run: RunIdentity, view: RunDisplayView, reports: Repor
     ...(why === undefined ? {} : { why: failureRow(run, view, why) }),
     ...firstStopped(stopped),
   };
+}
+
+/** The waits that are open, by name or else by signal. They are what a run does while none of its tasks is active. */
+function openWaitsOf(view: RunView): ReadonlySet<string> {
+  const waits = view.plan.steps.filter((step) => step.kind === 'Wait');
+  return new Set(waits.filter((step) => stateOfAll(view, step) === 'Active').map(({ name, signal }) => name ?? signal));
 }
 
 function count(tally: Tally, view: RunView, task: TaskSlot): void {
@@ -271,7 +279,7 @@ export function resultForStatus({ plan, state, evaluation }: RunView): { readonl
   const root = evaluation.states[0] ?? 'Waiting';
   if (!isOver(root) || !isDone(root)) return undefined;
   try {
-    const text = valueOf(plan, state, { step: 0, member: 0 });
+    const text = neutralizeReferences(valueOf(plan, state, { step: 0, member: 0 }));
     return isLongerThan(text, limits.shownResultBytes) ? undefined : { value: parseJson(strictJson(text)) };
   } catch (error) {
     if (isUnavailable(error) || error instanceof SyntaxError) return undefined;

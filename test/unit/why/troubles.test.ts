@@ -136,6 +136,13 @@ describe('why names every blocker, each with its command', () => {
     });
   });
 
+  test('a schedule whose run only needs its approval suggests the signal, not a cancel', () => {
+    const waitingFor = [{ signal: 'sign-off', step: 1, path: 'spec.chain[0]', since: at }];
+    const run = workflow('WaitingForSignal', '', { state: 'WaitingForSignal', waitingFor });
+    const { command } = whySchedule(stuck, { runs: [observedRunOf(run, {})] });
+    expect(command).toBe('kubectl arpeggio signal nightly -n ml sign-off');
+  });
+
   test('of a schedule whose runs may overlap: what the oldest waits for', () => {
     const around = { queues: [queue('one', { waiting: 1 }, { paused: true })], pools: [] };
     const piling = schedule('s', 'Scheduled', '', { active: [{ workflow: 'nightly' }] });

@@ -24,6 +24,14 @@ describe('what status shows of an exception', () => {
       message: inWords,
     },
     {
+      why: 'the field that lets a step return an array',
+      failure: raised('kombu.exceptions', 'EncodeError', 'Object of type ndarray is not JSON serializable'),
+      type: 'EncodeError',
+      message:
+        'Object of type ndarray is not JSON serializable; to return NumPy arrays and numbers, set binary: true on ' +
+        'the step; for a tensor, return its numpy()',
+    },
+    {
       why: 'parts of a second',
       failure: raised('billiard.exceptions', 'TimeLimitExceeded', 1.5),
       type: 'TimeLimitExceeded',

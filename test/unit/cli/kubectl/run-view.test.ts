@@ -127,6 +127,28 @@ describe('one run', () => {
     const lines = view(workflow({ chain: [{ task: 'load' }, { task: 'load' }] }, { state: 'Running' }), tasks);
     expect(lines.filter((line) => line.includes('slowest'))).toEqual(['└─ ● load  Running  1m25s  (slowest)']);
   });
+
+  test.each([
+    { listed: 2, marked: [expect.stringMatching(/map.*2\/2 +8s +\(slowest\)/)] },
+    { listed: 1, marked: [] },
+  ])('compares a map by the time of all its members, if $listed of 2 are listed', ({ listed, marked }) => {
+    const timed = (path: string, from: number, to: number) => ({
+      workflow: 'nightly',
+      attempt: 0,
+      task: 'load',
+      step: 1,
+      state: 'Succeeded',
+      path,
+      startedAt: at(from),
+      finishedAt: at(to),
+    });
+    const members = [timed('spec.chain[1].map', 2, 6), timed('spec.chain[1].map', 6, 10)].slice(0, listed);
+    const tasks = [timed('spec.chain[0]', 0, 2), ...members, timed('spec.chain[2]', 10, 11)];
+    const spec = { chain: [{ task: 'load' }, { map: { task: 'load', range: 2 } }, { task: 'load' }] };
+    const steps = [{ id: 2, path: 'spec.chain[1]', state: 'Succeeded', progress: '2/2' }];
+    const lines = view(workflow(spec, { state: 'Succeeded', steps }), tasks);
+    expect(lines.filter((line) => line.includes('slowest'))).toEqual(marked);
+  });
 });
 
 test.each([
