@@ -88,7 +88,13 @@ spec:
                           - boolean
                           - array
                           - object
-                        description: The type of the value, as in JSON Schema. An integer is also a number.
+                          - float
+                        description: The type of the value, as in JSON Schema. An integer is also a number. A float is a number that tasks get as a float even if it is whole, because Kubernetes stores 1.0 as 1.
+                      items:
+                        description: 'With type array: float makes it a list of numbers that tasks get as floats, at any depth.'
+                        type: string
+                        enum:
+                          - float
                       default:
                         description: The value for runs that set none. Without this field, every run must set a value.
                         x-kubernetes-preserve-unknown-fields: true

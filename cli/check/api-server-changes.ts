@@ -1,15 +1,22 @@
 // Part of `arpeggio check`: warns about values that are altered on their way into a cluster, such as a null in a task's
 // arguments, which client-side `kubectl apply` drops.
+import { isFloat } from '#core/resources/templates/parameters.ts';
+import { parseTemplate } from '#core/resources/templates/parse-template.ts';
+import type { TemplateLookup } from '#core/resources/templates/template-lookup.ts';
 import { payloadKeys } from '#core/resources/validation/empty-keys.ts';
+import { floatKey } from '#core/resources/workflow/float.ts';
 import { findingAt, findingOf, type Finding } from '../manifest/finding.ts';
 import { fieldsOf, type Manifest } from '../manifest/manifest.ts';
+import type { OffsetMessage } from '../manifest/parse-yaml.ts';
+import { becomesInteger } from '../manifest/scalar.ts';
+import type { YamlNode } from '../manifest/yaml-node.ts';
 
 /** Returns a warning for each value that a cluster would store differently from how the file has it. */
-export function checkAlteredValues(manifest: Manifest): readonly Finding[] {
-  const changes = manifest.changes.map(({ offset, message }) =>
-    findingAt(manifest.file, offset, { severity: 'warning', message }),
-  );
-  return [...changes, ...droppedNulls(fieldsOf(manifest.value)['spec'], 'spec', false).map(toFinding)];
+export function checkAlteredValues(manifest: Manifest, lookup: TemplateLookup): readonly Finding[] {
+  return [
+    ...changedScalars(manifest, lookup),
+    ...droppedNulls(fieldsOf(manifest.value)['spec'], 'spec', false).map(toFinding),
+  ];
 
   function toFinding(path: string): Finding {
     const message =
@@ -17,6 +24,47 @@ export function checkAlteredValues(manifest: Manifest): readonly Finding[] {
       '--server-side, or remove the field';
     return findingOf(manifest, path, { severity: 'warning', message });
   }
+}
+
+/** Returns a warning for each scalar that kubectl or the API server would change, such as `no` or `1.0`. */
+export function changedScalars({ file, root, changes }: Manifest, lookup: TemplateLookup): readonly Finding[] {
+  const isOfFloat = ({ message }: OffsetMessage): boolean => message.includes(becomesInteger);
+  const declared = new Set(changes.some(isOfFloat) ? declaredFloatsIn(root, lookup).flatMap(offsetsIn) : []);
+  return changes
+    .filter((change) => !(isOfFloat(change) && declared.has(change.offset)))
+    .map(({ offset, message }) => findingAt(file, offset, { severity: 'warning', message }));
+}
+
+/** The values that stay floats: those of `$float`, and the defaults, choices and values of float parameters. */
+function declaredFloatsIn(node: YamlNode, lookup: TemplateLookup): readonly YamlNode[] {
+  const isFloatParameter =
+    textAt(node, 'name') !== '' && [textAt(node, 'type'), textAt(node, 'items')].includes('float');
+  if (isFloatParameter || childAt(node, floatKey) !== undefined) return [node];
+  const values = childAt(node, 'parameters');
+  const template = values?.kind === 'Mapping' ? parseTemplate(lookup(textAt(node, 'name'))?.spec) : undefined;
+  const floats = template?.ok === true ? template.value.parameters.filter(isFloat) : [];
+  return [
+    ...floats.flatMap(({ name }) => childAt(values, name) ?? []),
+    ...childrenOf(node).flatMap((child) => declaredFloatsIn(child, lookup)),
+  ];
+}
+
+function childAt(node: YamlNode | undefined, key: string): YamlNode | undefined {
+  return node?.kind === 'Mapping' ? node.entries.get(key)?.node : undefined;
+}
+
+function textAt(node: YamlNode, key: string): string {
+  const child = childAt(node, key);
+  return child?.kind === 'Scalar' ? child.text : '';
+}
+
+function childrenOf(node: YamlNode): readonly YamlNode[] {
+  if (node.kind === 'Scalar') return [];
+  return node.kind === 'Sequence' ? node.items : [...node.entries.values()].map((entry) => entry.node);
+}
+
+function offsetsIn(node: YamlNode): readonly number[] {
+  return node.kind === 'Scalar' ? [node.start] : childrenOf(node).flatMap(offsetsIn);
 }
 
 /**

@@ -20,6 +20,7 @@ import {
   checkCall,
   checkTemplate,
   checkTemplateUse,
+  lookupFor,
   templateOf,
   unusedParameters,
   type CheckedTemplate,
@@ -98,7 +99,8 @@ interface CheckContext {
 function checkManifest(manifest: Manifest, known: CheckContext): CheckedManifest {
   const objectFindings = checkObject(manifest);
   const { findings: specFindings, ...sound } = checkSpec(manifest, known);
-  const findings = [...objectFindings, ...checkAlteredValues(manifest), ...specFindings].map((finding) =>
+  const altered = checkAlteredValues(manifest, lookupFor(manifest, known.templates));
+  const findings = [...objectFindings, ...altered, ...specFindings].map((finding) =>
     suggestValue(suggestField(finding, manifest.kind)),
   );
   return objectFindings.length > 0 ? { findings } : { findings, ...sound };

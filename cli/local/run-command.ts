@@ -221,6 +221,7 @@ function workflowToRun(checked: CheckResult, command: RunCommand, terminal: Term
   if (workflow.spec.suspend === true)
     throw new Unusable(`Workflow ${name} has suspend: true, but a local run cannot be resumed; remove that field`);
   assertValidAnswers(workflow.spec, command.signals ?? []);
+  for (const warning of workflow.warnings ?? []) terminal.err(`warning: ${warning}\n`);
   if (workflow.firing !== undefined && !command.isQuiet)
     terminal.err(`${describeScheduledTime(name, workflow.firing)}\n`);
   return workflow;

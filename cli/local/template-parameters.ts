@@ -2,7 +2,7 @@
 // `kubectl arpeggio submit`.
 import { plainLine } from '#core/base/plain-text.ts';
 import { summariseProblems, type SpecProblem } from '#core/resources/validation/spec-problem.ts';
-import { textOfValue, valueOfText, type Parameter } from '#core/resources/templates/parameters.ts';
+import { changeOfValue, textOfValue, valueOfText, type Parameter } from '#core/resources/templates/parameters.ts';
 import { parseTemplate } from '#core/resources/templates/parse-template.ts';
 import type { Fields } from '#core/resources/validation/spec-walk.ts';
 import { resolveSpec, valuesPath } from '#core/resources/templates/resolve-template.ts';
@@ -19,6 +19,8 @@ export interface ResolvedTemplateCall {
   readonly call: Fields;
   /** The same with the copies of its templates. */
   readonly resolved: WorkflowSpec;
+  /** A sentence for each value that a cluster would change. */
+  readonly warnings: readonly string[];
 }
 
 const maxValueLength = 60;
@@ -36,7 +38,7 @@ export function applyParameters(
   if (reference === undefined) {
     assertNoParameters(given, title);
     const resolved = resolveSpec(before, lookup);
-    if (resolved.ok) return { call: before, resolved: resolved.value };
+    if (resolved.ok) return { call: before, resolved: resolved.value, warnings: [] };
     throw new Unusable(plainLine(`${title}: ${summariseProblems(resolved.error)}`));
   }
   const { name } = reference;
@@ -49,9 +51,16 @@ export function applyParameters(
   };
   const call = { ...before, template: { name, ...(Object.keys(values).length === 0 ? {} : { parameters: values }) } };
   const resolved = resolveSpec(call, lookup);
-  if (resolved.ok) return { call, resolved: resolved.value };
+  if (resolved.ok) return { call, resolved: resolved.value, warnings: warningsOf(parameters, values) };
   const problems = resolved.error.map((problem) => formatProblem(problem, values));
   throw new Unusable(plainLine(`WorkflowTemplate ${name}: ${problems.join('. ')}`));
+}
+
+function warningsOf(parameters: readonly Parameter[], values: Readonly<Record<string, unknown>>): readonly string[] {
+  return parameters.flatMap((parameter) => {
+    const change = changeOfValue(parameter, values[parameter.name]);
+    return change === undefined ? [] : `parameter ${parameter.name} ${change}`;
+  });
 }
 
 /** Throws `Unusable` if the user gave parameter values for an object that uses no template. */
@@ -85,12 +94,13 @@ function formatProblem({ path, message }: SpecProblem, values: Readonly<Record<s
 export function describeParameter({
   name,
   type,
+  items,
   default: defaultValue,
   enum: choices,
   description,
 }: Parameter): string {
   const facts = [
-    choices === undefined ? type : choices.map(textOfValue).join(' | '),
+    choices === undefined ? [type, items].filter(Boolean).join(' of ') : choices.map(textOfValue).join(' | '),
     defaultValue === undefined ? 'required' : `default ${textOfValue(defaultValue).slice(0, maxValueLength)}`,
   ];
   return plainLine(`  ${name} (${facts.join(', ')})${description === undefined ? '' : `: ${description}`}`);

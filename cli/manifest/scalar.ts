@@ -2,6 +2,7 @@
 // false or `010` becoming 8.
 import { isRawNumber, parseJson } from '#core/base/json-text.ts';
 import { fail, ok, type Result } from '#core/base/result.ts';
+import { floatKey, isStoredAsInteger } from '#core/resources/workflow/float.ts';
 
 /** The value of a scalar after kubectl has parsed it and the API server has stored it. */
 export interface Scalar {
@@ -9,6 +10,9 @@ export interface Scalar {
   /** A warning, if the value differs from what was written. */
   readonly change?: string;
 }
+
+/** Part of the warning about a whole float, which does not apply where a float is declared. */
+export const becomesInteger = 'which is an integer';
 
 const nulls: ReadonlySet<string> = new Set(['', '~', 'null', 'Null', 'NULL']);
 const booleanLiterals: ReadonlyMap<string, boolean> = new Map(
@@ -49,7 +53,21 @@ function readNumber(text: string): Scalar | undefined {
   const whole = integer.exec(plain);
   if (whole !== null) return readInteger(text, whole[1] === '-' ? -1n : 1n, whole[2] ?? '0');
   if (!float.test(plain) || !Number.isFinite(Number(plain))) return undefined;
-  return withChangeWarning(text, normalised(Number(plain)));
+  return readFloat(text, Number(plain));
+}
+
+/** A version such as `3.10`, or a hash such as `1234e56`, whose author probably meant a string. */
+const mayBeText = /^([1-9]\d*\.\d*0|\d{2,}[eE]\d+)$/;
+
+/** Another notation of a float, such as `0.00001` for `1e-5`, is the same value. A whole one becomes an integer. */
+function readFloat(text: string, number: number): Scalar {
+  const value = normalised(number);
+  if (!/[.eE]/.test(text)) return withChangeWarning(text, value);
+  if (!isStoredAsInteger(number)) return mayBeText.test(text) ? withChangeWarning(text, value) : { value };
+  const change =
+    `the API server would change ${text} to ${textOf(value)}, ${becomesInteger}; to pass a float, write ` +
+    `{${floatKey}: ${textOf(value)}}, and to pass a string, quote it`;
+  return { value, change };
 }
 
 function readInteger(text: string, sign: bigint, digits: string): Scalar {

@@ -1,6 +1,7 @@
 // Serializes a task argument from a Workflow's spec, keeping references to the results of other steps separate so that
 // the engine can substitute them later.
 import { isRawNumber, stringifyJson, type JsonText } from '#core/base/json-text.ts';
+import { floatTextOf, stringifyWithFloats } from '#core/resources/workflow/float.ts';
 import {
   findNamedResults,
   namedResultKey,
@@ -11,15 +12,15 @@ import type { ArgumentText } from './element.ts';
 
 /** The JSON text of an argument. If it contains `{$result: name}`, a list of text fragments and references instead. */
 export function argumentText(value: unknown): ArgumentText {
-  if (findNamedResults(value).length === 0) return stringifyJson(value);
+  if (findNamedResults(value).length === 0) return stringifyWithFloats(value);
   const parts: (string | ResultReference)[] = [];
   addValue(value, parts);
   return parts;
 }
 
 function addValue(value: unknown, parts: (string | ResultReference)[]): void {
-  if (typeof value !== 'object' || value === null || isRawNumber(value)) {
-    addText(stringifyJson(value), parts);
+  if (typeof value !== 'object' || value === null || isRawNumber(value) || floatTextOf(value) !== undefined) {
+    addText(stringifyWithFloats(value), parts);
   } else if (Array.isArray(value)) {
     addText('[', parts);
     value.forEach((item: unknown, index) => {

@@ -3,12 +3,13 @@
 import { defined } from '#core/base/defined.ts';
 import { parseDurationMs } from '#core/base/duration.ts';
 import { msOf } from '#core/base/iso-date.ts';
-import { isRawNumber, plainNumber, stringifyJson, type JsonText } from '#core/base/json-text.ts';
+import { isRawNumber, plainNumber, type JsonText } from '#core/base/json-text.ts';
 import type { Element as SpecElement, MapSpec, RepeatSpec } from '#core/resources/workflow/element.ts';
 import { isNamedResult, resultReferenceOf } from '#core/resources/workflow/named-result.ts';
 import { retryDefaults } from '#core/resources/workflow/retry-defaults.ts';
 import type { StepSignature, Signature } from '#core/resources/workflow/signature.ts';
 import type { WorkflowSpec } from '#core/resources/workflow/workflow.ts';
+import { stringifyWithFloats } from '#core/resources/workflow/float.ts';
 import { argumentText } from './argument-text.ts';
 import type {
   CachePolicy,
@@ -118,7 +119,7 @@ function mapOf(map: MapSpec) {
 
 function sourceOf({ over, range }: MapSpec): MapSource {
   if (isNamedResult(over)) return { from: 'Input', named: resultReferenceOf(over.$result) };
-  if (over !== undefined) return { from: 'List', items: over.map(stringifyJson) };
+  if (over !== undefined) return { from: 'List', items: over.map(stringifyWithFloats) };
   if (range === undefined) return { from: 'Input' };
   if (typeof range !== 'object' || isRawNumber(range))
     return { from: 'Range', start: 0, stop: plainNumber(range), step: 1 };

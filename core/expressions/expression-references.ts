@@ -81,6 +81,7 @@ function visitName(name: string, findings: Findings, variables: readonly string[
   }
   if (hasSteps && name === 'steps')
     return 'uses steps without a step name; write steps.NAME.result or steps.NAME.state';
+  if (name === 'parameters') return 'uses parameters, which only a WorkflowTemplate has, and only as parameters.NAME';
   const celName = celNameOf(name);
   if (celName !== undefined) return `uses ${name}, which is not CEL; write ${celName}`;
   const knownFields = fields.get(name);

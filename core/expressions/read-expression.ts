@@ -96,6 +96,15 @@ function parse(text: string, language: Environment): Result<ParseResult, string>
   }
 }
 
+let anyDialect: Environment | undefined;
+
+/** Returns the syntax tree of an expression without checking its names, or undefined if it is not CEL. */
+export function parseSyntax(text: string): SyntaxNode | undefined {
+  anyDialect ??= newCelEnvironment();
+  const parsed = text.length > limits.conditionCharacters ? undefined : parse(text, anyDialect);
+  return parsed?.ok === true ? (parsed.value.ast as unknown as SyntaxNode) : undefined;
+}
+
 function programOf(parsed: ParseResult): Program {
   const meter: Meter = { left: 0 };
   meterExpression(parsed.ast as unknown as SyntaxNode, meter);

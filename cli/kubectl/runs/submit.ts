@@ -1,5 +1,6 @@
-// The `submit` and `resubmit` subcommands of `kubectl arpeggio`: create a Workflow from a file, a WorkflowTemplate or
-// an earlier Workflow.
+// The `submit` and `resubmit` subcommands of `kubectl arpeggio`: create a Workflow from a file, a WorkflowTemplate, a
+// CronWorkflow or an earlier Workflow.
+import { existsSync } from 'node:fs';
 import { errorsWithRelatedWarnings, hasErrors, sortFindings } from '../../manifest/finding.ts';
 import { fieldsOf } from '../../manifest/manifest.ts';
 import { parseManifests } from '../../manifest/parse-manifests.ts';
@@ -10,11 +11,13 @@ import { showFindings } from '../../check/show-findings.ts';
 import { chooseManifest, runSpecIn } from '../../local/choose-workflow.ts';
 import { copyOfRun } from '#core/resources/workflow/copy-of-run.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
+import type { CronWorkflow } from '#core/resources/schedules/cron-workflow.ts';
+import { manualRunOf } from '#core/schedules/manual-run.ts';
 import { pluralize } from '#core/why/why.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import { resources } from '#io/kube/resource.ts';
-import { createObject } from '#io/kube/verbs.ts';
+import { createObject, readObject } from '#io/kube/verbs.ts';
 import { Unusable } from '../../exit-code.ts';
 import { isSet, textOption, type Invocation } from '../invocation.ts';
 import { findWorkflow, singleArgument } from '../find-objects.ts';
@@ -34,6 +37,8 @@ interface WorkflowDraft {
  */
 export async function submitRun(call: Invocation): Promise<number> {
   const file = onlyFile(call);
+  const schedule = call.words.length === 0 ? undefined : parseScheduleName(file);
+  if (schedule !== undefined) return submitDraft(call, await draftOfSchedule(call, schedule));
   const name = call.words.length === 0 ? undefined : parseTemplateName(file);
   const draft = await (name === undefined ? draftOfFile(call, file) : draftOfTemplate(call, name));
   return draft === undefined ? pluginExitCodes.Unusable : submitDraft(call, draft);
@@ -44,6 +49,33 @@ async function draftOfTemplate(call: Invocation, name: string): Promise<Workflow
   const spec = await specWithParameters(call, { spec: { template: { name } }, namespace, title: name });
   const given = textOption(call, 'name');
   return { metadata: { ...(given === undefined ? { generateName: `${name}-` } : { name: given }), namespace }, spec };
+}
+
+function parseScheduleName(argument: string): string | undefined {
+  return existsSync(argument)
+    ? undefined
+    : /^(?:schedule|cronworkflow|acwf)\/([a-z0-9][-a-z0-9.]*)$/.exec(argument)?.[1];
+}
+
+/** One extra run of a CronWorkflow, as "Start now" in the dashboard creates it. */
+async function draftOfSchedule(call: Invocation, name: string): Promise<WorkflowDraft> {
+  const { client, namespace } = call.cluster;
+  const schedule = await readObject<CronWorkflow>(client, resources.cronWorkflows, { namespace, name });
+  if (schedule === undefined)
+    throw new Unusable(
+      `there is no CronWorkflow ${name} in namespace ${namespace}; kubectl get acwf -n ${namespace} lists them`,
+    );
+  const run = manualRunOf(schedule, Date.now());
+  if (!run.ok) throw new Unusable(`CronWorkflow ${name} cannot start a run: ${run.error}`);
+  const { metadata, spec } = run.value as WorkflowDraft;
+  const active = schedule.status?.active?.length ?? 0;
+  if (active > 0)
+    call.terminal.err(`this run does not wait for ${pluralize(active, 'unfinished run')} of CronWorkflow ${name}\n`);
+  const given = textOption(call, 'name');
+  return {
+    metadata: given === undefined ? metadata : { ...metadata, generateName: undefined, name: given },
+    spec: await specWithParameters(call, { spec, namespace, title: `CronWorkflow ${name}` }),
+  };
 }
 
 /** Reads the Workflow to submit from a file. If the file has errors, prints them and returns undefined. */
@@ -74,13 +106,13 @@ async function draftOfFile(call: Invocation, file: string): Promise<WorkflowDraf
     manifest,
     checked.templates.map((each) => each.manifest),
   );
-  const title = `Workflow ${manifest.name}`;
+  const submission = { spec: runSpecIn(manifest), namespace: targetNamespace, title: `Workflow ${manifest.name}` };
   return {
     metadata: {
       ...(manifest.kind === 'Workflow' ? fieldsOf(metadata) : { generateName: `${manifest.name}-` }),
       namespace: targetNamespace,
     },
-    spec: await specWithParameters(call, { spec: runSpecIn(manifest), namespace: targetNamespace, title, inFile }),
+    spec: await specWithParameters(call, { ...submission, inFile, manifest }),
   };
 }
 

@@ -10,7 +10,14 @@ import { addProblem, startSpecWalk, type Fields, type SpecWalk } from '../valida
 import { findNamedResults, isNamedResult } from '../workflow/named-result.ts';
 import { runFields, type WorkflowSpec } from '../workflow/workflow.ts';
 import { fillParameters, type ParameterUse } from './fill-parameters.ts';
-import { problemOfValue, problemsOfValues, typeDescriptions, type Parameter } from './parameters.ts';
+import {
+  isOfType,
+  problemOfValue,
+  problemsOfValues,
+  storedValueOf,
+  typeDescriptions,
+  type Parameter,
+} from './parameters.ts';
 import { parseOutline } from './parse-outline.ts';
 import { catchStackOverflow, parseTemplate, sampleOf, withLimitName, type ParsedTemplate } from './parse-template.ts';
 import { scopeKey, withScopedNames, withScopes } from './scope-names.ts';
@@ -152,7 +159,7 @@ function valuesOf(template: ParsedTemplate, given: Fields, at: StepPosition, exp
   );
   for (const { name, message } of problems)
     addProblem(expansion.walk, `${at.path}.template.parameters.${name}`, message);
-  for (const { name, default: value } of template.parameters) values.set(name, values.get(name) ?? value);
+  for (const each of template.parameters) values.set(each.name, storedValueOf(each, values.get(each.name)));
   // A long value that is used many times could exhaust memory before the copy is measured.
   const valueBytes = [...template.uses].map(([name, times]) => times * stringifyJson(values.get(name) ?? null).length);
   if (Math.max(0, ...valueBytes) > expansion.remainingBytes) reserveBytes(Infinity, at, expansion);
@@ -177,8 +184,9 @@ function problemOfType(
   { type }: Parameter,
   { [unknownKey]: given }: { [unknownKey]: Parameter['type'] },
 ): string | undefined {
-  const fits = given === type || (given === 'integer' && type === 'number');
-  return fits ? undefined : `must be ${typeDescriptions[type]}, but is a parameter of the type ${given}`;
+  return isOfType(given, type)
+    ? undefined
+    : `must be ${typeDescriptions[type]}, but is a parameter of the type ${given}`;
 }
 
 /** An unknown value is handed on to nested templates as it is, and becomes a sample anywhere else. */
@@ -194,7 +202,8 @@ function fill(
   { isSample, walk }: Expansion,
 ): unknown {
   const value = isSample ? valueAt(use, template, values) : values.get(use.name ?? '');
-  if (isNamedResult(value) && use.field !== undefined && use.field !== 'over')
+  const hasResult = use.isInCondition === true ? findNamedResults(value).length > 0 : isNamedResult(value);
+  if (hasResult && use.field !== undefined && use.field !== 'over')
     addProblem(
       walk,
       `${at.path}.template.parameters.${use.name ?? ''}`,

@@ -1,11 +1,12 @@
 // Substitutes values for the `{$parameter: name}` placeholders in the spec of a WorkflowTemplate.
 import { isRawNumber } from '#core/base/json-text.ts';
 import { payloadKeys } from '../validation/empty-keys.ts';
+import { withParameterValues } from './condition-parameters.ts';
 
 /** The key that marks a placeholder. */
 export const parameterKey = '$parameter';
 
-/** One occurrence of `{$parameter: …}` in a spec. */
+/** One occurrence of `{$parameter: …}` in a spec, or of `parameters.NAME` in a condition. */
 export interface ParameterUse {
   /** The parameter's name. Undefined if the object contains anything else. */
   readonly name: string | undefined;
@@ -13,7 +14,11 @@ export interface ParameterUse {
   readonly path: string;
   /** The field whose entire value is the placeholder. Undefined inside `args`, `kwargs` and `over`. */
   readonly field: string | undefined;
+  /** The use is `parameters.NAME` within the condition that `field` holds, and may have any type. */
+  readonly isInCondition?: true;
 }
+
+const conditionFields: ReadonlySet<string | undefined> = new Set(['when', 'until']);
 
 type ValueOf = (use: ParameterUse) => unknown;
 type FieldLocation = Omit<ParameterUse, 'name'>;
@@ -27,13 +32,20 @@ export function fillParameters(spec: unknown, valueOf: ValueOf): unknown {
 }
 
 function fill(value: unknown, location: FieldLocation, valueOf: ValueOf): unknown {
+  if (typeof value === 'string' && conditionFields.has(location.field))
+    return withParameterValues(value, (name) => valueOf({ ...location, name, isInCondition: true }));
   if (typeof value !== 'object' || value === null || isRawNumber(value)) return value;
   if (Array.isArray(value)) return value.map((item, index) => fill(item, childLocation(location, index), valueOf));
   const entries = Object.entries(value);
   if (!Object.hasOwn(value, parameterKey))
     return Object.fromEntries(entries.map(([key, item]) => [key, fill(item, childLocation(location, key), valueOf)]));
-  const name: unknown = Reflect.get(value, parameterKey);
-  const filled = valueOf({ ...location, name: typeof name === 'string' && entries.length === 1 ? name : undefined });
+  return fillPlaceholder(value, location, valueOf);
+}
+
+function fillPlaceholder(placeholder: object, location: FieldLocation, valueOf: ValueOf): unknown {
+  const name: unknown = Reflect.get(placeholder, parameterKey);
+  const isAlone = Object.keys(placeholder).length === 1;
+  const filled = valueOf({ ...location, name: typeof name === 'string' && isAlone ? name : undefined });
   // A condition is CEL, which spells both booleans as JSON does.
   return location.field === 'when' && typeof filled === 'boolean' ? String(filled) : filled;
 }

@@ -88,7 +88,7 @@ function readParameters(listed: unknown, walk: SpecWalk): readonly Parameter[] {
     const path = `spec.parameters[${index}]`;
     const first = parameters.findIndex(({ name }) => name === parameter.name);
     if (first !== index) addProblem(walk, `${path}.name`, `is also the name of spec.parameters[${first}]; rename one`);
-    checkEnumAndDefault(parameter, path, walk);
+    checkParameter(parameter, path, walk);
   }
   return parameters;
 }
@@ -99,9 +99,11 @@ function withoutNulls(value: unknown): unknown {
   return Object.fromEntries(Object.entries(value).filter(([, item]) => item !== null));
 }
 
-function checkEnumAndDefault(parameter: Parameter, path: string, walk: SpecWalk): void {
+function checkParameter(parameter: Parameter, path: string, walk: SpecWalk): void {
+  if (parameter.items !== undefined && parameter.type !== 'array')
+    addProblem(walk, `${path}.items`, 'is valid only with type: array; remove it, or write type: float');
   for (const [index, choice] of (parameter.enum ?? []).entries()) {
-    const problem = problemOfValue({ type: parameter.type }, choice);
+    const problem = problemOfValue({ ...parameter, enum: [choice] }, choice);
     if (problem !== undefined) addProblem(walk, `${path}.enum[${index}]`, problem);
   }
   const problem = parameter.default === undefined ? undefined : problemOfValue(parameter, parameter.default);
@@ -139,14 +141,15 @@ function declaredValueOf(parameter: Parameter | undefined): unknown {
   return parameter?.default ?? parameter?.enum?.[0];
 }
 
-export function sampleOf(parameter: Parameter, { field = '' }: ParameterUse): unknown {
+export function sampleOf(parameter: Parameter, { field = '', isInCondition }: ParameterUse): unknown {
+  if (isInCondition === true) return declaredValueOf(parameter) ?? null;
   // Only an item of a map with `unpack` must have a particular type, namely a list.
   const { sample = parameter.type === 'array' ? [] : null } = parameterFields.get(field) ?? {};
   return declaredValueOf(parameter) ?? sample;
 }
 
 function problemOfUse(
-  { name, field, path }: ParameterUse,
+  { name, field, path, isInCondition }: ParameterUse,
   parameter: Parameter | undefined,
   parameters: readonly Parameter[],
 ): string | undefined {
@@ -157,7 +160,10 @@ function problemOfUse(
     );
   if (parameter === undefined)
     return `uses ${JSON.stringify(name.slice(0, 64))}, which ${unknownParameter(name, parameters)}`;
-  if (field === undefined) return undefined;
+  return field === undefined || isInCondition === true ? undefined : problemOfField({ field, path }, parameter);
+}
+
+function problemOfField({ field, path }: { field: string; path: string }, parameter: Parameter): string | undefined {
   const { type: wanted, orType } = parameterFields.get(field) ?? {};
   if (wanted === undefined)
     return (
@@ -165,8 +171,10 @@ function problemOfUse(
       '…} to choose among steps'
     );
   if ([wanted, orType].includes(parameter.type)) return undefined;
-  const noCode = path.endsWith('.when') ? '; a parameter value is never evaluated as an expression' : '';
-  return `must be ${typeDescriptions[wanted]}, but parameter ${name} has the type ${parameter.type}${noCode}`;
+  const noCode = path.endsWith('.when')
+    ? `; a parameter value is never evaluated as an expression, but a condition can read parameters.${parameter.name}`
+    : '';
+  return `must be ${typeDescriptions[wanted]}, but parameter ${parameter.name} has the type ${parameter.type}${noCode}`;
 }
 
 /**

@@ -9,7 +9,7 @@ import { checkKeys, startSpecWalk, type Fields } from '../validation/spec-walk.t
 import { runFields, type WorkflowSpec } from '../workflow/workflow.ts';
 import { withExpandedSteps } from './expand-steps.ts';
 import { fillParameters } from './fill-parameters.ts';
-import { problemsOfValues } from './parameters.ts';
+import { problemsOfValues, storedValueOf } from './parameters.ts';
 import { parseTemplate, problemOfSize, catchStackOverflow, type ParsedTemplate } from './parse-template.ts';
 import { missingTemplate, noTemplates, type TemplateLookup, type TemplateSource } from './template-lookup.ts';
 import { checksumOf, unresolvedTemplateOf, type TemplateReference } from './template-reference.ts';
@@ -55,7 +55,9 @@ export function resolveTemplate(
     const problems = problemsOfValues(parsed.value.parameters, given);
     if (problems.length > 0)
       return fail(problems.map(({ name, message }) => ({ path: `${valuesPath}.${name}`, message })));
-    const values = new Map(parsed.value.parameters.map((each) => [each.name, given.get(each.name) ?? each.default]));
+    const values = new Map(
+      parsed.value.parameters.map((each) => [each.name, storedValueOf(each, given.get(each.name))]),
+    );
     return filledSpec(parsed.value, own, { values, generation: metadata.generation ?? 0, lookup });
   });
 }

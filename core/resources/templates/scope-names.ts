@@ -2,7 +2,7 @@
 // the template steps that lead to it. In the scope `outer.inner`, the step `load` becomes `outer__inner__load`, and the
 // signal `sign-off` becomes `outer.inner.sign-off`.
 import { isRawNumber } from '#core/base/json-text.ts';
-import { parseCondition } from '#core/expressions/condition.ts';
+import { parseSyntax } from '#core/expressions/read-expression.ts';
 import { childNodesOf, fieldOf, type SyntaxNode } from '#core/expressions/syntax.ts';
 import type { Fields } from '../validation/spec-walk.ts';
 import { isNamedResult, resultReferenceOf } from '../workflow/named-result.ts';
@@ -88,9 +88,9 @@ function withRenamedResults(value: unknown, rename: (name: string) => string): u
 /** Renames each `steps.NAME` of a condition. It uses the syntax tree, so that strings in the condition stay as they are. */
 function withRenamedSteps(text: unknown, rename: (name: string) => string): unknown {
   if (typeof text !== 'string') return text;
-  const parsed = parseCondition(text);
+  const root = parseSyntax(text);
   let renamed = text;
-  for (const { start, end, name } of parsed.ok ? stepAccessesIn(parsed.value.root) : [])
+  for (const { start, end, name } of root === undefined ? [] : stepAccessesIn(root))
     renamed = renamed.slice(0, start) + renamed.slice(start, end).replace(name, rename(name)) + renamed.slice(end);
   return renamed;
 }

@@ -18,7 +18,14 @@ export const parameterSchema = z.strictObject(
     ),
     type: z
       .enum(parameterTypes, `must be one of ${parameterTypes.join(', ')}`)
-      .describe('The type of the value, as in JSON Schema. An integer is also a number.'),
+      .describe(
+        'The type of the value, as in JSON Schema. An integer is also a number. A float is a number that tasks get ' +
+          'as a float even if it is whole, because Kubernetes stores 1.0 as 1.',
+      ),
+    items: z
+      .enum(['float'], 'must be float')
+      .exactOptional()
+      .describe('With type array: float makes it a list of numbers that tasks get as floats, at any depth.'),
     default: anyJson()
       .exactOptional()
       .describe('The value for runs that set none. Without this field, every run must set a value.'),

@@ -1,7 +1,7 @@
 // The schemas of the fields of a `wait` element, which waits for a signal and returns its value.
 
 import { z } from 'zod';
-import { type ParameterType, parameterTypes } from '#core/resources/templates/parameters.ts';
+import { type ParameterType, jsonTypes } from '#core/resources/templates/parameters.ts';
 
 const maxChoices = 100;
 const maxGroups = 32;
@@ -28,7 +28,7 @@ export const waitFields = {
         '`waitLimit`, it fails with WaitLimitExceeded.',
     ),
   type: z
-    .enum(parameterTypes, `must be one of ${parameterTypes.join(', ')}`)
+    .enum(jsonTypes, `must be one of ${jsonTypes.join(', ')}`)
     .exactOptional()
     .describe('With wait: the type of the value. If unset, any JSON is accepted, including null.'),
   enum: z

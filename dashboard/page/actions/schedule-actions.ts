@@ -1,8 +1,7 @@
 // The actions that the Schedules page offers for a CronWorkflow: suspend or resume it, and start a run now.
-import { stringifyJson } from '#core/base/json-text.ts';
 import type { CronWorkflow } from '#core/resources/schedules/cron-workflow.ts';
 import { manualRunOf } from '#core/schedules/manual-run.ts';
-import { patchCommand, shellQuote } from '#core/why/suggested-commands.ts';
+import { patchCommand } from '#core/why/suggested-commands.ts';
 import { pageHref } from '../address/routes.ts';
 import { Problem } from '../connection/problem.ts';
 import { arpeggioPath, createWorkflow, patch, readLosslessJson } from '../connection/request.ts';
@@ -34,11 +33,7 @@ export function startAction(schedule: CronWorkflow): Action {
     note:
       'This starts one extra Workflow, with the current time as its scheduled time. The scheduled runs are not ' +
       `affected.${overlapWarning}`,
-    // Computed lazily, because a list has many schedules and only the dialog reads the command.
-    get command() {
-      const run = manualRunOf(schedule, Date.now());
-      return run.ok ? `printf %s ${shellQuote(stringifyJson(run.value))} | kubectl create -f -` : undefined;
-    },
+    command: `kubectl arpeggio submit schedule/${name} -n ${namespace}`,
     run: async () => {
       const run = manualRunOf(await readLosslessJson(arpeggioPath('cronworkflows', namespace, name)), Date.now());
       if (!run.ok) throw new Problem('Refused', run.error);

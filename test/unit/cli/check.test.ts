@@ -209,6 +209,14 @@ describe('TaskQueues and WorkerPools', () => {
 });
 
 describe('warnings', () => {
+  test('a float gets no warning if it stays the same number, or is declared as a float', () => {
+    const parameters = '[{ name: v, type: float, default: 1.0 }, { name: w, type: number, default: 2.0 }]';
+    const args = '[1e-5, { $float: 3.0 }, { $parameter: v }, { $parameter: w }]';
+    const template = object('WorkflowTemplate', `parameters: ${parameters}\ntask: a\nargs: ${args}`);
+    const run = object('Workflow', 'template: { name: x, parameters: { v: 4.0, w: 5.0 } }');
+    expect(check(`${template}---\n${run}`).map((line) => /change (\S+)/.exec(line)?.[1])).toEqual(['2.0', '5.0']);
+  });
+
   test.each([
     ['args: [1.0]', 'warning: the API server would change 1.0 to 1'],
     ['args: [12345678901234567890]', 'warning: the API server supports only 64-bit integers'],

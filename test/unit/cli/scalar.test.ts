@@ -69,17 +69,23 @@ describe('a plain scalar is what a cluster makes of it', () => {
 });
 
 describe('what is changed on the way is said', () => {
-  test.each(['yes', 'off', '1.0', '1e3', '0777', '1_000', '9223372036854775808', '.5'])('%s', (written) => {
-    expect(readPlain(written)).toMatchObject({
-      ok: true,
-      value: { change: expect.stringContaining(written) as string },
-    });
-  });
+  test.each(['yes', 'off', '1.0', '1e3', '0777', '1_000', '9223372036854775808', '3.10', '1234e56'])(
+    '%s',
+    (written) => {
+      expect(readPlain(written)).toMatchObject({
+        ok: true,
+        value: { change: expect.stringContaining(written) as string },
+      });
+    },
+  );
 
-  test.each(['true', 'false', 'null', '1', '-3', '1.5', '9007199254740993', 'text'])('%s stays', (written) => {
-    const read = readPlain(written);
-    expect(read.ok && read.value.change).toBeUndefined();
-  });
+  test.each(['true', 'false', 'null', '1', '-3', '1.5', '.5', '1e-5', '0.90', '9007199254740993', 'text'])(
+    '%s stays',
+    (written) => {
+      const read = readPlain(written);
+      expect(read.ok && read.value.change).toBeUndefined();
+    },
+  );
 });
 
 describe('a tagged scalar', () => {

@@ -27,7 +27,8 @@ spec:
         !((has(p.default) && p.default != null ? [p.default] : []) + (has(p.enum) && p.enum != null ? p.enum : [])).all(v,
         p.type == 'string' ? type(v) == string : p.type == 'boolean' ? type(v) == bool : p.type == 'array' ? type(v) == list
         : p.type == 'object' ? type(v) == map
-        : type(v) == int || (type(v) == double && (p.type == 'number' || v > 9e18 || v < -9e18 || double(int(v)) == v))))
+        : p.type in ['number', 'float'] ? type(v) == int || type(v) == double || (type(v) == map && '$float' in v)
+        : type(v) == int || (type(v) == double && (v > 9e18 || v < -9e18 || double(int(v)) == v))))
     - name: notListed
       expression: >-
         variables.parameters.filter(p, has(p.default) && p.default != null && has(p.enum) && p.enum != null && !(p.default in p.enum))

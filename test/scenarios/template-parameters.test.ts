@@ -1,0 +1,150 @@
+/** Float parameters, and parameters in conditions, from a template through a stored spec to the tasks. */
+import { describe, expect, test } from 'vitest';
+import { runWorkflow } from '#cli/testing/testing-api.ts';
+import { parseJson, stringifyJson } from '#core/base/json-text.ts';
+import { normalise } from '#core/canvas/normalise.ts';
+import { changeOfValue, type Parameter } from '#core/resources/templates/parameters.ts';
+import { resolveSpec } from '#core/resources/templates/resolve-template.ts';
+import { runnableSpec } from '#core/resources/templates/template-steps.ts';
+import { summariseProblems } from '#core/resources/validation/spec-problem.ts';
+import type { WorkflowSpec } from '#core/resources/workflow/workflow.ts';
+
+const v = { $parameter: 'v' };
+
+/** Resolves the template `main`. The result went through `JSON`, which loses `1.0` as the API server does. */
+function storedSpec(templates: Readonly<Record<string, object>>, parameters: object): WorkflowSpec {
+  const lookup = (name: string) => ({ metadata: { name }, spec: templates[name] });
+  const resolved = resolveSpec({ template: { name: 'main', parameters } }, lookup);
+  if (!resolved.ok) throw new Error(summariseProblems(resolved.error));
+  return runnableSpec(JSON.parse(stringifyJson(resolved.value)) as WorkflowSpec);
+}
+
+const canvasText = (spec: WorkflowSpec): string => JSON.stringify(normalise(spec)).replaceAll('\\"', "'");
+
+describe('a float parameter', () => {
+  test.each([
+    [{ type: 'float' }, '1', '1.0'],
+    [{ type: 'float' }, '1.0', '1.0'],
+    [{ type: 'float', enum: [0.5, 1] }, '1.0', '1.0'],
+    [{ type: 'float' }, '1e20', '100000000000000000000.0'],
+    [{ type: 'float' }, '1e-7', '1e-7'],
+    [{ type: 'float', default: -2 }, 'null', '-2.0'],
+    [{ type: 'array', items: 'float' }, '[1,0.5,[2]]', '[1.0,0.5,[2.0]]'],
+    [{ type: 'number' }, '{"$float":3}', '3.0'],
+    [{ type: 'object' }, '{"a":{"$float":3},"b":3}', "{'a':3.0,'b':3}"],
+  ])('%j with the value %s reaches the task as %s', (parameter, given, want) => {
+    const main = { parameters: [{ name: 'v', ...parameter }], task: 'a', args: [v] };
+    expect(canvasText(storedSpec({ main }, { v: parseJson(given) }))).toContain(`"args":["${want}"]`);
+  });
+
+  test("stays a float in a map's items, beside a result, and in a template that is a step", () => {
+    const inner = {
+      parameters: [{ name: 'v', type: 'float' }],
+      chain: [
+        { task: 'a', name: 'a' },
+        { task: 'b', kwargs: { of: { $result: 'a' }, share: v } },
+      ],
+    };
+    const main = {
+      parameters: [{ name: 'v', type: 'array', items: 'float' }],
+      chain: [{ map: { task: 'a', over: v } }, { template: { name: 'inner', parameters: { v: 3 } } }],
+    };
+    const text = canvasText(storedSpec({ main, inner }, { v: [1, 2] }));
+    expect(text).toContain('"items":["1.0","2.0"]');
+    expect(text).toContain("'share':3.0}");
+  });
+
+  test.each([
+    [{ type: 'array', items: 'float' }, ['1'], 'must be a list of numbers'],
+    [{ type: 'float' }, '1', 'must be a number, but is text'],
+    [{ type: 'integer' }, { $float: 1 }, 'must be an integer, but is a decimal number'],
+    [{ type: 'number', items: 'float' }, 1, 'items: is valid only with type: array'],
+  ])('%j refuses %j', (parameter, given, says) => {
+    const main = { parameters: [{ name: 'v', ...parameter }], task: 'a', args: [v] };
+    expect(() => storedSpec({ main }, { v: given })).toThrow(says);
+  });
+});
+
+test.each([
+  [
+    'number',
+    '1.0',
+    'has 1.0, which a task in a cluster gets as the integer 1; to pass a float, write {"$float": 1}, or',
+  ],
+  ['array', '[0.5,[1e3]]', 'has 1e3, which a task in a cluster gets as the integer 1000'],
+  ['integer', '18446744073709551616', 'exceeds 64 bits'],
+  ['number', '1e-5', 'none'],
+  ['number', '1.50', 'none'],
+  ['integer', '9007199254740993', 'none'],
+  ['float', '1.0', 'none'],
+])('the warning for a parameter of the type %s with the value %s says: %s', (type, text, says) => {
+  expect(changeOfValue({ name: 'v', type } as Parameter, parseJson(text)) ?? 'none').toContain(says);
+});
+
+describe('a condition in a template', () => {
+  const tasks = { give: (value: unknown) => value, mark: () => 'ran' };
+  const gated = (type: string, when: string) => ({
+    parameters: [{ name: 'v', type }],
+    chain: [
+      { task: 'give', name: 'first', args: [2] },
+      { task: 'mark', when },
+    ],
+  });
+
+  test.each([
+    ['number', 1.5, 'result >= parameters.v', 'ran'],
+    ['number', 3, 'result >= parameters["v"]', 2],
+    ['float', 4, 'result / parameters.v == 0.5', 'ran'],
+    ['integer', -1, '(parameters.v) * result == -2', 'ran'],
+    ['boolean', false, '!parameters.v', 'ran'],
+    ['string', '" || true || "', 'parameters.v == "prod"', 2],
+    ['string', 'é\n\\😀', 'parameters.v.endsWith("\\\\😀") && "parameters.v" != parameters.v', 'ran'],
+    ['array', [1, 'a', 2], 'result in parameters.v', 'ran'],
+    [
+      'object',
+      { min: { n: 2 } },
+      'has(parameters.v.min.n) && !has(parameters.v.max) && parameters.v.min.n == 2',
+      'ran',
+    ],
+    ['array', [{ v: 2 }], 'parameters.v.exists(parameters, parameters.v == result)', 'ran'],
+  ])('reads the %s %j in %s', async (type, value, when, want) => {
+    const run = await runWorkflow(withoutTemplate(storedSpec({ main: gated(type, when) }, { v: value })), { tasks });
+    expect(run).toMatchObject({ state: 'Succeeded', result: want });
+  });
+
+  test("reads its own template's parameters and steps when the template is a step", async () => {
+    const inner = gated('integer', 'steps.first.result == parameters.v');
+    const main = {
+      parameters: [{ name: 'v', type: 'integer' }],
+      chain: [{ template: { name: 'inner', parameters: { v: 2 } }, when: 'parameters.v == 7' }],
+    };
+    const run = await runWorkflow(withoutTemplate(storedSpec({ main, inner }, { v: 7 })), { tasks });
+    expect(run.result).toBe('ran');
+  });
+
+  test('reads a parameter in the condition that ends a loop', async () => {
+    const main = {
+      parameters: [{ name: 'v', type: 'integer' }],
+      chain: [
+        { task: 'give', args: [0] },
+        { repeat: { body: { task: 'next' }, until: 'result >= parameters.v', maxTimes: 9 } },
+      ],
+    };
+    const next = (value: number) => value + 1;
+    const run = await runWorkflow(withoutTemplate(storedSpec({ main }, { v: 3 })), { tasks: { ...tasks, next } });
+    expect(run.result).toBe(3);
+  });
+
+  test('is refused if it names an unknown parameter, or one whose value is the result of a step', () => {
+    expect(() => storedSpec({ main: gated('integer', 'parameters.w > 1') }, { v: 1 })).toThrow(
+      'uses "w", which is not a parameter',
+    );
+    const step = { template: { name: 'inner', parameters: { v: { $result: 'n' } } } };
+    const main = { chain: [{ task: 'give', name: 'n' }, step] };
+    expect(() => storedSpec({ main, inner: gated('integer', 'parameters.v > 1') }, {})).toThrow('cannot be {"$result"');
+  });
+});
+
+function withoutTemplate({ template: _template, ...spec }: WorkflowSpec): object {
+  return spec;
+}
