@@ -18,6 +18,7 @@ import { KeyBacklogs } from './contents/key-backlogs.ts';
 import { listedTaskQueues } from './contents/listed-task-queues.ts';
 import { ListedWorkflows } from './contents/listed-workflows.ts';
 import { CanvasRunGateway } from './contents/canvas-run-gateway.ts';
+import { MapResults } from './contents/map-results.ts';
 import { PastWorkflows } from './contents/past-workflows.ts';
 import { QueueGateway } from './contents/queue-gateway.ts';
 import { RecentlyDeleted } from './contents/recently-deleted.ts';
@@ -95,6 +96,7 @@ function servedResources(history: HistoryDeps & { readonly gateway: QueueGateway
   const ofRuns = [
     new WorkflowTasks({ gateway, runs, workflows: new ListedWorkflows(client, canvasRuns), withStarts }),
     new WorkflowProgresses(gateway, runs),
+    new MapResults(gateway, runs),
     new PastWorkflows(history),
     new CanvasRuns(canvasRuns),
     new CacheEntries(gateway),

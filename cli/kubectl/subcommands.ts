@@ -36,7 +36,7 @@ const runCommands: readonly Subcommand[] = [
   },
   {
     usage: 'submit [file]',
-    summary: 'check a file and run its Workflow, or run the WorkflowTemplate of that name',
+    summary: 'check a file and run its Workflow, or run the WorkflowTemplate of that name, or schedule/NAME now',
     options: [
       ['-f, --filename <file>', 'the file, or - for stdin'],
       ['--name <name>', 'the Workflow to run, if the file has several; for a template, the name of the run'],
@@ -95,6 +95,18 @@ const failures: Subcommand = {
   options: [outputFlag],
   names: 'workflow',
   load: async () => (await import('./runs/show-failures.ts')).showFailures,
+};
+
+const compare: Subcommand = {
+  usage: 'compare [name] [step]',
+  summary: "show the items of a run's map beside their results, as a table",
+  options: [
+    ['--sort <column>', 'sort by this column, the highest value first'],
+    ['--ascending', 'with --sort: the lowest value first'],
+    outputFlag,
+  ],
+  names: 'workflow',
+  load: async () => (await import('./runs/compare.ts')).compareValues,
 };
 
 const pull: Subcommand = {
@@ -223,6 +235,7 @@ export const subcommands: readonly Subcommand[] = [
   init,
   ...runCommands,
   failures,
+  compare,
   pull,
   ...controlCommands,
   tasks,

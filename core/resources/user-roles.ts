@@ -27,6 +27,7 @@ export const userRoles: readonly (readonly [role: string, resource: string, verb
   ['edit', 'deadletters', 'get list patch delete deletecollection'],
   ['edit', 'queuedtasks', 'get list delete deletecollection'],
   ['edit', 'celeryjobs', 'get'],
+  ['edit', 'mapresults', 'get'],
   ['edit', 'runningtasks', 'get delete'],
   ['edit', 'keybacklogs', 'get list'],
   ['edit', 'taskattempts', 'get list'],

@@ -10,7 +10,7 @@ import { taskStatusFieldsOf, type TaskSlot } from '#core/workflow/status/step-ro
 import { readStoredResults } from '#io/results/redis/browse-results.ts';
 import { readTexts } from '#io/runs/redis/read-slots.ts';
 import { routedQueueOf } from '#operator/observed/task-queues.ts';
-import { FailedItems } from './failed-items.ts';
+import { MapItemReader } from './map-items.ts';
 import type { QueueGateway } from './queue-gateway.ts';
 import type { OpenRun } from './run-gateway.ts';
 
@@ -105,7 +105,7 @@ async function itemsOfFailed(
 ): Promise<ReadonlyMap<number, readonly MapItemView[]>> {
   const found = new Map<number, readonly MapItemView[]>();
   if (location === undefined) return found;
-  const items = new FailedItems(view, (slots) => readTexts(location, view.state.maps, slots));
+  const items = new MapItemReader(view, (slots) => readTexts(location, view.state.maps, slots));
   for (const task of tasks) {
     const state = view.evaluation.states[task.at];
     if (task.step.map !== -1 && (state === 'Failed' || state === 'Continued'))

@@ -9,6 +9,7 @@ import { toOpenApiSchema, type OpenApiSchema } from '#core/resources/crd/open-ap
 import { backlogSchema, keyBacklogSchema } from '#core/resources/queue-contents/backlog.ts';
 import { canvasRunSchema } from '#core/resources/queue-contents/canvas-run.ts';
 import { deadLetterSchema } from '#core/resources/queue-contents/dead-letter.ts';
+import { mapResultSchema } from '#core/resources/queue-contents/map-result.ts';
 import { pastWorkflowSchema } from '#core/resources/queue-contents/past-workflow.ts';
 import { poolCostSchema } from '#core/resources/queue-contents/pool-cost.ts';
 import { queuedTaskSchema } from '#core/resources/queue-contents/queued-task.ts';
@@ -67,6 +68,7 @@ function dataApiFields(): readonly string[] {
     CeleryJob: celeryJobSchema,
     DeadLetter: deadLetterSchema,
     KeyBacklog: keyBacklogSchema,
+    MapResult: mapResultSchema,
     PastWorkflow: pastWorkflowSchema,
     PoolCost: poolCostSchema,
     PoolTrend: poolTrendSchema,

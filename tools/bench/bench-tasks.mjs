@@ -49,3 +49,14 @@ export async function weigh(parts, bytes) {
   for await (const part of parts) sum += part.byteLength ?? part.length;
   if (sum !== bytes) throw new Error(`the parts have ${sum} bytes, and not ${bytes}`);
 }
+
+/** The items and the results of a sweep. */
+export const grid = task({ inline: true }, (size) =>
+  Array.from({ length: size }, (_, at) => ({ rate: 1 / (at + 1), depth: at % 12, model: 'forest' })),
+);
+
+export const fit = task({ inline: true }, ({ rate, depth }) => ({
+  loss: rate,
+  epochs: depth,
+  accuracy: Math.sin(rate),
+}));

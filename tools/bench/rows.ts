@@ -39,6 +39,7 @@ import { smallCanvasesRow } from './rows/small-canvases.ts';
 import { smallChainsRow } from './rows/small-chains.ts';
 import { stepRow } from './rows/step.ts';
 import { nativeChainsRow } from './rows/native-chains.ts';
+import { tablesRow } from './rows/tables.ts';
 import { taskCostRow } from './rows/task-cost.ts';
 import { throughputRow } from './rows/throughput.ts';
 import { timersRow } from './rows/timers.ts';
@@ -89,6 +90,7 @@ export const rows: readonly Row[] = [
   floodRow,
   schedulesRow,
   dashboardRow,
+  tablesRow,
   fleetRow,
   fleetRedisRow,
   everyTaskRow,

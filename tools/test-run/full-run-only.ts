@@ -28,6 +28,7 @@ export const FULL_RUN_FILES: Readonly<Record<string, string>> = {
   'test/integration/dashboard-page/canvas-runs.test.ts': 'further browser passes',
   'test/integration/dashboard-page/dashboard-page.test.ts': 'further browser passes',
   'test/integration/dashboard-page/job-page.test.ts': 'further browser passes',
+  'test/integration/dashboard-page/map-results.test.ts': 'further browser passes',
   'test/integration/dashboard-page/stored-logs.test.ts': 'further browser passes',
   'test/integration/dashboard-page/task-pages.test.ts': 'further browser passes',
   'test/integration/celery-pools/celery-endurance.test.ts': 'the endurance test at a small size',

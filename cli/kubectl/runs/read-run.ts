@@ -16,6 +16,7 @@ export const dataResources = {
   workflowTasks: { group: dataApiGroup, version: dataApiVersion, plural: 'workflowtasks', kind: 'WorkflowTask' },
   taskResults: { group: dataApiGroup, version: dataApiVersion, plural: 'taskresults', kind: 'TaskResult' },
   celeryJobs: { group: dataApiGroup, version: dataApiVersion, plural: 'celeryjobs', kind: 'CeleryJob' },
+  mapResults: { group: dataApiGroup, version: dataApiVersion, plural: 'mapresults', kind: 'MapResult' },
   taskLogs: { group: dataApiGroup, version: dataApiVersion, plural: 'tasklogs', kind: 'TaskLog' },
   deadLetters: { group: dataApiGroup, version: dataApiVersion, plural: 'deadletters', kind: 'DeadLetter' },
   cacheEntries: { group: dataApiGroup, version: dataApiVersion, plural: 'cacheentries', kind: 'CacheEntry' },

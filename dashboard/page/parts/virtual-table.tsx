@@ -7,6 +7,8 @@ export interface Column<Row> {
   readonly key: string;
   readonly title: string;
   readonly cell: (row: Row) => ReactNode;
+  /** Makes the title a link that sorts the table. `order` is set while the table is sorted by this column. */
+  readonly sorting?: { readonly href: string; readonly order: 'ascending' | 'descending' | undefined };
 }
 
 /** The rows that the user has selected for a bulk action. */
@@ -130,7 +132,7 @@ function SelectionCheckbox<Row>({
 }
 
 interface HeaderRowProps {
-  readonly columns: readonly Pick<Column<never>, 'key' | 'title'>[];
+  readonly columns: readonly Pick<Column<never>, 'key' | 'title' | 'sorting'>[];
   /** Rendered before the first column title. */
   readonly children: ReactNode;
 }
@@ -138,10 +140,10 @@ interface HeaderRowProps {
 function HeaderRow({ columns, children }: HeaderRowProps) {
   return (
     <div className="table-head" role="row" aria-rowindex={1}>
-      {columns.map(({ key, title }, at) => (
-        <span key={key} role="columnheader" className={`cell-${key}`}>
+      {columns.map(({ key, title, sorting }, at) => (
+        <span key={key} role="columnheader" className={`cell-${key}`} aria-sort={sorting?.order}>
           {at === 0 ? children : null}
-          {title}
+          {sorting === undefined ? title : <a href={sorting.href}>{title}</a>}
         </span>
       ))}
     </div>

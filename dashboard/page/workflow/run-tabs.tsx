@@ -1,7 +1,9 @@
-// The tabs of a run's page: Graph, Tasks, Timeline, Durations, Cost, Spec and Events. The URL's query selects the tab,
-// and the task whose side panel is open.
+// The tabs of a run's page: Graph, Tasks, Results, Timeline, Durations, Cost, Spec and Events. The URL's query selects
+// the tab, and the task whose side panel is open.
+import { useMemo } from 'react';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import { hrefWithQuery, type RouteOf } from '../address/routes.ts';
+import { MapResultsView } from '../comparison/map-results-view.tsx';
 import { CostView } from '../cost/run-cost.tsx';
 import { EventList } from '../events/event-list.tsx';
 import { DurationsView } from './history/durations.tsx';
@@ -15,6 +17,7 @@ import { useIsRunFinal } from './use-is-run-final.ts';
 const tabTitles = {
   '': 'Graph',
   tasks: 'Tasks',
+  results: 'Results',
   timeline: 'Timeline',
   durations: 'Durations',
   cost: 'Cost',
@@ -29,10 +32,12 @@ interface RunTabsProps {
 
 export function RunTabs({ route, workflow }: RunTabsProps) {
   const { view = '', task } = route.query;
+  const hasMap = useMemo(() => JSON.stringify(workflow.spec).includes('"map":{'), [workflow.spec]);
+  const tabs = Object.entries(tabTitles).filter(([key]) => key !== 'results' || hasMap);
   return (
     <>
       <nav className="tabs" aria-label="Views of the run">
-        {Object.entries(tabTitles).map(([key, title]) => (
+        {tabs.map(([key, title]) => (
           <a
             key={key}
             href={hrefWithQuery(route, { view: key, step: '', task: '' })}
@@ -59,6 +64,7 @@ function TabContent({ route, workflow }: RunTabsProps) {
   const isFinal = useIsRunFinal(workflow);
   const { view = '' } = route.query;
   if (view === 'tasks') return <TasksView route={route} isOver={isFinal} />;
+  if (view === 'results') return <MapResultsView route={route} isOver={isFinal} />;
   if (view === 'timeline') return <TimelineView route={route} status={workflow.status} isOver={isFinal} />;
   if (view === 'durations') return <DurationsView workflow={workflow} />;
   if (view === 'cost') return <CostView workflow={workflow} />;

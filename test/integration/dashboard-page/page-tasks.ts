@@ -45,3 +45,14 @@ export function reconcile_the_invoices_of_all_subsidiaries_with_their_ledgers():
     `the ledger at ${place} did not take the invoices of the last quarter, because its books are closed`,
   );
 }
+
+/** The items of a sweep. */
+export function grid(): object[] {
+  return [2, 4, 8, 16].map((depth) => ({ depth, model: '<b>' }));
+}
+
+export function fit({ depth }: { readonly depth: number }): object {
+  const accuracy = { 2: 0.5, 8: 0.92, 16: 0.9 }[depth];
+  if (accuracy === undefined) throw new RangeError('the fit diverged');
+  return { accuracy, size: { leaves: depth * 2 }, losses: Array.from({ length: 100 }, () => 1) };
+}

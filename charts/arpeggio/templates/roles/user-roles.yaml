@@ -55,7 +55,7 @@ rules:
     resources: [queuedtasks]
     verbs: [get, list, delete, deletecollection]
   - apiGroups: [data.arpeggio.dev]
-    resources: [celeryjobs]
+    resources: [celeryjobs, mapresults]
     verbs: [get]
   # To delete a running task is to revoke it.
   - apiGroups: [data.arpeggio.dev]

@@ -1,5 +1,5 @@
-// Finds the input items of failed map tasks, so that the data API can show which items failed. The items are read from
-// Redis on demand, out of the results from which the maps took them.
+// Finds the input items of the tasks of a map, so that the data API can show which items failed, and the table of a
+// map. The items are read from Redis on demand, out of the results from which the maps took them.
 import type { JsonText } from '#core/base/json-text.ts';
 import { limits } from '#core/base/limits.ts';
 import type { MapItemView } from '#core/resources/queue-contents/workflow-task.ts';
@@ -16,7 +16,7 @@ const readBatchSize = 16;
 export type ReadTexts = (slots: readonly number[]) => Promise<ReadonlyMap<number, JsonText>>;
 
 /** One instance serves one page of tasks. */
-export class FailedItems {
+export class MapItemReader {
   readonly #view: Pick<RunView, 'plan' | 'state'>;
   readonly #read: ReadTexts;
   /** Undefined for a text that Redis does not have. */

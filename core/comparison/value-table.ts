@@ -1,0 +1,127 @@
+// Lays out JSON values as a table, so that people can compare them: the members of a map by item and result, or runs by
+// parameters and result. Each small field becomes a column.
+import { isRawNumber, stringifyJson } from '#core/base/json-text.ts';
+import { shorten } from '#core/base/truncate.ts';
+import { urlKey } from '#core/celery/values/large-value.ts';
+import { isOmitted } from '#core/celery/values/preview.ts';
+
+export interface ValueColumn {
+  /** The keys that lead to the field, joined by dots. Unique in the table. */
+  readonly name: string;
+  readonly side: 'Input' | 'Result';
+  /** Whether every known cell is a number. */
+  readonly isNumeric: boolean;
+}
+
+export interface ValueRow {
+  /** The index of the item, or the name of the run. */
+  readonly label: string;
+  readonly state: string;
+  /** One for each column. Numbers keep their text. Empty if the value lacks the field, or is not known. */
+  readonly cells: readonly string[];
+}
+
+export interface ValueTable {
+  readonly columns: readonly ValueColumn[];
+  readonly rows: readonly ValueRow[];
+  /** How many fields have no column, because the table has too many. */
+  readonly omittedColumns: number;
+}
+
+/** The values of one row, as `parseJson` returns them. Undefined for a value that is not known. */
+export interface ComparedValues extends Pick<ValueRow, 'label' | 'state'> {
+  readonly input: unknown;
+  readonly result: unknown;
+}
+
+export interface ValueOrder {
+  /** The index of the column. */
+  readonly column: number;
+  readonly isDescending: boolean;
+}
+
+const maxColumnsOfSide = 24;
+const maxFieldsOfValue = 200;
+const maxDepth = 4;
+const maxCellLength = 80;
+const maxNameLength = 100;
+/** A list up to this length, such as `(loss, accuracy)`, gets a column for each item. A longer one gets none. */
+const maxListLength = 8;
+
+/** `inputName` names the column of an input that has no fields, such as `item`. */
+export function buildValueTable(entries: readonly ComparedValues[], inputName: string): ValueTable {
+  const fields = entries.map(({ input, result }) => ({ Input: fieldsOf(input), Result: fieldsOf(result) }));
+  const keysOf = (side: ValueColumn['side']): readonly string[] => [
+    ...new Set(fields.flatMap((each) => [...each[side].keys()])),
+  ];
+  const [inputKeys, resultKeys] = [keysOf('Input'), keysOf('Result')];
+  const names = new Set<string>();
+  const column = (side: ValueColumn['side'], key: string, whole: string) => {
+    let name = /^(\d|$)/.test(key) || (side === 'Input' && resultKeys.includes(key)) ? joinKeys(whole, key) : key;
+    while (names.has(name)) name = `${whole}.${name}`;
+    names.add(name);
+    const isNumeric = fields.every((each) => isNumberText(each[side].get(key) || '0'));
+    return { name, side, isNumeric, key };
+  };
+  const columns = [
+    ...inputKeys.slice(0, maxColumnsOfSide).map((key) => column('Input', key, inputName)),
+    ...resultKeys.slice(0, maxColumnsOfSide).map((key) => column('Result', key, 'result')),
+  ];
+  return {
+    columns: columns.map(({ name, side, isNumeric }) => ({ name, side, isNumeric })),
+    rows: entries.map(({ label, state }, at) => ({
+      label,
+      state,
+      cells: columns.map(({ side, key }) => fields[at]?.[side].get(key) ?? ''),
+    })),
+    omittedColumns: inputKeys.length + resultKeys.length - columns.length,
+  };
+}
+
+function joinKeys(outer: string, inner: string): string {
+  return outer === '' || inner === '' ? outer + inner : `${outer}.${inner}`;
+}
+
+function isNumberText(text: string): boolean {
+  return /^(-?(\d+(\.\d+)?([eE][-+]?\d+)?|Infinity)|NaN)$/.test(text);
+}
+
+/** The text of each small field, by its keys. A value without fields has the empty key. */
+function fieldsOf(whole: unknown): ReadonlyMap<string, string> {
+  const fields = new Map<string, string>();
+  const add = (value: unknown, key: string, depth: number): void => {
+    if (isAbsent(value) || fields.size >= maxFieldsOfValue) return;
+    if (typeof value !== 'object' || value === null || isRawNumber(value))
+      fields.set(shorten(key, maxNameLength), cellOf(value));
+    else if (urlKey in value) add(Reflect.get(value, 'preview'), key, depth + 1);
+    else if (depth < maxDepth && !isLongList(value))
+      for (const [inner, item] of Object.entries(value)) add(item, joinKeys(key, inner), depth + 1);
+  };
+  add(whole, '', 0);
+  return fields;
+}
+
+function isAbsent(value: unknown): boolean {
+  return value === undefined || value === null || isOmitted(value);
+}
+
+function isLongList(value: object): boolean {
+  return Array.isArray(value) && value.length > maxListLength;
+}
+
+function cellOf(value: unknown): string {
+  return shorten(typeof value === 'string' ? value : stringifyJson(value), maxCellLength);
+}
+
+/** Sorts by one column. Rows without a value or with NaN come last in both directions, and equal rows keep their order. */
+export function sortValueRows(
+  { columns, rows }: ValueTable,
+  { column, isDescending }: ValueOrder,
+): readonly ValueRow[] {
+  const isNumeric = columns[column]?.isNumeric === true;
+  const cell = ({ cells }: ValueRow): string => cells[column] ?? '';
+  const isKnown = (row: ValueRow): boolean => cell(row) !== '' && !(isNumeric && cell(row) === 'NaN');
+  const keyed = rows.filter(isKnown).map((row) => ({ row, key: isNumeric ? Number(cell(row)) : cell(row) }));
+  keyed.sort((one, other) => (one.key === other.key ? 0 : one.key < other.key === isDescending ? 1 : -1));
+  return [...keyed.map(({ row }) => row), ...rows.filter((row) => !isKnown(row))];
+}

@@ -1,0 +1,60 @@
+// Shows a table of inputs and results, which the user sorts by a column. The URL's query has the order, so that a link
+// opens the same table.
+import { useMemo, type CSSProperties, type ReactNode } from 'react';
+import { sortValueRows, type ValueRow, type ValueTable } from '#core/comparison/value-table.ts';
+import { hrefWithQuery, type Route } from '../address/routes.ts';
+import { StateLabel } from '../parts/state-icon.tsx';
+import { VirtualTable, type Column } from '../parts/virtual-table.tsx';
+
+interface ValueTableViewProps {
+  /** The table's name for screen readers. */
+  readonly label: string;
+  readonly route: Route;
+  readonly table: ValueTable;
+  /** The first column, which names the row and leads to its page. */
+  readonly first: { readonly title: string; readonly width: string; readonly cell: (row: ValueRow) => ReactNode };
+}
+
+/** In the query, `sort=NAME` puts the highest value first, and `order=ascending` the lowest. */
+export function ValueTableView({ label, route, table, first }: ValueTableViewProps) {
+  const { sort, order } = route.query;
+  const sorted = table.columns.findIndex(({ name }) => name === sort);
+  const isDescending = order !== 'ascending';
+  const rows = useMemo(
+    () => (sorted === -1 ? table.rows : sortValueRows(table, { column: sorted, isDescending })),
+    [table, sorted, isDescending],
+  );
+  const values = table.columns.map(({ name, side, isNumeric }, at): Column<ValueRow> => ({
+    key: `${at} value-${side.toLowerCase()}${isNumeric ? ' value-number' : ''}`,
+    title: name,
+    sorting: {
+      href: hrefWithQuery(route, { sort: name, order: at === sorted && isDescending ? 'ascending' : '' }),
+      order: at === sorted ? (isDescending ? 'descending' : 'ascending') : undefined,
+    },
+    cell: ({ cells }) => cells[at],
+  }));
+  const columns: readonly Column<ValueRow>[] = [
+    { key: 'label', title: first.title, cell: first.cell },
+    { key: 'outcome', title: 'State', cell: ({ state }) => <StateLabel state={state} /> },
+    ...values,
+  ];
+  const widths = [first.width, '140px', ...values.map(() => 'minmax(150px, 1fr)')];
+  const style = { '--columns': widths.join(' '), '--value-columns': values.length } as CSSProperties;
+  return (
+    <>
+      <div className="task-list value-table" style={style}>
+        <VirtualTable
+          label={label}
+          kind="values"
+          columns={columns}
+          rows={rows}
+          keyOf={(row) => row.label}
+          heights={[38, 38]}
+        />
+      </div>
+      {table.omittedColumns === 0 ? null : (
+        <p className="faint">{table.omittedColumns} further fields are not shown, because the table has too many.</p>
+      )}
+    </>
+  );
+}

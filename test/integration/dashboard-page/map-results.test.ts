@@ -1,0 +1,124 @@
+/** The table of a map's members, in the dashboard and in `kubectl arpeggio compare`, and a schedule that starts now. */
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
+import { buildPlugin, pluginOf } from '../../support/kubernetes/kubectl-plugin.ts';
+import { startPageLab, type PageLab } from './page-lab.ts';
+
+let lab: PageLab;
+let cli: (...words: readonly string[]) => Promise<string>;
+
+const untilEnded = (name: string) =>
+  lab.admin(['-n', 'shop', 'wait', '--for=jsonpath={.status.finishedAt}', `awf/${name}`, '--timeout=120s']);
+const cellsOf = (text: string) => text.split('\n').map((line) => line.split(/ +/).join(' '));
+
+beforeAll(async () => {
+  lab = await startPageLab('127.7.1.210');
+  const plugin = pluginOf(lab.cluster, await buildPlugin());
+  cli = async (...words) => {
+    const { stdout, stderr } = await plugin(...words, '-n', 'shop');
+    return (stdout + stderr).trim();
+  };
+  const map = { task: 'fit', cache: { ttl: '1h' }, maxFailures: 1 };
+  await lab.space.create('Workflow', 'sweep', { chain: [{ task: 'grid' }, { name: 'fits', map }, { task: 'load' }] });
+  await untilEnded('sweep');
+});
+afterAll(() => lab.stop());
+
+test('a user finds the best member of a sweep by sorting its results', async () => {
+  const page = await lab.open('#/workflows/shop/sweep');
+  onTestFinished(() => page.context().close());
+  await page.getByRole('link', { name: 'Results' }).click();
+  const table = page.getByRole('table', { name: 'Results' });
+  const firstRow = async () => (await table.getByRole('row').nth(1).getByRole('cell').allInnerTexts()).join(' ');
+  await table.getByRole('link', { name: 'accuracy' }).click();
+  await expect.poll(firstRow).toBe('2 Succeeded 8 <b> 0.92 16');
+  await table.getByRole('link', { name: 'accuracy' }).click();
+  await expect.poll(firstRow).toBe('0 Succeeded 2 <b> 0.5 4');
+});
+
+test('a viewer, who may not read results, does not see the table', async () => {
+  const page = await lab.open('#/workflows/shop/sweep?view=results', 'viewer');
+  onTestFinished(() => page.context().close());
+  await page.getByText('You may not see this').waitFor();
+  expect(await page.getByText('0.92').count()).toBe(0);
+});
+
+test('compare prints the members in order, with a failed one last', async () => {
+  expect(cellsOf(await cli('compare', 'sweep', 'fits', '--sort', 'accuracy'))).toEqual([
+    'INDEX STATE depth model accuracy size.leaves',
+    '2 Succeeded 8 <b> 0.92 16',
+    '3 Succeeded 16 <b> 0.9 32',
+    '0 Succeeded 2 <b> 0.5 4',
+    '1 Continued 4 <b>',
+  ]);
+  expect(await cli('compare', 'sweep', '--sort', 'acuracy')).toContain('no such column; did you mean accuracy?');
+  expect(await cli('compare', 'sweep', 'grid')).toContain('sweep has no step grid within a map; those steps are fit');
+  expect(await cli('compare', 'swep')).toContain('did you mean sweep?');
+});
+
+test('the items of chunks and of nested maps get a row each, also when they come from the cache', async () => {
+  const inner = { map: { task: 'add', chunk: 2, cache: { ttl: '1h' } } };
+  for (const name of ['nested', 'again']) {
+    await lab.space.create('Workflow', name, { map: { over: [[10, 20, 30], [40]], each: inner } });
+    await untilEnded(name);
+    expect(cellsOf(await cli('compare', name))).toEqual([
+      'INDEX STATE item result',
+      '0.0 Succeeded 10 11',
+      '0.1 Succeeded 20 21',
+      '0.2 Succeeded 30 31',
+      '1.0 Succeeded 40 41',
+    ]);
+  }
+});
+
+test('the table says so when results have expired', async () => {
+  await lab.space.create('Workflow', 'expired', { map: { task: 'add', range: 2 } });
+  await untilEnded('expired');
+  const id = await lab.admin(['-n', 'shop', 'get', 'wt', 'expired:map.1', '-o', 'jsonpath={.taskId}']);
+  await lab.resultKeys.del(`celery-task-meta-${id}`);
+  expect(await cli('compare', 'expired')).toMatch(
+    /0 +Succeeded +0 +1\n1 +Succeeded +1\nThe result is not shown for 1 item/,
+  );
+});
+
+test('submit starts a run of a schedule now', async () => {
+  await lab.space.create('CronWorkflow', 'nightly', { every: '24h', suspend: true, workflow: { task: 'load' } });
+  expect(await cli('submit', 'schedule/nightly', '--name', 'extra')).toContain('extra submitted');
+  await untilEnded('extra');
+  const listed = await lab.admin([
+    '-n',
+    'shop',
+    'get',
+    'awf',
+    '-l',
+    'arpeggio.dev/cron-workflow=nightly',
+    '-o',
+    'name',
+  ]);
+  expect(listed.trim()).toBe('workflow.arpeggio.dev/extra');
+  expect(await cli('submit', 'schedule/weekly')).toContain('there is no CronWorkflow weekly in namespace shop');
+});
+
+test('submit and the form warn of a float that becomes an integer, unless the parameter is a float', async () => {
+  const parameters = [
+    { name: 'share', type: 'number', default: { $float: 2 } },
+    { name: 'rate', type: 'float', default: 0.5 },
+  ];
+  const args = [{ $parameter: 'share' }, { $parameter: 'rate' }];
+  await lab.space.create('WorkflowTemplate', 'fit', { parameters, task: 'load', args });
+  const said = await cli('submit', 'fit', '--name', 'floats', '-p', 'share=1.0', '-p', 'rate=1.0');
+  expect(said.match(/warning: .*?;/g)).toEqual([
+    'warning: parameter share has 1.0, which a task in a cluster gets as the integer 1;',
+  ]);
+  await untilEnded('floats');
+  expect(await lab.admin(['-n', 'shop', 'get', 'awf', 'floats', '-o', 'jsonpath={.spec.args}'])).toBe(
+    '[1,{"$float":1}]',
+  );
+  expect(await cli('resubmit', 'floats', '-p', 'share=2.0')).toContain('warning: parameter share has 2.0');
+
+  const page = await lab.open('#/templates/shop/fit');
+  onTestFinished(() => page.context().close());
+  for (const name of ['rate', 'share']) await page.getByLabel(name, { exact: true }).fill('1.0');
+  await expect
+    .poll(() => page.getByText(/gets as the integer/).allInnerTexts())
+    .toEqual([expect.stringMatching(/^share/)]);
+});

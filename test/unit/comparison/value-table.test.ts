@@ -1,0 +1,48 @@
+import { expect, test } from 'vitest';
+import { parseJson } from '#core/base/json-text.ts';
+import { buildValueTable, sortValueRows } from '#core/comparison/value-table.ts';
+
+const tableOf = (...rows: readonly (readonly [input: string, result?: string])[]) =>
+  buildValueTable(
+    rows.map(([input, result], at) => ({
+      label: String(at),
+      state: 'Succeeded',
+      input: parseJson(input),
+      result: result === undefined ? undefined : parseJson(result),
+    })),
+    'item',
+  );
+
+test.each([
+  { of: 'scalars', input: '3', result: '"a"', want: { item: '3', result: 'a' } },
+  { of: 'nested objects', input: '{"a":{"b":1.0}}', result: '{"ok":true}', want: { 'a.b': '1.0', ok: 'true' } },
+  { of: 'a key on both sides', input: '{"lr":1}', result: '{"lr":2}', want: { 'item.lr': '1', lr: '2' } },
+  { of: 'short lists', input: '[1]', result: '[2,3]', want: { 'item.0': '1', 'result.0': '2', 'result.1': '3' } },
+  { of: 'a long list', input: '1', result: '{"loss":[1,2,3,4,5,6,7,8,9],"n":9}', want: { item: '1', n: '9' } },
+  {
+    of: 'a binary result',
+    input: '1',
+    result: '{"arpeggio.dev/value":"s3://a","bytes":9,"preview":{"model":{"$omitted":true},"f1":0.5}}',
+    want: { item: '1', f1: '0.5' },
+  },
+])('each small field of $of gets a column', ({ input, result, want }) => {
+  const { columns, rows } = tableOf([input, result]);
+  expect(Object.fromEntries(columns.map(({ name }, at) => [name, rows[0]?.cells[at]]))).toEqual(want);
+});
+
+test('a table with too many fields counts those that it leaves out', () => {
+  const wide = JSON.stringify(Object.fromEntries(Array.from({ length: 30 }, (_, at) => [`f${at}`, at])));
+  expect(tableOf(['1', wide])).toMatchObject({ omittedColumns: 6, columns: { length: 25 } });
+});
+
+test.each([
+  { isDescending: true, want: '2,0,4,1,3' },
+  { isDescending: false, want: '4,0,2,1,3' },
+])('numbers sort by value, with unknown values and NaN last (descending: $isDescending)', ({ isDescending, want }) => {
+  const table = tableOf(['0', '9'], ['1'], ['2', '10'], ['3', '"NaN"'], ['4', '1e-5']);
+  expect(
+    sortValueRows(table, { column: 1, isDescending })
+      .map(({ label }) => label)
+      .join(),
+  ).toBe(want);
+});
