@@ -60,8 +60,14 @@ async function takeAll(channel: Channel, queue: string): Promise<RabbitContents[
   const taken: GetMessage[] = [];
   for (let next = await channel.get(queue); next !== false; next = await channel.get(queue)) taken.push(next);
   return taken.map(({ fields: { exchange, routingKey, redelivered }, properties, content }) => {
-    return { queue, exchange, routingKey, isRedelivered: redelivered, properties, body: content.toString() };
+    const body = content.toString(encodingOf(properties));
+    return { queue, exchange, routingKey, isRedelivered: redelivered, properties, body };
   });
+}
+
+/** In a binary body, such as a pickle, each character is a byte. */
+function encodingOf({ contentEncoding }: Options.Publish): BufferEncoding {
+  return contentEncoding === 'binary' ? 'latin1' : 'utf8';
 }
 
 export async function writeRabbit(host: VirtualHost, { messages, ...definitions }: RabbitContents): Promise<void> {
@@ -69,7 +75,7 @@ export async function writeRabbit(host: VirtualHost, { messages, ...definitions 
   const connection = await connect(host.url);
   const channel = await connection.createConfirmChannel();
   for (const { queue, exchange, routingKey, isRedelivered, properties, body } of messages) {
-    channel.publish(exchange, routingKey, Buffer.from(body), properties);
+    channel.publish(exchange, routingKey, Buffer.from(body, encodingOf(properties)), properties);
     await channel.waitForConfirms();
     // Such messages come first in their queue. The end of the connection returns them, marked as redelivered.
     if (isRedelivered) await channel.get(queue);

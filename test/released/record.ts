@@ -14,6 +14,7 @@ import { recordFormat4 } from './record-format-4.ts';
 import { recordFormat5 } from './record-format-5.ts';
 import { recordFormat6 } from './record-format-6.ts';
 import { recordFormat7 } from './record-format-7.ts';
+import { recordFormat8 } from './record-format-8.ts';
 import { releases } from './releases.ts';
 
 /** Each part by one of its files. A part that exists is never made again, so a second call goes on after a failure. */
@@ -26,6 +27,7 @@ const parts: Readonly<Record<string, (commit: string, checkout: string) => Promi
   'format-5/objects.yaml': recordFormat5,
   'format-6/objects.yaml': recordFormat6,
   'format-7/objects.yaml': recordFormat7,
+  'format-8/objects.yaml': recordFormat8,
 };
 
 const [commit = '', ...leftOut] = process.argv.slice(2);

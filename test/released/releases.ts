@@ -18,4 +18,5 @@ export const releases: readonly Release[] = [
   { commit: 'e82c337e', version: '0.5.0', format: 5, unrecordedFormat: 4 },
   { commit: 'ecaf97a1', version: '0.6.0', format: 6, unrecordedFormat: 4 },
   { commit: '6ff87cfa', version: '0.7.0', format: 7, unrecordedFormat: 4 },
+  { commit: 'ddd68182', version: '0.8.0', format: 8, unrecordedFormat: 4 },
 ];
