@@ -15,7 +15,7 @@ interface Secret extends KubeObject {
 export type ConnectionCheck =
   | { readonly is: 'Absent' | 'Forbidden' }
   | { readonly is: 'Invalid'; readonly problem: string }
-  | { readonly is: 'Valid'; readonly broker: string | undefined };
+  | { readonly is: 'Valid'; readonly broker: string | undefined; readonly keyPrefix: string };
 
 /** Throws `KubeError`. */
 export async function readConnectionSecret({ client, namespace }: Cluster, name: string): Promise<ConnectionCheck> {
@@ -31,7 +31,9 @@ export async function readConnectionSecret({ client, namespace }: Cluster, name:
       Object.entries(secret.data ?? {}).map(([key, value]) => [key, Buffer.from(value, 'base64').toString()]),
     );
     const parsed = parseConnection(data);
-    return parsed.ok ? { is: 'Valid', broker: data['broker'] } : invalid(parsed.error.message);
+    return parsed.ok
+      ? { is: 'Valid', broker: data['broker'], keyPrefix: data['keyPrefix'] ?? '' }
+      : invalid(parsed.error.message);
   } catch (error) {
     if (isKubeError(error, 'Forbidden')) return { is: 'Forbidden' };
     throw error;

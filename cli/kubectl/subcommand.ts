@@ -15,6 +15,6 @@ export interface Subcommand {
   /** Whether it redraws a screen that has the notice about a missing operator. Others get it printed first. */
   readonly showsOperatorNotice?: boolean;
   /** Resolves to the output of an invocation that needs no kubeconfig, and to undefined for any other. */
-  readonly runOffline?: (call: Pick<Invocation, 'words' | 'options'>) => Promise<string | undefined>;
+  readonly runOffline?: (call: Pick<Invocation, 'words' | 'options' | 'terminal'>) => Promise<string | undefined>;
   readonly load: () => Promise<CommandHandler>;
 }

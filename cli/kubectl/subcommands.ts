@@ -226,13 +226,23 @@ const init: Subcommand = {
   runOffline: async (call) => {
     const { from } = call.options;
     if (typeof from !== 'string' || isWorkloadReference(from)) return undefined;
-    return (await import('./init/from/init-from.ts')).convertFile(call, from);
+    const { manifests, instructions } = await (await import('./init/from/init-from.ts')).convertFile(call, from);
+    call.terminal.err(instructions);
+    return manifests;
   },
   load: async () => (await import('./init/init.ts')).initApp,
 };
 
+const canStop: Subcommand = {
+  usage: 'can-stop [workload]',
+  summary: 'fail unless ready pools serve every queue that the Celery workers of deployment/NAME consume',
+  options: [['--pool <name...>', 'a pool that replaces the workers; may be repeated']],
+  load: async () => (await import('./init/from/can-stop.ts')).checkCanStop,
+};
+
 export const subcommands: readonly Subcommand[] = [
   init,
+  canStop,
   ...runCommands,
   failures,
   compare,

@@ -39,7 +39,12 @@ export function formatYamlComment(sentences: readonly string[], indent = ''): st
     .join('');
 }
 
-export function formatObjectYaml(kind: string, name: string, sections: readonly SpecSection[]): string {
+export function formatObjectYaml(
+  kind: string,
+  name: string,
+  sections: readonly SpecSection[],
+  namespace?: string,
+): string {
   const body = sections.map(({ comments = [], fields = {}, suggested = {}, under }) => {
     const [comment, inactive] = [
       formatYamlComment(comments, '  '),
@@ -49,7 +54,7 @@ export function formatObjectYaml(kind: string, name: string, sections: readonly 
     return `  ${under}:\n${(formatFields(fields) + comment + inactive).replaceAll(/^ /gm, '   ')}`;
   });
   const isEmpty = sections.every(({ fields = {} }) => formatFields(fields) === '');
-  return `${formatYaml({ apiVersion, kind, metadata: { name } })}spec:${isEmpty ? ' {}' : ''}\n${body.join('')}`;
+  return `${formatYaml({ apiVersion, kind, metadata: { name, namespace } })}spec:${isEmpty ? ' {}' : ''}\n${body.join('')}`;
 }
 
 /** Returns the fields as indented YAML, without the `spec:` line. */

@@ -22,10 +22,10 @@ const slowly = { ...patiently, interval: 1_000 };
 let cluster: Cluster;
 let redis: Redis;
 
-const shell = (script: string) =>
+const shell = async (script: string) =>
   runCommand('bash', ['-euo', 'pipefail', '-c', script], {
     cwd: folder,
-    env: { KUBECONFIG: cluster.kubeconfigPath, PATH: [dirname(cluster.kubectl), process.env['PATH']].join(delimiter) },
+    env: { KUBECONFIG: cluster.kubeconfigPath, PATH: await searchPath() },
   });
 const apply = (...items: object[]) =>
   kubectlFor(cluster).run(
@@ -33,6 +33,8 @@ const apply = (...items: object[]) =>
     JSON.stringify({ apiVersion: 'v1', kind: 'List', items }),
   );
 const plugin = async (...words: string[]) => pluginOf(cluster, await buildPlugin())(...words);
+const searchPath = async () =>
+  [dirname(cluster.kubectl), await buildPlugin(), dirname(process.execPath), process.env['PATH']].join(delimiter);
 
 beforeAll(async () => {
   const [operator, , examples, server] = await buildImages();
@@ -99,10 +101,10 @@ function deployment(name: string, script: string, own: object = {}): object {
 
 /** Does what the printed steps say. */
 async function follow(steps: string, yaml: string): Promise<void> {
-  for (const step of steps.split(/^# \d+\. /m).slice(1)) {
+  for (const step of steps.split(/^\d+\. /m).slice(1)) {
     const withBeat = yaml.replace(/^ {4}# beat:( \{.*)?\n( {4}# {3}.*\n)*/m, (lines) => lines.replaceAll('# ', ''));
     writeFileSync(join(folder, 'pools.yaml'), step.includes('uncomment beat') ? withBeat : yaml);
-    await shell((step.match(/(?<=^# {5}).*/gm) ?? []).join('\n'));
+    await shell((step.match(/(?<=^ {4}).*/gm) ?? []).join('\n'));
   }
 }
 
@@ -139,7 +141,7 @@ test('a Deployment with an HPA moves to a pool and back by the printed steps, an
   expect(yaml).toContain('minReplicas: 1, maxReplicas: 2');
   expect(yaml + stderr).not.toContain(PASSWORD);
   expect(await specs()).toBe(before);
-  const [, over = '', back = ''] = yaml.split(/^# To switch |^apiVersion/m);
+  const [, over = '', back = ''] = stderr.split(/^To switch /m);
 
   await follow(over, yaml);
   await untilWorkOn(/ worker-pool-/, /@worker-pool-beat-/);
@@ -158,6 +160,47 @@ test('a Deployment with an HPA moves to a pool and back by the printed steps, an
   await expect.poll(() => redis.get('ended'), slowly).toBe(String(sent));
   const begun = (await redis.lrange('begun', 0, -1)).map((line) => Number.parseInt(line, 10));
   expect(begun.toSorted((one, other) => one - other)).toEqual([...Array(sent).keys()]);
+});
+
+test('init reads the command that a script hides, and can-stop fails until the pool serves each queue', async () => {
+  const script = 'export SHOP_REDIS=${SHOP_REDIS%0}2; .venv/bin/python -m celery -A shop worker -Q mail -c 3';
+  const env = [
+    { name: 'SHOP_REDIS', value: `redis://:${PASSWORD}@redis.default.svc:6379/0` },
+    { name: 'START', value: Buffer.from(script).toString('base64') },
+  ];
+  const decode = 'import base64, os; os.execvp("sh", ["sh", "-c", base64.b64decode(os.environ["START"])])';
+  const worker = deployment('jobs', '', { command: ['python', '-c', decode], env });
+  await apply(worker);
+  await shell('kubectl rollout status -n shop deployment/jobs --timeout=5m');
+  await expect.poll(() => shell('kubectl logs -n shop deployment/jobs'), slowly).toContain('[queues]');
+  const init = ['init', '-n', 'shop', '--from=deployment/jobs', '--pod-label=team=shop', '--connection=jobs'];
+  const { stdout: yaml, stderr } = await plugin(...init);
+  expect(yaml, stderr).toMatch(/queues: \[mail\][^]*app: shop[^]*concurrency: 3/);
+  expect(yaml).toContain('CHOOSE: the command sets');
+  expect(yaml + stderr).not.toContain(PASSWORD);
+
+  const connect = (database: number) =>
+    shell(`url=redis://:${PASSWORD}@redis.default:6379/${database}
+      kubectl create secret generic jobs -n shop --type=arpeggio.dev/connection --from-literal=broker=$url \
+        --from-literal=results=$url --dry-run=client -o yaml | kubectl apply -f -`);
+  const canStop = () => plugin('can-stop', 'deployment/jobs', '--pool=jobs-pool', '-n', 'shop');
+  await connect(3);
+  writeFileSync(join(folder, 'jobs.yaml'), yaml);
+  await shell(
+    'kubectl apply -f jobs.yaml; kubectl wait -n shop --for=condition=Ready --timeout=5m workerpool/jobs-pool',
+  );
+  expect(await canStop()).toMatchObject({ code: 1, stdout: expect.stringMatching(/6379\/2, but .*6379\/3/) as string });
+  await connect(2);
+  await expect
+    .poll(canStop, slowly)
+    .toMatchObject({ code: 0, stdout: expect.stringMatching(/^yes: .*mail/) as string, stderr: '' });
+  await shell(`kubectl exec -n shop deployment/jobs -- sh -c \
+    'SHOP_REDIS=\${SHOP_REDIS%0}2 .venv/bin/python -m celery -A shop control -t 30 add_consumer rare -d celery@$HOSTNAME'`);
+  expect(await canStop()).toMatchObject({
+    code: 1,
+    stdout: expect.stringContaining('queue rare is not served') as string,
+  });
+  await shell('kubectl delete -n shop deployment/jobs workerpool/jobs-pool --wait=false');
 });
 
 test('a worker that is process 1 stops for a SIGTERM that came before Python started', async () => {

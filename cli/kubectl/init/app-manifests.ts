@@ -8,7 +8,8 @@ import { defaultConnectionName } from '#core/resources/task-queue/task-queue.ts'
 import { priorityKeysOf, type AppDescription } from './app-description.ts';
 import { formatYamlComment, formatObjectYaml } from '../../manifest/commented-yaml.ts';
 import type { InitOptions } from './init-options.ts';
-import { poolSections, type InspectedApp } from './pool-sections.ts';
+import { imagePoolSections } from './image-pool.ts';
+import type { InspectedApp } from './pool-sections.ts';
 import { lockComments, uniqueSections } from './unique-sections.ts';
 import { batchingOf, withoutSizedBatches } from './batching.ts';
 
@@ -62,7 +63,12 @@ export function appManifests(found: InspectedApp, options: Options): string {
       formatObjectYaml(
         'WorkerPool',
         name,
-        poolSections(names, at === 0 ? found : withoutSchedule(found), options, batchingOf(app, brokerNamesOf(names))),
+        imagePoolSections(
+          names,
+          at === 0 ? found : withoutSchedule(found),
+          options,
+          batchingOf(app, brokerNamesOf(names)),
+        ),
       ),
     ),
   ];

@@ -41,6 +41,8 @@ export function readInitOptions(call: Arguments): InitOptions {
     throw new Unusable(
       'specify one image, and its Celery app as passed to celery -A: kubectl arpeggio init shop:1 --app shop; or convert a worker with --from deployment/NAME',
     );
+  if (isSet(call, 'follow') || call.options['worker'] !== undefined)
+    throw new Unusable('--follow and --worker need --from, such as --from deployment/NAME');
   const given = readGivenOptions(call, '10m');
   const { name = taskQueueName(app.replace(/[.:].*/, '').slice(0, 30), '') ?? 'workers' } = given;
   return { ...given, app, name, pod: validated({ image, ...given.pod }) };

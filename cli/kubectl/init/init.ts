@@ -20,9 +20,10 @@ export const initApp: CommandHandler = async (call) => {
   try {
     const stoppable = { ...call, signal: AbortSignal.any([call.signal, ended.signal]) };
     if (from === undefined) return await initImage(stoppable);
-    const manifests = await convertWorkload(stoppable, from);
+    const { manifests, instructions } = await convertWorkload(stoppable, from);
     await warnOfSharedQueues(call, manifests);
     call.terminal.out(manifests);
+    call.terminal.err(instructions);
     return pluginExitCodes.Succeeded;
   } catch (error) {
     if (ended.signal.aborted) return pluginExitCodes.Terminated;

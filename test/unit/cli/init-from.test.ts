@@ -1,45 +1,6 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { afterAll, expect, test } from 'vitest';
-import { checkManifests } from '#cli/check/check-manifests.ts';
-import { convertFile } from '#cli/kubectl/init/from/init-from.ts';
+import { expect, test } from 'vitest';
 import { fieldsOf } from '#cli/manifest/manifest.ts';
-import { parseManifests } from '#cli/manifest/parse-manifests.ts';
-
-const folder = mkdtempSync(join(tmpdir(), 'arpeggio-from-'));
-afterAll(() => rmSync(folder, { recursive: true }));
-
-const sh = (script: string) => ({ command: ['/bin/sh', '-ec'], args: [script] });
-const envOf = (values: object) => Object.entries(values).map(([name, value]) => ({ name, value: value as unknown }));
-const object = (kind: string, name: string, more: object) => ({ apiVersion: 'v1', kind, metadata: { name }, ...more });
-
-function deployment(
-  container: object = {},
-  { others = [], ...pod }: { others?: object[]; [key: string]: unknown } = {},
-  name = 'worker',
-) {
-  const containers = [{ name: 'main', image: 'shop:1', ...sh('celery -A shop worker'), ...container }, ...others];
-  return object('Deployment', name, {
-    spec: { template: { metadata: { labels: { app: name } }, spec: { containers, ...pod } } },
-  });
-}
-
-function convertText(text: string, options = {}) {
-  writeFileSync(join(folder, 'app.yaml'), text);
-  return convertFile({ words: [], options }, join(folder, 'app.yaml'));
-}
-
-/** The output, in which `arpeggio check` finds no error. */
-async function converted(...objects: object[]) {
-  const text = await convertText(JSON.stringify({ apiVersion: 'v1', kind: 'List', items: objects }));
-  const { manifests, findings } = parseManifests({ name: 'pools.yaml', text });
-  expect([...findings, ...checkManifests(manifests).findings].filter(({ severity }) => severity === 'error')).toEqual(
-    [],
-  );
-  const specs = manifests.map(({ value }) => fieldsOf(fieldsOf(value)['spec']));
-  return { text: text.replaceAll(/\n *# */g, ' '), specs, pool: specs.at(-1)! };
-}
+import { converted, convertText, deployment, envOf, object, sh } from './convert-workloads.ts';
 
 test.each<[string, object]>([
   [
@@ -57,6 +18,13 @@ test.each<[string, object]>([
   [
     'celery -A shop worker --max-memory-per-child 900 -Q a,b -X a',
     { queues: ['b'], celery: { maxMemoryPerChild: '900Ki' } },
+  ],
+  ['celery -A shop worker --autoscale=1,16', { concurrency: 16 }],
+  ['celery -A shop worker --autoscale 0,3 -c 9', { concurrency: 3 }],
+  ['export CELERY_WORKER_QUEUES=mail; celery -A shop worker', { queues: ['mail'] }],
+  [
+    'celery -A shop worker -l info -- worker.max_tasks_per_child=10',
+    { celery: { args: ['--loglevel=info', '--', 'worker.max_tasks_per_child=10'] } },
   ],
   ['celery -A shop worker -P solo -c 4 --max-tasks-per-child 5', { concurrency: 1 }],
   [
@@ -148,14 +116,14 @@ test.each<[RegExp, object, Record<string, unknown>?]>([
     mounted,
     { volumes: [{ name: 'logs', hostPath: { path: '/l' } }], others: [{ name: 'tail', image: 't', ...mounted }] },
   ],
-  [/--hostname a@%h: .*also runs this.*: .\/migrate now\./, sh('./migrate now && celery -A shop worker -n a@%h')],
+  [/--hostname a@%h: [^]*also runs this.*: .\/migrate now\./, sh('./migrate now && celery -A shop worker -n a@%h')],
   [/--concurrency \$\(nproc\) is not carried over/, sh('celery -A shop worker -c $(nproc)')],
   [/--queues own-\$HOSTNAME is not carried over/, sh('celery -A shop worker -Q a,own-$HOSTNAME')],
-  [/start-celery may hide options.*also starts a beat/, sh('/start-celery')],
+  [/start-celery may hide options of the worker, or start a beat/, sh('/start-celery')],
   [/found no variable SLOTS/, sh('celery -A shop worker -c ${SLOTS:-6}')],
   [/celery.pool is not carried over/, sh('celery -A shop worker -P custom')],
   [
-    /cannot be scaled to zero[^]*the container site/,
+    /the container site.*cannot be scaled to zero/,
     {},
     { others: [{ name: 'site', image: 'shop:1', ports: [{ containerPort: 80 }] }] },
   ],
@@ -254,7 +222,7 @@ test('workers whose broker is not known share a connection only within an app', 
     { queues: ['default'] },
     { queues: ['default-2'] },
   ]);
-  expect(text).toMatch(/URLs of deployment\/blog.*generic arpeggio-2 .*find_app\("blog"\)/);
+  expect(text).toMatch(/URLs of deployment\/blog.*find_app\("blog"\).*generic arpeggio-2 /);
 });
 
 test('the steps wait for old pods by their labels only if no other workload has those', async () => {
@@ -268,7 +236,7 @@ test('the steps wait for old pods by their labels only if no other workload has 
 
 test('a repeated key has its last value, as for Helm', async () => {
   const text = JSON.stringify(deployment()).replace('"image":', '"image":"shop:0","image":');
-  expect(await convertText(`---\n${text}`)).toContain('image: "shop:1"');
+  expect((await convertText(`---\n${text}`)).manifests).toContain('image: "shop:1"');
 });
 
 test('workers share a TaskQueue only on the same broker, and none is overwritten', async () => {
@@ -294,6 +262,7 @@ test.each<[RegExp, unknown, object?]>([
   [/app.yaml:\d+:\d+: .*rendered manifests/, 'kind: [Deployment'],
   [/deployment\/worker is malformed: spec.template.spec.containers\[0\].env/, deployment({ env: 'A=1' })],
   [/name of an existing Deployment/, deployment(), { name: 'worker' }],
+  [/--worker mail: .* has only deployment\/worker/, deployment(), { worker: ['mail'] }],
   [/leave out --apply/, deployment(), { apply: true }],
 ])('bad input is refused with %s', async (says, content, options) => {
   await expect(convertText(typeof content === 'string' ? content : JSON.stringify(content), options)).rejects.toThrow(
@@ -345,5 +314,5 @@ test.each([
   [['celery', '-A', 'shop', 'worker'], false],
 ])('the steps drain a worker that may miss SIGTERM before they stop it: %j, %s', async (command, drains) => {
   const { text } = await converted(deployment({ command, args: [], env: envOf({ CELERY_APP: 'shop' }) }));
-  expect(/condition=Ready.*cancel_consumer.*--replicas=0/.test(text)).toBe(drains);
+  expect(/condition=Ready.*can-stop.*cancel_consumer.*--replicas=0/.test(text)).toBe(drains);
 });

@@ -1,10 +1,13 @@
 // Translates the command of a Celery worker into fields of a WorkerPool.
 import { posix } from 'node:path';
+import { optionVariables } from '#core/celery/command-line/celery-command.ts';
 import { isCredential } from '#core/celery/command-line/credentials.ts';
 import { assignment } from '#core/celery/command-line/shell-commands.ts';
+import { isUnresolved, workerSettingsOf } from '#core/celery/command-line/worker-settings.ts';
 import { workerOptions } from '#core/celery/settings/worker-options.ts';
 import { shellQuote } from '#core/why/suggested-commands.ts';
 import type { Process } from './find-workers.ts';
+import { allOf, decision, remark, type Note, type Noted } from './notes.ts';
 import { withoutDefaults, type Fields } from './workload.ts';
 
 export interface ConvertedCommand {
@@ -17,6 +20,7 @@ export interface ConvertedCommand {
   readonly celery: Fields;
   readonly python: readonly string[] | undefined;
   readonly usesEntrypoint: boolean;
+  /** The folder that the command changes to. */
   readonly workingDir: string | undefined;
   readonly env: readonly { readonly name: string; readonly value: string }[];
   /** Whether the pool leaves out a script or a command, which may have set variables. */
@@ -35,82 +39,85 @@ const globalOptions = new Map([
 ]);
 /** Words before a program that a pool has no need for. */
 const needlessWord = /(^|\/)(exec|env|export|then|else|do|tini|dumb-init|--)$/;
+/** Commands without an effect on the worker. */
+const needlessLine = /^(set .*|echo [^$`]*|sleep \d+|)$/;
 /** Programs that start Python as they start Celery. */
 const runners =
   /^(\S*\/)?((uv|poetry|pipenv|pdm|conda|pixi) run\b|ddtrace-run|newrelic-admin|opentelemetry-instrument|nice)/;
-const isUnresolved = (text: string): boolean => /[$`]/.test(text);
+/** Variables of a running worker that are safe to print, and those that say nothing about the app. */
+const printableVariable = /^(PYTHON[A-Z]+|\w+_(SETTINGS|CONFIG)_MODULE|DJANGO_CONFIGURATION|L(ANG|C_\w+)|TZ)$/;
+const shellVariable =
+  /^(_|(OLD)?PWD|SHLVL|PS1|PATH|HOME|HOSTNAME|TERM|USER|LOGNAME|VIRTUAL_ENV\w*|UV\w*|SUPERVISOR_\w+)$/;
 
-export function convertCommand(worker: Process, notes: string[]): ConvertedCommand {
-  const { options, script } = worker.command;
-  const text = (option: string, shape = /./): string | undefined => {
-    const value = options.get(option);
-    if (value === undefined || (shape.test(value) && !isUnresolved(value))) return value;
-    notes.push(`CHOOSE: ${option} ${value} is not carried over: init cannot tell its value.`);
-    return undefined;
-  };
-  const number = (option: string) => Number.parseInt(text(option, /^[1-9][\d, ]*$/) ?? '', 10) || undefined;
-  const names = (option: string) => queueNamesOf(option, options.get(option), notes);
-  const kibibytes = number('--max-memory-per-child');
-  const start = convertStart(worker, text('--workdir'), notes);
-  const variables = [...globalOptions].filter(([option]) => options.has(option) && script === undefined);
-  if (options.has('--autoscale')) notes.push('--autoscale: concurrency is its maximum, because a pool scales by pods.');
-  notes.push(...defaultNotes(worker), ...hiddenBeatNotes(worker));
+export function convertCommand(worker: Process): Noted<ConvertedCommand> {
+  const { options, script, settings } = worker.command;
+  const { unresolved, pool, maxTasksPerChild, maxKibibytesPerChild, ...fields } = workerSettingsOf(worker.command);
+  const start = convertStart(worker);
+  const args = allOf([...options].map(([option, value]) => argumentsOf(option, value, worker)));
+  const passed = settings.filter((each) => script === undefined && !isUnresolved(each) && !isCredential('', each));
+  const global = [...globalOptions].flatMap(([option, name]) =>
+    options.has(option) && script === undefined ? [{ option, name, value: options.get(option) || 'true' }] : [],
+  );
+  const unknown = [
+    ...unresolved,
+    ...global.filter(({ value }) => isUnresolved(value)).map(({ option, value }) => `${option} ${value}`),
+    ...settings.filter((each) => script === undefined && !passed.includes(each)),
+  ];
+  const variables = global.flatMap(({ name, value }) => (isUnresolved(value) ? [] : [{ name, value }]));
+  const celery = withoutDefaults({
+    pool,
+    maxTasksPerChild,
+    maxMemoryPerChild: maxKibibytesPerChild && `${maxKibibytesPerChild}Ki`,
+    args: [...args.value.flat(), ...(passed.length === 0 ? [] : ['--', ...passed])],
+  });
   return {
-    ...start,
-    app: text('--app'),
-    queues: names('--queues'),
-    excludedQueues: names('--exclude-queues') ?? [],
-    concurrency: number('--autoscale') ?? number('--concurrency'),
-    prefetch: number('--prefetch-multiplier'),
-    celery: withoutDefaults({
-      pool: text('--pool')?.replace(/^processes$/, 'prefork'),
-      maxTasksPerChild: number('--max-tasks-per-child'),
-      maxMemoryPerChild: kibibytes && `${kibibytes}Ki`,
-      args: [...options].flatMap(([option, value]) => argumentsOf(option, value, worker, notes)),
-    }),
-    env: [...start.env, ...variables.map(([option, name]) => ({ name, value: text(option, /^/) || 'true' }))],
+    value: { ...start.value, ...fields, celery, env: [...start.value.env, ...variables] },
+    notes: [
+      ...args.notes,
+      ...start.notes,
+      ...decision(
+        unknown.length > 0 && `${unknown.join(', ')} is not carried over: init cannot tell or print its value.`,
+      ),
+      ...remark(
+        options.has('--autoscale') && '--autoscale: concurrency is its maximum, because a pool scales by pods.',
+      ),
+      ...defaultNotes(worker),
+      ...hiddenBeatNotes(worker),
+    ],
   };
-}
-
-/** Leaves out only the names that need a shell, such as one with the ordinal of a pod. Undefined if none remains. */
-function queueNamesOf(option: string, value: string | undefined, notes: string[]): readonly string[] | undefined {
-  const all = value?.match(/(?:\$\([^)]*\)+|\$\{[^}]*\}|`[^`]*`|[^,\s])+/g) ?? [];
-  const [known, unknown] = [all.filter((name) => !isUnresolved(name)), all.filter(isUnresolved)];
-  if (unknown.length > 0)
-    notes.push(`CHOOSE: ${option} ${unknown.join()} is not carried over: init cannot tell its value.`);
-  return known.length === 0 ? undefined : known;
 }
 
 /** The image, or a source that init cannot read, may set a variable for which the script has a default. */
-function defaultNotes({ container, variables }: Process): readonly string[] {
+function defaultNotes({ container, variables, running }: Process): readonly Note[] {
   const names = [...container.command, ...container.args].join(' ').match(/(?<=\$\{)\w+(?=:?[-=])/g) ?? [];
-  return names
-    .filter((name) => !variables.has(name))
-    .map((name) => `CHOOSE: init found no variable ${name}, and took the command's default for it.`);
+  const unset = names.filter((name) => running?.command === undefined && !variables.has(name));
+  return remark(unset.length > 0 && `init found no variable ${unset.join(', ')}, and took the command's default.`);
 }
 
-function hiddenBeatNotes({ command: { script, options } }: Process): readonly string[] {
+function hiddenBeatNotes({ command: { script, options } }: Process): readonly Note[] {
   return [...options.keys()]
     .filter((option) => script !== undefined && /^--(?!without|no)\w+-(beat|scheduler)$/.test(option))
-    .map(
-      (option) =>
-        `CHOOSE: ${option} seems to start a beat, which stops with the old worker. Then add celery.beat, or run that beat separately.`,
+    .flatMap((option) =>
+      decision(
+        `${option} seems to start a beat, which stops with the old worker. Then add celery.beat, or run that beat separately.`,
+      ),
     );
 }
 
-function argumentsOf(option: string, value: string, { command, variables }: Process, notes: string[]): string[] {
-  if (fieldOptions.test(option) || globalOptions.has(option) || option === '--without-gossip') return [];
+function argumentsOf(option: string, value: string, { command, variables }: Process): Noted<readonly string[]> {
+  if (fieldOptions.test(option) || globalOptions.has(option) || option === '--without-gossip')
+    return { value: [], notes: [] };
   // Kubernetes replaces $(NAME) in arguments.
   const word = value.replaceAll(/\$[{(]?(\w+)[})]?/g, (all, name: string) =>
     variables.has(name) ? `\0(${name})` : all,
   );
   const why = isUnresolved(option + word) ? 'init cannot tell its value' : whyNotPassed(option, word, command.script);
-  if (why !== undefined) {
-    notes.push(`Not carried over: the option ${`${option} ${value}`.trim()}: ${why}.`);
-    return [];
-  }
+  // An unknown word such as $OPTIONS may stand for any option.
+  const note = isUnresolved(option) ? decision : remark;
+  if (why !== undefined)
+    return { value: [], notes: note(`Not carried over: the option ${`${option} ${value}`.trim()}: ${why}.`) };
   const words = [option, word.replaceAll('\0', '$')].filter(Boolean);
-  return option.startsWith('--') ? [words.join('=')] : words;
+  return { value: option.startsWith('--') ? [words.join('=')] : words, notes: [] };
 }
 
 function whyNotPassed(option: string, value: string, script: string | undefined): string | undefined {
@@ -126,50 +133,78 @@ function whyNotPassed(option: string, value: string, script: string | undefined)
 }
 
 /** Converts what precedes Celery's options: the directory, variables, a virtualenv and wrappers. */
-function convertStart({ command, container, variables }: Process, workdir: string | undefined, notes: string[]) {
-  const { script, program, others } = command;
-  const env: { name: string; value: string }[] = [];
-  const withoutAssignments = (words: readonly string[]): string[] => {
-    const needed = words.filter((word) => !needlessWord.test(word));
-    const [, name, value = ''] = assignment.exec(needed[0] ?? '') ?? [];
-    if (name === undefined) return needed;
-    if (isUnresolved(value) || isCredential(name, value))
-      notes.push(`CHOOSE: the command sets ${name}. Add it to env.`);
-    else env.push({ name, value });
-    return withoutAssignments(needed.slice(1));
-  };
-  const lines = others.map((words) => withoutAssignments(words).map(shellQuote).join(' '));
+function convertStart(worker: Process) {
+  const { script, program, others, options } = worker.command;
+  const commands = [...others, ...stepsOfStartScript(worker), program].map(splitAssignments);
+  const assigned = commands.flatMap(({ assignments }) => assignments);
+  const env = assigned.filter(({ name, value }) => !isUnresolved(value) && !isCredential(name, value));
+  const unknown = assigned.filter((each) => !env.includes(each)).map(({ name }) => name);
+  const lines = commands.slice(0, -1).map(({ words }) => words.map(shellQuote).join(' '));
   const [cd, activate] = [/^cd (\/[^\s']*)$/, /^(?:\.|source) ([^\s']*bin\/)activate$/];
   const [folder, virtualenv] = [cd, activate].map((shape) =>
     lines.map((line) => shape.exec(line)?.[1]).findLast(Boolean),
   );
-  const { python, wrapper } = pythonOf(withoutAssignments(program), virtualenv);
-  const left = [...lines, wrapper].filter((line) => ![cd, activate, /^(set .*|)$/].some((shape) => shape.test(line)));
-  if (left.length > 0)
-    notes.push(
-      `CHOOSE: the command also runs this, and the pool does not: ${left.join('; ')}. Move what the worker needs into ` +
-        "env, initContainers, or the image's ENTRYPOINT with celery.keep: [Entrypoint].",
-    );
-  if (script !== undefined) notes.push(scriptNote(script, [...variables.keys()]));
-  const isAbsolute = workdir !== undefined && posix.isAbsolute(workdir);
-  if (workdir !== undefined && !isAbsolute) env.push({ name: 'CELERY_WORKDIR', value: workdir });
-  return {
-    env,
+  const { python, wrapper } = pythonOf(splitAssignments(program).words, virtualenv);
+  const left = [...lines, wrapper].filter((line) => ![cd, activate, needlessLine].some((shape) => shape.test(line)));
+  const { workingDir = folder, variables } = convertWorkdir(options.get('--workdir'));
+  const value = {
+    env: [...env, ...variables],
     python,
-    workingDir: isAbsolute ? workdir : (folder ?? container.workingDir),
+    workingDir,
     // Only an ENTRYPOINT that gets a whole command is known to run its arguments.
-    usesEntrypoint: container.command.length === 0 && program.length > 0,
-    isPartial: left.length > 0 || script !== undefined,
+    usesEntrypoint: worker.container.command.length === 0 && program.length > 0 && worker.startScript === undefined,
+    isPartial: left.length > 0 || (script ?? worker.startScript) !== undefined,
   };
+  return { value, notes: startNotes(worker, left, unknown) };
 }
 
-function scriptNote(script: string, variables: readonly string[]): string {
-  const hints = variables.filter((name) => /QUEUE|CONCURRENCY|WORKER/.test(name));
-  return (
-    `CHOOSE: ${script || "the image's own command"} may hide options of the worker, and the pool does not run it. If it ` +
-    'starts no Celery worker, remove this pool and skip its steps. Otherwise compare the app, queues, concurrency and pool type with it' +
-    `${hints.length === 0 ? '' : `, and with ${hints.join(', ')}`}. If it also starts a beat, that stops with the old worker.`
-  );
+function convertWorkdir(workdir: string | undefined) {
+  if (workdir === undefined || isUnresolved(workdir)) return { variables: [] };
+  return posix.isAbsolute(workdir)
+    ? { workingDir: workdir, variables: [] }
+    : { variables: [{ name: 'CELERY_WORKDIR', value: workdir }] };
+}
+
+function splitAssignments(command: readonly string[]) {
+  const needed = command.filter((word) => !needlessWord.test(word));
+  const count = [...needed, ''].findIndex((word) => !assignment.test(word));
+  const assignments = needed.slice(0, count).map((word) => {
+    const [, name = '', value = ''] = assignment.exec(word) ?? [];
+    return { name, value };
+  });
+  return { assignments, words: needed.slice(count) };
+}
+
+/** What a script has done to the running worker, as shell commands. A value that may be secret stays unresolved. */
+function stepsOfStartScript({ running, startScript, command }: Process): readonly (readonly string[])[] {
+  if (startScript === undefined || running?.process === undefined) return [];
+  const { variables, folder } = running.process;
+  const changed = Object.entries(variables).filter(([name, value]) => running.container.variables[name] !== value);
+  const virtualenv = changed.find(([name]) => name === 'VIRTUAL_ENV')?.[1];
+  return [
+    changed
+      .filter(([name]) => !shellVariable.test(name) && !Object.values(optionVariables).includes(name))
+      .map(([name, value]) => `${name}=${printableVariable.test(name) ? value : `$${name}`}`),
+    folder === '' || command.options.has('--workdir') ? [] : ['cd', folder],
+    virtualenv === undefined ? [] : ['.', `${virtualenv}/bin/activate`],
+  ];
+}
+
+function startNotes(
+  { startScript, command }: Process,
+  left: readonly string[],
+  unknown: readonly string[],
+): readonly Note[] {
+  const advice =
+    "Move what the worker needs into env, initContainers, or the image's ENTRYPOINT with celery.keep: [Entrypoint].";
+  const skipped = [...left, ...(startScript === undefined ? [] : [startScript || "the image's own command"])];
+  return [
+    ...decision(unknown.length > 0 && `the command sets ${unknown.join(', ')}. Add to env what the worker needs.`),
+    ...decision(
+      skipped.length > 0 && `the command also runs this, and the pool does not: ${skipped.join('; ')}. ${advice}`,
+    ),
+    ...decision(isUnresolved(command.options.get('--workdir') ?? '') && 'set workingDir to the value of --workdir.'),
+  ];
 }
 
 function pythonOf(program: readonly string[], virtualenv = '') {

@@ -1,6 +1,7 @@
 // Translates the size of a workload, or the range of its HorizontalPodAutoscaler or KEDA ScaledObject.
 import type { SpecSection } from '../../../manifest/commented-yaml.ts';
 import { fieldsOf } from '../../../manifest/manifest.ts';
+import { remark, type Noted } from './notes.ts';
 import { titleOf, type SourceObject, type Workload } from './workload.ts';
 
 /** A ScaledObject comes first, because KEDA creates a HorizontalPodAutoscaler for it. */
@@ -13,17 +14,40 @@ export function scalerOf(workload: Workload, objects: readonly SourceObject[]): 
     });
 }
 
-export function scalingSection(workload: Workload, objects: readonly SourceObject[]): SpecSection {
+/** The queues by which KEDA scales a workload. kombu adds a suffix to the Redis list of each priority. */
+export function triggerQueuesOf(workload: Workload, objects: readonly SourceObject[]): readonly string[] {
+  return [scalerOf(workload, objects)?.spec['triggers'] ?? []].flat().flatMap((trigger) => {
+    const { type, metadata } = fieldsOf(trigger);
+    const { queueName, listName, useRegex } = fieldsOf(metadata);
+    const name = queueName ?? listName;
+    const isQueue = /^(rabbitmq|redis)/.test(String(type)) && String(useRegex) !== 'true' && typeof name === 'string';
+    return isQueue ? [name.replace(/\p{Cc}.*/u, '')] : [];
+  });
+}
+
+export function scalingSection(
+  workload: Workload,
+  objects: readonly SourceObject[],
+  isFollowed: boolean,
+): Noted<readonly SpecSection[]> {
   const scaler = scalerOf(workload, objects);
-  const { replicas } = workload.spec;
+  // A followed Deployment is kept at zero.
+  const replicas = Math.max(isFollowed ? 1 : 0, workload.spec.replicas);
   if (scaler === undefined)
     return {
-      comments: [
-        `CHOOSE: ${titleOf(workload)} has no autoscaler. To scale with the queues, replace replicas with autoscaling.`,
+      value: [
+        { fields: { replicas } },
+        {
+          comments: ['To scale with the queues, replace replicas with:'],
+          suggested: { autoscaling: { policy: 'Adaptive', maxReplicas: Math.max(1, replicas) } },
+        },
       ],
-      fields: { replicas },
-      suggested: { autoscaling: { policy: 'Adaptive', maxReplicas: Math.max(1, replicas) } },
+      notes: [],
     };
+  return rangeOf(scaler);
+}
+
+function rangeOf(scaler: SourceObject): Noted<readonly SpecSection[]> {
   const {
     scaleTargetRef: _target,
     minReplicas = 1,
@@ -37,14 +61,14 @@ export function scalingSection(workload: Workload, objects: readonly SourceObjec
   const left = [...Object.keys(others), ...(idleReplicaCount === minReplicaCount ? [] : ['minReplicaCount'])].join(
     ', ',
   );
+  const fields = {
+    autoscaling: { policy: 'Adaptive', minReplicas: Number(min), maxReplicas: Number(max) },
+    // A pool at zero would show no fault before the old workers stop.
+    ...(Number(min) === 0 && { verifyTemplate: true }),
+  };
+  const why = 'a pool scales by how long tasks wait';
   return {
-    comments: [
-      `The range of ${titleOf(scaler)}. Not carried over: its ${left || 'metrics'}: a pool scales by how long tasks wait.`,
-    ],
-    fields: {
-      autoscaling: { policy: 'Adaptive', minReplicas: Number(min), maxReplicas: Number(max) },
-      // A pool at zero would show no fault before the old workers stop.
-      ...(Number(min) === 0 && { verifyTemplate: true }),
-    },
+    value: [{ fields }],
+    notes: remark(`The pool has the range of ${titleOf(scaler)}, but not its ${left || 'metrics'}: ${why}.`),
   };
 }

@@ -3,7 +3,8 @@ import { posix } from 'node:path';
 import { volumeSources } from '#core/resources/worker-pool/pod-volume-sources.ts';
 import { fieldsOf } from '../../../manifest/manifest.ts';
 import type { Process } from './find-workers.ts';
-import { withoutDefaults, type Container, type Fields } from './workload.ts';
+import { allOf, decision, remark, type Note, type Noted } from './notes.ts';
+import { withoutDefaults, type Container, type Fields, type SourceObject } from './workload.ts';
 
 const renamed = (name: string): string => name.replace(/^(?=tmp$|connection$|arpeggio-)/, 'app-');
 
@@ -14,42 +15,61 @@ export function mountsOf({ volumeMounts }: Container): readonly Fields[] {
 }
 
 /** `others` are the other containers of the pool. */
-export function convertVolumes(
-  { workload, container }: Process,
+export function convertVolumes({ workload, container }: Process, others: readonly Container[]): Noted<Fields> {
+  const claims = workload.spec.volumeClaimTemplates.map(({ metadata: { name }, spec }) => ({
+    name,
+    ephemeral: { volumeClaimTemplate: { spec: withoutDefaults(spec, { volumeMode: 'Filesystem' }) } },
+  }));
+  const { value, notes } = allOf(
+    [...workload.spec.template.spec.volumes, ...claims].map((volume) => convertVolume(volume, container, others)),
+  );
+  const emptied = claims.flatMap(({ name }) =>
+    decision(`the volume ${name} starts empty, and is deleted with its pod: a pool has no volumeClaimTemplates.`),
+  );
+  return {
+    value: { volumes: value.flatMap((all) => all.slice(0, 1)), volumeMounts: value.flatMap((all) => all.slice(1)) },
+    notes: [...emptied, ...notes],
+  };
+}
+
+/** Returns the volume, and then the worker's further mounts of it. */
+function convertVolume(
+  { name: given, ...sources }: { readonly name: string },
+  worker: Container,
   others: readonly Container[],
-  notes: string[],
-): Fields {
-  const claims = workload.spec.volumeClaimTemplates.map(({ metadata: { name }, spec }) => {
-    notes.push(
-      `CHOOSE: the volume ${name} starts empty, and is deleted with its pod: a pool has no volumeClaimTemplates.`,
-    );
-    return { name, ephemeral: { volumeClaimTemplate: { spec: withoutDefaults(spec, { volumeMode: 'Filesystem' }) } } };
+): Noted<readonly Fields[]> {
+  const name = renamed(given);
+  const [kind, source] = Object.entries(sources)[0] ?? ['emptyDir', {}];
+  if (![worker, ...others].flatMap(mountsOf).some((mount) => mount['name'] === name))
+    return { value: [], notes: remark(`Not carried over: the volume ${given}: no container of the pool mounts it.`) };
+  if (!Object.hasOwn(volumeSources, kind))
+    return {
+      value: [],
+      notes: decision(
+        `the volume ${given} is not carried over: Pod Security "restricted" allows no ${kind}. Use a PersistentVolumeClaim.`,
+      ),
+    };
+  const [first, ...further] = mountsOf(worker).filter((mount) => mount['name'] === name);
+  const mount = first ?? { name, mountPath: `/mnt/${name}`, readOnly: true };
+  const { readOnly, ...claim } = fieldsOf(source);
+  const volume =
+    kind === 'persistentVolumeClaim'
+      ? { ...mount, ...(readOnly === true && { readOnly }), [kind]: claim }
+      : { ...mount, [kind]: withoutDefaults(fieldsOf(source), { defaultMode: 0o644 }) };
+  return {
+    value: [volume, ...further],
+    notes: remark(first === undefined && `The worker mounts every volume, so it can now read ${name}.`),
+  };
+}
+
+/** The pool's pods mount the same claims as the old ones, which run beside them during the switch. */
+export function claimNotes({ workload }: Process, objects: readonly SourceObject[]): readonly Note[] {
+  return workload.spec.template.spec.volumes.flatMap(({ persistentVolumeClaim }) => {
+    const { claimName } = fieldsOf(persistentVolumeClaim);
+    if (typeof claimName !== 'string') return [];
+    const claim = objects.find(({ kind, metadata }) => kind === 'PersistentVolumeClaim' && metadata.name === claimName);
+    const about = `old and new pods share the claim ${claimName}`;
+    if (claim === undefined) return remark(`The ${about}. If it is ReadWriteOnce, they need the same node.`);
+    return decision(!JSON.stringify(claim.spec).includes('Many"') && `${about}, which only one node can mount.`);
   });
-  const volumeMounts: Fields[] = [];
-  const volumes = [...workload.spec.template.spec.volumes, ...claims].flatMap(({ name: given, ...sources }) => {
-    const name = renamed(given);
-    const [kind, source] = Object.entries(sources)[0] ?? ['emptyDir', {}];
-    const [first, ...further] = mountsOf(container).filter((mount) => mount['name'] === name);
-    if (![container, ...others].flatMap(mountsOf).some((mount) => mount['name'] === name)) {
-      notes.push(`Not carried over: the volume ${given}: no container of the pool mounts it.`);
-      return [];
-    }
-    if (!Object.hasOwn(volumeSources, kind)) {
-      notes.push(
-        `CHOOSE: the volume ${given} is not carried over: Pod Security "restricted" allows no ${kind}. Use a PersistentVolumeClaim.`,
-      );
-      return [];
-    }
-    if (first === undefined) notes.push(`The worker mounts every volume, so it can now read ${name}.`);
-    volumeMounts.push(...further);
-    const mount = first ?? { name, mountPath: `/mnt/${name}`, readOnly: true };
-    if (kind !== 'persistentVolumeClaim')
-      return [{ ...mount, [kind]: withoutDefaults(fieldsOf(source), { defaultMode: 0o644 }) }];
-    const { readOnly, ...claim } = fieldsOf(source);
-    notes.push(
-      `CHOOSE: old and new pods share the volume ${name}. If its claim is ReadWriteOnce, they need the same node.`,
-    );
-    return [{ ...mount, ...(readOnly === true && { readOnly }), [kind]: claim }];
-  });
-  return { volumes, volumeMounts };
 }

@@ -4,6 +4,7 @@ import { workerPoolSpecSchema } from '#core/resources/worker-pool/worker-pool.ts
 import { findRuleViolations } from '../../../check/check-crd-rules.ts';
 import { Unusable } from '../../../exit-code.ts';
 import { fieldsOf } from '../../../manifest/manifest.ts';
+import { decision, remark, type Note, type Noted } from './notes.ts';
 import type { Fields } from './workload.ts';
 
 interface Problem {
@@ -21,11 +22,12 @@ const reasons: readonly (readonly [RegExp, string])[] = [
 ];
 
 /** Returns the spec without the schema's defaults. Throws `Unusable` if no removal makes it valid. */
-export function fitToSchema(draft: Fields, notes: string[]): Fields {
+export function fitToSchema(draft: Fields): Noted<Fields> {
   // The API server adds apiVersion to each fieldRef.
   const spec = JSON.parse(JSON.stringify(draft), (key, value: unknown) =>
     key === 'apiVersion' && value === 'v1' ? undefined : value,
   ) as Fields;
+  const notes: Note[] = [];
   for (let problem = findProblem(spec); problem !== undefined; problem = findProblem(spec)) {
     const path = [...problem.path];
     // An object cannot stay without a required field.
@@ -36,12 +38,20 @@ export function fitToSchema(draft: Fields, notes: string[]): Fields {
       throw new Unusable(
         `the worker cannot become a WorkerPool: ${['spec', ...problem.path].join('.')}: ${problem.why}`,
       );
-    notes.push(`CHOOSE: ${pathText(spec, path)} is not carried over: ${problem.why}.`);
+    const note = isHarmless(path, valueAt(spec, path)) ? remark : decision;
+    notes.push(...note(`${pathText(spec, path)} is not carried over: ${problem.why}.`));
     const [key, parent] = [String(path.at(-1)), valueAt(spec, path.slice(0, -1))];
     if (Array.isArray(parent)) parent.splice(Number(key), 1);
     else Reflect.deleteProperty(parent as object, key);
   }
-  return spec;
+  return { value: spec, notes };
+}
+
+/** Whether a pool works without this field: a hook that only stops the worker, or a right that the pod merely allows. */
+function isHarmless(path: readonly string[], value: unknown): boolean {
+  if (path.at(-1) === 'lifecycle') return !('postStart' in fieldsOf(value));
+  if (path.at(-1) === 'capabilities') return !('add' in fieldsOf(value));
+  return ['allowPrivilegeEscalation', 'runAsNonRoot'].includes(String(path.at(-1)));
 }
 
 function findProblem(spec: Fields): Problem | undefined {

@@ -11,17 +11,21 @@ import { describeApp } from '../describe-app.ts';
 import { readGivenOptions, type GivenOptions } from '../init-options.ts';
 import { entrypointComments } from '../pool-sections.ts';
 import { findUrl } from './connection-command.ts';
-import { convertedManifests } from './converted-manifests.ts';
-import { findWorkers } from './find-workers.ts';
-import { draftPools, type PoolDraft } from './pool-draft.ts';
-import { readClusterSource, readFileSource } from './read-objects.ts';
+import { convertedManifests, type Converted } from './converted-manifests.ts';
+import { findWorkers, type Process } from './find-workers.ts';
+import { decision, notesOfComments, remark, type Note } from './notes.ts';
+import { draftPools, type DraftOptions, type PoolDraft } from './pool-draft.ts';
+import { readClusterSource, readFileSource, type Source } from './read-objects.ts';
+import { askForQueues, readRunningPods } from './running-containers.ts';
+import { queuesOfWorker } from './running-workers.ts';
+import { titleOf, workloadsOf } from './workload.ts';
 
 type Arguments = Pick<Invocation, 'words' | 'options'>;
 
-/** Returns the YAML. Throws `Unusable`. */
-export async function convertFile(call: Arguments, path: string): Promise<string> {
+/** Throws `Unusable`. */
+export async function convertFile(call: Arguments, path: string): Promise<Converted> {
   const given = readOptions(call);
-  const file = await readFileSource(path);
+  const file = withSelection(await readFileSource(path), call.options['worker'] as readonly string[] | undefined);
   const namespaces = new Set(
     findWorkers(file, given.app !== undefined).workers.flatMap(({ workload }) => workload.metadata.namespace || []),
   );
@@ -39,31 +43,94 @@ export async function convertFile(call: Arguments, path: string): Promise<string
     processes,
     connection: given.connection,
     kubectl: kubectlOf(call, asked ?? own),
+    namespace: asked ?? own,
+    follows: given.follows,
   });
 }
 
-/** Returns the YAML. Throws `Unusable` and `KubeError`. */
-export async function convertWorkload(call: Invocation, reference: string): Promise<string> {
+function withSelection(file: Source, names: readonly string[] | undefined): Source {
+  const titles = workloadsOf(file.objects).map(titleOf);
+  const selected = names?.flatMap((name) => {
+    const matches = titles.filter((title) => title === name || title.endsWith(`/${name}`));
+    if (matches.length === 0)
+      throw new Unusable(`--worker ${name}: ${file.name} has only ${titles.join(', ') || 'no workloads'}`);
+    return matches;
+  });
+  return { ...file, ...defined({ selected }) };
+}
+
+/** Throws `Unusable` and `KubeError`. */
+export async function convertWorkload(call: Invocation, reference: string): Promise<Converted> {
   const given = readOptions(call);
+  if (call.options['worker'] !== undefined)
+    throw new Unusable(`--worker is for a file, and ${reference} is one workload`);
   const source = await readClusterSource(call.cluster, reference);
-  const processes = findWorkers(source, given.app !== undefined);
-  const secret = await readConnectionSecret(call.cluster, given.connection);
-  if (secret.is === 'Invalid') throw new Unusable(secret.problem);
+  const [pod] = call.options['inspect'] === false ? [] : await readRunningPods(call, source.workload, 1);
+  const processes = findWorkers({ ...source, ...defined({ running: pod?.containers }) }, given.app !== undefined);
+  const aboutSecret = await connectionNotes(call, processes.workers, given.connection);
   const drafts: PoolDraft[] = [];
-  for (const draft of draftPools(processes, source.objects, given)) drafts.push(await inspected(call, draft, given));
-  const brokers = drafts.map(({ worker }) => findUrl(worker, 'broker')?.value);
-  const differs = secret.is === 'Valid' && brokers.some((url) => url !== secret.broker);
-  const note = `CHOOSE: the Secret ${given.connection} exists, and may name another broker than the worker's. If so, run init again with --connection NAME.`;
-  const notes = [...source.notes, ...(differs ? [note] : [])];
+  for (const draft of draftPools(processes, source.objects, given))
+    drafts.push(
+      await inspected(call, given.queues === undefined ? await withRunningQueues(call, draft) : draft, given),
+    );
+  const failure = processes.workers.some(({ running }) => running === undefined) ? pod?.failure : undefined;
+  const notes = [
+    ...source.notes,
+    ...remark(failure !== undefined && `The worker's options are those of the manifest: ${failure}.`),
+    ...aboutSecret,
+  ];
+  const { namespace } = call.cluster;
   return convertedManifests(drafts, {
     source: { ...source, notes },
     processes,
     connection: given.connection,
-    kubectl: kubectlOf(call, call.cluster.namespace),
+    kubectl: kubectlOf(call, namespace),
+    namespace,
+    follows: given.follows,
   });
 }
 
-function readOptions(call: Arguments): GivenOptions {
+/** Throws `Unusable` if the Secret is invalid. */
+async function connectionNotes(
+  call: Invocation,
+  workers: readonly Process[],
+  connection: string,
+): Promise<readonly Note[]> {
+  const secret = await readConnectionSecret(call.cluster, connection);
+  if (secret.is === 'Invalid') throw new Unusable(secret.problem);
+  // A URL that the settings compute is compared later, by can-stop.
+  const brokers = workers.flatMap((worker) => findUrl(worker, 'broker')?.value ?? []);
+  const differs = secret.is === 'Valid' && brokers.some((url) => url !== secret.broker);
+  return decision(
+    differs &&
+      `the Secret ${connection} exists, and may name another broker than the worker's. If so, run init again with --connection NAME.`,
+  );
+}
+
+async function withRunningQueues(call: Invocation, draft: PoolDraft): Promise<PoolDraft> {
+  const { worker, command, notes } = draft;
+  if (worker.running === undefined) return draft;
+  const report = await askForQueues(call, worker, command);
+  if (!report.ok)
+    return { ...draft, notes: [...notes, ...remark(`The worker was not asked for its queues: ${report.error}.`)] };
+  const all = queuesOfWorker(worker, report.value)?.queues;
+  const { hostname } = worker.running.container;
+  const isOfPod = (name: string): boolean => name.includes(hostname);
+  const ofPod = (all ?? []).map(({ name }) => name).filter(isOfPod);
+  return {
+    ...draft,
+    ...defined({ runningQueues: all?.filter(({ name }) => !isOfPod(name)) }),
+    command: { ...command, queues: command.queues?.filter((name) => !isOfPod(name)) },
+    notes: [
+      ...notes,
+      ...decision(
+        ofPod.length > 0 && `each old pod has a queue of its own, such as ${ofPod[0]}, which the pool does not serve.`,
+      ),
+    ],
+  };
+}
+
+function readOptions(call: Arguments): DraftOptions {
   if (call.words.length > 0) throw new Unusable('give either an image or --from, which takes the image of each worker');
   if (isSet(call, 'apply') || isSet(call, 'poolPerQueue'))
     throw new Unusable(
@@ -73,7 +140,7 @@ function readOptions(call: Arguments): GivenOptions {
   const secret = given.pod.env?.find(({ name, value = '' }) => isCredential(name, value));
   if (secret !== undefined)
     throw new Unusable(`--env ${secret.name} seems to be a credential; put it into a Secret, and give --env-from`);
-  return given;
+  return { ...given, follows: isSet(call, 'follow') };
 }
 
 /** The manifests are enough for a pool, so a failed inspection becomes a note. */
@@ -89,12 +156,15 @@ async function inspected(call: Invocation, draft: PoolDraft, given: GivenOptions
       pod: draft.pod,
       triesEntrypoint: usesEntrypoint,
     });
-    return { ...draft, found, notes: [...draft.notes, ...entrypointComments(found)] };
+    return { ...draft, found, notes: [...draft.notes, ...notesOfComments(entrypointComments(found))] };
   } catch (error) {
     const text = formatCommandError(error);
     if (text === undefined || call.signal.aborted) throw error;
     call.terminal.err(`warning: ${redacted(text)}\n`);
-    return { ...draft, notes: [...draft.notes, `CHOOSE: the app did not load in a pod like the pool's: ${text}.`] };
+    return {
+      ...draft,
+      notes: [...draft.notes, ...decision(`the app did not load in a pod like the pool's: ${text}.`)],
+    };
   }
 }
 

@@ -1,30 +1,50 @@
 // Collects what the manifests and the user's options say about the pool of each worker, before the app is inspected.
 import { defined } from '#core/base/defined.ts';
+import { optionVariables } from '#core/celery/command-line/celery-command.ts';
 import { Unusable } from '../../../exit-code.ts';
 import { fieldsOf } from '../../../manifest/manifest.ts';
 import type { GivenOptions, PodFields } from '../init-options.ts';
 import { poolVariables, type InspectedApp } from '../pool-sections.ts';
 import { convertCommand, type ConvertedCommand } from './convert-command.ts';
 import { convertPod, lastOfEachName } from './convert-pod.ts';
+import { triggerQueuesOf } from './convert-scaling.ts';
+import { claimNotes } from './convert-volumes.ts';
 import type { FoundProcesses, Process } from './find-workers.ts';
 import { fitToSchema } from './fit-to-schema.ts';
+import { copyNotes, followedPodNotes, whyNotFollowable } from './follow-workload.ts';
+import { decision, remark, type Note, type Noted } from './notes.ts';
+import type { ConsumedQueue } from './running-workers.ts';
 import { titleOf, withoutDefaults, type Container, type SourceObject } from './workload.ts';
 
 export interface PoolDraft {
   readonly name: string;
   readonly worker: Process;
   readonly command: ConvertedCommand;
-  /** These fields may have literal credentials. */
+  /** The copy of the pod. These fields may have literal credentials. */
   readonly pod: PodFields;
-  readonly notes: readonly string[];
+  /** The pod fields of a pool that follows its Deployment. Absent for a pool that is a copy. */
+  readonly overrides?: Partial<PodFields>;
+  /** The queues by which KEDA scales the worker. */
+  readonly triggerQueues: readonly string[];
+  /** The queues that the running worker consumes. */
+  readonly runningQueues?: readonly ConsumedQueue[];
+  readonly notes: readonly Note[];
   readonly found?: InspectedApp;
 }
+
+export type DraftOptions = GivenOptions & { readonly follows: boolean };
+
+/** In a pool, Celery would take these options from their variables, and contradict the pool's fields. */
+const refusedVariables = ['--autoscale', '--exclude-queues', '--beat', '--purge'].flatMap(
+  (each) => optionVariables[each] ?? [],
+);
+const defaultDrainSeconds = 3_600;
 
 /** Throws `Unusable`. */
 export function draftPools(
   processes: FoundProcesses,
   objects: readonly SourceObject[],
-  given: GivenOptions,
+  given: DraftOptions,
 ): readonly PoolDraft[] {
   const foreign = objects.filter(
     ({ kind, metadata }) =>
@@ -40,36 +60,95 @@ export function draftPools(
       given.name ?? `${worker.workload.metadata.name.slice(0, 48).replaceAll('.', '-')}-pool`,
       taken,
     );
-    const notes = workloadNotes(worker);
-    const converted = convertCommand(worker, notes);
-    const command = {
-      ...converted,
-      ...defined({ app: given.app, python: given.python, queues: given.queues }),
-      usesEntrypoint: converted.usesEntrypoint && given.triesEntrypoint,
-    };
-    const { sidecars, staying } = otherContainersOf(worker, processes);
-    for (const each of staying)
-      notes.push(`Not carried over: the container ${each.name}: it seems to be a server of the app.`);
-    const container = {
-      ...worker.container,
-      workingDir: command.workingDir,
-      env: lastOfEachName([...worker.container.env, ...command.env]),
-    };
-    const own = convertPod({ ...worker, container }, { name, sidecars }, notes) as PodFields;
-    return { name, worker, command, notes, pod: fitPod(withGiven(own, given.pod), notes) };
+    const { notes, ...draft } = draftPool(name, worker, processes, given);
+    const triggerQueues = triggerQueuesOf(worker.workload, objects);
+    return { ...draft, triggerQueues, notes: [...notes, ...claimNotes(worker, objects)] };
   });
 }
 
-function withGiven(own: PodFields, given: GivenOptions['pod']): PodFields {
+function draftPool(name: string, worker: Process, processes: FoundProcesses, given: DraftOptions) {
+  const converted = convertCommand(worker);
+  const command = {
+    ...converted.value,
+    ...defined({ app: given.app, python: given.python, queues: given.queues }),
+    usesEntrypoint: converted.value.usesEntrypoint && given.triesEntrypoint,
+  };
+  const { sidecars, staying } = otherContainersOf(worker, processes);
+  const copy = copyPod(name, { worker, command, sidecars }, given);
+  const draft = { name, worker, command, pod: copy.value };
+  const why = whyNotFollowable(worker.workload, staying.length > 0);
+  if (given.follows && why === undefined) {
+    const overrides = withGiven(overridesOf(worker, command), given.pod);
+    const notes = [...converted.notes, ...followedPodNotes(worker, overrides.runAsUser !== undefined)];
+    return { ...draft, overrides, notes };
+  }
+  const notes = [
+    ...copyNotes(worker.workload, given.follows, why),
+    ...workloadNotes(worker),
+    ...converted.notes,
+    ...staying.flatMap((each) =>
+      remark(`Not carried over: the container ${each.name}: it seems to be a server of the app.`),
+    ),
+    ...copy.notes,
+  ];
+  return { ...draft, notes };
+}
+
+function copyPod(
+  name: string,
+  { worker, command, sidecars }: Pick<PoolDraft, 'worker' | 'command'> & { readonly sidecars: readonly Container[] },
+  given: GivenOptions,
+): Noted<PodFields> {
+  const dropped = [...refusedVariables, optionVariables['--prefetch-multiplier']];
+  const imported = refusedVariablesOf(worker).filter((each) => worker.variables.get(each.name)?.from !== undefined);
+  const container = {
+    ...worker.container,
+    workingDir: command.workingDir ?? worker.container.workingDir,
+    env: [...[...worker.container.env, ...command.env].filter((each) => !dropped.includes(each.name)), ...imported],
+  };
+  const own = convertPod({ ...worker, container }, name, sidecars);
+  const pod = withGiven({ ...defined({ runAsUser: runningUserOf(worker) }), ...own.value }, given.pod);
+  const fitted = fitPod(pod as PodFields);
+  const advice = 'pools never run as root. This one runs as user 1000. If the image needs its own user, set runAsUser.';
+  return {
+    value: fitted.value,
+    notes: [...own.notes, ...decision(pod.runAsUser === undefined && advice), ...fitted.notes],
+  };
+}
+
+/** The operator takes the Deployment's pod, so this has only what the command adds to it. */
+function overridesOf(worker: Process, { env, workingDir }: ConvertedCommand): Partial<PodFields> {
+  const { securityContext, terminationGracePeriodSeconds } = worker.workload.spec.template.spec;
+  const stated = { ...securityContext, ...worker.container.securityContext };
+  const graceSeconds = Number(terminationGracePeriodSeconds);
+  return defined({
+    env: [...env, ...refusedVariablesOf(worker)],
+    workingDir: workingDir === worker.container.workingDir ? undefined : workingDir,
+    runAsUser: stated['runAsUser'] || stated['runAsNonRoot'] ? undefined : runningUserOf(worker),
+    drainTimeout: graceSeconds > defaultDrainSeconds ? `${graceSeconds}s` : undefined,
+  });
+}
+
+/** Celery ignores a variable that is empty. */
+function refusedVariablesOf({ variables }: Process) {
+  return refusedVariables.filter((name) => variables.has(name)).map((name) => ({ name, value: '' }));
+}
+
+/** Undefined for root. */
+function runningUserOf({ running }: Process): number | undefined {
+  return running?.process?.user || undefined;
+}
+
+function withGiven(own: Partial<PodFields>, given: GivenOptions['pod']): Partial<PodFields> {
   const lists = (['env', 'envFrom', 'volumes', 'imagePullSecrets'] as const).map(
     (key) => [key, [...(own[key] ?? []), ...(given[key] ?? [])]] as const,
   );
   const all = { ...own, ...given, ...Object.fromEntries(lists), resources: { ...own.resources, ...given.resources } };
-  return withoutDefaults({ ...all, env: lastOfEachName(all.env ?? []) }) as PodFields;
+  return withoutDefaults({ ...all, env: lastOfEachName(all.env ?? []) });
 }
 
 /** A pool refuses Celery's own variables, but the inspection needs them. */
-function fitPod(pod: PodFields, notes: string[]): PodFields {
+function fitPod(pod: PodFields): Noted<PodFields> {
   const { env = [] } = pod;
   const isCelerys = ({ name }: { name: string }): boolean => poolVariables.includes(name);
   const draft = {
@@ -79,11 +158,10 @@ function fitPod(pod: PodFields, notes: string[]): PodFields {
     celery: { app: 'app' },
     env: env.filter((each) => !isCelerys(each)),
   };
-  const { queues: _queues, runtime: _runtime, celery: _celery, ...fitted } = fitToSchema(draft, notes) as typeof draft;
-  return {
-    ...fitted,
-    env: env.flatMap((each) => (isCelerys(each) ? [each] : fitted.env.filter(({ name }) => name === each.name))),
-  };
+  const { value, notes } = fitToSchema(draft);
+  const { queues: _queues, runtime: _runtime, celery: _celery, ...fitted } = value as typeof draft;
+  const kept = env.flatMap((each) => (isCelerys(each) ? [each] : fitted.env.filter(({ name }) => name === each.name)));
+  return { value: { ...fitted, env: kept }, notes };
 }
 
 /** Adds a number to a name that is taken, and takes the result. */
@@ -108,7 +186,7 @@ export function otherContainersOf({ workload, container }: Process, { workers, b
     : { sidecars: others, staying: [] };
 }
 
-function workloadNotes({ workload }: Process): string[] {
+function workloadNotes({ workload }: Process): readonly Note[] {
   const {
     replicas: _replicas,
     template: _template,
@@ -120,7 +198,7 @@ function workloadNotes({ workload }: Process): string[] {
     (key) => !/(kubernetes\.io|helm\.sh)\//.test(key),
   );
   const left = [...Object.keys(withoutDefaults(spec)), ...annotations.map((key) => `annotation ${key}`)];
-  return [
-    `From ${titleOf(workload)}. Not carried over: its ${['labels', ...left].join(', ')}: the operator manages the pool's Deployment.`,
-  ];
+  return remark(
+    `Not carried over: the ${['labels', ...left].join(', ')} of ${titleOf(workload)}: the operator manages the pool's Deployment.`,
+  );
 }

@@ -1,20 +1,22 @@
-// Writes the WorkerPool of one converted worker, with a comment for each choice and for each field that it lacks.
+// Writes the WorkerPool of one converted worker, with a comment for each decision that is left to the user.
 import { defined } from '#core/base/defined.ts';
 import { isCredential, redacted } from '#core/celery/command-line/credentials.ts';
-import { reservedAnnotation, reservedLabel } from '#core/resources/worker-pool/worker-labels.ts';
+import { reservedAnnotation, reservedLabel, selectorOfPool } from '#core/resources/worker-pool/worker-labels.ts';
 import { formatObjectYaml, type SpecSection } from '../../../manifest/commented-yaml.ts';
+import { fieldsOf } from '../../../manifest/manifest.ts';
 import { batchingOf } from '../batching.ts';
-import type { PodFields } from '../init-options.ts';
-import { beatProbesOf, passingProbe, policyComments } from '../policy-fields.ts';
-import { commandOf, envSection, poolTypeOf } from '../pool-sections.ts';
+import { policyComments } from '../policy-fields.ts';
+import { commandOf, envSection, poolSections, poolTypeOf, type Kept } from '../pool-sections.ts';
 import { isRedis, schemeOf } from './connection-command.ts';
-import { convertContainer } from './convert-pod.ts';
+import { suggestedBeat } from './convert-beat.ts';
 import { scalingSection } from './convert-scaling.ts';
 import { ContainerReader, type CredentialSecret } from './credentials.ts';
 import type { Process } from './find-workers.ts';
 import { fitToSchema } from './fit-to-schema.ts';
+import { workloadRefOf } from './follow-workload.ts';
+import { allOf, decision, decisionComments, notesOfComments, remark, type Note, type Noted } from './notes.ts';
 import type { PoolDraft } from './pool-draft.ts';
-import { titleOf, withoutDefaults, type Fields, type SourceObject } from './workload.ts';
+import { selects, withoutDefaults, type Fields, type SourceObject } from './workload.ts';
 
 export interface PoolContext {
   /** The names of the pool's TaskQueues. */
@@ -23,16 +25,32 @@ export interface PoolContext {
   readonly objects: readonly SourceObject[];
   readonly secret: CredentialSecret;
   readonly kubectl: string;
+  readonly namespace: string | undefined;
 }
 
 const maxConcurrency = 1_000;
+const guessedConcurrency = 2;
 
 /** The queues that the worker consumes, by their names in the broker, with its Broadcast queues. */
-export function consumedQueuesOf({ command, found, worker }: PoolDraft): readonly string[] {
-  const ofScript =
-    command.isPartial && found?.app.queues.map(({ name }) => name).concat(found.app.broadcastQueues ?? []);
-  const all = command.queues ?? (ofScript || found?.app.consumedQueues) ?? [defaultQueueOf(worker)];
+export function consumedQueuesOf(draft: PoolDraft): readonly string[] {
+  const { command, found, worker, triggerQueues } = draft;
+  const ofApp = found?.app.queues.map(({ name }) => name).concat(found.app.broadcastQueues ?? []);
+  const all = knownQueuesOf(draft) ?? (triggerQueues.length > 0 ? triggerQueues : (ofApp ?? [defaultQueueOf(worker)]));
   return [...new Set(all)].filter((name) => !command.excludedQueues.includes(name));
+}
+
+function knownQueuesOf({ runningQueues, command, found }: PoolDraft): readonly string[] | undefined {
+  const names = runningQueues?.map(({ name }) => name);
+  // The order of -Q matters with queue_order_strategy: priority.
+  if (names !== undefined) return [...(command.queues ?? []).filter((name) => names.includes(name)), ...names];
+  return command.queues ?? (command.isPartial ? undefined : found?.app.consumedQueues);
+}
+
+export function isBroadcastQueue({ found, runningQueues = [] }: PoolDraft, name: string): boolean {
+  return (
+    found?.app.broadcastQueues?.includes(name) === true ||
+    runningQueues.some((each) => each.name === name && each.isBroadcast)
+  );
 }
 
 /** Airflow replaces Celery's default queue. */
@@ -41,207 +59,230 @@ export function defaultQueueOf({ command, variables }: Process): string {
   return variables.get('AIRFLOW__OPERATORS__DEFAULT_QUEUE')?.value ?? 'default';
 }
 
-export function poolYaml(draft: PoolDraft, context: PoolContext): string {
-  const notes = [...draft.notes, ...policyComments(draft.found), ...unknownNotes(draft)];
-  const results = resultsOf(draft, notes);
-  const { image, ...pod } = withoutCredentials(draft, results.keep.length > 0, context, notes);
-  const { concurrency, ...execution } = executionOf(draft, notes);
-  const batching = draft.found && batchingOf(draft.found.app, consumedQueuesOf(draft));
-  const { celery, ...head } = fitToSchema(
-    {
-      queues: context.queues,
-      runtime: 'Celery',
-      image,
-      concurrency,
-      ...batching?.fields,
-      ...defined({ prefetch: draft.command.prefetch }),
-      celery: withoutDefaults({
-        app: draft.command.app ?? 'CHOOSE',
-        ...execution,
-        ...results,
-        ...appFieldsOf(draft, results.keep),
-      }),
-    },
-    notes,
-  );
-  const sections: readonly SpecSection[] = [
-    {
-      comments: [...new Set(notes)].toSorted(
-        (one, other) => Number(one.startsWith('CHOOSE')) - Number(other.startsWith('CHOOSE')),
-      ),
-      fields: head,
-    },
-    { under: 'celery', fields: celery as Fields, ...beatSection(draft, context.beat) },
-    scalingSection(draft.worker.workload, context.objects),
-    { fields: withoutDefaults(pod) },
-    metadataSection(draft),
+/** The notes that need a decision are also comments in the YAML. */
+export function poolYaml(draft: PoolDraft, context: PoolContext): Noted<string> {
+  const { found, worker, overrides } = draft;
+  const results = resultsOf(draft);
+  const pod = podOf(draft, results.value.keep.length > 0, context);
+  const fields = workerFieldsOf(draft, results.value, context.queues);
+  const { queues, runtime: _runtime, image: _image, celery, ...size } = fields.value;
+  const beat = context.beat && suggestedBeat(draft, context.beat);
+  const scaling = scalingSection(worker.workload, context.objects, overrides !== undefined);
+  const notes = [
+    ...unknownNotes(draft),
+    ...[draft, results, fields, pod, scaling].flatMap((each) => each.notes),
+    ...(beat?.notes ?? []),
+  ].map((note) => ({ ...note, text: redacted(note.text) }));
+  const source = overrides === undefined ? { image: draft.pod.image } : { workloadRef: workloadRefOf(worker) };
+  const sections = poolSections({
+    head: { comments: decisionComments(notes), fields: { queues, runtime: 'Celery', ...source } },
+    celery: fieldsOf(celery),
+    ...(beat && { suggestedInCelery: beat.value }),
+    app: found?.app,
+    rest: [{ fields: size }, ...scaling.value, ...pod.value],
+    isBrief: overrides !== undefined,
+  });
+  return { value: formatObjectYaml('WorkerPool', draft.name, sections, context.namespace), notes };
+}
+
+/** One decision covers all that the command does not show. */
+function unknownNotes(draft: PoolDraft): readonly Note[] {
+  const { script } = draft.worker.command;
+  const sentences = [
+    ...(script === undefined ? guessesOf(draft) : [aboutScript(script, draft.worker)]),
+    draft.command.app === undefined && 'Set celery.app to the value of celery -A, or run init again with --app.',
+  ].filter((each) => each !== false);
+  return decision(sentences.length > 0 && sentences.join(' '));
+}
+
+function guessesOf(draft: PoolDraft): readonly (string | false)[] {
+  const guessed = [
+    ...(knownQueuesOf(draft) === undefined ? ["queues (the app's settings may name others)"] : []),
+    ...(concurrencyOf(draft) === undefined
+      ? ["concurrency (by default Celery takes the number of the node's CPUs)"]
+      : []),
   ];
-  return formatObjectYaml(
-    'WorkerPool',
-    draft.name,
-    sections.map((each) => ({ ...each, comments: (each.comments ?? []).map(redacted) })),
+  return [guessed.length > 0 && `the command does not show ${guessed.join(' or ')}. Check the guess below.`];
+}
+
+function aboutScript(script: string, { variables }: Process): string {
+  const hints = [...variables.keys()].filter((name) => /QUEUE|CONCURRENCY/.test(name)).slice(0, 3);
+  return (
+    `${script || "the image's own command"} may hide options of the worker, or start a beat, and the pool does not run it. ` +
+    `Check queues, concurrency and celery.pool${hints.length === 0 ? '' : ` against ${hints.join(', ')}`}.`
   );
 }
 
-function unknownNotes({ command, found }: PoolDraft): readonly string[] {
-  const queues =
-    found === undefined
-      ? 'the default queue. If the app sets task_queues or task_default_queue, give'
-      : 'the queues of the app. To select others, give';
-  return [
-    ...(command.app === undefined
-      ? ['CHOOSE: set celery.app to the value of celery -A, or run init again with --app.']
-      : []),
-    ...(command.queues === undefined
-      ? [`CHOOSE: the command names no queues, so the pool serves ${queues} --queue.`]
-      : []),
-  ];
+function concurrencyOf(draft: PoolDraft): number | undefined {
+  return poolOf(draft) === 'solo' ? 1 : (draft.command.concurrency ?? draft.found?.app.concurrency ?? undefined);
 }
 
-function appFieldsOf(draft: PoolDraft, keep: readonly string[]): Fields {
-  const { found, command } = draft;
-  const needsHome =
-    found === undefined ? /poetry|pipenv|\/\.local\//.test(draft.worker.command.program.join()) : found.app.needsHome;
-  const { usesEntrypoint } = found ?? command;
-  return {
-    command: found === undefined ? command.python : commandOf(found),
-    keep: [...keep, ...(usesEntrypoint ? ['Entrypoint'] : []), ...(needsHome ? ['Home'] : [])],
-    remoteControl: 'Pool',
-    consumeBroadcasts:
-      found?.app.hasBroadcasts === true
-        ? consumedQueuesOf(draft).some((name) => found.app.broadcastQueues?.includes(name))
-        : undefined,
-  };
+interface Results {
+  readonly keep: readonly Kept[];
+  readonly resultsWithoutBackend?: string;
 }
 
 /** A backend that is not known stays the app's own, so that its clients find their results in any case. */
-function resultsOf(draft: PoolDraft, notes: string[]): { keep: readonly string[]; resultsWithoutBackend?: string } {
+function resultsOf(draft: PoolDraft): Noted<Results> {
   const scheme = schemeOf(draft, 'results');
   if (scheme === '' || scheme === 'disabled')
-    return { keep: [], ...(!draft.command.isPartial && { resultsWithoutBackend: 'Discard' }) };
-  if (scheme === undefined)
-    notes.push("CHOOSE: if the app's result backend is a Redis, remove ResultBackend from celery.keep.");
-  if (isRedis(scheme ?? '')) return { keep: [] };
-  if (draft.worker.command.options.has('--result-backend'))
-    notes.push('CHOOSE: add the value of --result-backend to env, as CELERY_RESULT_BACKEND.');
-  return { keep: ['ResultBackend'] };
+    return { value: { keep: [], ...(!draft.command.isPartial && { resultsWithoutBackend: 'Discard' }) }, notes: [] };
+  if (isRedis(scheme ?? '')) return { value: { keep: [] }, notes: [] };
+  const notes = [
+    ...remark(
+      scheme === undefined && "If the app's result backend is a Redis, you can remove ResultBackend from celery.keep.",
+    ),
+    ...decision(
+      draft.worker.command.options.has('--result-backend') &&
+        'add the value of --result-backend to env, as CELERY_RESULT_BACKEND.',
+    ),
+  ];
+  return { value: { keep: ['ResultBackend'] }, notes };
 }
 
-function executionOf(draft: PoolDraft, notes: string[]): Fields {
-  const {
-    maxTasksPerChild,
-    maxMemoryPerChild,
-    pool = draft.found && poolTypeOf(draft.found.app),
-    ...celery
-  } = draft.command.celery;
+function poolOf({ command, found }: PoolDraft): unknown {
+  return command.celery['pool'] ?? (found && poolTypeOf(found.app));
+}
+
+/** The fields that say how Celery runs, without those that the schema refuses. */
+function workerFieldsOf(draft: PoolDraft, results: Results, queues: readonly string[]): Noted<Fields> {
+  const { command, found } = draft;
+  const { maxTasksPerChild, maxMemoryPerChild, args } = command.celery;
   const limits = defined({ maxTasksPerChild, maxMemoryPerChild });
+  const pool = poolOf(draft);
   const isPrefork = pool === undefined || pool === 'prefork';
-  if (!isPrefork && Object.keys(limits).length > 0)
-    notes.push('Not carried over: --max-tasks-per-child and --max-memory-per-child: only prefork has children.');
-  if (pool === 'solo') notes.push('concurrency: a solo worker runs one task at a time.');
-  return { pool, ...(isPrefork && limits), ...celery, concurrency: pool === 'solo' ? 1 : concurrencyOf(draft, notes) };
+  const known = concurrencyOf(draft) ?? guessedConcurrency;
+  const celery = {
+    app: command.app ?? 'CHOOSE',
+    pool,
+    ...(isPrefork && limits),
+    args,
+    ...results,
+    ...appFieldsOf(draft, results.keep),
+  };
+  const fitted = fitToSchema({
+    queues,
+    runtime: 'Celery',
+    image: draft.pod.image,
+    concurrency: Math.min(known, maxConcurrency),
+    ...(found && batchingOf(found.app, consumedQueuesOf(draft)).fields),
+    ...defined({ prefetch: command.prefetch }),
+    celery: withoutDefaults(celery),
+  });
+  const notes = [
+    ...remark(
+      !isPrefork &&
+        Object.keys(limits).length > 0 &&
+        'Not carried over: --max-tasks-per-child and --max-memory-per-child: only prefork has children.',
+    ),
+    ...decision(
+      known > maxConcurrency && `concurrency was ${known}, and a pod runs at most ${maxConcurrency} tasks. Add pods.`,
+    ),
+  ];
+  return { value: fitted.value, notes: [...notes, ...fitted.notes] };
 }
 
-function concurrencyOf({ command, found }: PoolDraft, notes: string[]): number {
-  const known = command.concurrency ?? found?.app.concurrency ?? 0;
-  if (known === 0)
-    notes.push(
-      "CHOOSE: concurrency. Unless the app sets worker_concurrency, Celery took the number of the node's CPUs.",
-    );
-  if (known > maxConcurrency)
-    notes.push(`CHOOSE: concurrency was ${known}, and a pod runs at most ${maxConcurrency} tasks. Add pods.`);
-  return Math.min(known || 2, maxConcurrency);
+function appFieldsOf(draft: PoolDraft, keep: readonly Kept[]): Fields {
+  const { found, command } = draft;
+  const { usesEntrypoint } = found ?? command;
+  const consumesBroadcasts = consumedQueuesOf(draft).some((name) => isBroadcastQueue(draft, name));
+  return {
+    command: found === undefined ? command.python : commandOf(found),
+    keep: [...keep, ...(usesEntrypoint ? ['Entrypoint'] : []), ...(keepsHome(draft) ? ['Home'] : [])],
+    consumeBroadcasts: consumesBroadcasts || (found?.app.hasBroadcasts === true ? false : undefined),
+  };
 }
 
-function withoutCredentials(
-  { pod: own, found, worker }: PoolDraft,
-  keepsResults: boolean,
-  { secret, kubectl }: PoolContext,
-  notes: string[],
-): PodFields {
-  const pod = { ...own, ...found?.policyFields };
+/**
+ * A pool's HOME is /tmp, where the app would miss its packages, and its models in ~/.cache. A pod that follows a
+ * Deployment always keeps its HOME.
+ */
+function keepsHome({ found, worker, pod, overrides }: PoolDraft): boolean {
+  if (overrides !== undefined) return false;
+  const needsPackages = found?.app.needsHome ?? /poetry|pipenv|\/\.local\//.test(worker.command.program.join());
+  // The image may have files in the home of its own user.
+  return needsPackages || hasMountInHome(worker) || (pod.runAsUser ?? -1) === worker.running?.process?.user;
+}
+
+function hasMountInHome({ container, running }: Process): boolean {
+  const home = running?.container.variables['HOME']?.replace(/^\/(root)?$/, '') || '/home';
+  return container.volumeMounts.some(({ mountPath }) => `${mountPath}/`.startsWith(`${home}/`));
+}
+
+function podOf(draft: PoolDraft, keepsResults: boolean, context: PoolContext): Noted<readonly SpecSection[]> {
+  const { found, worker, overrides } = draft;
+  if (overrides !== undefined) return { value: [{ fields: overrides }], notes: [] };
+  const { image: _image, ...pod } = { ...draft.pod, ...found?.policyFields };
   const { comments = [], fields } = envSection({ pod }, keepsResults);
-  const readerOf = (name: string) => new ContainerReader(kubectl, worker.workload, name);
-  const [sidecars, initContainers] = [pod.sidecars, pod.initContainers].map((all) =>
-    all?.map((each) => secret.takeFrom(each, readerOf(each.name), `${each.name}.`)),
-  );
-  const safe = secret.takeFrom(
-    { ...pod, ...fields, ...defined({ sidecars, initContainers }) },
+  const readerOf = (name: string) => new ContainerReader(context.kubectl, worker.workload, name);
+  const withoutCredentials = (all: typeof pod.sidecars | typeof pod.initContainers = []) =>
+    allOf(all.map((each) => context.secret.takeFrom(each, readerOf(each.name), `${each.name}.`)));
+  const sidecars = withoutCredentials(pod.sidecars);
+  const initContainers = withoutCredentials(pod.initContainers);
+  const safe = context.secret.takeFrom(
+    { ...pod, ...fields, sidecars: sidecars.value, initContainers: initContainers.value },
     readerOf(worker.container.name),
     '',
   );
-  notes.push(...comments, ...secret.notes);
-  return safe;
+  const metadata = metadataSection(draft);
+  const inRoot = worker.container.volumeMounts.find(({ mountPath }) => /^\/root(\/|$)/.test(mountPath));
+  return {
+    value: [{ fields: withoutDefaults(safe.value) }, metadata.value],
+    notes: [
+      ...notesOfComments([...policyComments(found), ...comments]),
+      ...decision(
+        inRoot !== undefined &&
+          `${inRoot.mountPath} is not in the HOME of the pool's user. Mount it elsewhere, and set HOME in env.`,
+      ),
+      ...[sidecars, initContainers, safe, metadata].flatMap(({ notes }) => notes),
+      ...networkPolicyNotes(draft, context.objects),
+    ],
+  };
 }
 
-function beatSection({ worker, found, command }: PoolDraft, beat: Process | undefined): SpecSection {
-  if (beat === undefined)
-    return {
-      comments: found?.app.hasSchedule === true ? ['The app has a beat schedule, which this pool does not run.'] : [],
-    };
-  const title = titleOf(beat.workload);
-  const comments = [
-    `The beat of ${title}. Uncomment it in one pool, and only when the old beat has stopped, because two beats send everything twice.`,
-  ];
-  const probes = ['livenessProbe', 'readinessProbe'].filter((field) => field in beat.container);
-  if (probes.length > 0)
-    comments.push(
-      "Its probes are replaced by ones that always pass, for policies: a pool's beat has other files and processes.",
+/** A policy may select the old pods as its subject, or as the peers of other pods. */
+function networkPolicyNotes({ name, worker, pod }: PoolDraft, objects: readonly SourceObject[]): readonly Note[] {
+  const { labels } = worker.workload.spec.template.metadata;
+  const ofPool = { ...pod.podLabels, ...selectorOfPool(name) };
+  const missesPool = (value: unknown): boolean =>
+    typeof value === 'object' &&
+    Object.entries(value ?? {}).some(([key, item]) =>
+      key === 'podSelector' ? selects(fieldsOf(item), labels) && !selects(fieldsOf(item), ofPool) : missesPool(item),
     );
-  const passing = Object.fromEntries(probes.map((field) => [field, passingProbe((found ?? command).python)]));
-  const fields = { scheduler: schedulerOf(beat), ...passing, ...beatProbesOf(found) };
-  if (beat.command.role === 'worker') return { comments, suggested: { beat: defined(fields) } };
-  const { resources, ...container } = convertContainer(beat.container, []);
-  const { nodeSelector, tolerations, containers, ...pod } = beat.workload.spec.template.spec;
-  const ofWorker = { ...convertContainer(worker.container, []), ...worker.workload.spec.template.spec };
-  const left = [
-    ...Object.keys(withoutDefaults({ ...container, ...pod }, ofWorker)).filter(
-      (key) => !['name', 'command', 'args', ...probes].includes(key),
-    ),
-    ...containers
-      .filter((each) => each !== beat.container && beat.workload !== worker.workload)
-      .map(({ name }) => `container ${name}`),
-    ...[...beat.command.options.keys()].filter(
-      (option) => !/^--(app|scheduler|statedb|broker|queues|concurrency|pool|prefetch-multiplier)$/.test(option),
-    ),
-    ...[beat.command.script, ...beat.command.others.map((words) => words.join(' '))]
-      .filter(Boolean)
-      .map((line) => `command ${line}`),
-  ];
-  if (left.length > 0)
-    comments.push(
-      `CHOOSE: a pool's beat has the pod of its workers and its own command. Not carried over from ${title}: ${left.join(', ')}.`,
-    );
-  return { comments, suggested: { beat: withoutDefaults({ ...fields, resources, nodeSelector, tolerations }) } };
-}
-
-/** `-S` is the scheduler of beat, but the state file of a worker. */
-export function schedulerOf({ command: { options, role } }: Process): string | undefined {
-  return options.get('--scheduler') ?? (role === 'worker' ? undefined : options.get('--statedb'));
+  const names = objects
+    .filter(({ kind, spec }) => kind === 'NetworkPolicy' && missesPool(spec))
+    .map(({ metadata }) => metadata.name);
+  return decision(
+    names.length > 0 &&
+      `the NetworkPolicy ${names.join(', ')} selects the old pods, and not the pool's. Add podLabels, or select arpeggio.dev/pool there.`,
+  );
 }
 
 /** They are only suggested: a pool with a key that the chart does not allow runs no pods. */
-function metadataSection({ worker, pod }: PoolDraft): SpecSection {
+function metadataSection({ worker, pod }: PoolDraft): Noted<SpecSection> {
   const { labels, annotations } = worker.workload.spec.template.metadata;
-  const left: string[] = [];
   const usable = (all: Record<string, string>, reserved: RegExp) =>
     Object.fromEntries(
-      Object.entries(all).filter(([key, value]) => {
-        const isUsable = !reserved.test(key) && !/checksum|restartedAt/.test(key) && !isCredential('', value);
-        if (!isUsable) left.push(key);
-        return isUsable;
-      }),
+      Object.entries(all).filter(
+        ([key, value]) => !reserved.test(key) && !/checksum|restartedAt/.test(key) && !isCredential('', value),
+      ),
     );
-  const suggested = withoutDefaults({
-    podLabels: withoutDefaults(usable(labels, reservedLabel), pod.podLabels),
-    podAnnotations: usable(annotations, reservedAnnotation),
-  });
-  const comments = [
-    "CHOOSE: Services, NetworkPolicies, budgets and monitors that select the old pods miss the pool's. Select arpeggio.dev/pool there, or add " +
-      "the labels and annotations that you need, and list them in the chart's allowedPodLabels and allowedPodAnnotations.",
-    ...(left.length === 0
-      ? []
-      : [`Not carried over: ${left.join(', ')}. These keys are reserved, only restart pods, or hold credentials.`]),
-  ];
-  return { comments, suggested };
+  const podLabels = usable(labels, reservedLabel);
+  const podAnnotations = usable(annotations, reservedAnnotation);
+  const left = Object.keys({ ...labels, ...annotations }).filter((key) => !(key in podLabels || key in podAnnotations));
+  const suggested = withoutDefaults({ podLabels: withoutDefaults(podLabels, pod.podLabels), podAnnotations });
+  const comment =
+    "For Services, policies and monitors. Arpeggio's allowedPodLabels and allowedPodAnnotations must list the keys.";
+  return {
+    value: { comments: Object.keys(suggested).length === 0 ? [] : [comment], suggested },
+    notes: [
+      ...remark(
+        "Services, budgets and monitors that select the old pods miss the pool's. Select arpeggio.dev/pool there, or add podLabels.",
+      ),
+      ...remark(
+        left.length > 0 &&
+          `Not carried over: ${left.join(', ')}. These keys are reserved, only restart pods, or hold credentials.`,
+      ),
+    ],
+  };
 }

@@ -8,22 +8,45 @@ import { formatFinding } from '../../../manifest/finding.ts';
 import { parseManifests } from '../../../manifest/parse-manifests.ts';
 import { readSource } from '../../../manifest/read-source.ts';
 import type { Cluster } from '../../cluster.ts';
-import { sourceObjectsOf, titleOf, workloadsOf, type SourceObject } from './workload.ts';
+import { remark, type Note } from './notes.ts';
+import type { RunningContainer } from './running-workers.ts';
+import { sourceObjectsOf, titleOf, workloadsOf, type SourceObject, type Workload } from './workload.ts';
 
 export interface Source {
   readonly name: string;
   readonly objects: readonly SourceObject[];
-  /** The title of the only workload to convert. Absent for a file. */
-  readonly selected?: string;
-  readonly notes: readonly string[];
+  /** The titles of the workloads that the user has named. If absent, all are candidates. */
+  readonly selected?: readonly string[];
+  /** The containers of one pod of the selected workload. */
+  readonly running?: readonly RunningContainer[];
+  readonly notes: readonly Note[];
 }
 
+export type ClusterSource = Source & { readonly workload: Workload };
+
 const statefulSets = { group: 'apps', version: 'v1', plural: 'statefulsets', kind: 'StatefulSet' };
+/** By the names that kubectl accepts for each kind. */
+const workloadResources: readonly (readonly [RegExp, Resource])[] = [
+  [/^deploy(ments?)?$/, resources.deployments],
+  [/^(statefulsets?|sts)$/, statefulSets],
+  [/^(daemonsets?|ds)$/, { ...statefulSets, plural: 'daemonsets', kind: 'DaemonSet' }],
+  [
+    /^(replicationcontrollers?|rc)$/,
+    { group: '', version: 'v1', plural: 'replicationcontrollers', kind: 'ReplicationController' },
+  ],
+  [/^rollouts?$/, { group: 'argoproj.io', version: 'v1alpha1', plural: 'rollouts', kind: 'Rollout' }],
+  [
+    /^(deploymentconfigs?|dc)$/,
+    { group: 'apps.openshift.io', version: 'v1', plural: 'deploymentconfigs', kind: 'DeploymentConfig' },
+  ],
+];
 const related: readonly Resource[] = [
   resources.deployments,
   statefulSets,
   resources.autoscalers,
   resources.taskQueues,
+  { group: '', version: 'v1', plural: 'persistentvolumeclaims', kind: 'PersistentVolumeClaim' },
+  { group: 'networking.k8s.io', version: 'v1', plural: 'networkpolicies', kind: 'NetworkPolicy' },
   { group: 'keda.sh', version: 'v1alpha1', plural: 'scaledobjects', kind: 'ScaledObject' },
 ];
 
@@ -39,15 +62,19 @@ export async function readFileSource(path: string): Promise<Source> {
 }
 
 /** Throws `Unusable` and `KubeError`. Related objects that the user may not read become notes. */
-export async function readClusterSource({ client, namespace }: Cluster, reference: string): Promise<Source> {
-  const resource = /^s/i.test(reference) ? statefulSets : resources.deployments;
+export async function readClusterSource({ client, namespace }: Cluster, reference: string): Promise<ClusterSource> {
+  const [, resource] =
+    workloadResources.find(([names]) => names.test(reference.toLowerCase().replace(/[./].*/, ''))) ?? [];
+  if (resource === undefined)
+    throw new Unusable(`${reference} is no workload; write deployment/NAME or statefulset/NAME`);
   const found = await readObject(client, resource, { namespace, name: reference.replace(/.*\//, '') });
   const [workload] = workloadsOf(sourceObjectsOf([found]));
   if (workload === undefined)
     throw new Unusable(`there is no ${reference} in namespace ${namespace}; select another namespace with -n`);
-  const notes: string[] = [];
+  const notes: Note[] = [];
   const skip = (what: string) => (error: unknown) => {
-    if (isKubeError(error, 'Forbidden')) notes.push(`CHOOSE: you may not read ${what}, so init did not consider that.`);
+    if (isKubeError(error, 'Forbidden'))
+      notes.push(...remark(`You may not read ${what}, so init did not consider that.`));
     else if (!isKubeError(error, 'NotFound')) throw error;
     return undefined;
   };
@@ -70,7 +97,8 @@ export async function readClusterSource({ client, namespace }: Cluster, referenc
   const others = sourceObjectsOf((await Promise.all([...lists, ...reads])).flat());
   return {
     name: selected,
-    selected,
+    selected: [selected],
+    workload,
     notes,
     objects: [workload, ...others.filter((each) => titleOf(each) !== selected)],
   };

@@ -1,12 +1,11 @@
-// Writes the steps that move the work from the old workers to their pools and back, as YAML comments.
+// Writes the steps that move the work from the old workers to their pools and back.
 import { plainLine } from '#core/base/plain-text.ts';
 import { beatLabel, poolLabel } from '#core/resources/worker-pool/worker-labels.ts';
 import { shellQuote } from '#core/why/suggested-commands.ts';
-import { formatYamlComment } from '../../../manifest/commented-yaml.ts';
 import { scalerOf } from './convert-scaling.ts';
 import type { FoundProcesses, Process } from './find-workers.ts';
-import { otherContainersOf } from './pool-draft.ts';
-import { titleOf, workloadsOf, type SourceObject, type Workload } from './workload.ts';
+import { otherContainersOf, type PoolDraft } from './pool-draft.ts';
+import { isCustomKind, titleOf, workloadsOf, type SourceObject, type Workload } from './workload.ts';
 
 export interface Step {
   readonly text: string;
@@ -18,26 +17,31 @@ export interface Switch {
   readonly processes: FoundProcesses;
   readonly objects: readonly SourceObject[];
   readonly kubectl: string;
-  readonly pools: readonly string[];
-  readonly poolsWithBeat: readonly string[];
-  /** The old beats that pools replace. */
-  readonly beats: readonly Process[];
+  readonly drafts: readonly PoolDraft[];
+  /** The old beat that each pool replaces. */
+  readonly beats: ReadonlyMap<PoolDraft, Process>;
 }
 
 const pause = 'autoscaling.keda.sh/paused-replicas';
+const followAdvice =
+  " In the chart's values, keep this Deployment, set its replicas to 0 and turn off its autoscaler, or an upgrade starts it again.";
+const deleteAdvice =
+  'Delete the pools. Their running tasks finish. Keep the TaskQueues, which may hold delayed tasks: docs/operate/leaving.md.';
 const drainAdvice =
-  'CHOOSE: a shell or script that starts Celery without exec may not forward SIGTERM. The old worker then takes tasks ' +
+  'A shell or script that starts Celery without exec may not forward SIGTERM. The old worker then takes tasks ' +
   'until it is killed, and loses those that are running. If so, run "celery -A APP control cancel_consumer QUEUE -d ' +
   'WORKER" in an old pod, for each old worker (by default celery@POD) and queue, and let their tasks finish.';
 
-function mayMissSigterm({ command, container }: Process): boolean {
+function mayMissSigterm({ command, container, startScript }: Process): boolean {
   const hasShell = [...container.command, ...container.args].some((word) => /\b(a|ba|da|z)?sh$/.test(word));
-  return command.script !== undefined || (hasShell && !command.program.includes('exec'));
+  return (command.script ?? startScript) !== undefined || (hasShell && !command.program.includes('exec'));
 }
 
 /** `preparations` create the Secrets. */
 export function switchSteps(preparations: readonly Step[], move: Switch): string {
-  const { kubectl, pools, beats, processes } = move;
+  const { kubectl, drafts, processes } = move;
+  const beats = [...move.beats.values()];
+  const pools = drafts.map(({ name }) => name);
   const step = (text: string, ...commands: readonly string[]): Step => ({
     text,
     commands: commands.map((each) => [`${kubectl} ${each}`]),
@@ -45,37 +49,36 @@ export function switchSteps(preparations: readonly Step[], move: Switch): string
   const names = pools.map((name) => shellQuote(`workerpool/${name}`)).join(' ');
   const untilGone = (label: string) =>
     `wait --for=delete --timeout=1h pod -l ${shellQuote(`${label} in (${pools.join()})`)}`;
-  // A worker with --beat stops and starts as a beat.
-  const workers = processes.workers.filter(({ workload }) => !beats.some((beat) => beat.workload === workload));
-  const [oldWorkers, oldBeats] = [workers, beats].map((all) => [
+  const scalingsOf = (all: readonly Process[]) => [
     ...new Map(all.map((each) => [each.workload, scalingOf(each, move)])).values(),
-  ]) as [Scaling[], Scaling[]];
+  ];
+  // A worker with --beat stops and starts as a beat.
+  const oldWorkers = scalingsOf(
+    processes.workers.filter(({ workload }) => !beats.some((beat) => beat.workload === workload)),
+  );
+  const oldBeats = scalingsOf(beats);
+  const withBeat = [...move.beats.keys()].map(({ name }) => shellQuote(name)).join(' ');
+  const startBeat = step(
+    'Now that the old beat has stopped, uncomment beat in pools.yaml.',
+    'apply -f pools.yaml',
+    `wait --for=condition=BeatSending --timeout=10m workerpool ${withBeat}`,
+  );
   const over = [
+    ...wakeSteps(move),
     ...preparations,
     step(
-      'Save this file as pools.yaml, decide each CHOOSE, and apply it. Pools can run beside the old workers.',
+      'Save the objects as pools.yaml, make the decisions that its comments ask for, and apply it. Pools can run beside the old workers.',
       'apply -f pools.yaml',
       `wait --for=condition=Ready --timeout=10m ${names}`,
     ),
+    checkStep(move),
     ...(processes.workers.some(mayMissSigterm) ? [step(drainAdvice)] : []),
     ...[...oldWorkers, ...oldBeats].map(({ stop }) => step(...stop)),
-    ...(beats.length === 0
-      ? []
-      : [
-          step(
-            'Now that the old beat has stopped, uncomment beat in this file.',
-            'apply -f pools.yaml',
-            `wait --for=condition=BeatSending --timeout=10m workerpool ${move.poolsWithBeat.map(shellQuote).join(' ')}`,
-          ),
-        ]),
+    ...(beats.length === 0 ? [] : [startBeat]),
   ];
   const back = [
     ...oldWorkers.map(({ start }) => step(...start)),
-    step(
-      'Delete the pools. Their running tasks finish. Keep the TaskQueues, which may hold delayed tasks: docs/operate/leaving.md.',
-      `delete ${names}`,
-      untilGone(beats.length === 0 ? poolLabel : beatLabel),
-    ),
+    step(deleteAdvice, `delete ${names}`, untilGone(beats.length === 0 ? poolLabel : beatLabel)),
     ...oldBeats.map(({ start }) => step(...start)),
   ];
   return (
@@ -84,27 +87,67 @@ export function switchSteps(preparations: readonly Step[], move: Switch): string
   );
 }
 
+/** The later steps run commands in an old pod. */
+function wakeSteps({ drafts, objects, kubectl }: Switch): readonly Step[] {
+  return [...new Set(drafts.map(({ worker }) => worker.workload))].flatMap((workload) => {
+    const scaler = scalerOf(workload, objects);
+    const { minReplicaCount = 0, idleReplicaCount = minReplicaCount } = scaler?.spec ?? {};
+    const title = shellQuote(titleOf(workload));
+    const isKeda = scaler?.kind === 'ScaledObject';
+    if (isKeda ? Number(idleReplicaCount) > 0 : workload.spec.replicas > 0) return [];
+    const start = isKeda
+      ? `annotate --overwrite ${shellQuote(titleOf(scaler))} ${pause}=1`
+      : `scale ${title} --replicas=1`;
+    const commands = [start, untilReady(workload)].map((each) => [`${kubectl} ${each}`]);
+    return [{ text: `If ${title} has no pod, start one, because the next steps ask it.`, commands }];
+  });
+}
+
+/** `kubectl rollout status` knows only some kinds, and does not wait for a first pod that KEDA has yet to request. */
+function untilReady(workload: Workload): string {
+  return `wait --for='jsonpath={.status.readyReplicas}' --timeout=10m ${shellQuote(titleOf(workload))}`;
+}
+
+function checkStep({ drafts, kubectl }: Switch): Step {
+  // kubectl takes no flag before the name of a plugin.
+  const flags = kubectl.replace(/^kubectl/, '');
+  const commands = [...Map.groupBy(drafts, ({ worker }) => titleOf(worker.workload))].map(([title, own]) => [
+    `kubectl arpeggio can-stop ${shellQuote(title)} ${own.map(({ name }) => `--pool ${shellQuote(name)}`).join(' ')}${flags}`,
+  ]);
+  return {
+    text: 'Check that the pools serve every queue of the old workers. Go on only if each check says yes.',
+    commands,
+  };
+}
+
 /** A sentence, and the arguments of kubectl for each command. */
 type Scaling = Record<'stop' | 'start', readonly [string, ...string[]]>;
 
-function scalingOf(old: Process, { objects, processes, beats }: Switch): Scaling {
+function scalingOf(old: Process, { objects, processes, drafts, beats }: Switch): Scaling {
   const { workload } = old;
   const title = shellQuote(titleOf(workload));
-  const hasStayingBeat = processes.beats.some((each) => each.workload === workload && !beats.includes(each));
+  const hasStayingBeat = processes.beats.some(
+    (each) => each.workload === workload && ![...beats.values()].includes(each),
+  );
   const hasOtherWork = old.command.role === 'worker' && !processes.workers.includes(old);
   if (hasOtherWork)
     return {
-      stop: [`CHOOSE: remove --beat from ${title}, and wait for its rollout.`],
+      stop: [`Remove --beat from ${title}, and wait for its rollout.`],
       start: [`Add --beat to ${title} again.`],
     };
   if (workload.kind === 'DaemonSet' || hasStayingBeat || otherContainersOf(old, processes).staying.length > 0)
     return {
-      stop: [
-        `CHOOSE: ${title} cannot be scaled to zero. Remove from it what the pools replace, and wait for its rollout.`,
-      ],
+      stop: [`${title} cannot be scaled to zero. Remove from it what the pools replace, and wait for its rollout.`],
       start: [`Restore ${title}.`],
     };
-  const [advice, ...wait] = waitForPods(workload, objects);
+  const isFollowed = drafts.some(({ worker, overrides }) => worker.workload === workload && overrides !== undefined);
+  return replicaScalingOf(workload, objects, isFollowed);
+}
+
+function replicaScalingOf(workload: Workload, objects: readonly SourceObject[], isFollowed: boolean): Scaling {
+  const title = shellQuote(titleOf(workload));
+  const [aboutPods, ...wait] = waitForPods(workload, objects);
+  const advice = aboutPods + (isFollowed ? followAdvice : '');
   const scaler = scalerOf(workload, objects);
   if (scaler?.kind === 'ScaledObject') {
     const annotate = `annotate --overwrite ${shellQuote(titleOf(scaler))} ${pause}`;
@@ -120,7 +163,9 @@ function scalingOf(old: Process, { objects, processes, beats }: Switch): Scaling
     start: [
       `Start ${title}.${resumes}`,
       `scale ${title} --replicas=${Math.max(1, workload.spec.replicas)}`,
-      `rollout status ${title}`,
+      isCustomKind(workload) || workload.kind === 'ReplicationController'
+        ? untilReady(workload)
+        : `rollout status ${title}`,
     ],
   };
 }
@@ -142,8 +187,8 @@ function waitForPods(workload: Workload, objects: readonly SourceObject[]): read
 
 function formatSteps(heading: string, steps: readonly Step[]): string {
   const lines = steps.flatMap(({ text, commands }, at) => [
-    formatYamlComment([`${at + 1}. ${text}`]),
-    ...commands.map((command) => `#     ${command.map((line) => plainLine(line)).join(' \\\n#       ')}\n`),
+    `${at + 1}. ${plainLine(text)}\n`,
+    ...commands.map((command) => `    ${command.map((line) => plainLine(line)).join(' \\\n      ')}\n`),
   ]);
-  return `#\n# ${heading}\n${lines.join('')}`;
+  return `\n${heading}\n${lines.join('')}`;
 }

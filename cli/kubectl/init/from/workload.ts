@@ -2,7 +2,9 @@
 // carried over or reported.
 import { z } from 'zod';
 import { isRawNumber } from '#core/base/json-text.ts';
+import { poolLabel } from '#core/resources/worker-pool/worker-labels.ts';
 import { Unusable } from '../../../exit-code.ts';
+import { fieldsOf } from '../../../manifest/manifest.ts';
 
 const text = z.union([z.string(), z.number(), z.boolean()]).transform(String);
 const texts = z.record(z.string(), text).default({});
@@ -80,6 +82,29 @@ export function workloadsOf(objects: readonly SourceObject[]): readonly Workload
 /** The object as kubectl names it, such as `deployment/worker`. */
 export function titleOf({ kind, metadata }: SourceObject): string {
   return `${kind.toLowerCase()}/${metadata.name}`;
+}
+
+export function isCustomKind({ kind }: Workload): boolean {
+  return ['Rollout', 'DeploymentConfig'].includes(kind);
+}
+
+/** Selects the pods of a workload, but not those of a pool that has the same labels. */
+export function podSelectorOf({ spec }: Workload): string {
+  const labels = fieldsOf(fieldsOf(spec['selector'])['matchLabels'] ?? spec.template.metadata.labels);
+  return [...Object.entries(labels).map((pair) => pair.join('=')), `!${poolLabel}`].join();
+}
+
+/** Whether a label selector matches these labels. */
+export function selects({ matchLabels, matchExpressions = [] }: Fields, labels: Fields): boolean {
+  const holds = ({ key, operator, values }: Fields): boolean => {
+    const label = labels[String(key)];
+    const isMatch = values === undefined ? label !== undefined : [values].flat().some((each) => each === label);
+    return isMatch === (operator === 'In' || operator === 'Exists');
+  };
+  return (
+    Object.entries(fieldsOf(matchLabels)).every(([key, value]) => labels[key] === value) &&
+    [matchExpressions].flat().map(fieldsOf).every(holds)
+  );
 }
 
 /** Charts leave many fields null, which Kubernetes reads as absent. */

@@ -1,0 +1,98 @@
+// Decides which pool takes over each beat of an app, and writes its `celery.beat`.
+import { isDeepStrictEqual } from 'node:util';
+import { defined } from '#core/base/defined.ts';
+import type { SpecSection } from '../../../manifest/commented-yaml.ts';
+import { beatProbesOf, passingProbe } from '../policy-fields.ts';
+import { convertContainer } from './convert-pod.ts';
+import { isSameApp, type Process } from './find-workers.ts';
+import { decision, remark, type Note, type Noted } from './notes.ts';
+import type { PoolDraft } from './pool-draft.ts';
+import { titleOf, withoutDefaults } from './workload.ts';
+
+/** Gives each beat to the pool of its app that is most like it, because a pool's beat has the pod of its workers. */
+export function assignBeats(
+  drafts: readonly PoolDraft[],
+  beats: readonly Process[],
+  follows: boolean,
+): Noted<ReadonlyMap<PoolDraft, Process>> {
+  const assigned = new Map<PoolDraft, Process>();
+  const notes = beats.flatMap((beat): readonly Note[] => {
+    const title = titleOf(beat.workload);
+    if (beat.workload.spec.replicas === 0) return remark(`The beat of ${title} is stopped, so no pool takes it over.`);
+    // A beat in a worker's pod would stop with that worker.
+    if (follows && !drafts.some(({ worker }) => worker.workload === beat.workload))
+      return remark(`The beat of ${title} stays as it is.`);
+    const able = drafts.filter(({ worker }) => isSameApp(worker, beat) && mayLoadSameModule(worker, beat));
+    const [draft] = able
+      .filter((each) => !assigned.has(each) && each.worker.container.image === beat.container.image)
+      .toSorted((one, other) => distance(one.worker, beat) - distance(other.worker, beat));
+    const why = whyBeatStays(beat, draft, able.length > 0);
+    if (draft !== undefined && why === undefined) assigned.set(draft, beat);
+    return remark(why !== undefined && `Keep the beat of ${title}: ${why}.`);
+  });
+  return { value: assigned, notes };
+}
+
+/** The number of the beat's variables that the worker lacks. A worker in the beat's own pod is nearest. */
+function distance(worker: Process, beat: Process): number {
+  if (worker.workload === beat.workload) return -1;
+  return [...beat.variables].filter(([name, variable]) => !isDeepStrictEqual(worker.variables.get(name), variable))
+    .length;
+}
+
+/** `draft` is a pool with the beat's app and image that has no beat yet. */
+function whyBeatStays(beat: Process, draft: PoolDraft | undefined, hasPoolOfApp: boolean): string | undefined {
+  if (/redbeat/i.test(String(schedulerOf(beat) ?? draft?.found?.app.beatScheduler))) return 'a pool cannot run RedBeat';
+  if (!hasPoolOfApp) return "its --app differs from that of the workers, which a pool's beat would load";
+  return draft === undefined ? 'each pool has another image, or already a beat' : undefined;
+}
+
+/** A project may keep its schedule in a Celery app of its own. Celery finds `shop.celery:app` also as `shop`. */
+function mayLoadSameModule(...processes: readonly Process[]): boolean {
+  const modules = processes.flatMap(
+    ({ command }) => command.options.get('--app')?.replace(/([.:](celery|app))+$/, '') ?? [],
+  );
+  return new Set(modules).size <= 1;
+}
+
+/** The beat is commented out, because two beats would send everything twice. */
+export function suggestedBeat({ worker, found, command }: PoolDraft, beat: Process): Noted<SpecSection> {
+  const title = titleOf(beat.workload);
+  const comments = [`Uncomment beat only when that of ${title} has stopped: two beats send everything twice.`];
+  const probes = ['livenessProbe', 'readinessProbe'].filter((field) => field in beat.container);
+  const passing = Object.fromEntries(probes.map((field) => [field, passingProbe((found ?? command).python)]));
+  const fields = { scheduler: schedulerOf(beat), ...passing, ...beatProbesOf(found) };
+  const aboutProbes = remark(
+    probes.length > 0 &&
+      "The probes of beat are replaced by ones that always pass, for policies: a pool's beat has other files and processes.",
+  );
+  if (beat.command.options.has('--beat'))
+    return { value: { comments, suggested: { beat: defined(fields) } }, notes: aboutProbes };
+  const { resources, ...container } = convertContainer(beat.container).value;
+  const { nodeSelector, tolerations, containers, ...pod } = beat.workload.spec.template.spec;
+  const ofWorker = { ...convertContainer(worker.container).value, ...worker.workload.spec.template.spec };
+  const left = [
+    ...Object.keys(withoutDefaults({ ...container, ...pod }, ofWorker)).filter(
+      (key) => !['name', 'command', 'args', ...probes].includes(key),
+    ),
+    ...containers
+      .filter((each) => each !== beat.container && beat.workload !== worker.workload)
+      .map(({ name }) => `container ${name}`),
+    ...[...beat.command.options.keys()].filter((option) => !/^--(app|scheduler|statedb|broker)$/.test(option)),
+    ...[beat.command.script, ...beat.command.others.map((words) => words.join(' '))]
+      .filter(Boolean)
+      .map((line) => `command ${line}`),
+  ];
+  // With other variables, or without its script, beat may read another schedule.
+  const note = distance(worker, beat) > 0 || beat.command.script !== undefined ? decision : remark;
+  const about = `the pool's beat has the pod of its workers. Not carried over from ${title}: ${left.join(', ')}.`;
+  return {
+    value: { comments, suggested: { beat: withoutDefaults({ ...fields, resources, nodeSelector, tolerations }) } },
+    notes: [...aboutProbes, ...note(left.length > 0 && about)],
+  };
+}
+
+/** `-S` is the scheduler of beat, but the state file of a worker. */
+function schedulerOf({ command: { options, role } }: Process): string | undefined {
+  return options.get('--scheduler') ?? (role === 'worker' ? undefined : options.get('--statedb'));
+}

@@ -1,0 +1,147 @@
+// Plans the WorkerPool of an app that `kubectl arpeggio init` knows only from its image.
+import { resourcesSection, verifySection, type SpecSection } from '../../manifest/commented-yaml.ts';
+import { priorityKeysOf, type AppDescription } from './app-description.ts';
+import type { Batching } from './batching.ts';
+import { beatSection } from './beat-section.ts';
+import type { InitOptions } from './init-options.ts';
+import { beatProbesOf, policyComments } from './policy-fields.ts';
+import {
+  commandOf,
+  entrypointComments,
+  envSection,
+  keepValuesOf,
+  poolSections,
+  poolTypeOf,
+  type InspectedApp,
+} from './pool-sections.ts';
+
+const separatePoolsComment =
+  'CHOOSE: queues that need different nodes or pod sizes belong in separate pools: use --pool-per-queue.';
+const maxNamedTasks = 3;
+const defaultConcurrency = 2;
+const defaultMaxReplicas = 4;
+// These comments ask the user about what the image does not reveal: how its worker is started, and what the app's
+// clients do.
+const workerOptionsComment =
+  'CHOOSE: init cannot detect the options of your celery worker command. If it uses -P gevent, eventlet, ' +
+  'threads or solo, set celery.pool to that value. The default is prefork.';
+const customStartComment =
+  'CHOOSE: a pool imports the app as celery -A does. If you start your worker with another command, such as ' +
+  'nautobot-server, set celery.app to a module that does the same initialization.';
+
+/** Returns the spec of a pool that serves these TaskQueues. */
+export function imagePoolSections(
+  queues: readonly string[],
+  found: InspectedApp,
+  options: InitOptions,
+  { tasksPerSlot, ...batching }: Batching,
+): readonly SpecSection[] {
+  const { app } = found;
+  const { image, env: _, ...pod } = { ...options.pod, ...found.policyFields };
+  const size = {
+    comments: [
+      'CHOOSE: how many tasks one pod runs at once, and the maximum number of pods. An idle pool scales to zero.',
+    ],
+    fields: {
+      concurrency: poolTypeOf(app) === 'solo' ? 1 : (app.concurrency ?? defaultConcurrency),
+      // The calls of a batch share a slot, which only tasksPerSlot expresses.
+      autoscaling: {
+        maxReplicas: defaultMaxReplicas,
+        ...(tasksPerSlot === undefined ? { policy: 'Adaptive' } : { tasksPerSlot }),
+      },
+    },
+  };
+  return poolSections({
+    head: { comments: queues.length > 1 ? [separatePoolsComment] : [], fields: { queues, runtime: 'Celery', image } },
+    ...celeryPlan(found, options),
+    app,
+    rest: [
+      { comments: policyComments(found), fields: pod },
+      envSection(options, keepValuesOf(found).includes('ResultBackend')),
+      size,
+      batching,
+      pod.resources === undefined ? resourcesSection : {},
+      ...lastSections(app, pod.accelerator !== undefined),
+    ],
+  });
+}
+
+function celeryPlan(found: InspectedApp, options: InitOptions) {
+  const { app } = found;
+  const pool = poolTypeOf(app);
+  const kept = keepValuesOf(found);
+  const { beat, comments: aboutBeat } = beatSection(app);
+  const delivery = deliverySettings(app);
+  return {
+    celeryComments: [
+      ...entrypointComments(found),
+      ...(pool === undefined ? [workerOptionsComment] : []),
+      ...coroutineComments(app, pool),
+      customStartComment,
+      ...aboutBeat,
+      ...delivery.comments,
+    ],
+    celery: {
+      app: options.app,
+      pool,
+      command: commandOf(found),
+      keep: kept.length === 0 ? undefined : kept,
+      beat: beat && { ...beat, ...beatProbesOf(found) },
+      ...delivery.fields,
+    },
+  };
+}
+
+/** A pool that may need a GPU is not verified, because its pod without work is expensive. */
+function lastSections(app: AppDescription, hasGpus: boolean): readonly SpecSection[] {
+  if (app.gpuModules.length === 0 && !hasGpus) return [verifySection];
+  // Tasks in the app's own priority lists may start no pod until one has reported those lists.
+  return [
+    ...(priorityKeysOf(app).length > 0 ? [verifySection] : []),
+    { comments: hasGpus ? [] : gpuComments(app.gpuModules) },
+  ];
+}
+
+/** An app that names neither a broker nor a backend may get both from variables that `init` does not see. */
+function deliverySettings({ hasBroadcasts = false, broker, resultStore }: AppDescription) {
+  const lacksBackend = resultStore === '' || resultStore === 'disabled';
+  const discards = lacksBackend && broker + resultStore !== '';
+  const aboutResults = discards
+    ? 'so plain tasks store no results. If clients read them through CELERY_RESULT_BACKEND, remove resultsWithoutBackend.'
+    : 'but may get one from CELERY_RESULT_BACKEND. If nobody reads results, add resultsWithoutBackend: Discard.';
+  return {
+    comments: lacksBackend ? [`CHOOSE: the app names no result backend, ${aboutResults}`] : [],
+    fields: { consumeBroadcasts: hasBroadcasts || undefined, resultsWithoutBackend: discards ? 'Discard' : undefined },
+  };
+}
+
+/** The pool is only suggested, because it changes how the app's other tasks run: in threads, and without time limits. */
+function coroutineComments(app: AppDescription, pool: string | undefined): readonly string[] {
+  const { coroutineTasks, wrappedCoroutineTasks, hasGreenlet } = app;
+  if (pool === 'asyncio') return hasGreenlet ? [] : ['CHOOSE: the pool asyncio needs greenlet. Add it to the image.'];
+  const advice = `set celery.pool to asyncio, ${hasGreenlet ? '' : 'add greenlet to the image, '}and raise concurrency`;
+  const isRefused = pool === 'gevent' || pool === 'eventlet';
+  const purpose = isRefused ? `The pool ${pool} cannot run them, so` : 'To run many at once in one process,';
+  const wrapped = 'If that only runs the coroutine, as asyncio.run does, you can remove it: pools await coroutines.';
+  return [
+    ...aboutTasks(coroutineTasks, (names) => `CHOOSE: the app has async def tasks (${names}). ${purpose} ${advice}.`),
+    ...aboutTasks(
+      isRefused ? [] : wrappedCoroutineTasks,
+      (names) =>
+        `The app wraps async def functions in its own decorator or task class (${names}). ${wrapped} ` +
+        `To run many at once in one process, also ${advice}.`,
+    ),
+  ];
+}
+
+function aboutTasks(tasks: readonly string[], comment: (names: string) => string): readonly string[] {
+  const more = tasks.length > maxNamedTasks ? ` and ${tasks.length - maxNamedTasks} more` : '';
+  return tasks.length === 0 ? [] : [comment(tasks.slice(0, maxNamedTasks).join(', ') + more)];
+}
+
+function gpuComments(modules: readonly string[]): readonly string[] {
+  return [
+    `CHOOSE: the app imports ${modules.join(' and ')}. If these tasks need a GPU, add`,
+    'accelerator: { count: 1 }',
+  ];
+}

@@ -1,0 +1,80 @@
+"""Prints which queues the workers of a Celery app consume, for `kubectl arpeggio init --from` and `can-stop`.
+
+It runs beside a user's own worker, and asks as `celery inspect active_queues` does. The request is JSON on stdin.
+"""
+
+from __future__ import annotations
+
+import json
+import os
+import re
+import signal
+import sys
+from typing import Any
+
+# The files with a container's memory limit and usage, and the line of its processes' memory: cgroup v2, then v1.
+MEMORY_FILES = (('memory.max', 'memory.stat', 'anon'), ('memory/memory.limit_in_bytes', 'memory/memory.stat', 'rss'))
+
+
+def number_in(path: str, label: str = '') -> int | None:
+    try:
+        with open(path) as file:
+            found = re.search(rf'^{label}\s*(\d+)', file.read(), re.MULTILINE)
+    except OSError:
+        return None
+    return int(found.group(1)) if found else None
+
+
+def lacks_memory(pid: str, cgroup: str = '/sys/fs/cgroup') -> bool:
+    """Whether a second copy of the app might exceed the container's limit, which would kill the worker too."""
+    needed = (number_in(f'/proc/{pid}/status', 'RssAnon:') or 0) * 1024
+    for limit_file, usage_file, label in MEMORY_FILES:
+        limit = number_in(f'{cgroup}/{limit_file}')
+        if limit is not None:
+            return (number_in(f'{cgroup}/{usage_file}', label) or 0) + needed * 1.2 > limit
+    return False
+
+
+def queue_fields(queue: dict[str, Any]) -> dict[str, Any]:
+    """The queue of a `Broadcast` has a random name in each worker, and `-Q` selects it by its alias."""
+    is_broadcast = bool(queue.get('alias')) and queue['exchange']['type'] == 'fanout'
+    return {'name': queue['alias'] if is_broadcast else queue['name'], 'isBroadcast': is_broadcast}
+
+
+def describe(name: str) -> dict[str, Any]:
+    from celery.app.utils import find_app
+
+    app = find_app(name)
+    with app.connection_for_read() as connection:
+        try:
+            connection.ensure_connection(max_retries=1)
+            replies = app.control.inspect(timeout=5, connection=connection).active_queues() or {}
+        except Exception:  # Some brokers have no remote control. The caller then relies on the worker's command.
+            replies = {}
+        broker = connection.as_uri()
+    return {
+        'broker': broker,
+        'keyPrefix': (app.conf.broker_transport_options or {}).get('global_keyprefix') or '',
+        'configured': [queue_fields(queue.as_dict(recurse=True)) for queue in app.amqp.queues.consume_from.values()],
+        'workers': {
+            node: [queue_fields(queue) for queue in queues]
+            for node, queues in replies.items()
+            if isinstance(queues, list)
+        },
+    }
+
+
+def main() -> None:
+    signal.alarm(150)  # Ending kubectl exec does not end this process.
+    request = json.load(sys.stdin)
+    if lacks_memory(request['pid']):
+        raise SystemExit('the container has too little free memory to load the app a second time')
+    os.environ.update(request['variables'])
+    sys.path[1:1] = filter(None, os.environ.get('PYTHONPATH', '').split(':'))
+    out = os.fdopen(os.dup(1), 'w')  # The app may redirect its output.
+    print('\n' + request['mark'] + json.dumps(describe(request['app'])), file=out, flush=True)
+    os._exit(0)  # Threads of the app would keep this process alive.
+
+
+if __name__ == '__main__':
+    main()

@@ -1,0 +1,194 @@
+import { spawnSync } from 'node:child_process';
+import { expect, test } from 'vitest';
+import { fieldsOf } from '#cli/manifest/manifest.ts';
+import { converted, convertedWith, deployment, envOf, object, sh } from './convert-workloads.ts';
+
+const mounted = { volumeMounts: [{ name: 'logs', mountPath: '/logs' }] };
+const image = { command: [], args: [] };
+const choices = (yaml: string) => yaml.match(/# CHOOSE/g)?.length ?? 0;
+const withMetadata = (workload: object, metadata: object) => ({
+  ...workload,
+  metadata: { ...fieldsOf(fieldsOf(workload)['metadata']), ...metadata },
+});
+
+test("Celery's option variables become fields, and cannot contradict them in the pool", async () => {
+  const data = { CELERY_WORKER_EXCLUDE_QUEUES: 'video' };
+  const env = envOf({ CELERY_WORKER_AUTOSCALE: '16,2', CELERY_WORKER_PREFETCH_MULTIPLIER: '8' });
+  const worker = deployment({
+    ...sh('celery -A shop worker -Q mail,video'),
+    env,
+    envFrom: [{ configMapRef: { name: 'env' } }],
+  });
+  const { pool } = await converted(worker, object('ConfigMap', 'env', { data }));
+  expect(pool).toMatchObject({ queues: ['mail'], concurrency: 16, prefetch: 8 });
+  expect(pool['env']).toEqual([{ name: 'CELERY_WORKER_EXCLUDE_QUEUES' }]);
+});
+
+test.each([
+  ['celery -A shop worker', 'new'],
+  ['/start-celery-worker', 'old'],
+])('with BROKER_URL and CELERY_BROKER_URL, the connection of %s has the %s broker', async (script, host) => {
+  const env = envOf({ BROKER_URL: 'redis://new', CELERY_BROKER_URL: 'redis://old' });
+  expect((await converted(deployment({ ...sh(script), env }))).text).toContain(`broker=redis://${host} `);
+});
+
+test('the YAML has no steps, and a typical worker needs two decisions', async () => {
+  const probe = { exec: { command: ['test', '-f', '/tmp/alive'] } };
+  const lifecycle = { preStop: { sleep: { seconds: 1 } } };
+  const { yaml, instructions } = await converted(
+    deployment({ livenessProbe: probe, lifecycle }, { others: [{ name: 'proxy', image: 'proxy:1' }] }),
+    deployment(sh('celery -A shop beat'), {}, 'clock'),
+  );
+  expect(yaml).not.toContain('kubectl');
+  expect(choices(yaml)).toBe(2);
+  expect(instructions).toContain('kubectl arpeggio can-stop deployment/worker --pool worker-pool');
+});
+
+test.each([
+  [{}, 'shop'],
+  [{ namespace: 'staging' }, 'staging'],
+])('with the options %j, the objects and the steps are for the namespace %s', async (options, namespace) => {
+  const { yaml, instructions } = await convertedWith(options, withMetadata(deployment(), { namespace: 'shop' }));
+  expect(yaml.match(/(?<=namespace: ).*/g)).toEqual([namespace, namespace]);
+  expect(instructions).toContain(`--pool worker-pool -n ${namespace}`);
+});
+
+test('a converted pool has the settings of one that is generated from an image', async () => {
+  expect((await converted(deployment())).pool).toMatchObject({
+    celery: { remoteControl: 'Pool', failOnStartupError: true },
+  });
+});
+
+test('a pool that follows its Deployment has no pod fields, fits 30 lines, and leaves beat in the chart', async () => {
+  const container = {
+    ...sh('cd /src && A=1 exec celery -A shop worker -l info -Ofair --max-tasks-per-child 9 --prefetch-multiplier 2'),
+    env: envOf({ PASSWORD: 'hunter2', CELERY_WORKER_AUTOSCALE: '1,4' }),
+    resources: { limits: { memory: '1Gi' } },
+  };
+  const worker = withMetadata(deployment(container, { others: [{ name: 'proxy', image: 'proxy:1' }] }), {
+    namespace: 'shop',
+  });
+  const { pool, yaml, instructions } = await convertedWith(
+    { follow: true },
+    worker,
+    deployment(sh('celery -A shop beat'), {}, 'clock'),
+  );
+  expect(pool).toEqual({
+    queues: ['default'],
+    runtime: 'Celery',
+    workloadRef: { name: 'worker', container: 'main' },
+    celery: expect.objectContaining({ app: 'shop', maxTasksPerChild: 9, failOnStartupError: true }) as object,
+    concurrency: 4,
+    prefetch: 2,
+    replicas: 1,
+    workingDir: '/src',
+    env: envOf({ A: '1', CELERY_WORKER_AUTOSCALE: '' }),
+  });
+  expect(yaml.split('---\n').at(-1)!.trimEnd().split('\n').length).toBeLessThanOrEqual(30);
+  expect(yaml).not.toContain('beat');
+  expect(instructions).toMatch(/beat of deployment\/clock stays[^]*keep this Deployment, set its replicas to 0/);
+  expect(instructions).not.toMatch(/scale deployment\/clock|credentials/);
+});
+
+test('a following pool takes over a beat that would stop with the worker', async () => {
+  const { text } = await convertedWith({ follow: true }, deployment(sh('celery -A shop worker -B')));
+  expect(text).toMatch(/worker --replicas=0.*uncomment beat[^]*beat: \{\}/);
+});
+
+test.each<[RegExp, object]>([
+  [/copy of statefulset\/worker.*only a Deployment/, { ...deployment(), kind: 'StatefulSet' }],
+  [/refuses a pod with hostNetwork/, deployment({}, { hostNetwork: true })],
+  [
+    /user 1000.*lacks the hostPath logs/,
+    deployment(mounted, { volumes: [{ name: 'logs', hostPath: { path: '/l' } }] }),
+  ],
+])('with --follow, a decision says %s', async (says, workload) => {
+  expect((await convertedWith({ follow: true }, workload)).text).toMatch(new RegExp(`CHOOSE: [^]*${says.source}`));
+});
+
+test.each([
+  ['Helm', { labels: { 'app.kubernetes.io/managed-by': 'Helm' } }],
+  ['Argo CD', { annotations: { 'argocd.argoproj.io/tracking-id': 'shop' } }],
+  ['Flux', { labels: { 'kustomize.toolkit.fluxcd.io/name': 'shop' } }],
+  [undefined, {}],
+])('a copy suggests --follow if a tool owns the Deployment: %s', async (owner, metadata) => {
+  const { instructions } = await converted(withMetadata(deployment(), metadata));
+  expect(/- (.*) manages deployment\/worker.*--follow/.exec(instructions)?.[1]).toBe(owner);
+});
+
+test('a workload without a sign of Celery gets a pool only if the user names it', async () => {
+  const env = envOf({ CELERY_BROKER_URL: 'redis://redis' });
+  const workloads = [
+    deployment({ ...image, image: 'calls:1', env }, {}, 'calls-worker'),
+    deployment({ ...image, image: 'speech:1', env }, {}, 'celery-transcriber'),
+    deployment({ ...image, image: 'mail:1' }, {}, 'mail-worker'),
+  ];
+  const { yaml, instructions } = await converted(...workloads);
+  expect(yaml.match(/(?<=^ {2}image: ).*/gm)).toEqual(['"calls:1"']);
+  expect(yaml).toContain('CHOOSE: deployment/celery-transcriber may run a Celery worker');
+  expect(instructions).not.toContain('scale deployment/mail-worker');
+  const named = await convertedWith({ worker: ['mail-worker', 'deployment/celery-transcriber'] }, ...workloads);
+  expect(named.yaml.match(/(?<=^ {2}image: ).*/gm)).toEqual(['"speech:1"', '"mail:1"']);
+});
+
+test('a beat is offered in the pool that has its image and its variables', async () => {
+  const part = (name: string, words: string, tag: string, database: string) =>
+    deployment({ ...sh(`celery -A shop ${words}`), image: tag, env: envOf({ DATABASE: database }) }, {}, name);
+  const { instructions } = await converted(
+    part('orders', 'worker', 'orders:1', 'billing'),
+    part('archive', 'worker', 'billing:1', 'archive'),
+    part('billing', 'worker', 'billing:1', 'billing'),
+    part('clock', 'beat', 'billing:1', 'billing'),
+    part('other-clock', 'beat', 'other:1', 'billing'),
+  );
+  expect(instructions).toMatch(/BeatSending .* workerpool billing-pool\n/);
+  expect(instructions).toContain('Keep the beat of deployment/other-clock');
+});
+
+test.each([
+  { type: 'rabbitmq', metadata: { queueName: 'calls' } },
+  { type: 'redis', metadata: { listName: 'calls\u0006\u00163' } },
+])("a worker whose command names no queue serves that of KEDA's $type trigger", async (trigger) => {
+  const scaler = object('ScaledObject', 'size', { spec: { scaleTargetRef: { name: 'worker' }, triggers: [trigger] } });
+  const { pool, text } = await converted(deployment(), scaler);
+  expect(pool['queues']).toEqual(['calls']);
+  expect(text).toMatch(/1\. If deployment\/worker has no pod.*paused-replicas=1 .*kubectl exec/);
+});
+
+test.each([
+  [
+    {
+      podSelector: { matchLabels: { app: 'db' } },
+      ingress: [{ from: [{ podSelector: { matchLabels: { app: 'worker' } } }] }],
+    },
+    true,
+  ],
+  [{ podSelector: { matchExpressions: [{ key: 'app', operator: 'Exists' }] } }, true],
+  [{ podSelector: {} }, false],
+  [{ podSelector: { matchLabels: { app: 'db' } } }, false],
+])('a NetworkPolicy is named if it selects the old pods and not the new ones: %j', async (spec, isNamed) => {
+  const { yaml } = await converted(deployment(), object('NetworkPolicy', 'only-ours', { spec }));
+  expect(yaml.includes('CHOOSE: the NetworkPolicy only-ours')).toBe(isNamed);
+});
+
+test('a worker with a volume in its home keeps its HOME', async () => {
+  const volumeMounts = [{ name: 'models', mountPath: '/home/app/.cache' }];
+  const { pool } = await converted(deployment({ volumeMounts }, { volumes: [{ name: 'models' }] }));
+  expect(fieldsOf(pool['celery'])['keep']).toContain('Home');
+});
+
+test('the steps for an Argo Rollout use only commands that kubectl has for it', async () => {
+  const { instructions } = await converted({ ...deployment(), kind: 'Rollout' });
+  expect(instructions).not.toMatch(/rollout status|exec rollout/);
+  expect(instructions).toContain("wait --for='jsonpath={.status.readyReplicas}' --timeout=10m rollout/worker");
+});
+
+test.each([
+  ['echo redis://redis', 0],
+  ['false', 1],
+])('the connection is created only if its URLs could be read: %s', async (exec, failures) => {
+  const [command] = /^ {4}\([^]*?^ +\)$/m.exec((await converted(deployment())).instructions)!;
+  const kubectl = `kubectl() { if [ $1 = exec ]; then ${exec}; else echo "$@"; fi; }`;
+  const { status, stdout } = spawnSync('bash', ['-c', `${kubectl}\n${command}`], { encoding: 'utf8' });
+  expect([status, stdout.includes('--from-literal=broker=redis://redis ')]).toEqual([failures, failures === 0]);
+});

@@ -1,0 +1,136 @@
+import { expect, test } from 'vitest';
+import { convertCommand } from '#cli/kubectl/init/from/convert-command.ts';
+import { findWorkers } from '#cli/kubectl/init/from/find-workers.ts';
+import { whyNotServed, type Pools } from '#cli/kubectl/init/from/queue-coverage.ts';
+import { parseProcessList, queuesOfWorker, type QueueReport } from '#cli/kubectl/init/from/running-workers.ts';
+import { sourceObjectsOf } from '#cli/kubectl/init/from/workload.ts';
+
+/** The output of the script that lists a container's processes. Each process is its words and its variables. */
+function listOf(...processes: readonly (readonly [string, string?])[]): string {
+  const records = processes.map(([words, variables = ''], at) =>
+    [
+      `/proc/${at + 1}`,
+      words.startsWith('[') ? words : words.replaceAll(' ', '\0'),
+      variables.replaceAll(' ', '\0'),
+      'Uid:\t7\t7\t7\t7',
+      '/src\n',
+    ].join('\x02'),
+  );
+  return ['pod-1\n\x02HOME=/home/app\0', ...records].join('\x01');
+}
+
+function found(command: string[], ...processes: readonly (readonly [string, string?])[]) {
+  const spec = { template: { spec: { containers: [{ name: 'main', image: 'shop:1', command }] } } };
+  const objects = sourceObjectsOf([{ kind: 'Deployment', metadata: { name: 'jobs' }, spec }]);
+  const running = [{ pod: 'pod-1', name: 'main', ...parseProcessList(listOf(...processes)) }];
+  return findWorkers({ name: 'jobs', objects, selected: ['deployment/jobs'], running, notes: [] }, false);
+}
+
+test("the options that a script hides are those of the running process, and the script's secrets are not printed", () => {
+  const worker = '/v/bin/python3.12 /v/bin/celery -A shop worker -Q mail -P threads';
+  const variables = 'HOME=/home/app DJANGO_SETTINGS_MODULE=prod SIGNING=hunter2 CELERY_WORKER_CONCURRENCY=5';
+  const { workers } = found(['/start'], ['sh /start'], [worker, variables], [worker, variables]);
+  expect(workers).toHaveLength(1);
+  const converted = convertCommand(workers[0]!);
+  expect(converted.value).toMatchObject({
+    app: 'shop',
+    queues: ['mail'],
+    concurrency: 5,
+    celery: { pool: 'threads' },
+    python: ['/v/bin/python'],
+    workingDir: '/src',
+    env: [{ name: 'DJANGO_SETTINGS_MODULE', value: 'prod' }],
+  });
+  expect(JSON.stringify(converted)).toContain('the command sets SIGNING');
+  expect(JSON.stringify(converted)).not.toContain('hunter2');
+});
+
+test('a value that only a shell can compute is taken from the title of the process', () => {
+  const script = ['sh', '-c', 'celery -A shop worker -c $(nproc)'];
+  const { workers } = found(script, ['[celeryd: celery@pod-1:MainProcess] -active- (-A shop worker -c 6)']);
+  expect(convertCommand(workers[0]!)).toMatchObject({ value: { concurrency: 6 }, notes: [] });
+});
+
+test('each worker and beat that a supervisor starts is found', () => {
+  const { workers, beats } = found(
+    ['supervisord'],
+    ['python /usr/bin/supervisord'],
+    ['python -m celery -A shop worker -Q a'],
+    ['python -m celery -A shop worker -Q b'],
+    ['python -m celery -A shop beat'],
+  );
+  expect([workers.map(({ command }) => command.options.get('--queues')), beats.length]).toEqual([['a', 'b'], 1]);
+});
+
+const queues = (...names: string[]) => names.map((name) => ({ name, isBroadcast: false }));
+const report = (workers: QueueReport['workers']): QueueReport => ({
+  broker: 'redis://redis',
+  keyPrefix: '',
+  configured: queues('default', 'slow'),
+  workers,
+});
+
+test.each<[string, QueueReport | undefined, string[] | undefined]>([
+  [
+    '-m celery -A shop worker -Q a',
+    report({ 'celery@pod-1': queues('a', 'added', 'celery@pod-1.dq2') }),
+    ['a', 'added'],
+  ],
+  ['-m celery -A shop worker -n a@%n', report({ 'a@pod-1': queues('a'), 'b@pod-1': queues('b') }), ['a']],
+  ['-m celery -A shop worker -n fixed', report({ 'celery@fixed': queues('a') }), ['a']],
+  ['-m celery -A shop worker -X slow', report({ 'celery@pod-2': queues('a') }), ['default']],
+  ['-m celery -A shop worker -Q a', undefined, ['a']],
+  ['-m celery -A shop worker', undefined, undefined],
+  ['worker.py', report({ 'any@pod-1': queues('a') }), ['a']],
+  ['worker.py', report({}), undefined],
+])(
+  "a worker's queues are its answer, or else those of its command, or unknown: python %s (%#)",
+  (words, given, names) => {
+    const [worker] = found(['/start'], [`python ${words}`]).workers;
+    expect(queuesOfWorker(worker!, given)?.queues.map(({ name }) => name)).toEqual(names);
+  },
+);
+
+const ready = { conditions: [{ type: 'Ready', status: 'True', observedGeneration: 2 }] };
+
+test.each<
+  [string, { pool?: object; spec?: object; queue?: object; old?: object; broker?: string; keyPrefix?: string }, RegExp?]
+>([
+  ['a ready pool serves it under another name of the Service', { broker: 'redis://:pw@redis.shop.svc.cluster.local' }],
+  [
+    'both use the default virtual host',
+    { broker: 'amqp://mq/%2F', old: { on: { broker: 'pyamqp://u:**@mq:5672//', keyPrefix: '' } } },
+  ],
+  ['the pool has another queue', { queue: { queueName: 'celery' } }, /create a TaskQueue/],
+  ['the pool does not list it', { spec: { queues: ['other'] } }, /add it to the pool/],
+  ['the pool has changed since it was ready', { pool: { metadata: { name: 'new', generation: 3 } } }, /not ready/],
+  ['the pool is paused', { spec: { paused: true } }, /pool new is paused/],
+  ['the queue is paused', { queue: { paused: true } }, /TaskQueue mail is paused/],
+  [
+    'the pool has another database',
+    { broker: 'redis://:pw@redis/1' },
+    /uses redis.shop:6379\/0, .* names redis.shop:6379\/1$/,
+  ],
+  ['the pool has another key prefix', { keyPrefix: 'shop:' }, /key prefix shop:/],
+  ['it is a Broadcast that the pool misses', { old: { isBroadcast: true } }, /consumeBroadcasts/],
+  [
+    'it is a Broadcast that the pool consumes',
+    { old: { isBroadcast: true }, spec: { celery: { consumeBroadcasts: true } } },
+  ],
+])(
+  'can-stop judges a queue when %s',
+  (_when, { pool, spec, queue, old, broker = 'redis://redis', keyPrefix = '' }, says) => {
+    const pools = {
+      namespace: 'shop',
+      pools: [
+        { metadata: { name: 'new', generation: 2 }, spec: { queues: ['mail'], ...spec }, status: ready, ...pool },
+      ],
+      queues: [{ metadata: { name: 'mail' }, spec: { connection: 'arpeggio', ...queue } }],
+      brokers: new Map([['arpeggio', { broker, keyPrefix }]]),
+    } as unknown as Pools;
+    const on = { broker: 'redis://:**@redis:6379//', keyPrefix: '' };
+    expect(whyNotServed({ name: 'mail', isBroadcast: false, on, ...old }, pools) ?? 'served').toMatch(
+      says ?? /^served$/,
+    );
+  },
+);
