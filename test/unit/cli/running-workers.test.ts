@@ -23,7 +23,7 @@ function found(command: string[], ...processes: readonly (readonly [string, stri
   const spec = { template: { spec: { containers: [{ name: 'main', image: 'shop:1', command }] } } };
   const objects = sourceObjectsOf([{ kind: 'Deployment', metadata: { name: 'jobs' }, spec }]);
   const running = [{ pod: 'pod-1', name: 'main', ...parseProcessList(listOf(...processes)) }];
-  return findWorkers({ name: 'jobs', objects, selected: ['deployment/jobs'], running, notes: [] }, false);
+  return findWorkers({ name: 'jobs', objects, selected: ['deployment/jobs'], running, notices: [] }, false);
 }
 
 test("the options that a script hides are those of the running process, and the script's secrets are not printed", () => {
@@ -48,7 +48,7 @@ test("the options that a script hides are those of the running process, and the 
 test('a value that only a shell can compute is taken from the title of the process', () => {
   const script = ['sh', '-c', 'celery -A shop worker -c $(nproc)'];
   const { workers } = found(script, ['[celeryd: celery@pod-1:MainProcess] -active- (-A shop worker -c 6)']);
-  expect(convertCommand(workers[0]!)).toMatchObject({ value: { concurrency: 6 }, notes: [] });
+  expect(convertCommand(workers[0]!)).toMatchObject({ value: { concurrency: 6 }, notices: [] });
 });
 
 test('each worker and beat that a supervisor starts is found', () => {

@@ -5,7 +5,7 @@ import type { SpecSection } from '../../../manifest/commented-yaml.ts';
 import { beatProbesOf, passingProbe } from '../policy-fields.ts';
 import { convertContainer } from './convert-pod.ts';
 import { isSameApp, type Process } from './find-workers.ts';
-import { decision, remark, type Note, type Noted } from './notes.ts';
+import { decision, remark, type Notice, type WithNotices } from './notices.ts';
 import type { PoolDraft } from './pool-draft.ts';
 import { titleOf, withoutDefaults } from './workload.ts';
 
@@ -14,9 +14,9 @@ export function assignBeats(
   drafts: readonly PoolDraft[],
   beats: readonly Process[],
   follows: boolean,
-): Noted<ReadonlyMap<PoolDraft, Process>> {
+): WithNotices<ReadonlyMap<PoolDraft, Process>> {
   const assigned = new Map<PoolDraft, Process>();
-  const notes = beats.flatMap((beat): readonly Note[] => {
+  const notices = beats.flatMap((beat): readonly Notice[] => {
     const title = titleOf(beat.workload);
     if (beat.workload.spec.replicas === 0) return remark(`The beat of ${title} is stopped, so no pool takes it over.`);
     // A beat in a worker's pod would stop with that worker.
@@ -30,7 +30,7 @@ export function assignBeats(
     if (draft !== undefined && why === undefined) assigned.set(draft, beat);
     return remark(why !== undefined && `Keep the beat of ${title}: ${why}.`);
   });
-  return { value: assigned, notes };
+  return { value: assigned, notices };
 }
 
 /** The number of the beat's variables that the worker lacks. A worker in the beat's own pod is nearest. */
@@ -56,7 +56,7 @@ function mayLoadSameModule(...processes: readonly Process[]): boolean {
 }
 
 /** The beat is commented out, because two beats would send everything twice. */
-export function suggestedBeat({ worker, found, command }: PoolDraft, beat: Process): Noted<SpecSection> {
+export function suggestedBeat({ worker, found, command }: PoolDraft, beat: Process): WithNotices<SpecSection> {
   const title = titleOf(beat.workload);
   const comments = [`Uncomment beat only when that of ${title} has stopped: two beats send everything twice.`];
   const probes = ['livenessProbe', 'readinessProbe'].filter((field) => field in beat.container);
@@ -67,7 +67,7 @@ export function suggestedBeat({ worker, found, command }: PoolDraft, beat: Proce
       "The probes of beat are replaced by ones that always pass, for policies: a pool's beat has other files and processes.",
   );
   if (beat.command.options.has('--beat'))
-    return { value: { comments, suggested: { beat: defined(fields) } }, notes: aboutProbes };
+    return { value: { comments, suggested: { beat: defined(fields) } }, notices: aboutProbes };
   const { resources, ...container } = convertContainer(beat.container).value;
   const { nodeSelector, tolerations, containers, ...pod } = beat.workload.spec.template.spec;
   const ofWorker = { ...convertContainer(worker.container).value, ...worker.workload.spec.template.spec };
@@ -84,11 +84,11 @@ export function suggestedBeat({ worker, found, command }: PoolDraft, beat: Proce
       .map((line) => `command ${line}`),
   ];
   // With other variables, or without its script, beat may read another schedule.
-  const note = distance(worker, beat) > 0 || beat.command.script !== undefined ? decision : remark;
+  const notice = distance(worker, beat) > 0 || beat.command.script !== undefined ? decision : remark;
   const about = `the pool's beat has the pod of its workers. Not carried over from ${title}: ${left.join(', ')}.`;
   return {
     value: { comments, suggested: { beat: withoutDefaults({ ...fields, resources, nodeSelector, tolerations }) } },
-    notes: [...aboutProbes, ...note(left.length > 0 && about)],
+    notices: [...aboutProbes, ...notice(left.length > 0 && about)],
   };
 }
 

@@ -7,7 +7,7 @@ import { isUnresolved, workerSettingsOf } from '#core/celery/command-line/worker
 import { workerOptions } from '#core/celery/settings/worker-options.ts';
 import { shellQuote } from '#core/why/suggested-commands.ts';
 import type { Process } from './find-workers.ts';
-import { allOf, decision, remark, type Note, type Noted } from './notes.ts';
+import { allOf, decision, remark, type Notice, type WithNotices } from './notices.ts';
 import { withoutDefaults, type Fields } from './workload.ts';
 
 export interface ConvertedCommand {
@@ -49,7 +49,7 @@ const printableVariable = /^(PYTHON[A-Z]+|\w+_(SETTINGS|CONFIG)_MODULE|DJANGO_CO
 const shellVariable =
   /^(_|(OLD)?PWD|SHLVL|PS1|PATH|HOME|HOSTNAME|TERM|USER|LOGNAME|VIRTUAL_ENV\w*|UV\w*|SUPERVISOR_\w+)$/;
 
-export function convertCommand(worker: Process): Noted<ConvertedCommand> {
+export function convertCommand(worker: Process): WithNotices<ConvertedCommand> {
   const { options, script, settings } = worker.command;
   const { unresolved, pool, maxTasksPerChild, maxKibibytesPerChild, ...fields } = workerSettingsOf(worker.command);
   const start = convertStart(worker);
@@ -72,29 +72,29 @@ export function convertCommand(worker: Process): Noted<ConvertedCommand> {
   });
   return {
     value: { ...start.value, ...fields, celery, env: [...start.value.env, ...variables] },
-    notes: [
-      ...args.notes,
-      ...start.notes,
+    notices: [
+      ...args.notices,
+      ...start.notices,
       ...decision(
         unknown.length > 0 && `${unknown.join(', ')} is not carried over: init cannot tell or print its value.`,
       ),
       ...remark(
         options.has('--autoscale') && '--autoscale: concurrency is its maximum, because a pool scales by pods.',
       ),
-      ...defaultNotes(worker),
-      ...hiddenBeatNotes(worker),
+      ...defaultNotices(worker),
+      ...hiddenBeatNotices(worker),
     ],
   };
 }
 
 /** The image, or a source that init cannot read, may set a variable for which the script has a default. */
-function defaultNotes({ container, variables, running }: Process): readonly Note[] {
+function defaultNotices({ container, variables, running }: Process): readonly Notice[] {
   const names = [...container.command, ...container.args].join(' ').match(/(?<=\$\{)\w+(?=:?[-=])/g) ?? [];
   const unset = names.filter((name) => running?.command === undefined && !variables.has(name));
   return remark(unset.length > 0 && `init found no variable ${unset.join(', ')}, and took the command's default.`);
 }
 
-function hiddenBeatNotes({ command: { script, options } }: Process): readonly Note[] {
+function hiddenBeatNotices({ command: { script, options } }: Process): readonly Notice[] {
   return [...options.keys()]
     .filter((option) => script !== undefined && /^--(?!without|no)\w+-(beat|scheduler)$/.test(option))
     .flatMap((option) =>
@@ -104,20 +104,20 @@ function hiddenBeatNotes({ command: { script, options } }: Process): readonly No
     );
 }
 
-function argumentsOf(option: string, value: string, { command, variables }: Process): Noted<readonly string[]> {
+function argumentsOf(option: string, value: string, { command, variables }: Process): WithNotices<readonly string[]> {
   if (fieldOptions.test(option) || globalOptions.has(option) || option === '--without-gossip')
-    return { value: [], notes: [] };
+    return { value: [], notices: [] };
   // Kubernetes replaces $(NAME) in arguments.
   const word = value.replaceAll(/\$[{(]?(\w+)[})]?/g, (all, name: string) =>
     variables.has(name) ? `\0(${name})` : all,
   );
   const why = isUnresolved(option + word) ? 'init cannot tell its value' : whyNotPassed(option, word, command.script);
   // An unknown word such as $OPTIONS may stand for any option.
-  const note = isUnresolved(option) ? decision : remark;
+  const notice = isUnresolved(option) ? decision : remark;
   if (why !== undefined)
-    return { value: [], notes: note(`Not carried over: the option ${`${option} ${value}`.trim()}: ${why}.`) };
+    return { value: [], notices: notice(`Not carried over: the option ${`${option} ${value}`.trim()}: ${why}.`) };
   const words = [option, word.replaceAll('\0', '$')].filter(Boolean);
-  return { value: option.startsWith('--') ? [words.join('=')] : words, notes: [] };
+  return { value: option.startsWith('--') ? [words.join('=')] : words, notices: [] };
 }
 
 function whyNotPassed(option: string, value: string, script: string | undefined): string | undefined {
@@ -155,7 +155,7 @@ function convertStart(worker: Process) {
     usesEntrypoint: worker.container.command.length === 0 && program.length > 0 && worker.startScript === undefined,
     isPartial: left.length > 0 || (script ?? worker.startScript) !== undefined,
   };
-  return { value, notes: startNotes(worker, left, unknown) };
+  return { value, notices: startNotices(worker, left, unknown) };
 }
 
 function convertWorkdir(workdir: string | undefined) {
@@ -190,11 +190,11 @@ function stepsOfStartScript({ running, startScript, command }: Process): readonl
   ];
 }
 
-function startNotes(
+function startNotices(
   { startScript, command }: Process,
   left: readonly string[],
   unknown: readonly string[],
-): readonly Note[] {
+): readonly Notice[] {
   const advice =
     "Move what the worker needs into env, initContainers, or the image's ENTRYPOINT with celery.keep: [Entrypoint].";
   const skipped = [...left, ...(startScript === undefined ? [] : [startScript || "the image's own command"])];

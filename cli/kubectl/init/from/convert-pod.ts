@@ -6,7 +6,7 @@ import { selectorOfPool } from '#core/resources/worker-pool/worker-labels.ts';
 import { fieldsOf } from '../../../manifest/manifest.ts';
 import { convertVolumes, mountsOf } from './convert-volumes.ts';
 import type { Process } from './find-workers.ts';
-import { allOf, decision, remark, type Noted } from './notes.ts';
+import { allOf, decision, remark, type WithNotices } from './notices.ts';
 import { selects, withoutDefaults, type Container, type Fields } from './workload.ts';
 
 const podDefaults = {
@@ -34,7 +34,7 @@ const restricted = {
 const defaultGraceSeconds = 30;
 
 /** `sidecars` are those of the pod's containers that move with the worker. */
-export function convertPod(worker: Process, name: string, sidecars: readonly Container[]): Noted<Fields> {
+export function convertPod(worker: Process, name: string, sidecars: readonly Container[]): WithNotices<Fields> {
   const { metadata, spec } = worker.workload.spec.template;
   const {
     containers: _all,
@@ -65,8 +65,8 @@ export function convertPod(worker: Process, name: string, sidecars: readonly Con
       ...others.value,
       drainTimeout: drain.value,
     }),
-    notes: [
-      ...[main, volumes, others, implicit, drain].flatMap(({ notes }) => notes),
+    notices: [
+      ...[main, volumes, others, implicit, drain].flatMap(({ notices }) => notices),
       ...remark(
         startupProbe !== undefined &&
           "Not carried over: startupProbe: the pool's own waits until the worker is online.",
@@ -78,7 +78,7 @@ export function convertPod(worker: Process, name: string, sidecars: readonly Con
   };
 }
 
-function convertOthers({ workload, container }: Process, sidecars: readonly Container[]): Noted<Fields> {
+function convertOthers({ workload, container }: Process, sidecars: readonly Container[]): WithNotices<Fields> {
   const { initContainers, securityContext } = workload.spec.template.spec;
   // They would inherit these from the worker.
   const inherited = withoutDefaults(
@@ -92,9 +92,9 @@ function convertOthers({ workload, container }: Process, sidecars: readonly Cont
   const before = convertAll(initContainers.filter((each) => !isSidecar(each)));
   return {
     value: { sidecars: beside.value, initContainers: before.value },
-    notes: [
-      ...beside.notes,
-      ...before.notes,
+    notices: [
+      ...beside.notices,
+      ...before.notices,
       ...remark(
         sidecars.length > 0 &&
           initContainers.length > 0 &&
@@ -104,7 +104,7 @@ function convertOthers({ workload, container }: Process, sidecars: readonly Cont
   };
 }
 
-export function convertContainer(container: Container): Noted<Fields> {
+export function convertContainer(container: Container): WithNotices<Fields> {
   const { runAsUser, supplementalGroups, ...securityContext } = withoutDefaults(container.securityContext, restricted);
   const fields = ['livenessProbe', 'readinessProbe', 'startupProbe'];
   const probes = allOf(fields.map((field) => convertProbe(container, field)));
@@ -122,14 +122,14 @@ export function convertContainer(container: Container): Noted<Fields> {
     },
     containerDefaults,
   );
-  return { value, notes: probes.notes };
+  return { value, notices: probes.notices };
 }
 
 export function lastOfEachName<T extends { readonly name: string }>(all: readonly T[]): T[] {
   return all.filter(({ name }, at) => all.findLastIndex((each) => each.name === name) === at);
 }
 
-function convertProbe(container: Container, field: string): Noted<Fields | undefined> {
+function convertProbe(container: Container, field: string): WithNotices<Fields | undefined> {
   const probe = withoutDefaults(fieldsOf(container[field]), { successThreshold: 1, timeoutSeconds: 1 });
   const text = (JSON.stringify(probe).match(/(?<=[[:,]")(\\.|[^"])*(?="[,\]}])/g) ?? [])
     .join(' ')
@@ -142,7 +142,7 @@ function convertProbe(container: Container, field: string): Noted<Fields | undef
       'it contains a credential',
   ].find((each) => each !== false);
   if (why !== undefined)
-    return { value: undefined, notes: remark(`Not carried over: the ${field} of ${container.name}: ${why}.`) };
+    return { value: undefined, notices: remark(`Not carried over: the ${field} of ${container.name}: ${why}.`) };
   for (const kind of ['httpGet', 'tcpSocket']) {
     const target = fieldsOf(probe[kind]);
     const port = container.ports.find(({ name }) => name !== undefined && name === target['port']);
@@ -150,7 +150,7 @@ function convertProbe(container: Container, field: string): Noted<Fields | undef
   }
   const mayNameWorker = /@|hostname/i.test(JSON.stringify(fieldsOf(probe['exec'])));
   const advice = `remove the ${field} if it asks for the worker by its name, because the workers of a pool have other names.`;
-  return { value: probe, notes: decision(mayNameWorker && advice) };
+  return { value: probe, notices: decision(mayNameWorker && advice) };
 }
 
 export function acceleratorOf({ resources: { requests, limits, claims: _ofPod } }: Container): Fields {
@@ -178,7 +178,7 @@ function withPoolSelectors(value: unknown, labels: Fields, pool: string): unknow
 }
 
 /** What a pod has by default, and that of a pool does not. */
-function implicitFieldsOf({ workload }: Process): Noted<Fields> {
+function implicitFieldsOf({ workload }: Process): WithNotices<Fields> {
   const { spec } = workload.spec.template;
   const hasAccount =
     (spec['serviceAccountName'] ?? spec['serviceAccount'] ?? spec['automountServiceAccountToken']) !== undefined;
@@ -186,7 +186,7 @@ function implicitFieldsOf({ workload }: Process): Noted<Fields> {
   const usesLinks = /_SERVICE_(HOST|PORT)/.test(JSON.stringify(spec));
   return {
     value: isUnset && usesLinks ? { enableServiceLinks: true } : {},
-    notes: [
+    notices: [
       ...remark(!hasAccount && 'If tasks call the Kubernetes API, add automountServiceAccountToken: true.'),
       ...remark(
         isUnset && !usesLinks && 'If the app reads variables such as REDIS_SERVICE_HOST, add enableServiceLinks: true.',
@@ -195,11 +195,11 @@ function implicitFieldsOf({ workload }: Process): Noted<Fields> {
   };
 }
 
-function drainTimeoutOf(graceSeconds: number): Noted<string | undefined> {
-  if (graceSeconds !== defaultGraceSeconds) return { value: `${graceSeconds}s`, notes: [] };
+function drainTimeoutOf(graceSeconds: number): WithNotices<string | undefined> {
+  if (graceSeconds !== defaultGraceSeconds) return { value: `${graceSeconds}s`, notices: [] };
   const why = 'a pool lets running tasks finish for drainTimeout, by default 1h';
   return {
     value: undefined,
-    notes: remark(`Not carried over: the default terminationGracePeriodSeconds of ${graceSeconds}: ${why}.`),
+    notices: remark(`Not carried over: the default terminationGracePeriodSeconds of ${graceSeconds}: ${why}.`),
   };
 }

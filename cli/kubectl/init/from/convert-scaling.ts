@@ -1,7 +1,7 @@
 // Translates the size of a workload, or the range of its HorizontalPodAutoscaler or KEDA ScaledObject.
 import type { SpecSection } from '../../../manifest/commented-yaml.ts';
 import { fieldsOf } from '../../../manifest/manifest.ts';
-import { remark, type Noted } from './notes.ts';
+import { remark, type WithNotices } from './notices.ts';
 import { titleOf, type SourceObject, type Workload } from './workload.ts';
 
 /** A ScaledObject comes first, because KEDA creates a HorizontalPodAutoscaler for it. */
@@ -29,7 +29,7 @@ export function scalingSection(
   workload: Workload,
   objects: readonly SourceObject[],
   isFollowed: boolean,
-): Noted<readonly SpecSection[]> {
+): WithNotices<readonly SpecSection[]> {
   const scaler = scalerOf(workload, objects);
   // A followed Deployment is kept at zero.
   const replicas = Math.max(isFollowed ? 1 : 0, workload.spec.replicas);
@@ -42,12 +42,12 @@ export function scalingSection(
           suggested: { autoscaling: { policy: 'Adaptive', maxReplicas: Math.max(1, replicas) } },
         },
       ],
-      notes: [],
+      notices: [],
     };
   return rangeOf(scaler);
 }
 
-function rangeOf(scaler: SourceObject): Noted<readonly SpecSection[]> {
+function rangeOf(scaler: SourceObject): WithNotices<readonly SpecSection[]> {
   const {
     scaleTargetRef: _target,
     minReplicas = 1,
@@ -69,6 +69,6 @@ function rangeOf(scaler: SourceObject): Noted<readonly SpecSection[]> {
   const why = 'a pool scales by how long tasks wait';
   return {
     value: [{ fields }],
-    notes: remark(`The pool has the range of ${titleOf(scaler)}, but not its ${left || 'metrics'}: ${why}.`),
+    notices: remark(`The pool has the range of ${titleOf(scaler)}, but not its ${left || 'metrics'}: ${why}.`),
   };
 }

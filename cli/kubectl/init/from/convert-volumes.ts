@@ -3,7 +3,7 @@ import { posix } from 'node:path';
 import { volumeSources } from '#core/resources/worker-pool/pod-volume-sources.ts';
 import { fieldsOf } from '../../../manifest/manifest.ts';
 import type { Process } from './find-workers.ts';
-import { allOf, decision, remark, type Note, type Noted } from './notes.ts';
+import { allOf, decision, remark, type Notice, type WithNotices } from './notices.ts';
 import { withoutDefaults, type Container, type Fields, type SourceObject } from './workload.ts';
 
 const renamed = (name: string): string => name.replace(/^(?=tmp$|connection$|arpeggio-)/, 'app-');
@@ -15,12 +15,12 @@ export function mountsOf({ volumeMounts }: Container): readonly Fields[] {
 }
 
 /** `others` are the other containers of the pool. */
-export function convertVolumes({ workload, container }: Process, others: readonly Container[]): Noted<Fields> {
+export function convertVolumes({ workload, container }: Process, others: readonly Container[]): WithNotices<Fields> {
   const claims = workload.spec.volumeClaimTemplates.map(({ metadata: { name }, spec }) => ({
     name,
     ephemeral: { volumeClaimTemplate: { spec: withoutDefaults(spec, { volumeMode: 'Filesystem' }) } },
   }));
-  const { value, notes } = allOf(
+  const { value, notices } = allOf(
     [...workload.spec.template.spec.volumes, ...claims].map((volume) => convertVolume(volume, container, others)),
   );
   const emptied = claims.flatMap(({ name }) =>
@@ -28,7 +28,7 @@ export function convertVolumes({ workload, container }: Process, others: readonl
   );
   return {
     value: { volumes: value.flatMap((all) => all.slice(0, 1)), volumeMounts: value.flatMap((all) => all.slice(1)) },
-    notes: [...emptied, ...notes],
+    notices: [...emptied, ...notices],
   };
 }
 
@@ -37,15 +37,15 @@ function convertVolume(
   { name: given, ...sources }: { readonly name: string },
   worker: Container,
   others: readonly Container[],
-): Noted<readonly Fields[]> {
+): WithNotices<readonly Fields[]> {
   const name = renamed(given);
   const [kind, source] = Object.entries(sources)[0] ?? ['emptyDir', {}];
   if (![worker, ...others].flatMap(mountsOf).some((mount) => mount['name'] === name))
-    return { value: [], notes: remark(`Not carried over: the volume ${given}: no container of the pool mounts it.`) };
+    return { value: [], notices: remark(`Not carried over: the volume ${given}: no container of the pool mounts it.`) };
   if (!Object.hasOwn(volumeSources, kind))
     return {
       value: [],
-      notes: decision(
+      notices: decision(
         `the volume ${given} is not carried over: Pod Security "restricted" allows no ${kind}. Use a PersistentVolumeClaim.`,
       ),
     };
@@ -58,12 +58,12 @@ function convertVolume(
       : { ...mount, [kind]: withoutDefaults(fieldsOf(source), { defaultMode: 0o644 }) };
   return {
     value: [volume, ...further],
-    notes: remark(first === undefined && `The worker mounts every volume, so it can now read ${name}.`),
+    notices: remark(first === undefined && `The worker mounts every volume, so it can now read ${name}.`),
   };
 }
 
 /** The pool's pods mount the same claims as the old ones, which run beside them during the switch. */
-export function claimNotes({ workload }: Process, objects: readonly SourceObject[]): readonly Note[] {
+export function claimNotices({ workload }: Process, objects: readonly SourceObject[]): readonly Notice[] {
   return workload.spec.template.spec.volumes.flatMap(({ persistentVolumeClaim }) => {
     const { claimName } = fieldsOf(persistentVolumeClaim);
     if (typeof claimName !== 'string') return [];

@@ -10,7 +10,7 @@ import { connectionStep, findUrl } from './connection-command.ts';
 import { assignBeats } from './convert-beat.ts';
 import { CredentialSecret, secretCommand } from './credentials.ts';
 import { isSameApp, type FoundProcesses, type Process } from './find-workers.ts';
-import { decision, decisionComments, notesOfComments, remark, type Note, type Noted } from './notes.ts';
+import { decision, decisionComments, noticesOfComments, remark, type Notice, type WithNotices } from './notices.ts';
 import { freeName, type PoolDraft } from './pool-draft.ts';
 import { consumedQueuesOf, defaultQueueOf, isBroadcastQueue, poolYaml } from './pool-yaml.ts';
 import type { Source } from './read-objects.ts';
@@ -50,16 +50,16 @@ export function convertedManifests(drafts: readonly PoolDraft[], conversion: Con
     const secret = new CredentialSecret(`${draft.name}-credentials`);
     const served = queues.add(draft, name);
     const context = { queues: served.value, beat: beats.value.get(draft), objects, secret, kubectl, namespace };
-    const { value, notes } = poolYaml({ ...draft, notes: [...draft.notes, ...served.notes] }, context);
+    const { value, notices } = poolYaml({ ...draft, notices: [...draft.notices, ...served.notices] }, context);
     steps.push(...credentialSteps(draft, secret, kubectl));
-    return { value, remarks: formatRemarks(`About the pool ${draft.name}:`, notes) };
+    return { value, remarks: formatRemarks(`About the pool ${draft.name}:`, notices) };
   });
-  const notes = [...source.notes, ...processes.notes, ...beats.notes, ...drafts.flatMap(appNotes)];
+  const notices = [...source.notices, ...processes.notices, ...beats.notices, ...drafts.flatMap(appNotices)];
   const documents = [...queues.documents, ...pools.map(({ value }) => value)];
   return {
-    manifests: formatYamlComment(decisionComments(notes)) + documents.join('---\n'),
+    manifests: formatYamlComment(decisionComments(notices)) + documents.join('---\n'),
     instructions: [
-      formatRemarks(`About ${source.name}:`, notes),
+      formatRemarks(`About ${source.name}:`, notices),
       ...pools.map(({ remarks }) => remarks),
       switchSteps(steps, { processes, objects, kubectl, drafts, beats: beats.value }),
     ].join(''),
@@ -74,8 +74,8 @@ function credentialSteps({ worker }: PoolDraft, secret: CredentialSecret, kubect
     : [{ text: `Copy the credentials of ${titleOf(worker.workload)} into a Secret.`, commands }];
 }
 
-function formatRemarks(heading: string, notes: readonly Note[]): string {
-  const lines = notes.filter(({ needsDecision }) => !needsDecision).map(({ text }) => `- ${plainLine(text)}\n`);
+function formatRemarks(heading: string, notices: readonly Notice[]): string {
+  const lines = notices.filter(({ needsDecision }) => !needsDecision).map(({ text }) => `- ${plainLine(text)}\n`);
   return lines.length === 0 ? '' : `\n${plainLine(heading)}\n${[...new Set(lines)].join('')}`;
 }
 
@@ -88,10 +88,10 @@ function haveSameBroker(one: Process, other: Process): boolean {
   return isDeepStrictEqual(first, second) && (first !== undefined || isSameApp(one, other));
 }
 
-function appNotes({ found }: PoolDraft): readonly Note[] {
+function appNotices({ found }: PoolDraft): readonly Notice[] {
   return [
     ...remark('In a pool, a task whose pod dies runs again. For tasks that must never run twice, set acks: Early.'),
-    ...notesOfComments(found === undefined ? [] : settingComments(found.app)),
+    ...noticesOfComments(found === undefined ? [] : settingComments(found.app)),
     ...remark(
       found === undefined &&
         'The app was not inspected. If its settings have a global_keyprefix, queue arguments, Broadcast queues or a worker_pool, add ' +
@@ -116,7 +116,7 @@ class TaskQueues {
   }
 
   /** Returns the names of the worker's TaskQueues. */
-  add(draft: PoolDraft, connection: string): Noted<readonly string[]> {
+  add(draft: PoolDraft, connection: string): WithNotices<readonly string[]> {
     const app = draft.found?.app;
     const consumed = consumedQueuesOf(draft).filter((name) => !isBroadcastQueue(draft, name));
     const leftOut: string[] = [];
@@ -146,7 +146,7 @@ class TaskQueues {
     const names = consumed.flatMap(namesOf);
     return {
       value: names.length === 0 ? namesOf('CHOOSE') : names,
-      notes: leftOut.flatMap((why) => decision(`${why}.`)),
+      notices: leftOut.flatMap((why) => decision(`${why}.`)),
     };
   }
 }

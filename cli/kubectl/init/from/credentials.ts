@@ -2,7 +2,7 @@
 // the cluster.
 import { isCredential } from '#core/celery/command-line/credentials.ts';
 import { shellQuote } from '#core/why/suggested-commands.ts';
-import { decision, type Noted } from './notes.ts';
+import { decision, type WithNotices } from './notices.ts';
 import { isCustomKind, podSelectorOf, titleOf, type Container, type Workload } from './workload.ts';
 
 /** Commands that print the values of a deployed container. `kubectl` includes the flags that select its namespace. */
@@ -63,7 +63,7 @@ export class CredentialSecret {
   }
 
   /** Returns the container with references instead of credentials. Their keys begin with `prefix`. */
-  takeFrom<T extends Literals>(container: T, reader: ContainerReader, prefix: string): Noted<T> {
+  takeFrom<T extends Literals>(container: T, reader: ContainerReader, prefix: string): WithNotices<T> {
     const reference = (name: string, command: string) => {
       this.keys.set(prefix + name, command);
       return { name, valueFrom: { secretKeyRef: { name: this.name, key: prefix + name } } };
@@ -86,7 +86,7 @@ export class CredentialSecret {
     );
     return {
       value: { ...container, command, args, env: env.length === 0 ? undefined : env },
-      notes: unexpanded.flatMap((key) =>
+      notices: unexpanded.flatMap((key) =>
         decision(`Kubernetes replaces no $(NAME) in a Secret. Do that in its key ${key}.`),
       ),
     };

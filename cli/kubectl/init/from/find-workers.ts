@@ -3,7 +3,7 @@ import { celeryCommandsOf, optionVariables, type CeleryCommand } from '#core/cel
 import type { Variables } from '#core/celery/command-line/shell-commands.ts';
 import { Unusable } from '../../../exit-code.ts';
 import { fieldsOf } from '../../../manifest/manifest.ts';
-import { decision, remark, type Note } from './notes.ts';
+import { decision, remark, type Notice } from './notices.ts';
 import type { Source } from './read-objects.ts';
 import { celeryProcessesOf, type Running, type RunningContainer } from './running-workers.ts';
 import { variablesOf } from './variables.ts';
@@ -25,7 +25,7 @@ export interface FoundProcesses {
   readonly workers: readonly Process[];
   readonly beats: readonly Process[];
   /** About the workloads that have neither. */
-  readonly notes: readonly Note[];
+  readonly notices: readonly Notice[];
 }
 
 const otherPrograms =
@@ -73,11 +73,11 @@ export function findWorkers({ name, objects, selected, running = [] }: Source, i
       workers.some((worker) => isSameApp(worker, each)),
   );
   const isUsed = (each: Process): boolean => workers.includes(each) || roleOf(each) === 'beat';
-  return { workers, beats, notes: skippedNotes([...candidates.values()].filter((own) => !own.some(isUsed))) };
+  return { workers, beats, notices: skippedNotices([...candidates.values()].filter((own) => !own.some(isUsed))) };
 }
 
 /** `skipped` has the processes of each workload without a worker. */
-function skippedNotes(skipped: readonly (readonly Process[])[]): readonly Note[] {
+function skippedNotices(skipped: readonly (readonly Process[])[]): readonly Notice[] {
   const mains = skipped.flatMap((own) => own.slice(0, 1));
   const doubtful = mains.filter(
     (each) =>

@@ -1,10 +1,10 @@
-// Removes from a draft of a WorkerPool's spec whatever the API server would refuse, with a note for each field. So the
+// Removes from a draft of a WorkerPool's spec whatever the API server would refuse, with a notice for each field. So the
 // converter needs no list of Kubernetes' fields, and a new one cannot get lost.
 import { workerPoolSpecSchema } from '#core/resources/worker-pool/worker-pool.ts';
 import { findRuleViolations } from '../../../check/check-crd-rules.ts';
 import { Unusable } from '../../../exit-code.ts';
 import { fieldsOf } from '../../../manifest/manifest.ts';
-import { decision, remark, type Note, type Noted } from './notes.ts';
+import { decision, remark, type Notice, type WithNotices } from './notices.ts';
 import type { Fields } from './workload.ts';
 
 interface Problem {
@@ -22,12 +22,12 @@ const reasons: readonly (readonly [RegExp, string])[] = [
 ];
 
 /** Returns the spec without the schema's defaults. Throws `Unusable` if no removal makes it valid. */
-export function fitToSchema(draft: Fields): Noted<Fields> {
+export function fitToSchema(draft: Fields): WithNotices<Fields> {
   // The API server adds apiVersion to each fieldRef.
   const spec = JSON.parse(JSON.stringify(draft), (key, value: unknown) =>
     key === 'apiVersion' && value === 'v1' ? undefined : value,
   ) as Fields;
-  const notes: Note[] = [];
+  const notices: Notice[] = [];
   for (let problem = findProblem(spec); problem !== undefined; problem = findProblem(spec)) {
     const path = [...problem.path];
     // An object cannot stay without a required field.
@@ -38,13 +38,13 @@ export function fitToSchema(draft: Fields): Noted<Fields> {
       throw new Unusable(
         `the worker cannot become a WorkerPool: ${['spec', ...problem.path].join('.')}: ${problem.why}`,
       );
-    const note = isHarmless(path, valueAt(spec, path)) ? remark : decision;
-    notes.push(...note(`${pathText(spec, path)} is not carried over: ${problem.why}.`));
+    const notice = isHarmless(path, valueAt(spec, path)) ? remark : decision;
+    notices.push(...notice(`${pathText(spec, path)} is not carried over: ${problem.why}.`));
     const [key, parent] = [String(path.at(-1)), valueAt(spec, path.slice(0, -1))];
     if (Array.isArray(parent)) parent.splice(Number(key), 1);
     else Reflect.deleteProperty(parent as object, key);
   }
-  return { value: spec, notes };
+  return { value: spec, notices };
 }
 
 /** Whether a pool works without this field: a hook that only stops the worker, or a right that the pod merely allows. */

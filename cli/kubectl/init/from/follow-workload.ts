@@ -1,7 +1,7 @@
 // The parts of `init --from` that concern a pool with `workloadRef`, whose pod the operator takes from a Deployment.
 import { fieldsOf } from '../../../manifest/manifest.ts';
 import type { Process } from './find-workers.ts';
-import { decision, remark, type Note } from './notes.ts';
+import { decision, remark, type Notice } from './notices.ts';
 import { titleOf, type Workload } from './workload.ts';
 
 const owners = [
@@ -17,7 +17,7 @@ export function whyNotFollowable({ kind }: Workload, hasOtherWork: boolean): str
 }
 
 /** Says that a copy misses the upgrades of its workload. `why` is the result of `whyNotFollowable`. */
-export function copyNotes(workload: Workload, isFollowAsked: boolean, why: string | undefined): readonly Note[] {
+export function copyNotices(workload: Workload, isFollowAsked: boolean, why: string | undefined): readonly Notice[] {
   const title = titleOf(workload);
   if (isFollowAsked)
     return decision(`this pool is a copy of ${title}, and you must update it with each release: ${why}.`);
@@ -36,7 +36,7 @@ export function workloadRefOf({ workload, container }: Process): object {
 }
 
 /** What the operator refuses or removes. `hasUser` says that the pool sets `runAsUser`. */
-export function followedPodNotes({ workload, container }: Process, hasUser: boolean): readonly Note[] {
+export function followedPodNotices({ workload, container }: Process, hasUser: boolean): readonly Notice[] {
   const { spec } = workload.spec.template;
   const { runAsUser = 0, runAsNonRoot } = { ...spec.securityContext, ...container.securityContext } as Record<
     string,

@@ -13,7 +13,7 @@ import { entrypointComments } from '../pool-sections.ts';
 import { findUrl } from './connection-command.ts';
 import { convertedManifests, type Converted } from './converted-manifests.ts';
 import { findWorkers, type Process } from './find-workers.ts';
-import { decision, notesOfComments, remark, type Note } from './notes.ts';
+import { decision, noticesOfComments, remark, type Notice } from './notices.ts';
 import { draftPools, type DraftOptions, type PoolDraft } from './pool-draft.ts';
 import { readClusterSource, readFileSource, type Source } from './read-objects.ts';
 import { askForQueues, readRunningPods } from './running-containers.ts';
@@ -67,21 +67,21 @@ export async function convertWorkload(call: Invocation, reference: string): Prom
   const source = await readClusterSource(call.cluster, reference);
   const [pod] = call.options['inspect'] === false ? [] : await readRunningPods(call, source.workload, 1);
   const processes = findWorkers({ ...source, ...defined({ running: pod?.containers }) }, given.app !== undefined);
-  const aboutSecret = await connectionNotes(call, processes.workers, given.connection);
+  const aboutSecret = await connectionNotices(call, processes.workers, given.connection);
   const drafts: PoolDraft[] = [];
   for (const draft of draftPools(processes, source.objects, given))
     drafts.push(
       await inspected(call, given.queues === undefined ? await withRunningQueues(call, draft) : draft, given),
     );
   const failure = processes.workers.some(({ running }) => running === undefined) ? pod?.failure : undefined;
-  const notes = [
-    ...source.notes,
+  const notices = [
+    ...source.notices,
     ...remark(failure !== undefined && `The worker's options are those of the manifest: ${failure}.`),
     ...aboutSecret,
   ];
   const { namespace } = call.cluster;
   return convertedManifests(drafts, {
-    source: { ...source, notes },
+    source: { ...source, notices },
     processes,
     connection: given.connection,
     kubectl: kubectlOf(call, namespace),
@@ -91,11 +91,11 @@ export async function convertWorkload(call: Invocation, reference: string): Prom
 }
 
 /** Throws `Unusable` if the Secret is invalid. */
-async function connectionNotes(
+async function connectionNotices(
   call: Invocation,
   workers: readonly Process[],
   connection: string,
-): Promise<readonly Note[]> {
+): Promise<readonly Notice[]> {
   const secret = await readConnectionSecret(call.cluster, connection);
   if (secret.is === 'Invalid') throw new Unusable(secret.problem);
   // A URL that the settings compute is compared later, by can-stop.
@@ -108,11 +108,11 @@ async function connectionNotes(
 }
 
 async function withRunningQueues(call: Invocation, draft: PoolDraft): Promise<PoolDraft> {
-  const { worker, command, notes } = draft;
+  const { worker, command, notices } = draft;
   if (worker.running === undefined) return draft;
   const report = await askForQueues(call, worker, command);
   if (!report.ok)
-    return { ...draft, notes: [...notes, ...remark(`The worker was not asked for its queues: ${report.error}.`)] };
+    return { ...draft, notices: [...notices, ...remark(`The worker was not asked for its queues: ${report.error}.`)] };
   const all = queuesOfWorker(worker, report.value)?.queues;
   const { hostname } = worker.running.container;
   const isOfPod = (name: string): boolean => name.includes(hostname);
@@ -121,8 +121,8 @@ async function withRunningQueues(call: Invocation, draft: PoolDraft): Promise<Po
     ...draft,
     ...defined({ runningQueues: all?.filter(({ name }) => !isOfPod(name)) }),
     command: { ...command, queues: command.queues?.filter((name) => !isOfPod(name)) },
-    notes: [
-      ...notes,
+    notices: [
+      ...notices,
       ...decision(
         ofPod.length > 0 && `each old pod has a queue of its own, such as ${ofPod[0]}, which the pool does not serve.`,
       ),
@@ -143,7 +143,7 @@ function readOptions(call: Arguments): DraftOptions {
   return { ...given, follows: isSet(call, 'follow') };
 }
 
-/** The manifests are enough for a pool, so a failed inspection becomes a note. */
+/** The manifests are enough for a pool, so a failed inspection becomes a notice. */
 async function inspected(call: Invocation, draft: PoolDraft, given: GivenOptions): Promise<PoolDraft> {
   const { app, python, usesEntrypoint } = draft.command;
   if (app === undefined || call.options['inspect'] === false) return draft;
@@ -156,14 +156,14 @@ async function inspected(call: Invocation, draft: PoolDraft, given: GivenOptions
       pod: draft.pod,
       triesEntrypoint: usesEntrypoint,
     });
-    return { ...draft, found, notes: [...draft.notes, ...notesOfComments(entrypointComments(found))] };
+    return { ...draft, found, notices: [...draft.notices, ...noticesOfComments(entrypointComments(found))] };
   } catch (error) {
     const text = formatCommandError(error);
     if (text === undefined || call.signal.aborted) throw error;
     call.terminal.err(`warning: ${redacted(text)}\n`);
     return {
       ...draft,
-      notes: [...draft.notes, ...decision(`the app did not load in a pod like the pool's: ${text}.`)],
+      notices: [...draft.notices, ...decision(`the app did not load in a pod like the pool's: ${text}.`)],
     };
   }
 }

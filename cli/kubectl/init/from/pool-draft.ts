@@ -8,11 +8,11 @@ import { poolVariables, type InspectedApp } from '../pool-sections.ts';
 import { convertCommand, type ConvertedCommand } from './convert-command.ts';
 import { convertPod, lastOfEachName } from './convert-pod.ts';
 import { triggerQueuesOf } from './convert-scaling.ts';
-import { claimNotes } from './convert-volumes.ts';
+import { claimNotices } from './convert-volumes.ts';
 import type { FoundProcesses, Process } from './find-workers.ts';
 import { fitToSchema } from './fit-to-schema.ts';
-import { copyNotes, followedPodNotes, whyNotFollowable } from './follow-workload.ts';
-import { decision, remark, type Note, type Noted } from './notes.ts';
+import { copyNotices, followedPodNotices, whyNotFollowable } from './follow-workload.ts';
+import { decision, remark, type Notice, type WithNotices } from './notices.ts';
 import type { ConsumedQueue } from './running-workers.ts';
 import { titleOf, withoutDefaults, type Container, type SourceObject } from './workload.ts';
 
@@ -28,7 +28,7 @@ export interface PoolDraft {
   readonly triggerQueues: readonly string[];
   /** The queues that the running worker consumes. */
   readonly runningQueues?: readonly ConsumedQueue[];
-  readonly notes: readonly Note[];
+  readonly notices: readonly Notice[];
   readonly found?: InspectedApp;
 }
 
@@ -60,9 +60,9 @@ export function draftPools(
       given.name ?? `${worker.workload.metadata.name.slice(0, 48).replaceAll('.', '-')}-pool`,
       taken,
     );
-    const { notes, ...draft } = draftPool(name, worker, processes, given);
+    const { notices, ...draft } = draftPool(name, worker, processes, given);
     const triggerQueues = triggerQueuesOf(worker.workload, objects);
-    return { ...draft, triggerQueues, notes: [...notes, ...claimNotes(worker, objects)] };
+    return { ...draft, triggerQueues, notices: [...notices, ...claimNotices(worker, objects)] };
   });
 }
 
@@ -79,26 +79,26 @@ function draftPool(name: string, worker: Process, processes: FoundProcesses, giv
   const why = whyNotFollowable(worker.workload, staying.length > 0);
   if (given.follows && why === undefined) {
     const overrides = withGiven(overridesOf(worker, command), given.pod);
-    const notes = [...converted.notes, ...followedPodNotes(worker, overrides.runAsUser !== undefined)];
-    return { ...draft, overrides, notes };
+    const notices = [...converted.notices, ...followedPodNotices(worker, overrides.runAsUser !== undefined)];
+    return { ...draft, overrides, notices };
   }
-  const notes = [
-    ...copyNotes(worker.workload, given.follows, why),
-    ...workloadNotes(worker),
-    ...converted.notes,
+  const notices = [
+    ...copyNotices(worker.workload, given.follows, why),
+    ...workloadNotices(worker),
+    ...converted.notices,
     ...staying.flatMap((each) =>
       remark(`Not carried over: the container ${each.name}: it seems to be a server of the app.`),
     ),
-    ...copy.notes,
+    ...copy.notices,
   ];
-  return { ...draft, notes };
+  return { ...draft, notices };
 }
 
 function copyPod(
   name: string,
   { worker, command, sidecars }: Pick<PoolDraft, 'worker' | 'command'> & { readonly sidecars: readonly Container[] },
   given: GivenOptions,
-): Noted<PodFields> {
+): WithNotices<PodFields> {
   const dropped = [...refusedVariables, optionVariables['--prefetch-multiplier']];
   const imported = refusedVariablesOf(worker).filter((each) => worker.variables.get(each.name)?.from !== undefined);
   const container = {
@@ -112,7 +112,7 @@ function copyPod(
   const advice = 'pools never run as root. This one runs as user 1000. If the image needs its own user, set runAsUser.';
   return {
     value: fitted.value,
-    notes: [...own.notes, ...decision(pod.runAsUser === undefined && advice), ...fitted.notes],
+    notices: [...own.notices, ...decision(pod.runAsUser === undefined && advice), ...fitted.notices],
   };
 }
 
@@ -148,7 +148,7 @@ function withGiven(own: Partial<PodFields>, given: GivenOptions['pod']): Partial
 }
 
 /** A pool refuses Celery's own variables, but the inspection needs them. */
-function fitPod(pod: PodFields): Noted<PodFields> {
+function fitPod(pod: PodFields): WithNotices<PodFields> {
   const { env = [] } = pod;
   const isCelerys = ({ name }: { name: string }): boolean => poolVariables.includes(name);
   const draft = {
@@ -158,10 +158,10 @@ function fitPod(pod: PodFields): Noted<PodFields> {
     celery: { app: 'app' },
     env: env.filter((each) => !isCelerys(each)),
   };
-  const { value, notes } = fitToSchema(draft);
+  const { value, notices } = fitToSchema(draft);
   const { queues: _queues, runtime: _runtime, celery: _celery, ...fitted } = value as typeof draft;
   const kept = env.flatMap((each) => (isCelerys(each) ? [each] : fitted.env.filter(({ name }) => name === each.name)));
-  return { value: { ...fitted, env: kept }, notes };
+  return { value: { ...fitted, env: kept }, notices };
 }
 
 /** Adds a number to a name that is taken, and takes the result. */
@@ -186,7 +186,7 @@ export function otherContainersOf({ workload, container }: Process, { workers, b
     : { sidecars: others, staying: [] };
 }
 
-function workloadNotes({ workload }: Process): readonly Note[] {
+function workloadNotices({ workload }: Process): readonly Notice[] {
   const {
     replicas: _replicas,
     template: _template,

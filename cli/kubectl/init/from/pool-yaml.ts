@@ -14,7 +14,15 @@ import { ContainerReader, type CredentialSecret } from './credentials.ts';
 import type { Process } from './find-workers.ts';
 import { fitToSchema } from './fit-to-schema.ts';
 import { workloadRefOf } from './follow-workload.ts';
-import { allOf, decision, decisionComments, notesOfComments, remark, type Note, type Noted } from './notes.ts';
+import {
+  allOf,
+  decision,
+  decisionComments,
+  noticesOfComments,
+  remark,
+  type Notice,
+  type WithNotices,
+} from './notices.ts';
 import type { PoolDraft } from './pool-draft.ts';
 import { selects, withoutDefaults, type Fields, type SourceObject } from './workload.ts';
 
@@ -59,8 +67,8 @@ export function defaultQueueOf({ command, variables }: Process): string {
   return variables.get('AIRFLOW__OPERATORS__DEFAULT_QUEUE')?.value ?? 'default';
 }
 
-/** The notes that need a decision are also comments in the YAML. */
-export function poolYaml(draft: PoolDraft, context: PoolContext): Noted<string> {
+/** The notices that need a decision are also comments in the YAML. */
+export function poolYaml(draft: PoolDraft, context: PoolContext): WithNotices<string> {
   const { found, worker, overrides } = draft;
   const results = resultsOf(draft);
   const pod = podOf(draft, results.value.keep.length > 0, context);
@@ -68,25 +76,25 @@ export function poolYaml(draft: PoolDraft, context: PoolContext): Noted<string> 
   const { queues, runtime: _runtime, image: _image, celery, ...size } = fields.value;
   const beat = context.beat && suggestedBeat(draft, context.beat);
   const scaling = scalingSection(worker.workload, context.objects, overrides !== undefined);
-  const notes = [
-    ...unknownNotes(draft),
-    ...[draft, results, fields, pod, scaling].flatMap((each) => each.notes),
-    ...(beat?.notes ?? []),
-  ].map((note) => ({ ...note, text: redacted(note.text) }));
+  const notices = [
+    ...unknownNotices(draft),
+    ...[draft, results, fields, pod, scaling].flatMap((each) => each.notices),
+    ...(beat?.notices ?? []),
+  ].map((notice) => ({ ...notice, text: redacted(notice.text) }));
   const source = overrides === undefined ? { image: draft.pod.image } : { workloadRef: workloadRefOf(worker) };
   const sections = poolSections({
-    head: { comments: decisionComments(notes), fields: { queues, runtime: 'Celery', ...source } },
+    head: { comments: decisionComments(notices), fields: { queues, runtime: 'Celery', ...source } },
     celery: fieldsOf(celery),
     ...(beat && { suggestedInCelery: beat.value }),
     app: found?.app,
     rest: [{ fields: size }, ...scaling.value, ...pod.value],
     isBrief: overrides !== undefined,
   });
-  return { value: formatObjectYaml('WorkerPool', draft.name, sections, context.namespace), notes };
+  return { value: formatObjectYaml('WorkerPool', draft.name, sections, context.namespace), notices };
 }
 
 /** One decision covers all that the command does not show. */
-function unknownNotes(draft: PoolDraft): readonly Note[] {
+function unknownNotices(draft: PoolDraft): readonly Notice[] {
   const { script } = draft.worker.command;
   const sentences = [
     ...(script === undefined ? guessesOf(draft) : [aboutScript(script, draft.worker)]),
@@ -123,12 +131,12 @@ interface Results {
 }
 
 /** A backend that is not known stays the app's own, so that its clients find their results in any case. */
-function resultsOf(draft: PoolDraft): Noted<Results> {
+function resultsOf(draft: PoolDraft): WithNotices<Results> {
   const scheme = schemeOf(draft, 'results');
   if (scheme === '' || scheme === 'disabled')
-    return { value: { keep: [], ...(!draft.command.isPartial && { resultsWithoutBackend: 'Discard' }) }, notes: [] };
-  if (isRedis(scheme ?? '')) return { value: { keep: [] }, notes: [] };
-  const notes = [
+    return { value: { keep: [], ...(!draft.command.isPartial && { resultsWithoutBackend: 'Discard' }) }, notices: [] };
+  if (isRedis(scheme ?? '')) return { value: { keep: [] }, notices: [] };
+  const notices = [
     ...remark(
       scheme === undefined && "If the app's result backend is a Redis, you can remove ResultBackend from celery.keep.",
     ),
@@ -137,7 +145,7 @@ function resultsOf(draft: PoolDraft): Noted<Results> {
         'add the value of --result-backend to env, as CELERY_RESULT_BACKEND.',
     ),
   ];
-  return { value: { keep: ['ResultBackend'] }, notes };
+  return { value: { keep: ['ResultBackend'] }, notices };
 }
 
 function poolOf({ command, found }: PoolDraft): unknown {
@@ -145,7 +153,7 @@ function poolOf({ command, found }: PoolDraft): unknown {
 }
 
 /** The fields that say how Celery runs, without those that the schema refuses. */
-function workerFieldsOf(draft: PoolDraft, results: Results, queues: readonly string[]): Noted<Fields> {
+function workerFieldsOf(draft: PoolDraft, results: Results, queues: readonly string[]): WithNotices<Fields> {
   const { command, found } = draft;
   const { maxTasksPerChild, maxMemoryPerChild, args } = command.celery;
   const limits = defined({ maxTasksPerChild, maxMemoryPerChild });
@@ -169,7 +177,7 @@ function workerFieldsOf(draft: PoolDraft, results: Results, queues: readonly str
     ...defined({ prefetch: command.prefetch }),
     celery: withoutDefaults(celery),
   });
-  const notes = [
+  const notices = [
     ...remark(
       !isPrefork &&
         Object.keys(limits).length > 0 &&
@@ -179,7 +187,7 @@ function workerFieldsOf(draft: PoolDraft, results: Results, queues: readonly str
       known > maxConcurrency && `concurrency was ${known}, and a pod runs at most ${maxConcurrency} tasks. Add pods.`,
     ),
   ];
-  return { value: fitted.value, notes: [...notes, ...fitted.notes] };
+  return { value: fitted.value, notices: [...notices, ...fitted.notices] };
 }
 
 function appFieldsOf(draft: PoolDraft, keep: readonly Kept[]): Fields {
@@ -209,9 +217,9 @@ function hasMountInHome({ container, running }: Process): boolean {
   return container.volumeMounts.some(({ mountPath }) => `${mountPath}/`.startsWith(`${home}/`));
 }
 
-function podOf(draft: PoolDraft, keepsResults: boolean, context: PoolContext): Noted<readonly SpecSection[]> {
+function podOf(draft: PoolDraft, keepsResults: boolean, context: PoolContext): WithNotices<readonly SpecSection[]> {
   const { found, worker, overrides } = draft;
-  if (overrides !== undefined) return { value: [{ fields: overrides }], notes: [] };
+  if (overrides !== undefined) return { value: [{ fields: overrides }], notices: [] };
   const { image: _image, ...pod } = { ...draft.pod, ...found?.policyFields };
   const { comments = [], fields } = envSection({ pod }, keepsResults);
   const readerOf = (name: string) => new ContainerReader(context.kubectl, worker.workload, name);
@@ -228,20 +236,20 @@ function podOf(draft: PoolDraft, keepsResults: boolean, context: PoolContext): N
   const inRoot = worker.container.volumeMounts.find(({ mountPath }) => /^\/root(\/|$)/.test(mountPath));
   return {
     value: [{ fields: withoutDefaults(safe.value) }, metadata.value],
-    notes: [
-      ...notesOfComments([...policyComments(found), ...comments]),
+    notices: [
+      ...noticesOfComments([...policyComments(found), ...comments]),
       ...decision(
         inRoot !== undefined &&
           `${inRoot.mountPath} is not in the HOME of the pool's user. Mount it elsewhere, and set HOME in env.`,
       ),
-      ...[sidecars, initContainers, safe, metadata].flatMap(({ notes }) => notes),
-      ...networkPolicyNotes(draft, context.objects),
+      ...[sidecars, initContainers, safe, metadata].flatMap(({ notices }) => notices),
+      ...networkPolicyNotices(draft, context.objects),
     ],
   };
 }
 
 /** A policy may select the old pods as its subject, or as the peers of other pods. */
-function networkPolicyNotes({ name, worker, pod }: PoolDraft, objects: readonly SourceObject[]): readonly Note[] {
+function networkPolicyNotices({ name, worker, pod }: PoolDraft, objects: readonly SourceObject[]): readonly Notice[] {
   const { labels } = worker.workload.spec.template.metadata;
   const ofPool = { ...pod.podLabels, ...selectorOfPool(name) };
   const missesPool = (value: unknown): boolean =>
@@ -259,7 +267,7 @@ function networkPolicyNotes({ name, worker, pod }: PoolDraft, objects: readonly 
 }
 
 /** They are only suggested: a pool with a key that the chart does not allow runs no pods. */
-function metadataSection({ worker, pod }: PoolDraft): Noted<SpecSection> {
+function metadataSection({ worker, pod }: PoolDraft): WithNotices<SpecSection> {
   const { labels, annotations } = worker.workload.spec.template.metadata;
   const usable = (all: Record<string, string>, reserved: RegExp) =>
     Object.fromEntries(
@@ -275,7 +283,7 @@ function metadataSection({ worker, pod }: PoolDraft): Noted<SpecSection> {
     "For Services, policies and monitors. Arpeggio's allowedPodLabels and allowedPodAnnotations must list the keys.";
   return {
     value: { comments: Object.keys(suggested).length === 0 ? [] : [comment], suggested },
-    notes: [
+    notices: [
       ...remark(
         "Services, budgets and monitors that select the old pods miss the pool's. Select arpeggio.dev/pool there, or add podLabels.",
       ),

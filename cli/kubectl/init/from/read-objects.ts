@@ -8,7 +8,7 @@ import { formatFinding } from '../../../manifest/finding.ts';
 import { parseManifests } from '../../../manifest/parse-manifests.ts';
 import { readSource } from '../../../manifest/read-source.ts';
 import type { Cluster } from '../../cluster.ts';
-import { remark, type Note } from './notes.ts';
+import { remark, type Notice } from './notices.ts';
 import type { RunningContainer } from './running-workers.ts';
 import { sourceObjectsOf, titleOf, workloadsOf, type SourceObject, type Workload } from './workload.ts';
 
@@ -19,7 +19,7 @@ export interface Source {
   readonly selected?: readonly string[];
   /** The containers of one pod of the selected workload. */
   readonly running?: readonly RunningContainer[];
-  readonly notes: readonly Note[];
+  readonly notices: readonly Notice[];
 }
 
 export type ClusterSource = Source & { readonly workload: Workload };
@@ -58,10 +58,10 @@ export async function readFileSource(path: string): Promise<Source> {
   const problem = findings.find(({ message }) => !message.includes('contains no object'));
   if (problem !== undefined)
     throw new Unusable(`${formatFinding(problem)}. --from needs rendered manifests, as helm template prints them`);
-  return { name: file.name, objects: sourceObjectsOf(manifests.map(({ value }) => value)), notes: [] };
+  return { name: file.name, objects: sourceObjectsOf(manifests.map(({ value }) => value)), notices: [] };
 }
 
-/** Throws `Unusable` and `KubeError`. Related objects that the user may not read become notes. */
+/** Throws `Unusable` and `KubeError`. Related objects that the user may not read become notices. */
 export async function readClusterSource({ client, namespace }: Cluster, reference: string): Promise<ClusterSource> {
   const [, resource] =
     workloadResources.find(([names]) => names.test(reference.toLowerCase().replace(/[./].*/, ''))) ?? [];
@@ -71,10 +71,10 @@ export async function readClusterSource({ client, namespace }: Cluster, referenc
   const [workload] = workloadsOf(sourceObjectsOf([found]));
   if (workload === undefined)
     throw new Unusable(`there is no ${reference} in namespace ${namespace}; select another namespace with -n`);
-  const notes: Note[] = [];
+  const notices: Notice[] = [];
   const skip = (what: string) => (error: unknown) => {
     if (isKubeError(error, 'Forbidden'))
-      notes.push(...remark(`You may not read ${what}, so init did not consider that.`));
+      notices.push(...remark(`You may not read ${what}, so init did not consider that.`));
     else if (!isKubeError(error, 'NotFound')) throw error;
     return undefined;
   };
@@ -99,7 +99,7 @@ export async function readClusterSource({ client, namespace }: Cluster, referenc
     name: selected,
     selected: [selected],
     workload,
-    notes,
+    notices,
     objects: [workload, ...others.filter((each) => titleOf(each) !== selected)],
   };
 }
