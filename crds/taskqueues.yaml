@@ -671,6 +671,9 @@ spec:
                     - locations
                     - queueName
                     - isRefused
+                lacksBindings:
+                  description: True if the operator has created the RabbitMQ queue again and does not know its bindings. A Celery pool without pods then starts one, which declares them.
+                  type: boolean
                 movedFrom:
                   description: The broker queues that this TaskQueue used before spec.connection or spec.queueName changed. No pool serves them. A queue that is empty stays listed until an hour after the change.
                   maxItems: 8

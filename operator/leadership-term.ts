@@ -209,6 +209,7 @@ type Diagnoses = Pick<
   | 'deletedNamespaces'
   | 'brokerFacts'
   | 'valueStoreProblems'
+  | 'appBindings'
   | 'redisMemory'
   | 'redisMemoryVerdicts'
   | 'redisServers'
@@ -229,6 +230,7 @@ function createDiagnoses(timers: TermOptions['timers']): Diagnoses {
     deletedNamespaces: new DeletedNamespaces(),
     brokerFacts: new ConnectionFindings(),
     valueStoreProblems: new ConnectionFindings(),
+    appBindings: new ConnectionFindings(),
     redisMemory: new ConnectionFindings(),
     redisMemoryVerdicts: new ConnectionFindings(),
     redisServers: new ConnectionFindings(),

@@ -41,7 +41,7 @@ export const rabbitFamilies: readonly KeyFamily[] = [
   {
     keys: ['arp:wishes', 'arp:parked-queues', 'arp:nodes'],
     holds:
-      '`wishes`: how each queue is declared in RabbitMQ. `parked-queues`: which queues have messages waiting in ' +
+      '`wishes`: how each queue is declared and bound in RabbitMQ. `parked-queues`: which queues have messages waiting in ' +
       'Redis (`perKey` or `unique`). `nodes`: the names of workers',
     owner: 'a queue or a worker',
     lifetime:

@@ -164,6 +164,10 @@ export const taskQueueReasons = {
   QueueArgumentsDiffer:
     'The queue can be used, but its arguments in RabbitMQ differ from queueArguments, maxPriority or ' +
     'queueType. The message names one difference.',
+  BindingsMissing:
+    'The queue can be used, but it was created again in RabbitMQ, and lacks the bindings of its app until a pod ' +
+    'has started. Until then, tasks that are sent through an exchange are lost.',
+  BindingRefused: "The queue can be used, but RabbitMQ has refused one of its app's bindings. The message says why.",
   TasksLeftBehind:
     'The queue can be used, but its connection or queueName changed and tasks are still waiting in the old ' +
     'queue, which no pool serves.',
@@ -217,7 +221,7 @@ export const messagesKeptReasons = {
     'The queue has a length limit and drops its oldest messages when it is full, so tasks are lost. The ' +
     'message names the setting and what to do.',
   MessagesExpire: 'The queue drops messages that wait for too long, so tasks are lost.',
-  QueueExpires: 'RabbitMQ deletes the queue with its messages when it is unused for some time.',
+  QueueExpires: 'RabbitMQ deletes the queue with its messages when it is unused for some time, or has auto_delete.',
   LowDeliveryLimit:
     'The quorum queue drops a message after a few redeliveries, which happen when workers die or lose their ' +
     'connection.',
@@ -397,6 +401,7 @@ export const scalingDecisionReasons = {
     'Work is expected soon, and pods were started or kept for it because of autoscaling.startAhead or startBeforeExpiry.',
   OtherScaler: 'The pool yields to another program that resizes its Deployment.',
   VerifyTemplate: 'There is no work, but spec.verifyTemplate starts one pod to check a new pod template.',
+  DeclareBindings: 'There is no work, but one pod starts to declare the bindings that a RabbitMQ queue has lost.',
   ExpectedLoad: 'The adaptive policy keeps pods for the load that it expects, and a margin.',
   RecurringBursts: 'The adaptive policy keeps pods for bursts of tasks that recur.',
   KeptWarm: 'There is no work, but the adaptive policy keeps one pod for the next task.',

@@ -71,9 +71,9 @@ export function decidePoolSize(facts: SizeFacts, memory: SizeMemory): SizeDecisi
   verdict = ahead.verdict;
 
   // 5. `verifyTemplate` starts one pod to check a new pod template, unless that was refused or the pool is paused
-  //    [VerifyTemplate].
-  if (facts.needsVerifyingPod && verdict.replicas === 0)
-    verdict = { ...verdict, replicas: 1, reason: 'VerifyTemplate' };
+  //    [VerifyTemplate]. One pod also declares the bindings of a RabbitMQ queue, if only the app knows them
+  //    [DeclareBindings].
+  if (verdict.replicas === 0) verdict = withPodWithoutWork(verdict, facts);
 
   // 6. If another program keeps resizing the Deployment, the pool keeps the pods that it added and omits those that it
   //    removed, even beyond the spec's bounds [OtherScaler]. A paused pool does not yield, and work always gets one pod.
@@ -97,6 +97,11 @@ export function decidePoolSize(facts: SizeFacts, memory: SizeMemory): SizeDecisi
     recheckAtMs: Math.min(verdict.recheckAtMs ?? Infinity, learned.recheckAtMs, ahead.recheckAtMs, pollAtMs),
     memory: { ...kept, adaptive: learned.memory, ahead: ahead.memory, uncordoned },
   };
+}
+
+function withPodWithoutWork(verdict: ScalingVerdict, facts: SizeFacts): ScalingVerdict {
+  if (facts.needsVerifyingPod) return { ...verdict, replicas: 1, reason: 'VerifyTemplate' };
+  return facts.lacksBindings ? { ...verdict, replicas: 1, reason: 'DeclareBindings' } : verdict;
 }
 
 /**

@@ -66,6 +66,7 @@ export type ScalingReason =
   | 'IdleTimeout'
   | 'StartAhead'
   | 'VerifyTemplate'
+  | 'DeclareBindings'
   | 'OtherScaler'
   | 'ExpectedLoad'
   | 'RecurringBursts'

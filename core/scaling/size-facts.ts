@@ -19,6 +19,8 @@ export interface SizeFacts {
   readonly adaptive?: AdaptiveFacts | undefined;
   readonly ahead?: AheadFacts;
   readonly needsVerifyingPod?: boolean;
+  /** Whether a queue of the pool lacks bindings that only a pod can declare. */
+  readonly lacksBindings?: boolean;
   /** Present while the pool yields to it. */
   readonly otherScaler?: OtherScaler | undefined;
   /** Whether the connection is not ready, or would reject the workers' writes. */

@@ -1,5 +1,6 @@
 // The interface through which the operator uses the broker of a connection: it declares queues, publishes, reads depths
 // and requeues the messages of dead workers. `open.ts` chooses the Redis or the RabbitMQ implementation.
+import type { QueueBinding } from '#core/celery/wire-format.ts';
 import type { QueueFacts } from '#core/resources/task-queue/queue-facts.ts';
 import type { Destination } from '#core/workflow/state/destination.ts';
 import type { ServerFailure } from '../server-failure.ts';
@@ -20,6 +21,8 @@ export interface QueueDeclaration {
   readonly maxPriority?: number | undefined;
   /** Further arguments, under the broker's own names. */
   readonly arguments?: Readonly<Record<string, unknown>> | undefined;
+  /** The bindings that the queue's app declares. */
+  readonly bindings?: readonly QueueBinding[] | undefined;
 }
 
 export interface IdleCondition {
@@ -110,6 +113,10 @@ export interface OperatorBroker extends Pick<
    * message.
    */
   readonly prepare: ((declaration: QueueDeclaration) => Promise<string | undefined>) | undefined;
+  /** Declares the bindings of a queue that exists. Resolves to the broker's refusal of one. Only with `prepare`. */
+  readonly bind?: (declaration: QueueDeclaration) => Promise<string | undefined>;
+  /** Whether a queue exists. Only with `prepare`. */
+  readonly hasQueue?: (queue: string) => Promise<boolean>;
   /**
    * Deletes a queue if it is empty and gets no message for `idleMs`, and `confirm` then resolves to true. Resolves to
    * whether the queue is gone. Absent for a broker on which a queue exists only while it has a message.

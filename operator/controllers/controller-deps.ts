@@ -1,5 +1,6 @@
 // The interfaces between the operator and its controllers: the dependencies that every controller gets, and what a
 // controller's factory returns.
+import type { AppBindings } from '#core/celery/wire-format.ts';
 import type { Log } from '#core/base/log.ts';
 import type { Timers } from '#core/base/timers.ts';
 import type { ServerMemory } from '#core/connection/redis-memory.ts';
@@ -58,6 +59,8 @@ export interface ControllerDeps {
   readonly silent: ConnectionFindings<readonly UnresponsiveWorker[]>;
   readonly deletedNamespaces: DeletedNamespaces;
   readonly brokerFacts: ConnectionFindings<BrokerFacts>;
+  /** The bindings that the Celery pools of a connection have reported. */
+  readonly appBindings: ConnectionFindings<AppBindings>;
   /** Why the store for large values of a connection does not work. */
   readonly valueStoreProblems: ConnectionFindings<string>;
   /** The latest memory readings of each connection's Redis servers. */

@@ -1,6 +1,7 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { BrokerKeys } from '#io/brokers/broker-keys.ts';
 import { openAmqp, type AmqpTransport } from '#io/brokers/rabbitmq/amqp/amqp-transport.ts';
+import { DeclaredQueues } from '#io/brokers/rabbitmq/declarations/declared-queues.ts';
 import { republishPending } from '#io/brokers/rabbitmq/republish.ts';
 import { amqpMessage as message } from '../support/rabbitmq/amqp-messages.ts';
 import { rabbitFixture } from '../support/rabbitmq/rabbitmq.ts';
@@ -19,6 +20,33 @@ test('does not disturb the count of others that is asked for at the same time', 
   const queues = ['missing', 'q', 'missing too', 'q'];
   const counts = await Promise.all(queues.map((queue) => transport.waiting([queue])));
   expect(counts.map((count) => [...count.keys()])).toEqual([[], ['q'], [], ['q']]);
+});
+
+const topic = { type: 'topic', durable: true, autoDelete: false, arguments: {} };
+const sourcesOf = async (queue: string) =>
+  ((await rabbit.manage('GET', `/queues/VHOST/${queue}/bindings`)) as { source: string; routing_key: string }[])
+    .filter(({ source }) => source !== '')
+    .map(({ source, routing_key: key }) => `${source} ${key}`)
+    .sort();
+
+test('gets its bindings back from whoever creates it again, also those for delayed tasks', async () => {
+  const queues = new DeclaredQueues({ transport, client: redis.client(), prefix: 'bound:' });
+  const bindings = [{ exchange: 'work', key: 'image.*', declare: topic }];
+  await queues.declare({ queue: 'images', type: 'quorum', bindings });
+  await rabbit.manage('DELETE', '/queues/VHOST/images');
+  await queues.prepare({ queue: 'images' });
+  const delayed = ['#.image.*', '#.images'].map((key) => `celery_delayed_delivery ${key}`);
+  expect(await sourcesOf('images')).toEqual([...delayed, 'work image.*']);
+});
+
+test('is bound to an exchange as it exists, and a refused binding does not stop the others', async () => {
+  await rabbit.manage('PUT', '/exchanges/VHOST/older', { type: 'direct', durable: false });
+  const bindings = [
+    { exchange: 'undeclared', key: 'a' },
+    { exchange: 'older', key: 'b', declare: topic },
+  ];
+  expect(await transport.bind({ queue: 'q', bindings })).toMatch(/^exchange undeclared: .*no exchange/);
+  expect(await sourcesOf('q')).toEqual(['older b']);
 });
 
 test('does not keep back what gone workers left for others', async () => {

@@ -52,6 +52,7 @@ export const FULL_RUN_FILES: Readonly<Record<string, string>> = {
   'test/integration/operator/operator-admission.test.ts': 'an operator at its memory limit',
   'test/integration/operator/operator-memory.test.ts': 'an operator at its memory limit',
   'test/integration/rabbitmq/rabbitmq-chaos.test.ts': 'random breaks of connections to RabbitMQ',
+  'test/integration/settings-matrix/exchanges.test.ts': 'each kind of exchange, with a RabbitMQ that restarts empty',
   'test/integration/sent-canvases/celery-package-differential.test.ts': 'random canvases beside native Celery',
   'test/integration/sent-canvases/celery-package-plans.test.ts': 'random canvases, planned in both languages',
   'test/integration/sent-canvases/worker-driven-visibility.test.ts':

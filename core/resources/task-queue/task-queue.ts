@@ -206,6 +206,13 @@ export const taskQueueStatusSchema = z
     claim: queueClaimSchema
       .exactOptional()
       .describe('The Redis keys that the queue uses, which other namespaces cannot take even if Redis restarts empty.'),
+    lacksBindings: z
+      .boolean()
+      .exactOptional()
+      .describe(
+        'True if the operator has created the RabbitMQ queue again and does not know its bindings. A Celery pool ' +
+          'without pods then starts one, which declares them.',
+      ),
     movedFrom: z
       .array(
         z

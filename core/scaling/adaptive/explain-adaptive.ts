@@ -41,6 +41,7 @@ const sentences: Readonly<Record<string, string | undefined>> = {
   Rollout: 'the surplus pods stay until the rollout has finished',
   UnknownDepth: 'the size stays as it is while the depth of a queue is not known',
   OtherScaler: 'the pool yields to another program that resizes its Deployment',
+  DeclareBindings: 'one pod is declaring the bindings of a queue',
   VerifyTemplate: 'one pod is checking a new pod template',
   Stalled: 'tasks have waited much longer than predicted, so each of them gets a slot',
 };

@@ -107,6 +107,8 @@ const warnings: ReadonlySet<string | undefined> = new Set<TaskQueueReason>([
   'RedisMayEvict',
   'KeysOverlap',
   'QueueArgumentsDiffer',
+  'BindingsMissing',
+  'BindingRefused',
   'KeyRulesNotKept',
   'KeyNotFound',
   'WorkersIgnoreHeaders',

@@ -95,8 +95,7 @@ export function operatorBrokerOnRabbit(options: RabbitOperatorBrokerOptions): Ra
     setAside: async (queue, ids, forMs) => redisBroker.setAside?.(queue, ids, forMs),
     maintainKeyQueues: (queue) => parking.maintain(queue),
     readdress: async (queue) => (await left.send()) + (await sendLists({ client, lists, sender }, queue)),
-    prepare: (declaration) => queues.declare(declaration),
-    deleteIfIdle: (queue, condition) => transport.deleteIfIdle(queue, condition),
+    ...queueDeclarers(transport, queues),
     ...managementReaders(management),
     contentsOf: (queue) => contentsOnRabbit(options, queue),
     openCanvases: () => new RabbitCanvases({ transport, questions: workers.questions, client, prefix }),
@@ -105,6 +104,18 @@ export function operatorBrokerOnRabbit(options: RabbitOperatorBrokerOptions): Ra
       await Promise.all([workers.close(), parking.close()]);
       await transport.close();
     },
+  };
+}
+
+function queueDeclarers(
+  transport: AmqpTransport,
+  queues: DeclaredQueues,
+): Pick<RabbitOperatorBroker, 'prepare' | 'bind' | 'hasQueue' | 'deleteIfIdle'> {
+  return {
+    prepare: (declaration) => queues.declare(declaration),
+    bind: (declaration) => transport.bind(declaration),
+    hasQueue: async (queue) => (await transport.waiting([queue])).has(queue),
+    deleteIfIdle: (queue, condition) => transport.deleteIfIdle(queue, condition),
   };
 }
 

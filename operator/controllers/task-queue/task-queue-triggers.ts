@@ -27,6 +27,7 @@ export function subscribeTaskQueueTriggers(
     () => groups.close(),
     deps.canvasQueueLimits.subscribe((key) => running.enqueue(key)),
     brokerFacts.subscribe((ref) => enqueueOfConnection(deps, running, ref)),
+    deps.appBindings.subscribe((ref) => enqueueOfConnection(deps, running, ref)),
     deps.redisServers.subscribe((ref) => enqueueOfConnection(deps, running, ref)),
     deps.redisMemoryVerdicts.subscribe((ref) => enqueueOfConnection(deps, running, ref)),
     deps.queueDiagnoses.subscribe((ref) => enqueueDiagnosed(deps, running, ref)),

@@ -30,7 +30,12 @@ import { hasFirstVersionWorker } from '../../observed/workers/worker-capabilitie
 import { isServedByPool } from '../../observed/diagnoses/unserved-queues.ts';
 import { recountIntervalMs, findFormerLocations, type FormerLocation } from './former-locations.ts';
 import { claimQueue } from './queue-claim.ts';
-import { mismatchRecheckIntervalMs, QueueDeclarer } from './queue-declarer.ts';
+import {
+  bindingWarningsOf,
+  mismatchRecheckIntervalMs,
+  QueueDeclarer,
+  type DeclarationFindings,
+} from './queue-declarer.ts';
 import {
   clientLimitWarningsOf,
   countUntrackedInFlight,
@@ -70,8 +75,8 @@ export function createTaskQueueController(deps: ControllerDeps): ControllerSetup
         }
         const claim = await claimQueue(queue, deps);
         const stored = (await declarer.prepare(queue, deps)) ?? (await storeRules(queue, deps));
-        const difference = declarer.differenceOf(queue, deps);
-        const found = { claim, stored, difference, movedFrom: await findFormerLocations(queue, deps) };
+        const declared = declarer.findingsOf(queue, deps);
+        const found = { claim, stored, declared, movedFrom: await findFormerLocations(queue, deps) };
         return requeueFor(found, await writer.write(queue, statusOf(queue, { ...deps, flows }, found)));
       },
     },
@@ -91,23 +96,27 @@ export function createTaskQueueController(deps: ControllerDeps): ControllerSetup
 interface BrokerFindings {
   readonly claim: TaskQueueStatus['claim'];
   readonly stored: ConnectionFailure | 'Stored' | undefined;
-  readonly difference: string | undefined;
+  readonly declared: DeclarationFindings;
   readonly movedFrom: readonly FormerLocation[];
 }
 
-function requeueFor(
-  { stored, difference, movedFrom }: BrokerFindings,
-  later: Requeue | undefined,
-): Requeue | undefined {
+function requeueFor({ stored, declared, movedFrom }: BrokerFindings, later: Requeue | undefined): Requeue | undefined {
   if (stored !== undefined) return { requeueAfterMs: stored === 'Stored' ? verifyRulesAfterMs : retryIntervalMs };
   if (movedFrom.length > 0) return { requeueAfterMs: Math.min(recountIntervalMs, later?.requeueAfterMs ?? Infinity) };
-  return later ?? (difference === undefined ? undefined : { requeueAfterMs: mismatchRecheckIntervalMs });
+  // No event says that a pod of the queue has become ready.
+  if (declared.lacksBindings === true) return { requeueAfterMs: retryIntervalMs };
+  return (
+    later ??
+    ((declared.difference ?? declared.bindingRefusal) === undefined
+      ? undefined
+      : { requeueAfterMs: mismatchRecheckIntervalMs })
+  );
 }
 
 function statusOf(
   queue: TaskQueue,
   deps: ControllerDeps & { readonly flows: QueueFlows },
-  { claim, stored, difference, movedFrom }: BrokerFindings,
+  { claim, stored, declared, movedFrom }: BrokerFindings,
 ): TaskQueueStatus {
   const { connections, depths, brokerFacts, flows, nowMs } = deps;
   const { namespace, generation } = queue.metadata;
@@ -119,8 +128,9 @@ function statusOf(
     ...factsOf(queue, state, deps),
     // A write that fails on a failing connection only repeats that cause, with less detail.
     ...(typeof stored === 'object' && failureOf(state) === undefined ? { connectionState: stored } : {}),
-    ...defined({ difference }),
+    ...defined({ difference: declared.difference }),
     warnings: [
+      ...bindingWarningsOf(queueName, declared),
       ...clientLimitWarningsOf(redisServers),
       ...warningsOf(state, queueName, movedFrom),
       ...headerWarningsOf(queue, deps),
@@ -145,7 +155,7 @@ function statusOf(
     connection: ref.name,
     ...(movedFrom.length === 0 ? {} : { movedFrom: [...movedFrom] }),
     ...(conditions.length === 0 ? {} : { conditions: [...conditions] }),
-    ...defined({ redisServers, claim }),
+    ...defined({ redisServers, claim, lacksBindings: declared.lacksBindings || undefined }),
     ...numbers,
     ...diagnosesInStatus(deps.queueDiagnoses.get(ref)?.get(queue.metadata.name)?.diagnoses, numbers),
   };

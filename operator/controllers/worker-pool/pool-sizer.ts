@@ -19,7 +19,7 @@ import { adaptiveFactsOf } from './adaptive-observation.ts';
 import { isAdaptive, scalingSpecOf } from './pool-demand.ts';
 import type { PoolObservation } from './pool-observation.ts';
 
-export interface SizerDeps extends Pick<ControllerDeps, 'heldPods' | 'telemetry'> {
+export interface SizerDeps extends Pick<ControllerDeps, 'heldPods' | 'telemetry' | 'reflectors'> {
   readonly forecasts: Pick<Forecasts, 'of'>;
   readonly expiringForecasts: Pick<Forecasts, 'of'>;
   readonly taskTimes: TaskTimes;
@@ -51,6 +51,7 @@ export class PoolSizer {
       ...known,
       spec: scalingSpecOf(pool, taskMs),
       isPaused: pool.spec.paused === true,
+      lacksBindings: needsBindingPod(pool, this.#deps),
       seen: { replicas, ...defined({ demand, closedSlots, lastTaskAtMs }) },
       status: pool.status,
       adaptive: isAdaptive(pool) ? adaptiveFactsOf(seen, measured(), nowMs) : undefined,
@@ -91,4 +92,10 @@ function heldStepsOf(predictions: readonly Prediction[], expected: readonly Expe
 function missingPodsOf({ demand, pods }: PoolObservation, { memory, verdict }: SizeDecision): number {
   if (demand === undefined || demand.waiting + demand.held === 0) return 0;
   return (memory.adaptive?.state?.needed ?? verdict.replicas) - pods.filter(({ isReady }) => isReady).length;
+}
+
+/** A pause and a fixed size, also one of 0, are the user's choice. */
+function needsBindingPod({ metadata, spec }: WorkerPool, { reflectors }: SizerDeps): boolean {
+  if (spec.paused === true || spec.autoscaling === undefined) return false;
+  return spec.queues.some((name) => reflectors.taskQueues.get(`${metadata.namespace}/${name}`)?.status?.lacksBindings);
 }

@@ -78,6 +78,9 @@ function wireObjects(
       const names = new Set([change.object, change.previous].flatMap((pool) => pool?.spec.queues ?? []));
       for (const name of names) aroundQueue.wake(`${nameOf(change.key).namespace}/${name}`);
     }),
+    taskQueues.subscribe(({ key, object, previous }) => {
+      if (object?.status?.lacksBindings !== previous?.status?.lacksBindings) aroundQueue.wake(key);
+    }),
     taskQueues.subscribe((change) => {
       if (!isNewSpec(change)) return;
       aroundQueue.wake(change.key);

@@ -1,6 +1,7 @@
 """Reports the app's wire format and the options of its tasks to Redis, where `io/brokers/app-reports.ts` reads them.
 
-The wire format outlasts the pod, so that the operator counts and addresses the messages of a pool without pods.
+The wire format outlasts the pod, so that the operator counts and addresses the messages of a pool without pods, and
+binds its queues.
 """
 
 from __future__ import annotations
@@ -18,6 +19,7 @@ from .. import shared_with_operator as shared
 from ..connections.redis_errors import REDIS_ERRORS
 from ..full_redis.refused_calls import write_bounded
 from ..settings.wire_format import wire_format_of
+from ..user_app.app_bindings import bindings_of
 from ..user_app.app_routes import AppRoutes
 
 if TYPE_CHECKING:
@@ -32,6 +34,7 @@ class AppReport:
         self._pod = parts.pod
         self._app = app
         self._is_rabbitmq = parts.servers.is_rabbitmq
+        self._bindings = {'bindings': bindings_of(app, routes, self._pod.queues)} if self._is_rabbitmq else {}
         options = {name: {**route, **_expiry_of(app.tasks[name])} for name, route in routes.tasks.items()}
         self._tasks = json.dumps(options, default=str)
 
@@ -48,7 +51,7 @@ class AppReport:
 
     def _write(self) -> None:
         formats, tasks = self._prefix + shared.WIRE_FORMATS_KEY, self._prefix + shared.REPORTED_TASKS_KEY
-        wire_format = {'queues': self._pod.queues, **wire_format_of(self._app, self._is_rabbitmq)}
+        wire_format = {'queues': self._pod.queues, **wire_format_of(self._app, self._is_rabbitmq), **self._bindings}
         digest = hashlib.sha256(self._tasks.encode()).hexdigest()
         with contextlib.suppress(*REDIS_ERRORS):
             had_formats, *_ = write_bounded(

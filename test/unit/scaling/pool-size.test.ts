@@ -60,6 +60,12 @@ test.for<[string, number, Partial<SizeFacts>, object]>([
     { needsVerifyingPod: true },
     { verdict: { reason: 'VerifyTemplate' }, replicas: 1 },
   ],
+  [
+    'a queue without its bindings keeps one pod',
+    0,
+    { lacksBindings: true },
+    { verdict: { reason: 'DeclareBindings' }, replicas: 1 },
+  ],
   ['a closed connection adds no pod', 5, { isConnectionClosed: true }, { replicas: 1 }],
   ['a runtime conflict leaves no pod', 5, { hasRuntimeConflict: true }, { replicas: 0 }],
   ['a pod stays while its tasks are unknown', 0, { workers: undefined }, { replicas: 1 }],

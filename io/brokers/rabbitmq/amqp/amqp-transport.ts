@@ -13,6 +13,7 @@ import { createHealthCheck } from './health-check.ts';
 import { ReopeningChannel } from './reopening-channel.ts';
 import { ReconnectingConnection } from './reconnecting-connection.ts';
 import type { IdleCondition, QueueDeclaration } from '../../operator-broker.ts';
+import { bindQueue } from '../declarations/bind-queue.ts';
 import { compareQueue, prepareQueue } from '../declarations/prepare-queue.ts';
 import { Publisher, type AmqpPublication, type OnLateConfirm, type PublishOutcome } from './publisher.ts';
 import { deleteIdleQueue } from './delete-idle-queue.ts';
@@ -51,6 +52,8 @@ export interface AmqpTransport {
   checkForAlarm(): Promise<void>;
   /** Declares the queue as Celery would, if none has this name. An existing queue keeps its settings. */
   prepare(declaration: QueueDeclaration): Promise<void>;
+  /** See `OperatorBroker.bind`. */
+  bind(declaration: QueueDeclaration): Promise<string | undefined>;
   /**
    * Says in which argument an existing queue differs from the declaration. Undefined if in none, or if the account may
    * not check.
@@ -145,6 +148,7 @@ export function openAmqp(options: AmqpOptions): AmqpTransport {
       updateSingleActive(declaration);
       return prepareQueue(working, declaration);
     },
+    bind: (declaration) => bindQueue(working, declaration),
     compare: (declaration) => compareQueue(working, declaration),
     publish: (messages, onLateConfirm) => publisher.publish(messages, onLateConfirm),
     waiting: async (queues) => {

@@ -11,7 +11,7 @@ import type { SenderPorts } from '../reliable-sender.ts';
 const FULL_SECONDS = 15;
 
 export interface DeclaredQueuesPorts {
-  readonly transport: Pick<AmqpTransport, 'publish' | 'prepare' | 'compare'>;
+  readonly transport: Pick<AmqpTransport, 'publish' | 'prepare' | 'compare' | 'bind'>;
   /** The Redis that has the in-flight records. */
   readonly client: Redis;
   readonly prefix: string;
@@ -42,12 +42,16 @@ export class DeclaredQueues implements SenderPorts {
       ]),
     );
     await this.#transport.prepare(declaration);
-    return text === '{}' ? undefined : this.#transport.compare(declaration);
+    const { bindings: _bindings, ...settings } = wished;
+    return JSON.stringify(settings) === '{}' ? undefined : this.#transport.compare(declaration);
   }
 
   async prepare({ queue }: Pick<QueueWish, 'queue'>): Promise<void> {
-    const declaration = await withBrokerErrors(this.#client.hget(this.#keys.queueDeclarations, queue));
-    await this.#transport.prepare({ ...(JSON.parse(declaration ?? '{}') as Omit<QueueWish, 'queue'>), queue });
+    const stored = await withBrokerErrors(this.#client.hget(this.#keys.queueDeclarations, queue));
+    const declaration = { ...(JSON.parse(stored ?? '{}') as Omit<QueueWish, 'queue'>), queue };
+    await this.#transport.prepare(declaration);
+    // The TaskQueue controller may never see that the queue was missing.
+    if (declaration.bindings !== undefined) await this.#transport.bind(declaration);
   }
 
   publish(messages: readonly AmqpPublication[]): Promise<readonly Fate[]> {

@@ -54,12 +54,17 @@ async function bindDelivery(channel: Channel): Promise<void> {
  * Binds a queue to the delivery exchange, if the account may do so. Clients send delayed messages with the queue's name
  * in the routing key.
  */
-export async function bindToDelays(connection: ReconnectingConnection, queue: string): Promise<void> {
+export async function bindToDelays(
+  connection: ReconnectingConnection,
+  queue: string,
+  key: string = queue,
+): Promise<void> {
   const live = new ReopeningChannel(connection);
   try {
-    await (await live.get()).bindQueue(queue, delivery, `#.${queue}`);
+    await (await live.get()).bindQueue(queue, delivery, key.startsWith('#') ? key : `#.${key}`);
   } catch (error) {
-    if (!isForbidden(error)) throw error;
+    // The exchange is missing if the account may not declare it.
+    if (!isForbidden(error) && !isMissing(error)) throw error;
   } finally {
     await live.close();
   }

@@ -53,6 +53,7 @@ async function aCluster(waiting = 0) {
     deletedNamespaces: new DeletedNamespaces(),
     brokerFacts: silent,
     valueStoreProblems: silent,
+    appBindings: silent,
 
     timers: processTimers,
     probedPools: silent,
