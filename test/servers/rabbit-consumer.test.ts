@@ -310,6 +310,25 @@ describe('a worker on RabbitMQ', () => {
     expect(JSON.parse(again[0]!.text)).toMatchObject({ headers: { id: 'z1', [deathsHeader]: [0, 1] } });
   });
 
+  test('runs a requeued task although its copy in another queue of the exchange has succeeded', async () => {
+    const [billing, audit] = [await place(), await place()];
+    const declare = { type: 'fanout', durable: true, autoDelete: false, arguments: {} };
+    for (const { queue, transport } of [billing, audit])
+      await transport.bind({ queue, bindings: [{ exchange: 'orders', key: '', declare }] });
+    const { body } = JSON.parse(message('', 'order').text) as { body: string };
+    const properties = { content_type: 'application/json', headers: { id: 'order', task: 'demo' } };
+    const publication = { routing_key: '', payload: body, payload_encoding: 'base64', properties };
+    await rabbit.manage('POST', '/exchanges/VHOST/orders/publish', publication);
+    const first = await billing.open('pod-billing');
+    await first.settle([ended((await first.claim(1))[0])]);
+    expect(await billing.client.get('celery-task-meta-order')).toContain('SUCCESS');
+    const tap = audit.transport.tap(audit.queue);
+    for (const delivery of (await tap.take(1)).deliveries) tap.release(delivery, 'Back');
+    await tap.close();
+    await expect.poll(audit.left).toBe(1);
+    expect(idsOf(await (await audit.open('pod-audit')).claim(1))).toEqual(['order']);
+  });
+
   test('makes the queue of a next step that nobody has declared, as Celery does', async () => {
     const { queue, transport, open } = await place();
     const worker = await open('pod-g');

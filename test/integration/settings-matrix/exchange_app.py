@@ -77,4 +77,5 @@ def send_and_count():
 if __name__ == '__main__':
     from arpeggio_launcher.app_reports.app_description import describe
 
-    print(json.dumps({**describe(app), 'needsHome': False} if sys.argv[1] == 'describe' else send_and_count(), default=str))
+    output = {**describe(app), 'needsHome': False} if sys.argv[1] == 'describe' else send_and_count()
+    print(json.dumps(output, default=str))
