@@ -40,6 +40,9 @@ nameReference:
   - kind: StorageClass
     fieldSpecs:
       - { group: arpeggio.dev, kind: WorkerPool, path: spec/volumes/ephemeral/volumeClaimTemplate/spec/storageClassName }
+  - kind: Deployment
+    fieldSpecs:
+      - { group: arpeggio.dev, kind: WorkerPool, path: spec/workloadRef/name }
   - kind: PriorityClass
     fieldSpecs:
       - { group: arpeggio.dev, kind: WorkerPool, path: spec/priorityClassName }

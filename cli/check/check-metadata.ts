@@ -3,6 +3,7 @@
 import { isRawNumber } from '#core/base/json-text.ts';
 import { objectName } from '#core/resources/scalar-schemas.ts';
 import { unknownField } from '#core/resources/validation/spec-walk.ts';
+import { workloadNameRule } from '#core/resources/worker-pool/workload-ref.ts';
 import { findingOf, type Finding } from '../manifest/finding.ts';
 import { fieldsOf, type Manifest } from '../manifest/manifest.ts';
 
@@ -48,6 +49,7 @@ export function checkMetadata(manifest: Manifest): readonly Finding[] {
     if (!userFields.includes(key) && !serverFields.includes(key))
       reportError(`metadata.${pathSegmentOf(key)}`, unknownField(key, userFields));
   checkName(manifest, reportError);
+  checkWorkloadName(manifest, reportError);
   const { namespace } = fields;
   if (typeof namespace === 'string' ? !isNamespace(namespace) : isSet(namespace))
     reportError(
@@ -57,6 +59,13 @@ export function checkMetadata(manifest: Manifest): readonly Finding[] {
   checkStringMap(fields['labels'], 'metadata.labels', reportError);
   checkStringMap(fields['annotations'], 'metadata.annotations', reportError);
   return findings;
+}
+
+function checkWorkloadName({ value }: Manifest, reportError: ReportError): void {
+  const { kind, metadata, spec } = fieldsOf(value);
+  const { name } = fieldsOf(fieldsOf(spec)['workloadRef']);
+  if (kind === 'WorkerPool' && isSet(name) && name === fieldsOf(metadata)['name'])
+    reportError('metadata.name', workloadNameRule.message);
 }
 
 /** A key that a template rendered empty (null) counts as absent. */

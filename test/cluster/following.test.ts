@@ -40,10 +40,10 @@ function buildRelease(release: number) {
 }
 
 beforeAll(async () => {
+  const releases = [await buildRelease(1), await buildRelease(2)];
   const [operator, , , server] = await buildImages();
-  const images = [operator!, server!, await buildRelease(1), await buildRelease(2)];
   cluster = await openFullCluster(folder);
-  for (const image of images) await cluster.loadImage(image);
+  for (const image of [operator!, server!, ...releases]) await cluster.loadImage(image);
   await shell(`kubectl run redis --image=${REDIS_IMAGE} --port=6379 --expose --command -- redis-server --save '' --protected-mode no
     ${cluster.helm} install arpeggio ${REPOSITORY}/charts/arpeggio -n arpeggio-system --create-namespace --wait \
       --timeout 10m --set 'replicas=1,rootAndHostPathNamespaces={listed}'
@@ -77,7 +77,8 @@ async function follow(namespace: string, url: string): Promise<void> {
 }
 
 const describeWorker = (namespace: string) =>
-  shell(`kubectl exec -n ${namespace} deployment/pool -- sh -c 'echo $(id -u) $HOME $(ls -d /node 2>/dev/null)'`);
+  shell(`kubectl exec -n ${namespace} deployment/pool -- \
+    python -c 'import os; print(os.getuid(), os.environ["HOME"], os.path.exists("/node"))'`);
 
 test("a pool has the chart's image through an upgrade and a rollback under load, and each task runs once", async () => {
   await helm(`install shop ${app}/chart -n shop --create-namespace --wait`);
@@ -119,8 +120,8 @@ test('root and hostPath are kept only in a namespace that the chart lists', asyn
   await helm(`install shop ${app}/chart -n listed --create-namespace --set workers=0,redis=${urlOf(1)}`);
   await shell('kubectl delete -n listed deployment/shop-beat');
   await follow('listed', urlOf(1));
-  expect((await describeWorker('listed')).trim()).toBe('0 /cache /node');
-  expect((await describeWorker('shop')).trim()).toBe('1000 /cache');
+  expect((await describeWorker('listed')).trim()).toBe('0 /cache True');
+  expect((await describeWorker('shop')).trim()).toBe('1000 /cache False');
 });
 
 test("a pool that runs beat reports the chart's beat until that is stopped", async () => {

@@ -101,7 +101,8 @@ export class BeatController implements Controller {
     const { celery } = pool.spec;
     if (celery?.beat === undefined) return this.#removeBeat(key, pool);
     const isWatching = Object.values({ ...this.#beats }).every(({ isSynced }) => isSynced);
-    const facts = isWatching ? await this.#applyAndObserve(pool, celery.app) : undefined;
+    const isKnown = isWatching && !(await this.#deployerOf(key).workload.isPending(pool));
+    const facts = isKnown ? await this.#applyAndObserve(pool, celery.app) : undefined;
     if (facts === undefined) return { requeueAfterMs: startupPollIntervalMs };
     return facts.problem?.reason === 'Deleting' ? undefined : this.#report(key, facts);
   }

@@ -72,6 +72,11 @@ export class WorkerPoolController implements Controller {
       this.#forget(key);
       return undefined;
     }
+    if (await this.#stateOf(pool).workload.isPending(pool)) return { requeueAfterMs: problemRecheckMs };
+    return this.#reconcilePool(key, pool);
+  }
+
+  async #reconcilePool(key: string, pool: WorkerPool): Promise<Requeue | undefined> {
     const dueFractions = await this.#etaSampler.dueFractionsOf(pool);
     const nowMs = this.#deps.nowMs();
     const state = this.#stateOf(pool);

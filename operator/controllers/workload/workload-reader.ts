@@ -19,18 +19,27 @@ export class WorkloadReader {
     this.#deps = deps;
   }
 
-  /** The value is undefined for a pool without `workloadRef`. Throws `KubeError`. */
+  /**
+   * Whether the workload controller has yet to report the current template. The pool's spec is then about to change,
+   * so a status written now would describe a release that never existed. Throws `KubeError`.
+   */
+  async isPending(pool: WorkerPool): Promise<boolean> {
+    const name = pool.spec.workloadRef?.name;
+    if (name === undefined) return false;
+    const { name: reported, templateHash } = { ...pool.status?.workload };
+    return (
+      reported !== name || (templateHash !== undefined && (await this.#read(pool, name, templateHash)) === undefined)
+    );
+  }
+
+  /** Call it unless `isPending`. The value is undefined for a pool without `workloadRef`. Throws `KubeError`. */
   async podOf(pool: WorkerPool): Promise<Result<FollowedPod | undefined, PoolProblem>> {
     const name = pool.spec.workloadRef?.name;
     if (name === undefined) return ok(undefined);
-    const { workload } = { ...pool.status };
-    const pending = fail({ reason: 'Progressing', message: `the operator is reading Deployment ${name}` } as const);
-    if (workload?.name !== name) return pending;
-    const { templateHash, problems = [] } = workload;
-    if (templateHash === undefined)
+    const { templateHash, problems = [] } = { ...pool.status?.workload };
+    const template = templateHash === undefined ? undefined : await this.#read(pool, name, templateHash);
+    if (template === undefined)
       return fail({ reason: 'WorkloadNotFound', message: problems.map(({ message }) => message).join('; ') });
-    const template = await this.#read(pool, name, templateHash);
-    if (template === undefined) return pending;
     const followed = followWorkload(pool, template, this.#deps.config);
     return followed.ok ? followed : fail({ reason: 'WorkloadRefused', message: followed.error });
   }

@@ -23,17 +23,19 @@ function appWith({ prefix = '', secret = 'arpeggio', image = 'tasks' }) {
     WorkerPool: {
       ...container,
       queues: [queue, 'elsewhere'],
+      workloadRef: { name: `${prefix}app` },
       sidecars: [container],
       initContainers: [container],
       volumes: [{ secret: { secretName: secret } }, { image: { reference: image } }],
     },
     Workflow: run,
+    Deployment: {},
     WorkflowTemplate: { ...step, kwargs: { $parameter: 'options' } },
     CronWorkflow: { workflow: run },
   };
   return Object.entries(specs).map(([kind, spec]) => {
     const name = kind === 'TaskQueue' ? queue : `${prefix}app`;
-    return { apiVersion: 'arpeggio.dev/v1alpha1', kind, metadata: { name }, spec };
+    return { apiVersion: kind === 'Deployment' ? 'apps/v1' : 'arpeggio.dev/v1alpha1', kind, metadata: { name }, spec };
   });
 }
 

@@ -34,6 +34,12 @@ test('a pool whose queue is missing among the given TaskQueues gets a warning', 
   expect(withQueue('gpu').join()).toContain('correct the name');
 });
 
+test('a pool may follow a Deployment instead of naming an image, but not one of its own name', () => {
+  const spec = 'queues: [cpu]\nruntime: Celery\ncelery: { app: shop }\nworkloadRef: { name: shop }';
+  expect(check(object('WorkerPool', spec, 'pool'))).toEqual([]);
+  expect(check(object('WorkerPool', spec, 'shop')).join()).toContain("must differ from the pool's name");
+});
+
 test('maxReplicas 0 is refused with a pointer to paused', () => {
   expect(check(object('WorkerPool', 'queues: [cpu]\nautoscaling: { maxReplicas: 0 }')).join()).toContain('spec.paused');
 });
