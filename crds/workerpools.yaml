@@ -728,6 +728,13 @@ spec:
                       maximum: 64
                       format: int64
                       nullable: true
+                    check:
+                      description: What happens if the GPUs of a pod do not work. Workers check NVIDIA GPUs before their first task, and every few seconds afterwards. For other devices only the health that the device plugin reports is known. Report, the default, shows the result in the condition GpusUsable. With Require, such a pod also takes no tasks, and a release whose pods fail the check counts as failed. Skip turns off the check and the measurement, as for simulated GPUs.
+                      type: string
+                      enum:
+                        - Report
+                        - Require
+                        - Skip
                     products:
                       description: The device models that the pods may use, as values of the node label that names the model. Unless productLabel is set, that label is nvidia.com/gpu.product, nvidia.com/mig-1g.5gb.product, amd.com/gpu.product-name or gpu.intel.com/product. For other vendors it is <resource>.product. The default is any model.
                       minItems: 1
@@ -4229,7 +4236,7 @@ spec:
                   type: string
                   maxLength: 64
                 conditions:
-                  description: 'Ready: the pool matches its spec. ScalingLimited: the load needs more pods than maxReplicas allows. PodsSchedulable: every pod is scheduled. SettingsSafe, with runtime Celery: no setting of the app loses, duplicates or hides tasks. BeatSending, with celery.beat: a pod is sending the periodic tasks. WorkloadFollowed, with workloadRef: the Deployment exists, fits the pool and has no pods of its own.'
+                  description: 'Ready: the pool matches its spec. ScalingLimited: the load needs more pods than maxReplicas allows. PodsSchedulable: every pod is scheduled. SettingsSafe, with runtime Celery: no setting of the app loses, duplicates or hides tasks. BeatSending, with celery.beat: a pod is sending the periodic tasks. GpusUsable, with an accelerator: the GPUs of the pods work. WorkloadFollowed, with workloadRef: the Deployment exists, fits the pool and has no pods of its own.'
                   maxItems: 16
                   type: array
                   items:
@@ -4354,6 +4361,88 @@ spec:
                     - unknownSeconds
                     - since
                     - until
+                gpuFaults:
+                  description: Up to 20 pods whose GPUs do not work. While no worker reports, the last faults of the same release stay, except for lost GPUs.
+                  maxItems: 20
+                  type: array
+                  items:
+                    type: object
+                    properties:
+                      pod:
+                        type: string
+                        maxLength: 253
+                        description: The name of the pod.
+                      node:
+                        type: string
+                        maxLength: 253
+                        description: Its node.
+                      reason:
+                        type: string
+                        enum:
+                          - DriverMissing
+                          - DriverFailed
+                          - DriverUnresponsive
+                          - DevicesMissing
+                          - GpuLost
+                        description: The kind of fault, as in the condition GpusUsable.
+                      error:
+                        type: string
+                        maxLength: 300
+                        description: The error of the driver or the device plugin.
+                      takesTasks:
+                        type: boolean
+                        description: Whether the pod still takes tasks, because the check is not required.
+                    required:
+                      - pod
+                      - node
+                      - reason
+                      - error
+                      - takesTasks
+                    description: A pod.
+                  x-kubernetes-list-type: atomic
+                gpuUse:
+                  description: How much the GPUs are used while tasks run. Updated about once a minute.
+                  type: object
+                  properties:
+                    meanPercent:
+                      description: Mean GPU utilization while tasks ran. Absent if unknown.
+                      type: number
+                      minimum: 0
+                      maximum: 100
+                    peakMemoryBytes:
+                      description: Peak memory on one GPU. Absent if unknown.
+                      type: number
+                      minimum: 0
+                    sampledSeconds:
+                      type: integer
+                      minimum: 0
+                      maximum: 2147483647
+                      description: The time that meanPercent covers, summed over all devices.
+                      format: int64
+                    untouchedSeconds:
+                      type: integer
+                      minimum: 0
+                      maximum: 2147483647
+                      description: For how long tasks have run since a sample last showed any utilization.
+                      format: int64
+                    since:
+                      type: string
+                      maxLength: 64
+                      format: date-time
+                      description: When the measurement began. It begins again with each release.
+                    unknownBecause:
+                      description: 'Why pods report no utilization. Mig: NVIDIA reports none for MIG devices. Shared: other pods use the same GPU, by time slicing or MPS. OtherVendor: the devices are not from NVIDIA. OlderWorker: the worker is older than 0.9.0. NoReading: NVML or nvidia-smi is missing, or does not respond.'
+                      type: string
+                      enum:
+                        - Mig
+                        - Shared
+                        - OtherVendor
+                        - OlderWorker
+                        - NoReading
+                  required:
+                    - sampledSeconds
+                    - untouchedSeconds
+                    - since
                 podStart:
                   description: How long pods took from their creation until they could begin tasks. Absent until one was measured.
                   type: object

@@ -8898,6 +8898,19 @@ spec:
                             minimum: 0
                             maximum: 2147483647
                             format: int64
+                          gpuUse:
+                            description: Measured only for a step that had its GPUs to itself.
+                            type: object
+                            properties:
+                              meanPercent:
+                                description: Mean GPU utilization while tasks ran. Absent if unknown.
+                                type: number
+                                minimum: 0
+                                maximum: 100
+                              peakMemoryBytes:
+                                description: Peak memory on one GPU. Absent if unknown.
+                                type: number
+                                minimum: 0
                         required:
                           - step
                           - task

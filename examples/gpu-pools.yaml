@@ -22,7 +22,7 @@ spec:
   nodeSelector: { karpenter.sh/capacity-type: spot }
   concurrency: 4
   prefetch: 1 # no training waits in a busy pod
-  accelerator: { count: 8, perTask: 2 } # each process sees two of the eight
+  accelerator: { count: 8, perTask: 2, check: Require } # each process sees two of the eight
   autoscaling:
     policy: Adaptive
     maxReplicas: 4
@@ -41,7 +41,7 @@ spec:
   celery: { app: train, failOnStartupError: true, maxMemoryPerChild: 8Gi }
   nodeSelector: { karpenter.sh/capacity-type: on-demand }
   concurrency: 1
-  accelerator: { count: 2 }
+  accelerator: { count: 2, check: Require } # a pod whose GPUs do not work takes no task
   autoscaling: { policy: Adaptive, maxReplicas: 2 }
 ---
 apiVersion: arpeggio.dev/v1alpha1
@@ -58,7 +58,10 @@ metadata:
 spec:
   queues: [embed]
   image: 'registry.example/my-tasks:1' # tasks in TypeScript
-  accelerator: { resource: nvidia.com/mig-1g.5gb } # a seventh of an A100
+  # A seventh of an A100, on nodes that the GPU Operator has partitioned. A node autoscaler knows this resource and can start
+  # such nodes from zero. With the strategy mixed, use resource: nvidia.com/mig-1g.5gb, for which Karpenter needs a NodeOverlay.
+  accelerator: { resource: nvidia.com/gpu, check: Require }
+  nodeSelector: { nvidia.com/mig.config: all-1g.5gb } # the label of such a NodePool
   maxTasksPerChild: 1000 # against leaks: a thread is replaced after so many tasks,
   maxMemoryPerChild: 500Mi # or when it holds so much after one
   autoscaling: { policy: Adaptive, maxReplicas: 7, targetWait: 10s } # aims to begin 95 % of tasks within 10 s

@@ -39,7 +39,8 @@ metadata:
 spec:
   queues: [gpu]
   image: ghcr.io/arpeggio-dev/examples:0.9.0
-  accelerator: { resource: nvidia.com/gpu, count: 1 } # so its pods can only run on a node that has one
+  # Its pods can only run on a node with a GPU. The demo's GPUs are simulated, so there is nothing to check.
+  accelerator: { resource: nvidia.com/gpu, count: 1, check: Skip }
   # With startAhead a pod starts while the steps before train_model run. It waits for two minutes at most.
   autoscaling: { minReplicas: 0, maxReplicas: 2, scaleDownDelay: 30s, startAhead: 2m }
   resources:

@@ -12,6 +12,8 @@ import { ConfigError, parseConfig, type Config } from './config.ts';
 import { openConnections, type Connections } from './connections.ts';
 import { exitAfterHandlers } from './force-exit.ts';
 import { workerInfoOf } from './describe-config.ts';
+import { gpuSettingsOf } from './gpus/driver-library.ts';
+import { GpuMonitor } from './gpus/gpu-monitor.ts';
 import { openHealth } from './health.ts';
 import { LeaseManager } from './lease/lease-manager.ts';
 import { LoadTracker } from './lease/load-tracker.ts';
@@ -54,14 +56,14 @@ async function run(config: Config, log: Logger): Promise<number> {
   const connected = Promise.withResolvers<Connections>();
   const logCapture = openLogs(config, log, async (logs) => (await connected.promise).keptLogs.write(logs));
   const stopNotice = new StopNotice((err) => log.warn({ err }, 'could not tell the tasks that the worker is stopping'));
-  const { runners, connecting, loads } = await load(config, log, runnerFailed.resolve);
+  const { runners, connecting, loads, gpus } = await load(config, log, runnerFailed.resolve);
   state.loaded = runners;
   const connections = await connecting;
   isConnected = true;
   connected.resolve(connections);
   const about = traceAttributesOf(config);
   const tracing = await openTraces('arpeggio-worker', { ratio: config.traceRatio, about, log });
-  const { worker, lease } = openWorker(config, { runners, connections, log, tracing, logs: logCapture?.logs });
+  const { worker, lease } = openWorker(config, { runners, connections, log, tracing, logs: logCapture?.logs, gpus });
   loads.reportTo((report) => lease.reportStartup(report));
   // The first task may be the one that killed the last process, and may do so again at once.
   await Promise.all([lease.begun(), logCapture?.logs.flush()]);
@@ -120,23 +122,26 @@ async function requeueUnfinished({ broker }: Connections, podUid: string, log: L
     );
 }
 
-/** Loads the tasks, and begins to connect. */
+/** Checks the GPUs, loads the tasks, and begins to connect. */
 async function load(
   config: Config,
   log: Logger,
   onFailure: (failure: RunnerFailure) => void,
-): Promise<{ runners: Runners; connecting: Promise<Connections>; loads: LoadTracker }> {
+): Promise<{ runners: Runners; connecting: Promise<Connections>; loads: LoadTracker; gpus: GpuMonitor | undefined }> {
   const { pool, queues, concurrency } = config;
+  const gpuSettings = gpuSettingsOf(process.env);
+  const gpus = gpuSettings && new GpuMonitor(gpuSettings, log);
+  await gpus?.awaitCheck(config.podUid);
   const loads = new LoadTracker();
   let connecting: Promise<Connections> | undefined;
   const connect = (): Promise<Connections> => (connecting ??= openConnections(config, log));
   const runners = await loads.trackFirst(
     openRunners(config, log, loads, onFailure),
-    { pool, queues, slots: concurrency, busy: 0 },
+    { pool, queues, slots: concurrency, busy: 0, gpu: gpus?.report },
     async () => (await connect()).loadingLease,
   );
   log.info({ version, tasks: [...runners.tasks.keys()], queues, concurrency }, 'the tasks are loaded');
-  return { runners, connecting: connect(), loads };
+  return { runners, connecting: connect(), loads, gpus };
 }
 
 interface WorkerParts {
@@ -145,12 +150,13 @@ interface WorkerParts {
   readonly log: Logger;
   readonly tracing: OtlpTraces | undefined;
   readonly logs: WorkerPorts['logs'];
+  readonly gpus: GpuMonitor | undefined;
 }
 
 /** Wires the parts of the worker together, and starts its lease. */
 function openWorker(
   config: Config,
-  { runners, connections, log, tracing, logs }: WorkerParts,
+  { runners, connections, log, tracing, logs, gpus }: WorkerParts,
 ): { worker: TaskWorker; lease: LeaseManager } {
   const { connection, queues, concurrency, pool, podName, trackStarted, namespace, podUid } = config;
   const { consumer, logicalClock } = connections;
@@ -158,7 +164,7 @@ function openWorker(
   const tally = new TaskCounters();
   const identity = { hostname: `${pool}@${podName}`, version: facts.version, db: connection.broker.db };
   const heart = { ...identity, clock: logicalClock.memory, tally: tally.memory };
-  const leaseData = { incarnation: consumer.incarnation, pool, slots: concurrency, queues, heart };
+  const leaseData = { incarnation: consumer.incarnation, pool, slots: concurrency, queues, heart, gpu: gpus?.report };
   const { broker: address, results, amqp, ca, keyPrefix: prefix } = connection;
   const server = { address, results, amqp, ca, prefix, connectionFolder: config.connectionFolder };
   const lease = new LeaseManager({ ...server, ...leaseData }, log, {
@@ -170,7 +176,7 @@ function openWorker(
   const localPorts = { lease, heart: lease, tally, log, onShutDown: requestShutdown, newId: randomUUID, tracing, logs };
   const cgroup = new Cgroup();
   const worker = new TaskWorker(
-    { ...connections, ...runners, ...systemClock, ...localPorts, readMemory: () => cgroup.memory() },
+    { ...connections, ...runners, ...systemClock, ...localPorts, gpus, readMemory: () => cgroup.memory() },
     { queues, concurrency, hostname: identity.hostname, trackStarted, facts, pod: { namespace, podUid } },
   );
   const handleMissingTags = async (tags: readonly string[]): Promise<void> => {
@@ -178,6 +184,10 @@ function openWorker(
     worker.lose(lost);
     lease.claimed(tags.filter((tag) => !lost.includes(tag)));
   };
+  void gpus?.follow((report) => {
+    lease.reportGpu(report);
+    if (report.hasStopped) void worker.stopClaiming();
+  });
   return { worker, lease };
 }
 

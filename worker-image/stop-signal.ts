@@ -1,8 +1,12 @@
 // Catches the signal that tells the worker to drain and exit. It is imported before all other modules, so that an early
 // signal is not missed.
 import { existsSync, rmSync } from 'node:fs';
+import { gpuSettingsOf, useGkeDriver } from './gpus/driver-library.ts';
 import { restartBelowShell } from './init-process.ts';
 
+// Both replace the process, which would lose a signal that a listener has not handled yet.
+const gpus = gpuSettingsOf(process.env);
+if (gpus !== undefined) useGkeDriver(gpus);
 const marker = process.env['ARPEGGIO_STOP_MARKER'];
 if (marker !== undefined) restartBelowShell();
 

@@ -3,6 +3,7 @@
 import { truncateText } from '../base/truncate.ts';
 import { defined } from '../base/defined.ts';
 import { fieldsOf, jsonIn } from '../base/json-fields.ts';
+import { parseGpuSamples, type GpuSample } from '../gpus/gpu-use.ts';
 import { eventTtlMs, eventLimits, type AttemptEvent } from './attempt-event.ts';
 import { parseCanvasLinks } from './jobs/canvas-links.ts';
 
@@ -47,6 +48,8 @@ export interface AttemptEventBatch extends EventBatchWriter {
   readonly running?: readonly AttemptEvent[];
   /** Read at `atMs`. Absent without a memory limit, in batches that follow closely, and up to version 0.4.0. */
   readonly memory?: MemoryReading;
+  /** The samples since the last batch, if the worker measures its GPUs. */
+  readonly gpu?: readonly GpuSample[];
   /** Keyed by task id. */
   readonly tracebacks?: Readonly<Record<string, string>>;
   readonly notes: readonly AttemptEvent[];
@@ -79,6 +82,7 @@ export function decodeEventBatch(text: string): AttemptEventBatch | undefined {
       lostSinceMs: integerOf(fields['lostSinceMs']),
       running: parseEvents(fields['running']),
       memory: parseMemory(fields['memory']),
+      gpu: parseGpuSamples(fields['gpu']),
     }),
     tracebacks: Object.fromEntries(
       Object.entries(fieldsOf(fields['tracebacks'])).map(([id, each]) => [

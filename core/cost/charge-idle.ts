@@ -14,6 +14,8 @@ export interface ObservedPod extends PodSize {
   readonly mayBeBusy: boolean;
   /** Whether its lease has ever said that it ran a task. */
   readonly hasWorked: boolean;
+  /** Whether other pods may use its GPUs, so that its samples say nothing about its own tasks. */
+  readonly sharesGpus?: boolean;
 }
 
 export interface IdleChargeContext {

@@ -2,6 +2,7 @@
 // pool. `Charges` collects what the operator has charged while it processed one chunk of workers' reports, before it is
 // added to the totals in Redis.
 import { decodeTaskId } from '../base/task-id.ts';
+import { addGpuUse, parseGpuUse, type GpuUse } from '../gpus/gpu-use.ts';
 
 /** Milliseconds of slots and of GPUs, running and idle. */
 export interface Usage {
@@ -19,6 +20,8 @@ export interface Charge extends Usage {
   readonly run: string;
   readonly step: number;
   readonly task: string;
+  /** Absent without samples. */
+  gpuUse?: GpuUse;
 }
 
 /** Each millisecond of a pod belongs to exactly one of these categories. */
@@ -30,6 +33,8 @@ export type CostPart = (typeof costParts)[number];
 export interface PoolUsage {
   readonly slots: Record<CostPart, number>;
   readonly gpus: Record<CostPart, number>;
+  /** Absent without samples. */
+  gpuUse?: GpuUse;
 }
 
 export function emptyPoolUsage(): PoolUsage {
@@ -46,6 +51,8 @@ export function addPoolUsage(sum: PoolUsage, more: Partial<PoolUsage> | undefine
     sum.slots[part] += validAmountOf(more?.slots?.[part]);
     sum.gpus[part] += validAmountOf(more?.gpus?.[part]);
   }
+  const gpuUse = parseGpuUse(more?.gpuUse);
+  if (gpuUse !== undefined) sum.gpuUse = addGpuUse(sum.gpuUse, gpuUse);
   return sum;
 }
 

@@ -3,10 +3,11 @@
 import { truncateText } from '../base/truncate.ts';
 import { defined } from '../base/defined.ts';
 import { parseDurationMs } from '../base/duration.ts';
-import { jsonIn } from '../base/json-fields.ts';
+import { fieldsOf, jsonIn } from '../base/json-fields.ts';
 import { plainLine } from '../base/plain-text.ts';
 import { decodeTaskId } from '../base/task-id.ts';
 import { carrierTask } from '../celery/carrier.ts';
+import { addGpuUse, gpuUseOf, parseGpuUse, showGpuUse } from '../gpus/gpu-use.ts';
 import type { CostReport, UsageReport, StatusCost } from '../resources/workflow/cost.ts';
 import type { WorkflowStatus } from '../resources/workflow/workflow-status.ts';
 import { addUsage, validAmountOf, emptyCharge, type Charge, type Usage } from './charges.ts';
@@ -27,6 +28,7 @@ export function withCharges(before: RunCost | undefined, more: ReadonlyMap<numbe
   for (const known of before.steps) {
     const [sum, added] = [{ ...known }, more.get(known.step)];
     if (added !== undefined) addUsage(sum, added);
+    if (added?.gpuUse !== undefined) sum.gpuUse = addGpuUse(known.gpuUse, added.gpuUse);
     steps.set(known.step, sum);
   }
   return { total, steps: costliest([...steps.values()], costLimits.storedSteps) };
@@ -46,17 +48,18 @@ function costliest(steps: readonly Charge[], limit: number): readonly Charge[] {
  * four times. If attempts were interrupted, a list of their numbers in the same order follows, which 0.5.0 ignores.
  */
 export function packRunCost({ total, steps }: RunCost): string {
-  const list: (string | number)[] = [];
+  const list: unknown[] = [];
   pushUsage(list, total);
   for (const step of steps) {
     list.push(step.step, step.task);
     pushUsage(list, step);
   }
+  if (steps.some(({ gpuUse }) => gpuUse)) list.push({ gpuUse: steps.map(({ gpuUse }) => gpuUse) });
   if (total.interrupted === undefined) return JSON.stringify(list);
   return JSON.stringify([...list, [total, ...steps].map(({ interrupted = 0 }) => interrupted)]);
 }
 
-function pushUsage(list: (string | number)[], { slotMs, slotIdleMs, gpuMs, gpuIdleMs }: Usage): void {
+function pushUsage(list: unknown[], { slotMs, slotIdleMs, gpuMs, gpuIdleMs }: Usage): void {
   list.push(Math.round(slotMs), Math.round(slotIdleMs), Math.round(gpuMs), Math.round(gpuIdleMs));
 }
 
@@ -76,6 +79,7 @@ export function unpackRunCost(text: string | null | undefined): RunCost | undefi
     if (typeof task === 'string')
       steps.push({ run: '', step: Math.floor(validAmountOf(list[at])), task, ...usageAt(at + 2) });
   }
+  addStoredGpuUse(steps, list[4 + 6 * steps.length]);
   const total = usageAt(0);
   const counts: unknown = list.at(-1);
   for (const [at, usage] of Array.isArray(counts) ? [total, ...steps].entries() : []) {
@@ -83,6 +87,12 @@ export function unpackRunCost(text: string | null | undefined): RunCost | undefi
     if (interrupted > 0) usage.interrupted = interrupted;
   }
   return { total, steps };
+}
+
+/** An object directly after the steps has their GPU use, in the same order. Releases before 0.9.0 ignore it. */
+function addStoredGpuUse(steps: readonly Charge[], stored: unknown): void {
+  const uses = fieldsOf(fieldsOf(stored)['gpuUse']);
+  for (const [at, step] of steps.entries()) Object.assign(step, defined({ gpuUse: parseGpuUse(uses[at]) }));
 }
 
 /** `handlers` gives the names of errbacks, which workers report under the name of their carrier. */
@@ -98,6 +108,7 @@ export function showRunCost({ total, steps }: RunCost, { handlers = [] }: Workfl
       step: each.step,
       task: truncateText(plainLine(taskOf(each)), 253),
       ...showUsage(each),
+      ...defined({ gpuUse: showGpuUse(each.gpuUse) }),
     })),
   };
 }
@@ -120,7 +131,10 @@ export function runCostFromStatus(shown: CostReport): RunCost {
     gpuIdleMs: gpuSeconds.idle * 1_000,
     ...defined({ interrupted }),
   });
-  const steps = (shown.steps ?? []).map((each) => ({ run: '', step: each.step, task: each.task, ...usageOf(each) }));
+  const steps = (shown.steps ?? []).map(({ step, task, gpuUse, ...each }) => {
+    const usage = usageOf(each);
+    return { run: '', step, task, ...usage, ...defined({ gpuUse: gpuUse && gpuUseOf(gpuUse, usage.gpuMs) }) };
+  });
   return { total: usageOf(shown), steps };
 }
 

@@ -1,6 +1,8 @@
 // Converts the time of worker slots and GPUs that a pool has used into a PoolCost object of the data API, and defines
 // its columns in `kubectl get`.
 import { safeObjectName, secondsOf, taskObject, timeOf } from '../attempts/show/task-object.ts';
+import { defined } from '../base/defined.ts';
+import { formatGpuFigures, showGpuUse } from '../gpus/gpu-use.ts';
 import type { ApiObject } from '../queue-contents/api-object.ts';
 import type { Column } from '../queue-contents/table.ts';
 import type { CostSeconds, PoolCostFields } from '../resources/queue-contents/pool-cost.ts';
@@ -10,7 +12,7 @@ export type PoolCost = ApiObject<'PoolCost'> & PoolCostFields;
 
 export function showPoolCost(
   { namespace, pool, sinceMs }: { readonly namespace: string; readonly pool: string; readonly sinceMs: number },
-  { slots, gpus }: PoolUsage,
+  { slots, gpus, gpuUse }: PoolUsage,
 ): PoolCost {
   const gpuSeconds = toCostSeconds(gpus);
   return {
@@ -19,6 +21,7 @@ export function showPoolCost(
     since: timeOf(sinceMs),
     slotSeconds: toCostSeconds(slots),
     ...(gpuSeconds.total === 0 ? {} : { gpuSeconds }),
+    ...defined({ gpuUse: showGpuUse(gpuUse) }),
   };
 }
 
@@ -54,4 +57,21 @@ function columnsOf(title: string, field: 'slotSeconds' | 'gpuSeconds'): readonly
   }));
 }
 
-export const poolCostColumns = [...columnsOf('GPU', 'gpuSeconds'), ...columnsOf('Slot', 'slotSeconds')];
+const gpuUseColumns: readonly Column<PoolCost>[] = [
+  {
+    name: 'GPU-Utilization',
+    description: 'The mean utilization of the GPUs while tasks ran (gpuUse.meanPercent).',
+    cell: ({ gpuSeconds, gpuUse }) => gpuSeconds && formatGpuFigures(gpuUse).utilization,
+  },
+  {
+    name: 'GPU-Memory',
+    description: 'The peak memory on one GPU while tasks ran (gpuUse.peakMemoryBytes).',
+    cell: ({ gpuSeconds, gpuUse }) => gpuSeconds && formatGpuFigures(gpuUse).memory,
+  },
+];
+
+export const poolCostColumns = [
+  ...columnsOf('GPU', 'gpuSeconds'),
+  ...columnsOf('Slot', 'slotSeconds'),
+  ...gpuUseColumns,
+];

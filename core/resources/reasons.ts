@@ -271,6 +271,12 @@ export const workerPoolReadyReasons = {
   DevicesUnknown:
     'accelerator.perTask assigns GPUs to tasks and needs the UUIDs of the NVIDIA MIG devices, but nvidia-smi ' +
     'does not list them.',
+  GpuUnusable:
+    "With accelerator.check: Require, the GPUs of a new pod have failed the check. The message has the driver's " +
+    'error, the node and the remedy. The pod waits.',
+  GpuLost:
+    'With accelerator.check: Require, a running pod has lost a GPU. It finishes its tasks, takes no more, and counts ' +
+    'as no capacity. The status is True while another pod works.',
   AppNotImportable: 'The Celery app of spec.celery.app cannot be imported; the message says why.',
   CertificateRefused:
     'A Celery pod rejects the TLS certificate of the broker or result store, for example because the ' +

@@ -32,9 +32,10 @@ export function planRemoval(
   const stale = new Set(uidsOf(({ uid, cordonMs }) => cordonMs > 0 && uncordoned.includes(uid)));
   const pods = workers.map((pod) => (stale.has(pod.uid) ? { ...pod, isCordoned: false } : pod));
   const { cordoned: chosen, ...plan } = planScaleIn(pods, { replicas, wanted, maxReplicas });
-  const cordoned = new Set(chosen.filter((uid) => !stale.has(uid)));
+  const outOfService = uidsOf(({ isOutOfService }) => isOutOfService === true);
+  const cordoned = new Set([...chosen.filter((uid) => !stale.has(uid)), ...outOfService]);
   const toCordon = uidsOf(({ uid, cordonMs }) => cordoned.has(uid) && cordonMs < renewBelowMs);
   const toUncordon = uidsOf(({ uid, cordonMs }) => !cordoned.has(uid) && cordonMs > 0);
-  const recheckAtMs = chosen.length > 0 ? nowMs + cordonPollIntervalMs : Infinity;
+  const recheckAtMs = chosen.length + outOfService.length > 0 ? nowMs + cordonPollIntervalMs : Infinity;
   return { toCordon, toUncordon, uncordoned: toUncordon, recheckAtMs, ...plan };
 }

@@ -51,6 +51,8 @@ export type ScaleInWait = 'BusyPods' | 'Rollout' | 'Rest';
 export interface CordonablePod extends ScaleInPod {
   /** The remaining time of the worker's cordon, during which it takes no tasks. */
   readonly cordonMs: number;
+  /** Whether it stays cordoned even if the pool keeps it, because it has lost a required GPU. */
+  readonly isOutOfService?: boolean;
 }
 
 /**

@@ -56,6 +56,7 @@ export function setClusterGauges(
   for (const pool of workerPools) setPodStartGauge(pool, set);
   for (const pool of workerPools) setAdaptiveGauges(pool, set);
   for (const pool of workerPools) setEjectionGauges(pool, set);
+  for (const pool of workerPools) setGpuGauges(pool, set);
   setBrokerGauges(taskQueues, set);
   const counted: readonly RunsWithStatus[] = [
     ...workflows.map(({ metadata: { namespace }, status }) => ({ namespace, runs: 1, status })),
@@ -150,6 +151,14 @@ function setEjectionGauges({ metadata: { namespace, name: pool }, status }: Work
   }
   for (const node of failingNodesOf(ejections).keys())
     set('arpeggio_pool_node_failing', { namespace, pool, worker_node: node }, 1);
+}
+
+function setGpuGauges({ metadata: { namespace, name: pool }, status = {} }: WorkerPool, set: SetGauge): void {
+  for (const { pod, node, reason, error } of status.gpuFaults ?? [])
+    set('arpeggio_pool_gpu_fault', { namespace, pool, worker_pod: pod, worker_node: node, reason, error }, 1);
+  const { meanPercent, peakMemoryBytes } = status.gpuUse ?? {};
+  set('arpeggio_pool_gpu_utilization_ratio', { namespace, pool }, meanPercent && meanPercent / 100);
+  set('arpeggio_pool_gpu_memory_peak_bytes', { namespace, pool }, peakMemoryBytes);
 }
 
 function setBeatGauge({ metadata, status }: WorkerPool, set: SetGauge): void {

@@ -13,7 +13,7 @@ import { cacheMetrics } from './cache-metrics.ts';
 
 /**
  * The labels that metrics may have, and what each means. All have low cardinality. There is none for the id of a task
- * or a Workflow, because each of those would leave series behind forever. Only the few pods that were ejected are named.
+ * or a Workflow, because each of those would leave series behind forever. Only the few pods with a fault are named.
  */
 export const metricLabels = {
   namespace: 'The namespace of the object.',
@@ -23,9 +23,10 @@ export const metricLabels = {
     'The name of the task. At most `metrics.taskNames` names (a Helm chart value, default 100) are reported ' +
     'for each namespace, and all further ones are reported as `(other)`. After a task has not run for an hour, ' +
     'its name can be dropped in favour of a new one.',
-  worker_pod: 'The name of an ejected pod. At most 20 are reported for each pool.',
+  worker_pod: 'The name of a pod that was ejected or has a GPU fault. At most 20 are reported for each pool.',
   worker_node: 'The node of that pod.',
   error_type: 'The class of the error for which it was ejected.',
+  error: "The error of that pod's GPU driver.",
   schedule: 'The name of the CronWorkflow.',
   state: 'The state or category that is counted; see the metric for its values.',
   kind: 'Which pods are counted, or the kind of the object; see the metric.',
@@ -177,6 +178,21 @@ export const metrics = {
     help:
       'How long GPUs and other devices of the pool were `busy`, `idle` or `unknown`, summed over all devices, as ' +
       'shown in `status.deviceTime`. Updated every five minutes.',
+  },
+  arpeggio_pool_gpu_fault: {
+    type: 'Gauge',
+    labels: ['namespace', 'pool', 'worker_pod', 'worker_node', 'reason', 'error'],
+    help: '1 for each pod in `status.gpuFaults`.',
+  },
+  arpeggio_pool_gpu_utilization_ratio: {
+    type: 'Gauge',
+    labels: ['namespace', 'pool'],
+    help: 'Mean GPU utilization while tasks ran, as in `status.gpuUse`. Absent if unknown.',
+  },
+  arpeggio_pool_gpu_memory_peak_bytes: {
+    type: 'Gauge',
+    labels: ['namespace', 'pool'],
+    help: 'Peak memory on one GPU, as in `status.gpuUse`. Absent if unknown.',
   },
   arpeggio_workflows: {
     type: 'Gauge',

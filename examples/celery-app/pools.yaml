@@ -49,7 +49,7 @@ spec:
   runtime: Celery
   image: ghcr.io/arpeggio-dev/celery-app:0.9.0
   celery: { app: tasks, failOnStartupError: true, args: [--loglevel=INFO] }
-  accelerator: { count: 1 } # one nvidia.com/gpu for each pod, so it runs where there is one
+  accelerator: { count: 1, check: Skip } # one nvidia.com/gpu for each pod; the demo's are simulated, so there is nothing to check
   autoscaling: { minReplicas: 0, maxReplicas: 2, scaleDownDelay: 30s }
 ---
 apiVersion: arpeggio.dev/v1alpha1

@@ -15,7 +15,7 @@ spec:
     app: tasks
     failOnStartupError: true # a release whose model cannot load stops its rollout
     allowChildProcesses: true # for the workers of the DataLoader
-  accelerator: { count: 1 } # remove this line if you have no GPUs
+  accelerator: { count: 1 } # remove this line if you have no GPUs; add check: Require if you have
   sharedMemory: 1Gi
   autoscaling: { policy: Adaptive, maxReplicas: 2 }
   ejection:

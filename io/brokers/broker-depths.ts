@@ -2,6 +2,7 @@
 // polls these to scale WorkerPools and to write the status of TaskQueues.
 import type { StoredEjection } from '#core/attempts/ejection.ts';
 import type { StartupReport } from '#core/execution/startup-report.ts';
+import type { GpuReport } from '#core/gpus/gpu-report.ts';
 import type { WorkReport } from '#core/scaling/task-time.ts';
 import type { KeyQueuesReading } from './keyed-queues/key-queues.ts';
 import type { ScheduleReading } from './schedule.ts';
@@ -57,6 +58,8 @@ export interface WorkerLease extends StartupReport {
   readonly lacksResults?: true;
   /** How far the worker's clock is ahead of cluster time. Absent if it is right, and before 0.8.0. */
   readonly clockOffsetSeconds?: number;
+  /** Absent if the worker leaves GPUs alone, and before 0.9.0. */
+  readonly gpu?: GpuReport;
 }
 
 /** The per-key queues of a queue with `perKey` or `unique`, as of their last maintenance. */

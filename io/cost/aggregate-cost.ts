@@ -2,6 +2,7 @@
 // GPUs to runs and pools, and returns the Redis commands that update the totals. The caller commits them together with
 // its other writes.
 import { attemptRetention } from '#core/attempts/aggregate/retention-limits.ts';
+import { chargeGpuUse } from '#core/cost/charge-gpu-use.ts';
 import { chargeIdleTime, withLastSeen, type IdleChargeContext } from '#core/cost/charge-idle.ts';
 import { chargeWork, type WorkChargeContext, type PodWork } from '#core/cost/charge-work.ts';
 import { addPoolUsage, Charges, emptyPoolUsage } from '#core/cost/charges.ts';
@@ -74,6 +75,8 @@ async function chargePods(
   };
   for (const [name, work] of works)
     changed.set(name, withLastSeen(name, chargeWork(accountOf(name), work, context), context));
+  for (const [name, work] of works)
+    if (context.podNamed(name)?.sharesGpus !== true) chargeGpuUse(work, accountOf(name).pool, context.charges);
   const idleCandidates = isAll ? [...stored.keys(), ...pods] : pods;
   for (const [name, account] of chargeIdleTime(new Map(idleCandidates.map((name) => [name, accountOf(name)])), context))
     changed.set(name, account);

@@ -12,6 +12,8 @@ export interface PodFacts {
   /** The first sidecar or init container that fails to start, and Kubernetes' message about it. */
   readonly failingContainer?: { readonly name: string; readonly said: string };
   readonly isReady: boolean;
+  /** Describes the required check of its GPUs that keeps its worker from starting. */
+  readonly gpuFault?: string;
   /** Set while its worker reports that its first process is loading, which may take any time. */
   readonly isLoading?: boolean;
   /** Whether the container is running and has passed its startup probe, if it has one. */

@@ -39,6 +39,8 @@ export interface PoolReadyFacts {
   readonly keyRulesVersion?: number;
   /** Describes the pods whose workers have stopped reporting. They are not in `pods`. */
   readonly unresponsive?: string;
+  /** Describes the pods that have lost a required GPU. They are not in `pods`. */
+  readonly lostGpu?: string;
   /** Describes a draining pod that is cut off. It is no replica, so it does not make the pool stuck. */
   readonly cutOff?: string;
   /** The main container of the pods. Default: `worker`. */

@@ -24,6 +24,7 @@ const checks: readonly Check[] = [
   podsAreRefused,
   sideContainerFails,
   imageCannotBePulled, // Before crashes: a pod that never started has none.
+  gpusFailCheck,
   findImageProblem, // Before the next two, whose messages are less specific.
   containerCannotBeCreated,
   containerCrashes,
@@ -75,10 +76,12 @@ function judgeWorkers({
   cutOff,
   unresponsive = cutOff,
   refusedWrite,
+  lostGpu,
 }: PoolReadyFacts): Verdict | undefined {
   if (replicas === 0 && cutOff === undefined) return undefined;
   const status = readyReplicas > 0 || replicas === 0 ? 'True' : 'False';
   if (unresponsive !== undefined) return verdict(status, 'WorkerUnresponsive', unresponsive);
+  if (lostGpu !== undefined) return verdict(status, 'GpuLost', lostGpu);
   return refusedWrite === undefined ? undefined : verdict(status, 'WorkerWriteRefused', refusedWrite);
 }
 
@@ -138,6 +141,11 @@ function imageCannotBePulled({ pods, image }: PoolReadyFacts): PoolProblem | und
   const detail = pod.waitingMessage ?? pod.waitingReason ?? '';
   const message = `the image ${image} cannot be pulled for pod ${pod.name}: ${detail}. Correct spec.image, or name the registry's credentials in spec.imagePullSecrets`;
   return { reason: 'ImagePullFailed', message };
+}
+
+function gpusFailCheck({ pods }: PoolReadyFacts): PoolProblem | undefined {
+  const message = pods.find(({ gpuFault }) => gpuFault !== undefined)?.gpuFault;
+  return message === undefined ? undefined : { reason: 'GpuUnusable', message };
 }
 
 const createErrorReasons = new Set(['CreateContainerConfigError', 'CreateContainerError', 'RunContainerError']);

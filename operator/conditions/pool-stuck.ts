@@ -88,6 +88,7 @@ function findStuckCause(facts: PoolReadyFacts, nowMs: number): Omit<StuckPool, '
   if (problem !== undefined) return { condition: 'Ready', ...problem };
   if (facts.unresponsive !== undefined)
     return { condition: 'Ready', reason: 'WorkerUnresponsive', message: facts.unresponsive };
+  if (facts.lostGpu !== undefined) return { condition: 'Ready', reason: 'GpuLost', message: facts.lostGpu };
   const unschedulable = facts.pods.filter(
     ({ unscheduledSinceMs = nowMs }) => nowMs - unscheduledSinceMs >= schedulingTimeoutMs,
   );

@@ -15,6 +15,7 @@ import type { ConnectionFindings } from '../connections/connection-findings.ts';
 import type { ConnectionRegistry } from '../connections/connection-registry.ts';
 import type { HeldPods } from '../reporting/cost/held-pods.ts';
 import type { RunCosts } from '../reporting/cost/run-costs.ts';
+import type { UnreadGpuUse } from '../reporting/cost/unread-gpu-use.ts';
 import type { Depths } from '../maintenance/depths/depths.ts';
 import type { BrokerFacts } from '../maintenance/depths/broker-facts.ts';
 import type { StalledQueues } from '../maintenance/depths/stalled-queues.ts';
@@ -78,6 +79,8 @@ export interface ControllerDeps {
   readonly runCosts: Pick<RunCosts, 'statusCostOf'>;
   /** The runs for which pools keep pods that `startAhead` has started. */
   readonly heldPods: Pick<HeldPods, 'setHolds'>;
+  /** The GPU samples of pools that their status does not include yet. */
+  readonly unreadGpuUse?: Pick<UnreadGpuUse, 'take'>;
   /** The live CanvasRuns: runs that have no Workflow object. */
   readonly canvasRuns: CanvasRunRegistry;
   readonly ports: TermPorts;

@@ -14,6 +14,10 @@ export function productLabelsOf(resource: string): readonly string[] {
   return [...(vendorLabel === undefined ? [] : [vendorLabel]), `${resource}.product`];
 }
 
+export function isNvidia(resource: string): boolean {
+  return resource.startsWith('nvidia.com/');
+}
+
 const vendorLabels: ReadonlyMap<string, string> = new Map([
   ['amd.com', 'amd.com/gpu.product-name'],
   ['gpu.intel.com', 'gpu.intel.com/product'],

@@ -16,6 +16,7 @@ export interface Deployment extends KubeObject {
           readonly command?: readonly string[];
           readonly args?: readonly string[];
           readonly env?: readonly { readonly name: string; readonly value?: string }[];
+          readonly resources?: { readonly limits?: Readonly<Record<string, string>> };
           readonly readinessProbe?: object;
           readonly startupProbe?: { readonly exec?: { readonly command?: readonly string[] } };
         }[];
@@ -89,6 +90,11 @@ export interface ContainerStatus {
     readonly terminated?: TerminatedState;
   };
   readonly lastState?: { readonly terminated?: TerminatedState };
+  /** The container's devices, by resource name. */
+  readonly allocatedResourcesStatus?: readonly {
+    readonly name: string;
+    readonly resources?: readonly { readonly resourceID: string; readonly health?: string }[];
+  }[];
 }
 
 export interface TerminatedState {

@@ -23,6 +23,7 @@ const containerStatus: FieldMask<ContainerStatus> = {
   started: true,
   state: { waiting: true, running: true, terminated },
   lastState: { terminated },
+  allocatedResourcesStatus: true,
 };
 
 const podFields: FieldMask<Pod> = {

@@ -8,7 +8,7 @@ import os
 import signal
 import sys
 
-from .shared_with_operator import DESCRIBE_OPTION
+from .shared_with_operator import DESCRIBE_OPTION, GKE_DRIVER_FOLDER
 from .startup.image_check import import_celery, refuse_release, require_python
 from .startup.process_title import show_celery_command
 
@@ -16,8 +16,15 @@ from .startup.process_title import show_celery_command
 def main() -> None:
     # Until Celery listens for signals, the first process of a container would ignore SIGTERM.
     signal.signal(signal.SIGTERM, lambda *_: os._exit(143))
-    show_celery_command(sys.argv[1:])
     require_python()
+    from .pod import Pod
+
+    pod = Pod(os.environ)
+    if pod.gpus:
+        from .gpus.search_path import use_gke_driver
+
+        use_gke_driver(pod.gpus.get('gkeFolder', GKE_DRIVER_FOLDER))
+    show_celery_command(sys.argv[1:])
     if sys.argv[1:2] == [DESCRIBE_OPTION]:
         from .app_reports.app_description import print_description
 
@@ -29,10 +36,8 @@ def main() -> None:
         fork_worker(os.environ.pop('ARPEGGIO_STOP_MARKER'))
 
     from .liveness.hang_guard import HangGuard
-    from .pod import Pod
     from .startup import native_threads  # noqa: F401
 
-    pod = Pod(os.environ)
     if sys.argv[3:4] == ['beat']:
         import_celery('prefork')
         from .beat.run_beat import run_beat
@@ -40,12 +45,17 @@ def main() -> None:
         sys.exit(run_beat(pod, sys.argv[1:]))
     guard = HangGuard(pod.options.get('hangingSeconds') or 60)
     guard.start_process()
+    gpu_monitor = None
+    if pod.gpus:
+        from .gpus.monitor import start_monitor
+
+        gpu_monitor = start_monitor(pod.gpus)
     import_celery(pod.pool_type)
     try:
         from .run_worker import run_worker
     except ImportError as error:
         refuse_release('lacks a module or attribute that Arpeggio needs ({})'.format(error))
-    sys.exit(run_worker(pod, guard, sys.argv[1:]))
+    sys.exit(run_worker(pod, guard, gpu_monitor, sys.argv[1:]))
 
 
 if __name__ == '__main__':

@@ -28,6 +28,8 @@ class Pod:
         self.acks_late: bool = self.options.get('acks') != 'Early'
         self.keeps_result_store = bool(self.options.get('keepsResultBackend'))
         self.ejection: dict[str, Any] = json.loads(env.get('ARPEGGIO_EJECTION') or '{}')
+        # `GpuSettings` of `core/gpus/gpu-report.ts`. Empty if the worker leaves GPUs alone.
+        self.gpus: dict[str, Any] = json.loads(env.get('ARPEGGIO_GPUS') or '{}')
         self.fails_on_startup_error = bool(self.options.get('failOnStartupError'))
         self.keep_logs = env.get('ARPEGGIO_KEEP_LOGS') or 'Failures'
         self.connection_folder = env.get('ARPEGGIO_CONNECTION_DIR') or '/etc/arpeggio/connection'

@@ -11,7 +11,7 @@ import os
 import sys
 import threading
 import time
-from typing import Any, Callable
+from typing import TYPE_CHECKING, Any, Callable
 
 import celery.bin.celery as celery_program
 from celery import signals
@@ -51,10 +51,14 @@ from .user_app.app_routes import AppRoutes
 from .user_app.broadcast_queues import consume_broadcasts
 from .worker_parts import WorkerParts
 
+if TYPE_CHECKING:
+    from .gpus.monitor import Lines
+    from .gpus.watch import GpuWatch
 
-def run_worker(pod: Pod, guard: HangGuard, argv: list[str]) -> Any:
+
+def run_worker(pod: Pod, guard: HangGuard, gpu_monitor: Lines | None, argv: list[str]) -> Any:
     """`argv` are the arguments of `celery -A app worker …`. Returns what Celery's `main` returns."""
-    share_devices(pod)
+    gpus = _await_gpu_check(pod, gpu_monitor)
     disable_strict_check_for_ca_file(pod)
     wait_for_right_certificates(pod)
     servers = Servers(pod, os.environ)
@@ -70,6 +74,8 @@ def run_worker(pod: Pod, guard: HangGuard, argv: list[str]) -> Any:
         replace_all(replacements)
         parts.logs.begin()
         _connect_signals(parts)
+        if gpus:
+            _follow_gpus(parts, gpus)
         signals.celeryd_after_setup.connect(functools.partial(pass_on_launcher, in_flight, argv[1]), weak=False)
         sys.argv = command_of(pod, argv)
         with contextlib.closing(parts.schedule):
@@ -85,6 +91,23 @@ def run_worker(pod: Pod, guard: HangGuard, argv: list[str]) -> Any:
         parts.intake.end()
         in_flight.close()
         parts.startup.exit_if_failed()
+
+
+def _await_gpu_check(pod: Pod, monitor: Lines | None) -> GpuWatch | None:
+    if not monitor:
+        share_devices(pod)
+        return None
+    from .gpus.watch import GpuWatch
+
+    gpus = GpuWatch(pod, monitor)
+    gpus.await_check()
+    gpus.shares = share_devices(pod)
+    return gpus
+
+
+def _follow_gpus(parts: WorkerParts, gpus: GpuWatch) -> None:
+    parts.lease.gpu_report = gpus.report
+    signals.worker_ready.connect(lambda sender, **_: _start_thread(gpus.follow_for_ever, parts, sender), weak=False)
 
 
 def _run_celery() -> Any:

@@ -306,6 +306,20 @@ MAX_TRACEBACKS_OF_KIND = 10
 MAX_EVENTS_IN_BATCH = 500
 MAX_WAITING_EVENTS = 20000
 
+# GPUs (core/gpus/)
+GKE_DRIVER_FOLDER = "/usr/local/nvidia"
+GPU_REFUSAL_REASON = "GpuUnusable"
+GPU_TIMES = {
+    "timeoutMs": 30000,
+    "retryMs": 10000,
+    "sampleMs": 2000,
+    "smiSampleMs": 5000,
+}
+GPU_SAMPLE_LIMITS = {
+    "waiting": 256,
+    "attempts": 32,
+}
+
 # The logs of attempts (core/logs/stored-log.ts). Their keys stand below the prefix of the results.
 LOG_KEYS = ["arp:logs:{namespace}:texts","arp:logs:{namespace}:index","arp:logs:{namespace}:sizes","arp:logs:{namespace}:ages"]
 MAX_LOG_BYTES = 16384

@@ -110,3 +110,14 @@ def test_processes_get_only_gpus_that_exist_when_slices_share_one(visible, count
     monkeypatch.setattr('subprocess.run', lambda *_, **__: SimpleNamespace(stdout=b'GPU 0: L4 (UUID: GPU-a)'))
     devices = Devices('nvidia.com/gpu', count, per_task, {'NVIDIA_VISIBLE_DEVICES': visible})
     assert [devices.share_of(0), devices.share_of(1)] == shares
+
+
+@pytest.mark.parametrize('resource', ['nvidia.com/gpu', 'nvidia.com/mig-1g.5gb'])
+@pytest.mark.parametrize('visible', ['void', '/var/run/nvidia-container-devices', '0:0,0:1', ''])
+def test_each_process_gets_its_own_mig_device_whatever_the_resource_is_called(resource, visible, monkeypatch):
+    listing = b"""GPU 0: NVIDIA A100-SXM4-40GB (UUID: GPU-a)
+      MIG 1g.5gb Device 0: (UUID: MIG-b)
+      MIG 1g.5gb Device 1: (UUID: MIG-c)"""
+    monkeypatch.setattr('subprocess.run', lambda *_, **__: SimpleNamespace(stdout=listing))
+    devices = Devices(resource, 2, 1, {'NVIDIA_VISIBLE_DEVICES': visible})
+    assert [devices.share_of(0), devices.share_of(1)] == ['MIG-b', 'MIG-c']

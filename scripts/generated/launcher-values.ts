@@ -43,6 +43,8 @@ import { valueVolumePath, volumeErrorAdvice } from '#core/connection/value-volum
 import { refusalReport } from '#core/execution/refused-write.ts';
 import { resultsPing } from '#core/execution/results-ping.ts';
 import { routeAttribute } from '#core/from-celery/app/declared-options.ts';
+import { gkeDriverFolder, gpuRefusalReason, gpuTimes } from '#core/gpus/gpu-report.ts';
+import { gpuSampleLimits } from '#core/gpus/gpu-use.ts';
 import { logLimits } from '#core/logs/stored-log.ts';
 import { MAX_ONE_TRIP_RESULT_BYTES } from '#core/sent-canvases/one-trip-step.ts';
 import { canvasHeader } from '#core/sent-canvases/step-claim.ts';
@@ -234,6 +236,12 @@ const sections: Readonly<Record<string, Readonly<Record<string, unknown>>>> = {
     MAX_TRACEBACKS_OF_KIND: eventLimits.tracebacksOfKind,
     MAX_EVENTS_IN_BATCH: eventLimits.inBatch,
     MAX_WAITING_EVENTS: eventLimits.waiting,
+  },
+  'GPUs (core/gpus/)': {
+    GKE_DRIVER_FOLDER: gkeDriverFolder,
+    GPU_REFUSAL_REASON: gpuRefusalReason,
+    GPU_TIMES: gpuTimes,
+    GPU_SAMPLE_LIMITS: gpuSampleLimits,
   },
   'The logs of attempts (core/logs/stored-log.ts). Their keys stand below the prefix of the results.': {
     LOG_KEYS: logKeys,

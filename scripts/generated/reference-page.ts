@@ -5,6 +5,7 @@ import { connectionKeys, connectionSecretType } from '#core/connection/connectio
 import { buildObjectSchema } from '#core/resources/crd/custom-resource-definition.ts';
 import type { OpenApiSchema } from '#core/resources/crd/open-api-schema.ts';
 import { isPatternRule } from '#core/resources/crd/pattern-messages.ts';
+import { gpusUsableReasons } from '#core/resources/worker-pool/gpus.ts';
 import { beatSendingReasons } from '#core/resources/worker-pool/beat-sending-reasons.ts';
 import { workloadFollowedReasons } from '#core/resources/worker-pool/workload-ref.ts';
 import {
@@ -47,6 +48,7 @@ export const reasonTables = {
   'WorkerPool, condition SettingsSafe': settingsSafeReasons,
   'WorkerPool, condition BeatSending': beatSendingReasons,
   'WorkerPool, condition WorkloadFollowed': workloadFollowedReasons,
+  'WorkerPool, condition GpusUsable': gpusUsableReasons,
   'WorkerPool, Kubernetes events': workerPoolEventReasons,
   'WorkerPool, status.lastDecision': scalingDecisionReasons,
 } as const;

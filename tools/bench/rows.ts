@@ -17,6 +17,7 @@ import { fleetRow } from './rows/fleet.ts';
 import { fleetRedisRow } from './rows/fleet-redis.ts';
 import { floodRow } from './rows/flood.ts';
 import { growthRow } from './rows/growth.ts';
+import { gpusRow } from './rows/gpus.ts';
 import { idleWorkersRow } from './rows/idle-workers.ts';
 import { idleRow } from './rows/idle.ts';
 import { keysRow } from './rows/keys.ts';
@@ -81,6 +82,7 @@ export const rows: readonly Row[] = [
   aheadRow,
   manyPoolsRow,
   idleWorkersRow,
+  gpusRow,
   projectRow,
   queuesRow,
   timersRow,

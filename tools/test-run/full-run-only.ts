@@ -4,6 +4,7 @@
 export const FULL_RUN_FILES: Readonly<Record<string, string>> = {
   'test/integration/install/oldest-kubernetes.test.ts': 'the chart on the oldest Kubernetes that it accepts',
   'test/cluster/pytorch.test.ts': 'the PyTorch example, locally and on real pods',
+  'test/cluster/gpus.test.ts': "GPU pools on real pods, with NVIDIA's device plugin",
   'test/cluster/adaptive-scaling.test.ts': 'the adaptive policy and the model of its replay, on real pods',
   'test/cluster/shared-cluster.test.ts': "one team's mistakes beside another team, and the APIService, on real pods",
   'test/cluster/moving-in.test.ts': 'a native Deployment that moves to a pool and back, under pod policies',
@@ -146,6 +147,8 @@ export const FULL_RUN_PARTS: Readonly<Record<string, string>> = {
   'test/integration/worker-pools/ejected-pod-latency.test.ts': 'threads and TypeScript',
   'test/integration/worker-pools/healthy-pods.test.ts':
     'each runtime on its second broker, further pool types, siblings of 0.6.0, and the return after a minute',
+  'test/integration/worker-pools/gpus.test.ts':
+    'RabbitMQ, further pool types and faults of the driver, MIG and sharing',
   'test/integration/worker-pools/broken-pods.test.ts':
     'each runtime on its second broker, further pool types, and sent canvases and fatal errors in TypeScript',
   'test/cluster/real-pods.test.ts': 'a published release, and further features on real pods',

@@ -6,12 +6,15 @@ import { durationText, exitOnSignals } from '../../scripts/command.ts';
 import type { ProvisionName } from './provisions.ts';
 
 const celery = () => import('../../test/support/celery/celery.ts');
+const gpus = () => import('../../test/support/gpus/stand-in-driver.ts');
 const pythonWith = async (requirements: readonly string[]): Promise<string> =>
   (await import('../../test/support/python/venv.ts')).pythonWith(requirements);
 
 /** Each imports only its own modules, because loading all of them takes seconds. */
 const providers: Readonly<Record<ProvisionName, () => Promise<unknown>>> = {
   Kubernetes: async () => (await import('../cluster/binary.ts')).controlPlaneBinary(),
+  'the stand-in for the GPU driver': async () => (await gpus()).standInDriver(),
+  "NVIDIA's device plugin": async () => (await gpus()).nvidiaDevicePlugin(),
   asynq: async () => (await import('../bench/asynq-peer.ts')).installAsynq(),
   taskiq: async () => (await import('../bench/taskiq-peer.ts')).installTaskiq(),
   'the newest Celery': async () => (await celery()).celeryPython({}),

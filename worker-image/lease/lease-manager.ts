@@ -3,6 +3,7 @@
 import { Worker } from 'node:worker_threads';
 import { errorText } from '#core/base/error-text.ts';
 import type { StartupReport } from '#core/execution/startup-report.ts';
+import type { GpuReport } from '#core/gpus/gpu-report.ts';
 import type { Heartbeat, LeaseTracker, WorkerLog } from '../runtime/worker-ports.ts';
 import type { FromLeaseThread, LeaseThreadData, ToLeaseThread } from './lease-message.ts';
 
@@ -87,6 +88,10 @@ export class LeaseManager implements LeaseTracker, Heartbeat {
 
   reportCapacity(capacity: number | undefined): void {
     this.#post({ kind: 'Room', capacity });
+  }
+
+  reportGpu(report: GpuReport): void {
+    this.#post({ kind: 'Gpu', report });
   }
 
   reportRefusal(reply: string): void {

@@ -2,6 +2,7 @@
 import type { AmqpAddress } from '#core/connection/amqp-address.ts';
 import type { RedisAddress } from '#core/connection/redis-address.ts';
 import type { StartupReport } from '#core/execution/startup-report.ts';
+import type { GpuReport } from '#core/gpus/gpu-report.ts';
 import type { HeartbeatData } from './heartbeat-sender.ts';
 
 /** The `workerData` of the lease thread. */
@@ -18,6 +19,7 @@ export interface LeaseThreadData {
   readonly slots: number;
   readonly queues: readonly string[];
   readonly heart: HeartbeatData;
+  readonly gpu?: GpuReport | undefined;
 }
 
 export type ToLeaseThread =
@@ -26,6 +28,7 @@ export type ToLeaseThread =
   /** The current capacity: how many tasks may run at present. Undefined means the worker's full concurrency. */
   | { readonly kind: 'Room'; readonly capacity: number | undefined }
   | { readonly kind: 'Startup'; readonly report: StartupReport }
+  | { readonly kind: 'Gpu'; readonly report: GpuReport }
   /** Redis has just refused a write that the worker repeats. */
   | { readonly kind: 'Refusal'; readonly reply: string }
   /** The worker is ready for remote control from now on, so heartbeats begin. */

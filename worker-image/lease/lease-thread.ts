@@ -9,7 +9,7 @@ import type { StartupReport } from '#core/execution/startup-report.ts';
 import { openAmqp } from '#io/brokers/rabbitmq/amqp/amqp-transport.ts';
 import { RabbitEvents } from '#io/brokers/rabbitmq/control/rabbit-events.ts';
 import { RedisEvents } from '#io/brokers/redis/control/redis-events.ts';
-import { RedisLease } from '#io/brokers/redis/redis-lease.ts';
+import { RedisLease, type LeaseReport } from '#io/brokers/redis/redis-lease.ts';
 import { ClusterClock } from '#io/redis/cluster-clock.ts';
 import { openRedis } from '#io/redis/open-redis.ts';
 import { amqpCredentialReloader, redisCredentialReloader } from '../mounted-connection.ts';
@@ -58,6 +58,7 @@ const heartbeats = new HeartbeatSender(
 const { work } = new TaskCounters(heartbeatData.tally);
 const held = new Set<string>();
 let startup: StartupReport = {};
+let { gpu } = workerData as LeaseThreadData;
 let isOnline = false;
 let capacity: number | undefined;
 let refusal = { reply: '', untilMs: 0 };
@@ -77,7 +78,10 @@ async function renew(): Promise<void> {
     const lacksBroker = isOnline && amqpConnection?.isConnected === false ? true : undefined;
     const lacksResults = performance.now() - pingedAtMs >= resultsPing.withinMs ? true : undefined;
     const clockOffsetMs = clusterClock.offsetMs() || undefined;
-    const missing = await lease.renew({ ...text, refusedWrite, lacksBroker, lacksResults, clockOffsetMs }, tags);
+    const missing = await lease.renew(
+      { ...text, refusedWrite, lacksBroker, lacksResults, clockOffsetMs, ...gpuFields() },
+      tags,
+    );
     void clusterClock.measureIfDue();
     // A message that was released while the request was in progress is not lost.
     const lost = missing.filter((tag) => held.delete(tag));
@@ -85,6 +89,11 @@ async function renew(): Promise<void> {
   } catch (error) {
     post({ kind: 'Trouble', message: (error as Error).message });
   }
+}
+
+/** A worker that has lost a required GPU has room only for the tasks that it still runs. */
+function gpuFields(): Pick<LeaseReport, 'gpu' | 'room'> {
+  return gpu?.hasStopped ? { gpu, room: held.size } : { gpu };
 }
 
 async function pingResults(): Promise<void> {
@@ -116,6 +125,7 @@ function trackInFlight(message: ToLeaseThread): void {
     for (const tag of message.released) held.delete(tag);
   }
   if (message.kind === 'Startup') startup = message.report;
+  if (message.kind === 'Gpu') gpu = message.report;
   if (message.kind === 'Room') capacity = message.capacity;
   if (message.kind === 'Refusal') refusal = { reply: message.reply, untilMs: performance.now() + refusalReport.ms };
 }

@@ -6,6 +6,7 @@ import type { LogicalClock } from '#core/celery/control/logical-clock.ts';
 import type { TaskMessage } from '#core/celery/task-message.ts';
 import type { StoredDeathCause } from '#core/deaths/death-cause.ts';
 import type { Outcome } from '#core/execution/outcome.ts';
+import type { GpuSample } from '#core/gpus/gpu-use.ts';
 import type { AttemptEventWrite } from '#io/attempts/attempt-event-writer.ts';
 import type { Consumer } from '#io/brokers/broker.ts';
 import type { HealthReport, HealthVerdict } from '#io/brokers/ejection/pod-health.ts';
@@ -104,6 +105,8 @@ export interface WorkerPorts extends WorkerClock {
   readonly clockOffsetMs?: () => number;
   /** Reads the memory of the container for the batches of attempt events. Absent outside a container. */
   readonly readMemory?: () => MemoryReading | undefined;
+  /** The source of the GPU samples in those batches. Absent without NVIDIA GPUs. */
+  readonly gpus?: { onReading: ((reading: Omit<GpuSample, 'attempts'>) => void) | undefined } | undefined;
   /** Reads why an earlier worker died. Absent where no operator records that. */
   readonly readCause?: (incarnation: string) => Promise<StoredDeathCause>;
   /** Stores the logs of attempts. Default: none are stored. */

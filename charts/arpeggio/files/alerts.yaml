@@ -83,6 +83,17 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "Pods of WorkerPool {{ $labels.pool }} in {{ $labels.namespace }} cannot be scheduled on any node."
+      - alert: ArpeggioGpuUnusable
+        expr: max by (namespace, pool, worker_pod, worker_node, reason, error) (arpeggio_pool_gpu_fault) == 1
+        for: 1m
+        labels: { severity: warning }
+        annotations:
+          summary: "The GPUs of WorkerPool {{ $labels.pool }} in {{ $labels.namespace }} do not work on node {{ $labels.worker_node }}: {{ $labels.error }}."
+          description: >-
+            {{ if eq $labels.reason "GpuLost" }}Delete pod {{ $labels.worker_pod }}, and check the node for Xid errors.
+            {{- else if eq $labels.reason "DriverMissing" }}Set runtimeClassName: nvidia, as k3s needs, and check that the node has the driver.
+            {{- else if eq $labels.reason "DevicesMissing" }}Remove CUDA_VISIBLE_DEVICES from the pool's env, and check the node's device plugin.
+            {{- else }}Check the node's driver with nvidia-smi, and that the image has no libcuda.so.1 on LD_LIBRARY_PATH.{{ end }}
       - alert: ArpeggioPoolAtLimit
         expr: max by (namespace, pool) (arpeggio_pool_at_limit) == 1
         for: 1h

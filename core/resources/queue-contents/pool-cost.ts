@@ -1,6 +1,7 @@
 // The schema of a PoolCost in the data API: the seconds of worker slots and GPUs of a WorkerPool's pods, broken down by
 // what used them.
 import { z } from 'zod';
+import { gpuFiguresSchema } from '../worker-pool/gpus.ts';
 
 const seconds = (description: string) => z.number().min(0).describe(description);
 
@@ -32,6 +33,9 @@ export const poolCostSchema = z
     gpuSeconds: breakdownSchema
       .exactOptional()
       .describe('GPU or other device time, summed over all devices. Absent if the pods had none.'),
+    gpuUse: gpuFiguresSchema
+      .exactOptional()
+      .describe('How much the GPUs were used while tasks ran. Absent if unknown.'),
   })
   .describe('The time that the pods of a WorkerPool occupied nodes, broken down by use.');
 

@@ -7,6 +7,7 @@ import { quantity, objectName } from '../scalar-schemas.ts';
 import { containerSettings, initContainersSchema, mountSchema, sidecarsSchema } from './pod-containers.ts';
 import { networkSettings } from './pod-network.ts';
 import { securitySettings } from './pod-security.ts';
+import { gpuCheckSchema } from './gpus.ts';
 import { labelKey, labelValue, placementSettings } from './pod-placement.ts';
 import { livenessProbeSchema, portsSchema, probeSchema } from './pod-ports-and-probe.ts';
 import { environmentSourcesSchema, volumesSchema } from './pod-volumes.ts';
@@ -31,6 +32,7 @@ const acceleratorSchema = z.strictObject({
         'devices, in CUDA_VISIBLE_DEVICES or ROCR_VISIBLE_DEVICES. By default, every task sees all devices. Needs ' +
         'celery.pool: prefork, and spec.concurrency x perTask must equal accelerator.count.',
     ),
+  check: gpuCheckSchema,
   products: z
     .array(z.string().min(1).max(63))
     .min(1)

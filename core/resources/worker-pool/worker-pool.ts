@@ -10,6 +10,7 @@ import { threadLimits } from './child-limits.ts';
 import { conditionsSchema, observedGeneration } from '../condition.ts';
 import { deviceTimeSchema } from './device-time.ts';
 import { ejectionSchema, ejectionsSchema } from './ejection.ts';
+import { gpuFaultsSchema, gpuUseStatusSchema } from './gpus.ts';
 import { wrongClocksSchema } from './wrong-clocks.ts';
 import { keepLogsSchema } from './keep-logs.ts';
 import { maxHoursRule, count, duration, objectName } from '../scalar-schemas.ts';
@@ -287,6 +288,7 @@ export const workerPoolStatusSchema = z
         'Ready: the pool matches its spec. ScalingLimited: the load needs more pods than maxReplicas allows. ' +
           'PodsSchedulable: every pod is scheduled. SettingsSafe, with runtime Celery: no setting of the app ' +
           'loses, duplicates or hides tasks. BeatSending, with celery.beat: a pod is sending the periodic tasks. ' +
+          'GpusUsable, with an accelerator: the GPUs of the pods work. ' +
           'WorkloadFollowed, with workloadRef: the Deployment exists, fits the pool and has no pods of its own.',
       ),
     selector: z
@@ -309,6 +311,8 @@ export const workerPoolStatusSchema = z
     deviceTime: deviceTimeSchema
       .exactOptional()
       .describe('How long the GPUs or other devices of the accelerator were busy and idle.'),
+    gpuFaults: gpuFaultsSchema,
+    gpuUse: gpuUseStatusSchema,
     podStart: podStartSchema
       .exactOptional()
       .describe('How long pods took from their creation until they could begin tasks. Absent until one was measured.'),

@@ -3,6 +3,7 @@
 import { z } from 'zod';
 import { costLimits } from '../../cost/cost-limits.ts';
 import { count } from '../scalar-schemas.ts';
+import { gpuFiguresSchema } from '../worker-pool/gpus.ts';
 
 const seconds = (description: string) => z.number().min(0).describe(description);
 
@@ -28,6 +29,7 @@ const stepCostSchema = z.strictObject({
   step: count().describe("The step's number. All items of a map share one number."),
   task: z.string().max(255).describe("The task's name."),
   ...usageSchema.shape,
+  gpuUse: gpuFiguresSchema.exactOptional().describe('Measured only for a step that had its GPUs to itself.'),
 });
 
 /** The pod time that a run has used in WorkerPools. */

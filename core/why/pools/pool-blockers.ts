@@ -13,6 +13,7 @@ import {
   scaleCommand,
 } from '../suggested-commands.ts';
 import { queuesByName } from '../object-indexes.ts';
+import { gpuFaultCommand } from './pool-gpus.ts';
 import { withPreforkAdvice } from './prefork-advice.ts';
 import { usesPreviousTemplate } from './previous-template.ts';
 import { cancelledQueueCauses } from './remote-control.ts';
@@ -95,7 +96,7 @@ export function faultCauses(pool: ObservedPool, { firstHand, queues = [], pools 
 
 function whatCannotRun({ reason, running }: PoolFault): string {
   if (reason === 'WorkerWriteRefused') return 'all its tasks';
-  if (reason === 'WorkerUnresponsive') return running === 0 ? 'tasks' : 'tasks in all its pods';
+  if (reason === 'WorkerUnresponsive' || reason === 'GpuLost') return running === 0 ? 'tasks' : 'tasks in all its pods';
   return running === 0 ? 'its pods' : 'all its pods';
 }
 
@@ -152,7 +153,7 @@ function faultsInConditions(pool: Pick<ObservedPool, 'status'>): readonly PoolFa
 }
 
 /** With these reasons, the message names a pod, and the pool may still be ready. */
-const faultsOfOneWorker: ReadonlySet<string> = new Set(['WorkerUnresponsive', 'WorkerWriteRefused']);
+const faultsOfOneWorker: ReadonlySet<string> = new Set(['WorkerUnresponsive', 'WorkerWriteRefused', 'GpuLost']);
 
 /** If pods are unschedulable, `Stuck` only repeats that. */
 function isFault({ status, reason }: Condition, areUnschedulable: boolean): boolean {
@@ -174,6 +175,7 @@ const seenInPods: ReadonlySet<string> = new Set([
 /** Only a person knows the right image, node or code, so most of these commands show the evidence. */
 function faultCommand(pool: ObservedPool, fault: PoolFault): string {
   const [{ metadata }, { reason, message }] = [pool, fault];
+  if (reason.startsWith('Gpu')) return gpuFaultCommand(pool, message);
   if (reason === 'ContainerCrashing') return podsCommand('logs', metadata, '-c worker --previous --tail=50 --prefix');
   const pod = faultsOfOneWorker.has(reason) ? /in pod (\S+)/.exec(message)?.[1] : undefined;
   if (pod !== undefined) return `kubectl logs -n ${metadata.namespace} ${pod} -c worker --tail=50`;

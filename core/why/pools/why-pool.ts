@@ -13,6 +13,7 @@ import { otherScalerCauses } from './other-scaler-cause.ts';
 import { withPredictions } from './pods-ahead.ts';
 import { slotsText, startingPodsCause } from './pool-capacity.ts';
 import { deliberateStops, faultCauses, tooOldWorkers } from './pool-blockers.ts';
+import { describeGpuUse, gpuTroubles } from './pool-gpus.ts';
 import { longLoadTroubles, startupErrorTroubles } from './pool-startup.ts';
 import { previousTemplateTroubles } from './previous-template.ts';
 import { describePoolCommands, remoteControlTroubles } from './remote-control.ts';
@@ -46,6 +47,7 @@ export function whyPool(pool: ObservedPool, context: WhyContext = {}): Why {
     ...memoryDeathsOf(pool, context),
     ...describeWorkload(pool),
     ...results,
+    describeGpuUse(pool),
     perTaskHint(pool),
   ]);
 }
@@ -88,6 +90,7 @@ export function poolTroubles(pool: ObservedPool, context: WhyContext = {}): read
   return [
     ...ejectionTroubles(pool),
     ...previousTemplateTroubles(pool),
+    ...gpuTroubles(pool),
     ...ofPods,
     ...restartWarnings(pool, ofPods),
     ...startupErrorTroubles(pool),

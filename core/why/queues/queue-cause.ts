@@ -9,6 +9,7 @@ import { appendCommand, pluginCommand } from '../suggested-commands.ts';
 import { keyLimitCause } from './key-waits.ts';
 import { queueLocationOf, poolsByQueue, queuesByLocation } from '../object-indexes.ts';
 import { faultCause, poolBlockerOf, poolBlockersOf } from '../pools/pool-blockers.ts';
+import { gpuFaultCauses } from '../pools/pool-gpus.ts';
 import { fullPoolCause, poolHasFreeSlot, slotsText, startingPodsCause, suspectCause } from '../pools/pool-capacity.ts';
 import { clientLimitCause, connectionTrouble, valueStoreProblem } from './queue-trouble.ts';
 import {
@@ -64,7 +65,11 @@ export function queueBlockersOf(queue: ObservedQueue, context: WhyContext): read
  */
 export function poolFaultsOfQueue(queue: ObservedQueue, context: WhyContext): readonly Cause[] {
   const pools = poolsServing(queue, context) ?? [];
-  const faults = [...pools.flatMap((pool) => faultCause(pool, context) ?? []), ...pools.flatMap(ejectionCauses)];
+  const faults = [
+    ...pools.flatMap((pool) => faultCause(pool, context) ?? []),
+    ...pools.flatMap(ejectionCauses),
+    ...pools.flatMap(gpuFaultCauses),
+  ];
   return faults.filter(({ root }) => root === undefined);
 }
 

@@ -1,5 +1,7 @@
 // The table in which the dashboard shows costs, which are durations such as the time of worker slots and GPUs.
 import type { ReactNode } from 'react';
+import { formatGpuFigures } from '#core/gpus/gpu-use.ts';
+import type { GpuFigures } from '#core/resources/worker-pool/gpus.ts';
 import { formatTimeSpan } from '../text/format-time.ts';
 
 export interface CostRow {
@@ -7,12 +9,22 @@ export interface CostRow {
   readonly title: ReactNode;
   /** One value for each column after the title. Undefined where the column does not apply. */
   readonly seconds: readonly (number | undefined)[];
+  /** The texts of further columns. */
+  readonly texts?: readonly string[];
 }
 
 interface CostTableProps {
   readonly label: string;
   readonly columns: readonly string[];
   readonly rows: readonly CostRow[];
+}
+
+export const gpuUseColumns = ['GPU utilization', 'Peak GPU memory'] as const;
+
+/** The cells of `gpuUseColumns`. They do not apply to a sum, or where no GPU was held. */
+export function gpuUseTexts(row: { gpuSeconds?: object; gpuUse?: GpuFigures } = {}): readonly string[] {
+  const { utilization, memory } = formatGpuFigures(row.gpuUse);
+  return row.gpuSeconds === undefined ? ['–', '–'] : [utilization, memory];
 }
 
 /** A table of durations, with the row titles in the first column. */
@@ -30,12 +42,12 @@ export function CostTable({ label, columns, rows }: CostTableProps) {
           </tr>
         </thead>
         <tbody>
-          {rows.map(({ key, title, seconds }) => (
+          {rows.map(({ key, title, seconds, texts = [] }) => (
             <tr key={key}>
               <th scope="row">{title}</th>
-              {seconds.map((each, at) => (
+              {[...seconds.map(formatCost), ...texts].map((text, at) => (
                 <td key={columns[at + 1]}>
-                  <span>{formatCost(each)}</span>
+                  <span>{text}</span>
                 </td>
               ))}
             </tr>

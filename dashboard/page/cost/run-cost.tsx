@@ -11,7 +11,7 @@ import { useRemote } from '../connection/use-remote.ts';
 import { Loading } from '../parts/notice.tsx';
 import { tryGraphOf } from '../workflow/graph/try-graph.ts';
 import type { PastRun } from '../workflow/history/past-runs.ts';
-import { CostTable } from './cost-table.tsx';
+import { CostTable, gpuUseColumns, gpuUseTexts } from './cost-table.tsx';
 import { StepPosition } from '../workflow/step-position.tsx';
 
 const REFRESH_MS = 3_000;
@@ -58,12 +58,22 @@ export function RunCost({ cost, spec }: { readonly cost: CostReport | undefined;
     key: String(each.step),
     title: <StepTitle {...each} element={elements[each.step]} />,
     seconds: secondsOf(each),
+    texts: hasGpus ? gpuUseTexts(each) : [],
   }));
   return (
     <CostTable
       label="Cost"
-      columns={['Step', ...(hasGpus ? ['GPUs running', 'GPUs idle'] : []), 'Slots running', 'Slots idle']}
-      rows={[{ key: '', title: 'The whole run', seconds: secondsOf(cost) }, ...steps]}
+      columns={[
+        'Step',
+        ...(hasGpus ? ['GPUs running', 'GPUs idle'] : []),
+        'Slots running',
+        'Slots idle',
+        ...(hasGpus ? gpuUseColumns : []),
+      ]}
+      rows={[
+        { key: '', title: 'The whole run', seconds: secondsOf(cost), texts: hasGpus ? gpuUseTexts() : [] },
+        ...steps,
+      ]}
     />
   );
 }

@@ -3,7 +3,7 @@
 import { Fragment } from 'react';
 import { costParts } from '#core/cost/charges.ts';
 import type { Route } from '../address/routes.ts';
-import { CostTable, type CostRow } from '../cost/cost-table.tsx';
+import { CostTable, gpuUseColumns, gpuUseTexts, type CostRow } from '../cost/cost-table.tsx';
 import { ChoiceChips } from '../parts/choice-chips.tsx';
 import { Notice } from '../parts/notice.tsx';
 import { ListState } from '../tasks/list-state.tsx';
@@ -53,7 +53,11 @@ function Costs({ pools }: { readonly pools: readonly PoolCost[] }) {
         return rows.length === 0 ? null : (
           <Fragment key={unit}>
             <h2>{title}</h2>
-            <CostTable label={title} columns={columns} rows={rows} />
+            <CostTable
+              label={title}
+              columns={unit === 'gpuSeconds' ? [...columns, ...gpuUseColumns] : columns}
+              rows={rows}
+            />
           </Fragment>
         );
       })}
@@ -66,14 +70,16 @@ function rowsOf(all: readonly PoolCost[], unit: (typeof units)[number][0]): read
   const pools = all.filter((each) => each[unit] !== undefined);
   const sumsOf = (summed: readonly PoolCost[]): readonly number[] =>
     parts.map((part) => summed.reduce((sum, each) => sum + (each[unit]?.[part] ?? 0), 0));
+  const textsOf = (pool?: PoolCost): readonly string[] => (unit === 'gpuSeconds' ? gpuUseTexts(pool) : []);
   return [...new Set(pools.map(({ metadata }) => metadata.namespace))].flatMap((namespace) => {
     const namespacePools = pools.filter(({ metadata }) => metadata.namespace === namespace);
     return [
-      { key: namespace, title: namespace, seconds: sumsOf(namespacePools) },
+      { key: namespace, title: namespace, seconds: sumsOf(namespacePools), texts: textsOf() },
       ...namespacePools.map((each) => ({
         key: `${namespace}/${each.pool}`,
         title: <span className="costs-pool">{each.pool === '' ? 'workers whose pod is unknown' : each.pool}</span>,
         seconds: sumsOf([each]),
+        texts: textsOf(each),
       })),
     ];
   });

@@ -1,7 +1,9 @@
 // The dashboard page for one WorkerPool: its size and the reason for it, charts, scaling history and pods, with buttons
 // to scale and pause it.
-import { useState } from 'react';
+import { useState, type ReactNode } from 'react';
+import { formatGpuFigures } from '#core/gpus/gpu-use.ts';
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
+import { whyGpuUseIsUnknown } from '#core/why/pools/pool-gpus.ts';
 import { ActionButtons } from '../actions/action-buttons.tsx';
 import { pauseAction } from '../actions/pause-action.ts';
 import { ScaleForm } from '../actions/scale-form.tsx';
@@ -54,6 +56,7 @@ export function PoolPage({ route }: { readonly route: RouteOf<'pool'> }) {
           ['Busy slots', formatBusySlots(value)],
           ['Waiting tasks', formatCount(waitingForPool(row, queues))],
           ...adaptiveFigures(value),
+          ...gpuFigures(value),
           ['A pod starts in', formatPodStartTime(value)],
           ['Queues', <QueueLinks namespace={namespace} names={row.queues} />],
         ]}
@@ -71,6 +74,16 @@ export function PoolPage({ route }: { readonly route: RouteOf<'pool'> }) {
 function formatBusySlots({ status }: WorkerPool): string {
   const slots = status?.slots;
   return slots === undefined ? '–' : `${slots.busy} of ${slots.busy + slots.free}`;
+}
+
+function gpuFigures({ status: { gpuUse } = {} }: WorkerPool): readonly (readonly [string, ReactNode])[] {
+  if (gpuUse === undefined) return [];
+  const { utilization, memory } = formatGpuFigures(gpuUse);
+  const title = whyGpuUseIsUnknown(gpuUse) ?? `the mean while tasks ran, since ${gpuUse.since}`;
+  return [
+    ['GPU utilization', <span title={title}>{utilization}</span>],
+    ['Peak GPU memory', memory],
+  ];
 }
 
 function formatPodStartTime({ status }: WorkerPool): string {

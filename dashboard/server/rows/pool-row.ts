@@ -51,6 +51,7 @@ function observedPoolOf({ metadata, spec, status = {} }: WorkerPool): ObservedPo
       unusedPods,
       expiredTasks: status.expiredTasks,
       podStart: status.podStart,
+      gpuUse: status.gpuUse,
     }),
   };
 }

@@ -2,6 +2,7 @@
 // operator. Each renewal also refreshes its in-flight messages, and finds those that it has lost.
 import type { Redis } from 'ioredis';
 import type { StartupReport } from '#core/execution/startup-report.ts';
+import type { GpuReport } from '#core/gpus/gpu-report.ts';
 import { keyRulesVersions } from '#core/resources/task-queue/key-rules-version.ts';
 import { redisScript } from '../../redis/redis-script.ts';
 import { renewLeaseLua } from '../lua-scripts.ts';
@@ -32,6 +33,7 @@ export interface LeaseReport extends StartupReport {
   readonly refusedWrite?: string | undefined;
   /** See `WorkerLease`. */
   readonly clockOffsetMs?: number | undefined;
+  readonly gpu?: GpuReport | undefined;
   /** See `WorkReport`. */
   readonly ended?: number;
   readonly workedMs?: number;

@@ -16,6 +16,7 @@ import { version } from '#io/process/version.ts';
 import { type ConnectionMounts, mountsIn, mountsOf } from '../../desired/connection-volume.ts';
 import { type ConnectionVersion, connectionVersionFor, connectionVersionIn } from '../../desired/connection-version.ts';
 import { buildDeployment } from '../../desired/deployment.ts';
+import { withGpuVariable } from '../../desired/gpu-variable.ts';
 import { keepTemplate } from '../../desired/keep-template.ts';
 import { withReadinessProbe } from '../../desired/readiness-probe.ts';
 import { securityPolicyOf } from '../../desired/workload/follow-workload.ts';
@@ -128,7 +129,7 @@ export class PoolDeployer {
       ({ mountsLauncher, isTemplateBroken }) => {
         const release = templateHashOf(pool.spec);
         const built = buildWithWorkload(buildDeployment, pool, followed.value, { ...inputs, mountsLauncher });
-        const desired = withRelease(built, release, deployment);
+        const desired = withRelease(withGpuVariable(built, pool.spec, deployment), release, deployment);
         const probed = pool.spec.runtime === 'Celery' ? desired : withReadinessProbe(desired, deployment);
         const adjusted = keepTemplate(probed, {
           pool,

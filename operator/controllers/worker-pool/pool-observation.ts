@@ -16,6 +16,7 @@ import type { PoolProblem } from '../../conditions/pool-ready-facts.ts';
 import type { WrongClocks } from '#core/resources/worker-pool/wrong-clocks.ts';
 import { wrongClocksOf } from '../../observed/workers/wrong-clocks.ts';
 import { withoutMatchingRoutes, withoutServedQueues, type Concerns } from '../../conditions/settings-safe.ts';
+import type { GpuFacts } from '../../conditions/gpus-usable.ts';
 import type { PodFacts } from '../../conditions/pod-facts.ts';
 import type { UnresponsiveFacts } from '../../conditions/unresponsive-pods.ts';
 import { failureOf, stateForQueues, type ConnectionState } from '../../connections/connection-state.ts';
@@ -61,6 +62,8 @@ export interface PoolObservation {
   readonly loading?: ReadonlySet<string>;
   /** The pods whose workers have stopped reporting. They are not in `pods`. */
   readonly unresponsive?: UnresponsiveFacts;
+  /** Present for a pool with an accelerator, unless its check is off. */
+  readonly gpus?: GpuFacts;
   /** Describes a draining pod that is cut off from Redis. */
   readonly cutOff?: string;
   readonly startup?: StartupStatus;
@@ -330,7 +333,9 @@ function closedSlotsOf({ leases, ejections }: DepthReading, demand: Demand | und
     const state = ejections?.get(podUid)?.state;
     return state === 'Ejected' || (state === 'Restarting' && busy > 0);
   };
+  // `withGpus` counts the slots of a pod that has lost a GPU.
   const closed = leases
+    .filter(({ gpu }) => gpu?.hasStopped !== true)
     .map((lease) => (hasWork && staysOut(lease) ? { ...lease, room: lease.busy } : lease))
     .reduce((sum, { slots, room = slots }) => sum + Math.max(0, slots - room), 0);
   return closed === 0 ? undefined : closed;

@@ -11,6 +11,7 @@ import { WorkloadReader } from '../workload/workload-reader.ts';
 import { DeploymentApplier } from './deployment-applier.ts';
 import { DeviceMeter } from './device-meter.ts';
 import { EjectionReporter } from './ejection-reporter.ts';
+import { GpuUseMeter } from './gpu-use-meter.ts';
 import { IdleDetector } from './idle-detector.ts';
 import { LauncherProvider } from './launcher-provider.ts';
 import { OtherScalerDetector } from './other-scaler-detector.ts';
@@ -41,6 +42,7 @@ export interface PoolState {
   readonly unresponsive: UnresponsivePods;
   readonly clockSkew: ClockSkewCorrector;
   readonly devices: DeviceMeter;
+  readonly gpuUse: GpuUseMeter;
   readonly idleness: IdleDetector;
   readonly unusedPods: UnusedPodCounter;
   readonly podStarts: PodStartTimer;
@@ -76,6 +78,7 @@ export function newPoolState(uid: string, deps: ControllerDeps, annotator: PodAn
     unresponsive: new UnresponsivePods(),
     clockSkew: new ClockSkewCorrector(),
     devices: new DeviceMeter(),
+    gpuUse: new GpuUseMeter(deps.unreadGpuUse),
     idleness: new IdleDetector(),
     unusedPods: new UnusedPodCounter(),
     ejections: new EjectionReporter(deps),

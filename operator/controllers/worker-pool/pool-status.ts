@@ -9,6 +9,7 @@ import { beatTroubles } from '#core/why/pools/beat-trouble.ts';
 import { failingNodesOf } from '#core/why/pools/ejected-pods.ts';
 import { faultInConditions } from '#core/why/pools/pool-blockers.ts';
 import { buildConditions, formatConditionTime, type Verdict } from '../../conditions/condition-list.ts';
+import { judgeGpusUsable, withoutGpusUsable } from '../../conditions/gpus-usable.ts';
 import { judgePodsSchedulable } from '../../conditions/pods-schedulable.ts';
 import type { PoolReadyFacts } from '../../conditions/pool-ready-facts.ts';
 import { judgePoolReady } from '../../conditions/pool-ready.ts';
@@ -26,11 +27,18 @@ import type { Deployment } from '../../observed/observed-objects.ts';
 import type { PoolReconcileResult } from './pool-reconcile-result.ts';
 import type { Decisions } from './scaling-decision.ts';
 
+interface StatusInputs {
+  readonly decisions: Decisions;
+  readonly deviceTime: DeviceTime | undefined;
+  readonly gpuUse?: WorkerPoolStatus['gpuUse'];
+  readonly nowMs: number;
+}
+
 /** Returns the complete status. `decisions` are the scaling decisions to show. */
 export function buildPoolStatus(
   pool: WorkerPool,
   pass: PoolReconcileResult,
-  { decisions, deviceTime, nowMs }: { decisions: Decisions; deviceTime: DeviceTime | undefined; nowMs: number },
+  { decisions, deviceTime, gpuUse, nowMs }: StatusInputs,
 ): WorkerPoolStatus {
   const { metadata, status } = pool;
   const { replicas = 0 } = podCountsOf(pass);
@@ -41,7 +49,9 @@ export function buildPoolStatus(
   const verdicts = verdictsOf(pool, pass, nowMs);
   const isReady = verdicts.some((each) => each.type === 'Ready' && each.status === 'True');
   const isRolledOut = isReady && isUpToDate(pass.deployment, replicas);
-  const conditions = [...buildConditions(known, verdicts, judgedAt)];
+  const conditions = [
+    ...buildConditions(pass.seen.gpus === undefined ? withoutGpusUsable(known) : known, verdicts, judgedAt),
+  ];
   return {
     observedGeneration: metadata.generation,
     ...defined({ rolledOutGeneration: isRolledOut ? metadata.generation : status?.rolledOutGeneration }),
@@ -54,6 +64,7 @@ export function buildPoolStatus(
     ...defined({ keyRulesVersion: pass.seen.keyRulesVersion, continuesCanvases: pass.seen.continuesCanvases }),
     ...defined({ template: pass.template, startup: pass.seen.startup, ejections: pass.ejections }),
     ...policyStatusOf(pass),
+    ...gpuStatusOf(pass, gpuUse),
     ...defined({ remoteControl: pass.seen.remoteControl, wrongClocks: pass.seen.wrongClocks }),
     // The beat and workload controllers own these fields.
     ...defined({ beat: status?.beat, workload: status?.workload }),
@@ -63,6 +74,19 @@ export function buildPoolStatus(
 
 function policyStatusOf({ adaptive, unusedPods, expiredTasks }: PoolReconcileResult): Partial<WorkerPoolStatus> {
   return defined({ adaptive: adaptive?.status, unusedPods, expiredTasks });
+}
+
+function gpuStatusOf({ seen }: PoolReconcileResult, gpuUse: StatusInputs['gpuUse']): Partial<WorkerPoolStatus> {
+  const { faults = [] } = seen.gpus ?? {};
+  return defined({ gpuFaults: faults.length === 0 ? undefined : [...faults], gpuUse });
+}
+
+function beatReasonOf(pool: WorkerPool): string | undefined {
+  return pool.spec.celery?.beat === undefined ? undefined : beatTroubles(pool)[0]?.why.cause;
+}
+
+function gpuReasonOf({ seen }: PoolReconcileResult): string | undefined {
+  return seen.gpus?.faults[0]?.reason;
 }
 
 /** An ejection comes first in `status.why`, because the restarts that it causes look like crashes. */
@@ -82,11 +106,11 @@ function whyOf(
   conditions: Condition[],
   { lastDecision }: Decisions,
 ): string {
-  const [beatProblem] = pool.spec.celery?.beat === undefined ? [] : beatTroubles(pool);
   return (
     ejectionReasonOf(pass) ??
     faultInConditions({ status: { conditions } })?.reason ??
-    beatProblem?.why.cause ??
+    gpuReasonOf(pass) ??
+    beatReasonOf(pool) ??
     workloadProblemOf(pool)?.reason ??
     lastDecision.reason
   );
@@ -115,6 +139,7 @@ function verdictsOf(pool: WorkerPool, pass: PoolReconcileResult, nowMs: number):
     judgePodsSchedulable(seen.pods),
     ...(settings === undefined ? [] : [settings]),
     ...judgeWorkloadFollowed(pool),
+    ...(seen.gpus === undefined ? [] : [judgeGpusUsable(seen.gpus, pool.status?.conditions)]),
   ];
 }
 
@@ -137,6 +162,7 @@ export function readyFactsOf(pool: WorkerPool, pass: PoolReconcileResult): PoolR
       podsRefused: refused?.message,
       cutOff: seen.cutOff,
       unresponsive: seen.unresponsive?.message,
+      lostGpu: seen.gpus?.stopped,
       refusedWrite: refusedWriteOf(seen),
       templateFailure: pass.template?.failure,
       unsupportedQueue: seen.unsupportedQueue,
@@ -157,12 +183,13 @@ function podCountsOf({ deployment, problem }: PoolReconcileResult): NonNullable<
   return (problem?.reason === 'DeploymentNotOurs' ? undefined : deployment?.status) ?? {};
 }
 
-/** Excludes the pods that Kubernetes counts as ready although their worker has not come online, or is unresponsive. */
+/** Excludes the pods that Kubernetes counts as ready although their worker has not come online, is unresponsive, or has lost a required GPU. */
 function readyReplicasOf(pass: PoolReconcileResult): number {
   const { seen } = pass;
   const notOnline = seen.pods.filter(({ seemsReady }) => seemsReady === true).length;
   const unresponsive = seen.unresponsive?.pods.filter(({ isReady }) => isReady).length ?? 0;
-  return Math.max(0, (podCountsOf(pass).readyReplicas ?? 0) - notOnline - unresponsive);
+  const { stoppedReadyPods = 0 } = seen.gpus ?? {};
+  return Math.max(0, (podCountsOf(pass).readyReplicas ?? 0) - notOnline - unresponsive - stoppedReadyPods);
 }
 
 function isUpToDate(deployment: Deployment | undefined, replicas: number): boolean {

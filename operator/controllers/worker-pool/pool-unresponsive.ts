@@ -43,8 +43,8 @@ function isAtClientLimit(servers: readonly { readonly refusesClients: boolean }[
 }
 
 /** Counts all slots of the pods as closed, instead of their tasks. Only while there is other work, as for an ejection. */
-function withoutCapacityOf(
-  pods: readonly UnresponsivePod[],
+export function withoutCapacityOf(
+  pods: readonly Pick<UnresponsivePod, 'held'>[],
   { demand, closedSlots = 0 }: PoolObservation,
   concurrency: number,
 ): Partial<PoolObservation> {

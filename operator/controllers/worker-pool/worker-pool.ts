@@ -17,6 +17,7 @@ import type { ControllerDeps } from '../controller-deps.ts';
 import { isAdaptive } from './pool-demand.ts';
 import { PoolDeployer, type DeployResult } from './pool-deployer.ts';
 import { PodAnnotator } from './pod-annotator.ts';
+import { withGpus } from './pool-gpus.ts';
 import { PoolSizer, type SizerDeps } from './pool-sizer.ts';
 import { PoolScaleIn } from './pool-scale-in.ts';
 import { observePool, type PoolObservation } from './pool-observation.ts';
@@ -94,8 +95,9 @@ export class WorkerPoolController implements Controller {
     if (isResized(pass) && pass.problem === undefined) return { requeueAfterMs: delayAfterResizeMs(pass) };
     const seen = { pods: this.#deps.reflectors.pods.group(key), ...defined({ leases: pass.seen.leases }) };
     const deviceTime = state.devices.sample(pool, seen, nowMs);
+    const gpuUse = state.gpuUse.update(pool, pass.seen.gpus, nowMs);
     const annotateAtMs = await state.evictionAnnotations.sync(pool, pass.seen.workers, nowMs);
-    const later = await state.writer.write(pool, buildPoolStatus(pool, pass, { decisions, deviceTime, nowMs }));
+    const later = await state.writer.write(pool, buildPoolStatus(pool, pass, { decisions, deviceTime, gpuUse, nowMs }));
     return earliest([
       later?.requeueAfterMs,
       untilMs(pass.recheckAtMs, nowMs),
@@ -126,7 +128,8 @@ export class WorkerPoolController implements Controller {
     const observed = observePool(pool, existing, { ...this.#deps, dueFractions });
     const pods = state.clockSkew.correct(observed.pods, nowMs);
     const online = { ...observed, pods: state.online.correctReadiness({ ...observed, pods }, nowMs) };
-    const seen = withUnresponsivePods(online, { ...this.#deps, pool, tracker: state.unresponsive, nowMs });
+    const responsive = withUnresponsivePods(online, { ...this.#deps, pool, tracker: state.unresponsive, nowMs });
+    const seen = withGpus(responsive, pool, this.#deps.reflectors.pods.group(keyOf(pool)));
     const refused = findRuntimeConflict(
       pool,
       poolsNaming(this.#deps.reflectors, pool.metadata.namespace, pool.spec.queues),
@@ -193,6 +196,7 @@ export class WorkerPoolController implements Controller {
     this.#deps.lastTasks.forget(key);
     this.#deps.deviceClaims.forget(key);
     this.#deps.heldPods.setHolds(key, []);
+    this.#deps.unreadGpuUse?.take(key);
   }
 }
 

@@ -154,6 +154,7 @@ export function changedPods(before: DepthReading | undefined, after: DepthReadin
     past.delete(podUid);
     if (known?.busy !== busy || known.slots !== slots || known.room !== room) return true;
     if (reportedFields.some((field) => known[field] !== lease[field])) return true;
+    if (JSON.stringify(known.gpu) !== JSON.stringify(lease.gpu)) return true;
     return known.done?.running !== done?.running || known.isLoading !== isLoading;
   });
   const [wasCordoned = new Map<string, number>(), isCordoned = new Map<string, number>()] = [

@@ -11,10 +11,12 @@ import type { OpenConnection } from '../../connections/connection-state.ts';
 import { CostWriter, type CostScope, type CostWriterDeps } from './cost-writer.ts';
 import type { HeldPods } from './held-pods.ts';
 import type { PodTimes, TimedPod } from './pod-times.ts';
+import type { UnreadGpuUse } from './unread-gpu-use.ts';
 
 export interface CostAggregatorDeps extends CostWriterDeps {
   readonly podTimes: PodTimes;
   readonly heldPods: HeldPods;
+  readonly unreadGpuUse?: UnreadGpuUse;
   readonly history: CostContext['history'];
   /** Milliseconds since 1970. */
   readonly nowMs: () => number;
@@ -113,6 +115,7 @@ export class CostAggregator {
       this.#rounds.set(namespace, { atMs: isAll ? nowMs : atMs, isActive: !isAll });
       this.#updatePods(namespace, aggregated, nowMs);
       runCosts.recordCosts(namespace, aggregated.runs);
+      this.#deps.unreadGpuUse?.add(namespace, aggregated.charges);
       telemetry?.costCharged(namespace, aggregated.charges);
     }
   }

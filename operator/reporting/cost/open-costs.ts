@@ -3,12 +3,14 @@
 import { HeldPods } from './held-pods.ts';
 import { PodTimes, type PodTimesDeps } from './pod-times.ts';
 import { RunCosts, type RunCostsDeps } from './run-costs.ts';
+import { UnreadGpuUse } from './unread-gpu-use.ts';
 
 /** The state of cost accounting during one term as leader. */
 export interface CostTrackers {
   readonly heldPods: HeldPods;
   readonly podTimes: PodTimes;
   readonly runCosts: RunCosts;
+  readonly unreadGpuUse: UnreadGpuUse;
 }
 
 /** Tracks pods and runs until `term` aborts. */
@@ -25,5 +27,6 @@ export function openCosts(
   };
   if (term.aborted) close();
   else term.addEventListener('abort', close, { once: true });
-  return { heldPods, podTimes, runCosts };
+  const unreadGpuUse = new UnreadGpuUse((key) => deps.reflectors.workerPools.get(key) !== undefined);
+  return { unreadGpuUse, heldPods, podTimes, runCosts };
 }

@@ -9,6 +9,7 @@ import type { Change } from '#io/kube/object-store.ts';
 import type { DepthChange, Depths } from '../../maintenance/depths/depths.ts';
 import type { Pod } from '../../observed/observed-objects.ts';
 import { scheduledAtMs, holdsNode } from '../../observed/workers/pod-facts.ts';
+import { sharesGpus } from '../../observed/workers/pod-gpus.ts';
 import type { Reflectors } from '../../observed/reflectors.ts';
 import type { HeldPods } from './held-pods.ts';
 
@@ -28,6 +29,7 @@ export interface TimedPod extends PodSize {
   /** The last known value of its account. If Redis loses the account, the new one starts here. */
   chargedUntilMs: number;
   hasWorked: boolean;
+  sharesGpus?: boolean;
   /** When its account last became out of date. */
   changedAtMs: number;
 }
@@ -88,6 +90,15 @@ export class PodTimes {
     const isHolding = object !== undefined && holdsNode(object);
     if (known !== undefined && !(isHolding && object.metadata.uid === known.uid)) this.#end(namespace, known);
     if (isHolding) this.#add(object, previous !== undefined && !holdsNode(previous));
+    this.#updateSharing(object);
+  }
+
+  /** The devices appear in the pod's status only when its container starts. */
+  #updateSharing(pod: Pod | undefined): void {
+    const timed = pod && this.#byUid.get(pod.metadata.uid ?? '');
+    if (pod === undefined || timed === undefined || timed.gpus === 0) return;
+    const spec = this.#deps.reflectors.workerPools.get(`${pod.metadata.namespace}/${timed.pool}`)?.spec;
+    if (spec !== undefined && sharesGpus(spec, pod)) timed.sharesGpus = true;
   }
 
   #add(pod: Pod, isStartSeen: boolean): void {

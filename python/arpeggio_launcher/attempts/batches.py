@@ -6,7 +6,7 @@ Periodically a batch also has a snapshot of all running attempts. The format is 
 from __future__ import annotations
 
 import time
-from collections import Counter
+from collections import Counter, deque
 from typing import TYPE_CHECKING, Any, Iterable
 
 from .. import shared_with_operator as shared
@@ -34,6 +34,8 @@ class Batches:
         self._serial = 0
         self._cgroup = cgroup or Cgroup()
         self._memory_at_ms = 0
+        # Another thread appends them. They wait for a batch that is written anyway.
+        self.gpu_samples: deque[dict[str, Any]] = deque(maxlen=shared.GPU_SAMPLE_LIMITS['waiting'])
         self._snapshot_at_ms = started_at_ms
         self._lost_since_ms: int | None = None
         # The number of tracebacks since the last snapshot, by task and type of error.
@@ -58,6 +60,8 @@ class Batches:
             self._memory_at_ms, memory = at_ms, self._cgroup.memory()
             if memory:
                 batches[-1]['memory'] = memory
+        if batches and self.gpu_samples:
+            batches[-1]['gpu'] = [self.gpu_samples.popleft() for _ in range(len(self.gpu_samples))]
         return batches
 
     def record_loss(self, since_ms: int) -> None:

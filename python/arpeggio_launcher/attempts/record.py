@@ -70,6 +70,7 @@ class Record:
 
     def __init__(self, client: Redis, results_prefix: str, pod: Pod) -> None:
         self._batches = Batches(pod)
+        self.gpu_samples = self._batches.gpu_samples
         self._write_events = client.register_script(shared.WRITE_EVENTS_LUA)
         self.open_parts = OpenParts(client, results_prefix)
         self._keys = [results_prefix + shared.RECORD_KEY, results_prefix + shared.RECORD_BYTES_KEY]

@@ -21,11 +21,13 @@ class Instructions:
         self.health_verdict = 'Serve'
         # A pod that returns from an ejection opens its slots one by one.
         self.max_slots = sys.maxsize
+        # `gpus/watch.py` sets it for good, if the check is required. It has the effects of an ejection.
+        self.has_lost_gpu = False
 
     @property
     def is_ejected(self) -> bool:
         """Whether the verdict forbids all tasks."""
-        return self.health_verdict in ('Wait', 'Restart')
+        return self.has_lost_gpu or self.health_verdict in ('Wait', 'Restart')
 
     @property
     def skipped_task(self) -> str | None:
@@ -33,7 +35,7 @@ class Instructions:
 
     def skips(self, task: str) -> bool:
         """`Wait` and `Restart` skip every task: the worker may have claimed a message before the pod was cordoned."""
-        return self.health_verdict in ('Wait', 'Restart', f'Skip:{task}')
+        return self.has_lost_gpu or self.health_verdict in ('Wait', 'Restart', f'Skip:{task}')
 
     def update(self, cordon_ms: int, has_withdrawn: bool, queue_rules: dict[bytes, bytes]) -> None:
         self.take_rules(queue_rules)

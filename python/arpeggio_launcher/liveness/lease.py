@@ -11,6 +11,7 @@ import json
 import threading
 import time
 from dataclasses import dataclass, field
+from typing import Callable
 
 from redis import Redis
 
@@ -44,6 +45,7 @@ class Lease:
     # See `settings/unsafe_settings.py`.
     concerns: dict[str, list[str]] = field(default_factory=dict)
     reachability: Reachability = field(default_factory=Reachability)
+    gpu_report: Callable[[], dict[str, object]] | None = None
 
     _renewed_at: float = 0
     _reported_startup: dict[str, object] = field(default_factory=dict)
@@ -105,6 +107,10 @@ class Lease:
         room = self.isolation.room()
         if room is not None:
             report.update(room=min(room, self.pod.slots), isolatesSuspect=True)
+        if self.gpu_report:
+            report['gpu'] = self.gpu_report()
+        if self.instructions.has_lost_gpu:
+            report['room'] = len(running_requests())
         if cluster_clock.offset_ms():
             report['clockOffsetMs'] = cluster_clock.offset_ms()
         self._reported_startup = self.startup.report()

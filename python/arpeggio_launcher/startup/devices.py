@@ -21,10 +21,13 @@ from ..pod_status import refuse
 UUID_STARTS = ('GPU-', 'MIG-')
 
 
-def share_devices(pod: Pod) -> None:
-    if pod.options.get('devices'):
-        resource, count, per_task = pod.options['devices']
-        signals.worker_process_init.connect(Devices(resource, count, per_task, os.environ).take_share, weak=False)
+def share_devices(pod: Pod) -> Devices | None:
+    if not pod.options.get('devices'):
+        return None
+    resource, count, per_task = pod.options['devices']
+    devices = Devices(resource, count, per_task, os.environ)
+    signals.worker_process_init.connect(devices.take_share, weak=False)
+    return devices
 
 
 class Devices:
@@ -49,7 +52,8 @@ def _nvidia_names(resource: str, count: int, env: Mapping[str, str]) -> list[str
     listed = env.get('NVIDIA_VISIBLE_DEVICES', '').split(',')
     if listed[0].startswith(UUID_STARTS):
         return list(dict.fromkeys(listed))
-    if listed[0].isdigit() and not resource.startswith('nvidia.com/mig-'):  # These are the node's numbers.
+    # These are the node's numbers. Those of MIG devices have the form `0:1`.
+    if listed[0].isdigit() and not resource.startswith('nvidia.com/mig-'):
         return [str(n) for n in range(len(set(listed)))]
     return _query_nvidia_smi(resource, count)
 
@@ -59,9 +63,10 @@ def _query_nvidia_smi(resource: str, count: int) -> list[str]:
         text = subprocess.run(['nvidia-smi', '-L'], stdout=subprocess.PIPE, timeout=60, check=False).stdout.decode()
     except (OSError, subprocess.SubprocessError) as error:
         text = str(error)
-    if not resource.startswith('nvidia.com/mig-'):
-        return [str(n) for n in range(min(count, text.count('UUID: GPU-')))]
+    # With the MIG strategy `single`, and on GKE, MIG devices have the resource name of whole GPUs.
     listed = re.findall(r'UUID: (MIG-[^)\s]+)', text)
+    if not listed and not resource.startswith('nvidia.com/mig-'):
+        return [str(n) for n in range(min(count, text.count('UUID: GPU-')))]
     if not listed:
         need = f'accelerator.perTask needs the UUIDs of {count} {resource} devices'
         refuse('DevicesUnknown', f'{need}, but nvidia-smi -L lists {len(listed)}: {text}')

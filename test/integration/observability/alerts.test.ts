@@ -155,6 +155,12 @@ const rows: readonly Row[] = [
     labels: ofPool,
   },
   {
+    alert: 'ArpeggioGpuUnusable',
+    fires: { [`arpeggio_pool_gpu_fault{${pool},worker_pod="p",worker_node="n",reason="GpuLost",error="e"}`]: '1x100' },
+    silent: { [`arpeggio_pool_condition{${pool},condition="GpusUsable"}`]: '1x100' },
+    labels: ofPool,
+  },
+  {
     alert: 'ArpeggioPoolAtLimit',
     fires: { [`arpeggio_pool_at_limit{${pool}}`]: '1x100' },
     silent: { [`arpeggio_pool_at_limit{${pool}}`]: '0x100' },

@@ -199,7 +199,9 @@ describe('the metrics', () => {
         errorType: 'Boom',
       } as const;
       const ejections = ['a', 'b'].map((pod) => ({ ...ejection, pod, at: '', count: 1, restarts: 0 }));
-      const workerPools = objects.workerPools.map((each) => ({ ...each, status: { ejections } }));
+      const gpuFaults = [{ pod: 'a', node: 'n1', reason: 'GpuLost' as const, error: 'lost', takesTasks: true }];
+      const gpuUse = { meanPercent: 0, peakMemoryBytes: 0, sampledSeconds: 2, untouchedSeconds: 2, since: '' };
+      const workerPools = objects.workerPools.map((each) => ({ ...each, status: { ejections, gpuFaults, gpuUse } }));
       setClusterGauges({ taskQueues: keyed, workerPools, workflows: [] }, nowMs, set);
       setTroubleGauges(
         { schedules: [{ ...schedule, spec: {}, status: { failing: { runs: 2, workflow: 'w', message: '' } } }] },

@@ -29,6 +29,7 @@ const harmless: Readonly<Record<string, string>> = {
   'WorkerPool PodsSchedulable': 'AllScheduled NoPods',
   'WorkerPool SettingsSafe':
     'AllSafe SilentAtZero TimeLimitsIgnored PoolTypeDiffers SettingsDormant SettingsUnknown SettingsReplaced',
+  'WorkerPool GpusUsable': 'Verified Unverified',
   'WorkerPool BeatSending': 'Sending BeatStarting',
   'WorkerPool WorkloadFollowed': 'Followed',
 };

@@ -5,6 +5,7 @@ import { eventLimits, eventTimes, type AttemptEvent } from '#core/attempts/attem
 import type { AttemptEventBatch, EventBatchWriter, MemoryReading } from '#core/attempts/event-batch.ts';
 import { truncateText } from '#core/base/truncate.ts';
 import { defined } from '#core/base/defined.ts';
+import { gpuSampleLimits, type GpuSample } from '#core/gpus/gpu-use.ts';
 
 export interface ReportedAttempt {
   readonly event: AttemptEvent;
@@ -21,6 +22,8 @@ export class AttemptEventBatcher {
   readonly #writer: EventBatchWriter;
   readonly #readMemory: (() => MemoryReading | undefined) | undefined;
   #memoryAtMs = -Infinity;
+  /** They wait for a batch that is written anyway. */
+  #gpuSamples: GpuSample[] = [];
   #serial = 0;
   #snapshotAtMs: number;
   #lostSinceMs: number | undefined;
@@ -46,7 +49,22 @@ export class AttemptEventBatcher {
       const runningEvents = listsRunning ? [...running.values()].map(({ event }) => event) : undefined;
       batches.push(this.#batchOf(changed.slice(at, at + eventLimits.inBatch), runningEvents, atMs));
     }
-    return this.#withMemory(batches, atMs);
+    return this.#withGpuSamples(this.#withMemory(batches, atMs));
+  }
+
+  /** Drops a reading of an idle worker. A duplicate of a `unique` call runs no task. */
+  addGpuSample(reading: Omit<GpuSample, 'attempts'>, running: RunningAttempts): void {
+    const attempts = [...running.values()].flatMap(({ event: { id, stepId = id, task, mergedInto } }) =>
+      mergedInto === undefined ? [[stepId, task] as const] : [],
+    );
+    if (attempts.length === 0) return;
+    const sample = { ...reading, attempts: attempts.length > gpuSampleLimits.attempts ? [] : attempts };
+    this.#gpuSamples = [...this.#gpuSamples, sample].slice(-gpuSampleLimits.waiting);
+  }
+
+  #withGpuSamples(batches: AttemptEventBatch[]): AttemptEventBatch[] {
+    const last = this.#gpuSamples.length === 0 ? undefined : batches.at(-1);
+    return last === undefined ? batches : batches.with(-1, { ...last, gpu: this.#gpuSamples.splice(0) });
   }
 
   #withMemory(batches: AttemptEventBatch[], atMs: number): AttemptEventBatch[] {

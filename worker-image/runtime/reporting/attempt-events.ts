@@ -17,7 +17,8 @@ import { AttemptEventBatcher } from './attempt-event-batcher.ts';
 import { pause, type WorkerClock } from '../worker-clock.ts';
 import type { WorkerLog, WorkerPorts } from '../worker-ports.ts';
 
-export interface AttemptEventReporterOptions extends WorkerClock, Pick<WorkerPorts, 'readMemory' | 'clockOffsetMs'> {
+export interface AttemptEventReporterOptions
+  extends WorkerClock, Pick<WorkerPorts, 'readMemory' | 'clockOffsetMs' | 'gpus'> {
   readonly worker: string;
   readonly pod: Pick<EventBatchWriter, 'namespace' | 'podUid'> | undefined;
   readonly write: (write: AttemptEventWrite) => Promise<void>;
@@ -52,6 +53,7 @@ export class AttemptEventReporter {
     // Events are in cluster time. `startedAtMs` is not, because it is compared with the times that the node reports.
     this.#options = { ...options, nowMs: () => nowMs() - (clockOffsetMs?.() ?? 0) };
     this.#batches = new AttemptEventBatcher({ worker, ...pod, startedAtMs: Math.floor(nowMs()) }, readMemory);
+    if (options.gpus) options.gpus.onReading = (reading) => this.#batches.addGpuSample(reading, this.#running);
   }
 
   began(delivery: Delivery, message: TaskMessage, mergedInto?: string): void {

@@ -1,5 +1,7 @@
 // Parses the flat arrays that `read-depths.lua` returns into in-flight counts and worker leases. Workers of any version
 // write leases, so each field is validated, and an unreadable lease is skipped.
+import { defined } from '#core/base/defined.ts';
+import { parseGpuReport } from '#core/gpus/gpu-report.ts';
 import { refusalReport } from '#core/execution/refused-write.ts';
 import type { StartupReport } from '#core/execution/startup-report.ts';
 import { keyRulesVersions } from '#core/resources/task-queue/key-rules-version.ts';
@@ -47,6 +49,7 @@ function parseLease(text: string): Omit<WorkerLease, 'podUid'> | undefined {
       ...startupOf(more),
       ...refusalOf(more),
       ...clockOf(more),
+      ...defined({ gpu: parseGpuReport(more['gpu']) }),
     };
   } catch {
     return undefined;

@@ -1,0 +1,57 @@
+// Computes the `GpusUsable` condition of a WorkerPool with an accelerator, from what its pods report.
+import type { GpuReport } from '#core/gpus/gpu-report.ts';
+import type { Condition } from '#core/resources/condition.ts';
+import type { GpuFault, GpuUseStatus } from '#core/resources/worker-pool/gpus.ts';
+import { describeGpuFaults } from '#core/why/pools/pool-gpus.ts';
+import { pluralize } from '#core/why/why.ts';
+import type { Verdict } from './condition-list.ts';
+
+export interface GpuFacts {
+  readonly faults: readonly GpuFault[];
+  /** One for each pod about which anything is known. Undefined for a worker that reports nothing about GPUs. */
+  readonly reports: readonly (GpuReport | undefined)[];
+  /** Whether the pool's status is of its current release. */
+  readonly isSameRelease: boolean;
+  readonly unknownBecause?: GpuUseStatus['unknownBecause'];
+  /** Describes the running pods that take no more tasks. They are not among the pool's observed pods. */
+  readonly stopped?: string;
+  /** How many of them Kubernetes counts as ready. */
+  readonly stoppedReadyPods?: number;
+}
+
+const type = 'GpusUsable';
+
+/** A pool without pods keeps a verdict of the same release. */
+export function judgeGpusUsable(facts: GpuFacts, known: readonly Condition[] = []): Verdict {
+  const { faults, reports, isSameRelease } = facts;
+  const [fault] = faults;
+  if (fault !== undefined) {
+    const message = `${reports.length === 0 ? 'as last reported, ' : ''}${describeGpuFaults(faults)}`;
+    return { type, status: 'False', reason: fault.reason, message };
+  }
+  if (reports.length === 0) {
+    const earlier = known.find((each) => each.type === type && each.status === 'True' && isSameRelease);
+    if (earlier !== undefined) return { type, status: 'True', reason: earlier.reason, message: earlier.message };
+    return unverified('no worker is running; spec.verifyTemplate starts one whenever the pool changes');
+  }
+  if (reports.some((report) => report?.reason !== 'Verified')) return unverified(whyUnverified(facts));
+  const devices = Math.min(...reports.map((report) => report?.devices ?? 1));
+  const message = `the NVIDIA driver loads and starts, and shows ${pluralize(devices, 'device')} in a pod`;
+  return { type, status: 'True', reason: 'Verified', message };
+}
+
+/** Drops the condition of a pool that no longer has a check. */
+export function withoutGpusUsable(conditions: readonly Condition[] = []): readonly Condition[] {
+  return conditions.filter((each) => each.type !== type);
+}
+
+function whyUnverified({ reports, unknownBecause }: GpuFacts): string {
+  if (unknownBecause === 'OtherVendor') return 'workers check only NVIDIA GPUs';
+  return reports.includes(undefined)
+    ? 'a worker is older than 0.9.0, and checks no GPUs. A TypeScript image needs a rebuild FROM a newer worker image'
+    : 'a worker could not start the driver to check it. A TypeScript worker needs nvidia-smi for that';
+}
+
+function unverified(message: string): Verdict {
+  return { type, status: 'Unknown', reason: 'Unverified', message };
+}

@@ -1,0 +1,93 @@
+// Adds the state of a WorkerPool's GPUs to its observation. Where the check is required, a pod whose GPUs do not work
+// counts as no capacity, so that the pool adds a pod for the tasks that it cannot take.
+import { defined } from '#core/base/defined.ts';
+import { isGpuFault, type GpuReport } from '#core/gpus/gpu-report.ts';
+import { maxGpuFaults, type GpuFault, type GpuUseStatus } from '#core/resources/worker-pool/gpus.ts';
+import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
+import { describeGpuFaults } from '#core/why/pools/pool-gpus.ts';
+import type { GpuFacts } from '../../conditions/gpus-usable.ts';
+import { isNvidia } from '../../desired/devices.ts';
+import type { Pod } from '../../observed/observed-objects.ts';
+import { templateHashOf } from '../../observed/releases/release.ts';
+import { isLivePod } from '../../observed/workers/pod-facts.ts';
+import { gpuReportOf, sharesGpus } from '../../observed/workers/pod-gpus.ts';
+import type { PoolObservation } from './pool-observation.ts';
+import { withoutCapacityOf } from './pool-unresponsive.ts';
+
+interface GpuPod {
+  readonly pod: Pod;
+  /** Whether a worker has started in it, and has passed a required check. */
+  readonly hasWorker: boolean;
+  readonly report: GpuReport | undefined;
+}
+
+export function withGpus(seen: PoolObservation, pool: WorkerPool, pods: readonly Pod[]): PoolObservation {
+  const { accelerator, concurrency } = pool.spec;
+  if (accelerator === undefined || accelerator.check === 'Skip') return seen;
+  const leases = new Map(seen.leases?.map((lease) => [lease.podUid, lease]));
+  const all = pods.filter(isLivePod).flatMap((pod): GpuPod[] => {
+    const lease = leases.get(pod.metadata.uid ?? '');
+    const report = gpuReportOf(pod, lease, accelerator.resource);
+    return (lease ?? report) === undefined ? [] : [{ pod, hasWorker: lease !== undefined, report }];
+  });
+  const gpus = factsOf(pool, all, seen.leases !== undefined);
+  if (accelerator.check !== 'Require') return { ...seen, gpus };
+  const faults = new Map(all.flatMap((each) => faultOf(each, false)).map((fault) => [fault.pod, fault]));
+  const running = new Set(all.flatMap(({ pod, hasWorker }) => (hasWorker ? [pod.metadata.name] : [])));
+  const stopped = [...faults.values()].filter(({ pod }) => running.has(pod));
+  const isStopped = (name: string): boolean => faults.has(name) && running.has(name);
+  // Another pod would lack the driver too, but it may get a GPU that works.
+  const toReplace = (seen.workers ?? []).filter(({ object: { metadata } }) => {
+    return isStopped(metadata.name) || faults.get(metadata.name)?.reason === 'GpuLost';
+  });
+  const stoppedReadyPods = seen.pods.filter(({ name, isReady }) => isReady && isStopped(name)).length;
+  return {
+    ...seen,
+    ...(toReplace.length === 0 ? {} : withoutCapacityOf(toReplace, seen, concurrency)),
+    gpus: { ...gpus, ...(stopped.length === 0 ? {} : { stopped: describeGpuFaults(stopped), stoppedReadyPods }) },
+    pods: seen.pods
+      .filter(({ name }) => !isStopped(name))
+      .map((pod) => {
+        const fault = faults.get(pod.name);
+        return fault === undefined ? pod : { ...pod, gpuFault: describeGpuFaults([fault]) };
+      }),
+    ...defined({
+      workers: seen.workers?.map((each) =>
+        isStopped(each.object.metadata.name) ? { ...each, isFailing: true, isOutOfService: true } : each,
+      ),
+    }),
+  };
+}
+
+function factsOf({ spec, status = {} }: WorkerPool, pods: readonly GpuPod[], areLeasesKnown: boolean): GpuFacts {
+  const isSameRelease = status.template?.hash === templateHashOf(spec);
+  if (pods.length === 0 || !areLeasesKnown) {
+    const earlier = isSameRelease ? (status.gpuFaults ?? []) : [];
+    // A lost GPU was that of one pod, but the next pod will have the same image and settings.
+    const kept = earlier.filter(({ reason }) => reason !== 'GpuLost' || !areLeasesKnown);
+    const faults = pods.flatMap((pod) => faultOf(pod, spec.accelerator?.check !== 'Require'));
+    return { faults: (faults.length > 0 ? faults : kept).slice(0, maxGpuFaults), isSameRelease, reports: [] };
+  }
+  const faults = pods.flatMap((pod) => faultOf(pod, spec.accelerator?.check !== 'Require'));
+  const unmeasured = pods.flatMap((pod) => unknownUseOf(spec, pod) ?? []);
+  return {
+    faults: faults.toSorted((one, other) => one.pod.localeCompare(other.pod)).slice(0, maxGpuFaults),
+    isSameRelease,
+    reports: pods.map(({ report }) => report),
+    ...defined({ unknownBecause: unmeasured.toSorted()[0] }),
+  };
+}
+
+function faultOf({ pod, report }: GpuPod, takesTasks: boolean): readonly GpuFault[] {
+  const { reason, error = '' } = report ?? {};
+  return isGpuFault(reason)
+    ? [{ pod: pod.metadata.name, node: pod.spec?.nodeName ?? '', reason, error, takesTasks }]
+    : [];
+}
+
+function unknownUseOf(spec: WorkerPool['spec'], { pod, report }: GpuPod): GpuUseStatus['unknownBecause'] {
+  if (!isNvidia(spec.accelerator?.resource ?? '')) return 'OtherVendor';
+  if (report === undefined) return 'OlderWorker';
+  if (sharesGpus(spec, pod)) return 'Shared';
+  return isGpuFault(report.reason) ? 'NoReading' : report.unmeasured;
+}

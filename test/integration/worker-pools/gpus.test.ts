@@ -1,0 +1,303 @@
+// The check and the measurement of GPUs, with real workers and the stand-in driver. `test/cluster/gpus.test.ts` has real
+// pods and NVIDIA's device plugin.
+import { existsSync, mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { Client } from 'arpeggio/client';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
+import type { GpuSettings } from '#core/gpus/gpu-report.ts';
+import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
+import type { Workflow } from '#core/resources/workflow/workflow.ts';
+import { formatWhyOnOneLine } from '#core/why/combine-explanations.ts';
+import { findTroubles } from '#core/why/doctor/troubles.ts';
+import { whyPool } from '#core/why/pools/why-pool.ts';
+import { conditionOf } from '#core/why/why.ts';
+import type { RunningOperator } from '#operator/operator.ts';
+import { withGreenPools } from '../../support/celery/celery.ts';
+import { withBroker } from '../../support/connection.ts';
+import {
+  fallenOffTheBus,
+  setDriverState,
+  standInDriver,
+  type DriverState,
+} from '../../support/gpus/stand-in-driver.ts';
+import { readObject } from '../../support/kubernetes/conditions.ts';
+import { openTestNamespace } from '../../support/kubernetes/namespace.ts';
+import { startLaunched } from '../../support/launched-celery.ts';
+import { startTestOperator } from '../../support/operator.ts';
+import { rabbitFixture } from '../../support/rabbitmq/rabbitmq.ts';
+import { redisFixture } from '../../support/redis/fixture.ts';
+import { borrowCluster, type BorrowedCluster } from '../../support/shared-clusters/borrow-cluster.ts';
+import { inFullRun, isFullRun } from '../../support/vitest/full-run.ts';
+import { startWorker } from '../../support/worker-process.ts';
+
+const redis = redisFixture();
+const rabbits = Array.from({ length: isFullRun ? 2 : 0 }, () => rabbitFixture());
+const patiently = { timeout: 60_000 };
+const tasks = join(import.meta.dirname, 'gpu-tasks');
+const GIB = 2 ** 30;
+let cluster: BorrowedCluster;
+let operator: RunningOperator;
+let driver: string;
+let count = 0;
+
+beforeAll(async () => {
+  [cluster, driver] = [await borrowCluster(), await standInDriver()];
+  operator = await startTestOperator(cluster.chart, { environment: { ARPEGGIO_METRICS_PORT: '0' } });
+});
+afterAll(async () => {
+  await operator.stop();
+  await cluster.stop();
+});
+
+interface Pod {
+  metadata: { name: string; uid: string };
+  spec: { nodeName?: string; containers: [{ env: { name: string; value?: string }[] }] };
+}
+
+interface Options {
+  readonly spec?: object;
+  readonly state?: DriverState;
+  /** Where the driver is. Default: on the search paths. */
+  readonly layout?: 'GKE' | 'Nowhere';
+  readonly broker?: 'Redis' | 'RabbitMQ';
+  readonly times?: Partial<GpuSettings>;
+}
+
+/** A pool with one simulated pod, whose worker is a local process with the variables of that pod. */
+async function open(runtime: 'TypeScript' | 'prefork' | 'gevent' | 'solo', options: Options = {}) {
+  const { api } = cluster;
+  const name = `gpus-${(count += 1)}`;
+  const folder = mkdtempSync(join(tmpdir(), 'arpeggio-gpus-'));
+  const connection = withBroker(
+    redis.connection(count),
+    options.broker === 'RabbitMQ' ? rabbits.pop()!.url : undefined,
+  );
+  const space = await openTestNamespace(api, name, connection);
+  const setState = (state: DriverState) => setDriverState(join(folder, 'state'), state);
+  setState(options.state ?? {});
+  const celery = runtime === 'TypeScript' ? {} : { runtime: 'Celery', celery: { app: 'gpu_app', pool: runtime } };
+  await space.create('TaskQueue', name, {});
+  await space.create('WorkerPool', name, {
+    queues: [name],
+    image: 'gpu:1',
+    accelerator: {},
+    ...celery,
+    ...options.spec,
+  });
+  const pods = async () => ((await api.expect('GET', `/api/v1/namespaces/${name}/pods`)) as { items: Pod[] }).items;
+  const client = new Client(connection);
+  onTestFinished(async () => {
+    await client.close();
+    // The simulated nodes have only three GPUs.
+    await api.expect('DELETE', `/apis/arpeggio.dev/v1alpha1/namespaces/${name}/workerpools/${name}`);
+    await api.call('DELETE', `/apis/apps/v1/namespaces/${name}/deployments/${name}`);
+    rmSync(folder, { recursive: true, force: true });
+  });
+  const pod = await vi.waitUntil(async () => (await pods()).find(({ spec }) => spec.nodeName), patiently);
+  const variable = (of: string) => pod.spec.containers[0].env.find((each) => each.name === of)?.value ?? '{}';
+  const times = { sampleMs: 100, smiSampleMs: 200, retryMs: 300, ...options.times };
+  const gkeFolder = options.layout === 'GKE' ? driver : folder;
+  const onPaths = { LD_LIBRARY_PATH: join(driver, 'lib64'), PATH: `${driver}/bin:${process.env['PATH']}` };
+  const env = {
+    ARPEGGIO_POOL: name,
+    ARPEGGIO_POD_NAMESPACE: name,
+    ARPEGGIO_POD_NAME: pod.metadata.name,
+    ARPEGGIO_GPUS: JSON.stringify({ ...(JSON.parse(variable('ARPEGGIO_GPUS')) as object), ...times, gkeFolder }),
+    GPU_STAND_IN: join(folder, 'state'),
+    ...(options.layout === undefined ? onPaths : { LD_LIBRARY_PATH: '/of/the/image' }),
+  };
+  const common = { connection, podUid: pod.metadata.uid, concurrency: Number(variable('ARPEGGIO_CONCURRENCY')), env };
+  const start = async () => {
+    if (runtime === 'TypeScript') {
+      const worker = await startWorker({ ...common, tasks, queues: name });
+      onTestFinished(() => worker.stop('SIGKILL').then(() => undefined));
+      return worker;
+    }
+    const settings = JSON.parse(variable('ARPEGGIO_CELERY')) as Record<string, unknown>;
+    const packages = runtime === 'gevent' ? { requirements: withGreenPools } : {};
+    const app = join(tasks, 'gpu_app.py');
+    const worker = await startLaunched({ ...common, ...packages, app, queues: [name], pool: runtime, settings });
+    onTestFinished(() => worker.stop(0).then(() => undefined));
+    return worker;
+  };
+  const read = async () => (await readObject(api, 'WorkerPool', name, name)) as unknown as WorkerPool;
+  const send = (task: string, ...args: unknown[]) => client.task(task, { queue: name }).delay(...args);
+  const gate = (of: string) => join(folder, of);
+  return {
+    name,
+    space,
+    pod: { name: pod.metadata.name, node: pod.spec.nodeName },
+    pods,
+    start,
+    read,
+    send,
+    gate,
+    setState,
+    condition: async () => conditionOf(await read(), 'GpusUsable'),
+    use: async () => (await read()).status?.gpuUse,
+    begun: (of: string) => expect.poll(() => existsSync(gate(of)), patiently).toBe(true),
+    stepsOf: async (run: string) => {
+      const cost = async () => ((await readObject(api, 'Workflow', name, run)) as unknown as Workflow).status?.cost;
+      await expect.poll(cost, patiently).toMatchObject({ settled: true, steps: expect.any(Array) as unknown });
+      return (await cost())?.steps ?? [];
+    },
+  };
+}
+
+const metrics = async () => (await fetch(`http://127.0.0.1:${String(operator.metricsPort)}/metrics`)).text();
+const required = { accelerator: { check: 'Require' } };
+
+describe.each(['prefork', 'TypeScript'] as const)('a %s pool', (runtime) => {
+  test("gets a driver that is only in GKE's folder, and shows the use of the pool and of a step", async () => {
+    const pool = await open(runtime, { layout: 'GKE', state: { gpus: [{ percent: 60, mebibytes: 3_072 }] } });
+    await pool.start();
+    const searchPath = `/of/the/image:${driver}/lib64`;
+    expect(await (await pool.send('describe')).get()).toEqual({ device: 'cuda', isInherited: false, searchPath });
+    await expect.poll(pool.condition, patiently).toMatchObject({ status: 'True', reason: 'Verified' });
+
+    await pool.space.create('Workflow', 'train', { defaultQueue: pool.name, task: 'hold', args: [pool.gate('a')] });
+    await pool.begun('a');
+    const figures = { meanPercent: 60, peakMemoryBytes: 3 * GIB };
+    await expect.poll(pool.use, patiently).toMatchObject({ ...figures, untouchedSeconds: 0 });
+    rmSync(pool.gate('a'));
+    expect(await pool.stepsOf('train')).toMatchObject([{ task: 'hold', gpuUse: figures }]);
+    expect(formatWhyOnOneLine(whyPool(await pool.read()))).toContain(
+      'utilization is 60% and peak GPU memory is 3.0 GiB',
+    );
+    expect(await metrics()).toMatch(new RegExp(`gpu_utilization_ratio{namespace="${pool.name}".*} 0.6\n`));
+  });
+
+  test('without a driver keeps taking tasks, and names the error, the node and the remedy', async () => {
+    const pool = await open(runtime, { layout: 'Nowhere' });
+    await pool.start();
+    expect(await (await pool.send('describe')).get()).toMatchObject({ device: 'cpu', searchPath: '/of/the/image' });
+    await expect.poll(pool.condition, patiently).toMatchObject({ status: 'False', reason: 'DriverMissing' });
+    const object = await pool.read();
+    const sentence = new RegExp(`on node ${pool.pod.node}: libcuda.so.1: cannot open.*runtimeClassName: nvidia`);
+    expect(whyPool(object).sentence).toMatch(sentence);
+    expect(findTroubles({ pools: [object] }).map(({ why }) => why.cause)).toEqual(['GpuUnusable']);
+    expect(object.status).toMatchObject({ why: 'DriverMissing', gpuUse: { unknownBecause: 'NoReading' } });
+    expect(await metrics()).toContain(`worker_node="${pool.pod.node}",reason="DriverMissing",error="libcuda.so.1: `);
+  });
+
+  test('reports a lost GPU and its recovery, and keeps taking tasks', async () => {
+    const pool = await open(runtime);
+    await pool.start();
+    pool.setState({ gpus: [fallenOffTheBus] });
+    await expect.poll(pool.condition, patiently).toMatchObject({ reason: 'GpuLost' });
+    expect(whyPool(await pool.read()).command).toBe(`kubectl delete pod -n ${pool.name} ${pool.pod.name}`);
+    await (await pool.send('describe')).get();
+    pool.setState({});
+    await expect.poll(pool.condition, patiently).toMatchObject({ reason: 'Verified' });
+    // As after `systemctl daemon-reload`.
+    pool.setState({ nvml: 999 });
+    await expect.poll(async () => (await pool.condition())?.message, patiently).toMatch(/is lost.*Unknown Error/);
+  });
+
+  test('with a required check exits once, and starts when its GPUs work', async () => {
+    const pool = await open(runtime, { spec: required, state: { gpus: [] } });
+    await expect(pool.start()).rejects.toThrow(/DevicesMissing/);
+    const [task, starting] = [await pool.send('describe'), pool.start()];
+    await expect.poll(pool.condition, patiently).toMatchObject({ status: 'Unknown' });
+    pool.setState({});
+    await starting;
+    expect(await task.get()).toMatchObject({ device: 'cuda' });
+  });
+
+  test.each([{ nvml: 'Hang' }, ...inFullRun({ nvml: 'Crash' } as const)] as const)(
+    'with a required check keeps taking tasks while the driver does %j',
+    async (state) => {
+      const pool = await open(runtime, { spec: required, times: { timeoutMs: 5_000 } });
+      await pool.start();
+      pool.setState(state);
+      await expect.poll(pool.use, patiently).toMatchObject({ unknownBecause: 'NoReading' });
+      await (await pool.send('describe')).get();
+      expect(await pool.use()).not.toHaveProperty('meanPercent');
+      expect(await pool.condition()).toMatchObject({ status: 'True' });
+    },
+  );
+
+  test.each(
+    inFullRun(
+      ['DriverUnresponsive', { cuda: 'Hang', nvml: 'Hang' }, /did not respond within 5 s/] as const,
+      ['DriverFailed', { cuda: 'Crash', nvml: 'Crash' }, /crashed/] as const,
+      ['DriverFailed', { cuda: 803, nvml: 18 }, /mismatch/i] as const,
+      ['GpuLost', { gpus: [fallenOffTheBus] }, /GPU is lost/] as const,
+    ) as readonly (readonly [string, DriverState, RegExp])[],
+  )('reports %s for a driver that does %j from the start, and takes tasks', async (reason, state, error) => {
+    const pool = await open(runtime, { state, times: { timeoutMs: 5_000 } });
+    await pool.start();
+    await expect.poll(pool.condition, patiently).toMatchObject({ reason });
+    expect((await pool.condition())?.message).toMatch(error);
+    await pool.send('hold', pool.gate('a'));
+    await pool.begun('a');
+  });
+
+  test.each(inFullRun(['Mig', { migDevices: 1 }] as const, ['Shared', { processes: 1 }] as const))(
+    'shows no utilization for a GPU that is %s',
+    async (unknownBecause, gpu) => {
+      const pool = await open(runtime, { state: { gpus: [{ ...gpu, percent: 90, mebibytes: 1_024 }] } });
+      await pool.start();
+      await pool.space.create('Workflow', 'train', { defaultQueue: pool.name, task: 'hold', args: [pool.gate('a')] });
+      await pool.begun('a');
+      const memory = unknownBecause === 'Mig' && runtime === 'prefork' ? { peakMemoryBytes: GIB } : undefined;
+      await expect.poll(pool.use, patiently).toMatchObject({ unknownBecause, ...memory });
+      await expect.poll(async () => (await pool.read()).status?.slots?.busy, patiently).toBe(1);
+      expect(await pool.use()).not.toHaveProperty('meanPercent');
+      expect(formatWhyOnOneLine(whyPool(await pool.read()))).toContain('utilization is unknown');
+    },
+  );
+});
+
+test.each([
+  ['prefork', 'Redis'],
+  ['TypeScript', 'Redis'],
+  ...inFullRun(['prefork', 'RabbitMQ'], ['TypeScript', 'RabbitMQ'], ['gevent', 'Redis'], ['solo', 'Redis']),
+] as const)(
+  'a %s pod on %s that loses a required GPU finishes its task, takes no more, and gets a sibling',
+  async (runtime, broker) => {
+    const [concurrency, autoscaling] = [runtime === 'solo' ? 1 : 2, { minReplicas: 1, maxReplicas: 2 }];
+    const pool = await open(runtime, { broker, spec: { ...required, concurrency, autoscaling } });
+    const worker = await pool.start();
+    const held = await pool.send('hold', pool.gate('a'));
+    await pool.begun('a');
+    pool.setState({ gpus: [fallenOffTheBus] });
+    await expect
+      .poll(async () => conditionOf(await pool.read(), 'Ready'), patiently)
+      .toMatchObject({ reason: 'GpuLost' });
+    const object = await pool.read();
+    expect(object.status).toMatchObject({ readyReplicas: 0, replicas: 1, gpuFaults: [{ takesTasks: false }] });
+    expect(findTroubles({ pools: [object] }).map(({ why }) => why.command)).toEqual([
+      `kubectl delete pod -n ${pool.name} ${pool.pod.name}`,
+    ]);
+
+    await pool.send('hold', pool.gate('b'));
+    rmSync(pool.gate('a'));
+    await held.get();
+    await expect.poll(async () => (await pool.pods()).length, patiently).toBe(2);
+    await expect.poll(async () => (await pool.read()).status?.lastDecision?.replicas, patiently).toBe(2);
+    expect([existsSync(pool.gate('b')), worker.child.exitCode]).toEqual([false, null]);
+    expect(worker.output()).toContain('this pod takes no more tasks');
+  },
+);
+
+test('with perTask, each step gets the figures of its own GPU, and without it, steps that overlap get none', async () => {
+  const state = {
+    gpus: [
+      { percent: 80, mebibytes: 2_048 },
+      { percent: 20, mebibytes: 1_024 },
+    ],
+  };
+  for (const accelerator of [{ count: 2, perTask: 1 }, { count: 1 }]) {
+    const pool = await open('prefork', { state, spec: { concurrency: 2, accelerator } });
+    await pool.start();
+    const group = ['a', 'b'].map((name) => ({ task: 'hold', args: [pool.gate(name)] }));
+    await pool.space.create('Workflow', 'both', { defaultQueue: pool.name, group });
+    await Promise.all([pool.begun('a'), pool.begun('b')]);
+    await expect.poll(pool.use, patiently).toMatchObject({ peakMemoryBytes: 2 * GIB });
+    for (const name of ['a', 'b']) rmSync(pool.gate(name));
+    const percents = (await pool.stepsOf('both')).map(({ gpuUse }) => gpuUse?.meanPercent).toSorted();
+    expect(percents).toEqual('perTask' in accelerator ? [20, 80] : [undefined, undefined]);
+  }
+});

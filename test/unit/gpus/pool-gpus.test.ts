@@ -1,0 +1,121 @@
+import { describe, expect, test } from 'vitest';
+import { parseGpuReport } from '#core/gpus/gpu-report.ts';
+import type { WorkerPool, WorkerPoolSpec } from '#core/resources/worker-pool/worker-pool.ts';
+import { planRemoval } from '#core/scaling/plan-removal.ts';
+import { judgeGpusUsable } from '#operator/conditions/gpus-usable.ts';
+import { withGpus } from '#operator/controllers/worker-pool/pool-gpus.ts';
+import type { PoolObservation } from '#operator/controllers/worker-pool/pool-observation.ts';
+import { withGpuVariable } from '#operator/desired/gpu-variable.ts';
+import type { Pod } from '#operator/observed/observed-objects.ts';
+import { templateHashOf } from '#operator/observed/releases/release.ts';
+import { podFactsOf } from '#operator/observed/workers/pod-facts.ts';
+import { workerPodsOf } from '#operator/observed/workers/worker-pods.ts';
+
+const nvidia = { resource: 'nvidia.com/gpu', count: 1 };
+const verified = { reason: 'Verified', devices: 1 };
+
+interface Situation {
+  readonly accelerator?: object;
+  /** Null: the pool has no pod. */
+  readonly gpu?: object | null;
+  readonly device?: object;
+  readonly waiting?: number;
+  readonly status?: object;
+}
+
+function observe({ accelerator, gpu, device, waiting = 0, status }: Situation) {
+  const spec = { concurrency: 4, accelerator: { ...nvidia, ...accelerator } } as WorkerPoolSpec;
+  const allocatedResourcesStatus = [{ name: spec.accelerator?.resource, resources: device ? [device] : [] }];
+  const pod = {
+    metadata: { name: 'a', uid: 'a' },
+    spec: { nodeName: 'n' },
+    status: {
+      conditions: [{ type: 'Ready', status: 'True' }],
+      containerStatuses: [{ name: 'worker', allocatedResourcesStatus }],
+    },
+  } as unknown as Pod;
+  const pods = gpu === null ? [] : [pod];
+  const leases = pods.map(() => ({ podUid: 'a', slots: 4, busy: 0, canRest: true, gpu: parseGpuReport(gpu) }));
+  const workers = workerPodsOf(pods, { taken: [], leases } as never);
+  const seen = { pods: pods.map(podFactsOf), leases, workers, demand: { waiting, held: 0, inFlight: 0 } };
+  const pool = { spec, status: { template: { hash: templateHashOf(spec) }, ...status } } as WorkerPool;
+  return withGpus(seen as unknown as PoolObservation, pool, pods);
+}
+
+const unhealthy = { resourceID: 'GPU-a', health: 'Unhealthy' };
+const earlierFault = (reason: string) => ({ gpuFaults: [{ pod: 'old', node: 'n', reason, error: 'e' }] });
+
+test.each([
+  ['a worker that has passed its check', { gpu: verified }, 'Verified', undefined],
+  ['a worker of 0.8.0', {}, 'Unverified', 'OlderWorker'],
+  ['a report that is none', { gpu: { reason: 7 } }, 'Unverified', 'OlderWorker'],
+  ['a GPU of AMD', { accelerator: { resource: 'amd.com/gpu' } }, 'Unverified', 'OtherVendor'],
+  [
+    'an unhealthy GPU of AMD',
+    { accelerator: { resource: 'amd.com/gpu' }, device: unhealthy },
+    'GpuLost',
+    'OtherVendor',
+  ],
+  ["a time slice of NVIDIA's plugin", { gpu: verified, device: { resourceID: 'GPU-a::2' } }, 'Verified', 'Shared'],
+  ["a time slice of GKE's plugin", { gpu: verified, device: { resourceID: 'nvidia0/vgpu1' } }, 'Verified', 'Shared'],
+  ['a shared resource', { gpu: verified, accelerator: { resource: 'nvidia.com/gpu.shared' } }, 'Verified', 'Shared'],
+  ['a shared product', { gpu: verified, accelerator: { products: ['NVIDIA-L4-SHARED'] } }, 'Verified', 'Shared'],
+  ['no pod, after a missing driver', { gpu: null, status: earlierFault('DriverMissing') }, 'DriverMissing', undefined],
+  ['no pod, after a lost GPU', { gpu: null, status: earlierFault('GpuLost') }, 'Unverified', undefined],
+  [
+    'no pod, after a new release',
+    { gpu: null, status: { ...earlierFault('DriverMissing'), template: {} } },
+    'Unverified',
+    undefined,
+  ],
+])('with %s, GpusUsable and the use say what is known', (_, situation, reason, unknownBecause) => {
+  const gpus = observe(situation).gpus!;
+  expect([judgeGpusUsable(gpus).reason, gpus.unknownBecause]).toEqual([reason, unknownBecause]);
+});
+
+test('a pool whose check is off has no verdict', () => {
+  expect(observe({ accelerator: { check: 'Skip' }, device: unhealthy }).gpus).toBeUndefined();
+});
+
+describe('a pod whose GPU only the device plugin knows to be lost', () => {
+  const lost = { gpu: verified, device: unhealthy, waiting: 1 };
+  const cordonsOf = ({ workers }: PoolObservation) =>
+    planRemoval({ spec: { kind: 'Fixed', replicas: 1 }, seen: { replicas: 1 }, workers, nowMs: 0 } as never, 1)
+      .toCordon;
+
+  test('keeps its tasks coming by default', () => {
+    const seen = observe(lost);
+    expect([seen.closedSlots, cordonsOf(seen), seen.gpus?.faults[0]?.takesTasks]).toEqual([undefined, [], true]);
+  });
+
+  test('is cordoned where the check is required, even as the only pod, and counts as no capacity', () => {
+    const seen = observe({ ...lost, accelerator: { check: 'Require' } });
+    expect([seen.closedSlots, cordonsOf(seen), seen.pods]).toEqual([4, ['a'], []]);
+  });
+
+  test('does not keep an idle pool from scaling to zero', () => {
+    expect(observe({ ...lost, waiting: 0, accelerator: { check: 'Require' } }).closedSlots).toBeUndefined();
+  });
+});
+
+const running = (worker: object, replicas = 1) => ({
+  spec: { replicas, template: { spec: { containers: [worker] } } },
+});
+const oldWorker = { image: 'a:1', resources: { limits: { 'nvidia.com/gpu': '1' } } };
+
+test.each([
+  ['a new pool', {}, undefined, true],
+  ['a pool without an accelerator', { accelerator: undefined }, undefined, false],
+  ['a pool of another vendor', { accelerator: { resource: 'amd.com/gpu' } }, undefined, false],
+  ['a pool whose check is off', { accelerator: { ...nvidia, check: 'Skip' } }, undefined, false],
+  ['running TypeScript pods of an older operator', {}, running(oldWorker), false],
+  ['the same with a new image', {}, running({ ...oldWorker, image: 'a:0' }), true],
+  ['the same at zero', {}, running(oldWorker, 0), true],
+  ['the same with a check in the spec', { accelerator: { ...nvidia, check: 'Report' } }, running(oldWorker), true],
+  ['pods that had no GPU so far', {}, running({ image: 'a:1' }), true],
+  ['pods that have the variable', {}, running({ ...oldWorker, env: [{ name: 'ARPEGGIO_GPUS' }] }), true],
+])('whether a worker is asked to check its GPUs, for %s', (_, spec, existing, isAsked) => {
+  const pool = { runtime: 'TypeScript', accelerator: nvidia, ...spec } as WorkerPoolSpec;
+  const desired = withGpuVariable(running({ image: 'a:1' }) as never, pool, existing as never);
+  expect(JSON.stringify(desired).includes('ARPEGGIO_GPUS')).toBe(isAsked);
+});
