@@ -73,6 +73,8 @@ export interface RunOptions {
   readonly noCache?: boolean | undefined;
   /** Limits how many runs with the same name and key are in progress. */
   readonly limit?: LimitOptions | undefined;
+  /** Whether the run waits while a release of its pools is rolling out. Default: `Never`. */
+  readonly waitForRelease?: 'Never' | 'Preferred' | 'Required' | undefined;
 }
 
 /** As `limit` in a Workflow. */
@@ -176,6 +178,9 @@ const runChecks: Readonly<Record<keyof RunOptions, Check>> = {
   showResult: flag,
   noCache: flag,
   limit: (value) => void checked(value, limitChecks),
+  waitForRelease: expecting("'Never', 'Preferred' or 'Required'", (value) =>
+    ['Never', 'Preferred', 'Required'].includes(value as string),
+  ),
 };
 
 const finallyChecks: Readonly<Record<keyof FinallyOptions, Check>> = {

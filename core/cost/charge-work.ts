@@ -3,8 +3,15 @@
 // time as unknown where events are missing.
 import { eventLimits, interruptedError } from '../attempts/attempt-event.ts';
 import type { TrackedWorker } from '../attempts/aggregate/track-worker.ts';
-import type { BegunAttempt, EndedAttempt } from '../attempts/aggregate/recorded-attempt.ts';
+import {
+  hasExpired,
+  type BegunAttempt,
+  type EndedAttempt,
+  type Release,
+} from '../attempts/aggregate/recorded-attempt.ts';
 import type { AttemptEventBatch } from '../attempts/event-batch.ts';
+import { hasFailedWithoutRunning } from '../attempts/show/show-attempt.ts';
+import { isSameImage } from '../releases/run-images.ts';
 import type { Charges } from './charges.ts';
 import { checkBatchSequence } from './batch-sequence.ts';
 import { PodAccountant, type PodAccount, type AttemptSpan } from './pod-account.ts';
@@ -14,6 +21,8 @@ export interface PodWork {
   readonly before: Pick<TrackedWorker, 'serial' | 'startedAtMs'> | undefined;
   /** Empty if the worker was unresponsive and its attempts were abandoned. */
   readonly batches: readonly AttemptEventBatch[];
+  /** The worker's pod. Absent if the worker is gone. */
+  readonly at?: Release | undefined;
   readonly running: readonly BegunAttempt[];
   readonly ended: readonly EndedAttempt[];
 }
@@ -49,6 +58,7 @@ export function chargeWork(before: PodAccount, work: PodWork, context: WorkCharg
   };
   let unknownUntilMs = Math.max(before.unknownUntilMs, Math.min(nowMs, gapEndMs + shiftMs));
   let lastMs = reportedUntilMs;
+  recordImages(work, charges);
   for (const attempt of ended) {
     const { state, endedAtMs } = attempt;
     countIfInterrupted(attempt, charges);
@@ -71,6 +81,25 @@ export function chargeWork(before: PodAccount, work: PodWork, context: WorkCharg
   );
   accountant.chargeSpans(spans, context.startOfRun);
   return accountant.account;
+}
+
+function recordImages({ at, running, ended }: PodWork, charges: Charges): void {
+  const record = ({ id, stepId = id, task }: BegunAttempt, { pool, image, release = '' }: Release): void => {
+    const charge = charges.ofAttempt(stepId, task);
+    if (charge.run === '' || image === '') return;
+    const { ranOn = [] } = charge;
+    const ran = { pool, image, release };
+    if (!ranOn.some((each) => isSameImage(each, ran))) charge.ranOn = [...ranOn, ran];
+  };
+  for (const attempt of ended) if (hasRun(attempt)) record(attempt, attempt.at);
+  if (at !== undefined) for (const attempt of running) record(attempt, at);
+}
+
+/** A worker also reports duplicates, and tasks that it refused or that were revoked before their start. */
+function hasRun(attempt: EndedAttempt): boolean {
+  const { state, beganAtMs, endedAtMs } = attempt;
+  if (state === 'Merged' || hasExpired(attempt) || hasFailedWithoutRunning(attempt)) return false;
+  return state !== 'Revoked' || endedAtMs > beganAtMs;
 }
 
 function countIfInterrupted({ id, stepId = id, task, state, error }: EndedAttempt, charges: Charges): void {

@@ -3,6 +3,7 @@
 // added to the totals in Redis.
 import { decodeTaskId } from '../base/task-id.ts';
 import { addGpuUse, parseGpuUse, type GpuUse } from '../gpus/gpu-use.ts';
+import type { RanImage } from '../resources/workflow/releases.ts';
 
 /** Milliseconds of slots and of GPUs, running and idle. */
 export interface Usage {
@@ -22,6 +23,8 @@ export interface Charge extends Usage {
   readonly task: string;
   /** Absent without samples. */
   gpuUse?: GpuUse;
+  /** Where the attempts of a step ran in this pass of the aggregator. */
+  ranOn?: readonly RanImage[];
 }
 
 /** Each millisecond of a pod belongs to exactly one of these categories. */

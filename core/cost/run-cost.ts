@@ -8,6 +8,8 @@ import { plainLine } from '../base/plain-text.ts';
 import { decodeTaskId } from '../base/task-id.ts';
 import { carrierTask } from '../celery/carrier.ts';
 import { addGpuUse, gpuUseOf, parseGpuUse, showGpuUse } from '../gpus/gpu-use.ts';
+import { mergeImages, parseImages, storedImages } from '../releases/run-images.ts';
+import type { RunImage } from '../resources/workflow/releases.ts';
 import type { CostReport, UsageReport, StatusCost } from '../resources/workflow/cost.ts';
 import type { WorkflowStatus } from '../resources/workflow/workflow-status.ts';
 import { addUsage, validAmountOf, emptyCharge, type Charge, type Usage } from './charges.ts';
@@ -17,9 +19,17 @@ import { costLimits } from './cost-limits.ts';
 export interface RunCost {
   readonly total: Usage;
   readonly steps: readonly Charge[];
+  /** Absent if no pod is known. */
+  readonly images?: RunImage[];
 }
 
 export function withCharges(before: RunCost | undefined, more: ReadonlyMap<number, Charge>): RunCost {
+  const added = [...more.values()].flatMap(({ step, ranOn = [] }) => ranOn.map((ran) => ({ ...ran, steps: [step] })));
+  const images = added.length === 0 ? before?.images : storedImages(mergeImages(before?.images, added));
+  return { ...sumOf(before, more), ...defined({ images }) };
+}
+
+function sumOf(before: RunCost | undefined, more: ReadonlyMap<number, Charge>): RunCost {
   const total = emptyCharge('', 0, '');
   for (const charge of more.values()) addUsage(total, charge);
   if (before === undefined) return { total, steps: costliest([...more.values()], costLimits.storedSteps) };
@@ -45,9 +55,10 @@ function costliest(steps: readonly Charge[], limit: number): readonly Charge[] {
 
 /**
  * Encodes a cost as one flat JSON array: the four times of the total, then for each step its index, its task and its
- * four times. If attempts were interrupted, a list of their numbers in the same order follows, which 0.5.0 ignores.
+ * four times. An object with the images follows, and then, if attempts were interrupted, a list of their numbers in the
+ * same order. Releases that do not know these two ignore them.
  */
-export function packRunCost({ total, steps }: RunCost): string {
+export function packRunCost({ total, steps, images }: RunCost): string {
   const list: unknown[] = [];
   pushUsage(list, total);
   for (const step of steps) {
@@ -55,6 +66,7 @@ export function packRunCost({ total, steps }: RunCost): string {
     pushUsage(list, step);
   }
   if (steps.some(({ gpuUse }) => gpuUse)) list.push({ gpuUse: steps.map(({ gpuUse }) => gpuUse) });
+  if (images !== undefined) list.push({ images });
   if (total.interrupted === undefined) return JSON.stringify(list);
   return JSON.stringify([...list, [total, ...steps].map(({ interrupted = 0 }) => interrupted)]);
 }
@@ -86,7 +98,12 @@ export function unpackRunCost(text: string | null | undefined): RunCost | undefi
     const interrupted = Math.floor(validAmountOf((counts as readonly unknown[])[at]));
     if (interrupted > 0) usage.interrupted = interrupted;
   }
-  return { total, steps };
+  return { total, steps, ...imagesIn(list) };
+}
+
+function imagesIn(list: readonly unknown[]): Pick<RunCost, 'images'> {
+  const images = list.slice(-2).flatMap((each) => parseImages((each as Partial<RunCost> | null)?.images));
+  return images.length === 0 ? {} : { images };
 }
 
 /** An object directly after the steps has their GPU use, in the same order. Releases before 0.9.0 ignore it. */

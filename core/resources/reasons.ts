@@ -32,6 +32,9 @@ export const workflowReasons = {
   WaitingForLimit:
     'Other runs hold all permits of spec.limit. The workflow starts automatically when one is free, and has no ' +
     'tasks until then.',
+  WaitingForRelease:
+    'A WorkerPool that the workflow uses is replacing its pods with a new release. The workflow starts when no ' +
+    'older pod can take its tasks. See spec.waitForRelease.',
   Skipped: 'Other runs held all permits of spec.limit, whose overlap is Skip. No task ran.',
   NoQueue:
     'A task is ready to run, but there is no TaskQueue that it can be sent to. The task waits until there is ' + 'one.',
@@ -117,6 +120,11 @@ export const workflowEventReasons = {
   OperatorFull: 'spec.retryFailed was increased; the run restarts as soon as the operator has enough free memory.',
   WaitingForLimit: 'spec.retryFailed was increased; the run restarts as soon as it gets a permit of spec.limit.',
   Replaced: 'A newer run with the same spec.limit and overlap: Replace has cancelled this one. The message names it.',
+  ReleaseFailed: 'The release that the run waited for has failed, so the run started although older pods remain.',
+  ReleaseUndone: 'The release that the run waited for was undone, so the run started with the older code.',
+  ReleaseStalled:
+    'The release that the run waited for made no progress for ten minutes, so the run started although older pods ' +
+    'may take its tasks.',
   SignalRefused:
     'A signal came through the broker before the run could keep it, for example while its template was missing. ' +
     'Send it again.',

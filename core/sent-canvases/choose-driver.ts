@@ -19,7 +19,7 @@ export interface WorkerDrivenRoute extends WorkerDrivenQueue {
 export interface DriverInput {
   /** The length of the canvas as JSON. */
   readonly bytes: number;
-  readonly settings: Pick<WorkflowSpec, 'deadline' | 'maxParallel' | 'limit'>;
+  readonly settings: Pick<WorkflowSpec, 'deadline' | 'maxParallel' | 'limit' | 'waitForRelease'>;
   readonly nowMs: number;
   /** Undefined if the task has no route, or if its queue needs the engine. */
   readonly routeOf: (task: TaskElement) => WorkerDrivenRoute | undefined;
@@ -44,19 +44,19 @@ const MAX_MESSAGE_BYTES = 4 * limits.workerDrivenBytes;
  * Whether a canvas may be stored as the record of a worker-driven run: while workers drive it, or while it waits for
  * capacity in the engine.
  */
-export function isSmallCanvas(
-  { root }: Canvas,
-  { deadline, limit }: DriverInput['settings'],
-  messageBytes: number,
-): boolean {
-  if (messageBytes > MAX_MESSAGE_BYTES || (deadline ?? limit) !== undefined) return false;
+export function isSmallCanvas({ root }: Canvas, settings: DriverInput['settings'], messageBytes: number): boolean {
+  if (messageBytes > MAX_MESSAGE_BYTES || needsController(settings)) return false;
   const all = elementsIn(root);
   return all.length <= limits.workerDrivenSteps && all.every(({ kind }) => kind !== 'Map');
 }
 
+/** Only the Workflow controller enforces these settings. */
+function needsController({ deadline, limit, waitForRelease = 'Never' }: DriverInput['settings']): boolean {
+  return (deadline ?? limit) !== undefined || waitForRelease !== 'Never';
+}
+
 export function chooseDriver(canvas: Canvas, { bytes, settings, nowMs, routeOf }: DriverInput): Driver {
-  const { deadline, maxParallel, limit } = settings;
-  if (bytes > limits.workerDrivenBytes || [deadline, maxParallel, limit].some((each) => each !== undefined))
+  if (bytes > limits.workerDrivenBytes || settings.maxParallel !== undefined || needsController(settings))
     return engine;
   const stages = stagesOf(canvas);
   if (stages === undefined || !hasUsableIds(canvas, stages)) return engine;

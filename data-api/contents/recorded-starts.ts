@@ -1,8 +1,10 @@
 // Adds to the ended tasks of a run when and in which pod they started, and how long they ran. A run's state stores only
-// one time per task, so these come from the recorded attempts, as far back as those are retained.
+// one time per task, so these come from the recorded attempts, as far back as those are retained. Also adds the
+// images of their steps, which are stored with the run's cost.
 import { hasFailedWithoutRunning } from '#core/attempts/show/show-attempt.ts';
 import { defined } from '#core/base/defined.ts';
 import type { WorkflowTask } from '#core/queue-contents/show-workflow-task.ts';
+import { imagesOfStep } from '#core/releases/run-images.ts';
 import { latestAttempts } from '#io/attempts/find-attempts.ts';
 import { AttemptStatsStore } from '#io/attempts/attempt-stats-store.ts';
 import type { KubeClient } from '#io/kube/client.ts';
@@ -18,12 +20,23 @@ export async function withRecordedStarts(
   { run, location }: OpenRun,
   tasks: readonly WorkflowTask[],
 ): Promise<readonly WorkflowTask[]> {
-  const ended = tasks.filter(({ taskId, finishedAt }) => taskId !== undefined && finishedAt !== undefined);
-  if (location === undefined || ended.length === 0) return tasks;
+  if (location === undefined || tasks.every(({ taskId }) => taskId === undefined)) return tasks;
   const namespaceUid = (await readNamespaceUid(client, run.namespace)) || run.namespace;
+  const store = new AttemptStatsStore({ ...location, namespaceUid });
+  const { run48 } = run.identity;
+  const [costs, started] = await Promise.all([store.costs.runs([run48]), withStarts(store, tasks)]);
+  return started.map((task) => {
+    const images = task.taskId === undefined ? [] : imagesOfStep(costs.get(run48)?.images ?? [], task.step);
+    return images.length === 0 ? task : { ...task, images };
+  });
+}
+
+async function withStarts(store: AttemptStatsStore, tasks: readonly WorkflowTask[]): Promise<readonly WorkflowTask[]> {
+  const ended = tasks.filter(({ taskId, finishedAt }) => taskId !== undefined && finishedAt !== undefined);
+  if (ended.length === 0) return tasks;
   const times = ended.flatMap(({ finishedAt = '', dueAt = finishedAt }) => [Date.parse(dueAt), Date.parse(finishedAt)]);
   const attempts = await latestAttempts(
-    new AttemptStatsStore({ ...location, namespaceUid }),
+    store,
     ended.map(({ taskId = '' }) => taskId),
     { sinceMs: Math.min(...times) - MAX_CLOCK_SKEW_MS, untilMs: Math.max(...times) + MAX_CLOCK_SKEW_MS },
   );

@@ -120,10 +120,10 @@ async function trackWorkers(
   }
   await storeWorkers(aggregation, verdicts, known);
   for (const [pod, { worker, ended }] of verdicts)
-    works.set(pod, { before: known.get(pod), batches: byPod.get(pod) ?? [], running: runningOf(worker), ended });
+    works.set(pod, { before: known.get(pod), batches: byPod.get(pod) ?? [], ...runningOf(worker), ended });
 }
 
-const runningOf = (worker: TrackedWorker | undefined) => worker?.running ?? [];
+const runningOf = (worker: TrackedWorker | undefined) => ({ at: worker?.at, running: worker?.running ?? [] });
 
 async function storeWorkers(
   aggregation: Aggregation,

@@ -1,6 +1,7 @@
 // Adds costs to ended runs when they are read. Workers' last reports about a run's tasks arrive after it has ended, so
 // its stored summary or status lacks the final cost.
-import { isCostWorthShowing, mayShowCost, showRunCost } from '#core/cost/run-cost.ts';
+import { defined } from '#core/base/defined.ts';
+import { isCostWorthShowing, mayShowCost, showRunCost, type RunCost } from '#core/cost/run-cost.ts';
 import { runIdOfSummary, type PastSummary } from '#core/history/past-run.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import type { CostStore } from './cost-store.ts';
@@ -8,7 +9,7 @@ import type { CostStore } from './cost-store.ts';
 /** A run's last attempt events are charged within this time after its end. */
 export const costSettlesWithinMs = 3_000;
 
-/** Adds the current costs to the summaries of runs from the history. */
+/** Adds the current costs and images to the summaries of runs from the history. */
 export async function pastRunsWithCosts<Run extends { readonly summary: PastSummary }>(
   store: CostStore,
   runs: readonly Run[],
@@ -16,22 +17,29 @@ export async function pastRunsWithCosts<Run extends { readonly summary: PastSumm
   const costs = await store.runs(runs.map(({ summary }) => runIdOfSummary(summary)));
   return runs.map((run) => {
     const cost = costs.get(runIdOfSummary(run.summary));
-    return cost === undefined ? run : { ...run, summary: { ...run.summary, cost: showRunCost(cost) } };
+    if (cost === undefined) return run;
+    return { ...run, summary: { ...run.summary, cost: showRunCost(cost), ...defined({ images: cost.images }) } };
   });
 }
 
-/** Adds the current costs to CanvasRuns, whose status is not written again after they end. */
+/** Adds the current costs and images to CanvasRuns, whose status is not written again after they end. */
 export async function canvasRunsWithCosts<Run extends Workflow>(
   store: CostStore,
   runs: readonly Run[],
 ): Promise<readonly Run[]> {
-  const costs = await store.runs(runs.flatMap(({ status }) => (status && mayShowCost(status) && status.run) || []));
-  return runs.map((run) => {
-    const { status = {} } = run;
-    const cost = costs.get(status.run ?? '');
-    const numbers = cost !== undefined && isCostWorthShowing(cost) ? showRunCost(cost) : undefined;
-    if (numbers === undefined && status.cost?.settled !== false) return run;
-    const settled = Date.now() - Date.parse(status.finishedAt ?? '') >= costSettlesWithinMs;
-    return { ...run, status: { ...status, cost: { ...(numbers ?? status.cost), settled } } };
+  const costs = await store.runs(runs.flatMap(({ status }) => status?.run ?? []));
+  return runs.map((stored) => {
+    const cost = costs.get(stored.status?.run ?? '');
+    const run = cost?.images === undefined ? stored : { ...stored, status: { ...stored.status, images: cost.images } };
+    return withCost(run, cost);
   });
+}
+
+function withCost<Run extends Workflow>(run: Run, cost: RunCost | undefined): Run {
+  const { status = {} } = run;
+  const isShown = cost !== undefined && isCostWorthShowing(cost) && mayShowCost(status);
+  const numbers = isShown ? showRunCost(cost) : undefined;
+  if (numbers === undefined && status.cost?.settled !== false) return run;
+  const settled = Date.now() - Date.parse(status.finishedAt ?? '') >= costSettlesWithinMs;
+  return { ...run, status: { ...status, cost: { ...(numbers ?? status.cost), settled } } };
 }

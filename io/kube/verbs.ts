@@ -1,13 +1,13 @@
 // Get, create, patch and delete for single Kubernetes objects, on top of `KubeClient`.
 import { parseJson, stringifyJson } from '#core/base/json-text.ts';
+import { senderAmong, type WorkflowSender } from '#core/releases/workflow-sender.ts';
 import type { KubeClient } from './client.ts';
 import { isKubeError } from './kube-error.ts';
 import type { KubeObject, ObjectName } from './object.ts';
 import { collectionPath, objectPath, type Resource } from './resource.ts';
 
 /**
- * Parses an object from the API server. Drops `managedFields`, which no code here reads and which doubles the size of
- * an object.
+ * Parses an object from the API server. Drops `managedFields`, which doubles the size of an object.
  */
 export function parseObject(resource: Resource, text: string): KubeObject {
   return withoutManagedFields((resource.keepsNumberText === true ? parseJson(text) : JSON.parse(text)) as KubeObject);
@@ -17,8 +17,19 @@ export function parseObject(resource: Resource, text: string): KubeObject {
 export function withoutManagedFields<T extends KubeObject>(object: T): T {
   const { status = {} } = object as { readonly status?: { readonly observedGeneration?: unknown } };
   if (status.observedGeneration === 0 && Object.keys(status).length === 1) Reflect.deleteProperty(object, 'status');
-  delete (object.metadata as { managedFields?: unknown }).managedFields;
+  const metadata = object.metadata as { managedFields?: readonly { readonly manager?: string }[] };
+  const sender = senderAmong(metadata.managedFields?.map(({ manager = '' }) => manager) ?? []);
+  if (sender !== undefined) senders.set(metadata, sender);
+  delete metadata.managedFields;
   return object;
+}
+
+/** By the metadata of an object. It is no field, so that it is never printed or sent back to the API server. */
+const senders = new WeakMap<object, WorkflowSender>();
+
+/** What the dropped `managedFields` said about who sent an object. A copy of the object's metadata does not have it. */
+export function senderOf({ metadata }: KubeObject): WorkflowSender | undefined {
+  return senders.get(metadata);
 }
 
 /** Reads an object; undefined when it does not exist. */
@@ -58,10 +69,11 @@ export async function createObject<T extends KubeObject>(
   client: KubeClient,
   resource: Resource,
   object: KubeObject,
-  fieldValidation?: 'Strict',
+  options?: 'Strict' | { readonly fieldValidation: 'Strict'; readonly fieldManager: string },
 ): Promise<T> {
+  const query = typeof options === 'object' ? options : { fieldValidation: options };
   const path = collectionPath(resource, object.metadata.namespace);
-  const request = { method: 'POST', path, query: { fieldValidation }, body: stringifyJson(object) } as const;
+  const request = { method: 'POST', path, query, body: stringifyJson(object) } as const;
   return parseObject(resource, await client.call(request)) as T;
 }
 

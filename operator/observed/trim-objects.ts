@@ -14,6 +14,7 @@ import { trimmedFactsOf, type TrimmedFacts } from '#core/resources/trimmed.ts';
 import { parseWorkflowSpec } from '#core/resources/validation/parse-workflow-spec.ts';
 import { gitopsKeys } from '#core/resources/gitops-owner.ts';
 import { ranAnnotation, restoreLabel } from '#core/resources/workflow/restored-workflow.ts';
+import { olderReleaseCondition } from '#core/resources/workflow/releases.ts';
 import { mutableSpecKeys, type Workflow, type WorkflowSpec } from '#core/resources/workflow/workflow.ts';
 import type { WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
 import { backfillAnnotation, scheduledForAnnotation } from '#core/schedules/scheduled-run.ts';
@@ -30,7 +31,7 @@ const distantTimerMs = 600_000;
 const metadataKeys = 'name namespace uid resourceVersion generation creationTimestamp deletionTimestamp'.split(' ');
 const statusKeys = [
   'observedGeneration state blockedBy done total running failed held nextDueAt startedAt finishedAt duration',
-  'resultTaskId ticket home run runUid round retried rev lost',
+  'resultTaskId ticket home run runUid round retried rev lost releases',
 ].flatMap((line) => line.split(' '));
 const labelKeys = [restoreLabel, ...gitopsKeys];
 const annotationKeys = [
@@ -48,7 +49,7 @@ export function trimWorkflow(workflow: Workflow): Workflow {
   if (facts === undefined) return workflow;
   const { template, celeryCanvas } = workflow.spec as WorkflowSpec;
   const spec = {
-    ...pick(workflow.spec as object, [...mutableSpecKeys, 'limit']),
+    ...pick(workflow.spec as object, [...mutableSpecKeys, 'limit', 'waitForRelease']),
     ...templateUsesOf(workflow.spec),
     template: template && { name: template.name, resolved: template.resolved && {} },
     celeryCanvas: celeryCanvas && '',
@@ -110,7 +111,7 @@ function templateUsesOf(spec: unknown): object {
 /** A schedule copies this much of the message of a failed run. */
 function trimConditions(conditions: WorkflowStatus['conditions']): WorkflowStatus['conditions'] {
   return conditions
-    ?.filter(({ type }) => type === 'Succeeded' || type === 'Ready')
+    ?.filter(({ type }) => type === 'Succeeded' || type === 'Ready' || type === olderReleaseCondition)
     .map((each) => ({ ...each, message: truncateText(each.message, scheduleLimits.failureCharacters) }));
 }
 

@@ -79,7 +79,8 @@ export async function cancelRuns(call: Invocation): Promise<number> {
     assertNotEnded(workflow);
     return {
       said:
-        workflow.status?.state === 'WaitingForLimit'
+        workflow.status?.state === 'WaitingForLimit' ||
+        (workflow.status?.state === 'WaitingForRelease' && workflow.status.home === undefined)
           ? 'is being cancelled before its start'
           : 'is being cancelled: running tasks are asked to stop, and its finally steps still run',
       spec: { cancel: true },

@@ -11,6 +11,8 @@ export interface ObservedElement extends Partial<Omit<StepStatus, 'id' | 'path' 
   readonly error?: string;
   /** The time from the start of the element's first task to the end of its last one, or until now. */
   readonly spentMs?: number;
+  /** The images that its tasks ran. */
+  readonly image?: string;
   /** Replaces the explanation of the state. */
   readonly note?: string;
 }

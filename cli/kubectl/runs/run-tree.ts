@@ -70,6 +70,7 @@ function detailsOf(shown: ObservedElement, skipCause: string | undefined): reado
     spentMs === undefined ? undefined : formatDuration(spentMs),
     describePass(shown),
     describeCacheUse(shown),
+    shown.image,
     shown.note ?? explanationOf(shown, skipCause),
     error ?? (lastError === undefined ? undefined : `last error: ${lastError}`),
   ];

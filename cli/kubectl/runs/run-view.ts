@@ -1,7 +1,9 @@
 // Renders one run for `kubectl arpeggio get` and `watch`: a summary line, the tree of its canvas, and an explanation of
 // what it waits for.
+import { defined } from '#core/base/defined.ts';
 import { formatDuration } from '#core/base/format-duration.ts';
 import { plainLine } from '#core/base/plain-text.ts';
+import { imageLabelsByPath, mergeImages, releaseWarnings } from '#core/releases/run-images.ts';
 import { parseWorkflowSpec } from '#core/resources/validation/parse-workflow-spec.ts';
 import type { WorkflowTaskFields } from '#core/resources/queue-contents/workflow-task.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
@@ -13,7 +15,7 @@ import { describeRun } from '#core/resources/workflow/run-title.ts';
 import { markOf } from '../../show/shown-state.ts';
 import type { Terminal } from '../../show/terminal.ts';
 import { withClusterFlags, type ClusterTarget } from '../suggested-commands.ts';
-import { elementStates } from './element-states.ts';
+import { elementStates, type ObservedElements } from './element-states.ts';
 import { renderRunTree } from './run-tree.ts';
 
 /** Everything that was read from the cluster about one run. */
@@ -42,12 +44,21 @@ export function renderRunView(
   const { title } = describeRun(workflow);
   const parts = [style(colour, state), ...summaryParts(workflow, nowMs), ...(title === undefined ? [] : [title])];
   const head = [style('bold', metadata.name), ...parts].join('  ');
-  const why = whyLines(withClusterFlags(destination, whyWorkflow(workflow, around)), style);
+  const ofTasks = tasks.flatMap(({ step, images = [] }) => images.map((ran) => ({ ...ran, steps: [step] })));
+  const images = mergeImages(status.images, ofTasks);
+  const why = [
+    ...releaseWarnings(status, images).map((warning) => `${style('yellow', 'Warning:')} ${warning}`),
+    ...whyLines(withClusterFlags(destination, whyWorkflow(workflow, around)), style),
+  ];
   const spec = parseWorkflowSpec(workflow.spec);
   if (!spec.ok) return [head, ...why];
   const graph = graphOf(spec.value);
-  const seen = elementStates({ graph, status, tasks, nowMs });
+  const seen = withImages(elementStates({ graph, status, tasks, nowMs }), imageLabelsByPath(graph, images));
   return [head, ...renderRunTree(graph, seen, { style, maxLines: maxLines - why.length - 1 }), ...why];
+}
+
+function withImages(seen: ObservedElements, labels: ReadonlyMap<string, string>): ObservedElements {
+  return new Map([...seen].map(([path, each]) => [path, { ...each, ...defined({ image: labels.get(path) }) }]));
 }
 
 /** Formats `Why: …` and `Try: …` on separate lines, so that scripts and users find them easily. */

@@ -9,6 +9,7 @@ import { checkManifests } from '../../check/check-manifests.ts';
 import { lookupFor } from '../../check/check-templates.ts';
 import { showFindings } from '../../check/show-findings.ts';
 import { chooseManifest, runSpecIn } from '../../local/choose-workflow.ts';
+import { submitManager } from '#core/releases/workflow-sender.ts';
 import { copyOfRun } from '#core/resources/workflow/copy-of-run.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import type { CronWorkflow } from '#core/resources/schedules/cron-workflow.ts';
@@ -151,7 +152,8 @@ async function submitDraft(call: Invocation, given: WorkflowDraft): Promise<numb
 async function create(call: Invocation, draft: WorkflowDraft): Promise<Workflow & KubeObject> {
   const object = { apiVersion: 'arpeggio.dev/v1alpha1', kind: 'Workflow', ...draft } as unknown as KubeObject;
   try {
-    return await createObject<Workflow & KubeObject>(call.cluster.client, resources.workflows, object, 'Strict');
+    const options = { fieldValidation: 'Strict', fieldManager: submitManager } as const;
+    return await createObject<Workflow & KubeObject>(call.cluster.client, resources.workflows, object, options);
   } catch (error) {
     if (!isKubeError(error, 'AlreadyExists')) throw error;
     const { name = '' } = draft.metadata;

@@ -14,6 +14,7 @@ const runArguments = [
   'showResult',
   'noCache',
   'limit',
+  'waitForRelease',
 ] as const;
 const durationFields: ReadonlySet<string> = new Set(['deadline', 'ttlAfterFinished']);
 

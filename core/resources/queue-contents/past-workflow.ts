@@ -1,6 +1,7 @@
 // The schema of a PastWorkflow in the data API: the history record of an ended run, which outlives its Workflow.
 import { z } from 'zod';
 import { costSchema } from '../workflow/cost.ts';
+import { runImagesSchema } from '../workflow/releases.ts';
 import { signalStatusSchema } from '../workflow/workflow-status-rows.ts';
 import { count, timestamp } from '../scalar-schemas.ts';
 
@@ -46,6 +47,7 @@ export const pastWorkflowSchema = z
     failed: count().describe('Tasks that failed.'),
     tasks: z.array(z.string()).describe("The names of the Workflow's tasks."),
     queues: z.array(z.string()).describe("The TaskQueues to which the Workflow's tasks were sent."),
+    images: runImagesSchema.describe('The images that the steps ran, one entry for each release of a pool.'),
     cost: costSchema
       .describe(
         'The worker time and GPU time that the Workflow used, in seconds. Absent if no worker has recorded its ' +

@@ -1,6 +1,7 @@
 // The schema of a WorkflowTask in the data API: the state of one task of a Workflow. A map has one for each member.
 import { z } from 'zod';
 import { count, timestamp } from '../scalar-schemas.ts';
+import { ranImageSchema } from '../workflow/releases.ts';
 import { itemPath } from '../workflow/workflow-status-rows.ts';
 
 const text = (description: string) => z.string().describe(description);
@@ -60,6 +61,10 @@ export const workflowTaskSchema = z
     worker: text(
       'The pod that runs or ran the task, for kubectl logs. A worker outside WorkerPools may appear with its nodename. Absent while it is not known.',
     ).exactOptional(),
+    images: z
+      .array(ranImageSchema)
+      .describe("The images on which the task's step ran, with all its members and attempts. Absent if none is known.")
+      .exactOptional(),
     errorType: text('For a failed task: the type of the error, such as ValueError.').exactOptional(),
     errorMessage: text(
       'For a failed task: the message of the error. A long text is truncated and ends in …. It is shorter in a ' +

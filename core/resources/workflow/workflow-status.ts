@@ -5,6 +5,7 @@ import { limits } from '#core/base/limits.ts';
 import { conditionsSchema, observedGeneration } from '../condition.ts';
 import { statusCostSchema } from './cost.ts';
 import { ticketSchema } from './limit.ts';
+import { awaitedReleasesSchema, runImagesSchema } from './releases.ts';
 import { count, timestamp } from '../scalar-schemas.ts';
 import { unresponsiveWorkerSchema } from './unresponsive-worker-schema.ts';
 import {
@@ -155,6 +156,11 @@ export const workflowStatusSchema = z
     ticket: ticketSchema
       .exactOptional()
       .describe('The position of the run among those that wait for a permit of spec.limit. The lowest starts first.'),
+    releases: awaitedReleasesSchema,
+    images: runImagesSchema.describe(
+      'The images that the steps ran, one entry for each release of a pool. It is written with status.cost, and ' +
+        'whenever a pool has two entries. kubectl arpeggio get also shows those of shorter runs.',
+    ),
     home: homeSchema.exactOptional().describe('The Redis that stores the live run. A run never moves to another one.'),
     run: z
       .string()

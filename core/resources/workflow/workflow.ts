@@ -8,6 +8,7 @@ import { maxHandlers, type Element, type stepFields } from './element.ts';
 import { limitSchema } from './limit.ts';
 import { objectName, positiveDuration, limitedDuration } from '../scalar-schemas.ts';
 import type { ObjectMetadata } from '../object-metadata.ts';
+import { waitForReleaseSchema } from './releases.ts';
 import { signatureSchema } from './signature.ts';
 import { expandedSchema, usedTemplateSchema } from '../templates/template-reference.ts';
 import type { WorkflowStatus } from './workflow-status.ts';
@@ -92,6 +93,7 @@ export const runFields = {
       'Limits how many runs with the same name and key are in progress in this namespace. A run holds its permit ' +
         'from its start until its `finally` has ended.',
     ),
+  waitForRelease: waitForReleaseSchema,
   noCache: z
     .boolean('must be true or false')
     .exactOptional()

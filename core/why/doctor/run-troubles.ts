@@ -1,5 +1,6 @@
 // Finds the problems of a live run that need a person, for `kubectl arpeggio doctor` and the dashboard. Either its
 // state says so, as with a missing template, or its tasks wait in a queue that is blocked.
+import { waitsForWorkingRelease } from '#core/releases/release-wait.ts';
 import type { WorkflowReason } from '#core/resources/reasons.ts';
 import type { WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
@@ -53,7 +54,7 @@ const waitingStates: ReadonlySet<string> = new Set<WorkflowReason>([
 
 /** Returns what a live run waits for that will not resolve itself. */
 export function runTroubles(run: ObservedRun, context: WhyContext): readonly Trouble[] {
-  if (waitingStates.has(run.state)) return [ownTrouble(run)];
+  if (waitingStates.has(run.state) || waitsForWorkingRelease(run.why.sentence)) return [ownTrouble(run)];
   return run.isHeldUp === true ? blockedRunTroubles(run, context) : [];
 }
 

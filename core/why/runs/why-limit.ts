@@ -51,6 +51,7 @@ export function whyLimited(workflow: Workflow, workflows: readonly Workflow[]): 
   const { holders = [], waiting = [] } = limitUseOf(workflows.filter((each) => limitIdOf(each) === id)) ?? {};
   const [position, [holder]] = [waiting.indexOf(name), holders];
   if (run === undefined || holder === undefined || position < 0) return undefined;
+  if (workflow.status?.state === 'WaitingForRelease') return undefined;
   const before = position === 0 ? 'it is next' : `${pluralize(position, 'run')} will start before it`;
   return {
     sentence:

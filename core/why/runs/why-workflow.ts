@@ -138,6 +138,10 @@ const explainers: Readonly<Record<WorkflowReason, (input: ExplainInput) => Why>>
     command: `kubectl get workflowtemplates.arpeggio.dev -n ${metadata.namespace}`,
   }),
   WaitingForLimit: ({ message, workflow }) => ({ sentence: message, command: limitsCommand(workflow) }),
+  WaitingForRelease: ({ message, workflow: { metadata } }) => ({
+    sentence: message,
+    command: pluginCommand('why pool/', { ...metadata, name: /WorkerPool (\S+)/.exec(message)?.[1] ?? '' }),
+  }),
   Skipped: ({ message, workflow: { metadata } }) => ({
     sentence: message,
     command: pluginCommand('resubmit', metadata),

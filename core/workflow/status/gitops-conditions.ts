@@ -1,4 +1,5 @@
 import type { Condition } from '#core/resources/condition.ts';
+import { olderReleaseCondition } from '#core/resources/workflow/releases.ts';
 
 /**
  * Adds a `Reconciling` or `Stalled` condition to a Workflow's status. With it kstatus, and so Flux, can tell a running
@@ -7,11 +8,13 @@ import type { Condition } from '#core/resources/condition.ts';
 export function withGitOpsCondition(conditions: readonly Condition[]): Condition[] {
   const succeeded = conditions.find(({ type }) => type === 'Succeeded');
   if (succeeded === undefined) return [...conditions];
-  if (succeeded.status === 'True') return [succeeded];
+  const older = conditions.filter(({ type }) => type === olderReleaseCondition);
+  if (succeeded.status === 'True') return [succeeded, ...older];
   const type = succeeded.status === 'Unknown' ? 'Reconciling' : 'Stalled';
   // Do not repeat the message: it may be long, and status has a size limit.
   return [
     succeeded,
     { ...succeeded, type, status: 'True', message: `${succeeded.reason}; see the condition Succeeded` },
+    ...older,
   ];
 }

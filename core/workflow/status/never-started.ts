@@ -9,7 +9,12 @@ import type { Verdict } from './verdict.ts';
  * connection is not among them, because its Redis may already hold the run. Once the connection is back, such a run
  * ends normally, with its handlers.
  */
-const configurationReasons: ReadonlySet<WorkflowReason> = new Set(['NoQueue', 'RouteConflict', 'TemplateNotFound']);
+const configurationReasons: ReadonlySet<WorkflowReason> = new Set([
+  'NoQueue',
+  'RouteConflict',
+  'TemplateNotFound',
+  'WaitingForRelease',
+]);
 
 /** A Workflow that cannot start yet. */
 export interface NeverStarted {
@@ -17,7 +22,7 @@ export interface NeverStarted {
   readonly why: { readonly reason: WorkflowReason; readonly message: string };
   readonly cancel: boolean;
   readonly deadlineMs?: number | undefined;
-  /** The time since it was created. */
+  /** The time since it was created, or since it began to wait for a release. */
   readonly ageMs: number;
 }
 

@@ -6,6 +6,7 @@ import { formatDuration } from '#core/base/format-duration.ts';
 import { stepAt, isLoop, type LoopStep, testOf } from '#core/canvas/plan.ts';
 import type { Condition } from '#core/resources/condition.ts';
 import type { WorkflowReason } from '#core/resources/reasons.ts';
+import { olderReleaseCondition } from '#core/resources/workflow/releases.ts';
 import type { LostStatus, StepStatus, WorkflowStatus, WaitingFor } from '#core/resources/workflow/workflow-status.ts';
 import { blockedByOf, causeFields, type QueueCause } from '#core/why/runs/cause-in-status.ts';
 import { combineWhys } from '#core/why/combine-explanations.ts';
@@ -228,9 +229,10 @@ function nextStartTicksOf({ plan, state, evaluation }: RunView): number | undefi
 export function verdictStatus(verdict: Verdict, context: StatusContext, begunAtMs: number | undefined): WorkflowStatus {
   const { nowMs, timeText, generation } = context;
   const hasEnded = verdict.status !== 'Unknown';
+  const older = context.previous?.conditions?.filter(({ type }) => type === olderReleaseCondition) ?? [];
   return {
     observedGeneration: generation,
-    conditions: [conditionOf(verdict, context)],
+    conditions: [conditionOf(verdict, context), ...older],
     state: verdict.reason,
     ...(begunAtMs === undefined ? {} : { startedAt: timeText(begunAtMs) }),
     ...(hasEnded ? { finishedAt: timeText(nowMs), duration: formatDuration(nowMs - (begunAtMs ?? nowMs)) } : {}),

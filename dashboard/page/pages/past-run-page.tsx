@@ -12,6 +12,7 @@ import { ObjectHeader } from '../parts/object-header.tsx';
 import { ElapsedTime } from '../parts/elapsed-time.tsx';
 import { Durations } from '../workflow/history/durations.tsx';
 import { RunFailures } from '../workflow/failures.tsx';
+import { RunImages } from '../workflow/run-images.tsx';
 import type { PastRun } from '../workflow/history/past-runs.ts';
 import { StepPositions } from '../workflow/step-position.tsx';
 import { SignalList } from '../workflow/signals/run-signals.tsx';
@@ -58,6 +59,7 @@ export function PastRunPage({ route }: { readonly route: RouteOf<'pastRun'> }) {
         />
         <h2>How long each step took</h2>
         <Durations run={value} />
+        <RunImages images={value.images} spec={value.spec} />
         <h2>What it cost</h2>
         <RunCost cost={value.cost} spec={value.spec} />
       </section>

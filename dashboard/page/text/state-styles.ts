@@ -48,6 +48,7 @@ const stateStyles: Readonly<Record<string, StateStyle>> = {
   HeldUp: style('alert', 'held', 'Held up'),
   OperatorFull: style('pause', 'held', 'Operator full'),
   WaitingForSignal: style('pause', 'held', 'Waiting for a signal'),
+  WaitingForRelease: style('pause', 'held', 'Waiting for release'),
   WaitingForLimit: style('pause', 'held', 'Waiting for limit'),
   Suspended: style('pause', 'held', 'Suspended'),
   Ready: style('check', 'good', 'Ready'),

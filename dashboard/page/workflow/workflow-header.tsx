@@ -17,6 +17,7 @@ import { ElapsedTime } from '../parts/elapsed-time.tsx';
 import { hasEnded, displayStateOf } from '../text/state-styles.ts';
 import { failedAndCancelledOf } from './graph/element-statuses.ts';
 import { RunDiagnosis } from './run-diagnosis.tsx';
+import { ReleaseWarnings } from './run-images.tsx';
 import { ExpectedEnd } from './history/expected-end.tsx';
 
 interface WorkflowHeaderProps {
@@ -46,6 +47,7 @@ export function WorkflowHeader({ workflow, row, reload }: WorkflowHeaderProps) {
       <RunSummaryLine workflow={workflow} expectedEnd={row?.expectedEnd} isHeldUp={row?.isHeldUp} />
       <ProgressBar {...counts} cancelled={countListedCancelled(status)} />
       <RunDiagnosis workflow={workflow} />
+      <ReleaseWarnings status={status} />
     </header>
   );
 }

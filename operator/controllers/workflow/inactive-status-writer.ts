@@ -69,7 +69,7 @@ export class InactiveStatusWriter {
     const end = home === undefined ? neverStartedStatus(workflow, why, this.#deps) : undefined;
     const shape = plan && planShapeOf(plan);
     if (end !== undefined) return this.finish(workflow, { ...end, ...shape });
-    const status = { ...waitingStatus(workflow, why, this.#deps), ...shape };
+    const status = { ...waitingStatus(workflow, why, this.#deps), ...shape, ...why.status };
     this.#shownUids.set(keyOf(workflow), runUidOf(workflow));
     const comparable = isTrimmed(workflow) ? trimStatus(status) : status;
     const due = await this.#deps.writer.writeIfDue(workflow, comparable, () => status);

@@ -4,6 +4,7 @@ import { findDeathCause, deathErrorTypes } from '#core/deaths/death-cause.ts';
 import { isStoredCanvasRun } from '#core/resources/sent-canvases/stored-canvas-run.ts';
 import { gitopsOwnerOf } from '#core/resources/gitops-owner.ts';
 import type { WorkflowEventReason, WorkflowReason } from '#core/resources/reasons.ts';
+import { olderReleaseCondition } from '#core/resources/workflow/releases.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import type { StepFailure, WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
 import type { Evaluation } from '#core/workflow/evaluate/evaluation.ts';
@@ -85,6 +86,14 @@ const eventRules: readonly ((
       `${tool} will recreate this Workflow whenever spec.ttlAfterFinished deletes it, so it will run again and ` +
       'again: remove that field';
     return tool === undefined ? undefined : { type: 'Warning', reason: 'RunsAgainAfterTtl', message };
+  },
+  (previous, next) => {
+    const [before, older] = [previous, next].map(({ conditions }) =>
+      conditions?.find(({ type }) => type === olderReleaseCondition),
+    );
+    return older !== undefined && before === undefined
+      ? { type: 'Warning', reason: older.reason as WorkflowEventReason, message: older.message }
+      : undefined;
   },
   // One event for all failed handlers. Status shows how many there are.
   ({ failedHandler: previous }, next, { spec }) =>

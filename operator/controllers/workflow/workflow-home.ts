@@ -2,6 +2,7 @@
 // If there is none yet, it says why the Workflow waits.
 import type { WorkflowReason } from '#core/resources/reasons.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
+import type { WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
 import type { RunOutline } from '#core/workflow/admission/run-outline.ts';
 import {
   type ConnectionState,
@@ -26,6 +27,10 @@ export interface StartDelay {
   readonly reason: WorkflowReason;
   readonly message: string;
   readonly againMs: number;
+  /** From when the deadline counts. Default: the creation of the Workflow. */
+  readonly sinceMs?: number;
+  /** What the status records about the wait. */
+  readonly status?: Pick<WorkflowStatus, 'releases'>;
 }
 
 export type FoundHome = { readonly engine: RunEngine; readonly connection: OpenConnection } | StartDelay;

@@ -7,6 +7,7 @@ import type { ConnectionRef } from '../../connections/connection-state.ts';
 import type { RunningController } from '../../control/controller.ts';
 import type { ControllerDeps, ControllerSetup } from '../controller-deps.ts';
 import { causeOfStall } from '../../observed/diagnoses/stall-cause.ts';
+import { releaseOfTemplate } from '../../observed/releases/release.ts';
 import { OrphanedRuns } from './orphaned-runs.ts';
 import { RunLimits } from './run-limits.ts';
 import { onListed } from './scheduled-runs.ts';
@@ -84,6 +85,11 @@ function onBlockingChange(
   return [
     silent.subscribe(({ namespace }) => changed(namespace)),
     deletedNamespaces.subscribe(changed),
+    // A run with `waitForRelease: Required` is held when its release is undone.
+    reflectors.deployments.subscribe(({ key, object, previous }) => {
+      if (object && previous && releaseOfTemplate(object, object) !== releaseOfTemplate(previous, previous))
+        changed(nameOf(key).namespace);
+    }),
     reflectors.taskQueues.subscribe(({ key, object, previous }) => {
       if (!isSameJson(object?.status?.movedFrom ?? [], previous?.status?.movedFrom ?? []))
         changed(nameOf(key).namespace);

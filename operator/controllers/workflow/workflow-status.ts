@@ -26,7 +26,7 @@ import type { ControllerDeps } from '../controller-deps.ts';
 import { movedQueueOf } from './moved-queue.ts';
 import { unresponsiveWorkerOf } from './unresponsive-worker-status.ts';
 import { stallCauseOf } from './stalled-tasks.ts';
-import { sendingError } from './workflow-home.ts';
+import { sendingError, type StartDelay } from './workflow-home.ts';
 import { settingsOf, showsResult } from './workflow-settings.ts';
 
 type ReportDeps = Pick<ControllerDeps, 'nowMs' | 'config'>;
@@ -107,10 +107,10 @@ export function restoredStatus(workflow: Workflow, deps: ReportDeps): WorkflowSt
 /** The status of a Workflow that ends before it could start. Undefined while it may still start. */
 export function neverStartedStatus(
   workflow: Workflow,
-  why: { readonly reason: WorkflowReason; readonly message: string },
+  why: Omit<StartDelay, 'againMs'>,
   deps: ReportDeps,
 ): WorkflowStatus | undefined {
-  const ageMs = deps.nowMs() - Date.parse(workflow.metadata.creationTimestamp);
+  const ageMs = deps.nowMs() - (why.sinceMs ?? Date.parse(workflow.metadata.creationTimestamp));
   const { cancel, deadlineMs } = settingsOf(workflow);
   const verdict = endNeverStarted({ why, cancel, deadlineMs, ageMs });
   return verdict === undefined ? undefined : verdictStatus(verdict, contextOf(workflow, deps), undefined);

@@ -24,6 +24,7 @@ import { IdleRuns } from './idle-runs.ts';
 import type { ControllerDeps } from '../controller-deps.ts';
 import { copyTemplate, stillMissing } from './copy-template.ts';
 import { passLimit, type LimitGateDeps } from './limit-gate.ts';
+import { policyOf, ReleaseGate } from './release-gate.ts';
 import type { RunLimits } from './run-limits.ts';
 import { InactiveStatusWriter } from './inactive-status-writer.ts';
 import { isUnlisted } from './scheduled-runs.ts';
@@ -36,7 +37,7 @@ import { homeOf, routerFor, type FoundHome, type HomeDeps, type StartDelay } fro
 import { planWithOffloadedCanvas } from './plan-offloaded-workflow.ts';
 import type { PlannedWorkflow } from './workflow-plan.ts';
 import { withCheckpoint, emptyStatus, runStatus, restoredStatus, waitingStatus } from './workflow-status.ts';
-import { isRetryBlockedByCancel, isLive, settingsOf } from './workflow-settings.ts';
+import { isRetryBlockedByCancel, isLive } from './workflow-settings.ts';
 import type { WorkflowStatusWriter } from './workflow-status-writer.ts';
 import { needsDefaultTtl, setDefaultTtl } from './default-ttl.ts';
 
@@ -51,6 +52,9 @@ const historyRetryMs = 1_000;
 
 /** How soon to check again for a missing template, if its creation does not wake the Workflow earlier. */
 const templateRecheckMs = 5_000;
+
+/** How soon to check again whether a run that is held for its release may continue. */
+const heldRecheckMs = 1_000;
 
 /** The typical duration of a write of a run's state to Redis. */
 const typicalRedisWriteMs = 50;
@@ -74,6 +78,7 @@ export class WorkflowController implements Controller {
   readonly #inactive: InactiveStatusWriter;
   readonly #idleRuns: IdleRuns;
   readonly #gateDeps: LimitGateDeps;
+  readonly #releases: ReleaseGate;
 
   constructor(deps: WorkflowControllerDeps) {
     this.#deps = deps;
@@ -81,6 +86,7 @@ export class WorkflowController implements Controller {
     this.#activeRuns = new ActiveRuns(deps);
     this.#idleRuns = new IdleRuns(deps);
     this.#inactive = new InactiveStatusWriter(deps, this.#events);
+    this.#releases = new ReleaseGate(deps);
     this.#gateDeps = {
       ...deps,
       activeRuns: this.#activeRuns,
@@ -145,6 +151,8 @@ export class WorkflowController implements Controller {
    * planning a thousand steps takes 14 ms.
    */
   #knownDelayOf(workflow: Workflow): StartDelay | undefined {
+    const forRelease = this.#releases.knownDelayOf(workflow);
+    if (forRelease !== undefined) return forRelease;
     const outline = this.#deps.admission.waitingOutlineOf(workflow);
     const missing = outline === undefined ? stillMissing(workflow, this.#deps) : undefined;
     if (missing !== undefined) return { ...missing, againMs: templateRecheckMs };
@@ -175,6 +183,8 @@ export class WorkflowController implements Controller {
     if (this.#waitsForBurst(workflow)) return { requeueAfterMs: burstRecheckMs };
     const restored = restoredStatus(workflow, this.#deps);
     if (restored !== undefined) return this.#inactive.finish(workflow, restored);
+    const pauseMs = this.#releases.pauseMsOf(workflow);
+    if (pauseMs > 0) return { requeueAfterMs: pauseMs };
     if (awaitsTemplates(workflow.spec)) return this.#resolveTemplate(workflow);
     const why = this.#knownDelayOf(workflow);
     return why !== undefined && !needsPlanToWait(workflow, why)
@@ -205,6 +215,9 @@ export class WorkflowController implements Controller {
       this.#deps.admission.rememberOutline(workflow, outline);
       return this.#inactive.wait(workflow, home, plan);
     }
+    const mayWait = workflow.status?.home === undefined && policyOf(workflow) !== 'Never';
+    const forRelease = mayWait ? await this.#releases.delayOf(workflow, planned.value) : undefined;
+    if (forRelease !== undefined) return this.#inactive.wait(workflow, forRelease, plan);
     const [driver] = await Promise.all([
       this.#beginInEngine(key, workflow, { planned: planned.value, ...home }),
       this.#deps.history.prepare(workflow, plan, home.connection.ref.name),
@@ -263,7 +276,7 @@ export class WorkflowController implements Controller {
       permit: permitOf(workflow),
       recordsRoundsInStatus: true,
       router: routerFor(workflow, at.planned, at.connection, this.#deps),
-      settings: settingsOf(workflow),
+      settings: this.#releases.settingsOf(workflow),
       shown: runFromStatus(workflow),
       remembered: this.#deps.engines.rememberedRun(uid),
       onChange: () => this.#deps.enqueue(key),
@@ -311,8 +324,14 @@ export class WorkflowController implements Controller {
 
   /** A run stays while the write of `status` is postponed. It may also have changed while that was being written. */
   #releaseIfIdle(key: string, workflow: Workflow, status: WorkflowStatus, isPostponed?: true): Requeue | undefined {
+    if (status.state === 'WaitingForRelease') return { requeueAfterMs: heldRecheckMs };
+    return isPostponed || !mayBeIdle(status, this.#workflowAt(key) ?? workflow)
+      ? undefined
+      : this.#unload(key, workflow, status);
+  }
+
+  #unload(key: string, workflow: Workflow, status: WorkflowStatus): Requeue | undefined {
     const { state, rev } = status;
-    if (isPostponed || !mayBeIdle(status, this.#workflowAt(key) ?? workflow)) return undefined;
     const found = this.#activeRuns.driverOf(runUidOf(workflow));
     if (found?.driver.isIdle !== true || found.driver.run.rev !== rev) return undefined;
     // Without a checkpoint, only a loaded run survives a data loss.
@@ -322,7 +341,7 @@ export class WorkflowController implements Controller {
   }
 
   #configure(workflow: Workflow, driver: RunDriver): void {
-    const settings = settingsOf(workflow);
+    const settings = this.#releases.settingsOf(workflow);
     if (settings.cancel && !driver.run.settings.cancel && driver.isActive)
       this.#events.recordCancel(workflow, driver.run.view.evaluation);
     driver.configure(settings);
@@ -360,7 +379,7 @@ export class WorkflowController implements Controller {
     const cost = runCosts.statusCostOf(workflow, status, { plan, reportedTasks: taskReports.workers.size });
     // Earlier runs say nothing about when a signal comes.
     const expectedEnd = status.waitingFor === undefined ? history.expectedEnd(driver) : undefined;
-    return { ...status, ...defined({ expectedEnd, cost }) };
+    return this.#releases.withRelease(workflow, { ...status, ...defined({ expectedEnd, cost }) });
   }
 }
 

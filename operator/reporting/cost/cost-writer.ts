@@ -1,8 +1,10 @@
-// Writes `status.cost` of Workflows whose cost has changed since their last regular status write, for example because
+// Writes `status.cost` and `status.images` of Workflows whose cost has changed since their last regular status write, for example because
 // workers' last reports about its tasks arrived after the run ended. Writes are throttled to spare the API server.
+import { defined } from '#core/base/defined.ts';
 import type { Log } from '#core/base/log.ts';
 import { isSameJson } from '#core/base/same-json.ts';
 import { isCostWorthShowing, mayShowCost, showRunCost, type RunCost } from '#core/cost/run-cost.ts';
+import { mergeImages, mixedPoolsOf, storedImages } from '#core/releases/run-images.ts';
 import type { StatusCost } from '#core/resources/workflow/cost.ts';
 import type { WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
 import { isTrimmed } from '#core/resources/trimmed.ts';
@@ -82,10 +84,10 @@ export class CostWriter {
   async #patchCost(workflow: Workflow, run: CostedRun, cost: RunCost | undefined, readAtMs: number): Promise<void> {
     const [{ client, reflectors }, remembered] = [this.#deps, run.cost];
     await reflectors.workflows.whole.use(workflow, client, async (whole) => {
-      const next = nextCostOf(whole.status ?? {}, cost);
+      const next = patchOf(whole.status ?? {}, cost);
       if (next === undefined) return;
       run.shownAtMs = readAtMs;
-      reflectors.workflows.adopt(await patchStatus(client, resources.workflows, whole, { cost: next }));
+      reflectors.workflows.adopt(await patchStatus(client, resources.workflows, whole, next));
     });
     // The costs of its steps may take more memory than a trimmed Workflow, and its status now has them.
     if (isTrimmed(workflow) && run.cost === remembered) run.cost = undefined;
@@ -101,7 +103,15 @@ function takeDue(outdated: Set<CostedRun>, connections: readonly string[], nowMs
   return taken;
 }
 
-/** Undefined if the status needs no write. */
+/** Undefined if the status needs no write. Images alone are worth one only if a pool has two. */
+function patchOf(status: WorkflowStatus, cost: RunCost | undefined): WorkflowStatus | undefined {
+  const next = nextCostOf(status, cost);
+  const images = storedImages(mergeImages(status.images, cost?.images));
+  const areNew = images.length > 0 && !isSameJson(images, status.images ?? []);
+  if (next === undefined && !(areNew && mixedPoolsOf(images).length > 0)) return undefined;
+  return defined({ cost: next, images: areNew ? images : undefined });
+}
+
 function nextCostOf(status: WorkflowStatus, cost: RunCost | undefined): StatusCost | undefined {
   const shown = cost !== undefined && isCostWorthShowing(cost) ? showRunCost(cost, status) : status.cost;
   const next = shown && { ...shown, settled: status.finishedAt !== undefined };

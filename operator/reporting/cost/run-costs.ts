@@ -10,6 +10,7 @@ import {
   type RunCost,
 } from '#core/cost/run-cost.ts';
 import { shapeOf } from '#core/history/run-shape.ts';
+import { mixedPoolsOf } from '#core/releases/run-images.ts';
 import type { CostReport, StatusCost } from '#core/resources/workflow/cost.ts';
 import type { WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
@@ -123,11 +124,13 @@ export class RunCosts {
   recordCosts(namespace: string, costs: ReadonlyMap<string, RunCost>): void {
     if (costs.size > 0) this.#charged.add(namespace);
     for (const [run, cost] of costs) {
-      const known = isCostWorthShowing(cost) ? this.get(namespace, run) : undefined;
+      const isShown = isCostWorthShowing(cost);
+      const known = isShown || mixedPoolsOf(cost.images).length > 0 ? this.get(namespace, run) : undefined;
       if (known === undefined) continue;
+      if (known.key !== undefined) this.markOutdated(namespace, known);
+      if (!isShown) continue;
       known.cost = cost;
       if (known.crowd !== undefined) known.crowd.costlyAtMs = this.#deps.nowMs();
-      if (known.key !== undefined) this.markOutdated(namespace, known);
     }
   }
 

@@ -12,10 +12,14 @@ export interface LiveWorkflowCounts {
   readonly running: number;
 }
 
-/** A run that only waits for a countdown, an eta, its `limit` or a signal needs no worker, so it does not count as running. */
+/** A run that only waits for a countdown, an eta, its `limit`, a release or a signal needs no worker, so it does not count as running. */
 export function isRunning(workflow: Workflow): boolean {
   const { nextDueAt, state } = workflow.status ?? {};
-  return isLive(workflow) && nextDueAt === undefined && state !== 'WaitingForLimit' && state !== 'WaitingForSignal';
+  return (
+    isLive(workflow) &&
+    nextDueAt === undefined &&
+    !['WaitingForLimit', 'WaitingForRelease', 'WaitingForSignal'].includes(state ?? '')
+  );
 }
 
 /**

@@ -16,7 +16,7 @@ import { at, condition, pool, queue, workflow } from '../../support/fixtures/why
 /** With these reasons nobody has to do anything. Every other reason, also a new one, must be found as a trouble. */
 const harmless: Readonly<Record<string, string>> = {
   'Workflow Succeeded':
-    'Pending Running Suspended Cancelling WaitingForSignal Finalizing Succeeded WaitingForLimit Skipped',
+    'Pending Running Suspended Cancelling WaitingForSignal Finalizing Succeeded WaitingForLimit WaitingForRelease Skipped',
   'WorkflowTemplate Ready': 'Valid',
   'CronWorkflow Ready': 'Scheduled Waiting Skipping Suspended',
   'TaskQueue Ready': 'Ready',

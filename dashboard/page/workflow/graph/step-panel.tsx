@@ -4,11 +4,14 @@ import type { GraphElement } from '#core/canvas/graph-element.ts';
 import type { StepStatus } from '#core/resources/workflow/workflow-status.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import { describeCacheUse } from '#core/cache/describe-cache-use.ts';
+import { imagesOfStep } from '#core/releases/run-images.ts';
 import { RelativeTime } from '../../parts/relative-time.tsx';
 import { DetailList, type Detail } from '../../parts/detail-list.tsx';
 import { StateLabel } from '../../parts/state-icon.tsx';
 import { SidePanel } from '../side-panel.tsx';
-import { useStepTask } from '../tasks/run-tasks.ts';
+import { imageDetail } from '../run-images.tsx';
+import type { RunTask } from '../tasks/run-task.ts';
+import { useStepTasks } from '../tasks/run-tasks.ts';
 import { argumentDetails } from '../spec-view.tsx';
 import type { ElementStatus } from './element-statuses.ts';
 import { StepOutput } from './step-output.tsx';
@@ -27,16 +30,26 @@ export function StepPanel({ workflow, element, standing, closeHref }: StepPanelP
   const { namespace, name: run } = workflow.metadata;
   const { path, label, name, kind } = element;
   const row = standing?.row;
-  const times = useTimingDetails(
-    useStepTask(kind === 'task' ? { namespace, workflow: run, path } : undefined, useIsRunFinal(workflow)),
-  );
+  const tasks = useStepTasks(taskQueryOf(workflow, element), useIsRunFinal(workflow));
+  const times = useTimingDetails(tasks.find(({ member }) => member === undefined));
+  const images = imagesDetailOf(workflow, row, tasks[0]);
   return (
     <SidePanel title={name ?? label} closeHref={closeHref}>
       <StateLabel state={standing?.state ?? 'Waiting'} />
-      <DetailList facts={[...detailsOf(element, row), ...argumentDetails(workflow, path), ...times]} />
+      <DetailList facts={[...detailsOf(element, row), images, ...argumentDetails(workflow, path), ...times]} />
       {kind === 'task' ? <StepOutput {...{ namespace, workflow: run, path, row }} /> : null}
     </SidePanel>
   );
+}
+
+function taskQueryOf({ metadata: { namespace, name } }: Workflow, { kind, path }: GraphElement) {
+  if (kind !== 'task' && kind !== 'map') return undefined;
+  return { namespace, workflow: name, path: kind === 'map' ? `${path}.map` : path };
+}
+
+/** The data API knows the images sooner, and the status keeps them longer. */
+function imagesDetailOf({ status }: Workflow, row: StepStatus | undefined, task: RunTask | undefined): Detail {
+  return imageDetail(task?.images ?? (row && imagesOfStep(status?.images ?? [], row.id)));
 }
 
 function detailsOf(

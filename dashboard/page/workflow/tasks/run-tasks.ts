@@ -34,14 +34,14 @@ export function useRunTasks(taskQuery: RunTaskQuery, everyMs: number | undefined
   return useRemote(JSON.stringify(taskQuery), (signal) => readTasks(taskQuery, signal), { everyMs });
 }
 
-/** The single task of a step. Undefined for a step inside a map, and for a user who may not list tasks. */
-export function useStepTask(step: Omit<RunTaskQuery, 'limit'> | undefined, isFinal: boolean): RunTask | undefined {
+/** The first tasks of a step, which has several only inside a map. Empty for a user who may not list tasks. */
+export function useStepTasks(step: Omit<RunTaskQuery, 'limit'> | undefined, isFinal: boolean): readonly RunTask[] {
   const read = async (signal: AbortSignal) => step && readTasks({ ...step, limit: 2 }, signal);
   const { value } = useRemote(step && JSON.stringify(step), read, {
     version: isFinal,
     everyMs: isFinal ? undefined : REFRESH_MS,
   });
-  return value?.tasks.find(({ member }) => member === undefined);
+  return value?.tasks ?? [];
 }
 
 async function readTasks(taskQuery: RunTaskQuery, signal: AbortSignal): Promise<TaskPages> {

@@ -9,6 +9,7 @@ import { DetailList } from '../../parts/detail-list.tsx';
 import { Loading, ProblemNotice } from '../../parts/notice.tsx';
 import { StateLabel } from '../../parts/state-icon.tsx';
 import { AttemptOutput } from '../logs/attempt-output.tsx';
+import { imageDetail } from '../run-images.tsx';
 import { SidePanel } from '../side-panel.tsx';
 import { argumentDetails } from '../spec-view.tsx';
 import { useTimingDetails } from './task-times.tsx';
@@ -75,6 +76,7 @@ function TaskDetails({ workflow, task }: { readonly workflow: Workflow; readonly
           ['Queue', queue],
           ['Pool', pool],
           ['Worker', worker],
+          imageDetail(task.images),
           ['Task id', taskId],
         ]}
       />
