@@ -4,6 +4,7 @@ import { CELERY_NAMESPACE } from '../../tools/demo/celery-app.ts';
 import { stopFullLevel } from '../../tools/cluster/teardown.ts';
 import { startRegistry, type Registry } from '../support/release/image-registry.ts';
 import { isFullRun } from '../support/vitest/full-run.ts';
+import { testAppliedReleases } from './applied-releases.ts';
 import { testAsyncTasks } from './async-tasks.ts';
 import { testBrokenReleases } from './broken-releases.ts';
 import { testCeleryApp, testCeleryAppAtRest, testCeleryAppWithoutOperator, testCeleryPage } from './celery-app.ts';
@@ -122,6 +123,7 @@ withArpeggio('on both nodes', () => {
     testNewPassword(tidyLabOf('passwords'));
   });
   lane('releases that cannot start', () => testBrokenReleases(labOf('releases')));
+  lane('runs that come with a release', () => testAppliedReleases(labOf('applied')));
   lane('from an image to pools', () => testInit(new EffectsLab(() => stage, 'django')));
   lane('deduplication', () => testDeduplication(tidyLabOf('unique')));
   lane('async def tasks on Redis', () => testAsyncTasks(labOf('async-redis'), 'Redis'));
