@@ -12,7 +12,10 @@ const apps = {
     "@app.task(name='train')",
     "def train(*_): return os.environ['RELEASE']",
   ],
-  'tasks.ts': ['await new Promise((end) => setTimeout(end, 5_000));', 'export const train = () => process.env.RELEASE;'],
+  'tasks.ts': [
+    'await new Promise((end) => setTimeout(end, 5_000));',
+    'export const train = () => process.env.RELEASE;',
+  ],
 };
 
 const runtimes = [
@@ -67,7 +70,9 @@ export function testAppliedReleases(lab: EffectsLab): void {
 
     await plugin.run('signal', `${name}-across`, 'go', 'true');
     await expect.poll(async () => (await lab.statusOf(`${name}-across`)).images, patiently).toHaveLength(2);
-    expect(await plugin.run('get', `${name}-across`)).toContain(`Warning: steps ran on 2 releases of WorkerPool ${name}`);
+    expect(await plugin.run('get', `${name}-across`)).toContain(
+      `Warning: steps ran on 2 releases of WorkerPool ${name}`,
+    );
   });
 
   test('the dashboard shows the image of a step, and marks a run on two releases', async ({ expect }) => {

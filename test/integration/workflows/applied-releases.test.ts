@@ -1,0 +1,209 @@
+import { mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import type { WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
+import type { RunningOperator } from '#operator/operator.ts';
+import { runCommand } from '../../../tools/cluster/command.ts';
+import { REPOSITORY } from '../../../tools/cluster/folders.ts';
+import { objectPath } from '../../support/kubernetes/conditions.ts';
+import { fakeWorkerLeases } from '../../support/kubernetes/fake-worker-leases.ts';
+import { kubectlOf } from '../../support/kubernetes/kubectl.ts';
+import { startTestOperator } from '../../support/operator.ts';
+import { brokerOf } from '../../support/redis/clients.ts';
+import { sharedTempFolder } from '../../support/vitest/shared-temp-folder.ts';
+import { openWorkflowLab, type WorkflowLab } from '../../support/workflow-lab.ts';
+
+// The pods are simulated, and a worker outside the cluster runs the tasks. `test/cluster/applied-releases.ts` shows on
+// real pods which code runs.
+const namespace = 'applied';
+let lab: WorkflowLab;
+let operator: RunningOperator;
+let stopLeases: () => Promise<void>;
+
+beforeAll(async () => {
+  lab = await openWorkflowLab(namespace);
+  operator = await startTestOperator(lab.chart);
+  const { client, prefix } = brokerOf(lab.connection);
+  stopLeases = fakeWorkerLeases({ api: lab.cluster.api, namespace, except: '' }, client, [prefix]);
+  lab.open('now');
+});
+afterAll(async () => {
+  await stopLeases();
+  await operator.stop();
+  await lab.stop();
+});
+
+const objectOf = (kind: string, name: string, spec: object): string =>
+  JSON.stringify({ apiVersion: 'arpeggio.dev/v1alpha1', kind, metadata: { name }, spec });
+const kubectl = (words: string, ...objects: string[]) =>
+  kubectlOf(lab.cluster)([...words.split(' '), '-n', namespace], objects.join('\n'));
+const task = { task: 'fickle', args: ['now'] };
+const run = (name: string, more: object = {}): string => objectOf('Workflow', name, { ...task, ...more });
+const olderRelease = ({ conditions }: WorkflowStatus) => conditions?.find(({ type }) => type === 'OlderRelease');
+
+async function patch(path: string, body: object): Promise<void> {
+  expect((await lab.cluster.api.call('PATCH', path, body, 'application/merge-patch+json')).status).toBe(200);
+}
+const changePool = (spec: object) => patch(objectPath('WorkerPool', namespace, 'default'), { spec });
+const rolledOut = async (): Promise<void> => {
+  const { api } = lab.cluster;
+  const state = async () => {
+    const pool = (await api.expect('GET', objectPath('WorkerPool', namespace, 'default'))) as {
+      metadata: { generation: number };
+      status?: { observedGeneration: number; template?: { state: string } };
+    };
+    const { items } = (await api.expect('GET', `/api/v1/namespaces/${namespace}/pods`)) as { items: object[] };
+    return [pool.status?.observedGeneration === pool.metadata.generation, pool.status?.template?.state, items.length];
+  };
+  await expect.poll(state).toEqual([true, 'Verified', 1]);
+};
+/** The new pod of such a release is never scheduled, so the old one stays. */
+const stuck = { schedulerName: 'absent' };
+const unstuck = { schedulerName: null };
+
+describe('while a release is rolling out', () => {
+  beforeAll(async () => {
+    await changePool({ replicas: 1, image: 'shop:1' });
+    await rolledOut();
+    await changePool({ image: 'shop:2', ...stuck });
+  });
+
+  test('Workflows from kubectl wait, and kubectl get shows that', async () => {
+    // The annotation of the apply makes this one large enough to be trimmed in the operator's cache.
+    await kubectl('apply -f -', run('applied', { kwargs: {}, args: ['x'.repeat(5_000), 'now'] }));
+    await kubectl('apply --server-side -f -', run('required', { waitForRelease: 'Required' }));
+    await kubectl('create -f -', run('created'));
+    for (const name of ['applied', 'required', 'created']) await lab.untilState(name, 'WaitingForRelease');
+    expect(await kubectl('get workflows applied -o wide')).toMatch(
+      /WaitingForRelease .* release of WorkerPool default is rolling out: 1 older pod can still take tasks/,
+    );
+    expect(lab.calls('now')).toEqual([]);
+  });
+
+  test('runs of programs, runs with Never and runs on other pools do not wait', async () => {
+    expect(await lab.space.run('program', task)).not.toHaveProperty('releases');
+    await kubectl('apply -f -', run('never', { waitForRelease: 'Never' }), run('other', { queue: 'nobody' }));
+    await Promise.all([lab.untilState('never', 'Succeeded'), lab.untilState('other', 'Running')]);
+  });
+
+  test('a cancel and a deadline end the wait, also of a program that asked for it', async () => {
+    await lab.space.create('Workflow', 'cancelled', { ...task, waitForRelease: 'Preferred' });
+    await kubectl('apply -f -', run('late', { deadline: '2s' }));
+    await lab.untilState('cancelled', 'WaitingForRelease');
+    await lab.patch('cancelled', { cancel: true });
+    await Promise.all([lab.untilState('cancelled', 'Cancelled'), lab.untilState('late', 'DeadlineExceeded')]);
+  });
+
+  test('after ten minutes without progress a run starts and says so, under a new operator too', async () => {
+    await operator.stop();
+    const { releases = [] } = await lab.space.workflowStatus('created');
+    const progressAt = new Date(Date.now() - 601_000).toISOString().replace(/\.\d+/, '');
+    await patch(`${lab.pathOf('created')}/status`, { status: { releases: [{ ...releases[0], progressAt }] } });
+    operator = await startTestOperator(lab.chart);
+    expect(olderRelease(await lab.untilState('created', 'Succeeded'))).toMatchObject({ reason: 'ReleaseStalled' });
+    await lab.untilEvents('created', ['Warning ReleaseStalled']);
+    expect(await lab.space.workflowStatus('applied')).toMatchObject({ state: 'WaitingForRelease' });
+  });
+
+  test('if it is undone, a run starts and says so, unless it requires the release', async () => {
+    await changePool({ image: 'shop:1', ...unstuck });
+    expect(olderRelease(await lab.untilState('applied', 'Succeeded'))).toMatchObject({
+      reason: 'ReleaseUndone',
+      message: 'the run may use older code, because the release of WorkerPool default was undone',
+    });
+    await lab.untilEvents('applied', ['Warning ReleaseUndone']);
+    const status = await lab.untilStatus('required', ({ conditions }) => /was undone/.test(conditions![0]!.message));
+    expect(status.state).toBe('WaitingForRelease');
+  });
+
+  test('a run that requires its release starts with the next one that works', async () => {
+    await changePool({ image: 'shop:3' });
+    expect(olderRelease(await lab.untilState('required', 'Succeeded'))).toBeUndefined();
+  });
+});
+
+test('a release that the operator refuses does not hold a run back', async () => {
+  await rolledOut();
+  await changePool({ podAnnotations: { 'not-allowed': 'x' } });
+  await kubectl('apply -f -', run('refused'));
+  const older = olderRelease(await lab.untilState('refused', 'Succeeded'));
+  expect(older).toMatchObject({ reason: 'ReleaseFailed', message: expect.stringContaining('not-allowed') as string });
+  await changePool({ podAnnotations: null });
+});
+
+test('a restart is no release', async () => {
+  await rolledOut();
+  await kubectl('rollout restart deployment/default');
+  await kubectl('create -f -', run('restarted'));
+  expect(await lab.untilState('restarted', 'Succeeded')).not.toHaveProperty('releases');
+});
+
+test('a run that requires its release sends no more tasks while that is undone', async () => {
+  await rolledOut();
+  await changePool({ image: 'shop:4', ...stuck });
+  const chain = ['first', 'second'].map((name) => ({ task: 'gate', args: [name] }));
+  await kubectl('create -f -', objectOf('Workflow', 'held', { chain, waitForRelease: 'Required' }));
+  await lab.untilState('held', 'WaitingForRelease');
+  await changePool(unstuck);
+  await lab.untilCalled('first');
+  await changePool({ image: 'shop:3' });
+  await lab.untilState('held', 'WaitingForRelease');
+  for (const gate of ['first', 'second']) lab.open(gate);
+  expect(await lab.untilStatus('held', ({ done }) => done === 1)).toMatchObject({
+    held: 1,
+    state: 'WaitingForRelease',
+  });
+  await changePool({ image: 'shop:5' });
+  await lab.untilState('held', 'Succeeded');
+});
+
+describe('the order within one apply', () => {
+  const templateOf = (name: string, value: string): string => {
+    lab.open(value);
+    return objectOf('WorkflowTemplate', name, { task: 'fickle', args: [value] });
+  };
+
+  test.for([
+    ['a template', 'whole', { template: { name: 'whole' } }],
+    ['a template as a step', 'step', { chain: [task, { template: { name: 'step' } }] }],
+  ] as const)('does not matter for %s', async ([, name, spec]) => {
+    await kubectl('apply -f -', templateOf(name, 'old'));
+    await kubectl(
+      'apply --server-side --force-conflicts -f -',
+      objectOf('Workflow', name, spec),
+      templateOf(name, 'new'),
+    );
+    expect(await lab.untilState(name, 'Succeeded')).toMatchObject({ result: 'new' });
+  });
+
+  test('does not matter for a pool', async () => {
+    await rolledOut();
+    const pool = objectOf('WorkerPool', 'default', { queues: ['default'], replicas: 1, image: 'shop:6', ...stuck });
+    await kubectl('apply --server-side --force-conflicts -f -', run('before-pool'), pool);
+    await lab.untilState('before-pool', 'WaitingForRelease');
+    await changePool(unstuck);
+    await lab.untilState('before-pool', 'Succeeded');
+  });
+
+  test("does not matter for a slow Helm upgrade that follows the manual's recipe", async () => {
+    const page = readFileSync(join(REPOSITORY, 'docs/operate/new-images.md'), 'utf8');
+    const chart = mkdtempSync(join(sharedTempFolder(), 'chart-'));
+    // Helm sends these after the Workflows, and needs seconds for them.
+    const others = Array.from({ length: 60 }, (_, at) => templateOf(`other-${at}`, '{{ .Values.epochs }}'));
+    mkdirSync(join(chart, 'templates'));
+    writeFileSync(join(chart, 'Chart.yaml'), 'apiVersion: v2\nname: train\nversion: 0.1.0\n');
+    writeFileSync(join(chart, 'templates/run.yaml'), /# templates\/run\.yaml\n([^`]+)/.exec(page)![1]!);
+    writeFileSync(
+      join(chart, 'templates/all.yaml'),
+      [...others, templateOf('train', '{{ .Values.epochs }}')].join('\n---\n'),
+    );
+    for (const revision of [1, 2]) {
+      lab.open(`epochs-${revision}`);
+      const words = ['upgrade', '--install', 'train', chart, '-n', namespace, '--set', `epochs=epochs-${revision}`];
+      await runCommand(lab.cluster.helm, [...words, '--qps=20', '--burst-limit=1'], {
+        env: { KUBECONFIG: lab.cluster.kubeconfigPath },
+      });
+      expect(await lab.untilState(`train-${revision}`, 'Succeeded')).toMatchObject({ result: `epochs-${revision}` });
+    }
+  });
+});

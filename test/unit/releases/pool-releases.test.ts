@@ -1,0 +1,33 @@
+import { expect, test } from 'vitest';
+import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
+import type { DesiredDeployment } from '#operator/desired/deployment.ts';
+import type { Deployment } from '#operator/observed/observed-objects.ts';
+import type { Reflectors } from '#operator/observed/reflectors.ts';
+import { poolReleasesOf } from '#operator/observed/releases/pool-releases.ts';
+import { releaseOfPod, releaseOfTemplate, withRelease } from '#operator/observed/releases/release.ts';
+
+const metadata = { name: 'shop', namespace: 'a', labels: {}, ownerReferences: [{ uid: 'pool' }] };
+const desired = { metadata, spec: { template: { metadata: { labels: {} } } } } as unknown as DesiredDeployment;
+/** As 0.8.0 leaves the Deployment of a pool with the release A. */
+const earlier = { metadata: { ...metadata, annotations: { 'arpeggio.dev/applied-for': 'operator.chart.A' } } };
+const applied = (release: string, existing: object | undefined) =>
+  withRelease(desired, release, existing as Deployment | undefined) as Deployment;
+
+test('an upgrade leaves the pod template of a pool unchanged, and still knows the release of its pods', () => {
+  const upgraded = applied('A', earlier);
+  expect(upgraded.spec).toEqual(desired.spec);
+  expect(releaseOfTemplate(upgraded, upgraded)).toBe('A');
+});
+
+test('the pods of a release differ from the earlier ones, and going back needs no new pods', () => {
+  const next = applied('B', applied('A', undefined));
+  expect([releaseOfTemplate(next, next), releaseOfPod({}, next)]).toEqual(['B', 'A']);
+  expect(applied('A', next).spec).toEqual(desired.spec);
+});
+
+test('an older pod counts until ten seconds after its deletion was requested, however long it drains', () => {
+  const pod = { metadata: { deletionTimestamp: '1970-01-01T01:00:00Z', deletionGracePeriodSeconds: 3_600 } };
+  const reflectors = { deployments: { get: () => earlier }, pods: { group: () => [pod] } } as unknown as Reflectors;
+  const pool = { metadata: { ...metadata, uid: 'pool' }, spec: {} } as unknown as WorkerPool;
+  expect([9_000, 10_000].map((nowMs) => poolReleasesOf(pool, reflectors, nowMs)?.pods.length)).toEqual([1, 0]);
+});

@@ -1,0 +1,43 @@
+import { expect, test } from 'vitest';
+import { emptyCharge } from '#core/cost/charges.ts';
+import { packRunCost, unpackRunCost, withCharges, type RunCost } from '#core/cost/run-cost.ts';
+import { parseImages, releaseWarnings } from '#core/releases/run-images.ts';
+import type { RanImage } from '#core/resources/workflow/releases.ts';
+
+const ran = (release: string, image = `shop:${release}`, pool = 'shop'): RanImage => ({ pool, image, release });
+const charged = (before: RunCost | undefined, step: number, ...ranOn: RanImage[]): RunCost | undefined =>
+  unpackRunCost(
+    packRunCost(withCharges(before, new Map([[step, { ...emptyCharge('r', step, 't'), interrupted: 1, ranOn }]]))),
+  );
+
+test("a run's stored cost collects the steps of each image, beside its other figures", () => {
+  const cost = charged(charged(charged(undefined, 2, ran('1')), 1, ran('1'), ran('2')), 3);
+  expect(cost?.images).toEqual([
+    { ...ran('1'), steps: [1, 2] },
+    { ...ran('2'), steps: [1] },
+  ]);
+  expect([cost?.steps.length, cost?.total.interrupted]).toEqual([3, 3]);
+});
+
+test('malformed images in Redis are ignored', () => {
+  expect(parseImages([null, 3, { ...ran('1'), steps: ['x'] }, { steps: [] }])).toEqual([]);
+});
+
+test.for<[string, RanImage[], string[]]>([
+  ['two images in one pool', [ran('1'), ran('2')], ['steps ran on 2 releases of WorkerPool shop: shop:1, shop:2']],
+  [
+    'two releases of one image',
+    [ran('1', 'shop'), ran('2', 'shop')],
+    ['steps ran on 2 releases of WorkerPool shop: shop (release 1), shop (release 2)'],
+  ],
+  ['two pools', [ran('1'), ran('2', 'gpu:2', 'gpu')], []],
+  ['two default images of one release, as after an upgrade', [ran('1', 'worker:8'), ran('1', 'worker:9')], []],
+  ['a pod whose release is unknown', [ran('1'), ran('')], []],
+])('a run on %s gets the right warning', ([, images, warnings]) => {
+  expect(
+    releaseWarnings(
+      {},
+      images.map((each) => ({ ...each, steps: [0] })),
+    ),
+  ).toEqual(warnings);
+});
