@@ -47,8 +47,8 @@ export function testAppliedReleases(lab: EffectsLab): void {
         volumes: [{ name: 'tasks', mountPath, configMap: { name } }],
       };
       const objects = [
-        { kind: 'Workflow', metadata: { name: `${name}-${release}` }, spec },
         { kind: 'WorkerPool', metadata: { name }, spec: pool },
+        { kind: 'Workflow', metadata: { name: `${name}-${release}` }, spec },
       ];
       const text = objects.map((each) => JSON.stringify({ apiVersion: 'arpeggio.dev/v1alpha1', ...each })).join('\n');
       return lab.stage.kubectl.run(['apply', '-n', lab.namespace, '-f', '-'], text);

@@ -5,6 +5,7 @@ import { pageHref, type RouteOf } from '../address/routes.ts';
 import { useObservable } from '../connection/observable.ts';
 import { lists } from '../connection/live-lists.ts';
 import type { Problem } from '../connection/problem.ts';
+import { useNow } from '../connection/use-now.ts';
 import { useRemote } from '../connection/use-remote.ts';
 import { Loading, ProblemNotice } from '../parts/notice.tsx';
 import { hasEnded } from '../text/state-styles.ts';
@@ -23,6 +24,8 @@ import { StepPositions } from '../workflow/step-position.tsx';
 const REFRESH_MS = 3_000;
 /** The polling interval of a CanvasRun. It is shorter because the live list does not report changes of CanvasRuns. */
 const CANVAS_RUN_REFRESH_MS = 1_500;
+/** The cost and the images of a run reach its status this long after its end, and do not change its row. */
+const SETTLES_WITHIN_MS = 10_000;
 
 export function WorkflowPage({ route }: { readonly route: RouteOf<'workflow'> }) {
   const { namespace, name } = route.parameters;
@@ -33,7 +36,7 @@ export function WorkflowPage({ route }: { readonly route: RouteOf<'workflow'> })
     async (signal) => readRunWithProgress(await readRun(namespace, name, mayBeCanvasRun, signal), signal),
     {
       version: row,
-      everyMs: refreshMsOf(row),
+      everyMs: refreshMsOf(row, useNow()),
     },
   );
   if (value === undefined)
@@ -60,9 +63,10 @@ export function WorkflowPage({ route }: { readonly route: RouteOf<'workflow'> })
   );
 }
 
-function refreshMsOf(row: WorkflowRow | undefined): number | undefined {
+function refreshMsOf(row: WorkflowRow | undefined, nowMs: number): number | undefined {
   if (row === undefined) return CANVAS_RUN_REFRESH_MS;
-  return hasEnded(row.state) ? undefined : REFRESH_MS;
+  const isSettled = hasEnded(row.state) && !(nowMs - Date.parse(row.finishedAt ?? '') < SETTLES_WITHIN_MS);
+  return isSettled ? undefined : REFRESH_MS;
 }
 
 interface LoadErrorProps {

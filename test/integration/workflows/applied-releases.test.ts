@@ -1,5 +1,6 @@
 import { mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
 import type { RunningOperator } from '#operator/operator.ts';
@@ -37,6 +38,11 @@ const objectOf = (kind: string, name: string, spec: object): string =>
   JSON.stringify({ apiVersion: 'arpeggio.dev/v1alpha1', kind, metadata: { name }, spec });
 const kubectl = (words: string, ...objects: string[]) =>
   kubectlOf(lab.cluster)([...words.split(' '), '-n', namespace], objects.join('\n'));
+const plugin = (words: string, input = '') =>
+  runCommand(process.execPath, [join(REPOSITORY, 'cli/kubectl-arpeggio.mjs'), ...words.split(' '), '-n', namespace], {
+    env: { KUBECONFIG: lab.cluster.kubeconfigPath },
+    input,
+  });
 const task = { task: 'fickle', args: ['now'] };
 const run = (name: string, more: object = {}): string => objectOf('Workflow', name, { ...task, ...more });
 const olderRelease = ({ conditions }: WorkflowStatus) => conditions?.find(({ type }) => type === 'OlderRelease');
@@ -62,21 +68,20 @@ const stuck = { schedulerName: 'absent' };
 const unstuck = { schedulerName: null };
 
 describe('while a release is rolling out', () => {
-  beforeAll(async () => {
+  test('Workflows from kubectl and submit wait, and kubectl get and why show that', async () => {
     await changePool({ replicas: 1, image: 'shop:1' });
     await rolledOut();
     await changePool({ image: 'shop:2', ...stuck });
-  });
-
-  test('Workflows from kubectl wait, and kubectl get shows that', async () => {
+    await plugin('submit -', run('submitted'));
     // The annotation of the apply makes this one large enough to be trimmed in the operator's cache.
     await kubectl('apply -f -', run('applied', { kwargs: {}, args: ['x'.repeat(5_000), 'now'] }));
     await kubectl('apply --server-side -f -', run('required', { waitForRelease: 'Required' }));
     await kubectl('create -f -', run('created'));
-    for (const name of ['applied', 'required', 'created']) await lab.untilState(name, 'WaitingForRelease');
+    for (const name of ['applied', 'required', 'created', 'submitted']) await lab.untilState(name, 'WaitingForRelease');
     expect(await kubectl('get workflows applied -o wide')).toMatch(
       /WaitingForRelease .* release of WorkerPool default is rolling out: 1 older pod can still take tasks/,
     );
+    expect(await plugin('why submitted')).toMatch(/is rolling out.*\nTry: kubectl arpeggio why pool\/default -n/);
     expect(lab.calls('now')).toEqual([]);
   });
 
@@ -163,26 +168,39 @@ describe('the order within one apply', () => {
     return objectOf('WorkflowTemplate', name, { task: 'fickle', args: [value] });
   };
 
+  /**
+   * Applies a Workflow, and makes a change a moment later. Returns the Workflow's name. It starts over if this process
+   * was stalled for longer than the operator pauses.
+   */
+  async function applyBefore(stem: string, spec: object, change: (name: string) => Promise<void>): Promise<string> {
+    for (let nth = 1; ; nth += 1) {
+      const [name, beganAtMs] = [`${stem}-${nth}`, performance.now()];
+      const [path, body] = [`${lab.pathOf(name)}?fieldManager=kubectl`, JSON.parse(objectOf('Workflow', name, spec)) as object];
+      expect((await lab.cluster.api.call('PATCH', path, body, 'application/apply-patch+yaml')).status).toBe(201);
+      await sleep(200);
+      await change(name);
+      if (performance.now() - beganAtMs < 850) return name;
+    }
+  }
+
   test.for([
     ['a template', 'whole', { template: { name: 'whole' } }],
     ['a template as a step', 'step', { chain: [task, { template: { name: 'step' } }] }],
-  ] as const)('does not matter for %s', async ([, name, spec]) => {
-    await kubectl('apply -f -', templateOf(name, 'old'));
-    await kubectl(
-      'apply --server-side --force-conflicts -f -',
-      objectOf('Workflow', name, spec),
-      templateOf(name, 'new'),
-    );
-    expect(await lab.untilState(name, 'Succeeded')).toMatchObject({ result: 'new' });
+  ] as const)('does not matter for %s', async ([, template, spec]) => {
+    await kubectl('create -f -', templateOf(template, 'old'));
+    const name = await applyBefore(template, spec, (value) => {
+      lab.open(value);
+      return patch(objectPath('WorkflowTemplate', namespace, template), { spec: { args: [value] } });
+    });
+    expect(await lab.untilState(name, 'Succeeded')).toMatchObject({ result: name });
   });
 
   test('does not matter for a pool', async () => {
     await rolledOut();
-    const pool = objectOf('WorkerPool', 'default', { queues: ['default'], replicas: 1, image: 'shop:6', ...stuck });
-    await kubectl('apply --server-side --force-conflicts -f -', run('before-pool'), pool);
-    await lab.untilState('before-pool', 'WaitingForRelease');
+    const name = await applyBefore('pool', task, (tag) => changePool({ image: `shop:${tag}`, ...stuck }));
+    await lab.untilState(name, 'WaitingForRelease');
     await changePool(unstuck);
-    await lab.untilState('before-pool', 'Succeeded');
+    await lab.untilState(name, 'Succeeded');
   });
 
   test("does not matter for a slow Helm upgrade that follows the manual's recipe", async () => {
@@ -203,7 +221,7 @@ describe('the order within one apply', () => {
       await runCommand(lab.cluster.helm, [...words, '--qps=20', '--burst-limit=1'], {
         env: { KUBECONFIG: lab.cluster.kubeconfigPath },
       });
-      expect(await lab.untilState(`train-${revision}`, 'Succeeded')).toMatchObject({ result: `epochs-${revision}` });
+      expect(await lab.untilState('train', 'Succeeded')).toMatchObject({ result: `epochs-${revision}` });
     }
   });
 });

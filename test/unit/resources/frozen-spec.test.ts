@@ -72,6 +72,7 @@ describe('the expression that freezes a spec', () => {
       'type',
       'verifiedOnly',
       'wait',
+      'waitForRelease',
       'waitLimit',
     ]);
   });

@@ -52,9 +52,15 @@ export class SimulatedUser {
     };
     all.forEach((canvas, i) => {
       this.#pendingActions += 1;
-      const atMs = (swarm.pool?.rolloutAtMs ?? 0) + (i === 0 ? 1 : this.#chance.between(1, 2_000));
+      const atMs = this.#firstSubmitAtMs + (i === 0 ? 1 : this.#chance.between(1, 2_000));
       timeline.at(atMs, this.actor, `submits w${i}`, () => this.#submit(`w${i}`, canvas));
     });
+  }
+
+  /** The first applied Workflow comes before its release, as when a tool sorts its objects by kind. */
+  get #firstSubmitAtMs(): number {
+    const { rolloutAtMs = 0, appliedReleasesAtMs: [releasedAtMs] = [] } = this.#world.swarm.pool ?? {};
+    return releasedAtMs === undefined ? rolloutAtMs : releasedAtMs - 500;
   }
 
   #canvas(nth: number): Canvas {
@@ -88,7 +94,7 @@ export class SimulatedUser {
     workflow.virtualMsOf = (redisMs) => this.#world.timeline.virtualMsOf(redisMs);
     if (deadlineMs > 0) workflow.deadlineMs = deadlineMs;
     const { group, version, kind } = resources.workflows;
-    const body = `{"apiVersion":"${group}/${version}","kind":"${kind}","metadata":{"name":"${name}"},"spec":${workflow.spec}}`;
+    const body = `{"apiVersion":"${group}/${version}","kind":"${kind}","metadata":${this.#metadataOf(name)},"spec":${workflow.spec}}`;
     workflow.key = `${namespace}/${name}`;
     oracle.add(workflow);
     const response = api.handle({ method: 'POST', path: collectionPath(resources.workflows, namespace), body });
@@ -102,6 +108,11 @@ export class SimulatedUser {
       workflow.resumedAtMs = Infinity;
       this.#editLater(workflow, 'resumes', { suspend: false }, () => (workflow.resumedAtMs = timeline.nowMs));
     });
+  }
+
+  #metadataOf(name: string): string {
+    const managedFields = this.#world.swarm.pool?.appliedReleasesAtMs && [{ manager: 'kubectl' }];
+    return JSON.stringify({ name, managedFields });
   }
 
   #limitFields(): object {

@@ -198,15 +198,15 @@ export class Oracle implements RunStoreObserver {
 
   /** Hooks that are called before a worker claims messages, and for each message that it has claimed. */
   onPoll: () => void = () => undefined;
-  onClaimed: (podUid: string, queue: string, isMerged: boolean) => void = () => undefined;
+  onClaimed: (podUid: string, queue: string, isMerged: boolean, id: string) => void = () => undefined;
 
   /**
    * Called when a worker has claimed a message. Only the first claim is recorded, because a task may retry itself under
    * the same id.
    */
   claimed({ text, queue, tag }: Delivery): void {
-    this.onClaimed(parseTag(tag)?.podUid ?? '', queue, text.includes(`"${mergedHeader}"`));
     const id = messageId(text) ?? '';
+    this.onClaimed(parseTag(tag)?.podUid ?? '', queue, text.includes(`"${mergedHeader}"`), id);
     const fields = decodeTaskId(id);
     this.#claimedAtMs.get(queue)?.push(this.#context.nowMs());
     if (fields === undefined || this.#claimedIds.has(id)) return;

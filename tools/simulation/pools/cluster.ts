@@ -237,7 +237,8 @@ export class SimulatedCluster {
     const labels = { ...template.metadata.labels, 'pod-template-hash': createHash('md5').update(hash).digest('hex') };
     const path = collectionPath(resources.pods, namespace);
     const { containers } = template.spec;
-    const body = JSON.stringify({ apiVersion: 'v1', kind: 'Pod', metadata: { name, labels }, spec: { containers } });
+    const metadata = { ...template.metadata, name, labels };
+    const body = JSON.stringify({ apiVersion: 'v1', kind: 'Pod', metadata, spec: { containers } });
     const response = api.handle({ method: 'POST', path, body });
     if (response.status !== 201) throw new Error(`the pod was refused: ${response.body}`);
     const { uid } = (JSON.parse(response.body) as { metadata: { uid: string } }).metadata;

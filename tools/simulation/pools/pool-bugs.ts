@@ -2,13 +2,34 @@ import type { KubeClient, KubeRequest } from '#io/kube/client.ts';
 import { collectionPath, objectPath, resources } from '#io/kube/resource.ts';
 import type { DepthReader } from '#operator/maintenance/depths/depth-reader.ts';
 import type { DepthReading } from '#operator/maintenance/depths/depth-reading.ts';
+import { ReleaseGate } from '#operator/controllers/workflow/release-gate.ts';
 import { StuckPools } from '#operator/observed/diagnoses/stuck-pools.ts';
 import { UnknownTasks } from '#worker/runtime/intake/unknown-tasks.ts';
 import type { PlantedBug } from '../bugs/planted-bug.ts';
+import type { SeedOptions } from '../runner/run-seed.ts';
 import { namespace } from '../world-context.ts';
 import type { SwarmConfig } from '../world-config/swarm-config.ts';
 import { patchMethod } from '../bugs/patch-method.ts';
 import { withNewTasksRollout } from './pool-config.ts';
+
+/**
+ * Three images follow each other while four Workflows are applied. No fault here hides an older pod from the operator,
+ * so the checker has no allowance.
+ */
+export const withAppliedReleases: SeedOptions = {
+  pools: true,
+  kinds: [
+    ...(['OperatorCrash', 'TwoLeaders', 'ApiConflict', 'ApiFails', 'ApiThrottles', 'RequestLost', 'AnswerLost'] as const),
+    ...(['Slow', 'WatchCut', 'PodStartsLate', 'PodEvicted', 'PodPreempted'] as const),
+  ],
+  swarm: (drawn) => {
+    const firstMs = 3_000 + 2 * (drawn.pool?.startMs ?? 0);
+    const appliedReleasesAtMs = [firstMs, firstMs + 1_500, firstMs + 6_000];
+    const plain = { edits: 0, beside: undefined, rolloutAtMs: undefined, appliedReleasesAtMs };
+    const pool = drawn.pool && { ...withNewTasksRollout(drawn.pool), ...plain };
+    return { ...drawn, pool, workflows: 4, crowd: undefined, deadlines: 0, cancels: 0, faultsEndMs: firstMs + 10_000 };
+  },
+};
 
 /** Planted bugs, which the simulation must detect, in how the operator scales worker pools. */
 export const poolBugs: Readonly<Record<string, PlantedBug>> = {
@@ -60,6 +81,14 @@ export const poolBugs: Readonly<Record<string, PlantedBug>> = {
       pools: true,
       swarm: withRolloutOfNewTasks,
       spoil: () => patchMethod(UnknownTasks.prototype, 'availabilityOf', () => () => 'Nowhere'),
+    },
+  },
+  startsOnOlderPods: {
+    what: 'an applied Workflow starts while pods of the previous release still take tasks',
+    within: 20,
+    options: {
+      ...withAppliedReleases,
+      spoil: () => patchMethod(ReleaseGate.prototype, 'delayOf', () => () => Promise.resolve(undefined)),
     },
   },
   oldDepths: {

@@ -27,6 +27,8 @@ export interface PoolSwarmConfig {
    * all tasks.
    */
   readonly rolloutAtMs?: number | undefined;
+  /** When the user releases new images, while applying the Workflows with kubectl. */
+  readonly appliedReleasesAtMs?: readonly number[] | undefined;
   /** The virtual times at which the user pauses and resumes the pool. If absent, it is never paused. */
   readonly pause?: { readonly fromMs: number; readonly toMs: number } | undefined;
   /** How long one pod stays after the last task. With 0, only the scale-down delay applies. */

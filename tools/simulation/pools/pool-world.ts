@@ -18,6 +18,7 @@ import type { KeyedQueueChecker } from '../oracle/keyed-queues/keyed-queue-check
 import { QueueLimitChecker } from '../oracle/pools/queue-limit-checker.ts';
 import { PoolChecker } from '../oracle/pools/pool-checker.ts';
 import { PreferenceChecker } from '../oracle/pools/preference-checker.ts';
+import { ReleaseChecker } from '../oracle/pools/release-checker.ts';
 import { StaleStatusChecker } from '../oracle/pools/stale-status-checker.ts';
 import { Violation } from '../oracle/violation.ts';
 import { WeightChecker } from '../oracle/pools/weight-checker.ts';
@@ -84,6 +85,8 @@ export class PoolWorld implements PoolPorts {
   readonly #limits: ReadonlyMap<string, QueueLimitChecker>;
   readonly #weights: ReadonlyMap<string, number>;
   readonly #keys: KeyedQueueChecker | undefined;
+  /** Undefined unless the Workflows are applied with releases. */
+  readonly #releases: ReleaseChecker | undefined;
   #editsLeft: number;
 
   constructor(world: WorldContext, swarm: PoolSwarmConfig, { fleet, plant, keys }: PoolParts) {
@@ -96,6 +99,7 @@ export class PoolWorld implements PoolPorts {
     this.#weights = queuesOf(swarm);
     this.#limits = new Map([...this.#weights.keys()].map((queue) => [queue, new QueueLimitChecker(world, queue)]));
     this.#keys = keys;
+    this.#releases = swarm.appliedReleasesAtMs && new ReleaseChecker(world);
     if (keys !== undefined) keys.limits = this.#limits.get(defaultQueueName);
     this.checker = new PoolChecker(world, swarm, this.#limits);
     const options = { world, swarm, fleet, judge: this.checker };
@@ -116,7 +120,8 @@ export class PoolWorld implements PoolPorts {
     const { onChanged } = api;
     const weights = new WeightChecker(this.#world, this.#weights, () => this.#areLimitsKnown);
     oracle.onPoll = () => weights.onPoll();
-    oracle.onClaimed = (podUid, queue, isMerged) => {
+    oracle.onClaimed = (podUid, queue, isMerged, id) => {
+      this.#releases?.onClaimed(id, this.cluster.pods.find(({ uid }) => uid === podUid)?.image ?? '');
       if (!isMerged) this.#limits.get(queue)?.onClaimed();
       weights.onClaimed(queue);
       if (this.cluster.hasPod(podUid)) this.checker.onClaimed();
@@ -142,6 +147,7 @@ export class PoolWorld implements PoolPorts {
     this.#createQueues(connection);
     for (let i = 0; i < this.#swarm.edits; i += 1) this.#editLater();
     if (this.#swarm.rolloutAtMs !== undefined) this.#rollOutAt(this.#swarm.rolloutAtMs);
+    this.#releaseWithWorkflows();
     this.#pause();
     const { checker: judge } = this;
     new StaleStatusChecker(this.#world, { lastReadAtMs: () => judge.lastReadAtMs, shown: () => judge.shown }).begin();
@@ -335,6 +341,23 @@ export class PoolWorld implements PoolPorts {
       this.#editsLeft -= 1;
       this.#handle(poolEdit({ image: 'worker:1' }));
     });
+  }
+
+  #releaseWithWorkflows(): void {
+    const { api, timeline } = this.#world;
+    const { onChanged } = api;
+    api.onChanged = (type, object, before) => {
+      if (object.kind === 'Workflow' && before === undefined) this.#releases?.onWorkflowCreated(object);
+      onChanged(type, object, before);
+    };
+    for (const [nth, atMs] of this.#swarm.appliedReleasesAtMs?.entries() ?? []) {
+      this.#editsLeft += 1;
+      timeline.at(atMs, this.#author, 'releases new code', () => {
+        this.#editsLeft -= 1;
+        this.#releases?.onReleased(`worker:${nth + 1}`);
+        this.#handle(poolEdit({ image: `worker:${nth + 1}` }));
+      });
+    }
   }
 
   #handle(request: KubeRequest): void {

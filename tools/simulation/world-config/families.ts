@@ -6,6 +6,7 @@ import type { FaultKind } from '../kernel/faults.ts';
 import { withLongLists } from './long-lists.ts';
 import type { InvariantName } from '../oracle/invariants.ts';
 import { withCompetingPool, withNewTasksRollout, type PoolSwarmConfig } from '../pools/pool-config.ts';
+import { withAppliedReleases } from '../pools/pool-bugs.ts';
 import { immutableChain } from '../bugs/recovery-bugs.ts';
 import { withLongApiOutage } from './with-long-api-outage.ts';
 import { withJumpingRedis, withWrongClocks } from './with-wrong-clocks.ts';
@@ -28,6 +29,7 @@ const testedAtMs = 25_000;
 /** The families by name, as `npm run simulate -- --family NAME` takes it. */
 export const families: Readonly<Record<string, Family>> = {
   newImage: { promise: 'P26', bug: 'newTasksFail', options: withPool([immutableChain(3)], withLateRollout) },
+  appliedReleases: { promise: 'P26', bug: 'startsOnOlderPods', options: withAppliedReleases },
   pausedPool: { promise: 'P29', bug: 'pausedPoolWorks', options: withPool([burstOf(10)], pausedWhileBusy) },
   twoPools: { promise: 'P30', bug: 'blindToPreference', options: withPool([burstOf(6)], withSecondPool) },
   longLists: { promise: 'P4', bug: 'rangeRepeats', options: withLongLists },
