@@ -4,6 +4,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
 import type { RunningOperator } from '#operator/operator.ts';
+import { Client } from '../../../sdk/client.ts';
 import { runCommand } from '../../../tools/cluster/command.ts';
 import { REPOSITORY } from '../../../tools/cluster/folders.ts';
 import { objectPath } from '../../support/kubernetes/conditions.ts';
@@ -162,6 +163,21 @@ test('a run that requires its release sends no more tasks while that is undone',
   await lab.untilState('held', 'Succeeded');
 });
 
+test('a canvas from a client waits only if it asks for that', async ({ onTestFinished }) => {
+  await lab.space.create('TaskQueue', 'workflows', { canvases: { workflowAfter: '1h' } });
+  await rolledOut();
+  await changePool({ image: 'shop:canvas', ...stuck });
+  const client = new Client(lab.connection);
+  onTestFinished(() => client.close());
+  const fickle = client.task<(gate: string) => string>('fickle');
+  for (const gate of ['waits', 'goes']) lab.open(gate);
+  const waiting = await client.send(fickle.s('waits'), { waitForRelease: 'Preferred' });
+  expect(await (await client.send(fickle.s('goes'), { deadline: 600 })).get({ timeout: 90 })).toBe('goes');
+  expect(lab.calls('waits')).toEqual([]);
+  await changePool(unstuck);
+  expect(await waiting.get({ timeout: 90 })).toBe('waits');
+});
+
 describe('the order within one apply', () => {
   const templateOf = (name: string, value: string): string => {
     lab.open(value);
@@ -175,7 +191,10 @@ describe('the order within one apply', () => {
   async function applyBefore(stem: string, spec: object, change: (name: string) => Promise<void>): Promise<string> {
     for (let nth = 1; ; nth += 1) {
       const [name, beganAtMs] = [`${stem}-${nth}`, performance.now()];
-      const [path, body] = [`${lab.pathOf(name)}?fieldManager=kubectl`, JSON.parse(objectOf('Workflow', name, spec)) as object];
+      const [path, body] = [
+        `${lab.pathOf(name)}?fieldManager=kubectl`,
+        JSON.parse(objectOf('Workflow', name, spec)) as object,
+      ];
       expect((await lab.cluster.api.call('PATCH', path, body, 'application/apply-patch+yaml')).status).toBe(201);
       await sleep(200);
       await change(name);

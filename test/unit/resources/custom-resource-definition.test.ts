@@ -152,7 +152,17 @@ describe('the Workflow CRD', () => {
   const handler = [...uncached, 'chain', 'group', 'maxFailures', 'chord', 'map', 'link', 'linkError', 'template'];
   const run = [
     ...['defaultQueue', 'deadline', 'ttlAfterFinished', 'suspend', 'cancel', 'retryFailed', 'retryItems', 'retrySetup'],
-    ...['maxParallel', 'limit', 'waitForRelease', 'noCache', 'showResult', 'errbackException', 'celeryCanvas', 'template', 'expanded'],
+    ...[
+      'maxParallel',
+      'limit',
+      'waitForRelease',
+      'noCache',
+      'showResult',
+      'errbackException',
+      'celeryCanvas',
+      'template',
+      'expanded',
+    ],
   ];
 
   test.each([

@@ -19,7 +19,15 @@ import { withNewTasksRollout } from './pool-config.ts';
 export const withAppliedReleases: SeedOptions = {
   pools: true,
   kinds: [
-    ...(['OperatorCrash', 'TwoLeaders', 'ApiConflict', 'ApiFails', 'ApiThrottles', 'RequestLost', 'AnswerLost'] as const),
+    ...([
+      'OperatorCrash',
+      'TwoLeaders',
+      'ApiConflict',
+      'ApiFails',
+      'ApiThrottles',
+      'RequestLost',
+      'AnswerLost',
+    ] as const),
     ...(['Slow', 'WatchCut', 'PodStartsLate', 'PodEvicted', 'PodPreempted'] as const),
   ],
   swarm: (drawn) => {
