@@ -1,16 +1,13 @@
 // Checks the part of invariant P26 that concerns applied Workflows: no pod of an image that was already replaced takes
 // one of their tasks, unless the Workflow's status says that it may.
 import { decodeTaskId } from '#core/base/task-id.ts';
+import type { Workflow } from '#core/resources/workflow/workflow.ts';
+import type { KubeObject } from '#io/kube/object.ts';
 import { collectionPath, resources } from '#io/kube/resource.ts';
 import { namespace, type WorldContext } from '../../world-context.ts';
 
 /** A release that arrives this much later than a Workflow belongs to the same apply. */
 const sameApplyMs = 800;
-
-interface WorkflowObject {
-  readonly metadata: { readonly uid?: string };
-  readonly status?: { readonly conditions?: readonly { readonly type: string }[] };
-}
 
 export class ReleaseChecker {
   readonly #world: WorldContext;
@@ -28,7 +25,7 @@ export class ReleaseChecker {
     this.#image = image;
   }
 
-  onWorkflowCreated({ metadata }: WorkflowObject): void {
+  onWorkflowCreated({ metadata }: KubeObject): void {
     this.#createdAtMs.set(metadata.uid, this.#world.timeline.nowMs);
   }
 
@@ -37,7 +34,7 @@ export class ReleaseChecker {
     const run = oracle.caseOf(decodeTaskId(taskId)?.run48 ?? '');
     if (run === undefined) return;
     const isOlder = (this.#replacedAtMs.get(image) ?? Infinity) <= (this.#createdAtMs.get(run.uid) ?? 0) + sameApplyMs;
-    const workflows: readonly WorkflowObject[] = api.objects(collectionPath(resources.workflows, namespace));
+    const workflows = api.objects(collectionPath(resources.workflows, namespace)) as unknown as readonly Workflow[];
     const { conditions = [] } = workflows.find(({ metadata }) => metadata.uid === run.uid)?.status ?? {};
     const isReported = conditions.some(({ type }) => type === 'OlderRelease');
     oracle.assert('P26', !isOlder || isReported, () => `a task of ${run.key} ran on the replaced image ${image}`);
