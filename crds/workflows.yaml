@@ -8484,6 +8484,13 @@ spec:
                         - Skip
                         - Replace
                   nullable: true
+                waitForRelease:
+                  description: 'Whether the run waits for a change of its pools'' pods that is rolling out. Preferred: it waits, but starts on the older pods if the release fails, is undone or makes no progress for ten minutes. Required: it never starts on older pods, and sends no more tasks while its release is undone. Never: it does not wait. The default is Preferred for a Workflow from kubectl, Helm, Argo CD, Flux or kubectl arpeggio submit, and otherwise Never.'
+                  type: string
+                  enum:
+                    - Never
+                    - Preferred
+                    - Required
                 noCache:
                   description: If true, tasks that set `cache` run even if the cache has their results. Their new results replace the old ones.
                   type: boolean
@@ -8946,6 +8953,84 @@ spec:
                   required:
                     - resourceVersion
                     - retryFailed
+                releases:
+                  description: The releases for which the run waits or has waited. See spec.waitForRelease.
+                  maxItems: 32
+                  type: array
+                  items:
+                    type: object
+                    properties:
+                      pool:
+                        type: string
+                        maxLength: 253
+                        description: The name of the WorkerPool.
+                      release:
+                        type: string
+                        maxLength: 64
+                        description: The pool's status.template.hash when the run began to wait.
+                      replaces:
+                        maxItems: 8
+                        type: array
+                        items:
+                          type: string
+                          maxLength: 64
+                        description: The older releases that the pool had then.
+                      olderPods:
+                        type: integer
+                        minimum: 0
+                        maximum: 2147483647
+                        description: The lowest number of pods of older releases that the run has seen.
+                        format: int64
+                      since:
+                        type: string
+                        maxLength: 64
+                        format: date-time
+                        description: When the run began to wait.
+                      progressAt:
+                        type: string
+                        maxLength: 64
+                        format: date-time
+                        description: When olderPods last fell.
+                    required:
+                      - pool
+                      - release
+                      - replaces
+                      - olderPods
+                      - since
+                      - progressAt
+                images:
+                  description: The images that the steps ran, one entry for each release of a pool. It is written with status.cost, and whenever a pool has two entries. kubectl arpeggio get also shows those of shorter runs.
+                  maxItems: 16
+                  type: array
+                  items:
+                    type: object
+                    properties:
+                      pool:
+                        type: string
+                        maxLength: 253
+                        description: The name of the WorkerPool.
+                      image:
+                        type: string
+                        maxLength: 512
+                        description: The image of the pods' worker.
+                      release:
+                        type: string
+                        maxLength: 64
+                        description: The pool's status.template.hash for these pods. Empty if it is not known.
+                      steps:
+                        maxItems: 100
+                        type: array
+                        items:
+                          type: integer
+                          minimum: 0
+                          maximum: 2147483647
+                          format: int64
+                        description: The numbers of the steps that ran there, as in status.steps[].id. A long list is truncated.
+                    required:
+                      - pool
+                      - image
+                      - release
+                      - steps
                 home:
                   description: The Redis that stores the live run. A run never moves to another one.
                   type: object

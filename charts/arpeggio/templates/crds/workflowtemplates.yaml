@@ -6255,6 +6255,13 @@ spec:
                       description: 'What this run does if no permit is free. Wait, the default: it waits. Skip: it ends as Skipped. Replace: it cancels the oldest runs before it, and starts when they have ended.'
                       x-kubernetes-preserve-unknown-fields: true
                   nullable: true
+                waitForRelease:
+                  description: 'Whether the run waits for a change of its pools'' pods that is rolling out. Preferred: it waits, but starts on the older pods if the release fails, is undone or makes no progress for ten minutes. Required: it never starts on older pods, and sends no more tasks while its release is undone. Never: it does not wait. The default is Preferred for a Workflow from kubectl, Helm, Argo CD, Flux or kubectl arpeggio submit, and otherwise Never.'
+                  type: string
+                  enum:
+                    - Never
+                    - Preferred
+                    - Required
                 noCache:
                   description: If true, tasks that set `cache` run even if the cache has their results. Their new results replace the old ones.
                   x-kubernetes-preserve-unknown-fields: true
