@@ -26,6 +26,8 @@ export type LaunchOptions = CeleryOptions & {
   /** Additional launcher settings, as in `ARPEGGIO_CELERY`. */
   readonly settings?: Readonly<Record<string, unknown>>;
   readonly env?: Readonly<Record<string, string>>;
+  /** Additional files of the connection's folder. */
+  readonly files?: Readonly<Record<string, string>>;
   /** Additional options of `celery worker`. */
   readonly args?: readonly string[];
   /** A command that runs Python, for example in another network namespace. */
@@ -40,7 +42,8 @@ export async function launchCelery(options: LaunchOptions): Promise<BoundProcess
   const { app, podUid, queues = ['celery'], pool = 'prefork', concurrency = 1 } = options;
   const python = options.python ?? (await celeryPython(options));
   const folder = await mkdtemp(join(tmpdir(), 'arpeggio-connection-'));
-  for (const [key, value] of Object.entries(otherKeys)) await writeFile(join(folder, key), value);
+  for (const [key, value] of Object.entries({ ...otherKeys, ...options.files }))
+    await writeFile(join(folder, key), value);
   const workerArgs = ['--pool', pool, '--concurrency', String(concurrency), '-l', 'INFO', ...(options.args ?? [])];
   const celeryArgs = ['-A', moduleOf(options), 'worker', ...workerArgs];
   const { words, mounted } = options.launcher ?? launcher;

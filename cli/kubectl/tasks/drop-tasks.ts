@@ -6,7 +6,7 @@ import { NameCounts } from '#core/queue-contents/waiting/name-counts.ts';
 import { namesText, numberText } from '#core/queue-contents/waiting/waiting-messages.ts';
 import { Unusable } from '../../exit-code.ts';
 import { isSet, textOption, type Invocation } from '../invocation.ts';
-import { findObject } from '../find-objects.ts';
+import { findObject, readWhyContext } from '../find-objects.ts';
 import { pluginExitCodes } from '../plugin-exit-codes.ts';
 import { waitingTaskPages } from './find-waiting.ts';
 
@@ -22,13 +22,15 @@ export async function dropTasks(call: Invocation, ids: readonly string[]): Promi
   const { method, soFar, done } = isSet(call, 'dryRun') ? counting : dropping;
   const query = { method, fieldSelector: await selectorOf(call, ids), limit: PAGE_SIZE };
   const [names, missing] = [new NameCounts(), new Set(ids)];
+  const queues = new Set<string>();
   let [count, reportedAtMs] = [0, performance.now()];
   try {
     for await (const page of waitingTaskPages(call, query)) {
       // A dry run is a search, so it also finds tasks in stray queues, which a real drop does not touch.
       const tasks = page.filter(({ stray }) => stray === undefined);
       count += tasks.length;
-      for (const { task, taskId } of tasks) {
+      for (const { task, taskId, queue } of tasks) {
+        queues.add(queue);
         names.add(task);
         missing.delete(taskId);
       }
@@ -40,6 +42,7 @@ export async function dropTasks(call: Invocation, ids: readonly string[]): Promi
     // Prints the total after Ctrl-C or an error too, because the tasks dropped until then stay dropped.
     if (count > 0) terminal.out(`${plainLine(namesText(names.topNames(), count))}: ${done}\n`);
   }
+  await warnOfCallers(call, queues);
   for (const id of missing)
     terminal.err(
       `${plainLine(id)} was not dropped: it was not found in a TaskQueue; check its state with kubectl arpeggio ` +
@@ -47,6 +50,19 @@ export async function dropTasks(call: Invocation, ids: readonly string[]): Promi
     );
   if (count === 0 && ids.length === 0) terminal.err('no matching task is waiting in a TaskQueue\n');
   return missing.size === 0 ? pluginExitCodes.Succeeded : pluginExitCodes.Failed;
+}
+
+/** Only a worker of a pool can write to an app's own result backend. */
+async function warnOfCallers(call: Invocation, queues: ReadonlySet<string>): Promise<void> {
+  if (isSet(call, 'dryRun') || queues.size === 0) return;
+  const { pools } = await readWhyContext(call, call.cluster.namespace);
+  for (const queue of queues) {
+    if (pools?.some(({ spec }) => spec.queues.includes(queue)) !== false) continue;
+    call.terminal.err(
+      `no WorkerPool serves TaskQueue ${queue}, so REVOKED is stored only in the Redis of its connection: a caller ` +
+        'with another result backend, such as rpc://, is not told\n',
+    );
+  }
 }
 
 async function selectorOf(call: Invocation, ids: readonly string[]): Promise<string> {

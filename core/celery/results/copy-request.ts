@@ -1,6 +1,6 @@
 // Builds the message that asks a Celery pool to copy results from the connection's result store into the app's own
 // result backend.
-import { stringifyJson, type JsonText } from '../../base/json-text.ts';
+import { stringifyJson } from '../../base/json-text.ts';
 import { encodeTaskMessage } from '../encode-task-message.ts';
 
 /** The header that marks such a request. */
@@ -17,9 +17,11 @@ export interface CopyRequest {
   readonly queue: string;
   /** The ids of the results. */
   readonly ids: readonly string[];
+  /** By id, the reply queue of the task's caller. The backend `rpc://` stores nothing, and sends a result there. */
+  readonly replyTo?: Readonly<Record<string, string>> | undefined;
 }
 
-export function encodeCopyRequest({ id, queue, ids }: CopyRequest): string {
+export function encodeCopyRequest({ id, queue, ids, replyTo }: CopyRequest): string {
   return encodeTaskMessage({
     id,
     queue,
@@ -27,7 +29,7 @@ export function encodeCopyRequest({ id, queue, ids }: CopyRequest): string {
     task: copyResultsTask,
     ignoreResult: true,
     argsText: stringifyJson(ids),
-    kwargsText: '{}' as JsonText,
+    kwargsText: stringifyJson(replyTo === undefined ? {} : { reply_to: replyTo }),
     headers: new Map([[copyResultsHeader, stringifyJson(true)]]),
   });
 }

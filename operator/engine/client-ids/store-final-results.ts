@@ -2,7 +2,7 @@
 // worker pools to copy them to an app's own result backend.
 import { isoOf } from '#core/base/iso-date.ts';
 import { limits } from '#core/base/limits.ts';
-import { encodeCopyRequest } from '#core/celery/results/copy-request.ts';
+import { encodeCopyRequest, type CopyRequest } from '#core/celery/results/copy-request.ts';
 import { resultTtlSeconds, type ResultExpiry } from '#core/celery/results/result-expiry.ts';
 import { encodeResultMeta, mayHaveEnded } from '#core/celery/results/result-meta.ts';
 import { decodeString } from '#core/celery/signature.ts';
@@ -68,11 +68,11 @@ export async function storeFinalResults(
 /** Asks a pool to copy these results into its app's own result store, which the operator cannot reach. */
 export async function requestCopies(
   ids: readonly string[],
-  { broker: connection, queue }: { readonly broker: string; readonly queue: string },
+  { broker: connection, queue, replyTo }: { readonly broker: string } & Pick<CopyRequest, 'queue' | 'replyTo'>,
   { broker, newTag }: Pick<RunPorts, 'newTag'> & { readonly broker: Pick<RunBroker, 'publish'> },
 ): Promise<void> {
   const destination = { broker: connection, queue, isForCelery: true };
-  await broker.publish([{ destination, message: encodeCopyRequest({ id: newTag(), queue, ids }) }]);
+  await broker.publish([{ destination, message: encodeCopyRequest({ id: newTag(), queue, ids, replyTo }) }]);
 }
 
 export function failureText(id: string, { status, failure }: Unsuccessful, nowMs: number): string {

@@ -44,6 +44,7 @@ export async function revokeDropped(drop: Drop, dropContext: DropContext): Promi
     if (!message.ok) continue;
     const { store, chordParts } = settleDrop(message.value, writer.context);
     for (const meta of store) metas.push(meta.id === message.value.id ? { ...meta, name: message.value.task } : meta);
+    for (const { id } of store) writer.replyQueues.set(id, message.value.replyTo);
     for (const part of chordParts) parts.push([message.value, part]);
   }
   await writer.store(metas);
@@ -72,6 +73,8 @@ class DropResultWriter {
     arityOf: () => undefined,
     origin: 'arpeggio',
   };
+  /** By task id, the `reply_to` of the dropped message. */
+  readonly replyQueues = new Map<string, string>();
   readonly #queue: string;
   readonly #dropContext: DropContext;
   readonly #chords: RedisChordCounter;
@@ -92,7 +95,9 @@ class DropResultWriter {
       const textOf = (meta: ResultMeta): string => encodeResultMeta({ ...meta, worker: undefined });
       await results.store(part.map((meta) => ({ id: meta.id, text: textOf(meta), isForWorkers: true })));
       if (!withOwnResults.has(taskQueue?.metadata.name ?? '')) continue;
-      const [ids, to] = [part.map(({ id }) => id), { broker: connection.ref.name, queue: this.#queue }];
+      const ids = part.map(({ id }) => id);
+      const replyTo = Object.fromEntries(ids.map((id) => [id, this.replyQueues.get(id) ?? '']));
+      const to = { broker: connection.ref.name, queue: this.#queue, replyTo };
       await requestCopies(ids, to, { broker: connection.broker, newTag: randomUUID });
     }
   }

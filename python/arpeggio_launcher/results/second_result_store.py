@@ -12,8 +12,9 @@ from typing import TYPE_CHECKING, Any, Callable
 
 from celery import Celery, Task, current_task, signals, states
 from celery.app.task import Context
-from celery.backends.base import Backend
+from celery.backends.base import Backend, DisabledBackend
 from celery.backends.redis import RedisBackend, SentinelBackend
+from celery.backends.rpc import RPCBackend
 from celery.exceptions import NotRegistered
 from celery.utils.objects import Bunch
 from kombu.exceptions import EncodeError
@@ -87,11 +88,21 @@ class SecondResultStore:
             return call(task, request, args, kwargs)
         try:
             for task_id in args:
-                self._copy(task.app, task_id)
+                if isinstance(task.app.backend, RPCBackend):
+                    self._reply(task.app, task_id, kwargs.get('reply_to', {}).get(task_id))
+                elif not isinstance(task.app.backend, DisabledBackend):
+                    self._copy(task.app, task_id)
         except Exception as error:
             again = {'countdown': COPY_AGAIN_SECONDS, 'max_retries': MAX_COPY_RETRIES}
             raise task.retry(exc=error, headers={COPY_RESULTS_HEADER: True}, **again) from None
         return None
+
+    def _reply(self, app: Celery, task_id: str, reply_to: str | None) -> None:
+        """`rpc://` keeps no results. It sends each to the queue of the caller, if that is known."""
+        meta = self._store_of(app).get_task_meta(task_id, cache=False)
+        if reply_to and meta['status'] in states.READY_STATES:
+            request = Context(id=task_id, correlation_id=task_id, reply_to=reply_to)
+            app.backend.store_result(task_id, meta['result'], meta['status'], meta['traceback'], request=request)
 
     def _copy(self, app: Celery, task_id: str) -> None:
         meta = self._store_of(app).get_task_meta(task_id, cache=False)
