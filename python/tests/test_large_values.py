@@ -6,6 +6,7 @@ import pytest
 
 from arpeggio_launcher.large_values.object_store import failure_of
 from arpeggio_launcher.large_values.reader import ValueReader
+from arpeggio_launcher.large_values.results import PAUSES_SECONDS
 from arpeggio_launcher.large_values.sources import Sources, ValueUnavailable
 from arpeggio_launcher.large_values.store import StoreRefused, with_retries
 from arpeggio_launcher.large_values.volume import Volume
@@ -77,3 +78,16 @@ def test_an_answer_of_the_object_store_comes_with_a_way_out(status, content, kin
     failure = failure_of('store', status, content)
     assert type(failure) is kind
     assert text in str(failure)
+
+
+def test_the_time_spent_waiting_for_a_silent_store_counts_towards_the_five_minutes(pauses, monkeypatch):
+    timeouts = []
+    monkeypatch.setattr('time.monotonic', lambda: sum(pauses) + sum(timeouts))
+
+    def time_out():
+        timeouts.append(30)
+        raise TimeoutError()
+
+    with pytest.raises(TimeoutError):
+        with_retries(PAUSES_SECONDS, time_out)
+    assert 300 <= sum(pauses) + sum(timeouts) <= 340

@@ -41,7 +41,7 @@ const fetchRetryDelaysMs = [250, 1_000, 4_000, 10_000, 15_000];
 /** A refusal may come from a server that is just starting, so it is retried, but not for long. */
 const maxRefusals = 3;
 
-export interface LargeValuesPorts extends Pick<WorkerClock, 'after'> {
+export interface LargeValuesPorts extends Pick<WorkerClock, 'after' | 'nowMs'> {
   /** Absent if the connection names no value store. */
   readonly values?: ValueStore | undefined;
   readonly joins?: JoinCounter | undefined;
@@ -176,14 +176,17 @@ export class LargeValues {
     });
   }
 
+  /** Gives up once the sum of the pauses has passed, because a silent store also uses up time in each try. */
   async #withRetries<T>(pausesMs: readonly number[], call: () => Promise<T>): Promise<T> {
+    const deadlineMs = pausesMs.reduce((sum, ms) => sum + ms, this.#ports.nowMs());
     for (let tries = 0, refusals = 0; ; tries += 1) {
       try {
         return await call();
       } catch (error) {
         refusals += error instanceof ValueStoreFailure && error.isRefusal ? 1 : 0;
         const waitMs = pausesMs[tries];
-        if (waitMs === undefined || refusals >= maxRefusals) throw error;
+        const isLate = tries > 0 && this.#ports.nowMs() >= deadlineMs;
+        if (waitMs === undefined || isLate || refusals >= maxRefusals) throw error;
         this.#ports.log.warn({ error: (error as Error).message }, 'a request to the value store failed; trying again');
         await pause(this.#ports, waitMs);
       }

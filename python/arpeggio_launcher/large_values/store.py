@@ -47,13 +47,14 @@ class ValueStore(ABC):
 
 
 def with_retries(pauses_seconds: Sequence[float], call: Callable[[], T]) -> T:
-    refusals = 0
-    for pause in pauses_seconds:
+    """Gives up once the sum of the pauses has passed, because a silent store also uses up time in each try."""
+    refusals, deadline = 0, time.monotonic() + sum(pauses_seconds)
+    for tries, pause in enumerate(pauses_seconds):
         try:
             return call()
         except STORE_ERRORS as error:
             refusals += isinstance(error, StoreRefused)
-            if refusals == MAX_REFUSALS:
+            if refusals == MAX_REFUSALS or (tries and time.monotonic() >= deadline):
                 raise
             log(f'a request to the value store failed; trying again: {error}')
         time.sleep(pause)

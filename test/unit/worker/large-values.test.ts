@@ -19,14 +19,15 @@ const silent = { debug: () => undefined, info: () => undefined, warn: () => unde
 const large = `"${'x'.repeat(2_000)}"` as JsonText;
 
 /** A worker whose pauses end at once, and how long they were. */
-function worker(values: ValueStore | undefined) {
+function worker(values: ValueStore | undefined, spentMs = () => 0) {
   const pausesMs: number[] = [];
   const after = (delayMs: number, call: () => void) => {
     pausesMs.push(delayMs);
     queueMicrotask(call);
     return () => undefined;
   };
-  return { pausesMs, given: new LargeValues({ values, after, log: silent }) };
+  const nowMs = (): number => pausesMs.reduce((sum, ms) => sum + ms, spentMs());
+  return { pausesMs, nowMs, given: new LargeValues({ values, after, nowMs, log: silent }) };
 }
 
 /** A message of a run, as a worker reads it. */
@@ -189,4 +190,17 @@ describe('a task that has to read its values', () => {
     expect(await end()).toMatchObject({ kind: 'Failed', exception: { type: 'ValueNotStored' } });
     expect(events).toEqual([]);
   });
+});
+
+test('the time spent waiting for a silent store counts towards the five minutes', async () => {
+  let spentMs = 0;
+  const put = (): Promise<void> => {
+    spentMs += 30_000;
+    return Promise.reject(new Error('no reply in 30 s'));
+  };
+  const { given, nowMs } = worker(Object.assign(new MemoryValueStore(), { put }), () => spentMs);
+  expect(await given.store(messageOf('run'), { kind: 'Succeeded', resultText: large })).toMatchObject({
+    kind: 'Failed',
+  });
+  expect(Math.round(nowMs() / 1_000)).toBe(330);
 });

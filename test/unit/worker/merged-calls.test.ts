@@ -126,7 +126,7 @@ describe('a merged call', () => {
     ['binary', inBinary, { content, items: 2 }, Buffer.from(content)],
   ])('gets a %s result as a value, or in the folder of its own run', async (_name, headers, binary, stored) => {
     const store = new MemoryValueStore();
-    const values = new LargeValues({ ...portsOf(() => Promise.resolve()).ports, values: store });
+    const values = new LargeValues({ ...portsOf(() => Promise.resolve()).ports, nowMs: () => 0, values: store });
     const returned = { kind: 'Succeeded', resultText: json([1, 2]), ...(binary && { binary }) } as const;
     const report = await reportOf(await values.store(received('first', stepOf('one', headers)).message, returned));
     const adopted = (own: object) => {
