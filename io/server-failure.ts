@@ -24,9 +24,13 @@ export interface FailureRule<Address> {
   readonly formatMessage: (address: Address, errorMessage: string) => string;
 }
 
-/** The rules that apply to every kind of server. `describeServer` names the server in a sentence. */
+/**
+ * The rules that apply to every kind of server. `describeServer` names the server in a sentence. `portAdvice` says what
+ * to do if the server wants a client certificate.
+ */
 export function connectionFailureRules<Address extends { readonly host: string }>(
   describeServer: (address: Address) => string,
+  portAdvice = 'use a TLS port that needs none',
 ): readonly FailureRule<Address>[] {
   return [
     {
@@ -55,6 +59,15 @@ export function connectionFailureRules<Address extends { readonly host: string }
       formatMessage: ({ host }) =>
         `the host name ${host} cannot be resolved: check its spelling, and that the Service exists`,
     },
+    ...tlsFailureRules(describeServer, portAdvice),
+  ];
+}
+
+function tlsFailureRules<Address>(
+  describeServer: (address: Address) => string,
+  portAdvice: string,
+): readonly FailureRule<Address>[] {
+  return [
     {
       pattern: /ALTNAME|does not match certificate's altnames/,
       reason: 'Unreachable',
@@ -63,6 +76,21 @@ export function connectionFailureRules<Address extends { readonly host: string }
         `(${errorMessage.replace(/^.*?altnames: /, '')}): use one of the certificate's host names, both in the ` +
         'connection Secret and in the addresses that Sentinels announce, or give the server a certificate for ' +
         'that host',
+    },
+    {
+      // These alerts come from the server. TLS 1.2 has none of its own for a missing certificate.
+      pattern: /alert.(certificate.required|bad.certificate|handshake.failure)/i,
+      reason: 'Unreachable',
+      formatMessage: (address, errorMessage) =>
+        `${describeServer(address)} ${/required/i.test(errorMessage) ? 'wants' : 'refuses the TLS handshake, and may want'} ` +
+        `a client certificate, which Arpeggio cannot present: ${portAdvice}`,
+    },
+    {
+      pattern: /CERT_HAS_EXPIRED|CERT_NOT_YET_VALID|certificate (has expired|is not yet valid)/,
+      reason: 'Unreachable',
+      formatMessage: (address, errorMessage) =>
+        `the certificate of ${describeServer(address)} or of its CA is not valid at this time (${errorMessage}): ` +
+        'renew it, or correct the clock',
     },
     {
       pattern: /CERT|SELF_SIGNED|certificate/,

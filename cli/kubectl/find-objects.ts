@@ -160,11 +160,18 @@ export function sortOldestFirst<T extends KubeObject>(objects: readonly T[]): T[
   );
 }
 
+/** The task ids that Celery generates are UUIDs. */
+export function isUuid(name: string): boolean {
+  return /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/.test(name);
+}
+
 function notFoundMessage(
   { kind, name, namespace }: { readonly kind: string; readonly name: string; readonly namespace: string },
   objects: readonly KubeObject[],
 ): string {
   const names = objects.map(({ metadata }) => metadata.name);
+  if (kind === 'Workflow' && isUuid(name))
+    return `${name} is not the id of a run in namespace ${namespace}; kubectl arpeggio why also looks for a task with this id`;
   if (names.length === 0) return `there is no ${kind} in namespace ${namespace}; use -n to select another namespace`;
   const near = nearestWord(name, names);
   const listing = kind === 'Workflow' ? 'arpeggio get' : `get ${kind.toLowerCase()}s.arpeggio.dev`;

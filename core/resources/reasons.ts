@@ -381,7 +381,7 @@ export const settingsSafeReasons = {
     'The app declares a queue with different arguments than it has in RabbitMQ. The workers use the existing ' +
     'queue, but clients of the app cannot send to it.',
   QueueMissing:
-    'The app declares or sends tasks to a queue that has no TaskQueue. Tasks wait in that queue, and no pool ' +
+    'The app declares or routes to a queue that has no TaskQueue. Tasks sent there would wait, and no pool ' +
     'starts for them.',
   OptionRefused:
     'The workers are started with an option that is not allowed in celery.args, such as --beat; the message ' +

@@ -120,7 +120,7 @@ function behindRun(run: ObservedRun, context: WhyContext, own: Trouble): Trouble
   const { why, metadata, state } = run;
   const [held] = runTroubles(run, context);
   const isFixable = held !== undefined || state === 'Suspended' || why.cause === 'AwaitingSignal';
-  const command = isFixable ? (why.command ?? pluginCommand('why', metadata)) : pluginCommand('cancel', metadata);
+  const command = (isFixable ? why.command : undefined) ?? pluginCommand('why', metadata);
   const sentence = `${own.why.sentence}: ${why.sentence}`;
   return troubleOf({ ...why, cause: 'ScheduleStuck', sentence, command }, held?.root ?? own.root);
 }

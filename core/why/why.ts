@@ -32,6 +32,8 @@ export interface Trouble {
    * `Chosen`: somebody asked for it, as with a pause. `Warning`: everything works for now. Absent: something is broken.
    */
   readonly level?: 'Chosen' | 'Warning';
+  /** Set if the operator cannot tell whether the problem exists. */
+  readonly isUncertain?: true;
 }
 
 /** These causes last until a person does something. */
@@ -126,6 +128,7 @@ export interface ObservedQueue {
     | 'perKey'
     | 'unique'
     | 'queueArguments'
+    | 'largeValues'
   >;
   readonly status?: TaskQueueStatus;
 }

@@ -20,7 +20,7 @@ const columns: readonly Column<CeleryJob>[] = [
     description: 'How many of its known tasks have ended.',
     cell: ({ counts }) => `${counts.done}/${counts.total}`,
   },
-  { name: 'Message', description: 'What the job waits for, or why it will never end.', cell: ({ message }) => message },
+  { name: 'Message', description: 'What the job waits for, or why it has stopped.', cell: ({ message }) => message },
 ];
 
 export class CeleryJobs implements ServedResource<CeleryJob> {
@@ -87,6 +87,7 @@ export class CeleryJobs implements ServedResource<CeleryJob> {
       trimmedUntilMs,
       gaps: [...unseen, ...lost],
       hasUnseenMessages: unseen.length > 0,
+      mayDropWaiting: waiting.mayDropWaiting,
       nowMs,
     });
   }

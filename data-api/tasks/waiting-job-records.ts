@@ -12,6 +12,7 @@ export interface WaitingRecords {
   readonly records: readonly JobRecord[];
   /** A sentence for each queue with messages that were not read. */
   readonly gaps: readonly string[];
+  readonly mayDropWaiting: boolean;
 }
 
 /** A queue may hold millions of messages, and reading them takes time from the workers' Redis. */
@@ -24,19 +25,21 @@ export async function readWaitingRecords(
   namespace: string,
 ): Promise<WaitingRecords> {
   const gaps: string[] = [];
+  let mayDropWaiting = false;
   const searches = new Map<OpenQueue, WaitingSearch>();
   await gateway.visit(await gateway.list(namespace), gaps, async (queue) => {
     const { name, connection, contents } = queue;
     const [waiting, scheduled] = await Promise.all([contents.waiting.count(), contents.waiting.countScheduled()]);
     if (waiting + scheduled > 0) searches.set(queue, contents.waiting.search({ matches: () => true }));
     const { canListWaiting, name: broker } = connection.broker.traits;
+    mayDropWaiting ||= connection.broker.traits.mayDropWaiting;
     if (!canListWaiting && waiting > ((await contents.parked.count())?.parked ?? 0))
       gaps.push(`the messages that wait in TaskQueue ${name} are unknown, because ${broker} cannot list them`);
     return false;
   });
   const records = await readInTurns(searches, gaps);
   for (const { name } of searches.keys()) gaps.push(`only the first messages that wait in TaskQueue ${name} were read`);
-  return { records, gaps };
+  return { records, gaps, mayDropWaiting };
 }
 
 /** Takes a page of each queue in turn, so that one backlog hides no other queue. Removes the searches that end. */

@@ -55,12 +55,12 @@ function messageGroups(broker: OperatorBroker, { waiting, schedule, dead }: Dept
     ...longestQueues(schedule?.counts).map(([queue, count]) => ({
       what: `${pluralize(count, 'task')} with an eta in queue ${queue}`,
       keys: broker.records.messageKeysOf(queue).scheduled,
-      remedy: 'drop the scheduled tasks that are no longer needed',
+      remedy: 'send fewer tasks with a distant eta',
     })),
     ...longestQueues(dead).map(([queue, count]) => ({
       what: `${pluralize(count, 'dead letter')} of queue ${queue}`,
       keys: broker.records.messageKeysOf(queue).dead,
-      remedy: 'drop the dead letters',
+      remedy: 'resend the dead letters once their cause is fixed',
     })),
   ];
 }

@@ -7,9 +7,10 @@ import { ValueIndex } from '#io/values/redis/value-index.ts';
 import { objectStoreOf } from '../connections/object-store-of.ts';
 import type { Job } from './job.ts';
 
-const checkIntervalMs = 5 * 60_000;
-/** The interval between checks while the store is failing. */
-const failingCheckIntervalMs = 15_000;
+/** The store is checked at this interval while it fails, or while a task runs so long that it may be waiting for it. */
+const passIntervalMs = 15_000;
+/** Otherwise it is checked every five minutes. */
+const passesPerCheck = 20;
 /**
  * No Workflow has this UID, so deleting its values removes nothing. The attempt still needs the account, the bucket and
  * the permission to list it.
@@ -24,16 +25,21 @@ const maxCharacters = 500;
  * Probes an object store directly. The operator does not mount volumes, so for a volume it reads what workers have
  * reported.
  */
-export const checkValueStore: Job = ({ config, valueStoreProblems }) => ({
+export const checkValueStore: Job = ({ config, valueStoreProblems, queueDiagnoses }) => ({
   onConnection: ({ connection, report }) => {
     const store = objectStoreOf(connection, config);
     if (store !== undefined) {
-      const run = async (): Promise<number> => {
+      let passesToSkip = 0;
+      const run = async (): Promise<void> => {
+        const diagnoses = [...(queueDiagnoses.get(connection.ref)?.values() ?? [])].flatMap((each) => each.diagnoses);
+        const hasLongTask = diagnoses.some(({ cause }) => cause === 'TaskOverdue' || cause === 'TaskRunsLong');
+        passesToSkip -= 1;
+        if (passesToSkip > 0 && !hasLongTask) return;
         const trouble = await store.removeRun(probeRunUid).then(() => undefined, errorText);
         report(valueStoreProblems, trouble);
-        return trouble === undefined ? checkIntervalMs : failingCheckIntervalMs;
+        passesToSkip = trouble === undefined ? passesPerCheck : 0;
       };
-      return { run, runsImmediately: true };
+      return { run, everyMs: passIntervalMs, runsImmediately: true };
     }
     const { values, resultKeyPrefix } = connection.settings;
     if (values === undefined || !('claim' in values)) return undefined;

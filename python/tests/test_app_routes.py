@@ -117,3 +117,31 @@ def test_a_router_that_never_answers_does_not_hold_the_worker_back(monkeypatch):
         assert AppRoutes(app).tasks['stuck'] == {'doubt': 'the router timed out'}
     finally:
         released.set()
+
+
+def dead_letters_to(exchange, key=None, **more):
+    return {'x-dead-letter-exchange': exchange, **({'x-dead-letter-routing-key': key} if key else {}), **more}
+
+
+DEAD = Exchange('dead')
+
+
+@pytest.mark.parametrize(
+    ('arguments', 'others', 'found'),
+    [
+        (dead_letters_to('dead', 'a'), [Queue('a', DEAD, 'a'), Queue('b', DEAD, 'b')], {'a'}),
+        (dead_letters_to('', 'a'), [Queue('a'), Queue('b')], {'a'}),
+        (dead_letters_to('dead'), [Queue('a', [binding(DEAD, 'celery')]), Queue('b')], {'a'}),
+        (
+            dead_letters_to('', 'later'),
+            [Queue('later', queue_arguments=dead_letters_to('', 'celery', **{'x-message-ttl': 5000}))],
+            {'later'},
+        ),
+        (dead_letters_to('', 'a'), [Queue('a', queue_arguments=dead_letters_to('', 'b')), Queue('b')], {'b'}),
+        (dead_letters_to('', 'celery'), [], set()),
+        ({}, [Queue('dead', DEAD, 'dead')], set()),
+    ],
+)
+def test_a_queue_that_only_receives_dead_letters_is_told_from_those_with_tasks(arguments, others, found):
+    app = app_with(task_queues=[Queue('celery', queue_arguments=arguments), *others])
+    assert AppRoutes(app).dead_letter_queues() == found

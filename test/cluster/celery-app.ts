@@ -17,6 +17,7 @@ import { REPOSITORY } from '../../tools/cluster/folders.ts';
 import { killPodProcesses } from '../../tools/cluster/pod-process.ts';
 import { commandsIn } from '../support/page-commands.ts';
 import { buildPlugin } from '../support/kubernetes/kubectl-plugin.ts';
+import { expectNoBadFinding } from './doctor-findings.ts';
 import { patiently, type EffectsLab } from './effects-lab.ts';
 import { openPlugin } from './plugin-user.ts';
 
@@ -69,6 +70,8 @@ export function testCeleryApp(lab: EffectsLab): void {
     ).toEqual([]);
     expect(new Set([...seen.pods.values()].map(({ pool }) => pool))).toEqual(new Set(['cpu', 'gpu', 'io']));
   });
+
+  test('doctor finds nothing Bad', () => expectNoBadFinding(lab.stage.cluster, lab.namespace));
 
   test('its native canvases run on the same pools', async () => {
     expect((await runNativeCanvases(lab.stage.kubectl)).split('\n')).toContain("model: {'r2': 0.993, 'houses': 36}");

@@ -4,6 +4,7 @@ import { checkExpectations, exampleExpectations } from '../../tools/demo/expecta
 import { applyPools, applyWorkflows, watchWorkflows } from '../../tools/demo/run-examples.ts';
 import { Steering } from '../../tools/demo/steering.ts';
 import type { EffectsLab } from './effects-lab.ts';
+import { expectNoBadFinding } from './doctor-findings.ts';
 
 /** The examples of the demo, in real pods. */
 export function testExamples(examples: EffectsLab): void {
@@ -36,6 +37,8 @@ export function testExamples(examples: EffectsLab): void {
     expect(tasks.filter(({ attempt = 0 }) => attempt > 0)).toEqual([]);
     for (const { taskId } of tasks) expect((await examples.resultOf(taskId))?.status).toBe('SUCCESS');
   });
+
+  test('doctor finds nothing Bad', () => expectNoBadFinding(examples.stage.cluster, examples.namespace));
 
   test('the errback was told who failed and why', async () => {
     const { failures = [], handlers = [] } = seen.workflows.get('risky-division') ?? {};

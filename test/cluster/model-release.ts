@@ -6,6 +6,7 @@ import { OPERATOR_NAMESPACE } from '../../tools/demo/install.ts';
 import { leaderOf } from '../../tools/demo/leader-of.ts';
 import { patiently, type EffectsLab } from './effects-lab.ts';
 import { openPlugin } from './plugin-user.ts';
+import { expectNoBadFinding } from './doctor-findings.ts';
 
 const example = join(REPOSITORY, 'examples/model-release');
 
@@ -50,5 +51,6 @@ export function testModelRelease(lab: EffectsLab): void {
       signals: [{ signal: 'sign-off', verified: true, note: 'metrics fine' }],
     });
     await expect.poll(() => lab.statusOf('next'), patiently).toMatchObject({ state: 'WaitingForSignal' });
+    await expectNoBadFinding(cluster, lab.namespace);
   });
 }

@@ -6,7 +6,7 @@ import { load, loadAll } from 'js-yaml';
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
 import type { WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
-import { openFullCluster } from '../../tools/cluster/cluster.ts';
+import { type Cluster, openFullCluster } from '../../tools/cluster/cluster.ts';
 import { runCommand } from '../../tools/cluster/command.ts';
 import { REPOSITORY } from '../../tools/cluster/folders.ts';
 import { buildImages, OPERATOR_IMAGE } from '../../tools/cluster/images.ts';
@@ -18,6 +18,7 @@ import { installArpeggio } from '../../tools/demo/install.ts';
 import { kubectlFor, type Kubectl } from '../../tools/demo/kubectl.ts';
 import { buildPlugin, pluginOf, type Plugin } from '../support/kubernetes/kubectl-plugin.ts';
 import { pythonWithPyTorch, type PyTorchInstallation } from '../support/python/pytorch.ts';
+import { expectNoBadFinding } from './doctor-findings.ts';
 
 const example = join(REPOSITORY, 'examples/pytorch');
 const manifest = (file: string): string => readFileSync(join(example, file), 'utf8');
@@ -30,6 +31,7 @@ let pytorch: PyTorchInstallation;
 let kubectl: Kubectl;
 let api: KubeApi | undefined;
 let plugin: Plugin;
+let cluster: Cluster;
 
 beforeAll(async () => void (pytorch = await pythonWithPyTorch()));
 afterAll(async () => {
@@ -130,7 +132,7 @@ describe('on real pods', () => {
   beforeAll(async () => {
     const images = (await buildImages()).filter(({ name }) => name === OPERATOR_IMAGE || name === REDIS_IMAGE);
     images.push(await buildUserImage(join(import.meta.dirname, 'pytorch'), pool.spec.image ?? ''));
-    const cluster = await openFullCluster(folder);
+    cluster = await openFullCluster(folder);
     [kubectl, api] = [kubectlFor(cluster), openKubeApi(cluster.kubeconfigPath)];
     plugin = pluginOf(cluster, await buildPlugin());
     for (const image of images) await cluster.loadImage(image);
@@ -159,6 +161,7 @@ describe('on real pods', () => {
     await expect.poll(() => statusOf('workerpools/tickets'), patiently).toMatchObject({ replicas: 0 });
     await start('from-zero');
     expect(await expectRightEnd('from-zero')).toEqual({ attempt: 0, resumedAt: 0 });
+    await expectNoBadFinding(cluster, 'default');
   });
 
   test('after a cancelled training, the same pod completes the next run', async () => {

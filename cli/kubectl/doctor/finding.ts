@@ -18,5 +18,10 @@ export interface Finding extends Why {
 
 export function findingOfApiError(about: string, error: unknown): Finding {
   if (!isKubeError(error)) throw error;
-  return { about, state: error.code === 'Forbidden' ? 'Unknown' : 'Bad', sentence: errorText(error) };
+  // A check that could not be made shows no harm, unless it is the check of the API server itself.
+  return {
+    about,
+    state: about === 'API server' && error.code !== 'Forbidden' ? 'Bad' : 'Unknown',
+    sentence: errorText(error),
+  };
 }

@@ -85,7 +85,7 @@ export async function checkDataApi({ cluster }: Invocation): Promise<CheckOutcom
     await cluster.client.call({ method: 'GET', path: `/apis/${dataApiGroupVersion}` });
     return { state: 'Good', sentence: 'is available and serves results, dead letters and the tasks of each run' };
   } catch (error) {
-    if (!isKubeError(error)) throw error;
+    if (!isKubeError(error) || isKubeError(error, 'Forbidden')) throw error;
     const sentence = 'is not responding, so results, dead letters and tracebacks cannot be shown';
     return { state: 'Bad', sentence, command: `kubectl get apiservice ${dataApiRegistration}` };
   }

@@ -159,16 +159,9 @@ function truncateFailures(all: readonly Found[]): readonly Found[] {
 }
 
 function findingOf(found: Found, namespaceSuffix: string, runsByName: ReadonlyMap<string, Workflow>): Finding {
-  const { why, level, sufferers } = found;
+  const { why, sufferers } = found;
   // The other causes that block a run are separate findings.
   const { others: _, ...own } = why;
-  const ofLevel = level === undefined ? 'Bad' : 'Note';
-  const state =
-    why.cause === 'MaxRunning'
-      ? 'Good'
-      : why.cause === 'Undetermined' && found.kind === 'TaskQueue'
-        ? 'Unknown'
-        : ofLevel;
   const titles = [found, ...sufferers].flatMap((subject) => {
     const run = subject.kind === 'Workflow' ? runsByName.get(subject.name) : undefined;
     const heading = run && headingOf(subject.name, describeRun(run));
@@ -178,11 +171,21 @@ function findingOf(found: Found, namespaceSuffix: string, runsByName: ReadonlyMa
   });
   return {
     about: nameOf(found) + namespaceSuffix,
-    state,
+    state: stateOf(found),
     ...own,
     ...(sufferers.length === 0 ? {} : { affects: sufferers.map(nameOf) }),
     ...(titles.length === 0 ? {} : { titles: Object.fromEntries(titles) }),
   };
+}
+
+/** Tasks wait for these causes, as they may in any queue, and nothing shows that anything is broken. */
+const harmlessCauses: ReadonlySet<Found['why']['cause']> = new Set(['Burst', 'KeyBurst', 'TaskRunsLong']);
+
+/** `Bad` needs evidence of harm: something has failed, or work does not get done. */
+function stateOf({ kind, level, isUncertain, why: { cause } }: Found): Finding['state'] {
+  if (cause === 'MaxRunning') return 'Good';
+  if (isUncertain || (cause === 'Undetermined' && kind === 'TaskQueue')) return 'Unknown';
+  return level === undefined && !harmlessCauses.has(cause) ? 'Bad' : 'Note';
 }
 
 function nameOf({ kind, name }: Subject): string {

@@ -1,4 +1,6 @@
 import { errorText } from '#core/base/error-text.ts';
+import { plainLine } from '#core/base/plain-text.ts';
+import { taskNotFoundText } from '#core/why/queues/why-unqueued-task.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import { formatWhyOnOneLine } from '#core/why/combine-explanations.ts';
 import { whyWorkflow } from '#core/why/runs/why-workflow.ts';
@@ -17,6 +19,7 @@ import { outputFormatOf, printObjects } from '../print-objects.ts';
 import type { Column } from '../table.ts';
 import { findJob, printJob, type Job } from '../tasks/show-job.ts';
 import { dataResources, readRunDetails } from './read-run.ts';
+import { lookUpOneTask } from '../tasks/why-waiting.ts';
 import { renderRunView, formatRunDuration } from './run-view.ts';
 import { reportNoRuns, searchRuns, showShapes } from './search-runs.ts';
 import { showWaitingRuns } from './waiting-runs.ts';
@@ -58,9 +61,14 @@ async function findRunOrJob(call: Invocation, name: string): Promise<Job | (Work
   try {
     return await findWorkflow(call, name);
   } catch (error) {
-    const { job, unknown } = error instanceof Unusable && name !== '@latest' ? await findJob(call, name) : {};
+    if (!(error instanceof Unusable) || name === '@latest') throw error;
+    const { job, unknown } = await findJob(call, name);
     if (job !== undefined) return job;
-    throw unknown === undefined ? error : new Unusable(`${errorText(error)}; ${unknown}`);
+    const task = await lookUpOneTask(call, name, {});
+    if (typeof task === 'object')
+      throw new Unusable(`${plainLine(task.sentence)}; ${unknown ?? 'it belongs to no run or job, so it has no tree'}`);
+    const doubt = unknown ?? (task === taskNotFoundText ? undefined : task);
+    throw doubt === undefined ? error : new Unusable(`${errorText(error)}; ${doubt}`);
   }
 }
 

@@ -86,9 +86,10 @@ async function whyOf(call: Invocation, word: string, context: WhyContext): Promi
     const stray = kind === 'queue' && error instanceof Unusable ? await whyStrayQueue(call, name) : undefined;
     if (stray !== undefined) return stray;
     if (kind !== 'workflow') throw error;
-    const other = error instanceof Unusable && word === name ? await whyOfOtherKinds(call, name, context) : undefined;
-    if (other === undefined) throw withCanvasLimitHint(error, context);
-    return other;
+    if (!(error instanceof Unusable) || word !== name || name === '@latest') throw withCanvasLimitHint(error, context);
+    return whyOfOtherKinds(call, name, context, error).catch((reason: unknown) => {
+      throw withCanvasLimitHint(reason, context);
+    });
   }
 }
 
@@ -96,13 +97,13 @@ async function whyOf(call: Invocation, word: string, context: WhyContext): Promi
  * Explains a name without a kind that matches no run, by trying the other kinds and then task ids. If several objects
  * have the name, all are explained.
  */
-async function whyOfOtherKinds(call: Invocation, name: string, context: WhyContext): Promise<Why | undefined> {
+async function whyOfOtherKinds(call: Invocation, name: string, context: WhyContext, notFound: Unusable): Promise<Why> {
   const whys: Why[] = [];
   for (const kind of ['schedule', 'template', 'queue', 'pool'] as const) {
     const object = await readIfAllowed(call, kind, name);
     if (object !== undefined) whys.push(await explainers[kind](object, context, call));
   }
-  return combineWhys(whys) ?? whyIfTask(call, name, context);
+  return combineWhys(whys) ?? whyIfTask(call, name, context, notFound);
 }
 
 async function listIfAllowed(call: Invocation): Promise<readonly Workflow[]> {

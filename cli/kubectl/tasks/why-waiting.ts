@@ -26,6 +26,7 @@ import { collectionPath } from '#io/kube/resource.ts';
 import { readObject } from '#io/kube/verbs.ts';
 import { Unusable } from '../../exit-code.ts';
 import type { Invocation } from '../invocation.ts';
+import { isUuid } from '../find-objects.ts';
 import { formatCommandError } from '../format-error.ts';
 import { backlogs, readKeys } from '../fleet/read-keys.ts';
 import { readStopDeadline } from '../runs/stopping-pods.ts';
@@ -43,10 +44,15 @@ export async function whyTask(call: Invocation, id: string, context: WhyContext)
   throw new Unusable(`task ${id} was not found in namespace ${call.cluster.namespace}; ${why}`);
 }
 
-/** Like `whyTask`, for an argument that matches no object. Returns undefined if no task has that id either. */
-export async function whyIfTask(call: Invocation, id: string, context: WhyContext): Promise<Why | undefined> {
+/**
+ * Like `whyTask`, for an argument that matches no object. If no task is found either, adds to `notFound` what is not
+ * known about such a task, and throws it.
+ */
+export async function whyIfTask(call: Invocation, id: string, context: WhyContext, notFound: Unusable): Promise<Why> {
+  if (isUuid(id)) return whyTask(call, id, context);
   const why = await lookUpTask(call, id, context);
-  return typeof why === 'object' ? why : undefined;
+  if (typeof why === 'object') return why;
+  throw why === taskNotFoundText ? notFound : new Unusable(`${notFound.message}; if ${id} is a task's id, ${why}`);
 }
 
 /** Explains a task and the job that it belongs to. Returns a message if neither is found. */
@@ -62,11 +68,14 @@ async function lookUpTask(call: Invocation, id: string, context: WhyContext): Pr
     sentence: [typeof own === 'object' ? `in its job, ${message}` : message, ...gaps].join('; '),
     command,
   };
-  return combineWhys([own, ofJob, cause].filter((why) => typeof why === 'object')) ?? ofJob;
+  // The success of one step must not read as that of its job.
+  const isDone = elements.some(({ taskId, state }) => taskId === id && (state === 'Succeeded' || state === 'Replaced'));
+  const whys = isDone && job.state !== 'Succeeded' ? [ofJob, cause, own] : [own, ofJob, cause];
+  return combineWhys(whys.filter((why) => typeof why === 'object')) ?? ofJob;
 }
 
 /** Searches the queues, then the attempts, then the results. Returns a message if the task is not found. */
-async function lookUpOneTask(call: Invocation, id: string, context: WhyContext): Promise<Why | string> {
+export async function lookUpOneTask(call: Invocation, id: string, context: WhyContext): Promise<Why | string> {
   const waiting = await findWaitingTask(call, id);
   const { client, namespace } = call.cluster;
   if (typeof waiting === 'object')

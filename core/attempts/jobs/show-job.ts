@@ -1,5 +1,5 @@
 // Builds the CeleryJob object of the data API from the records of a job: its state, a sentence on what it waits for or
-// why it will never end, its steps, and what is not known.
+// why it has stopped, its steps, and what is not known.
 import { defined } from '../../base/defined.ts';
 import type { ApiObject } from '../../queue-contents/api-object.ts';
 import { numberText } from '../../queue-contents/waiting/waiting-messages.ts';
@@ -10,7 +10,7 @@ import { jobGapsOf } from './job-gaps.ts';
 import type { JobRecord } from './job-records.ts';
 import { JobSteps, type JobStep } from './job-steps.ts';
 import { jobTreeOf } from './job-tree.ts';
-import { latestRecordOf, stepVerdictsOf, type StepVerdict } from './step-states.ts';
+import { isOverdue, isToRunAgain, latestRecordOf, stepVerdictsOf, type StepVerdict } from './step-states.ts';
 
 export type CeleryJob = ApiObject<'CeleryJob'> & CeleryJobFields;
 
@@ -24,6 +24,8 @@ export interface JobRequest {
   readonly gaps: readonly string[];
   /** Whether messages wait that could not be read. */
   readonly hasUnseenMessages: boolean;
+  /** Whether a broker of the namespace can drop waiting messages by itself. */
+  readonly mayDropWaiting?: boolean;
   readonly nowMs: number;
 }
 
@@ -36,7 +38,7 @@ export function showJob(records: readonly JobRecord[], request: JobRequest): Cel
   const isLinked = ({ id: own, parentId = own, canvas }: JobRecord): boolean =>
     parentId !== own || canvas?.groups?.[0] !== undefined;
   if (steps.all.length < 2 && !records.some(isLinked)) return undefined;
-  const verdicts = stepVerdictsOf(steps, trimmedUntilMs);
+  const verdicts = stepVerdictsOf(steps, trimmedUntilMs, request.hasUnseenMessages ? 0 : nowMs);
   const stateOf = (step: JobStep): JobStepState => verdicts.get(step)?.state ?? 'Unknown';
   const [states, asked] = [steps.all.map(stateOf), steps.withId(id).at(-1)];
   const { message, cause } = explain(verdicts, asked);
@@ -50,8 +52,23 @@ export function showJob(records: readonly JobRecord[], request: JobRequest): Cel
     ...defined({ causeTaskId: cause?.id }),
     counts: countsOf(states),
     elements: [...jobElementsOf(jobTreeOf(steps.canvases), { stateOf, wanted: new Set([asked, cause]), nowMs })],
-    gaps: [...jobGapsOf(steps, verdicts, trimmedUntilMs), ...request.gaps],
+    gaps: [...jobGapsOf(steps, verdicts, trimmedUntilMs), ...missingMessageGaps(verdicts, request), ...request.gaps],
   };
+}
+
+/** Says where the message of a step may be that should have begun, and was not seen in a queue. */
+function missingMessageGaps(verdicts: Verdicts, request: JobRequest): readonly string[] {
+  const { mayDropWaiting = false, hasUnseenMessages, nowMs } = request;
+  const isUnseen = ([step, { state }]: [JobStep, StepVerdict]): boolean =>
+    state === 'Pending' ? mayDropWaiting && !hasUnseenMessages : state !== 'Succeeded' && isOverdue(step, nowMs);
+  const [step] = [...verdicts].find(isUnseen) ?? [];
+  if (step === undefined) return [];
+  const places = [
+    hasUnseenMessages && 'it may be among the messages that were not read',
+    mayDropWaiting && 'RabbitMQ may have dropped it because of a delivery limit or a TTL',
+    'a worker may hold it, or it may have been purged',
+  ];
+  return [`the message of ${nameOf(step)} was not found: ${places.filter(Boolean).join(', ')}`];
 }
 
 function endsGroup({ after, generation, records }: JobStep): boolean {
@@ -82,11 +99,21 @@ function explain(verdicts: Verdicts, asked: JobStep | undefined): { message: str
   const { state: causeState } = verdicts.get(cause) ?? { state };
   const what = whatHappened(cause, causeState) + othersText((byState.get(causeState) ?? []).length - 1, causeState);
   if (state === 'Skipped')
-    return { message: `the job will never end: ${nameOf(step)} cannot run, because ${nameOf(cause)} ${what}`, cause };
+    return {
+      message: `the job ${endTexts[causeState] ?? 'has stopped'}: ${nameOf(step)} cannot run, because ${nameOf(cause)} ${what}`,
+      cause,
+    };
   if (state === 'Waiting')
     return { message: `${nameOf(step)} has not been sent: it waits for ${nameOf(cause)}, which ${what}`, cause };
   return { message: `${nameOf(cause)} ${what}`, cause };
 }
+
+/** After a failure or a revoke, Celery stores an end for the later steps. After a loss or `Ignore`, it stores none. */
+const endTexts: Readonly<Partial<Record<JobStepState, string>>> = {
+  Failed: 'has failed',
+  Lost: 'will never end',
+  Ignored: 'will never end',
+};
 
 function othersText(count: number, state: JobStepState): string {
   return count < 1 ? '' : ` (${numberText(count)} more ${count === 1 ? 'task is' : 'tasks are'} ${state})`;
@@ -100,7 +127,7 @@ const stateTexts: Readonly<Partial<Record<JobStepState, string>>> = {
   Running: 'is running',
   Queued: 'waits',
   Scheduled: 'waits for its eta',
-  Retrying: 'waits for another attempt, after one',
+  Retrying: 'is due for another attempt, after one',
   Pending:
     'is next, but no worker of a pool has started it and it was not found in a TaskQueue; it may be in another ' +
     'queue, or the task before it has cleared request.chain',
@@ -112,7 +139,11 @@ const stateTexts: Readonly<Partial<Record<JobStepState, string>>> = {
 };
 
 function whatHappened(step: JobStep, state: JobStepState): string {
-  const [text, record] = [stateTexts[state], latestRecordOf(step)];
+  const record = latestRecordOf(step);
+  const isGone = state === 'Unknown' && record !== undefined && isToRunAgain(record);
+  const text = isGone
+    ? 'was to run again, but is in no TaskQueue and has no attempt on record after one'
+    : stateTexts[state];
   if (text === undefined || record === undefined) return text ?? 'has no recorded outcome';
   const { at, queue, error } = record;
   return `${text} in ${at === undefined ? `queue ${queue}` : `pod ${at.pod}`}${error === undefined ? '' : `: ${error}`}`;

@@ -22,8 +22,15 @@ export const stoppingStates: ReadonlySet<JobStepState> = new Set([
 /** The states that say that no later record exists, which is unknown if the history has dropped records. */
 const inferredStates: ReadonlySet<JobStepState> = new Set(['Pending', 'Retrying']);
 
-/** `trimmedUntilMs`: the task history has dropped attempts that ended before this time. */
-export function stepVerdictsOf(steps: JobSteps, trimmedUntilMs: number): ReadonlyMap<JobStep, StepVerdict> {
+/**
+ * `trimmedUntilMs`: the task history has dropped attempts that ended before this time. `searchedAtMs`: when all waiting
+ * messages were read, or 0 if some could not be.
+ */
+export function stepVerdictsOf(
+  steps: JobSteps,
+  trimmedUntilMs: number,
+  searchedAtMs: number,
+): ReadonlyMap<JobStep, StepVerdict> {
   const passed = passedStepsOf(steps.all);
   const verdicts = new Map<JobStep, StepVerdict>();
   const verdictOf = (step: JobStep): StepVerdict => {
@@ -32,7 +39,8 @@ export function stepVerdictsOf(steps: JobSteps, trimmedUntilMs: number): Readonl
     // Ends the recursion, if reused ids make a step wait for itself.
     verdicts.set(step, { state: 'Unknown', cause: step });
     const verdict = judge(step, passed.has(step), () => [...step.before].map(outcomeOf));
-    const isDoubtful = inferredStates.has(verdict.state) && lastSeenMsOf(step) <= trimmedUntilMs;
+    const isDoubtful =
+      inferredStates.has(verdict.state) && (lastSeenMsOf(step) <= trimmedUntilMs || isOverdue(step, searchedAtMs));
     verdicts.set(step, isDoubtful ? { state: 'Unknown', cause: step } : verdict);
     return verdicts.get(step) ?? verdict;
   };
@@ -69,6 +77,20 @@ function judge(step: JobStep, isPassed: boolean, earlierOutcomes: () => readonly
 export function latestRecordOf({ records }: JobStep): JobRecord | undefined {
   const [last, running] = [records.at(-1), records.findLast(({ state }) => state === 'Running')];
   return running !== undefined && last?.at === undefined && running.retries === last?.retries ? running : last;
+}
+
+export function isToRunAgain(record: JobRecord): boolean {
+  return stateOf(record) === 'Retrying';
+}
+
+/** Within this time, a message that was sent again is in a queue, or its next attempt is on record. */
+const requeueMs = 20_000;
+
+/** Whether the step's message was sent again a while ago, and has been seen neither in a queue nor in a worker. */
+export function isOverdue(step: JobStep, nowMs: number): boolean {
+  const record = latestRecordOf(step);
+  if (record === undefined || !isToRunAgain(record)) return false;
+  return Math.max(record.endedAtMs ?? record.beganAtMs, record.untilMs ?? 0) + requeueMs < nowMs;
 }
 
 function stateOf({ state, error, canvas }: JobRecord): JobStepState {

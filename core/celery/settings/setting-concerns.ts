@@ -60,12 +60,29 @@ const messages: Readonly<Record<Concern, (what: string) => string>> = {
     `the workers were started with the option ${what}, which conflicts with the pool: remove it from ` +
     'spec.celery.args, or remove its CELERY_WORKER_… variable from the image and the pool',
   QueueMissing: (what) =>
-    `the app sends tasks to the queue ${what}, where they wait forever unless another worker consumes them: ` +
-    'create a TaskQueue with this queueName, and list it in spec.queues of a pool',
+    `the app names the queue ${what}, which has no TaskQueue, so a task sent there would start no pod: if tasks ` +
+    'are sent there and no other worker consumes them, create a TaskQueue with this queueName, and list it in ' +
+    'spec.queues of a pool; do not serve a queue of dead letters, because a worker would run and remove them',
   BroadcastsMissed: (what) =>
     `the workers do not consume the app's Broadcast queue ${what}, so its tasks never run in this pool: set ` +
     'spec.celery.consumeBroadcasts to true, or to false if that is intended',
 };
+
+/** With these, the app's ordinary calls cannot work. The others do harm only in a situation that may never occur. */
+const breakingConcerns: readonly Concern[] = [
+  'ClientsLookElsewhere',
+  'ClientsSendElsewhere',
+  'PrefixDiffers',
+  'PriorityUncounted',
+  'QueueArgumentsDiffer',
+];
+
+/** The reason of the condition names only the first concern, so this reads its message. */
+export function breaksCalls({ reason, message }: { readonly reason: string; readonly message: string }): boolean {
+  return breakingConcerns.some(
+    (name) => name === reason || message.includes(messages[name]('\n').split('\n')[1] ?? ''),
+  );
+}
 
 /** Describes settings that would lose, duplicate or hide work (`python/arpeggio_launcher/settings/`). */
 export function describeUnsafeSettings(

@@ -70,7 +70,7 @@ export const celeryJobSchema = z
         'Failing: a task has failed or a step cannot run, while others have not ended. Stopped: a task raised ' +
           'Ignore, so the steps after it are not sent.',
       ),
-    message: z.string().describe('What the job waits for, or why it will never end.'),
+    message: z.string().describe('What the job waits for, or why it has stopped.'),
     causeTaskId: text('The id of the task that the message gives as the cause.'),
     counts: countsSchema,
     elements: z.array(elementSchema).describe('The tree of the job. Each element comes after its parent.'),

@@ -140,7 +140,7 @@ const describers: Readonly<Record<Exclude<Diagnosis['cause'], 'Draining' | 'Over
     sentence:
       `${taskText(diagnosis, queue)} sends itself more than once, so each generation is larger than the last ` +
       `(${numberText(diagnosis.total ?? 0)} tasks sent ${numberText(diagnosis.count ?? 0)}); unless that recursion ` +
-      'ends by itself, no number of pods is enough: fix the task, then purge its waiting messages',
+      'ends by itself, no number of pods is enough: fix the task, so that its waiting messages send no more',
     command: tasksCommand('summary', diagnosis, queue),
   }),
   Contention: (diagnosis, queue) => {

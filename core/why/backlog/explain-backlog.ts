@@ -5,6 +5,7 @@ import { isTrend, type Diagnosis } from '../../resources/task-queue/diagnoses.ts
 import { observationMs } from './backlog-trend.ts';
 import { describeDiagnosis } from './describe-diagnosis.ts';
 import { significantPercent } from './diagnoses-in-status.ts';
+import { valueStoreProblem } from '../queues/queue-trouble.ts';
 import { waitingIn, type Cause, type CauseName, type ObservedQueue, type WhyContext } from '../why.ts';
 
 export interface BacklogExplanation {
@@ -38,7 +39,7 @@ export function explainBacklog(queue: ObservedQueue, constraint: Cause): Backlog
     (each) => !blamed.includes(each) && (each.cause !== 'KeyBurst' || !blamed.some(isStuck)),
   );
   const describe = (diagnosis: Diagnosis): readonly Cause[] => {
-    const cause = describeDiagnosis(diagnosis, queue.metadata);
+    const cause = describeFinding(diagnosis, queue);
     const root = [diagnosis.cause, diagnosis.pool ?? diagnosis.queue, diagnosis.pool ?? diagnosis.task].join(' ');
     return cause === undefined ? [] : [{ ...cause, root }];
   };
@@ -46,6 +47,16 @@ export function explainBacklog(queue: ObservedQueue, constraint: Cause): Backlog
   const addsToCulprit = trend?.cause === 'Burst' && waitsForSlot(constraint) && blamed.some(leavesCapacity);
   const notes = [...others, ...(addsToCulprit ? [trend] : [])].flatMap(describe);
   return { culprits, notes, main: culprits[0] ?? withTrend(constraint, trend, queue) };
+}
+
+/** A task that waits for an unavailable value store looks like one that hangs. */
+function describeFinding(diagnosis: Diagnosis, queue: ObservedQueue): Cause | undefined {
+  const store =
+    diagnosis.cause === 'TaskOverdue' || diagnosis.cause === 'TaskRunsLong' ? valueStoreProblem(queue) : undefined;
+  if (store === undefined) return describeDiagnosis(diagnosis, queue.metadata);
+  const { task = '', taskIds: [id = ''] = [], since = '' } = diagnosis;
+  const fact = `task ${task} ${id} has been running since ${since}, and may be waiting for the value store`;
+  return { ...store, cause: diagnosis.cause as CauseName, sentence: `${fact}; ${store.sentence}` };
 }
 
 function isStuck({ cause }: Diagnosis): boolean {
@@ -153,11 +164,11 @@ function ratesText({ status: { rateIn, rateOut } = {} }: ObservedQueue, { count,
 
 /** Explains the first of these running tasks that the operator has found to run unusually long. */
 export function longTaskAmong(ids: readonly (string | undefined)[], { queues = [] }: WhyContext): Cause | undefined {
-  const explained = queues.flatMap(({ metadata, status: { diagnoses = [] } = {} }) =>
-    diagnoses.flatMap((diagnosis) => {
+  const explained = queues.flatMap((observed) =>
+    (observed.status?.diagnoses ?? []).flatMap((diagnosis) => {
       const { queue, taskIds = [], count = 0 } = diagnosis;
-      const id = queue === metadata.name ? taskIds.find((each) => ids.includes(each)) : undefined;
-      const cause = id === undefined ? undefined : describeDiagnosis(diagnosis, metadata);
+      const id = queue === observed.metadata.name ? taskIds.find((each) => ids.includes(each)) : undefined;
+      const cause = id === undefined ? undefined : describeFinding(diagnosis, observed);
       if (cause === undefined || id === taskIds[0]) return cause ?? [];
       // The times in a diagnosis are those of its oldest task.
       return {

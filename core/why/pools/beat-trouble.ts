@@ -73,8 +73,10 @@ export function beatTroubles(pool: ObservedPool): readonly Trouble[] {
     return [{ ...troubleOf({ cause: 'SecondBeat', sentence, command }), level: 'Warning' }, ...ofEntries];
   }
   if (status === undefined || status === 'True' || reason === 'BeatStarting') return ofEntries;
-  const sentence = `${subject} ${status === 'False' ? 'is not' : 'may not be'} sending scheduled tasks: ${message}`;
-  return [troubleOf({ cause: 'BeatNotSending', sentence, command }, rootCauseInMessage(message)), ...ofEntries];
+  const [verb, doubt] = status === 'False' ? ['is not', {}] : ['may not be', { isUncertain: true } as const];
+  const sentence = `${subject} ${verb} sending scheduled tasks: ${message}`;
+  const trouble = troubleOf({ cause: 'BeatNotSending', sentence, command }, rootCauseInMessage(message));
+  return [{ ...trouble, ...doubt }, ...ofEntries];
 }
 
 /** Reports missed runs as a warning. They are in the past, but they may be what the user is asking about. */

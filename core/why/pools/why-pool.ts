@@ -1,5 +1,6 @@
 // Implements `kubectl arpeggio why` for a WorkerPool: explains why it has the pods that it has, or none, and lists its
 // problems.
+import { breaksCalls } from '../../celery/settings/setting-concerns.ts';
 import { taskCauses } from '../../resources/task-queue/diagnoses.ts';
 import { beatTroubles, missedRuns } from './beat-trouble.ts';
 import { describeDiagnosis } from '../backlog/describe-diagnosis.ts';
@@ -171,10 +172,10 @@ function waitsOf(
 }
 
 function unsafeSetting(pool: ObservedPool): readonly Trouble[] {
-  const { status = 'True', reason, message = '' } = conditionOf(pool, 'SettingsSafe') ?? {};
+  const { status = 'True', reason = '', message = '' } = conditionOf(pool, 'SettingsSafe') ?? {};
   if (status === 'True' && reason !== 'RoutesDiffer') return [];
   const trouble = troubleOf({ sentence: message, command: describeCommand('workerpools', pool.metadata) });
-  return [status === 'False' ? trouble : { ...trouble, level: 'Warning' }];
+  return [status === 'False' && breaksCalls({ reason, message }) ? trouble : { ...trouble, level: 'Warning' }];
 }
 
 function describeWorkingPool(pool: ObservedPool, context: WhyContext): Why {

@@ -137,17 +137,23 @@ function throughputCauseOf(queue: ObservedQueue, working: readonly ObservedPool[
   const limit = rateLimitCause(queue, working, withFreeSlot !== undefined) ?? clientLimitCause(queue);
   if (limit !== undefined) return limit;
   if (withFreeSlot !== undefined) return causeDespiteFreeSlot(queue, withFreeSlot);
-  const starting = working.map((pool) => startingPodsCause(pool, context)).find((cause) => cause !== undefined);
+  const starting = working
+    .map((pool) => withSuspect(startingPodsCause(pool, context), pool))
+    .find((cause) => cause !== undefined);
   const full = working.flatMap((pool) => fullPoolCause(pool, context) ?? []);
   // A worker's slot stays busy while it tries to store a result.
-  const busy = full.length === 0 ? undefined : (valueStoreProblem(queue) ?? full[0]);
-  const [suspect] = working.flatMap((pool) => suspectCause(pool) ?? []);
-  if (starting && suspect) return { ...starting, sentence: `${starting.sentence}; ${suspect.sentence}` };
+  const unstored = queue.spec.largeValues === undefined ? undefined : valueStoreProblem(queue);
+  const busy = full.length === 0 ? undefined : (unstored ?? full[0]);
   return (
     starting ??
     busy ??
     unknownCauseOf('the WorkerPools of the queue have not reported how many of their slots are busy')
   );
+}
+
+function withSuspect(cause: Cause | undefined, pool: ObservedPool): Cause | undefined {
+  const suspect = suspectCause(pool);
+  return cause && suspect ? { ...cause, sentence: `${cause.sentence}; ${suspect.sentence}` } : cause;
 }
 
 function causeDespiteFreeSlot(queue: ObservedQueue, pool: ObservedPool): Cause {

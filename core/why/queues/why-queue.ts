@@ -1,6 +1,6 @@
 // Implements `kubectl arpeggio why` for a TaskQueue: explains why its tasks wait, or says that none does, and lists the
 // problems of the queue and its connection.
-import type { TaskQueueReason } from '#core/resources/reasons.ts';
+import type { MessagesKeptReason, TaskQueueReason } from '#core/resources/reasons.ts';
 import { explainBacklog } from '../backlog/explain-backlog.ts';
 import { shortTtlTroubles } from '../pools/expired-tasks.ts';
 import { withBacklogWait } from './backlog-wait.ts';
@@ -58,10 +58,10 @@ export function queueTroubles(queue: ObservedQueue, context: WhyContext = {}): r
     const isCounted = at === 0 && waiting > 0 && cause.cause !== 'ConnectionNotReady';
     return troubleOf(isCounted ? withCause(tasksWait(waiting), cause) : cause, root ?? rootCauseOf(cause, queue));
   });
-  const own = [clientLimitCause(queue), leftBehindCause(queue), valueStoreProblem(queue)].flatMap((cause) =>
+  const own = [clientLimitCause(queue), leftBehindCause(queue)].flatMap((cause) =>
     cause === undefined ? [] : [troubleOf(cause, rootCauseOf(cause, queue))],
   );
-  const named = [...blocked, ...own, ...heldCanvases(queue)];
+  const named = [...blocked, ...own, ...valueStoreTroubles(queue), ...heldCanvases(queue)];
   return [
     ...named,
     ...diagnosedTroubles(queue, context),
@@ -94,6 +94,14 @@ export function diagnosedTroubles(queue: ObservedQueue, context: WhyContext): re
 export function rootCauseOf({ cause, sentence, root }: Cause, { spec }: ObservedQueue): string {
   if (cause === 'ConnectionNotReady') return connectionRoot(spec.connection);
   return cause === 'ValueStoreUnavailable' ? `values of ${connectionRoot(spec.connection)}` : (root ?? sentence);
+}
+
+/** It is not known whether the steps of a queue without `largeValues` use the store. */
+function valueStoreTroubles(queue: ObservedQueue): readonly Trouble[] {
+  const cause = valueStoreProblem(queue);
+  if (cause === undefined) return [];
+  const trouble = troubleOf(cause, rootCauseOf(cause, queue));
+  return [queue.spec.largeValues === undefined ? { ...trouble, level: 'Warning' } : trouble];
 }
 
 /** Reaching `maxRunning` is only a warning: its author wants canvases to wait, but should still learn that they do. */
@@ -157,12 +165,21 @@ function missingKeys(queue: ObservedQueue): readonly Trouble[] {
   return why === undefined ? [] : [{ ...troubleOf(why), level: 'Warning' }];
 }
 
+/** Somebody has configured these limits, and it is not known whether a message has ever reached one. */
+const limitsOfBroker: ReadonlySet<string> = new Set<MessagesKeptReason>([
+  'OldestDropped',
+  'MessagesExpire',
+  'QueueExpires',
+  'LowDeliveryLimit',
+]);
+
 function lostMessages(queue: ObservedQueue): readonly Trouble[] {
   const { metadata } = queue;
   const kept = conditionOf(queue, 'MessagesKept');
   if (kept?.status !== 'False') return [];
   const sentence = `TaskQueue ${metadata.name} may lose tasks: ${kept.message}`;
-  return [troubleOf({ sentence, command: describeCommand('taskqueues', metadata) })];
+  const trouble = troubleOf({ sentence, command: describeCommand('taskqueues', metadata) });
+  return [limitsOfBroker.has(kept.reason) ? { ...trouble, level: 'Warning' } : trouble];
 }
 
 function describeEmptyQueue({ metadata, status = {} }: ObservedQueue): Why {

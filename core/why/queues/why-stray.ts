@@ -11,7 +11,8 @@ export function whyStray(queue: string, { connection, waiting, nearest, countOnl
   const meant = nearest === undefined ? '' : ` (did the sender mean ${nearest}?)`;
   const advice =
     `correct the queue name in the sender, or create a TaskQueue with queueName ${queue} and add it to ` +
-    'spec.queues of a WorkerPool; that pool then also runs the tasks that are already waiting';
+    'spec.queues of a WorkerPool; that pool then also runs the tasks that are already waiting' +
+    (countOnly === true ? ', so do not serve a queue of dead letters' : '');
   return {
     sentence:
       `${tasks} in queue ${queue} of connection ${connection}, which has no TaskQueue${meant}; unless workers ` +

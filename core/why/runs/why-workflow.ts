@@ -95,6 +95,12 @@ const suggestDelete = ({ message, workflow: { metadata } }: ExplainInput): Why =
   command: `kubectl delete workflows.arpeggio.dev ${metadata.name} -n ${metadata.namespace}`,
 });
 
+/** The run has begun, so deleting it would remove its status and the results of its steps. */
+const suggestResubmit = ({ message, workflow }: ExplainInput): Why => ({
+  sentence: message,
+  command: pluginCommand('resubmit', workflow.metadata),
+});
+
 const suggestDoctor = ({ message, workflow }: ExplainInput): Why => ({
   sentence: message,
   command: doctorCommand(workflow.metadata),
@@ -127,12 +133,9 @@ const explainers: Readonly<Record<WorkflowReason, (input: ExplainInput) => Why>>
     command: pluginCommand('retry', metadata, '--deadline none'),
   }),
   Invalid: suggestDelete,
-  SpecChanged: suggestDelete,
-  DataLost: suggestDelete,
-  Restored: ({ message, workflow: { metadata } }) => ({
-    sentence: message,
-    command: `kubectl arpeggio resubmit ${metadata.name} -n ${metadata.namespace}`,
-  }),
+  SpecChanged: suggestResubmit,
+  DataLost: suggestResubmit,
+  Restored: suggestResubmit,
   TemplateNotFound: ({ message, workflow: { metadata } }) => ({
     sentence: message,
     command: `kubectl get workflowtemplates.arpeggio.dev -n ${metadata.namespace}`,

@@ -32,11 +32,12 @@ export function OverviewPage() {
   );
   const { counts } = useMemo(() => filterWorkflows(workflows ?? [], { searchText: '' }), [workflows]);
   if (workflows === undefined) return <Loading what="the overview" />;
+  const isLoaded = liveLists.queues !== undefined && liveLists.pools !== undefined;
   return (
     <section className="page" aria-labelledby="title">
       <h1 id="title">Overview</h1>
       <h2>Needs attention</h2>
-      <AttentionList troubles={troubles} definitions={definitions} />
+      <AttentionList troubles={troubles} definitions={definitions} isLoaded={isLoaded} />
       <StrayQueues />
       <h2>Tasks</h2>
       <TaskOverview />
@@ -60,12 +61,14 @@ export function OverviewPage() {
 interface AttentionListProps {
   readonly troubles: readonly AttentionItem[];
   readonly definitions: Definitions | undefined;
+  /** Whether the queues and pools have arrived. */
+  readonly isLoaded: boolean;
 }
 
 /**
- * Reports that all is well only after the schedules and templates have loaded, and lists those that could not be read.
+ * Reports that all is well only after all kinds of objects have loaded, and lists those that could not be read.
  */
-function AttentionList({ troubles, definitions }: AttentionListProps) {
+function AttentionList({ troubles, definitions, isLoaded }: AttentionListProps) {
   const isStatusOld = useObservable(isOperatorMissing);
   const readErrors = definitions?.unread.map((text) => (
     <p key={text} className="faint">
@@ -86,6 +89,7 @@ function AttentionList({ troubles, definitions }: AttentionListProps) {
         {readErrors}
       </>
     );
+  if (!isLoaded) return <Loading what="queues and pools" />;
   if (definitions === undefined) return <Loading what="schedules and templates" />;
   if (isStatusOld)
     return (

@@ -41,6 +41,7 @@ function observedQueueOf({ metadata, spec, status = {} }: TaskQueue): ObservedQu
       connection,
       ...defined({ queueName, paused, maxInFlight, rateLimit, etaWaitsIn, canvases, routes }),
       ...defined({ perKey, unique, leaving: spec.leaving, queueArguments: spec.queueArguments }),
+      ...defined({ largeValues: spec.largeValues }),
     },
     status,
   };

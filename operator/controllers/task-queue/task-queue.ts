@@ -134,6 +134,7 @@ function statusOf(
       ...clientLimitWarningsOf(redisServers),
       ...warningsOf(state, queueName, movedFrom),
       ...headerWarningsOf(queue, deps),
+      ...valueStoreWarningsOf(queue, deps),
     ],
   });
   const judgedAt = { generation, now: formatConditionTime(nowMs()) };
@@ -201,6 +202,14 @@ function warningsOf(
     ...leftBehind.map((message) => ({ reason: 'TasksLeftBehind', message }) as const),
     ...ofConnection.filter((each) => each !== undefined),
   ];
+}
+
+/** Without `largeValues`, only some steps of a queue use the store, so any other problem of the queue comes first. */
+function valueStoreWarningsOf({ metadata, spec }: TaskQueue, deps: ControllerDeps): readonly ConnectionFailure[] {
+  const problem = deps.valueStoreProblems.get({ namespace: metadata.namespace, name: spec.connection });
+  if (problem === undefined || spec.largeValues !== undefined || spec.canvases !== undefined) return [];
+  const message = `steps that have binary: true or get a large value cannot use the store: ${problem}`;
+  return [{ reason: 'ValueStoreUnavailable', message }];
 }
 
 function headerWarningsOf(queue: TaskQueue, { depths, reflectors }: ControllerDeps): readonly ConnectionFailure[] {

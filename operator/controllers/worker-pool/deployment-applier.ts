@@ -176,8 +176,7 @@ function belongsToPool(
 
 function foreignDeploymentProblem({ metadata }: KubeObject): PoolProblem {
   const message =
-    `a Deployment ${metadata.name} already exists and is not owned by this pool: delete it, or give the pool ` +
-    'another name';
+    `a Deployment ${metadata.name} already exists and is not owned by this pool: give the pool another ` + 'name';
   return { reason: 'DeploymentNotOurs', message };
 }
 

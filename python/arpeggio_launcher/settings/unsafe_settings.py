@@ -37,7 +37,7 @@ def concerns_of(worker: WorkController, settings: AppSettings, pod: Pod, routes:
         'PrioritiesDiffer': settings.other_priorities,
         'PriorityUncounted': settings.uncounted_steps(conf),
         # The operator leaves out those that have a TaskQueue.
-        'QueueMissing': routes.queue_names(),
+        'QueueMissing': routes.queue_names() - routes.dead_letter_queues(),
         # The operator leaves out those that the TaskQueues route in the same way.
         'RoutesDiffer': routes.routed_away_from(pod.queues),
     }

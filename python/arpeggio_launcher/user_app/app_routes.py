@@ -55,6 +55,23 @@ class AppRoutes:
         known = [(name, self.queue_named(name)) for name in names]
         return {queue.name if queue else name for name, queue in known if not isinstance(queue, Broadcast)}
 
+    def dead_letter_queues(self) -> set[str]:
+        """The queues to which RabbitMQ moves messages from another queue of the app, and the app routes no task."""
+        arguments = {name: self.queues[name].queue_arguments or {} for name in self._listed}
+        targets = {
+            (each['x-dead-letter-exchange'], each.get('x-dead-letter-routing-key'))
+            for each in arguments.values()
+            if 'x-dead-letter-exchange' in each
+        }
+        routed = {route.get('queue') for route in self.tasks.values()} | {*queues_in(self._app.conf.task_routes)}
+        return {
+            name
+            for name, own in arguments.items()
+            if name not in routed and any(_receives(self.queues[name], *target) for target in targets)
+            # A queue that passes rejected messages on has consumers, unless it only delays messages.
+            if 'x-dead-letter-exchange' not in own or 'x-message-ttl' in own
+        }
+
     def in_listed_order(self, names: set[str]) -> list[str]:
         """The queues of `task_queues` in their order, and then the others by name."""
         return [*(name for name in self._listed if name in names), *sorted(names.difference(self._listed))]
@@ -100,6 +117,18 @@ class AppRoutes:
             return {'queue': queue_of(options, self.queues, self.default_queue)}
         except NoSingleQueue as reason:
             return {'doubt': str(reason)}
+
+
+def _receives(queue: Queue, exchange: str, key: str | None) -> bool:
+    """Without a `key`, a dead letter keeps the routing key with which it was sent."""
+    if not exchange:
+        return bool(queue.name == key)
+    return any(
+        each.exchange is not None
+        and each.exchange.name == exchange
+        and (key is None or each.exchange.type != 'direct' or each.routing_key == key)
+        for each in queue.bindings or [queue]
+    )
 
 
 class _NoArguments(tuple):  # type: ignore[type-arg]

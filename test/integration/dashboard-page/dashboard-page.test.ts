@@ -102,6 +102,15 @@ describe('a run', () => {
     expect(await page.title()).toContain('Arpeggio');
   });
 
+  test('the overview does not call all healthy before the queues and pools have arrived', async () => {
+    const page = await open('#/');
+    const workflows: Change<'workflows'> = { topic: 'workflows', isWhole: true, rows: [], gone: [] };
+    await page.route('**/api/changes*', (route) => route.fulfill({ body: `data: ${JSON.stringify(workflows)}\n\n` }));
+    await page.reload();
+    await seen(page, /Loading queues and pools/);
+    expect(await page.getByText('Nothing needs you').count()).toBe(0);
+  });
+
   test('shows the log of a task whose pod is not recorded, also if the list of pods comes late', async () => {
     await lab.space.run('nameless', { task: HTML_TASK });
     const page = await open('#/');

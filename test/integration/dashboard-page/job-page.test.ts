@@ -29,9 +29,7 @@ test("the id of an unmodified app's chord leads to the log of its failed step", 
   onTestFinished(() => page.context().close());
   await page.getByLabel('Filter tasks').fill(id);
   await page.getByRole('link', { name: 'Show the job' }).click();
-  await page
-    .getByText(/the job will never end: index \S+ cannot run, because read_scan \S+ failed in pod ocr-1/)
-    .waitFor();
+  await page.getByText(/the job has failed: index \S+ cannot run, because read_scan \S+ failed in pod ocr-1/).waitFor();
   const steps = page.getByRole('region', { name: 'Graph' }).getByRole('link');
   expect((await steps.allInnerTexts()).map((text) => text.split(/[\s,]+/, 2).join(' '))).toEqual([
     'split Succeeded',

@@ -51,17 +51,28 @@ interface Setup {
   readonly release?: CeleryRelease;
   readonly env?: Readonly<Record<string, string>>;
   readonly isOnRabbit?: boolean;
+  /** Whether a pool with `keep: [ResultBackend]` serves the queue `celery`. */
+  readonly keepsResults?: boolean;
 }
 
 /** A namespace with the queues `celery` and `later`, and no worker yet. */
-async function openApp({ release = '5.7.0', env: settings = {}, isOnRabbit = false }: Setup = {}) {
+async function openApp({ release = '5.7.0', env: settings = {}, isOnRabbit = false, keepsResults }: Setup = {}) {
   const namespace = `jobs-${namespaces}`;
   const onRedis = forRelease(release, redis.connection(namespaces++));
   const connection = isOnRabbit ? withBroker(onRedis, rabbit.url) : onRedis;
   const space = await openTestNamespace(cluster.api, namespace, connection);
   for (const queue of ['celery', 'later']) await space.create('TaskQueue', queue, {});
+  const celery = { app: 'native_jobs', keep: ['ResultBackend'] };
+  if (keepsResults)
+    await space.create('WorkerPool', 'cpu', { queues: ['celery'], image: 'app', runtime: 'Celery', celery });
   const env = { ...settings, LEDGER: connection.results, ARPEGGIO_POD_NAMESPACE: namespace };
   const options = { app, connection, release, env };
+  // As in a pod, the connection's folder names the Redis, and the app's backend stays.
+  const ownBackend = {
+    files: { results: connection.results },
+    settings: { keepsResultBackend: true },
+    env: { ...env, CELERY_RESULT_BACKEND: 'rpc://' },
+  };
   const ledger = new Redis(connection.results);
   onTestFinished(() => ledger.disconnect());
   const path = `/apis/data.arpeggio.dev/v1alpha1/namespaces/${namespace}/celeryjobs`;
@@ -76,7 +87,13 @@ async function openApp({ release = '5.7.0', env: settings = {}, isOnRabbit = fal
       return stdout + stderr;
     },
     startWorker: async (queue: string, pool: Pick<LaunchOptions, 'pool' | 'concurrency'> = {}) => {
-      const worker = await startLaunched({ ...options, podUid: `${namespace}-${queue}`, queues: [queue], ...pool });
+      const worker = await startLaunched({
+        ...options,
+        podUid: `${namespace}-${queue}`,
+        queues: [queue],
+        ...pool,
+        ...(keepsResults && ownBackend),
+      });
       onTestFinished(() => worker.stop(0).then(() => undefined));
       return worker;
     },
@@ -106,18 +123,47 @@ test('the id of a chain names the step that it waits for, while that is queued a
   expect(stored).not.toContain('s3cr3t');
 });
 
-test('a pickled chain is unknown until a worker reads it, and then shows that it will never end', async () => {
+test('a pickled chain is unknown until a worker reads it, and then shows that it has failed', async () => {
   const { python, cli, startWorker } = await openApp({ env: { SERIALIZER: 'pickle', BACKEND: 'rpc://' } });
   const id = await python('print((fail.s() | succeed.s()).apply_async().id)');
   expect(await cli('tasks', 'show', id)).toMatch(/it is not known whether .* only a worker can read/);
   await startWorker('celery');
   await expect
     .poll(() => cli('tasks', 'show', id), patiently)
-    .toMatch(/the job will never end: succeed \S+ cannot run, because fail \S+ failed in pod .*no text found/);
+    .toMatch(/the job has failed: succeed \S+ cannot run, because fail \S+ failed in pod .*no text found/);
   const afterUnknown = await python("print((app.signature('misspelled') | succeed.s()).apply_async().id)");
+  await expect.poll(() => cli('why', afterUnknown), patiently).toMatch(/has failed: .* because misspelled \S+ failed/);
+  const first = await python('print((succeed.s() | fail.s()).apply_async().parent.id)');
   await expect
-    .poll(() => cli('why', afterUnknown), patiently)
-    .toMatch(/will never end: .* because misspelled \S+ failed/);
+    .poll(() => cli('why', first), patiently)
+    .toMatch(/^in its job, fail \S+ failed[^]*Also: succeed \S+ succeeded/);
+});
+
+test('on RabbitMQ, why and tree answer about a task that waits or has ended, and not about Workflows', async () => {
+  const { python, cli, startWorker } = await openApp({ isOnRabbit: true });
+  await expect.poll(() => cli('why', 'queue/celery'), patiently).toContain('no tasks are waiting');
+  const id = await python('print(succeed.delay().id)');
+  await expect.poll(() => cli('why', id), patiently).toMatch(/^[^\n]*task \S+ was not found .*RabbitMQ/);
+  expect(await cli('tree', id)).toMatch(/is not the id of a run .*RabbitMQ/);
+  await startWorker('celery');
+  await expect.poll(() => cli('tree', id), patiently).toMatch(/succeed \S+ succeeded .*belongs to no run or job/);
+});
+
+test('a caller on rpc:// learns that its task was dropped, and so were the later steps of its chain', async () => {
+  const { python, cli, startWorker } = await openApp({
+    isOnRabbit: true,
+    env: { BACKEND: 'rpc://' },
+    keepsResults: true,
+  });
+  const worker = await startWorker('celery');
+  const states = python(`
+del os.environ['CELERY_RESULT_BACKEND']
+app = Celery(backend='rpc://')
+last = (app.signature('succeed').set(countdown=3600) | app.signature('succeed')).apply_async()
+print(repr(last.parent.get(timeout=90, propagate=False)), repr(last.get(timeout=60, propagate=False)))`);
+  await expect.poll(() => cli('tasks', 'drop', '--task', 'succeed'), patiently).toContain('dropped, and marked');
+  expect(await states).toMatch(/^TaskRevokedError\(.*\) TaskRevokedError\(.*\)$/);
+  expect(worker.output()).not.toMatch(/celery.accumulate.*retry/i);
 });
 
 test.runIf(isFullRun)('a chord whose member was acknowledged early and lost its worker will never end', async () => {

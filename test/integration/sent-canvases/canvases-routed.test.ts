@@ -106,7 +106,7 @@ describe.each([
     ])
       await expect.poll(events, patiently).toContainEqual(expect.stringContaining(sentence));
     const pools = async () => JSON.stringify(await listed('/apis/arpeggio.dev/v1alpha1', 'workerpools'));
-    await expect.poll(pools, patiently).toContain('the app sends tasks to the queue mail, where they wait');
+    await expect.poll(pools, patiently).toContain('the app names the queue mail, which has no TaskQueue');
   });
 
   test.runIf(broker === 'Redis')(

@@ -184,6 +184,9 @@ test('a queue whose store refuses the account says so, until the account is righ
   const queue = { kind: 'TaskQueue', namespace: 'values', name: 'unkept', withinMs: 120_000 } as const;
   const { message } = await untilCondition(cluster.api, { ...queue, reason: 'ValueStoreUnavailable' });
   expect(message).toMatch(/SignatureDoesNotMatch: check the key valuesSecretKey/);
+  await space.create('TaskQueue', 'binary-only', { connection: 'wrong' });
+  const other = await untilCondition(cluster.api, { ...queue, name: 'binary-only', reason: 'ValueStoreUnavailable' });
+  expect(other.message).toMatch(/binary: true .*SignatureDoesNotMatch/);
   const stored = (await cluster.api.expect('GET', `${secrets}/wrong`)) as { data: object };
   const valuesSecretKey = Buffer.from(objects.keys.valuesSecretKey).toString('base64');
   await cluster.api.expect('PUT', `${secrets}/wrong`, { ...stored, data: { ...stored.data, valuesSecretKey } });

@@ -8,7 +8,7 @@ import {
 import { parseCanvasLinks, type Outline } from '#core/attempts/jobs/canvas-links.ts';
 import { jobGraphOf } from '#core/attempts/jobs/job-graph.ts';
 import { recordsOfJob, type JobRecord } from '#core/attempts/jobs/job-records.ts';
-import { showJob, type CeleryJob } from '#core/attempts/jobs/show-job.ts';
+import { showJob, type CeleryJob, type JobRequest } from '#core/attempts/jobs/show-job.ts';
 import type { GraphElement } from '#core/canvas/graph-element.ts';
 
 const at = { pod: 'cpu-1', pool: 'cpu', revision: '', image: '' };
@@ -42,15 +42,16 @@ function jobOf(
   records: readonly JobRecord[],
   id: string,
   trimmedUntilMs = 0,
-  hasUnseenMessages = false,
+  more: Partial<JobRequest> = {},
 ): CeleryJob | undefined {
   return showJob(recordsOfJob(records, id), {
     namespace: 'shop',
     id,
     trimmedUntilMs,
-    hasUnseenMessages,
+    hasUnseenMessages: false,
     gaps: [],
-    nowMs: 9_000_000,
+    nowMs: 9_000,
+    ...more,
   });
 }
 
@@ -172,9 +173,12 @@ test('a job whose attempts the history has dropped says so, and calls no step pe
 
 test('while messages cannot be read, a group has an unknown state, and a chord whose body has run does not', () => {
   const group = attempts(['a', 'Succeeded', { group: 'g', groupIndex: 0 }]);
-  expect([jobOf(group, 'g')?.state, jobOf(group, 'g', 0, true)?.state]).toEqual(['Succeeded', 'Unknown']);
+  expect([jobOf(group, 'g')?.state, jobOf(group, 'g', 0, { hasUnseenMessages: true })?.state]).toEqual([
+    'Succeeded',
+    'Unknown',
+  ]);
   const chord = attempts(['a', 'Succeeded', { ...header, groupIndex: 0 }], ['body', 'Succeeded', { parentId: 'a' }]);
-  expect(jobOf(chord, 'g', 0, true)?.state).toBe('Succeeded');
+  expect(jobOf(chord, 'g', 0, { hasUnseenMessages: true })?.state).toBe('Succeeded');
 });
 
 test('two chains that end in the same id are reported as several calls', () => {
@@ -249,4 +253,34 @@ test('malformed and oversized links are reduced to what is valid', () => {
   const links = parseCanvasLinks({ next, groups: [1, 'g'], rootId: {}, isAckedEarly: 'yes' });
   expect({ ...links, next: links.next?.slice(0, 4) }).toEqual({ next: [1, 1, 1, step('b')], groups: ['g'] });
   expect(links.next).toHaveLength(200);
+});
+
+test('a requeued step whose message is in no queue is not promised another attempt', () => {
+  const records = attempts(['a', 'Requeued', { next: [step('b')] }]);
+  const later = { nowMs: 60_000, mayDropWaiting: true };
+  expect(jobOf(records, 'b')).toMatchObject({ state: 'Waiting', gaps: [] });
+  const gone = jobOf(records, 'b', 0, later);
+  expect(gone?.state).toBe('Unknown');
+  expect(gone?.message).toMatch(/^a a was to run again, but is in no TaskQueue/);
+  expect(gone?.gaps.join()).toMatch(
+    /message of a a was not found: RabbitMQ may have dropped it .* delivery limit or a TTL/,
+  );
+  const behindBacklog = jobOf(records, 'b', 0, { ...later, hasUnseenMessages: true });
+  expect(behindBacklog?.state).toBe('Waiting');
+  expect(behindBacklog?.gaps.join()).toMatch(/among the messages that were not read, RabbitMQ may have dropped it/);
+});
+
+test('a retry whose countdown has not ended is not called missing', () => {
+  const records = attempts(['a', 'Retried', { next: [step('b')], untilMs: 600_000 }]);
+  expect(jobOf(records, 'b', 0, { nowMs: 60_000 })).toMatchObject({ state: 'Waiting', gaps: [] });
+});
+
+test.each([
+  ['Failed', 'has failed'],
+  ['Revoked', 'has stopped'],
+  ['Rejected', 'has stopped'],
+  ['Ignored', 'will never end'],
+] as const)('after a member that is %s, a chord %s', (state, text) => {
+  const job = jobOf(attempts(['a', state, { group: 'g', next: [step('body')] }]), 'body');
+  expect(job?.message).toContain(`the job ${text}: body body cannot run`);
 });

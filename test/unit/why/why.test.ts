@@ -177,7 +177,11 @@ describe('why the tasks of a TaskQueue wait', () => {
 
   test('the store for its large results does not work', () => {
     const told = condition('Ready', 'True', 'ValueStoreUnavailable', 'large results go nowhere: make the bucket');
-    const broken = queue('gpu', { waiting: 1, conditions: [told] }, { connection: 'redis' });
+    const broken = queue(
+      'gpu',
+      { waiting: 1, conditions: [told] },
+      { connection: 'redis', largeValues: { above: '1Mi' } },
+    );
     expect(whyQueue(broken)).toEqual({
       cause: 'ValueStoreUnavailable',
       sentence: 'TaskQueue gpu: large results go nowhere: make the bucket',

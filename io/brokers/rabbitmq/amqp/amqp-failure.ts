@@ -66,7 +66,11 @@ const failureRules: readonly FailureRule<AmqpAddress>[] = [
     formatMessage: (address, said) =>
       `${formatRabbitServer(address)} denies this account a required permission: ${said}`,
   },
-  ...connectionFailureRules(formatRabbitServer),
+  ...connectionFailureRules(
+    formatRabbitServer,
+    'use a listener that needs none. If only the Celery app has such a certificate, put the URL of that listener in ' +
+      'the key operatorBroker of the connection Secret',
+  ),
   {
     pattern: /EPROTO|wrong version number|ERR_SSL/,
     reason: 'Unreachable',

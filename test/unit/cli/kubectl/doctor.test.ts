@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { runDoctor } from '#cli/kubectl/doctor/doctor.ts';
 import type { KubeRequest } from '#io/kube/client.ts';
 import { KubeError } from '#io/kube/kube-error.ts';
+import { judgeSettingsSafe } from '#operator/conditions/settings-safe.ts';
 import { listOf, performed } from './fake-call.ts';
 
 const pod = { metadata: { name: 'a', namespace: 'ml' }, status: { conditions: [{ type: 'Ready', status: 'True' }] } };
@@ -273,4 +274,55 @@ test('each wrong clock is named once, with its offset', async () => {
     'API server: its clock is 1h ahead',
     'pod ml/cpu-1 on node node-2: its clock is 6s behind',
   ]);
+});
+
+const ready = { type: 'Ready', status: 'True', reason: 'Ready', message: '' };
+
+/** What `doctor` prints about one queue and its pool, whose only slot is busy. */
+async function findingsAbout(queueStatus: object, poolConditions: readonly object[] = []): Promise<string> {
+  const metadata = { name: 'work', namespace: 'ml' };
+  const queue = {
+    metadata,
+    spec: { connection: 'arpeggio' },
+    status: { conditions: [ready], waiting: 0, ...queueStatus },
+  };
+  const status = { conditions: [ready, ...poolConditions], replicas: 1, readyReplicas: 1, slots: { busy: 1, free: 0 } };
+  const pool = { metadata, spec: { queues: ['work'], replicas: 1 }, status };
+  const answer = ({ path }: KubeRequest): object => {
+    if (/apiservices|reviews/.test(path)) throw new KubeError('Forbidden', 'you may not');
+    return listOf(path.endsWith('/taskqueues') ? [queue] : path.endsWith('/workerpools') ? [pool] : []);
+  };
+  return (await performed(runDoctor, { answer })).out;
+}
+
+test.each([
+  ['Note', ['QueueMissing']],
+  ['Note', ['AcknowledgedEarly', 'JsonRefused', 'BroadcastsMissed']],
+  ['Bad', ['ClientsSendElsewhere']],
+  ['Bad', ['AcknowledgedEarly', 'PrefixDiffers']],
+])('an unsafe setting is Bad only if ordinary calls cannot work: %s for %j', async (state, reasons) => {
+  const condition = judgeSettingsSafe(Object.fromEntries(reasons.map((reason) => [reason, ['x']]))) ?? {};
+  expect(await findingsAbout({}, [condition])).toMatch(new RegExp(`${state} +pool/work: `));
+});
+
+const longTask = { queue: 'work', task: 'train', taskIds: ['a'], count: 1, total: 1, percentOfPool: 100 };
+const storeDown = { ...ready, reason: 'ValueStoreUnavailable', message: 'the store refuses connections' };
+
+test.each([
+  ['a TTL', { conditions: [ready, { type: 'MessagesKept', status: 'False', reason: 'MessagesExpire', message: '' }] }],
+  ['a burst', { waiting: 50, diagnoses: [{ cause: 'Burst', count: 50 }] }],
+  ['a task whose usual time is unknown', { waiting: 1, diagnoses: [{ cause: 'TaskRunsLong', ...longTask }] }],
+  ['a store that no step of the queue may need', { conditions: [storeDown] }],
+])('%s is a note, because nothing shows harm', async (_, status) => {
+  const printed = await findingsAbout(status);
+  expect(printed).toMatch(/Note +(queue|pool)\/work/);
+  expect(printed).not.toMatch(/Bad +(queue|pool)/);
+});
+
+test('a task that runs long while the value store is down is not called hung', async () => {
+  const diagnoses = [{ cause: 'TaskOverdue', usualMs: 1_000, ...longTask }];
+  expect(await findingsAbout({ waiting: 1, diagnoses })).toContain('probably hung');
+  const printed = await findingsAbout({ waiting: 1, diagnoses, conditions: [storeDown] });
+  expect(printed).toMatch(/Bad +queue\/work: .*may be waiting for the value store; .*refuses connections/);
+  expect(printed).not.toMatch(/hung|deadlock/);
 });

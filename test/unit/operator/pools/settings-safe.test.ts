@@ -60,7 +60,7 @@ test('of the queues to which an app sends, only those without a TaskQueue are na
   const told = { QueueMissing: ['celery', 'reports'] };
   const verdict = judgeSettingsSafe(withoutServedQueues(told, new Set(['celery'])));
   expect(verdict).toMatchObject({ status: 'False', reason: 'QueueMissing' });
-  expect(verdict?.message).toMatch(/^the app sends tasks to the queue reports, /);
+  expect(verdict?.message).toMatch(/^the app names the queue reports, /);
   const all = withoutServedQueues(told, new Set(['celery', 'reports']));
   expect(judgeSettingsSafe(all)).toMatchObject({ status: 'True' });
 });
