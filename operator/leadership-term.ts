@@ -30,6 +30,7 @@ import { CanvasBursts } from './observed/canvas-bursts.ts';
 import { DeletedNamespaces } from './observed/deleted-namespaces.ts';
 import { aheadGroup } from './observed/object-groups.ts';
 import { queuesOf } from './observed/task-queues.ts';
+import { PoolOutcomes } from './observed/releases/pool-outcomes.ts';
 import { ExpiredTasks } from './observed/diagnoses/expired-tasks.ts';
 import { StuckPools } from './observed/diagnoses/stuck-pools.ts';
 import { memoryLimitsFor, payloadsWithin } from './engine/memory/memory-limits.ts';
@@ -201,6 +202,7 @@ type Diagnoses = Pick<
   JobDeps,
   | 'stuckPools'
   | 'expiredTasks'
+  | 'poolOutcomes'
   | 'probedPools'
   | 'canvasQueueLimits'
   | 'canvasBursts'
@@ -222,6 +224,7 @@ function createDiagnoses(timers: TermOptions['timers']): Diagnoses {
   return {
     stuckPools: new StuckPools(),
     expiredTasks: new ExpiredTasks(),
+    poolOutcomes: new PoolOutcomes(),
     probedPools: new ProbedPools(),
     canvasQueueLimits: new CanvasQueueLimits(),
     canvasBursts: new CanvasBursts(),

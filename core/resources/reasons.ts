@@ -274,6 +274,8 @@ export const workerPoolReadyReasons = {
     'A sidecar, an init container or an injected container cannot start or keeps failing; the message names it.',
   DeploymentNotOurs: 'A Deployment with the same name already exists and is not owned by this pool.',
   DeploymentRefused: 'The API server refuses the Deployment; the message says why.',
+  ReleaseUndone:
+    'The release failed tasks that worked before, so spec.undoFailingRelease has restored the previous one.',
   RolloutPaused: 'The Deployment is paused, so pods start from the previous pod template.',
   FieldDropped:
     'The API server drops resourceClaims, an image volume or sidecars, because their feature gate is disabled. ' +
@@ -288,6 +290,9 @@ export const workerPoolEventReasons = {
   PodEjected:
     'A pod kept failing a task that other pods complete, or had a fatal error, and is out of service for now.',
   PodsFailOnNode: 'Several pods of the pool were ejected on one node within a day, and have not recovered.',
+  ReleaseFailing: 'The release fails tasks that worked before. The message names them.',
+  ReleaseResumed: 'A release that was undone is rolled out again. The message says why.',
+  ReleaseUndone: 'The release failed tasks that worked before, and the previous pod template is being restored.',
   TemplateFailed: 'A pod of a template that has never had a ready pod could not start. The message gives the cause.',
 } as const;
 

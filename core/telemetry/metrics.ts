@@ -27,6 +27,8 @@ export const metricLabels = {
   worker_node: 'The node of that pod.',
   error_type: 'The class of the error for which it was ejected.',
   error: "The error of that pod's GPU driver.",
+  release: 'The image of the release, with its id if the release before it has the same image.',
+  failed_before: 'How many attempts of the task failed before the release, such as `2 of 400`.',
   schedule: 'The name of the CronWorkflow.',
   state: 'The state or category that is counted; see the metric for its values.',
   kind: 'Which pods are counted, or the kind of the object; see the metric.',
@@ -159,6 +161,13 @@ export const metrics = {
     type: 'Gauge',
     labels: ['namespace', 'pool', 'worker_node'],
     help: '1 for a node on which several pods of a pool were ejected within a day, and have not recovered.',
+  },
+  arpeggio_pool_release_failures: {
+    type: 'Gauge',
+    labels: ['namespace', 'pool', 'task', 'release', 'failed_before', 'state'],
+    help:
+      'How often a task has failed since the release of a pool, for up to ten tasks. Absent unless the release is ' +
+      '`Failing` or `Undone`, as `state` says.',
   },
   arpeggio_pool_condition: {
     type: 'Gauge',

@@ -2,6 +2,7 @@
 // tasks of TaskQueues as the Prometheus gauge `arpeggio_trouble`, so that alerts can use them.
 import type { ResourceKind } from '../resources/api-group.ts';
 import { beatTroubles } from '../why/pools/beat-trouble.ts';
+import { describeRecordBefore, failingTaskTroubles, releaseNamesOf } from '../why/pools/failing-tasks.ts';
 import { diagnosedTroubles } from '../why/queues/why-queue.ts';
 import { scheduleTroubles } from '../why/why-schedule.ts';
 import { templateTroubles } from '../why/why-template.ts';
@@ -20,8 +21,21 @@ export function setTroubleGauges(
   };
   for (const schedule of schedules) report('CronWorkflow', schedule.metadata, scheduleTroubles(schedule));
   for (const template of templates) report('WorkflowTemplate', template.metadata, templateTroubles(template));
-  for (const pool of pools) report('WorkerPool', pool.metadata, beatTroubles(pool));
+  for (const pool of pools) {
+    report('WorkerPool', pool.metadata, [...beatTroubles(pool), ...failingTaskTroubles(pool)]);
+    setReleaseGauge(pool, set);
+  }
   for (const [queue, troubles] of backlogCulprits(queues, pools)) report('TaskQueue', queue.metadata, troubles);
+}
+
+function setReleaseGauge({ metadata: { namespace, name: pool }, status }: ObservedPool, set: SetGauge): void {
+  const health = status?.releaseHealth;
+  if (health?.verdict === undefined) return;
+  const ofRelease = { namespace, pool, release: releaseNamesOf(health).current, state: health.verdict };
+  for (const task of health.tasks ?? []) {
+    const labels = { ...ofRelease, task: task.name, failed_before: describeRecordBefore(task) };
+    set('arpeggio_pool_release_failures', labels, task.failed);
+  }
 }
 
 function backlogCulprits(

@@ -30,6 +30,7 @@ import type { CanvasBursts } from '../observed/canvas-bursts.ts';
 import type { DeletedNamespaces } from '../observed/deleted-namespaces.ts';
 import type { UnresponsiveWorker } from '../observed/diagnoses/unresponsive-worker.ts';
 import type { ExpiredTasks } from '../observed/diagnoses/expired-tasks.ts';
+import type { PoolOutcomes } from '../observed/releases/pool-outcomes.ts';
 import type { StuckPools } from '../observed/diagnoses/stuck-pools.ts';
 import type { Reflectors } from '../observed/reflectors.ts';
 import type { Partition } from '../partitions/partition.ts';
@@ -49,6 +50,7 @@ export interface ControllerDeps {
   /** Pools that cannot run their pods. */
   readonly stuckPools: StuckPools;
   readonly expiredTasks: ExpiredTasks;
+  readonly poolOutcomes: PoolOutcomes;
   /** Pools that start a pod so that the operator can query their app's task routes for sent canvases. */
   readonly probedPools: ProbedPools;
   /** The limits that canvas queues have reached. */

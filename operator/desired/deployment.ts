@@ -79,7 +79,8 @@ export function buildDeployment(pool: WorkerPool, inputs: DeploymentInputs): Des
     },
     spec: {
       replicas: inputs.replicas,
-      revisionHistoryLimit: 3,
+      // Restarts and releases that did not work must not displace the ReplicaSet to restore.
+      revisionHistoryLimit: pool.spec.undoFailingRelease === true ? 10 : 3,
       selector: { matchLabels: selectorOfPool(name) },
       strategy: { type: 'RollingUpdate', rollingUpdate: rollingUpdateOf(pool, inputs) },
       ...defined({ minReadySeconds: runtime.minReadySeconds }),

@@ -1,12 +1,12 @@
 // Decides how a release proceeds without room for an extra pod, because a quota is full or the pool's devices are
 // scarce: an old pod is removed first, and restored if the new one cannot start. It is pure. The state is an annotation
-// of the Deployment, so any operator can continue.
+// of the Deployment, so any operator can continue. A release that fails its tasks is undone by the same restore.
 import { defined } from '#core/base/defined.ts';
 import { jsonIn } from '#core/base/json-fields.ts';
 import type { TemplateFailure } from '#core/resources/worker-pool/template-status.ts';
 import { exceedsWholeQuota } from '../observed/diagnoses/quota-refusal.ts';
 import type { Deployment } from '../observed/observed-objects.ts';
-import type { DesiredDeployment } from './deployment.ts';
+import { connectionVersionAnnotation, type DesiredDeployment } from './deployment.ts';
 
 const rolloutAnnotation = 'arpeggio.dev/quota-rollout';
 /** `kubectl rollout restart` adds this annotation to the pod template. */
@@ -38,6 +38,8 @@ export interface QuotaRollout {
    */
   readonly minAvailable?: number;
   readonly failure?: TemplateFailure;
+  /** Set if the step is `Restoring` because the release failed its tasks. It lasts as long as that verdict. */
+  readonly isUndone?: true;
   /** When the release was last restarted. The template lacks that while the old one is restored. */
   readonly restartedAt?: string;
   /**
@@ -113,6 +115,31 @@ export function rolloutAtZero(
   return removesFirst === true && known?.release === release && known.step === 'Restoring' ? known : undefined;
 }
 
+/**
+ * Restores the ReplicaSet `previous`, and stops all other pods at once, because they would go on failing tasks. Then the
+ * Deployment gets its usual strategy back, which a `kubectl rollout restart` would use.
+ */
+export function undoneRollout(
+  known: QuotaRollout | undefined,
+  target: Pick<QuotaRollout, 'release' | 'previous'>,
+  facts: RolloutFacts,
+  troubleMs: number | undefined,
+): QuotaRollout {
+  if (known?.isUndone !== true) return { ...target, step: 'Restoring', isUndone: true, minAvailable: 0 };
+  if (troubleMs === undefined) return known;
+  return { ...(advanceRollout(known, { ...facts, removesFirst: true }, troubleMs) ?? known), release: target.release };
+}
+
+/** Once the verdict is gone, the release is rolled out as any other, and a pool with devices may need a restore. */
+export function afterUndo(known: QuotaRollout, release: string, facts: RolloutFacts): QuotaRollout | undefined {
+  return facts.removesFirst === true && facts.replicas > 0 ? forNextRelease(known, release, facts) : undefined;
+}
+
+/** Whether the pods of a template that was restored cannot start, although those of the release have made room. */
+export function isRestoreFailing({ failure, isDraining }: RolloutFacts, troubleMs: number): boolean {
+  return failure !== undefined && !isDraining && troubleMs >= restoreAfterMs.Failing;
+}
+
 export function startRollout(release: string, facts: RolloutFacts): QuotaRollout | undefined {
   const { removesFirst = false, refusal, current, other, previous } = facts;
   const isRefused = refusal !== undefined && other.live + other.terminating > 0;
@@ -184,25 +211,39 @@ export function withQuotaRollout(
 ): DesiredDeployment {
   if (rollout === undefined) return desired;
   const { metadata, spec } = desired;
-  const { step, minAvailable = Infinity } = rollout;
-  const rollingUpdate =
-    step === 'Restored'
-      ? { maxSurge: 1, maxUnavailable: 0 }
-      : { maxSurge: 0, maxUnavailable: Math.max(1, (spec.replicas ?? 0) - minAvailable) };
+  // New credentials must reach the restored pods without bringing back a release that fails.
+  const version = rollout.isUndone && spec.template.metadata?.annotations?.[connectionVersionAnnotation];
   return {
     metadata: { ...metadata, annotations: { ...metadata.annotations, [rolloutAnnotation]: JSON.stringify(rollout) } },
     spec: {
       ...spec,
-      ...(step === 'Refused' ? {} : { strategy: { type: 'RollingUpdate', rollingUpdate } }),
-      ...(step === 'Restoring' && previous !== undefined ? { template: templateOf(previous) } : {}),
+      ...strategyOf(rollout, spec.replicas),
+      ...(rollout.step === 'Restoring' && previous !== undefined ? { template: templateOf(previous, version) } : {}),
     },
   };
 }
 
+/** Empty if the Deployment keeps its usual strategy. */
+function strategyOf(
+  { step, minAvailable = Infinity, isUndone }: QuotaRollout,
+  replicas = 0,
+): Pick<DesiredDeployment['spec'], 'strategy'> {
+  if (step === 'Refused' || (isUndone === true && minAvailable === Infinity)) return {};
+  const rollingUpdate =
+    step === 'Restored'
+      ? { maxSurge: 1, maxUnavailable: 0 }
+      : { maxSurge: 0, maxUnavailable: Math.max(1, replicas - minAvailable) };
+  return { strategy: { type: 'RollingUpdate', rollingUpdate } };
+}
+
 /** Leaves out what the Deployment controller and kubectl have added. */
-function templateOf({ spec }: Deployment): DesiredDeployment['spec']['template'] {
+function templateOf(
+  { spec }: Deployment,
+  connectionVersion: string | undefined,
+): DesiredDeployment['spec']['template'] {
   const { metadata, ...template } = { ...spec?.template };
   const { 'pod-template-hash': _hash, ...labels } = { ...metadata?.labels };
   const { [restartedAtAnnotation]: _restartedAt, ...annotations } = { ...metadata?.annotations };
+  if (connectionVersion !== undefined) annotations[connectionVersionAnnotation] = connectionVersion;
   return { ...template, metadata: { labels, annotations } } as DesiredDeployment['spec']['template'];
 }

@@ -114,6 +114,7 @@ export const FULL_RUN_PARTS: Readonly<Record<string, string>> = {
   'test/integration/connections/refused-outcomes.test.ts': 'further replies, pool types and older Celery releases',
   'test/integration/operator/api-server-away.test.ts': 'outages of 70 seconds, each kind of outage, and a successor',
   'test/simulation/pools/adaptive-policy.test.ts': 'further seeds',
+  'test/simulation/pools/release-verdicts.test.ts': 'further seeds',
   'test/scenarios/cli/projects.test.ts': 'further load errors',
   'test/scenarios/cli/prepare-image.test.ts': 'every shape of project',
   'test/scenarios/cli/compiled-projects.test.ts': 'further formats',

@@ -77,6 +77,12 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "WorkerPool {{ $labels.pool }} in {{ $labels.namespace }} cannot run its pods."
+      - alert: ArpeggioReleaseFails
+        expr: max by (namespace, pool, task, release, failed_before, state) (arpeggio_pool_release_failures) > 0
+        for: 1m
+        labels: { severity: warning }
+        annotations:
+          summary: "Task {{ $labels.task }} has failed {{ $value }} times since the release {{ $labels.release }} of WorkerPool {{ $labels.pool }} in {{ $labels.namespace }} (before: {{ $labels.failed_before }}). The release is {{ $labels.state }}."
       - alert: ArpeggioPodsUnschedulable
         expr: max by (namespace, pool) (arpeggio_pool_condition{condition="PodsSchedulable"}) == 0
         for: 20m

@@ -5,6 +5,8 @@ import { latestAttemptsOf, packAttempts, unpackAttempts, type EndedAttempt, type
 import { countAttempt, emptyTally, type Tally } from './tally.ts';
 
 export interface ReleaseTally extends Release {
+  /** Absent in counts that have not changed since 0.8.0. */
+  release?: string;
   firstAtMs: number;
   lastAtMs: number;
   readonly tally: Tally;
@@ -32,6 +34,7 @@ export function withAttempts(before: TaskProfile | undefined, attempts: readonly
       release = { pool, revision, image, firstAtMs: endedAtMs, lastAtMs: endedAtMs, tally: emptyTally() };
       releases.push(release);
     }
+    if (at.release) release.release = at.release;
     release.lastAtMs = Math.max(release.lastAtMs, endedAtMs);
     countAttempt(release.tally, attempt);
   }

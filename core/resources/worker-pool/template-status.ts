@@ -11,10 +11,11 @@ export const templateStatusSchema = z.strictObject({
     .max(64)
     .describe('A digest of the fields of the spec that shape the pods. An upgrade of the operator does not change it.'),
   state: z
-    .enum(['Unverified', 'Verified', 'Failed'])
+    .enum(['Unverified', 'Verified', 'Failed', 'Failing', 'Undone'])
     .describe(
       'Verified: a pod of this template has been ready. Failed: one could not start, and none has been ready. ' +
-        'Unverified: neither has happened yet.',
+        'Unverified: neither has happened yet. Failing: its pods fail tasks that worked before. Undone: the ' +
+        'previous template was restored for that reason. status.releaseHealth has the details of the last two.',
     ),
   failure: z
     .strictObject({

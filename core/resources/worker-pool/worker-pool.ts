@@ -26,6 +26,7 @@ import {
   startAheadSchema,
   startBeforeExpirySchema,
 } from './start-ahead.ts';
+import { recentFailuresSchema, releaseHealthSchema, undoFailingReleaseSchema } from './release-health.ts';
 import { startupStatusSchema } from './startup-status.ts';
 import { templateStatusSchema } from './template-status.ts';
 import { workloadRefRule, workloadRefSchema, workloadStatusSchema } from './workload-ref.ts';
@@ -195,6 +196,7 @@ export const workerPoolSpecSchema = z
           'so that a broken release shows at once. The pod is removed when it is ready, or after ten minutes unless it is loading. A ' +
           'paused pool starts none, nor does an upgrade of the operator. The default is false.',
       ),
+    undoFailingRelease: undoFailingReleaseSchema,
     preference: z
       .number()
       .int()
@@ -268,6 +270,8 @@ export const workerPoolStatusSchema = z
       .exactOptional()
       .describe('Whether the current pod template has had a ready pod, or why it failed.'),
     workload: workloadStatusSchema,
+    releaseHealth: releaseHealthSchema.exactOptional(),
+    recentFailures: recentFailuresSchema.exactOptional(),
     ejections: ejectionsSchema,
     wrongClocks: wrongClocksSchema.exactOptional(),
     remoteControl: remoteControlStatusSchema.exactOptional(),

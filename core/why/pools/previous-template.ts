@@ -18,5 +18,6 @@ export function previousTemplateTroubles(pool: ObservedPool): readonly Trouble[]
   const ready = conditionOf(pool, 'Ready');
   if (ready === undefined || !usesPreviousTemplate(ready)) return [];
   const sentence = ready.message.replace('the pool', `WorkerPool ${pool.metadata.name}`);
-  return [troubleOf({ sentence, command: describeCommand('workerpools', pool.metadata) })];
+  const cause = ready.reason === 'ReleaseUndone' ? ({ cause: ready.reason } as const) : {};
+  return [troubleOf({ ...cause, sentence, command: describeCommand('workerpools', pool.metadata) })];
 }

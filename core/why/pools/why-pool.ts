@@ -10,6 +10,7 @@ import { queuesByName } from '../object-indexes.ts';
 import { ejectionTroubles } from './ejected-pods.ts';
 import { expiredTaskTroubles } from './expired-tasks.ts';
 import { describeWorkload, workloadTroubles } from './followed-workload.ts';
+import { failingTaskTroubles } from './failing-tasks.ts';
 import { otherScalerCauses } from './other-scaler-cause.ts';
 import { withPredictions } from './pods-ahead.ts';
 import { slotsText, startingPodsCause } from './pool-capacity.ts';
@@ -89,6 +90,7 @@ export function poolTroubles(pool: ObservedPool, context: WhyContext = {}): read
   const own = stops.map(({ root, ...cause }) => troubleOf(cause, root));
   const ofPods = own.length > 0 ? own : tooSmall(pool, context);
   return [
+    ...failingTaskTroubles(pool),
     ...ejectionTroubles(pool),
     ...previousTemplateTroubles(pool),
     ...gpuTroubles(pool),
@@ -180,12 +182,12 @@ function unsafeSetting(pool: ObservedPool): readonly Trouble[] {
 
 function describeWorkingPool(pool: ObservedPool, context: WhyContext): Why {
   const { name } = pool.metadata;
-  const { replicas = 0, slots } = pool.status ?? {};
+  const { replicas = 0, slots, recentFailures } = pool.status ?? {};
   if (isStale(pool.metadata, context)) return unknownWithoutOperator(`whether WorkerPool ${name} has work`);
   if (replicas === 0) return { sentence: `there is no work for WorkerPool ${name}, so it has no pods` };
   const busy = slots === undefined ? '' : `, and ${slotsText(pool)}`;
-  const state =
-    memoryDeathsOf(pool, context).length + ejectionTroubles(pool).length === 0 ? 'is running normally:' : 'has';
+  const faults = [memoryDeathsOf(pool, context), ejectionTroubles(pool), recentFailures].flat().filter(Boolean);
+  const state = faults.length === 0 ? 'is running normally:' : 'has';
   return (
     restartsCause(pool) ??
     startingPodsCause(pool, context) ?? {

@@ -52,6 +52,8 @@ function observedPoolOf({ metadata, spec, status = {} }: WorkerPool): ObservedPo
       expiredTasks: status.expiredTasks,
       podStart: status.podStart,
       gpuUse: status.gpuUse,
+      releaseHealth: status.releaseHealth?.verdict && status.releaseHealth,
+      recentFailures: status.recentFailures,
     }),
   };
 }

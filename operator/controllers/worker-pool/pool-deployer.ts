@@ -18,6 +18,7 @@ import { type ConnectionVersion, connectionVersionFor, connectionVersionIn } fro
 import { buildDeployment } from '../../desired/deployment.ts';
 import { withGpuVariable } from '../../desired/gpu-variable.ts';
 import { keepTemplate } from '../../desired/keep-template.ts';
+import { rolloutIn } from '../../desired/quota-rollout.ts';
 import { withReadinessProbe } from '../../desired/readiness-probe.ts';
 import { securityPolicyOf } from '../../desired/workload/follow-workload.ts';
 import { buildWithWorkload } from '../../desired/workload/workload-deployment.ts';
@@ -47,9 +48,12 @@ export class PoolDeployer {
   }
 
   async apply(pool: WorkerPool, state: PoolState, seen: PoolObservation, replicas: number): Promise<DeployResult> {
-    await state.rollout.observe(pool, seen.deployment);
+    const release = state.guard.releaseToRestore;
+    const isAllowed = (earlier: Deployment): boolean => !this.#isForbidden(pool, earlier);
+    await state.rollout.observe(pool, seen.deployment, release === undefined ? undefined : { release, isAllowed });
     const applied = await this.#applyTemplate(pool, state, seen, replicas);
-    if (applied.ok) return { deployment: applied.value };
+    if (applied.ok) return { deployment: applied.value, ...defined({ problem: state.guard.problemOf(pool) }) };
+    state.rollout.noteRefusal(applied.error, seen.deployment);
     const [problem, { deployment, queues, currentReplicas }] = [applied.error, seen];
     if (deployment === undefined || !isOwnedBy(deployment, pool) || !mayResize(problem, seen)) return { problem };
     if (!queues.ok || this.#isForbidden(pool, deployment)) {
@@ -140,6 +144,7 @@ export class PoolDeployer {
           isWorking: () =>
             !isTemplateBroken &&
             !hasLostPermission(deployment, securityPolicyOf(pool, this.#deps.config)) &&
+            rolloutIn(deployment)?.isUndone !== true &&
             state.idleness.isWorking(idlenessInputsOf(pool, seen), this.#deps.nowMs()),
         });
         return state.applier.apply(forRollout(adjusted), { existing: deployment, ownerUid: pool.metadata.uid });

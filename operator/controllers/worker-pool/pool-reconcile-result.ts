@@ -9,6 +9,7 @@ import type { ScaleInWait } from '#core/scaling/scale-in.ts';
 import type { PoolProblem } from '../../conditions/pool-ready-facts.ts';
 import type { Deployment } from '../../observed/observed-objects.ts';
 import type { PoolObservation } from './pool-observation.ts';
+import type { FailureStatus } from './release-guard.ts';
 
 /** What one reconcile of a WorkerPool observed, decided and did. The pool's status is built from it. */
 export interface PoolReconcileResult {
@@ -32,6 +33,7 @@ export interface PoolReconcileResult {
   readonly expiredTasks?: ExpiredTasksStatus;
   readonly template?: TemplateStatus;
   readonly ejections?: PodEjection[];
+  readonly failures?: FailureStatus;
   readonly image: string;
   readonly problem?: PoolProblem;
 }

@@ -2,16 +2,20 @@
 // errors of earlier pod templates out of the pool's status.
 import { defined } from '#core/base/defined.ts';
 import { canonicalJson } from '#core/base/json-text.ts';
+import type { ReleaseFacts } from '#core/release-health/judge-release.ts';
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
 import { fieldManager } from '#io/kube/apply.ts';
 import { keyOf } from '#io/kube/object.ts';
 import { objectPath, resources } from '#io/kube/resource.ts';
+import { isTemplateRefusal, type PoolProblem } from '../../conditions/pool-ready-facts.ts';
 import { isOpenToWorkers } from '../../connections/connection-state.ts';
 import { removesOldPodsFirst, type DesiredDeployment } from '../../desired/deployment.ts';
 import { digestOf } from '../../desired/digest.ts';
 import {
   advanceRollout,
+  afterUndo,
   forNextRelease,
+  isRestoreFailing,
   lastRestartOf,
   restartedAtAnnotation,
   restartedAtIn,
@@ -20,6 +24,7 @@ import {
   settledAfterMs,
   startRollout,
   troubleOf,
+  undoneRollout,
   withQuotaRollout,
   type QuotaRollout,
   type RolloutFacts,
@@ -42,7 +47,7 @@ import type { PodAnnotator } from './pod-annotator.ts';
 import type { PoolObservation } from './pool-observation.ts';
 import type { PoolReconcileResult } from './pool-reconcile-result.ts';
 import { rolloutFactsOf, rolloutProblemOf } from './rollout-facts.ts';
-import { templateHashOf } from '../../observed/releases/release.ts';
+import { releaseOfTemplate, templateHashOf } from '../../observed/releases/release.ts';
 import { withUnservedQueue } from './unserved-queue.ts';
 
 const troubleRecheckMs = 1_000;
@@ -54,6 +59,13 @@ export interface RolloutTarget {
   readonly replicas: number;
   readonly image: string;
   readonly connectionVersion?: string;
+}
+
+/** The release whose template a pool must get back, because its own has failed tasks. */
+export interface RestoreRequest {
+  readonly release: string;
+  /** Whether the operator's policy still allows the pods of a ReplicaSet. */
+  readonly isAllowed: (set: Deployment) => boolean;
 }
 
 export class PoolRollout {
@@ -69,6 +81,8 @@ export class PoolRollout {
   #removesFirst = false;
   /** The last ReplicaSet whose pods worked. An idle pod may be gone before a reconcile sees it terminate. */
   #lastWorking: string | undefined;
+  #request: RestoreRequest | undefined;
+  #restoreProblem: ReleaseFacts['restoreProblem'];
 
   constructor(deps: Deps, annotator: PodAnnotator) {
     this.#deps = deps;
@@ -77,19 +91,33 @@ export class PoolRollout {
     this.#failedMounts = new EventReader(deps.client, 'FailedMount');
   }
 
+  /** What kept the last reconcile from undoing the release. */
+  get restoreProblem(): ReleaseFacts['restoreProblem'] {
+    return this.#restoreProblem;
+  }
+
+  /** Call it if the Deployment could not be applied. */
+  noteRefusal(problem: PoolProblem, deployment: Deployment | undefined): void {
+    const isRestoring = this.#request !== undefined && rolloutIn(deployment)?.isUndone !== true;
+    if (isRestoring && isTemplateRefusal(problem)) this.#restoreProblem = 'Unavailable';
+  }
+
   recheckAtMs(nowMs: number): number | undefined {
+    if (this.#restoreProblem === 'Unavailable') return nowMs + troubleRecheckMs;
     if (this.#sets === undefined) return undefined;
     const isUndecided = nowMs - (this.#trouble?.sinceMs ?? -Infinity) <= settledAfterMs + troubleRecheckMs;
     return isUndecided ? nowMs + troubleRecheckMs : this.#reader.rereadAtMs;
   }
 
   /** Call it first in each reconcile. */
-  async observe(pool: WorkerPool, deployment: Deployment | undefined): Promise<void> {
+  async observe(pool: WorkerPool, deployment: Deployment | undefined, request?: RestoreRequest): Promise<void> {
+    this.#request = request;
     const pods = this.#podsOf(pool);
     this.#removesFirst = removesOldPodsFirst(pool, isUnderKueue(deployment, pods));
     this.#lastWorking = deployment && lastWorkingOf(deployment, pods, this.#lastWorking);
     const isNeeded = deployment !== undefined && this.#needsReplicaSets(deployment, pods);
     this.#sets = isNeeded ? await this.#reader.read(deployment, this.#deps.nowMs()) : undefined;
+    this.#restoreProblem = request && !this.#templateToRestore(deployment) ? 'Unavailable' : undefined;
     if (this.#sets !== undefined) return;
     [this.#facts, this.#trouble] = [undefined, undefined];
     if (!isNeeded) this.#reader.forget();
@@ -119,7 +147,9 @@ export class PoolRollout {
     const next = this.#decide(deployment, releaseOf(pool, restartedAt, target), this.#facts);
     const rollout = next && { ...next, ...defined({ restartedAt }) };
     if (rollout?.step === 'Replacing' && rolloutIn(deployment)?.step === 'Refused') await this.#protectBusyPods(seen);
-    const previous = [sets.current, ...sets.earlier].find(({ metadata }) => metadata.name === rollout?.previous);
+    const previous =
+      this.#templateToRestore(deployment) ??
+      [sets.current, ...sets.earlier].find(({ metadata }) => metadata.name === rollout?.previous);
     await this.#alignRestart(deployment, restartedAt, previous);
     return (desired) => withQuotaRollout(desired, rollout, previous);
   }
@@ -146,7 +176,7 @@ export class PoolRollout {
   }
 
   #needsReplicaSets(deployment: Deployment, pods: readonly Pod[]): boolean {
-    if (rolloutIn(deployment) !== undefined || mayShowEarlierErrors(deployment, pods)) return true;
+    if ((this.#request ?? rolloutIn(deployment)) !== undefined || mayShowEarlierErrors(deployment, pods)) return true;
     const names = [this.#lastWorking, ...pods.filter((pod) => !isEndedPod(pod)).map(replicaSetOf)];
     return this.#removesFirst && new Set(names.filter((name) => name !== undefined)).size > 1;
   }
@@ -162,11 +192,36 @@ export class PoolRollout {
 
   #decide(deployment: Deployment, release: string, facts: RolloutFacts): QuotaRollout | undefined {
     const known = rolloutIn(deployment);
+    const toRestore = this.#templateToRestore(deployment);
+    if (toRestore !== undefined) return this.#undo(deployment, { release, previous: toRestore.metadata.name }, facts);
+    return known?.isUndone === true ? afterUndo(known, release, facts) : this.#advance(deployment, release, facts);
+  }
+
+  #advance(deployment: Deployment, release: string, facts: RolloutFacts): QuotaRollout | undefined {
+    const known = rolloutIn(deployment);
     if (facts.replicas === 0) return rolloutAtZero(known, release, facts);
     if (known !== undefined && known.release !== release) return forNextRelease(known, release, facts);
     if (observedGenerationOf(deployment.status) < (deployment.metadata.generation ?? 0)) return known;
     const troubleMs = this.#timeTrouble(known, facts);
     return known === undefined ? startRollout(release, facts) : advanceRollout(known, facts, troubleMs);
+  }
+
+  #undo(deployment: Deployment, target: Pick<QuotaRollout, 'release' | 'previous'>, facts: RolloutFacts): QuotaRollout {
+    const known = rolloutIn(deployment);
+    const isSeen = observedGenerationOf(deployment.status) >= (deployment.metadata.generation ?? 0);
+    const troubleMs = isSeen && known?.isUndone === true ? this.#timeTrouble(known, facts) : undefined;
+    if (isRestoreFailing(facts, troubleMs ?? 0)) this.#restoreProblem = 'CannotStart';
+    return undoneRollout(known, target, facts, troubleMs);
+  }
+
+  /** The latest ReplicaSet of the release to restore. A paused Deployment would accept its template, and do nothing. */
+  #templateToRestore(deployment: Deployment | undefined): Deployment | undefined {
+    const sets = this.#sets;
+    const request = this.#request;
+    if (deployment === undefined || sets === undefined || request === undefined) return undefined;
+    if (deployment.spec?.paused === true && rolloutIn(deployment)?.isUndone !== true) return undefined;
+    const found = [sets.current, ...sets.earlier].find((set) => releaseOfTemplate(set, deployment) === request.release);
+    return found !== undefined && request.isAllowed(found) ? found : undefined;
   }
 
   /**

@@ -20,6 +20,7 @@ import { EvictionAnnotations } from './eviction-annotations.ts';
 import { PodStartTimer } from './pod-start-timer.ts';
 import type { Decisions } from './scaling-decision.ts';
 import { PoolRollout } from './pool-rollout.ts';
+import { ReleaseGuard } from './release-guard.ts';
 import { SecretRefresh } from './secret-refresh.ts';
 import { TemplateVerifier } from './template-verifier.ts';
 import { UnusedPodCounter } from './unused-pod-counter.ts';
@@ -37,6 +38,7 @@ export interface PoolState {
   readonly evictionAnnotations: EvictionAnnotations;
   readonly otherScaler: OtherScalerDetector;
   readonly rollout: PoolRollout;
+  readonly guard: ReleaseGuard;
   readonly secretRefresh: SecretRefresh;
   readonly online: OnlineWorkers;
   readonly unresponsive: UnresponsivePods;
@@ -73,6 +75,7 @@ export function newPoolState(uid: string, deps: ControllerDeps, annotator: PodAn
     evictionAnnotations: new EvictionAnnotations(annotator, log),
     otherScaler: new OtherScalerDetector(client),
     rollout: new PoolRollout(deps, annotator),
+    guard: new ReleaseGuard(deps),
     secretRefresh: new SecretRefresh(annotator),
     online: new OnlineWorkers(),
     unresponsive: new UnresponsivePods(),

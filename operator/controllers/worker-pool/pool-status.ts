@@ -62,7 +62,8 @@ export function buildPoolStatus(
     readyReplicas: readyReplicasOf(pass),
     ...defined({ slots: pass.seen.slots, deviceTime, podStart: shownPodStart(pool, pass), ahead: pass.ahead }),
     ...defined({ keyRulesVersion: pass.seen.keyRulesVersion, continuesCanvases: pass.seen.continuesCanvases }),
-    ...defined({ template: pass.template, startup: pass.seen.startup, ejections: pass.ejections }),
+    ...defined({ template: templateStatusOf(pass), startup: pass.seen.startup, ejections: pass.ejections }),
+    ...pass.failures,
     ...policyStatusOf(pass),
     ...gpuStatusOf(pass, gpuUse),
     ...defined({ remoteControl: pass.seen.remoteControl, wrongClocks: pass.seen.wrongClocks }),
@@ -70,6 +71,20 @@ export function buildPoolStatus(
     ...defined({ beat: status?.beat, workload: status?.workload }),
     ...decisions,
   };
+}
+
+/** The verdict on the release's tasks takes the place of that on its start. */
+function templateStatusOf({ template, failures }: PoolReconcileResult): WorkerPoolStatus['template'] {
+  const verdict = failures?.releaseHealth?.verdict;
+  return template && (verdict === 'Failing' || verdict === 'Undone')
+    ? { hash: template.hash, state: verdict }
+    : template;
+}
+
+/** A failing release comes before the ejections that it causes. */
+function taskFailureReasonOf(pass: PoolReconcileResult): string | undefined {
+  const isFailing = pass.failures?.releaseHealth?.verdict === 'Failing' && pass.problem === undefined;
+  return isFailing ? 'ReleaseFailing' : ejectionReasonOf(pass);
 }
 
 function policyStatusOf({ adaptive, unusedPods, expiredTasks }: PoolReconcileResult): Partial<WorkerPoolStatus> {
@@ -107,7 +122,7 @@ function whyOf(
   { lastDecision }: Decisions,
 ): string {
   return (
-    ejectionReasonOf(pass) ??
+    taskFailureReasonOf(pass) ??
     faultInConditions({ status: { conditions } })?.reason ??
     gpuReasonOf(pass) ??
     beatReasonOf(pool) ??

@@ -119,8 +119,14 @@ export class TemplateVerifier {
 
 function recordIn(status: TemplateStatus | undefined): TemplateRecord | undefined {
   if (status === undefined) return undefined;
-  const { verifyUntil, ...record } = status;
-  return { ...record, ...(verifyUntil === undefined ? {} : { verifyUntilMs: Date.parse(verifyUntil) }) };
+  const { verifyUntil, state, ...record } = status;
+  // A release that has failed tasks has had a pod. `ReleaseGuard` remembers its verdict.
+  const started = state === 'Failing' || state === 'Undone' ? 'Verified' : state;
+  return {
+    ...record,
+    state: started,
+    ...(verifyUntil === undefined ? {} : { verifyUntilMs: Date.parse(verifyUntil) }),
+  };
 }
 
 /** A quota that is used up, and the rules of a queue, say nothing about the template. */

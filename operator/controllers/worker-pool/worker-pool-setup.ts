@@ -40,6 +40,7 @@ export function createWorkerPoolController(deps: ControllerDeps): ControllerSetu
       forecasts.onChange = (key) => running.enqueue(key);
       expiringForecasts.onChange = forecasts.onChange;
       deps.expiredTasks.onChange = forecasts.onChange;
+      deps.poolOutcomes.onChange = forecasts.onChange;
       deviceClaims.onChange = (namespace) => {
         for (const pool of deps.reflectors.workerPools.group(namespace))
           if (isAdaptive(pool) && pool.spec.accelerator !== undefined) running.enqueue(keyOf(pool));

@@ -10,6 +10,7 @@ import { judgeStuck } from '../../conditions/pool-stuck.ts';
 import type { PoolProblem } from '../../conditions/pool-ready-facts.ts';
 import { failureOf, type ConnectionState } from '../../connections/connection-state.ts';
 import type { Controller, Requeue } from '../../control/controller.ts';
+import { lastRestartOf } from '../../desired/quota-rollout.ts';
 import type { LastTaskTimes } from '../../observed/workers/last-task-times.ts';
 import { findRuntimeConflict } from '../../observed/diagnoses/mixed-runtimes.ts';
 import { poolsNaming } from '../../observed/serving-pools.ts';
@@ -108,6 +109,7 @@ export class WorkerPoolController implements Controller {
       untilMs(this.#deps.expiredTasks.recheckAtMs(key), nowMs),
       untilMs(state.secretRefresh.waitsUntilMs(nowMs), nowMs),
       untilMs(state.rollout.recheckAtMs(nowMs), nowMs),
+      untilMs(state.guard.recheckAtMs(nowMs), nowMs),
       untilMs(state.launcher.recheckAtMs(nowMs), nowMs),
       untilMs(state.devices.recheckAtMs(), nowMs),
       untilMs(state.ejections.recheckAtMs(), nowMs),
@@ -156,6 +158,7 @@ export class WorkerPoolController implements Controller {
       replicas,
       recheckAtMs,
       image: this.#deployer.imageOf(pool),
+      failures: state.guard.status,
       ...defined({ deployment: applied.deployment ?? existing, problem, waitsFor, otherScaler, podStart, unusedPods }),
       ...defined({ adaptive: memory.adaptive, ahead: aheadStatusOf(memory.ahead) }),
       ...defined({
@@ -168,6 +171,9 @@ export class WorkerPoolController implements Controller {
   async #apply(pool: WorkerPool, state: PoolState, seen: PoolObservation, decision: SizeDecision) {
     const { replicas } = decision;
     await this.#scaleIn.prepare(seen, decision);
+    const restartedAt = seen.deployment && lastRestartOf(seen.deployment);
+    const { restoreProblem } = state.rollout;
+    state.guard.judge(pool, { image: this.#deployer.imageOf(pool), restartedAt, restoreProblem }, this.#deps.nowMs());
     const applied = await this.#deployer.apply(pool, state, seen, replicas);
     state.sizeMemory = memoryAfterApply(
       decision,
@@ -192,6 +198,7 @@ export class WorkerPoolController implements Controller {
     // These are not part of the state, because other pools and controllers read them.
     this.#deps.stuckPools.forget(key);
     this.#deps.expiredTasks.forget(key);
+    this.#deps.poolOutcomes.forget(key);
     this.#deps.taskTimes.forget(key);
     this.#deps.lastTasks.forget(key);
     this.#deps.deviceClaims.forget(key);

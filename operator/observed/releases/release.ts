@@ -21,6 +21,7 @@ const firstReleaseAnnotation = 'arpeggio.dev/first-release';
 export function templateHashOf(spec: WorkerPoolSpec): string {
   const { autoscaling: _a, replicas: _r, paused: _p, preference: _f, verifyTemplate: _v, celery, ...ofPods } = spec;
   const { beat: _beat, ...ofWorker } = celery ?? {};
+  delete ofPods.undoFailingRelease;
   return digestOf(canonicalJson({ ...ofPods, celery: ofWorker }));
 }
 

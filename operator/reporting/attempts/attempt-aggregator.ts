@@ -3,6 +3,8 @@
 // reporting.
 import { judgeLiveness, type LivenessVerdict } from '#core/attempts/aggregate/unresponsive-worker.ts';
 import type { TrackedWorker } from '#core/attempts/aggregate/track-worker.ts';
+import type { EndedAttempt } from '#core/attempts/aggregate/recorded-attempt.ts';
+import { countedOutcomeOf } from '#core/attempts/aggregate/tally.ts';
 import type { RecordGap } from '#core/attempts/aggregate/record-gaps.ts';
 import { podNameOf, type AttemptEventBatch } from '#core/attempts/event-batch.ts';
 import type { NamespaceAggregationContext } from '#io/attempts/aggregate-namespace.ts';
@@ -12,6 +14,7 @@ import { AttemptEventReader } from '#io/attempts/attempt-event-reader.ts';
 import type { OpenConnection } from '../../connections/connection-state.ts';
 import { CostAggregator, costScopesOf, type CostAggregatorDeps } from '../cost/cost-aggregator.ts';
 import type { ExpiredTasks } from '../../observed/diagnoses/expired-tasks.ts';
+import type { PoolOutcomes } from '../../observed/releases/pool-outcomes.ts';
 import { readNamespaceUid } from '../../observed/namespace-uids.ts';
 import { NonReportingWorkers } from './non-reporting-workers.ts';
 import { QueueDiagnoser, type QueueDiagnoserDeps } from './queue-diagnoser.ts';
@@ -25,6 +28,7 @@ export interface AttemptAggregatorOptions extends CostAggregatorDeps {
   readonly sharedConnections: readonly (readonly string[])[];
   readonly recordsMaxAgeMs?: number;
   readonly expiredTasks?: Pick<ExpiredTasks, 'recordAttempts'>;
+  readonly poolOutcomes?: Pick<PoolOutcomes, 'record'>;
   /** Without it, backlogs are not diagnosed. */
   readonly diagnosing?: QueueDiagnoserDeps;
 }
@@ -127,7 +131,21 @@ export class AttemptAggregator {
     this.#isBehind = hasMore;
     for (const namespace of new Set(users.map(({ ref }) => ref.namespace)))
       telemetry?.recordRead(namespace, gaps.filter((gap) => ['', namespace].includes(gap.namespace)).length);
+    for (const [namespace, byName] of ended) await this.#reportOutcomes(namespace, users, byName);
     return hasMore;
+  }
+
+  async #reportOutcomes(
+    namespace: string,
+    users: readonly OpenConnection[],
+    byName: ReadonlyMap<string, readonly EndedAttempt[]>,
+  ): Promise<void> {
+    const { poolOutcomes } = this.#options;
+    if (poolOutcomes === undefined) return;
+    const hasFailed = ({ state }: EndedAttempt): boolean => countedOutcomeOf(state) === 'failed';
+    const failed = [...byName].flatMap(([task, attempts]) => (attempts.some(hasFailed) ? task : []));
+    const profiles = await (await this.#storeOf(namespace, users)).read('profiles', failed);
+    poolOutcomes.record(namespace, byName, profiles, this.#options.nowMs());
   }
 
   /** Checks the workers that have written no events, and diagnoses the queues. */

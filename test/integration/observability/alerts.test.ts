@@ -149,6 +149,16 @@ const rows: readonly Row[] = [
     labels: ofPool,
   },
   {
+    alert: 'ArpeggioReleaseFails',
+    fires: {
+      [`arpeggio_pool_release_failures{${pool},task="t",release="i:2",failed_before="0 of 9",state="Undone"}`]: '5x100',
+    },
+    silent: {
+      [`arpeggio_pool_release_failures{${pool},task="t",release="i:2",failed_before="0 of 9",state="Undone"}`]: '5x10',
+    },
+    labels: { ...ofPool, task: 't', release: 'i:2', failed_before: '0 of 9', state: 'Undone' },
+  },
+  {
     alert: 'ArpeggioPodsUnschedulable',
     fires: { [`arpeggio_pool_condition{${pool},condition="PodsSchedulable"}`]: '0x100' },
     silent: { [`arpeggio_pool_condition{${pool},condition="PodsSchedulable"}`]: '1x100' },

@@ -40,6 +40,7 @@ export async function openPoolLab(
   const pool = async () => (await api.expect('GET', poolPath)) as WorkerPool;
   return {
     space,
+    connection,
     redis,
     kubectl,
     path,

@@ -203,6 +203,10 @@ describe('the metrics', () => {
       const gpuUse = { meanPercent: 0, peakMemoryBytes: 0, sampledSeconds: 2, untouchedSeconds: 2, since: '' };
       const workerPools = objects.workerPools.map((each) => ({ ...each, status: { ejections, gpuFaults, gpuUse } }));
       setClusterGauges({ taskQueues: keyed, workerPools, workflows: [] }, nowMs, set);
+      const counts = { failed: 5, total: 5 };
+      const tasks = [{ name: 'train', errorType: 'Boom', lastFailedAt: '', ...counts, before: counts }];
+      const releaseHealth = { release: 'b', image: 'model:2', verdict: 'Undone' as const, tasks };
+      setTroubleGauges({ pools: workerPools.map((each) => ({ ...each, status: { releaseHealth } })) }, set);
       setTroubleGauges(
         { schedules: [{ ...schedule, spec: {}, status: { failing: { runs: 2, workflow: 'w', message: '' } } }] },
         set,

@@ -47,6 +47,7 @@ async function aCluster(waiting = 0) {
     stalled: silent,
     stuckPools: silent,
     expiredTasks: {},
+    poolOutcomes: {},
     nowMs: () => 0,
     config: {},
     silent,

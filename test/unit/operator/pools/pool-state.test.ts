@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
 import { WorkerPoolController } from '#operator/controllers/worker-pool/worker-pool.ts';
 import { DeviceClaims } from '#operator/observed/device-claims.ts';
+import { PoolOutcomes } from '#operator/observed/releases/pool-outcomes.ts';
 import { ExpiredTasks } from '#operator/observed/diagnoses/expired-tasks.ts';
 import { StuckPools } from '#operator/observed/diagnoses/stuck-pools.ts';
 
@@ -26,10 +27,11 @@ async function countedSince(uids: readonly (string | undefined)[]): Promise<numb
       deployments: { get: () => ({ metadata: {}, spec: { replicas: 0 } }) },
       pods: { group: () => [] },
     },
-    config: {},
+    config: { workerImage: 'worker:1' },
     heldPods: { setHolds: () => undefined },
     deviceClaims: new DeviceClaims(),
     expiredTasks: new ExpiredTasks(),
+    poolOutcomes: new PoolOutcomes(),
     stuckPools: new StuckPools(),
     taskTimes: { meanOf: () => undefined, forget: () => undefined },
     lastTasks: { forget: () => undefined },

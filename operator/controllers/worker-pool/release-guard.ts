@@ -1,0 +1,121 @@
+// Maintains `status.releaseHealth` and `status.recentFailures` of one WorkerPool, and tells its rollout which release to
+// restore. `core/release-health/` makes the decisions.
+import { defined } from '#core/base/defined.ts';
+import { isSameJson } from '#core/base/same-json.ts';
+import { healthOfRelease, judgeRelease, type ReleaseFacts } from '#core/release-health/judge-release.ts';
+import { RecentOutcomes } from '#core/release-health/recent-outcomes.ts';
+import { ReleaseEvidence } from '#core/release-health/release-evidence.ts';
+import type { WorkerPoolEventReason } from '#core/resources/reasons.ts';
+import { failureLimits, type RecentFailures, type ReleaseHealth } from '#core/resources/worker-pool/release-health.ts';
+import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
+import { describeFailingRelease, describeResumedRelease } from '#core/why/pools/failing-tasks.ts';
+import { describeUndoneRelease } from '#core/why/pools/failing-tasks.ts';
+import { previousTemplateMessage } from '#core/why/pools/previous-template.ts';
+import { keyOf } from '#io/kube/object.ts';
+import { resources } from '#io/kube/resource.ts';
+import type { PoolProblem } from '../../conditions/pool-ready-facts.ts';
+import type { TaskOutcomes } from '../../observed/releases/pool-outcomes.ts';
+import { templateHashOf } from '../../observed/releases/release.ts';
+import type { ControllerDeps } from '../controller-deps.ts';
+
+/** What is shown expires, and a second try becomes due, without any event. */
+const recheckMs = 30_000;
+
+type Deps = Pick<ControllerDeps, 'events' | 'nowMs' | 'poolOutcomes'>;
+
+export interface GuardedPool extends Pick<ReleaseFacts, 'restartedAt' | 'restoreProblem'> {
+  readonly image: string;
+}
+
+export interface FailureStatus {
+  readonly releaseHealth?: ReleaseHealth;
+  readonly recentFailures?: RecentFailures;
+}
+
+interface Tracked {
+  readonly evidence: ReleaseEvidence;
+  readonly recent: RecentOutcomes;
+  health: ReleaseHealth;
+  recentFailures?: RecentFailures | undefined;
+}
+
+/** A new leader continues from status. */
+export class ReleaseGuard {
+  readonly #deps: Deps;
+  #tracked: Tracked | undefined;
+
+  constructor(deps: Deps) {
+    this.#deps = deps;
+  }
+
+  /** The id of the release whose template the Deployment must have instead of the spec's. */
+  get releaseToRestore(): string | undefined {
+    const { verdict, previous } = { ...this.#tracked?.health };
+    return verdict === 'Undone' ? previous?.release : undefined;
+  }
+
+  get status(): FailureStatus {
+    return defined({ releaseHealth: this.#tracked?.health, recentFailures: this.#tracked?.recentFailures });
+  }
+
+  recheckAtMs(nowMs: number): number | undefined {
+    return (this.#tracked?.health.verdict ?? this.#tracked?.recentFailures) && nowMs + recheckMs;
+  }
+
+  /** Call it in each reconcile, before the Deployment is applied. */
+  judge(pool: WorkerPool, { image, ...facts }: GuardedPool, nowMs: number): void {
+    const current = { release: templateHashOf(pool.spec), image: image.slice(0, failureLimits.imageCharacters) };
+    const tracked = (this.#tracked ??= this.#track(pool, current));
+    const { evidence, recent } = tracked;
+    const known = healthOfRelease(tracked.health, current);
+    evidence.follow(known);
+    const seen = { tasks: evidence.failingTasks(nowMs), firstSuccessAtMs: evidence.firstSuccessAtMs };
+    tracked.health = judgeRelease(known, { ...facts, ...seen, mayUndo: pool.spec.undoFailingRelease === true }, nowMs);
+    tracked.recentFailures = recent.statusAt(nowMs);
+    evidence.follow(tracked.health);
+    if (tracked.health.verdict !== known.verdict) this.#recordVerdict(pool, tracked.health);
+  }
+
+  /** The problem that the condition `Ready` shows while the release is undone. */
+  problemOf({ metadata }: WorkerPool): PoolProblem | undefined {
+    const health = this.#tracked?.health;
+    if (health?.verdict !== 'Undone') return undefined;
+    return { reason: 'ReleaseUndone', message: previousTemplateMessage(describeUndoneRelease(health, metadata)) };
+  }
+
+  #track(pool: WorkerPool, current: ReleaseHealth): Tracked {
+    const { releaseHealth: health = current, recentFailures } = pool.status ?? {};
+    const tracked = { health, evidence: new ReleaseEvidence(health), recent: new RecentOutcomes(recentFailures) };
+    this.#deps.poolOutcomes.listen(keyOf(pool), (tasks) => this.#add(tracked, tasks));
+    return tracked;
+  }
+
+  /** Returns whether status is out of date. Tasks that end as usual cost no reconcile. */
+  #add({ evidence, recent, health, recentFailures }: Tracked, tasks: readonly TaskOutcomes[]): boolean {
+    for (const { outcomes, stored } of tasks) if (outcomes[0]) evidence.add(outcomes[0].task, outcomes, stored);
+    recent.add(tasks.flatMap(({ outcomes }) => outcomes));
+    const nowMs = this.#deps.nowMs();
+    const isFirstSuccess =
+      (health.workingSince ?? health.tasks) === undefined && evidence.firstSuccessAtMs !== undefined;
+    const shown = [health.tasks ?? [], recentFailures ?? null];
+    return isFirstSuccess || !isSameJson(shown, [evidence.failingTasks(nowMs), recent.statusAt(nowMs) ?? null]);
+  }
+
+  #recordVerdict(pool: WorkerPool, health: ReleaseHealth): void {
+    const { verdict } = health;
+    if (verdict === undefined) return;
+    const describe = {
+      Failing: describeFailingRelease,
+      Undone: describeUndoneRelease,
+      Resumed: describeResumedRelease,
+    };
+    this.#deps.events.recordEvent({
+      resource: resources.workerPools,
+      regarding: pool,
+      type: verdict === 'Resumed' ? 'Normal' : 'Warning',
+      reason: `Release${verdict}` satisfies WorkerPoolEventReason,
+      action: 'JudgeRelease',
+      message: describe[verdict](health, pool.metadata),
+    });
+  }
+}

@@ -1,0 +1,43 @@
+// Passes the outcomes of tasks from the aggregator of attempt events to the controller of the pool that ran them.
+import type { EndedAttempt } from '#core/attempts/aggregate/recorded-attempt.ts';
+import type { ReleaseTally, TaskProfile } from '#core/attempts/aggregate/task-profile.ts';
+import { outcomesOf, type TaskOutcome } from '#core/release-health/task-outcome.ts';
+
+export interface TaskOutcomes {
+  readonly outcomes: readonly TaskOutcome[];
+  /** The pool's stored counts of the task for each release. Read only if an attempt of the task has just failed. */
+  readonly stored: readonly ReleaseTally[] | undefined;
+}
+
+/** Returns whether the pool must be reconciled. */
+export type OutcomeListener = (tasks: readonly TaskOutcomes[]) => boolean;
+
+export class PoolOutcomes {
+  readonly #listeners = new Map<string, OutcomeListener>();
+  onChange: (poolKey: string) => void = () => undefined;
+
+  listen(poolKey: string, listener: OutcomeListener): void {
+    this.#listeners.set(poolKey, listener);
+  }
+
+  forget(poolKey: string): void {
+    this.#listeners.delete(poolKey);
+  }
+
+  /** Takes all attempts of one pass at once, so that no verdict rests on a part of them. */
+  record(
+    namespace: string,
+    byName: ReadonlyMap<string, readonly EndedAttempt[]>,
+    profiles: ReadonlyMap<string, TaskProfile>,
+    nowMs: number,
+  ): void {
+    const tasks = [...byName].flatMap(([task, all]) =>
+      [...Map.groupBy(all, ({ at }) => at.pool)].map(([pool, attempts]) => {
+        const stored = profiles.get(task)?.releases.filter((release) => release.pool === pool);
+        return { key: `${namespace}/${pool}`, outcomes: outcomesOf(task, attempts, nowMs), stored };
+      }),
+    );
+    for (const [key, ofPool] of Map.groupBy(tasks, (each) => each.key))
+      if (this.#listeners.get(key)?.(ofPool) === true) this.onChange(key);
+  }
+}

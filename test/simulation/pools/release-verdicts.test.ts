@@ -1,0 +1,36 @@
+import { expect, test } from 'vitest';
+import { ReleaseWorld, type ReleaseWorldOptions } from '../../../tools/simulation/release-health/release-world.ts';
+import { isFullRun } from '../../support/vitest/full-run.ts';
+
+const worlds = isFullRun ? 3_000 : 200;
+const slowly = { timeout: 600_000 };
+
+function run(count: number, options: Omit<ReleaseWorldOptions, 'seed'>) {
+  return Array.from({ length: count }, (_, at) => ({
+    seed: at + 1,
+    ...new ReleaseWorld({ ...options, seed: at + 1 }).run(),
+  }));
+}
+
+test('with random failures and outages, at most 1 healthy release in 100 is undone, and none stays so', slowly, () => {
+  const results = run(worlds, { outages: 'Random' });
+  expect(results.filter(({ wasUndone }) => wasUndone).length).toBeLessThanOrEqual(worlds / 100);
+  expect(results.filter(({ staysUndone }) => staysUndone)).toEqual([]);
+});
+
+test('no healthy release stays undone after an outage that begins as its first pod starts', slowly, () => {
+  const results = run(worlds / 4, { outages: 'AtRelease' });
+  expect(results.filter(({ wasUndone }) => wasUndone).length).toBeGreaterThan(0);
+  expect(results.filter(({ staysUndone }) => staysUndone)).toEqual([]);
+});
+
+test.for(['ModuleNotFoundError()', 'TypeError()'])(
+  'a release that fails a task with %s stays undone',
+  slowly,
+  (bug) => {
+    // The others are slow pools in which the task had run too rarely before the release.
+    const undone = run(worlds / 10, { outages: 'None', bug }).filter(({ staysUndone }) => staysUndone);
+    expect(undone.length).toBeGreaterThanOrEqual(0.95 * (worlds / 10));
+    expect(undone.filter(({ bugFailures }) => bugFailures <= 15).length).toBeGreaterThanOrEqual(0.8 * undone.length);
+  },
+);
