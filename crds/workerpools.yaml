@@ -3826,6 +3826,10 @@ spec:
                   description: If true, a pool that autoscaling has scaled to zero starts one pod whenever its pod template changes, so that a broken release shows at once. The pod is removed when it is ready, or after ten minutes unless it is loading. A paused pool starts none, nor does an upgrade of the operator. The default is false.
                   type: boolean
                   nullable: true
+                undoFailingRelease:
+                  description: If true, a release that fails tasks which worked before is stopped, and the previous pod template is restored until the template changes again or the Deployment is restarted. If the previous release fails those tasks too, the rollout is resumed. Unless ejection is disabled, a pod whose first five attempts of a task fail waits 15 seconds for the verdict. Changing this field replaces the pods. The default is false, because old code may not fit a migrated database.
+                  type: boolean
+                  nullable: true
                 preference:
                   description: The rank of this pool among pools that serve the same queue. The pool with the highest number gets the work, up to its maximum size, and the next pool gets the rest. The next pool also takes over when a pool cannot run its pods. The default is 0.
                   type: integer
@@ -3924,7 +3928,9 @@ spec:
                         - Unverified
                         - Verified
                         - Failed
-                      description: 'Verified: a pod of this template has been ready. Failed: one could not start, and none has been ready. Unverified: neither has happened yet.'
+                        - Failing
+                        - Undone
+                      description: 'Verified: a pod of this template has been ready. Failed: one could not start, and none has been ready. Unverified: neither has happened yet. Failing: its pods fail tasks that worked before. Undone: the previous template was restored for that reason. status.releaseHealth has the details of the last two.'
                     failure:
                       description: Why the template failed. Only in the state Failed.
                       type: object
@@ -4037,6 +4043,196 @@ spec:
                   required:
                     - name
                     - observedGeneration
+                releaseHealth:
+                  type: object
+                  properties:
+                    release:
+                      type: string
+                      maxLength: 64
+                      description: The id of the release, as in status.template.hash.
+                    image:
+                      type: string
+                      maxLength: 512
+                      description: The image of its workers.
+                    workingSince:
+                      description: When a task first succeeded on this release.
+                      type: string
+                      maxLength: 64
+                      format: date-time
+                    previous:
+                      description: The last release that worked before this one.
+                      type: object
+                      properties:
+                        release:
+                          type: string
+                          maxLength: 64
+                          description: The id of the release, as in status.template.hash.
+                        image:
+                          type: string
+                          maxLength: 512
+                          description: The image of its workers.
+                      required:
+                        - release
+                        - image
+                    verdict:
+                      description: 'Failing: the release fails tasks that worked before. Undone: the previous one was restored for that reason. Resumed: it was undone, and has been rolled out again within the last hour.'
+                      type: string
+                      enum:
+                        - Failing
+                        - Undone
+                        - Resumed
+                    since:
+                      description: When the verdict was reached.
+                      type: string
+                      maxLength: 64
+                      format: date-time
+                    tasks:
+                      description: The tasks that fail since the release, those with the most failures first.
+                      maxItems: 10
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          name:
+                            type: string
+                            maxLength: 200
+                            description: The name of the task.
+                          errorType:
+                            type: string
+                            maxLength: 200
+                            description: The class of its error.
+                          failed:
+                            type: integer
+                            minimum: 0
+                            maximum: 2147483647
+                            description: How many attempts failed. Those that were retried or lost do not count.
+                            format: int64
+                          total:
+                            type: integer
+                            minimum: 0
+                            maximum: 2147483647
+                            description: How many attempts succeeded or failed.
+                            format: int64
+                          lastFailedAt:
+                            type: string
+                            maxLength: 64
+                            format: date-time
+                            description: When it last failed.
+                          before:
+                            type: object
+                            properties:
+                              failed:
+                                type: integer
+                                minimum: 0
+                                maximum: 2147483647
+                                description: How many attempts failed. Those that were retried or lost do not count.
+                                format: int64
+                              total:
+                                type: integer
+                                minimum: 0
+                                maximum: 2147483647
+                                description: How many attempts succeeded or failed.
+                                format: int64
+                            required:
+                              - failed
+                              - total
+                            description: Its record before the release.
+                          restored:
+                            description: Its first attempts on the previous release after that was restored.
+                            type: object
+                            properties:
+                              failed:
+                                type: integer
+                                minimum: 0
+                                maximum: 2147483647
+                                description: How many attempts failed. Those that were retried or lost do not count.
+                                format: int64
+                              total:
+                                type: integer
+                                minimum: 0
+                                maximum: 2147483647
+                                description: How many attempts succeeded or failed.
+                                format: int64
+                              errorType:
+                                description: The class of the latest error.
+                                type: string
+                                maxLength: 200
+                            required:
+                              - failed
+                              - total
+                          isConclusive:
+                            description: True if code is missing, older pods completed the task between its failures, or a second try failed alike.
+                            type: boolean
+                        required:
+                          - name
+                          - errorType
+                          - failed
+                          - total
+                          - lastFailedAt
+                          - before
+                      x-kubernetes-list-type: atomic
+                    resumedFor:
+                      description: 'Why the release was last rolled out again. BothFail: the previous release failed too. SecondTry: a short outage could explain the failures. Recovered: its last pods completed the tasks. CannotRestore: the previous template is gone, is refused or cannot start, or the Deployment is paused.'
+                      type: string
+                      enum:
+                        - BothFail
+                        - SecondTry
+                        - Recovered
+                        - CannotRestore
+                    secondTryAt:
+                      description: When a release that is undone is rolled out again, unless its failures are conclusive.
+                      type: string
+                      maxLength: 64
+                      format: date-time
+                    undoCount:
+                      description: How often the release has been undone.
+                      type: integer
+                      minimum: 0
+                      maximum: 2147483647
+                      format: int64
+                    restartedAt:
+                      description: The Deployment's last restart before the release was undone.
+                      type: string
+                      maxLength: 200
+                  required:
+                    - release
+                    - image
+                  description: How the tasks of the current release end, compared with the release before it.
+                recentFailures:
+                  type: object
+                  properties:
+                    failed:
+                      type: integer
+                      minimum: 0
+                      maximum: 2147483647
+                      description: How many attempts failed. Those that were retried or lost do not count.
+                      format: int64
+                    total:
+                      type: integer
+                      minimum: 0
+                      maximum: 2147483647
+                      description: How many attempts succeeded or failed.
+                      format: int64
+                    task:
+                      type: string
+                      maxLength: 200
+                      description: The task that failed last.
+                    errorType:
+                      type: string
+                      maxLength: 200
+                      description: The class of its error.
+                    lastFailedAt:
+                      type: string
+                      maxLength: 64
+                      format: date-time
+                      description: When it failed.
+                  required:
+                    - failed
+                    - total
+                    - task
+                    - errorType
+                    - lastFailedAt
+                  description: Present while nearly all of the pool's last ten tasks have failed, for up to an hour after the last.
                 ejections:
                   description: The pods that were ejected in the last day. Those that are still out come first.
                   maxItems: 20

@@ -51,7 +51,9 @@ export interface Config {
   readonly logLevel: string;
   readonly keepLogs: KeepLogsMode;
   /** Undefined if ejection is off. */
-  readonly ejection?: { readonly fatalErrors: readonly FatalError[] } | undefined;
+  readonly ejection?:
+    | { readonly fatalErrors: readonly FatalError[]; readonly pausesForVerdict?: boolean | undefined }
+    | undefined;
   /** Whether tasks that do not say otherwise run in processes instead of threads. */
   readonly ownProcess: boolean;
   /** After how much work a task thread is replaced. */
@@ -100,8 +102,9 @@ export function parseConfig(env: Environment): Config {
 function ejectionOf(env: Environment): Config['ejection'] {
   const text = env['ARPEGGIO_EJECTION'] ?? '{}';
   try {
-    const { enabled = true, fatalErrors = [] } = JSON.parse(text) as { enabled?: boolean; fatalErrors?: FatalError[] };
-    return enabled && env['ARPEGGIO_POD_NAMESPACE'] !== undefined ? { fatalErrors } : undefined;
+    const settings = JSON.parse(text) as { enabled?: boolean; fatalErrors?: FatalError[]; pausesForVerdict?: boolean };
+    const { enabled = true, fatalErrors = [], pausesForVerdict } = settings;
+    return enabled && env['ARPEGGIO_POD_NAMESPACE'] !== undefined ? { fatalErrors, pausesForVerdict } : undefined;
   } catch {
     throw new ConfigError(`ARPEGGIO_EJECTION is ${text}; give the spec.ejection of a WorkerPool as JSON`);
   }

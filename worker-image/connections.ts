@@ -123,7 +123,13 @@ async function trackClockOffset(client: Redis, prefix: string): Promise<() => nu
 
 function ejectionPortsOf(config: Config, client: Redis, { incarnation }: Consumer): EjectionPorts | undefined {
   const { ejection, connection, namespace, pool, podUid: pod } = config;
-  const worker = { prefix: connection.keyPrefix, pool: `${namespace}:${pool}`, pod, incarnation };
+  const worker = {
+    prefix: connection.keyPrefix,
+    pool: `${namespace}:${pool}`,
+    pod,
+    incarnation,
+    pausesForVerdict: ejection?.pausesForVerdict,
+  };
   return ejection && { ...ejection, reportHealth: (report) => reportHealth(client, worker, report) };
 }
 

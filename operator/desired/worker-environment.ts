@@ -25,6 +25,7 @@ export function buildEnvironment(
   runtimeVariables: Readonly<Record<string, string>> = {},
 ): readonly Desired<V1EnvVar>[] {
   const { metadata, spec } = pool;
+  const ejection = spec.undoFailingRelease === true ? { ...spec.ejection, pausesForVerdict: true } : spec.ejection;
   const operatorVariables: Readonly<Record<string, string>> = {
     ARPEGGIO_QUEUES: queueNames.join(','),
     ARPEGGIO_CONCURRENCY: String(spec.concurrency),
@@ -34,7 +35,7 @@ export function buildEnvironment(
     // Only if it is set, so that an upgrade replaces no pods.
     ...(spec.keepLogs === undefined ? {} : { ARPEGGIO_KEEP_LOGS: spec.keepLogs }),
     // The kubelet would expand `$(NAME)` in a message.
-    ...(spec.ejection && { ARPEGGIO_EJECTION: JSON.stringify(spec.ejection).replaceAll('$', String.raw`\u0024`) }),
+    ...(ejection && { ARPEGGIO_EJECTION: JSON.stringify(ejection).replaceAll('$', String.raw`\u0024`) }),
   };
   const fromPod = {
     ARPEGGIO_POD_NAME: 'metadata.name',

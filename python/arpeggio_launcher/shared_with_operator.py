@@ -3285,6 +3285,7 @@ return time[1] * 1000 + math.floor(time[2] / 1000) - offsetMs
 """
 REPORT_HEALTH_LUA = r"""
 """ + _IO_REDIS_BOUNDED_WRITES_LUA + r"""local MIN_STREAK, PAUSE_MS = 3, 1000
+local FAILURES_FOR_VERDICT, VERDICT_PAUSE_MS = {[5] = true, [15] = true}, 15000
 local FIRST_PERIOD_MS, GROWTH, MAX_PERIOD_MS = 15000, 8, 8 * 3600000
 local MAX_SILENCE_MS = 55000
 local YIELD_MS = 4000
@@ -3411,6 +3412,11 @@ elseif outcomes.streak >= (outcomes.pausedStreak or 0) + MIN_STREAK then
 eject(failure, outcomes)
 end
 end
+local function pauseForVerdict(outcomes)
+if outcomes.succeededMs or isOpen(ejection) or not FAILURES_FOR_VERDICT[outcomes.streak] then return end
+ejection.pausedUntilMs = nowMs + VERDICT_PAUSE_MS
+save()
+end
 local function recordFailure(failure)
 local outcomes = read(outcomesKey(worker.pod, failure.task))
 local before = outcomes.streak or (isOpen(ejection) and ejection.task == failure.task and ejection.streak) or 0
@@ -3432,6 +3438,7 @@ local pods = redis.call('ZCARD', poolKey)
 outcomes.compareAtMs = nowMs + math.floor(pods * math.min(pods, MAX_COMPARED) / 10)
 end
 end
+if worker.pausesForVerdict then pauseForVerdict(outcomes) end
 write(outcomesKey(worker.pod, failure.task), outcomes, RECENT_MS)
 end
 local function recordRestart()

@@ -13,7 +13,8 @@ export const undoFailingReleaseSchema = z
   .describe(
     'If true, a release that fails tasks which worked before is stopped, and the previous pod template is restored ' +
       'until the template changes again or the Deployment is restarted. If the previous release fails those tasks ' +
-      'too, the rollout is resumed. The default is false, because old code may not fit a migrated database.',
+      'too, the rollout is resumed. Unless ejection is disabled, a pod whose first five attempts of a task fail waits ' +
+      '15 seconds for the verdict. Changing this field replaces the pods. The default is false, because old code may not fit a migrated database.',
   );
 
 const counts = {

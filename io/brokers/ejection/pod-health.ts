@@ -10,6 +10,8 @@ export interface HealthReporter {
   /** The pod's UID. */
   readonly pod: string;
   readonly incarnation: string;
+  /** Whether the pool has `spec.undoFailingRelease`. */
+  readonly pausesForVerdict?: boolean | undefined;
 }
 
 export interface ReportedFailure {

@@ -9,6 +9,9 @@
 
 -- This many failures in a row pause a pod, and as many more eject it. The pause outlasts a rate limit per second.
 local MIN_STREAK, PAUSE_MS = 3, 1000
+-- A pod whose first attempts of a task all fail pauses after this many, so that the operator can undo its release before
+-- it has failed a whole backlog. `core/release-health/` needs the first number, or in doubt the second.
+local FAILURES_FOR_VERDICT, VERDICT_PAUSE_MS = {[5] = true, [15] = true}, 15000
 -- Each period ends with another failed task if the pod is still broken, so the periods grow quickly.
 local FIRST_PERIOD_MS, GROWTH, MAX_PERIOD_MS = 15000, 8, 8 * 3600000
 -- How long an unconfirmed ejection lasts without a success of a sibling. The pod takes tasks again within a minute.
@@ -182,6 +185,12 @@ local function pauseOrEject(failure, outcomes)
   end
 end
 
+local function pauseForVerdict(outcomes)
+  if outcomes.succeededMs or isOpen(ejection) or not FAILURES_FOR_VERDICT[outcomes.streak] then return end
+  ejection.pausedUntilMs = nowMs + VERDICT_PAUSE_MS
+  save()
+end
+
 local function recordFailure(failure)
   local outcomes = read(outcomesKey(worker.pod, failure.task))
   -- A long ejection outlasts the record of its streak.
@@ -205,6 +214,7 @@ local function recordFailure(failure)
       outcomes.compareAtMs = nowMs + math.floor(pods * math.min(pods, MAX_COMPARED) / 10)
     end
   end
+  if worker.pausesForVerdict then pauseForVerdict(outcomes) end
   write(outcomesKey(worker.pod, failure.task), outcomes, RECENT_MS)
 end
 

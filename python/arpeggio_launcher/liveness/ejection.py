@@ -45,7 +45,13 @@ class Ejection:
         self._limits = limits
         self._script = in_flight.client.register_script(shared.REPORT_HEALTH_LUA)
         pool = f'{pod.namespace}:{pod.worker_pool}'
-        self._worker = {'prefix': in_flight.prefix, 'pool': pool, 'pod': pod.uid, 'incarnation': in_flight.incarnation}
+        self._worker = {
+            'prefix': in_flight.prefix,
+            'pool': pool,
+            'pod': pod.uid,
+            'incarnation': in_flight.incarnation,
+            'pausesForVerdict': bool(pod.ejection.get('pausesForVerdict')),
+        }
         # By task, when its latest unreported successful attempt began.
         self._succeeded: dict[str, float] = {}
         self._retried: deque[str] = deque(maxlen=LIMITS['retriedCalls'])

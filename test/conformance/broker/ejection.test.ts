@@ -17,13 +17,13 @@ beforeEach(async () => {
   await client.flushall();
 });
 
-async function startPod(pod: string, pool = 'ml:gpu') {
+async function startPod(pod: string, pool = 'ml:gpu', pausesForVerdict = false) {
   const incarnation = `${pod}.${await client.incr(`p:arp:i:${pod}`)}`;
   await client.set(`p:arp:w:${incarnation}`, '{}');
   const report = (news: Partial<HealthReport> = {}) => {
     nowMs += 1;
     const texts = [
-      { prefix: 'p:', pool, pod, incarnation },
+      { prefix: 'p:', pool, pod, incarnation, pausesForVerdict },
       { succeeded: {}, retried: [], ...news },
     ];
     return script.run(client, [], [...texts.map((each) => JSON.stringify(each)), nowMs]);
@@ -67,6 +67,25 @@ test('three failures in a row pause a pod, and three more eject it, with a cordo
   expect(cordoned.size).toBe(0);
   expect(ejections?.get('a')).toMatchObject({ state: 'Ejected', error: 'Boom(1)', untilMs: nowMs + 15_000 });
   for (const key of await client.keys('p:arp:health:*')) expect(await client.pttl(key)).toBeGreaterThan(0);
+});
+
+test('in a pool that may undo its release, a pod waits for the verdict after its first 5 and 15 failures', async () => {
+  const pod = await startPod('a', 'ml:gpu', true);
+  const pausedAfter: number[] = [];
+  for (let failures = 1; failures <= 40; failures += 1) {
+    if ((await pod.fail()) !== 'Pause') continue;
+    pausedAfter.push(failures);
+    nowMs += 14_000;
+    expect(await pod.report()).toBe('Pause');
+    nowMs += 1_000;
+  }
+  expect([pausedAfter, (await read()).ejections]).toEqual([[5, 15], undefined]);
+});
+
+test('a pod waits for no verdict if it has completed the task, or its pool does not undo releases', async () => {
+  const [working, other] = [await startPod('a', 'ml:gpu', true), await startPod('b', 'ml:cpu')];
+  await working.succeed();
+  expect([await working.failTimes(5), await other.failTimes(5)]).toEqual(['Serve', 'Serve']);
 });
 
 test.each([
