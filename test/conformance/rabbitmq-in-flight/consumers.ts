@@ -19,8 +19,8 @@ import { boundToParent } from '../../../tools/cluster/command.ts';
 import { celeryPython } from '../../support/celery/celery.ts';
 
 const RELEASED = '776d909e';
-/** 0.7.0, whose scripts for RabbitMQ are also those of 0.8.0. */
-const WITHOUT_QUEUE_MARKS = '6ff87cfa';
+/** 0.8.0 */
+const WITHOUT_QUEUE_MARKS = 'ddd68182';
 export const queue = 'work';
 const keys = new BrokerKeys('');
 
