@@ -1,0 +1,19 @@
+import os
+
+import pytest
+
+from worker_queues import lacks_memory
+
+V2 = ('memory.max', 'memory.stat', 'anon')
+V1 = ('memory/memory.limit_in_bytes', 'memory/memory.stat', 'rss')
+
+
+@pytest.mark.skipif(not os.path.exists('/proc/self/status'), reason='needs Linux')
+@pytest.mark.parametrize('files', [V1, V2])
+@pytest.mark.parametrize(('limit', 'lacks'), [('max', False), (2**40, False), (2**30 + 2**20, True)])
+def test_the_app_is_loaded_only_if_a_second_copy_fits_the_container(tmp_path, files, limit, lacks):
+    limit_file, usage_file, label = files
+    (tmp_path / 'memory').mkdir()
+    (tmp_path / limit_file).write_text(f'{limit}\n')
+    (tmp_path / usage_file).write_text(f'{label}_huge 0\n{label} {2**30}\n')
+    assert lacks_memory('self', str(tmp_path)) is lacks
