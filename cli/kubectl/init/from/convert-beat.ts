@@ -58,7 +58,10 @@ function mayLoadSameModule(...processes: readonly Process[]): boolean {
 /** The beat is commented out, because two beats would send everything twice. */
 export function suggestedBeat({ worker, found, command }: PoolDraft, beat: Process): WithNotices<SpecSection> {
   const title = titleOf(beat.workload);
-  const comments = [`Uncomment beat only when that of ${title} has stopped: two beats send everything twice.`];
+  const comments = [
+    `Uncomment beat only when that of ${title} has stopped: two beats send everything twice.`,
+    ...(beat.command.script === undefined ? [] : ['If its script gives --scheduler, add that as scheduler.']),
+  ];
   const probes = ['livenessProbe', 'readinessProbe'].filter((field) => field in beat.container);
   const passing = Object.fromEntries(probes.map((field) => [field, passingProbe((found ?? command).python)]));
   const fields = { scheduler: schedulerOf(beat), ...passing, ...beatProbesOf(found) };
@@ -78,13 +81,15 @@ export function suggestedBeat({ worker, found, command }: PoolDraft, beat: Proce
     ...containers
       .filter((each) => each !== beat.container && beat.workload !== worker.workload)
       .map(({ name }) => `container ${name}`),
-    ...[...beat.command.options.keys()].filter((option) => !/^--(app|scheduler|statedb|broker)$/.test(option)),
+    ...[...beat.command.options.keys()].filter(
+      (option) => !/^--(app|scheduler|statedb|broker|queues|concurrency|pool|prefetch-multiplier)$/.test(option),
+    ),
     ...[beat.command.script, ...beat.command.others.map((words) => words.join(' '))]
       .filter(Boolean)
       .map((line) => `command ${line}`),
   ];
-  // With other variables, or without its script, beat may read another schedule.
-  const notice = distance(worker, beat) > 0 || beat.command.script !== undefined ? decision : remark;
+  // With other variables, beat may read another schedule.
+  const notice = distance(worker, beat) > 0 ? decision : remark;
   const about = `the pool's beat has the pod of its workers. Not carried over from ${title}: ${left.join(', ')}.`;
   return {
     value: { comments, suggested: { beat: withoutDefaults({ ...fields, resources, nodeSelector, tolerations }) } },
