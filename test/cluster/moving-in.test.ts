@@ -34,7 +34,7 @@ const apply = (...items: object[]) =>
   );
 const plugin = async (...words: string[]) => pluginOf(cluster, await buildPlugin())(...words);
 const searchPath = async () =>
-  [dirname(cluster.kubectl), await buildPlugin(), dirname(process.execPath), process.env['PATH']].join(delimiter);
+  [dirname(process.execPath), await buildPlugin(), dirname(cluster.kubectl), process.env['PATH']].join(delimiter);
 
 beforeAll(async () => {
   const [operator, , examples, server] = await buildImages();
