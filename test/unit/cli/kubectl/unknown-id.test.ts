@@ -1,0 +1,25 @@
+import { expect, test } from 'vitest';
+import { showTrees } from '#cli/kubectl/runs/get-runs.ts';
+import { showWhy } from '#cli/kubectl/runs/why-command.ts';
+import type { KubeRequest } from '#io/kube/client.ts';
+import { KubeError } from '#io/kube/kube-error.ts';
+import { listOf, performed } from './fake-call.ts';
+
+const uuid = '5b0e7c1a-91c2-4d3e-8f40-0123456789ab';
+
+function answer({ path }: KubeRequest): object | undefined {
+  if (path.includes('data.arpeggio.dev')) throw new KubeError('ServerFailed', 'Redis does not answer', { status: 503 });
+  return path.endsWith('s') ? listOf([]) : undefined;
+}
+
+test.each([
+  ['why', uuid],
+  ['why', 'order-7'],
+  ['tree', uuid],
+  ['tree', 'order-7'],
+])('while Redis is silent, %s %s says that it is not known whether this is a task', async (command, id) => {
+  const { code, err } = await performed(command === 'why' ? showWhy : showTrees, { words: [id], answer });
+  const message = err.trim().split('\n').at(-1);
+  expect([code, message]).toEqual([2, expect.stringContaining('Redis does not answer')]);
+  if (id === uuid) expect(message).not.toContain('there is no Workflow');
+});
