@@ -236,6 +236,209 @@ spec:
                   type: object
                   description: 'The spec of each Workflow: its tasks, or a template with parameters. In it, the value {$schedule: time} is replaced by the scheduled time of the run, and {$schedule: previousTime} by the scheduled time of the previous run. The operator checks the spec and reports mistakes in the condition Ready.'
                   x-kubernetes-preserve-unknown-fields: true
+                  properties:
+                    task:
+                      x-kubernetes-preserve-unknown-fields: true
+                      nullable: true
+                      description: The name of a single task. See kubectl explain workflows.spec.task.
+                    args:
+                      x-kubernetes-preserve-unknown-fields: true
+                      nullable: true
+                      description: 'Positional arguments: any JSON. See kubectl explain workflows.spec.args.'
+                    kwargs:
+                      x-kubernetes-preserve-unknown-fields: true
+                      nullable: true
+                      description: 'Keyword arguments: any JSON. See kubectl explain workflows.spec.kwargs.'
+                    immutable:
+                      x-kubernetes-preserve-unknown-fields: true
+                      nullable: true
+                      description: Celery's .si(). See kubectl explain workflows.spec.immutable.
+                    queue:
+                      x-kubernetes-preserve-unknown-fields: true
+                      nullable: true
+                      description: The TaskQueue for the task. See kubectl explain workflows.spec.queue.
+                    priority:
+                      x-kubernetes-preserve-unknown-fields: true
+                      nullable: true
+                      description: From 0 to 9, where 9 is the most urgent. See kubectl explain workflows.spec.priority.
+                    countdown:
+                      x-kubernetes-preserve-unknown-fields: true
+                      nullable: true
+                      description: A delay, such as 90s. See kubectl explain workflows.spec.countdown.
+                    eta:
+                      x-kubernetes-preserve-unknown-fields: true
+                      nullable: true
+                      description: The earliest time to run the task. See kubectl explain workflows.spec.eta.
+                    expires:
+                      x-kubernetes-preserve-unknown-fields: true
+                      nullable: true
+                      description: The latest time the task may start. See kubectl explain workflows.spec.expires.
+                    retry:
+                      x-kubernetes-preserve-unknown-fields: true
+                      nullable: true
+                      description: Runs the task or element again if it fails. See kubectl explain workflows.spec.retry.
+                    timeLimit:
+                      x-kubernetes-preserve-unknown-fields: true
+                      nullable: true
+                      description: Celery's time_limit. See kubectl explain workflows.spec.timeLimit.
+                    softTimeLimit:
+                      x-kubernetes-preserve-unknown-fields: true
+                      nullable: true
+                      description: Celery's soft_time_limit. See kubectl explain workflows.spec.softTimeLimit.
+                    waitLimit:
+                      x-kubernetes-preserve-unknown-fields: true
+                      nullable: true
+                      description: The longest wait for a worker. See kubectl explain workflows.spec.waitLimit.
+                    cache:
+                      x-kubernetes-preserve-unknown-fields: true
+                      nullable: true
+                      description: Reuse the result of an equal call. See kubectl explain workflows.spec.cache.
+                    stream:
+                      x-kubernetes-preserve-unknown-fields: true
+                      nullable: true
+                      description: If true, the task gets lists item by item. See kubectl explain workflows.spec.stream.
+                    binary:
+                      x-kubernetes-preserve-unknown-fields: true
+                      nullable: true
+                      description: If true, the result may hold bytes and arrays. See kubectl explain workflows.spec.binary.
+                    wait:
+                      x-kubernetes-preserve-unknown-fields: true
+                      nullable: true
+                      description: The name of a signal to wait for. See kubectl explain workflows.spec.wait.
+                    type:
+                      x-kubernetes-preserve-unknown-fields: true
+                      nullable: true
+                      description: 'With wait: the type of the value. See kubectl explain workflows.spec.type.'
+                    enum:
+                      x-kubernetes-preserve-unknown-fields: true
+                      nullable: true
+                      description: 'With wait: the allowed values. See kubectl explain workflows.spec.enum.'
+                    groups:
+                      x-kubernetes-preserve-unknown-fields: true
+                      nullable: true
+                      description: 'With wait: who may signal. See kubectl explain workflows.spec.groups.'
+                    verifiedOnly:
+                      x-kubernetes-preserve-unknown-fields: true
+                      nullable: true
+                      description: 'With wait: refuse unverified senders. See kubectl explain workflows.spec.verifiedOnly.'
+                    keepSignal:
+                      x-kubernetes-preserve-unknown-fields: true
+                      nullable: true
+                      description: 'With wait: retries keep an unused signal. See kubectl explain workflows.spec.keepSignal.'
+                    maxFailures:
+                      x-kubernetes-preserve-unknown-fields: true
+                      nullable: true
+                      description: How many group elements may fail. See kubectl explain workflows.spec.maxFailures.
+                    link:
+                      x-kubernetes-preserve-unknown-fields: true
+                      nullable: true
+                      description: Callbacks, as Celery link. See kubectl explain workflows.spec.link.
+                    linkError:
+                      x-kubernetes-preserve-unknown-fields: true
+                      nullable: true
+                      description: Errbacks, as Celery link_error. See kubectl explain workflows.spec.linkError.
+                    repeat:
+                      x-kubernetes-preserve-unknown-fields: true
+                      nullable: true
+                      description: Runs an element again until a condition is true. See kubectl explain workflows.spec.repeat.
+                    finally:
+                      x-kubernetes-preserve-unknown-fields: true
+                      nullable: true
+                      description: Tasks that run once at the very end, whatever the outcome. See kubectl explain workflows.spec.finally.
+                    chain:
+                      x-kubernetes-preserve-unknown-fields: true
+                      nullable: true
+                      description: Elements that run one after the other. See kubectl explain workflows.spec.chain.
+                    group:
+                      x-kubernetes-preserve-unknown-fields: true
+                      nullable: true
+                      description: Elements that run in parallel. See kubectl explain workflows.spec.group.
+                    chord:
+                      x-kubernetes-preserve-unknown-fields: true
+                      nullable: true
+                      description: A group followed by a body. See kubectl explain workflows.spec.chord.
+                    map:
+                      x-kubernetes-preserve-unknown-fields: true
+                      nullable: true
+                      description: Runs a task or an element for every item of a list. See kubectl explain workflows.spec.map.
+                    defaultQueue:
+                      x-kubernetes-preserve-unknown-fields: true
+                      nullable: true
+                      description: The TaskQueue for tasks that name no queue and match no route. See kubectl explain workflows.spec.defaultQueue.
+                    deadline:
+                      x-kubernetes-preserve-unknown-fields: true
+                      nullable: true
+                      description: The longest time from the start of the run to its end, such as 2h. See kubectl explain workflows.spec.deadline.
+                    ttlAfterFinished:
+                      x-kubernetes-preserve-unknown-fields: true
+                      nullable: true
+                      description: How long the Workflow is kept after it has ended. See kubectl explain workflows.spec.ttlAfterFinished.
+                    suspend:
+                      x-kubernetes-preserve-unknown-fields: true
+                      nullable: true
+                      description: If true, no more tasks are sent. See kubectl explain workflows.spec.suspend.
+                    cancel:
+                      x-kubernetes-preserve-unknown-fields: true
+                      nullable: true
+                      description: If true, waiting tasks are withdrawn and running tasks are asked to stop. See kubectl explain workflows.spec.cancel.
+                    retryFailed:
+                      x-kubernetes-preserve-unknown-fields: true
+                      nullable: true
+                      description: Increase this number after the run has ended to run its failed, lost and cancelled tasks again. See kubectl explain workflows.spec.retryFailed.
+                    retryItems:
+                      x-kubernetes-preserve-unknown-fields: true
+                      nullable: true
+                      description: If true, increasing retryFailed also reruns map items whose failure was tolerated, and then all steps after them. See kubectl explain workflows.spec.retryItems.
+                    retrySetup:
+                      x-kubernetes-preserve-unknown-fields: true
+                      nullable: true
+                      description: If true, increasing retryFailed restarts an unfinished element from its first step if its own `finally` has run. See kubectl explain workflows.spec.retrySetup.
+                    maxParallel:
+                      x-kubernetes-preserve-unknown-fields: true
+                      nullable: true
+                      description: The maximum number of tasks of this run that are queued or running at once. See kubectl explain workflows.spec.maxParallel.
+                    limit:
+                      x-kubernetes-preserve-unknown-fields: true
+                      nullable: true
+                      description: Limits how many runs with the same name and key are in progress in this namespace. See kubectl explain workflows.spec.limit.
+                    noCache:
+                      x-kubernetes-preserve-unknown-fields: true
+                      nullable: true
+                      description: If true, tasks that set `cache` run even if the cache has their results. See kubectl explain workflows.spec.noCache.
+                    showResult:
+                      x-kubernetes-preserve-unknown-fields: true
+                      nullable: true
+                      description: Whether status shows a small final result, the reports of running tasks, and error messages. See kubectl explain workflows.spec.showResult.
+                    errbackException:
+                      x-kubernetes-preserve-unknown-fields: true
+                      nullable: true
+                      description: What an errback in a Celery pool gets as `exc`. See kubectl explain workflows.spec.errbackException.
+                    celeryCanvas:
+                      x-kubernetes-preserve-unknown-fields: true
+                      nullable: true
+                      description: The canvas that a Celery client sent, compressed. See kubectl explain workflows.spec.celeryCanvas.
+                    template:
+                      x-kubernetes-preserve-unknown-fields: true
+                      nullable: true
+                      description: 'Instead of a task, chain, group, chord or map: the WorkflowTemplate to run, and values for its parameters. See kubectl explain workflows.spec.template.'
+                      type: object
+                      properties:
+                        name:
+                          x-kubernetes-preserve-unknown-fields: true
+                          nullable: true
+                          description: The WorkflowTemplate. See kubectl explain workflows.spec.template.name.
+                        parameters:
+                          x-kubernetes-preserve-unknown-fields: true
+                          nullable: true
+                          description: 'A value for each parameter, such as {rows: 240}. See kubectl explain workflows.spec.template.parameters.'
+                        resolved:
+                          x-kubernetes-preserve-unknown-fields: true
+                          nullable: true
+                          description: Set by the operator when it copies the template into spec, before the run begins. See kubectl explain workflows.spec.template.resolved.
+                    expanded:
+                      x-kubernetes-preserve-unknown-fields: true
+                      nullable: true
+                      description: The steps with a copy of each template that they use. See kubectl explain workflows.spec.expanded.
               required:
                 - workflow
               x-kubernetes-validations:

@@ -68,8 +68,8 @@ export interface Config {
   readonly checksPoolAuthors?: boolean;
   /** Whether pods leave their user unset because the namespace assigns one, as on OpenShift. */
   readonly namespaceChoosesUser: boolean;
-  /** How many ended runs of each namespace the history retains, and for how long. */
-  readonly history: { readonly maxRuns: number; readonly maxAgeMs: number };
+  /** How many ended runs of each namespace the history retains, for how long, and whether without their values. */
+  readonly history: { readonly maxRuns: number; readonly maxAgeMs: number; readonly omitsValues?: true };
   /** How long Redis keeps records of finished work at most. Absent: each has its own lifetime. */
   readonly recordsMaxAgeMs?: number;
   /** URL of the PostgreSQL database that also stores all ended runs. Undefined if there is none. */
@@ -164,7 +164,8 @@ function parseHistory(env: Environment): Config['history'] {
   const maxRuns = Number(env[runs] ?? 2_000);
   if (!Number.isInteger(maxRuns) || maxRuns < 0 || maxRuns > 50_000)
     throw new ConfigError(`${runs} is "${String(env[runs])}"; it must be a whole number from 0 to 50000`);
-  return { maxRuns, maxAgeMs: parseAge(env, 'ARPEGGIO_HISTORY_MAX_AGE') ?? 30 * 86_400_000 };
+  const maxAgeMs = parseAge(env, 'ARPEGGIO_HISTORY_MAX_AGE') ?? 30 * 86_400_000;
+  return { maxRuns, maxAgeMs, ...(!parseBoolean(env, 'ARPEGGIO_HISTORY_KEEP_VALUES', true) && { omitsValues: true }) };
 }
 
 function parseDefaultTtl(env: Environment): string | undefined {

@@ -1,6 +1,7 @@
 // Renews the operator's heartbeat (`core/resources/operator-heartbeat.ts`) in each namespace in which it leads and that
 // has a TaskQueue. Nothing in the operator depends on it. It is not one of the background jobs, because the simulation
 // runs those and has no reader for it.
+import { historyHealthAnnotation, type HistoryHealth } from '#core/history/history-health.ts';
 import { apiVersion } from '#core/resources/api-group.ts';
 import { heartbeatName } from '#core/resources/operator-heartbeat.ts';
 import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
@@ -21,7 +22,7 @@ const intervalsUntilExpiry = 3;
 type Deps = Pick<
   ControllerDeps,
   'client' | 'reflectors' | 'partition' | 'config' | 'log' | 'nowMs' | 'timers' | 'term'
->;
+> & { readonly historyHealthOf: (namespace: string) => HistoryHealth | undefined };
 
 /** Runs until the term ends, and never throws. */
 export async function runHeartbeats(deps: Deps): Promise<void> {
@@ -58,8 +59,10 @@ async function renew(namespace: string, intervalMs: number, deps: Deps): Promise
   if (owner === undefined || term.aborted) return;
   const { name, uid } = owner.metadata;
   const ownerReference = { apiVersion, kind: 'TaskQueue', name, uid };
+  const health = deps.historyHealthOf(namespace);
+  const report = health && { annotations: { [historyHealthAnnotation]: JSON.stringify(health) } };
   const lease: LeaseObject = {
-    metadata: { name: heartbeatName, namespace, ownerReferences: [ownerReference] },
+    metadata: { name: heartbeatName, namespace, ownerReferences: [ownerReference], ...report },
     spec: {
       holderIdentity: config.podName,
       // Readers compare it with the API server's clock.

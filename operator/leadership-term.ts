@@ -69,6 +69,7 @@ export interface TermFacts {
   /** Counts of the live worker-driven runs, which `workflows` does not include. */
   readonly workerDriven: () => readonly WorkerDrivenCounts[];
   readonly redisMemory: Pick<ControllerDeps['redisMemory'], 'get'>;
+  readonly historyMonitor: Pick<RunHistory['monitor'], 'setGauges' | 'healthOf'>;
 }
 
 /**
@@ -105,6 +106,7 @@ export async function runTerm(
     connections,
     workflows,
     redisMemory,
+    historyMonitor: deps.history.monitor,
     workerDriven: () => canvasRuns.workerDrivenCounts(),
   });
   if (!term.aborted) await new Promise((resolve) => term.addEventListener('abort', resolve, { once: true }));
@@ -193,6 +195,7 @@ function createHistory(shared: Omit<TermOptions, 'onTerm' | 'tracing'>, connecti
     connections,
     store: ports.pastRuns,
     bounds: { ...config.history, maxAgeMs: Math.min(config.history.maxAgeMs, config.recordsMaxAgeMs ?? Infinity) },
+    keepsValues: config.history.omitsValues !== true,
     areCopied: config.historyUrl !== undefined,
     timesStepsIn: (namespace) => reflectors.workerPools.group(aheadGroup(namespace)).length > 0,
   });

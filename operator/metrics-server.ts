@@ -83,6 +83,7 @@ function setGauges(
   initSeries(objects, begin);
   setClusterGauges({ ...objects, workerDriven: running.workerDriven() }, nowMs(), set);
   setRedisGauges(objects.taskQueues, (ref) => running.redisMemory.get(ref), set);
+  running.historyMonitor.setGauges(set);
   setScheduleGauges(schedules, nowMs(), set);
   setTroubleGauges(
     {

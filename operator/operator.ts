@@ -67,7 +67,8 @@ export async function startOperator({ kubeConfig, config, log, setups }: Operato
   const connected = (): ReadonlySet<string> => facts?.connections.namespaces() ?? new Set();
   const lead: Parameters<typeof runLeading>[0]['lead'] = (term, leadership, partition) => {
     ({ isCertain } = leadership);
-    void runHeartbeats({ ...shared, client: whileCertain(client, leadership), term, partition });
+    const historyHealthOf = (namespace: string) => facts?.historyMonitor.healthOf(namespace);
+    void runHeartbeats({ ...shared, client: whileCertain(client, leadership), term, partition, historyHealthOf });
     return runTerm({ ...shared, term, leadership, partition }, setups);
   };
   const leading = ready.then(() => runLeading({ client, config, log, reflectors, connected, lead }, signal));

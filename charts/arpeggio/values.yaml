@@ -54,6 +54,7 @@ cache:
 history:
   maxRuns: 2000 # per namespace; 0 keeps none
   maxAge: 720h
+  keepValues: true # the parameters, images and small result of each run
   postgresSecret: "" # a Secret in the operator's namespace with a PostgreSQL URL in the key url; that database keeps all runs for maxAge
 
 # Retention in Redis for records of finished work: attempts and their counts, logs, past runs and their costs. See docs/operate/redis-sizing.md.

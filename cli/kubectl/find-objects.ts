@@ -3,6 +3,7 @@
 import { nearestWord } from '#core/base/nearest-word.ts';
 import { canvasRunListSelectors } from '#core/queue-contents/select-canvas-runs.ts';
 import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
+import { stemOf } from '#core/resources/workflow/copy-of-run.ts';
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
 import { withWorkload } from '#core/resources/worker-pool/workload-ref.ts';
 import type { WhyContext } from '#core/why/why.ts';
@@ -21,6 +22,7 @@ import {
   type Run,
   type RunQuery,
 } from './runs/canvas-runs.ts';
+import { findPastRun, OnlyPastRun } from './runs/find-past-run.ts';
 
 /** The resources, by the short names that users type. */
 export const kinds = {
@@ -52,7 +54,7 @@ export async function listRuns(call: Invocation, choice: Omit<RunQuery, 'namespa
   return { runs: sortOldestFirst([...workflows, ...runs.filter((run) => !keys.has(keyOf(run)))]), hasMore };
 }
 
-/** Throws `Unusable`, suggesting the nearest name, if there is no such object. */
+/** Throws `Unusable`, suggesting the nearest name, if there is no such object, or `OnlyPastRun`. */
 export async function findObject<T extends KubeObject>(call: Invocation, kind: Kind, name: string): Promise<T> {
   const { client, namespace } = call.cluster;
   const resource = kinds[kind];
@@ -68,7 +70,19 @@ export async function findObject<T extends KubeObject>(call: Invocation, kind: K
       ? ((await findNewerCanvasRun<T>(call, kind, newest)) ?? newest)
       : objects.find((each) => hasCeleryTaskId(each, name));
   if (found !== undefined) return found;
+  if (kind === 'workflow') throw await missingRunError(call, name, objects);
   throw new Unusable(notFoundMessage({ kind: resource.kind, name, namespace }, objects));
+}
+
+/** A name that differs only in its numbers or its random suffix is no typo, but that of another run. */
+async function missingRunError(call: Invocation, name: string, workflows: readonly KubeObject[]): Promise<Unusable> {
+  const { namespace } = call.cluster;
+  const { run, unknown } = name === latest ? {} : await findPastRun(call, name);
+  if (run !== undefined) return new OnlyPastRun(run);
+  const seriesOf = (text: string): string => stemOf(text).replaceAll(/[-\d]/g, '');
+  const isOtherRun = (near: string): boolean => seriesOf(near) === seriesOf(name);
+  const message = notFoundMessage({ kind: 'Workflow', name, namespace }, workflows, isOtherRun);
+  return new Unusable(unknown === undefined ? message : `${message}; past runs were not searched: ${unknown}`);
 }
 
 /** Finds a Workflow or a CanvasRun. The task id under which a Celery client sent a canvas also works as its name. */
@@ -168,6 +182,7 @@ export function isUuid(name: string): boolean {
 function notFoundMessage(
   { kind, name, namespace }: { readonly kind: string; readonly name: string; readonly namespace: string },
   objects: readonly KubeObject[],
+  isMisleading: (near: string) => boolean = () => false,
 ): string {
   const names = objects.map(({ metadata }) => metadata.name);
   if (kind === 'Workflow' && isUuid(name))
@@ -175,6 +190,9 @@ function notFoundMessage(
   if (names.length === 0) return `there is no ${kind} in namespace ${namespace}; use -n to select another namespace`;
   const near = nearestWord(name, names);
   const listing = kind === 'Workflow' ? 'arpeggio get' : `get ${kind.toLowerCase()}s.arpeggio.dev`;
-  const hint = near === undefined ? `kubectl ${listing} -n ${namespace} lists them` : `did you mean ${near}?`;
+  const hint =
+    near === undefined || isMisleading(near)
+      ? `kubectl ${listing} -n ${namespace} lists them`
+      : `did you mean ${near}?`;
   return `there is no ${kind} ${name} in namespace ${namespace}; ${hint}`;
 }

@@ -18,16 +18,21 @@ const timeoutMs = 3_000;
 
 /**
  * Reads the heartbeat of the selected namespace, or with `-A` of all. Empty if that fails, as it does for a role that
- * lacks the permission: nothing is known then. The age is by the API server's clock, because the user's may be wrong.
+ * lacks the permission: nothing is known then.
  */
-export async function readOperatorPresences(call: Invocation): Promise<readonly OperatorPresence[]> {
+export async function readHeartbeats(call: Invocation): Promise<readonly (Heartbeat & KubeObject)[]> {
   const where = isSet(call, 'allNamespaces') ? {} : { namespace: call.cluster.namespace };
   const scope = { resource: resources.leases, fieldSelector: heartbeatSelector, ...where };
   const signal = AbortSignal.any([call.signal, AbortSignal.timeout(timeoutMs)]);
   return listObjects<Heartbeat & KubeObject>(call.cluster.client, scope, signal).then(
-    ({ objects }) => presencesOf(objects, call.cluster.client.lastResponseAtMs ?? Date.now()),
+    ({ objects }) => objects,
     () => [],
   );
+}
+
+/** The age of a heartbeat is by the API server's clock, because the user's may be wrong. */
+export async function readOperatorPresences(call: Invocation): Promise<readonly OperatorPresence[]> {
+  return presencesOf(await readHeartbeats(call), call.cluster.client.lastResponseAtMs ?? Date.now());
 }
 
 export function staleNamespacesOf(presences: readonly OperatorPresence[]): readonly string[] {

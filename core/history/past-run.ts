@@ -2,14 +2,16 @@
 // single run. The operator stores both in Redis, and the data API serves them as a PastWorkflow.
 import { truncateText } from '../base/truncate.ts';
 import { defined } from '../base/defined.ts';
-import { fieldsOf, jsonIn, type Fields } from '../base/json-fields.ts';
+import { fieldsOf, jsonIn, objectOf, stringOf, type Fields } from '../base/json-fields.ts';
 import { parseJson, stringifyJson, type JsonText } from '../base/json-text.ts';
 import { run48Of } from '../base/task-id.ts';
 import { routingRepresentativesOf } from '../canvas/routing-representatives.ts';
 import type { PastFailure, PastStep, PastWorkflowFields } from '../resources/queue-contents/past-workflow.ts';
 import { runUidOf } from '../resources/sent-canvases/run-uid.ts';
+import { isTrimmed } from '../resources/trimmed.ts';
 import type { WorkflowStatus } from '../resources/workflow/workflow-status.ts';
 import type { Workflow } from '../resources/workflow/workflow.ts';
+import { scheduleLabel } from '../schedules/scheduled-run.ts';
 import type { RunView } from '../workflow/evaluate/run-view.ts';
 import { mapInstancesOf } from '../workflow/state/map-instance.ts';
 import { slotOf } from '../workflow/state/layout.ts';
@@ -21,7 +23,10 @@ import { describeRun } from '../resources/workflow/run-title.ts';
  * The part of the record that lists show. Stored as JSON, which other versions also read: add fields, but never change
  * their meaning.
  */
-export interface PastSummary extends Omit<PastWorkflowFields, 'failures' | 'steps' | 'signals' | 'spec'> {
+export interface PastSummary extends Omit<
+  PastWorkflowFields,
+  'failures' | 'steps' | 'signals' | 'spec' | 'resultTaskId'
+> {
   readonly uid: string;
   /** The run id (`run48`), if it differs from the start of the UID. */
   readonly run?: string;
@@ -35,7 +40,14 @@ export interface PastDetails {
   readonly steps: readonly PastStep[];
   readonly signals?: NonNullable<PastWorkflowFields['signals']>;
   readonly spec?: unknown;
+  readonly resultTaskId?: string;
 }
+
+/** The state of a run whose Workflow was deleted before it ended. No Workflow ever shows it. */
+export const deletedState = 'Deleted';
+
+/** A longer spec is not stored. */
+export const maxPastSpecCharacters: number = 32 * 1024;
 
 /** Size limits of a record. `names` applies to the names of tasks and to those of queues. */
 const recordLimits = {
@@ -43,30 +55,37 @@ const recordLimits = {
   labels: 20,
   failures: 20,
   messageCharacters: 512,
-  specCharacters: 32 * 1024,
+  specCharacters: maxPastSpecCharacters,
+  parameterCharacters: 4 * 1024,
 } as const;
 
 /** The spec of a run with more steps is too long to store, so it is not even serialized. */
 const maxStepsOfStoredSpec = 2_000;
 
-export interface EndedRun {
-  readonly workflow: Workflow;
-  /** The final status of the run. */
-  readonly status: WorkflowStatus;
+/** What the engine knows of a run. */
+export interface RunFacts {
   readonly view: RunView;
   readonly times: TaskTimes;
   /** Returns the TaskQueue of the task in a state slot, or undefined if there is none. */
   readonly queueOf: (slot: number) => string | undefined;
 }
 
-export function pastSummary({ workflow, status, view, queueOf }: EndedRun): PastSummary {
+export interface EndedRun {
+  readonly workflow: Workflow;
+  /** The final status of the run. */
+  readonly status: WorkflowStatus;
+  /** Absent if the run never began, or was not loaded when its Workflow was deleted. */
+  readonly facts?: RunFacts | undefined;
+}
+
+export function pastSummary({ workflow, status, facts }: EndedRun): PastSummary {
   const { name, labels = {} } = workflow.metadata;
   const { state = '', finishedAt = '', startedAt, duration, total = 0, done = 0, failed = 0, conditions = [] } = status;
   const [{ message } = { message: '' }] = conditions;
-  const { tasks, queues } = tasksAndQueuesOf(view, queueOf);
   return {
     uid: runUidOf(workflow),
     workflow: name,
+    ...defined({ template: stringOf(templateOf(workflow)['name']), schedule: labels[scheduleLabel] }),
     ...defined({ title: describeRun(workflow).title, shape: status.shape }),
     state,
     message: truncateText(message, recordLimits.messageCharacters),
@@ -75,26 +94,57 @@ export function pastSummary({ workflow, status, view, queueOf }: EndedRun): Past
     total,
     done,
     failed,
-    tasks,
-    queues,
+    ...tasksAndQueuesOf(status, facts),
     labels: Object.fromEntries(Object.entries(labels).slice(0, recordLimits.labels)),
   };
+}
+
+/**
+ * The fields of a summary by which runs are compared. `defaults` has those of the template's parameters. If the
+ * parameters are too long, the longest are only named.
+ */
+export function pastValues(
+  { workflow, status }: EndedRun,
+  defaults: Fields,
+): Pick<PastSummary, 'parameters' | 'omittedParameters' | 'result'> {
+  const given = Object.entries(objectOf(templateOf(workflow)['parameters']) ?? {}).filter(
+    ([, value]) => value !== null,
+  );
+  // A trimmed Workflow lacks its values, and the defaults would pass for them.
+  const all = isTrimmed(workflow) ? [] : Object.entries({ ...defaults, ...Object.fromEntries(given) });
+  const sizes = all.map((entry) => [entry[0], stringifyJson(entry).length] as const).sort(([, a], [, b]) => a - b);
+  let free: number = recordLimits.parameterCharacters;
+  const omitted = new Set(sizes.filter(([, size]) => (free -= size) < 0).map(([name]) => name));
+  const omittedParameters = [...omitted].slice(0, recordLimits.names).map((name) => truncateText(name, 63));
+  return {
+    ...(all.length > 0 && { parameters: Object.fromEntries(all.filter(([name]) => !omitted.has(name))) }),
+    ...(omitted.size > 0 && { omittedParameters }),
+    ...(status.result !== undefined && { result: status.result }),
+  };
+}
+
+/** The spec of an invalid Workflow may have anything here. */
+function templateOf({ spec }: Workflow): Fields {
+  return fieldsOf(fieldsOf(spec)['template']);
 }
 
 export function runIdOfSummary({ uid, run }: PastSummary): string {
   return typeof run === 'string' ? run : run48Of(uid);
 }
 
-export function pastDetails({ workflow: { spec }, status, view, times }: EndedRun): PastDetails {
-  const text = view.plan.steps.length > maxStepsOfStoredSpec ? undefined : stringifyJson(spec);
+export function pastDetails({ workflow, status, facts }: EndedRun): PastDetails {
+  const isWhole = !isTrimmed(workflow) && workflow.spec !== undefined;
+  const isShort = (facts?.view.plan.steps.length ?? 0) <= maxStepsOfStoredSpec;
+  const keepsSpec = isWhole && isShort && stringifyJson(workflow.spec).length <= recordLimits.specCharacters;
   const failures = (status.failures ?? []).slice(0, recordLimits.failures);
   return {
     failures: failures.map(({ path, name, task, member, taskId, type, message, pool, worker }) => {
       return { path, type, ...defined({ name, task, member, taskId, message, pool, worker }) };
     }),
-    steps: stepDurations(view, times),
+    steps: facts === undefined ? [] : stepDurations(facts.view, facts.times),
     ...defined({ signals: status.signals }),
-    ...(text === undefined || text.length > recordLimits.specCharacters ? {} : { spec }),
+    ...defined({ resultTaskId: status.state === 'Succeeded' ? status.resultTaskId : undefined }),
+    ...(keepsSpec && { spec: workflow.spec }),
   };
 }
 
@@ -102,10 +152,10 @@ export function pastDetails({ workflow: { spec }, status, view, times }: EndedRu
  * Collects the task names of a run and the queues that they were sent to. Among tasks that are routed alike, only the
  * first is looked up.
  */
-function tasksAndQueuesOf(
-  { plan, state }: RunView,
-  queueOf: EndedRun['queueOf'],
-): Pick<PastSummary, 'tasks' | 'queues'> {
+function tasksAndQueuesOf(status: WorkflowStatus, facts: RunFacts | undefined): Pick<PastSummary, 'tasks' | 'queues'> {
+  if (facts === undefined) return { tasks: status.tasks ?? [], queues: [] };
+  const { view, queueOf } = facts;
+  const { plan, state } = view;
   const [tasks, queues] = [new Set<string>(), new Set<string>()];
   const firsts = routingRepresentativesOf(plan);
   for (const step of plan.steps) {

@@ -13,12 +13,16 @@ export interface PastSelection {
   readonly untilMs: number;
   /** The only Workflow whose runs can match. Undefined if there may be several. */
   readonly workflow: string | undefined;
+  /** The only template or schedule whose runs can match. Undefined if there may be several. */
+  readonly source: string | undefined;
   readonly isWanted: (run: PastWorkflow) => boolean;
 }
 
 const timeFields: ReadonlySet<string> = new Set(['since', 'until']);
 const selectableFields = [
   'workflow',
+  'template',
+  'schedule',
   'state',
   'task',
   'queue',
@@ -41,13 +45,18 @@ export function pastSelectionOf(
   const [since, until] = ['since', 'until'].map((key) => parseTime(fields, key, nowMs));
   if (Number.isNaN(since) || Number.isNaN(until))
     return fail('since and until must be a timestamp or a duration before now: since=24h, until=2027-01-31T08:00:00Z');
-  const named = [...labels, ...fields].find(({ key, operator }) => key === 'workflow' && operator === 'In');
   return ok({
-    workflow: named?.values.length === 1 ? named.values[0] : undefined,
+    workflow: onlyValueOf([...labels, ...fields], 'workflow'),
+    source: onlyValueOf(fields, 'template') ?? onlyValueOf(fields, 'schedule'),
     sinceMs: since ?? -Infinity,
     untilMs: until ?? Infinity,
     isWanted: (run) => isSelected(run.metadata.labels, labels) && fields.every((each) => matchesRequirement(run, each)),
   });
+}
+
+function onlyValueOf(requirements: readonly Requirement[], field: string): string | undefined {
+  const { values = [] } = requirements.find(({ key, operator }) => key === field && operator === 'In') ?? {};
+  return values.length === 1 && values[0] !== '' ? values[0] : undefined;
 }
 
 /**
@@ -66,8 +75,20 @@ function parseTime(fields: readonly Requirement[], key: string, nowMs: number): 
  * The text in which the selector `text` searches. Values that are not strings are skipped, because whoever owns the
  * Redis may have written them.
  */
-function searchTextOf({ workflow, title, shape, state, message, tasks, queues, metadata }: PastWorkflow): string {
-  const parts: readonly unknown[] = [workflow, title, shape, state, message, metadata.namespace, ...tasks, ...queues];
+function searchTextOf(run: PastWorkflow): string {
+  const { workflow, template, schedule, title, shape, state, message, tasks, queues, metadata } = run;
+  const parts: readonly unknown[] = [
+    workflow,
+    template,
+    schedule,
+    title,
+    shape,
+    state,
+    message,
+    metadata.namespace,
+    ...tasks,
+    ...queues,
+  ];
   return parts
     .filter((part) => typeof part === 'string')
     .join('\n')
@@ -84,7 +105,14 @@ function matchesRequirement(run: PastWorkflow, requirement: Requirement): boolea
     const names = key === 'task' ? run.tasks : run.queues;
     return names.some((name) => values.includes(name)) === (operator === 'In');
   }
-  const { metadata, workflow, state } = run;
-  const texts = { workflow, state, 'metadata.name': metadata.name, 'metadata.namespace': metadata.namespace };
+  const { metadata, workflow, state, template = '', schedule = '' } = run;
+  const texts = {
+    workflow,
+    template,
+    schedule,
+    state,
+    'metadata.name': metadata.name,
+    'metadata.namespace': metadata.namespace,
+  };
   return isSelected(texts, [requirement]);
 }

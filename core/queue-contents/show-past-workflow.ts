@@ -6,6 +6,7 @@ import type { PastDetails, PastSummary } from '../history/past-run.ts';
 import type { CostReport } from '../resources/workflow/cost.ts';
 import { dataApiGroupVersion } from '../resources/queue-contents/data-api-group.ts';
 import type { PastWorkflowFields } from '../resources/queue-contents/past-workflow.ts';
+import { scheduleLabel } from '../schedules/scheduled-run.ts';
 import { validLabels, type ApiObject } from './api-object.ts';
 import { ageText, type Column } from './table.ts';
 import { describeStoredRun } from '../resources/workflow/run-title.ts';
@@ -43,10 +44,12 @@ export function showPastWorkflow(
       creationTimestamp: summary.startedAt ?? finishedAt,
       labels: { ...labels, ...validLabels({ workflow, state }) },
     },
+    // Records of releases before 0.9.0 have the schedule only as a label.
+    ...defined({ schedule: labels[scheduleLabel] }),
     ...summary,
     ...defined({ cost: details === undefined && cost ? withoutSteps(cost) : cost }),
     ...defined({ failures: details && [...details.failures], steps: details && [...details.steps] }),
-    ...defined({ signals: details?.signals }),
+    ...defined({ signals: details?.signals, resultTaskId: details?.resultTaskId }),
     ...(details?.spec === undefined ? {} : { spec: details.spec }),
   };
 }
@@ -84,5 +87,7 @@ export const pastWorkflowColumns: readonly Column<PastWorkflow>[] = [
     description: 'The tasks of the run in their order.',
     cell: (run) => describeStoredRun(run).shape,
   },
+  { name: 'Template', priority: 1, description: 'The WorkflowTemplate.', cell: ({ template }) => template },
+  { name: 'Schedule', priority: 1, description: 'The CronWorkflow.', cell: ({ schedule }) => schedule },
   { name: 'Message', priority: 1, description: 'How the run ended, in a sentence.', cell: ({ message }) => message },
 ];

@@ -188,7 +188,7 @@ export const recordFamilies: readonly KeyFamily[] = [
     holds: '[Past runs](../watch/past-runs.md), and their durations for estimates',
     owner: 'a namespace',
     lifetime: '`history.maxAge`, by default 30 days, or `records.maxAge` if shorter',
-    cap: '`history.maxRuns`, by default 2,000',
+    cap: '`history.maxRuns`, by default 2,000, and 10,000 more that wait for PostgreSQL',
     deletedBy: 'the operator, or Redis',
     lingerSeconds: 30 * days,
     isFixed: true,

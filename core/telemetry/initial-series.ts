@@ -34,6 +34,7 @@ function initNamespace(namespace: string, init: InitSeries): void {
   init('arpeggio_engine_data_losses_total', { namespace });
   init('arpeggio_engine_redispatch_total', { namespace });
   init('arpeggio_task_record_gaps_total', { namespace });
+  init('arpeggio_history_lost_runs_total', { namespace });
   for (const outcome of cacheCalls) init('arpeggio_cache_calls_total', { namespace, outcome });
   for (const outcome of cacheEntries) init('arpeggio_cache_entries_total', { namespace, outcome });
   for (const outcome of workflowOutcomes) init('arpeggio_workflow_duration_seconds', { namespace, outcome });

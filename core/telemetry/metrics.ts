@@ -1,5 +1,6 @@
 import { aheadMetrics } from './ahead-metrics.ts';
 import { costMetrics } from './cost-metrics.ts';
+import { historyMetrics } from './history-metrics.ts';
 import { keyMetrics } from './key-metrics.ts';
 import { redisMetrics } from './redis-metrics.ts';
 import { scheduleMetrics } from './schedule-metrics.ts';
@@ -220,6 +221,7 @@ export const metrics = {
   },
   ...scheduleMetrics,
   ...cacheMetrics,
+  ...historyMetrics,
   arpeggio_engine_dispatch_total: {
     type: 'Counter',
     labels: ['namespace', 'queue'],

@@ -48,6 +48,8 @@ export interface Telemetry {
   keysMissing(queue: NamespacedName, count: number): void;
   /** A Workflow ended in this state, `seconds` after it began. */
   workflowEnded(namespace: string, state: string, seconds: number): void;
+  /** Ended runs are missing from the past runs, or will be missing from their archive. */
+  pastRunsLost(namespace: string, count: number): void;
   /** Workers of a pool reported what they did since their last report. */
   workDone(pool: NamespacedName, done: { readonly ended: number; readonly workedMs: number }): void;
   /** The number of pods of a pool was changed. */
@@ -82,6 +84,7 @@ export const noTelemetry: Telemetry = {
   callsMerged: noop,
   keysMissing: noop,
   workflowEnded: noop,
+  pastRunsLost: noop,
   workDone: noop,
   poolScaled: noop,
   predictionEnded: noop,

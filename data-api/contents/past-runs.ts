@@ -2,8 +2,8 @@
 // PostgreSQL, into one stream without duplicates, latest first.
 import { errorText } from '#core/base/error-text.ts';
 import type { PastDetails } from '#core/history/past-run.ts';
-import { parsePastWorkflowName } from '#core/queue-contents/show-past-workflow.ts';
-import { latestFirst, type PastRunKey, type StoredSummary } from '#io/history/history-store.ts';
+import { parsePastWorkflowName, showPastWorkflow } from '#core/queue-contents/show-past-workflow.ts';
+import { latestFirst, type PastRunKey, type RunHint, type StoredSummary } from '#io/history/history-store.ts';
 import { ApiFailure } from '../serving/api-failure.ts';
 import { historyLocationsOf, type HistoryDeps, type NamespaceHistoryStore } from './history-stores.ts';
 import type { ObjectRef } from './served-resource.ts';
@@ -25,8 +25,7 @@ interface PastRunRange {
   readonly namespace: string | undefined;
   /** The run after which to begin. */
   readonly last?: PastRunKey | undefined;
-  /** Only the runs of this Workflow are needed, and others may be omitted. */
-  readonly workflow?: string | undefined;
+  readonly hint: RunHint;
 }
 
 /**
@@ -60,13 +59,13 @@ export async function* pastRuns(
 
 async function* runsOf(
   location: NamespaceHistoryStore,
-  { last: after, workflow, batchSize }: Omit<PastRunRange, 'namespace'> & { readonly batchSize: number },
+  { last: after, hint, batchSize }: Omit<PastRunRange, 'namespace'> & { readonly batchSize: number },
   warnings: string[],
 ): AsyncGenerator<PastRun, undefined> {
   let last = after;
   try {
     for (;;) {
-      const page = await location.store.pageAfter(last, batchSize, workflow);
+      const page = await location.store.pageAfter(last, batchSize, hint);
       if (page.length === 0) return undefined;
       for (const run of page) yield { ...run, location };
       last = page.at(-1);
@@ -78,17 +77,34 @@ async function* runsOf(
   }
 }
 
+type WholePastRun = PastRun & { readonly details: PastDetails };
+
 /** Finds the run that a name refers to: the latest run of the Workflow, or the one with the UID prefix in the name. */
-export async function findPastRun(
+export function findPastRun(history: HistoryDeps, { namespace, name }: ObjectRef): Promise<WholePastRun | undefined> {
+  const { workflow, uidStart } = parsePastWorkflowName(name);
+  const isWanted = ({ summary, uid }: PastRun): boolean => summary.workflow === workflow && uid.startsWith(uidStart);
+  return findLatest(history, { namespace, hint: { workflow } }, isWanted);
+}
+
+/** Finds the latest run of the schedule or the template of this name. */
+export function findRunOfSource(
   history: HistoryDeps,
   { namespace, name }: ObjectRef,
-): Promise<(PastRun & { readonly details: PastDetails }) | undefined> {
-  const { workflow, uidStart } = parsePastWorkflowName(name);
+): Promise<WholePastRun | undefined> {
+  return findLatest(history, { namespace, hint: { source: name } }, ({ summary }) => {
+    const { schedule, template } = showPastWorkflow(summary, namespace);
+    return schedule === name || template === name;
+  });
+}
+
+async function findLatest(
+  history: HistoryDeps,
+  range: PastRunRange,
+  isWanted: (run: PastRun) => boolean,
+): Promise<WholePastRun | undefined> {
   const warnings: string[] = [];
-  for await (const run of pastRuns(history, { namespace, workflow }, warnings)) {
-    if (run.summary.workflow === workflow && run.uid.startsWith(uidStart))
-      return { ...run, details: await run.location.store.details(run.uid) };
-  }
+  for await (const run of pastRuns(history, range, warnings))
+    if (isWanted(run)) return { ...run, details: await run.location.store.details(run.uid) };
   const [unreachable] = warnings;
   if (unreachable !== undefined) throw new ApiFailure('ServiceUnavailable', unreachable);
   return undefined;

@@ -8,7 +8,7 @@ import type { PastRunKey } from '#io/history/history-store.ts';
 import { ApiFailure } from '../serving/api-failure.ts';
 import { invalidToken } from '../serving/continue-token.ts';
 import type { HistoryDeps } from './history-stores.ts';
-import { findPastRun, pastRuns } from './past-runs.ts';
+import { findPastRun, findRunOfSource, pastRuns } from './past-runs.ts';
 import type { ObjectRef, Page, Selection, ServedResource } from './served-resource.ts';
 
 /** The maximum page size, which also applies to requests without a limit. */
@@ -35,13 +35,13 @@ export class PastWorkflows implements ServedResource<PastWorkflow> {
   async list({ namespace, labels, fields, limit = MAX_PAGE_SIZE, after }: Selection): Promise<Page<PastWorkflow>> {
     const selection = pastSelectionOf(labels, fields, Date.now());
     if (!selection.ok) throw new ApiFailure('BadRequest', selection.error);
-    const { sinceMs, untilMs, workflow, isWanted } = selection.value;
+    const { sinceMs, untilMs, isWanted, ...hint } = selection.value;
     const [items, warnings]: [PastWorkflow[], string[]] = [[], []];
     // No UID is greater than this one.
     const latest = untilMs === Infinity ? undefined : { endedAtMs: untilMs, uid: 'z' };
     const last = after === undefined ? latest : decodeCursor(after);
     const endsAtMs = performance.now() + PAGE_TIMEOUT_MS;
-    for await (const run of pastRuns(this.#history, { namespace, last, workflow }, warnings)) {
+    for await (const run of pastRuns(this.#history, { namespace, last, hint }, warnings)) {
       if (run.endedAtMs < sinceMs) break;
       const object = showPastWorkflow(run.summary, run.location.namespace);
       if (isWanted(object)) items.push(object);
@@ -51,8 +51,10 @@ export class PastWorkflows implements ServedResource<PastWorkflow> {
     return { items, warnings };
   }
 
+  /** A name without a colon that no Workflow had may be that of a schedule or a template. */
   async get({ namespace, name }: ObjectRef): Promise<PastWorkflow | undefined> {
-    const found = await findPastRun(this.#history, { namespace, name });
+    const named = await findPastRun(this.#history, { namespace, name });
+    const found = named ?? (name.includes(':') ? undefined : await findRunOfSource(this.#history, { namespace, name }));
     return found && showPastWorkflow(found.summary, namespace, found.details);
   }
 }

@@ -11,13 +11,23 @@ export interface StoredSummary extends PastRunKey {
   readonly summary: PastSummary;
 }
 
+/** Which runs a reader needs. It is only a hint: a store may return other runs as well. */
+export interface RunHint {
+  /** The name of their Workflow. */
+  readonly workflow?: string | undefined;
+  /** The name of their template or schedule. */
+  readonly source?: string | undefined;
+}
+
+/** A text that the stored summary of each run with this `source` contains, so that others need not be parsed. */
+export function summaryTextOf({ source }: RunHint): string {
+  return source === undefined ? '' : `:${JSON.stringify(source)}`;
+}
+
 /** The ended runs of one namespace. */
 export interface HistoryStore {
-  /**
-   * Returns up to `limit` runs that follow `last` in the order of `latestFirst`. Empty if there are no more. `workflow`
-   * filters by Workflow name, but is only a hint: a store that cannot search returns other runs as well.
-   */
-  pageAfter(last: PastRunKey | undefined, limit: number, workflow?: string): Promise<readonly StoredSummary[]>;
+  /** Returns up to `limit` runs that follow `last` in the order of `latestFirst`. Empty if there are no more. */
+  pageAfter(last: PastRunKey | undefined, limit: number, hint?: RunHint): Promise<readonly StoredSummary[]>;
   /** Returns empty lists if the run is not stored. */
   details(uid: string): Promise<PastDetails>;
 }

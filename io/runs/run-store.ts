@@ -22,6 +22,8 @@ export interface BeginRequest {
   readonly digest: string;
   /** See `RunHead.permit`. Stored only for a new run. */
   readonly permit?: string;
+  /** See `RunHead.workflow`. Stored only for a new run. */
+  readonly workflow?: string;
   readonly fence: number;
   /** The run has begun before. If its head is missing, it was lost, and no new one is created. Default false. */
   readonly mustExist?: boolean;

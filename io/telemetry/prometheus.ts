@@ -176,6 +176,10 @@ export class PrometheusMetrics implements Telemetry {
     this.#observe('arpeggio_workflow_duration_seconds', labels, seconds);
   }
 
+  pastRunsLost(namespace: string, count: number): void {
+    this.#count('arpeggio_history_lost_runs_total', { namespace }, count);
+  }
+
   workDone(
     { namespace, name: pool }: NamespacedName,
     { ended, workedMs }: { readonly ended: number; readonly workedMs: number },

@@ -41,6 +41,8 @@ export interface BeginRunRequest {
   readonly digest: string;
   /** See `RunHead.permit`. */
   readonly permit?: string | undefined;
+  /** See `RunHead.workflow`. */
+  readonly workflow?: string;
   readonly router: Router;
   readonly settings: RunSettings;
   /**
@@ -221,9 +223,9 @@ export class RunEngine {
     if (known !== undefined) return known;
     const mustExist = order.shown !== undefined || order.remembered !== undefined;
     const parts = { ...this.ports, shards: this.#shards, storeClock: this.#storeClock };
-    const { uid, digest, permit } = order;
+    const { uid, digest, permit, workflow } = order;
     this.#holders.keep(uid);
-    const found = await findOrCreateRun({ uid, digest, mustExist, ...defined({ permit }) }, parts);
+    const found = await findOrCreateRun({ uid, digest, mustExist, ...defined({ permit, workflow }) }, parts);
     // A run that begins in the future shows that the clock of Redis has jumped since it was measured.
     if ((found?.stored.head.begunAtMs ?? 0) > this.#storeClock.latestMs() + clockLimits.toleranceMs)
       await this.#storeClock.measure();

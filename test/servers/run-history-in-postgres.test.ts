@@ -2,7 +2,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { encodePastRunPart } from '#core/history/past-run.ts';
 import { PostgresHistory } from '#io/history/postgres/postgres-history.ts';
 import type { HistoryLocation } from '#io/history/redis/redis-history.ts';
-import { forgetUncopied, readUncopied } from '#io/history/redis/uncopied-runs.ts';
+import { forgetUncopied, readCopyBacklog, readUncopied } from '#io/history/redis/uncopied-runs.ts';
 import {
   addToPlace,
   day,
@@ -44,8 +44,8 @@ describe('the history in PostgreSQL', () => {
     const runs = ['hourly', 'nightly', 'hourly', 'nightly'].map((workflow, at) => ({ uid: `${at}`, workflow, at }));
     for (const { at, ...run } of runs) await addToPostgres('search', { ...run, endedAtMs: 50 * day + at });
     const store = postgres.of('search');
-    const first = await store.pageAfter(undefined, 1, 'hourly');
-    const next = await store.pageAfter(first[0], 10, 'hourly');
+    const first = await store.pageAfter(undefined, 1, { workflow: 'hourly' });
+    const next = await store.pageAfter(first[0], 10, { workflow: 'hourly' });
     expect([first, next].map((page) => page.map(({ uid }) => uid))).toEqual([['2'], ['0']]);
   });
 
@@ -57,15 +57,17 @@ describe('the history in PostgreSQL', () => {
   });
 
   test('tells which runs PostgreSQL does not have, also one that ended again while it was copied', async () => {
-    await addToPlace(place('copied'), { uid: 'a', endedAtMs: 40 * day, isCopied: true });
     const copied = place('copied');
-    const { names, runs } = await readUncopied(copied, 10);
-    await addToPlace(place('copied'), { uid: 'a', endedAtMs: 41 * day, isCopied: true });
+    await addToPlace(copied, { uid: 'a', endedAtMs: 40 * day }, { archive: 'Up' });
+    const { names } = await readCopyBacklog(copied);
+    const runs = await readUncopied(copied, names);
+    await addToPlace(copied, { uid: 'a', endedAtMs: 41 * day }, { archive: 'Up' });
     await postgres.prepare();
     await postgres.add(runs);
     await forgetUncopied(copied, names);
-    const again = await readUncopied(copied, 10);
-    expect([runs, again.runs].map(([run]) => run?.endedAtMs)).toEqual([40 * day, 41 * day]);
-    expect(await readUncopied(place('other'), 10)).toEqual({ names: [], runs: [] });
+    const again = await readUncopied(copied, (await readCopyBacklog(copied)).names);
+    expect([runs, again].map(([run]) => run?.endedAtMs)).toEqual([40 * day, 41 * day]);
+    expect(await postgres.selectMissing([...runs, ...again])).toEqual(again);
+    expect(await readCopyBacklog(place('other'))).toEqual({ names: [], lost: 0 });
   });
 });

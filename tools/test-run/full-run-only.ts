@@ -48,6 +48,7 @@ export const FULL_RUN_FILES: Readonly<Record<string, string>> = {
   'test/integration/celery-pools/celery-sentinel.test.ts': 'broadcasts through Sentinel with each kombu',
   'test/integration/connections/strict-certificates.test.ts': 'further kinds of certificate',
   'test/integration/dashboard-page/run-actions.test.ts': 'further browser passes',
+  'test/integration/data-api/past-runs.test.ts': 'every way to become a past run, and outages of the archive',
   'test/integration/data-api/data-api-certificates.test.ts': "the rotation of the data API's certificate",
   'test/integration/observability/alerts.test.ts': "alerts and queries in Prometheus' own tool",
   'test/integration/operator/operator-admission.test.ts': 'an operator at its memory limit',

@@ -129,6 +129,17 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "The latest runs of CronWorkflow {{ $labels.name }} in {{ $labels.namespace }} have all ended without success."
+      - alert: ArpeggioArchiveFails
+        expr: min by (namespace) (arpeggio_history_archive_up) == 0
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "The past runs of {{ $labels.namespace }} cannot be copied to PostgreSQL."
+      - alert: ArpeggioPastRunsLost
+        expr: sum by (namespace) (increase(arpeggio_history_lost_runs_total[1h])) > 0
+        labels: { severity: warning }
+        annotations:
+          summary: "Ended runs of {{ $labels.namespace }} were not recorded, or were dropped before PostgreSQL had them."
       - alert: ArpeggioTemplateInvalid
         expr: max by (namespace, name) (arpeggio_trouble{cause="TemplateInvalid"}) == 1
         for: 10m

@@ -11,6 +11,7 @@ import { withClusterFlags } from '../suggested-commands.ts';
 import { checkDataApi, checkOperator, checkCrds, checkPermissions, checkApiServer } from './installation-checks.ts';
 import { taskFailureFindings } from './task-failure-findings.ts';
 import { findingOfApiError, type Finding } from './finding.ts';
+import { historyFindings } from './history-findings.ts';
 import { keyFindings } from './key-findings.ts';
 import { objectFindings } from './object-findings.ts';
 import { strayQueueFindings } from './stray-queue-findings.ts';
@@ -34,6 +35,7 @@ export async function runDoctor(call: Invocation): Promise<number> {
           connectionFindings(call),
           objectFindings(call),
           keyFindings(call),
+          historyFindings(call),
           taskFailureFindings(call),
           strayQueueFindings(call),
         ])

@@ -8,7 +8,7 @@ import type { WhyContext } from '#core/why/why.ts';
 import { abbreviateShape } from '#core/canvas/plan-shape.ts';
 import { describeRun } from '#core/resources/workflow/run-title.ts';
 import type { KubeObject } from '#io/kube/object.ts';
-import { resources } from '#io/kube/resource.ts';
+import { resources, type Resource } from '#io/kube/resource.ts';
 import { Unusable } from '../../exit-code.ts';
 import { isSet, textOption, type Invocation } from '../invocation.ts';
 import { ageOf } from '../fleet/queues.ts';
@@ -18,6 +18,8 @@ import { pluginExitCodes } from '../plugin-exit-codes.ts';
 import { outputFormatOf, printObjects } from '../print-objects.ts';
 import type { Column } from '../table.ts';
 import { findJob, printJob, type Job } from '../tasks/show-job.ts';
+import { isPastRun, OnlyPastRun, pastWorkflows, type PastRun } from './find-past-run.ts';
+import { printPastRun } from './past-run.ts';
 import { dataResources, readRunDetails } from './read-run.ts';
 import { lookUpOneTask } from '../tasks/why-waiting.ts';
 import { renderRunView, formatRunDuration } from './run-view.ts';
@@ -38,15 +40,16 @@ export async function getRuns(call: Invocation): Promise<number> {
 
 /** The `kubectl arpeggio tree` command, and `get` with names. Without a name it shows the newest run. */
 export async function showTrees(call: Invocation): Promise<number> {
-  const objects: (Job | (Workflow & KubeObject))[] = [];
+  const objects: ShownRun[] = [];
   for (const name of call.words.length === 0 ? ['@latest'] : call.words) objects.push(await findRunOrJob(call, name));
-  const resource = objects.every(isJob) ? dataResources.celeryJobs : resources.workflows;
-  if (printObjects(call, resource, { objects, isOne: objects.length === 1 })) return pluginExitCodes.Succeeded;
+  if (printObjects(call, resourceOf(objects), { objects, isOne: objects.length === 1 }))
+    return pluginExitCodes.Succeeded;
   const { style, isLive } = call.terminal;
   const maxLines = isLive && outputFormatOf(call) !== 'wide' ? call.terminal.size().rows - 2 : Number.POSITIVE_INFINITY;
   for (const [at, object] of objects.entries()) {
     if (at > 0) call.terminal.out('\n');
     if (isJob(object)) printJob(call, object, maxLines - 2);
+    else if (isPastRun(object)) printPastRun(call, object);
     else {
       const lines = renderRunView(await readRunDetails(call, object), { style, maxLines, nowMs: Date.now() });
       call.terminal.out(`${lines.join('\n')}\n`);
@@ -55,12 +58,20 @@ export async function showTrees(call: Invocation): Promise<number> {
   return pluginExitCodes.Succeeded;
 }
 
-const isJob = (object: Job | Workflow): object is Job => object.kind === 'CeleryJob';
+type ShownRun = Job | PastRun | (Workflow & KubeObject);
 
-async function findRunOrJob(call: Invocation, name: string): Promise<Job | (Workflow & KubeObject)> {
+const isJob = (object: ShownRun): object is Job => object.kind === 'CeleryJob';
+
+function resourceOf(objects: readonly ShownRun[]): Resource {
+  if (objects.every(isJob)) return dataResources.celeryJobs;
+  return objects.every(isPastRun) ? pastWorkflows : resources.workflows;
+}
+
+async function findRunOrJob(call: Invocation, name: string): Promise<ShownRun> {
   try {
     return await findWorkflow(call, name);
   } catch (error) {
+    if (error instanceof OnlyPastRun) return error.run;
     if (!(error instanceof Unusable) || name === '@latest') throw error;
     const { job, unknown } = await findJob(call, name);
     if (job !== undefined) return job;

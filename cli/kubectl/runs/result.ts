@@ -11,6 +11,8 @@ import type { Invocation } from '../invocation.ts';
 import { findWorkflow } from '../find-objects.ts';
 import { pluginExitCodes } from '../plugin-exit-codes.ts';
 import { outputFormatOf, printValue } from '../print-objects.ts';
+import { isPastRun, pastRunOf } from './find-past-run.ts';
+import { resultOfPastRun } from './past-run.ts';
 import { hasEnded } from './follow-run.ts';
 import type { WorkflowTask } from './read-run.ts';
 import { matchesStep, belongsToRow, noSuchStep, stepTasks } from './step-tasks.ts';
@@ -25,8 +27,10 @@ export async function showResult(call: Invocation): Promise<number> {
   const [name = '@latest', step] = call.words;
   if (step === undefined && call.options['pass'] !== undefined)
     throw new Unusable('--pass needs a step; name one that is inside a repeat or a retried element');
-  const workflow = await findWorkflow(call, name);
-  const value = step === undefined ? await resultOfRun(call, workflow) : await resultOfStep(call, workflow, step);
+  const run = await findWorkflow(call, name).catch(pastRunOf);
+  const value = isPastRun(run)
+    ? await resultOfPastRun(call, run, step)
+    : await (step === undefined ? resultOfRun(call, run) : resultOfStep(call, run, step));
   if (typeof value !== 'object' || value === null || !printValue(call, value))
     call.terminal.out(`${plainJson(JSON.stringify(value, undefined, 2))}\n`);
   return pluginExitCodes.Succeeded;

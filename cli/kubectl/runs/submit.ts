@@ -24,6 +24,8 @@ import { isSet, textOption, type Invocation } from '../invocation.ts';
 import { findWorkflow, singleArgument } from '../find-objects.ts';
 import { pluginExitCodes } from '../plugin-exit-codes.ts';
 import { outputFormatOf, printObjects } from '../print-objects.ts';
+import { isPastRun, pastRunOf } from './find-past-run.ts';
+import { workflowOfPastRun } from './past-run.ts';
 import { hasWaitFlag, waitAsRequested } from './wait-flags.ts';
 import { parameterArguments, specWithParameters, parseTemplateName } from './template-runs.ts';
 
@@ -128,7 +130,8 @@ function onlyFile(call: Invocation): string {
  * template is read again.
  */
 export async function resubmitRun(call: Invocation): Promise<number> {
-  const workflow = await findWorkflow(call, singleArgument(call, 'the name of a Workflow'));
+  const run = await findWorkflow(call, singleArgument(call, 'the name of a Workflow')).catch(pastRunOf);
+  const workflow = isPastRun(run) ? workflowOfPastRun(run) : run;
   const { metadata, spec } = copyOfRun(workflow, textOption(call, 'name'));
   const again = { spec, namespace: metadata.namespace, title: `Workflow ${workflow.metadata.name}` };
   return submitDraft(call, { metadata, spec: await specWithParameters(call, again) });

@@ -29,6 +29,8 @@ import { whyIfTask, whyStrayQueue, whyTask, withKeyDetails, withWaitingNames } f
 import { withClusterFlags } from '../suggested-commands.ts';
 import { Unusable } from '../../exit-code.ts';
 import { parseObjectReference } from './control-commands.ts';
+import { OnlyPastRun } from './find-past-run.ts';
+import { whyPastRun } from './past-run.ts';
 import { whyRun } from './why-run.ts';
 
 /** Runs `why`: prints every cause, each with a suggested command. */
@@ -86,11 +88,21 @@ async function whyOf(call: Invocation, word: string, context: WhyContext): Promi
     const stray = kind === 'queue' && error instanceof Unusable ? await whyStrayQueue(call, name) : undefined;
     if (stray !== undefined) return stray;
     if (kind !== 'workflow') throw error;
-    if (!(error instanceof Unusable) || word !== name || name === '@latest') throw withCanvasLimitHint(error, context);
-    return whyOfOtherKinds(call, name, context, error).catch((reason: unknown) => {
-      throw withCanvasLimitHint(reason, context);
-    });
+    return whyOfMissingRun(call, { error, name, isBare: word === name && name !== '@latest' }, context);
   }
+}
+
+/** Rethrows the error of the lookup unless a past run, or for a name without a kind something else, has the name. */
+async function whyOfMissingRun(
+  call: Invocation,
+  { error, name, isBare }: { readonly error: unknown; readonly name: string; readonly isBare: boolean },
+  context: WhyContext,
+): Promise<Why> {
+  if (error instanceof OnlyPastRun && !isBare) return whyPastRun(error.run);
+  if (!(error instanceof Unusable) || !isBare) throw withCanvasLimitHint(error, context);
+  return whyOfOtherKinds(call, name, context, error).catch((reason: unknown) => {
+    throw withCanvasLimitHint(reason, context);
+  });
 }
 
 /**
@@ -103,6 +115,7 @@ async function whyOfOtherKinds(call: Invocation, name: string, context: WhyConte
     const object = await readIfAllowed(call, kind, name);
     if (object !== undefined) whys.push(await explainers[kind](object, context, call));
   }
+  if (notFound instanceof OnlyPastRun) whys.push(whyPastRun(notFound.run));
   return combineWhys(whys) ?? whyIfTask(call, name, context, notFound);
 }
 

@@ -15,7 +15,7 @@ import { mapProperties, toOpenApiSchema, type OpenApiSchema, type ValidationRule
 import { printerColumns, type PrinterColumn } from './printer-columns.ts';
 import { buildTemplateSpecSchema } from './template-schema.ts';
 import { withPatternMessages } from './pattern-messages.ts';
-import { buildWorkflowSpecSchema } from './workflow-schema.ts';
+import { buildWorkflowSpecSchema, withWorkflowFields } from './workflow-schema.ts';
 
 /** A CustomResourceDefinition, with types for the fields that we read. */
 export interface CustomResourceDefinition {
@@ -96,7 +96,7 @@ const kindDefinitions: Readonly<Record<ResourceKind, KindDefinition>> = {
   },
   CronWorkflow: {
     description: 'A CronWorkflow starts Workflows periodically, on a cron schedule or at a fixed interval.',
-    spec: () => withPatternMessages(toOpenApiSchema(cronWorkflowSpecSchema)),
+    spec: () => withWorkflowFields(withPatternMessages(toOpenApiSchema(cronWorkflowSpecSchema))),
     status: () => ({ ...toOpenApiSchema(cronWorkflowStatusSchema), default: { observedGeneration: 0 } }),
     rules: [cronWorkflowNameRule],
   },

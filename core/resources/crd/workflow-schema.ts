@@ -31,6 +31,22 @@ export function buildWorkflowSpecSchema(): OpenApiSchema {
   };
 }
 
+/**
+ * Lists the fields of a Workflow's spec under `workflow` of a CronWorkflow's spec, for `kubectl explain`. They get no
+ * types, because they may hold placeholders, and the operator checks them.
+ */
+export function withWorkflowFields(scheduleSpec: OpenApiSchema): OpenApiSchema {
+  const anyValue = { 'x-kubernetes-preserve-unknown-fields': true, nullable: true };
+  const untyped = (schema: OpenApiSchema, path: string): Pick<OpenApiSchema, 'properties'> =>
+    mapProperties({ properties: schema.properties ?? {} }, (field, key) => ({
+      ...anyValue,
+      description: `${field.description?.split(/(?<=\.) /)[0] ?? ''} See kubectl explain ${path}.${key}.`.trim(),
+      ...(key === 'template' && { type: 'object', ...untyped(field, `${path}.${key}`) }),
+    }));
+  const fields = untyped(buildWorkflowSpecSchema(), 'workflows.spec');
+  return mapProperties(scheduleSpec, (field, key) => (key === 'workflow' ? { ...field, ...fields } : field));
+}
+
 interface UnrollContext {
   /** Levels of elements that remain to be unrolled below this point. */
   readonly levels: number;

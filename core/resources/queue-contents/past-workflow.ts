@@ -8,6 +8,8 @@ import { count, timestamp } from '../scalar-schemas.ts';
 const text = (description: string) => z.string().describe(description);
 const seconds = (description: string) => z.number().min(0).describe(description);
 
+const anyJson = () => z.unknown().meta({ 'x-kubernetes-preserve-unknown-fields': true, nullable: true });
+
 const pastStepSchema = z.strictObject({
   path: text('The path of the step in spec.'),
   name: text('The name that the step was given in spec.').exactOptional(),
@@ -35,9 +37,13 @@ const pastFailureSchema = z.strictObject({
 export const pastWorkflowSchema = z
   .strictObject({
     workflow: text('The name that the Workflow had.'),
+    template: text('The WorkflowTemplate that spec.template named.').exactOptional(),
+    schedule: text('The CronWorkflow to which the run belongs.').exactOptional(),
     title: text('The title that the sender gave the run.').exactOptional(),
     shape: text('The tasks of the run in their order, as in status.shape of a Workflow.').exactOptional(),
-    state: text('How the Workflow ended, such as Succeeded, Failed, Cancelled or DeadlineExceeded.'),
+    state: text(
+      'How the Workflow ended, such as Succeeded, Failed or Skipped. Deleted if it was deleted before its end.',
+    ),
     message: text('How the Workflow ended, in a sentence.'),
     startedAt: timestamp().describe('When the Workflow started.').exactOptional(),
     finishedAt: timestamp().describe('When the Workflow ended.'),
@@ -48,6 +54,23 @@ export const pastWorkflowSchema = z
     tasks: z.array(z.string()).describe("The names of the Workflow's tasks."),
     queues: z.array(z.string()).describe("The TaskQueues to which the Workflow's tasks were sent."),
     images: runImagesSchema.describe('The images that the steps ran, one entry for each release of a pool.'),
+    parameters: z
+      .record(z.string(), anyJson())
+      .describe(
+        "The values of the template's parameters. Defaults are included if the operator saw the version of the " +
+          'template that the run used.',
+      )
+      .exactOptional(),
+    omittedParameters: z
+      .array(z.string())
+      .describe('The parameters whose values are left out, because all together have over 4,096 characters.')
+      .exactOptional(),
+    result: anyJson().describe('The final result, if status.result of the Workflow showed it.').exactOptional(),
+    omitsValues: z
+      .boolean()
+      .describe("True if the chart's history.keepValues was false, so that parameters, images and result are absent.")
+      .exactOptional(),
+    resultTaskId: text("Celery's id of the final result. Lists leave this field out.").exactOptional(),
     cost: costSchema
       .describe(
         'The worker time and GPU time that the Workflow used, in seconds. Absent if no worker has recorded its ' +

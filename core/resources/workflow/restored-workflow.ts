@@ -47,6 +47,10 @@ export function restoredState({ metadata, status }: Workflow): string | undefine
   return metadata.labels?.[restoreLabel] === undefined ? undefined : '';
 }
 
+export function hadEndedInBackup(workflow: Workflow): boolean {
+  return ![undefined, '', runningState].includes(restoredState(workflow));
+}
+
 /** Returns the state in a marker that reveals a restore. A copy under another name counts as a new Workflow. */
 function stateIn(marker: string, metadata: Workflow['metadata']): string | undefined {
   const [name, uid, state = ''] = marker.split(' ');

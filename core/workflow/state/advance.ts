@@ -39,6 +39,8 @@ export interface RunHead {
   readonly signalled?: number;
   /** For a run with `spec.limit`: its Workflow's name and its limit (`permitOf`), which outlast the Workflow here. */
   readonly permit?: string;
+  /** The name of its Workflow, for the past run of one that is deleted while no operator is watching. */
+  readonly workflow?: string;
 }
 
 /** One run, as its store holds it. */

@@ -24,6 +24,7 @@ const stateStyles: Readonly<Record<string, StateStyle>> = {
   Invalid: style('cross', 'bad', 'Invalid'),
   SpecChanged: style('cross', 'bad', 'Spec changed'),
   Cancelled: style('square', 'quiet', 'Cancelled'),
+  Deleted: style('square', 'quiet', 'Deleted'),
   Restored: style('square', 'quiet', 'Restored'),
   Skipped: style('dash', 'quiet', 'Skipped'),
   PassedOver: style('dash', 'quiet', 'Passed over'),

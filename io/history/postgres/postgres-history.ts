@@ -1,15 +1,18 @@
 // The optional long-term history of ended runs in PostgreSQL. The operator copies runs here from Redis, and the data
 // API reads them. One table holds the runs of all namespaces.
 import type { Socket } from 'node:net';
-import { Client, Pool, type ClientConfig, type PoolClient, type QueryResultRow } from 'pg';
+import { Pool, type PoolClient, type QueryResultRow } from 'pg';
 import { parseDetails, parseSummary } from '#core/history/past-run.ts';
 import { watchSilence } from '../../silence-watch.ts';
-import type { HistoryStore, PastRunKey } from '../history-store.ts';
-import { isPostgresUrl, currentPostgresUrl, type SecretFiles } from './mounted-secret.ts';
+import { summaryTextOf, type HistoryStore, type PastRunKey } from '../history-store.ts';
+import { connectionStringOf, readMountedUrl, type SecretFiles } from './mounted-secret.ts';
+
+export interface ArchivedRunKey extends PastRunKey {
+  readonly namespaceUid: string;
+}
 
 /** A run as it is copied to PostgreSQL. Summary and details are JSON text. */
-export interface CopiedRun extends PastRunKey {
-  readonly namespaceUid: string;
+export interface CopiedRun extends ArchivedRunKey {
   readonly summary: string;
   readonly details: string;
 }
@@ -39,8 +42,15 @@ ON CONFLICT (namespace_uid, uid) DO UPDATE SET ended_at_ms = excluded.ended_at_m
 
 const selectPage = (condition: string): string => `
 SELECT uid, ended_at_ms, summary FROM arpeggio_past_runs
-WHERE namespace_uid = $1 AND (ended_at_ms, uid) < ($2::bigint, $3::text COLLATE "C") ${condition}
+WHERE namespace_uid = $1 AND (ended_at_ms, uid) < ($2::bigint, $3::text COLLATE "C")
+  AND strpos(summary, $5) > 0 ${condition}
 ORDER BY ended_at_ms DESC, uid DESC LIMIT $4`;
+
+const selectMissing = `
+SELECT position FROM unnest($1::text[], $2::text[], $3::bigint[])
+  WITH ORDINALITY AS given (namespace_uid, uid, ended_at_ms, position)
+WHERE NOT EXISTS (SELECT FROM arpeggio_past_runs AS stored WHERE stored.namespace_uid = given.namespace_uid
+  AND stored.uid = given.uid AND stored.ended_at_ms >= given.ended_at_ms)`;
 
 const deleteOld = `
 DELETE FROM arpeggio_past_runs WHERE ctid = ANY (ARRAY(
@@ -56,9 +66,11 @@ const SILENCE_TIMEOUT_MS = 20_000;
 
 /** Stores ended runs in PostgreSQL. Its methods reject with the errors of the PostgreSQL client. */
 export class PostgresHistory {
-  readonly #pool: Pool;
-  /** Set if the URL is missing or invalid. */
-  readonly #urlError: string | undefined;
+  readonly #files: SecretFiles;
+  /** The URL that the Secret had last. */
+  #url: string;
+  #open: { readonly connectionString: string; readonly pool: Pool } | undefined;
+  #isClosed = false;
 
   /**
    * `url`: `postgres://user:password@host/database?sslmode=verify-full`. Connects on first use. An invalid URL makes
@@ -66,17 +78,8 @@ export class PostgresHistory {
    * running.
    */
   constructor(url: string, files: SecretFiles = {}) {
-    this.#urlError = urlErrorOf(url);
-    const limits = { max: 4, connectionTimeoutMillis: 10_000, idleTimeoutMillis: 30_000 };
-    class ClientOfSecret extends Client {
-      constructor(settings?: ClientConfig) {
-        super({ ...settings, connectionString: currentPostgresUrl(url, files) });
-      }
-    }
-    this.#pool = new Pool({ Client: ClientOfSecret, application_name: 'arpeggio', ...limits });
-    this.#pool.on('connect', closeOnSilence);
-    // The pool replaces an idle connection that breaks. Without a listener, the error would crash the process.
-    this.#pool.on('error', () => undefined);
+    this.#url = url;
+    this.#files = files;
   }
 
   /** Creates the table unless it exists. An account without the right to create tables can use an existing one. */
@@ -100,6 +103,17 @@ export class PostgresHistory {
     ]);
   }
 
+  /** Returns those of the runs that are not stored, or only with an earlier end. */
+  async selectMissing<Run extends ArchivedRunKey>(runs: readonly Run[]): Promise<readonly Run[]> {
+    if (runs.length === 0) return [];
+    const { rows } = await this.#openPool.query<{ position: string }>(selectMissing, [
+      runs.map(({ namespaceUid }) => namespaceUid),
+      runs.map(({ uid }) => uid),
+      runs.map(({ endedAtMs }) => endedAtMs),
+    ]);
+    return rows.flatMap(({ position }) => runs[Number(position) - 1] ?? []);
+  }
+
   /** Deletes at most `limit` of the runs that ended before this time, the oldest first. Returns how many. */
   async dropBefore(endedAtMs: number, limit: number): Promise<number> {
     return (await this.#openPool.query(deleteOld, [endedAtMs, limit])).rowCount ?? 0;
@@ -108,11 +122,12 @@ export class PostgresHistory {
   /** The history of one namespace. Empty if no operator has created the table yet. */
   of(namespaceUid: string): HistoryStore {
     return {
-      pageAfter: async (last, limit, workflow) => {
+      pageAfter: async (last, limit, hint = {}) => {
+        const { workflow } = hint;
         const before = [last === undefined ? endOfTime : last.endedAtMs, last?.uid ?? ''];
-        const text = selectPage(workflow === undefined ? '' : 'AND workflow = $5');
+        const text = selectPage(workflow === undefined ? '' : 'AND workflow = $6');
         const named = workflow === undefined ? [] : [workflow];
-        const values = [namespaceUid, ...before, limit, ...named];
+        const values = [namespaceUid, ...before, limit, summaryTextOf(hint), ...named];
         const rows = await this.#rows<{ uid: string; ended_at_ms: string; summary: string }>(text, values);
         return rows.flatMap(({ uid, ended_at_ms: ended, summary: text }) => {
           const summary = parseSummary(text);
@@ -127,13 +142,25 @@ export class PostgresHistory {
     };
   }
 
-  close(): Promise<void> {
-    return this.#pool.end();
+  async close(): Promise<void> {
+    this.#isClosed = true;
+    await this.#open?.pool.end();
   }
 
+  /** A busy connection is never closed for being idle, so a change of the Secret replaces the whole pool. */
   get #openPool(): Pool {
-    if (this.#urlError === undefined) return this.#pool;
-    throw new Error(this.#urlError);
+    if (this.#isClosed) throw new Error('the client of PostgreSQL is closed');
+    this.#url = readMountedUrl(this.#files) ?? this.#url;
+    const connectionString = connectionStringOf(this.#url, this.#files);
+    if (this.#open?.connectionString === connectionString) return this.#open.pool;
+    void this.#open?.pool.end();
+    const limits = { max: 4, connectionTimeoutMillis: 10_000, idleTimeoutMillis: 30_000 };
+    const pool = new Pool({ connectionString, application_name: 'arpeggio', ...limits });
+    pool.on('connect', closeOnSilence);
+    // The pool replaces an idle connection that breaks. Without a listener, the error would crash the process.
+    pool.on('error', () => undefined);
+    this.#open = { connectionString, pool };
+    return pool;
   }
 
   async #rows<Row extends QueryResultRow>(text: string, values: readonly unknown[] = []): Promise<readonly Row[]> {
@@ -155,20 +182,6 @@ function closeOnSilence(client: PoolClient): void {
     internals.readyForQuery && !stream.writableEnded ? undefined : stream.bytesRead;
   const fail = (): unknown => stream.destroy(new Error(`PostgreSQL sent no reply for ${SILENCE_TIMEOUT_MS / 1_000} s`));
   stream.once('close', watchSilence({ timeoutMs: SILENCE_TIMEOUT_MS, progress, socket: () => stream }, fail));
-}
-
-/** The message never includes the URL, because that contains a password. */
-function urlErrorOf(url: string): string | undefined {
-  if (url === '')
-    return (
-      'the Secret named by history.postgresSecret in the Helm chart is missing or has no key url; create it, and ' +
-      "restart Arpeggio's pods"
-    );
-  if (isPostgresUrl(url)) return undefined;
-  return (
-    'ARPEGGIO_HISTORY_POSTGRES must be a URL such as postgres://user:password@host/database?sslmode=verify-full; ' +
-    'in the password, write %23 for # and %2F for /'
-  );
 }
 
 /** PostgreSQL rejects the NUL character. */

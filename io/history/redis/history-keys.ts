@@ -13,6 +13,8 @@ export function historyKeys(prefix: string, namespaceUid: string) {
     shapes: `${base}shapes`,
     /** A set of the runs that PostgreSQL does not have yet. */
     uncopied: `${base}uncopied`,
+    /** The number of runs that were deleted before PostgreSQL had them. */
+    lost: `${base}lost`,
   } as const;
 }
 

@@ -2,13 +2,14 @@
 // through them. Step times are also stored by shape (the structure of a run), to estimate when similar runs will end.
 import type { Redis } from 'ioredis';
 import { parsePastTimes, type PastTimes } from '#core/history/expected-end.ts';
+import { lostRunsKeptDays } from '#core/history/history-health.ts';
 import { encodePastRunPart, parseSummary, type PastDetails, type PastSummary } from '#core/history/past-run.ts';
 import { addPastRunsLua } from '../../brokers/lua-scripts.ts';
 import { withBrokerErrors } from '../../brokers/redis/broker-errors.ts';
 import { CostStore } from '../../cost/cost-store.ts';
 import { pastRunsWithCosts } from '../../cost/with-costs.ts';
-import { redisScript } from '../../redis/redis-script.ts';
-import { latestFirst, type HistoryStore, type PastRunKey } from '../history-store.ts';
+import { redisScript, type ScriptArgument } from '../../redis/redis-script.ts';
+import { latestFirst, summaryTextOf, type HistoryStore, type PastRunKey } from '../history-store.ts';
 import { historyKeys, uncopiedName } from './history-keys.ts';
 import { packDetails, unpackDetails } from './packed-details.ts';
 
@@ -25,6 +26,11 @@ export interface HistoryLimits {
   /** Maximum number of runs per namespace. */
   readonly maxRuns: number;
   readonly maxAgeMs: number;
+  /**
+   * Set if runs are copied to PostgreSQL (`uncopied-runs.ts`). Those that wait for that may exceed `maxRuns`, but their
+   * number does not grow while it is `Down`.
+   */
+  readonly archive?: 'Up' | 'Down' | undefined;
 }
 
 export interface NewPastRun {
@@ -33,35 +39,65 @@ export interface NewPastRun {
   readonly endedAtMs: number;
   /** Step times, for estimating later runs. Undefined if the run did not succeed. */
   readonly timed: { readonly shape: string; readonly times: PastTimes } | undefined;
-  /** Whether the run is to be copied to PostgreSQL (`uncopied-runs.ts`). Default false. */
-  readonly isCopied?: boolean;
+  /** Whether a record that the run already has is the better one, and stays. Default false. */
+  readonly keepsRecord?: boolean;
 }
 
 /** Maximum number of run shapes whose times are stored in each namespace. */
 const maxShapes = 1_000;
 
+/** Enough for the runs that an operator ends at its highest rate in the seconds until they are copied. */
+export const maxExtraUncopiedRuns = 10_000;
+
 const script = redisScript(addPastRunsLua);
 
-/** Adds or replaces up to 500 runs. Throws `BrokerUnavailable`. */
+/** Adds or replaces up to 500 runs. Returns how many uncopied runs were dropped for them. Throws `BrokerUnavailable`. */
 export async function addPastRuns(
-  { client, prefix, namespaceUid }: HistoryLocation,
+  location: HistoryLocation,
   runs: readonly NewPastRun[],
-  { maxRuns, maxAgeMs }: HistoryLimits,
-): Promise<void> {
-  const keys = historyKeys(prefix, namespaceUid);
-  const oldestMs = Math.max(...runs.map(({ endedAtMs }) => endedAtMs)) - maxAgeMs;
-  const texts = runs.flatMap(({ summary, details, endedAtMs, timed, isCopied = false }) => [
+  limits: HistoryLimits,
+): Promise<number> {
+  const texts = runs.flatMap(({ summary, details, endedAtMs, timed, keepsRecord = false }) => [
     ...[summary.uid, endedAtMs, encodePastRunPart(summary), packDetails(details)],
     ...[timed?.shape ?? '', timed === undefined ? '' : JSON.stringify(timed.times)],
-    isCopied ? uncopiedName({ uid: summary.uid, endedAtMs }) : '',
+    limits.archive === undefined ? '' : uncopiedName({ uid: summary.uid, endedAtMs }),
+    Number(keepsRecord),
   ]);
-  await withBrokerErrors(
-    script.run(
-      client,
-      [keys.ended, keys.runs, keys.details, keys.times, keys.shapes, keys.uncopied],
-      [maxRuns, oldestMs, Math.ceil(maxAgeMs / 1_000), maxShapes, ...texts],
-    ),
+  return (await addAndTrim(location, limits, Math.max(...runs.map(({ endedAtMs }) => endedAtMs)), texts)).lost;
+}
+
+/** Deletes all runs beyond the limits. Returns how many of them were uncopied. Throws `BrokerUnavailable`. */
+export async function trimPastRuns(location: HistoryLocation, limits: HistoryLimits, nowMs: number): Promise<number> {
+  for (let total = 0; ;) {
+    const { dropped, lost } = await addAndTrim(location, limits, nowMs, []);
+    total += lost;
+    if (dropped === 0) return total;
+  }
+}
+
+async function addAndTrim(
+  { client, prefix, namespaceUid }: HistoryLocation,
+  { maxRuns, maxAgeMs, archive }: HistoryLimits,
+  nowMs: number,
+  runs: readonly ScriptArgument[],
+): Promise<{ readonly dropped: number; readonly lost: number }> {
+  const keys = historyKeys(prefix, namespaceUid);
+  const limits = [maxRuns, nowMs - maxAgeMs, Math.ceil(maxAgeMs / 1_000), maxShapes];
+  const backlog = [archive === undefined ? 0 : maxExtraUncopiedRuns, Number(archive === 'Down')];
+  const reply = script.run(
+    client,
+    [keys.ended, keys.runs, keys.details, keys.times, keys.shapes, keys.uncopied, keys.lost],
+    [...limits, ...backlog, lostRunsKeptDays * 86_400, ...runs],
   );
+  const [dropped, lost] = (await withBrokerErrors(reply)) as [number, number];
+  return { dropped, lost };
+}
+
+/** All runs of the history, latest first. Throws `BrokerUnavailable`. */
+export async function readRunKeys({ client, prefix, namespaceUid }: HistoryLocation): Promise<readonly PastRunKey[]> {
+  const found = await withBrokerErrors(client.zrevrange(historyKeys(prefix, namespaceUid).ended, 0, -1, 'WITHSCORES'));
+  const runs = found.flatMap((uid, at) => (at % 2 === 0 ? [{ uid, endedAtMs: Number(found[at + 1]) }] : []));
+  return runs.sort(latestFirst);
 }
 
 /** How long earlier runs of a shape took. Throws `BrokerUnavailable`. */
@@ -79,25 +115,21 @@ export async function readPastTimes(location: HistoryLocation, shape: string): P
 export function redisHistoryStore({ client, prefix, namespaceUid }: HistoryLocation): HistoryStore {
   const keys = historyKeys(prefix, namespaceUid);
   let order: Promise<readonly PastRunKey[]> | undefined;
-  const readOrder = async (): Promise<readonly PastRunKey[]> => {
-    const found = await withBrokerErrors(client.zrevrange(keys.ended, 0, -1, 'WITHSCORES'));
-    const runs = found.flatMap((uid, at) => (at % 2 === 0 ? [{ uid, endedAtMs: Number(found[at + 1]) }] : []));
-    return runs.sort(latestFirst);
-  };
   return {
-    async pageAfter(last, limit) {
-      const runs = await (order ??= readOrder());
+    async pageAfter(last, limit, hint = {}) {
+      const runs = await (order ??= readRunKeys({ client, prefix, namespaceUid }));
       const from = last === undefined ? 0 : runs.findIndex((run) => latestFirst(run, last) > 0);
       const page = from === -1 ? [] : runs.slice(from, from + limit);
       if (page.length === 0) return [];
       const uids = page.map(({ uid }) => uid);
       const texts = await withBrokerErrors(client.hmget(keys.runs, ...uids));
+      const wanted = summaryTextOf(hint);
       const found = page.flatMap((run, at) => {
-        const summary = parseSummary(texts[at] ?? '');
+        const summary = texts[at]?.includes(wanted) === true ? parseSummary(texts[at]) : undefined;
         return summary === undefined ? [] : [{ ...run, summary }];
       });
       // An empty page would look like the end.
-      if (found.length === 0) return this.pageAfter(page.at(-1), limit);
+      if (found.length === 0) return this.pageAfter(page.at(-1), limit, hint);
       return pastRunsWithCosts(new CostStore({ client, prefix, namespaceUid }), found);
     },
     async details(uid) {

@@ -1,39 +1,43 @@
-// The backlog of ended runs that the operator still has to copy from the history in Redis to PostgreSQL.
+// The backlog of ended runs that the operator still has to copy from the history in Redis to PostgreSQL. The owner of
+// the Redis can write anything here, while PostgreSQL holds the runs of all namespaces. So the namespace is never taken
+// from Redis, and all text is validated. All functions throw `BrokerUnavailable`.
 import { encodePastRunPart, parseSummary } from '#core/history/past-run.ts';
 import { withBrokerErrors } from '../../brokers/redis/broker-errors.ts';
 import { CostStore } from '../../cost/cost-store.ts';
-import { costSettlesWithinMs, pastRunsWithCosts } from '../../cost/with-costs.ts';
+import { pastRunsWithCosts } from '../../cost/with-costs.ts';
+import type { PastRunKey } from '../history-store.ts';
 import type { CopiedRun } from '../postgres/postgres-history.ts';
 import { historyKeys } from './history-keys.ts';
 import { unpackDetails } from './packed-details.ts';
 import type { HistoryLocation } from './redis-history.ts';
 
-/** Runs to copy, and the members to remove from the backlog once they are copied. */
-export interface UncopiedRuns {
+export interface CopyBacklog {
+  /** The runs to copy, each by its `uncopiedName`. */
   readonly names: readonly string[];
-  /** Omits runs that the history has already trimmed, and invalid entries. */
-  readonly runs: readonly CopiedRun[];
+  /** How many runs were recently deleted from Redis before they were copied. */
+  readonly lost: number;
 }
 
-/**
- * Reads some of a namespace's runs that PostgreSQL does not have yet. The owner of this Redis can write anything here,
- * while PostgreSQL holds the runs of all namespaces. So the namespace is never taken from Redis, and all text is
- * validated: a value that PostgreSQL rejects would fail the runs of other namespaces too. Throws `BrokerUnavailable`.
- */
-export async function readUncopied(location: HistoryLocation, limit: number): Promise<UncopiedRuns> {
+export async function readCopyBacklog({ client, prefix, namespaceUid }: HistoryLocation): Promise<CopyBacklog> {
+  const keys = historyKeys(prefix, namespaceUid);
+  const [names, lost] = await withBrokerErrors(Promise.all([client.smembers(keys.uncopied), client.get(keys.lost)]));
+  return { names, lost: /^\d{1,15}$/.test(lost ?? '') ? Number(lost) : 0 };
+}
+
+/** Inverse of `uncopiedName`. Undefined for a name that PostgreSQL might reject. */
+export function parseUncopiedName(name: string): PastRunKey | undefined {
+  const [, uid, endedAtMs] = /^([\w-]{1,64}) (\d{1,15})$/.exec(name) ?? [];
+  return uid === undefined ? undefined : { uid, endedAtMs: Number(endedAtMs) };
+}
+
+/** Reads the runs of these names. Omits runs that the history has already trimmed, and invalid entries. */
+export async function readUncopied(location: HistoryLocation, names: readonly string[]): Promise<readonly CopiedRun[]> {
   const { client, prefix, namespaceUid } = location;
   const keys = historyKeys(prefix, namespaceUid);
-  // A run that has just ended is left until its cost is final.
-  const isFresh = (name: string): boolean => Math.abs(Date.now() - Number(name.split(' ')[1])) < costSettlesWithinMs;
-  const names = (await withBrokerErrors(client.srandmember(keys.uncopied, limit))).filter((name) => !isFresh(name));
   // If a run has ended twice, the later end is sorted last and wins.
-  const ends = names
-    .map((name) => name.split(' '))
-    .map(([uid = '', ended]) => [uid, Number(ended)] as const)
-    .filter(([uid, endedAtMs]) => /^[\w-]{1,64}$/.test(uid) && Number.isSafeInteger(endedAtMs))
-    .sort(([, one], [, other]) => one - other);
+  const ends = names.flatMap((name) => parseUncopiedName(name) ?? []).sort((a, b) => a.endedAtMs - b.endedAtMs);
   const runs = await Promise.all(
-    [...new Map(ends)].map(async ([uid, endedAtMs]) => {
+    [...new Map(ends.map(({ uid, endedAtMs }) => [uid, endedAtMs]))].map(async ([uid, endedAtMs]) => {
       const [text, packed] = await withBrokerErrors(
         Promise.all([client.hget(keys.runs, uid), client.hgetBuffer(keys.details, uid)]),
       );
@@ -43,10 +47,10 @@ export async function readUncopied(location: HistoryLocation, limit: number): Pr
     }),
   );
   const costed = await pastRunsWithCosts(new CostStore(location), runs.flat());
-  return { names, runs: costed.map((run) => ({ ...run, summary: encodePastRunPart(run.summary) })) };
+  return costed.map((run) => ({ ...run, summary: encodePastRunPart(run.summary) }));
 }
 
-/** Removes copied runs from the backlog. Throws `BrokerUnavailable`. */
+/** Removes copied runs from the backlog. */
 export async function forgetUncopied(location: HistoryLocation, names: readonly string[]): Promise<void> {
   const { client, prefix, namespaceUid } = location;
   if (names.length > 0) await withBrokerErrors(client.srem(historyKeys(prefix, namespaceUid).uncopied, ...names));

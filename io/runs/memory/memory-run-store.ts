@@ -4,7 +4,13 @@ import { defined } from '#core/base/defined.ts';
 import type { JsonText } from '#core/base/json-text.ts';
 import { run48Of, shardOf } from '#core/base/task-id.ts';
 import { storeSignal, type SignalWrite } from '#core/workflow/signals/store-signal.ts';
-import { advance, type AdvanceResponse, type AdvanceRequest, type StoredRun } from '#core/workflow/state/advance.ts';
+import {
+  advance,
+  type AdvanceResponse,
+  type AdvanceRequest,
+  type RunHead,
+  type StoredRun,
+} from '#core/workflow/state/advance.ts';
 import type { Destination } from '#core/workflow/state/destination.ts';
 import { restore, type RestoreResponse, type RestoreRequest } from '#core/workflow/recovery/restore.ts';
 import type { ExpandedMaps } from '#core/workflow/state/expanded-map.ts';
@@ -223,7 +229,7 @@ export class MemoryRunStore implements RunStore {
     return this.#backlogCounts.get(`${shardOf(run48)}/${queue}/${uid}`) ?? 0;
   }
 
-  #begin({ uid, fence, planVersion, digest, mustExist, permit }: BeginRequest): BeginResponse {
+  #begin({ uid, fence, planVersion, digest, mustExist, permit, workflow }: BeginRequest): BeginResponse {
     const shard = shardOf(run48Of(uid));
     const current = this.#fence(shard);
     if (fence < current) return { ok: false, refusal: 'StaleFence', fence: current };
@@ -231,7 +237,8 @@ export class MemoryRunStore implements RunStore {
     if (existing === undefined && mustExist === true) return { ok: false, refusal: 'HeadMissing' };
     const run48 = existing?.run48 ?? this.#freeRun48(uid);
     if (!this.#registry.has(run48)) this.#registry.set(run48, uid);
-    const stored = existing ?? newRun({ uid, planVersion, digest, begunAtMs: this.#options.nowMs() }, permit);
+    const stored =
+      existing ?? newRun({ uid, planVersion, digest, begunAtMs: this.#options.nowMs() }, defined({ permit, workflow }));
     this.#copyOnWrite.markShared(stored);
     this.#write({ uid, run48 }, stored, fence);
     return { ok: true, run: { uid, run48 }, stored, isNew: existing === undefined };
@@ -281,11 +288,11 @@ export class MemoryRunStore implements RunStore {
 
 function newRun(
   fields: { uid: string; planVersion: number; digest: string; begunAtMs: number },
-  permit: string | undefined,
+  names: Pick<RunHead, 'permit' | 'workflow'>,
 ): StoredRun {
   const head = {
     ...fields,
-    ...defined({ permit }),
+    ...names,
     rev: 0,
     round: 0,
     roundsAt: [],

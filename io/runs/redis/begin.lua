@@ -8,7 +8,7 @@
 -- fencing token (fence); the index of the namespace's runs; the run's references (`retention/reference.lua`); and for
 -- each candidate id the key with which an ended run may have reserved it.
 -- ARGV: fence, the run's UID, plan version, digest of the spec, `1` to only find an existing run, the permit of its
--- limit or '', the candidate run ids.
+-- limit or '', the name of its Workflow or '', the candidate run ids.
 -- Returns `Begun`, `1` if the run is new or else `0`, and the stored run (`stored-run.lua`). A refusal is one of these:
 -- - `StaleFence`, and the current fence.
 -- - `HeadMissing`: the run was only to be found, and does not exist.
@@ -32,8 +32,8 @@ if run48 then
 elseif ARGV[5] == '1' then
   return {'HeadMissing'}
 else
-  for i = 7, #ARGV do
-    if (redis.call('GET', KEYS[i + 2]) or ARGV[2]) == ARGV[2] then
+  for i = 8, #ARGV do
+    if (redis.call('GET', KEYS[i + 1]) or ARGV[2]) == ARGV[2] then
       redis.call('HSETNX', KEYS[5], ARGV[i], ARGV[2])
       if redis.call('HGET', KEYS[5], ARGV[i]) == ARGV[2] then run48 = ARGV[i] break end
     end
@@ -51,6 +51,7 @@ else
   redis.call('HSET', head, 'uid', ARGV[2], 'run48', run48, 'rev', 0, 'round', 0, 'roundsAt', '', 'retried', 0, 'planVersion', ARGV[3],
     'digest', ARGV[4], 'cancelled', '', 'begunAtMs', ms)
   if ARGV[6] ~= '' then redis.call('HSET', head, 'permit', ARGV[6]) end
+  if ARGV[7] ~= '' then redis.call('HSET', head, 'workflow', ARGV[7]) end
   isNew = '1'
 end
 if tonumber(ARGV[1]) > fence then redis.call('SET', KEYS[6], ARGV[1]) end

@@ -34,7 +34,7 @@ export function decodeStoredRun(reply: readonly unknown[]): StoredRun | undefine
       begunAtMs: number('begunAtMs'),
       ...(fields.has('final') ? { isFinal: true } : {}),
       ...(fields.has('signalled') ? { signalled: number('signalled') } : {}),
-      ...defined({ permit: fields.get('permit') }),
+      ...defined({ permit: fields.get('permit'), workflow: fields.get('workflow') }),
     },
     slots: new Uint8Array(slots),
     kept: retainedTextsOf(maps, kept),

@@ -116,13 +116,13 @@ export class RedisRunStore implements RunStore {
   }
 
   async begin(request: BeginRequest): Promise<BeginResponse> {
-    const { uid, fence, planVersion, digest, mustExist, permit = '' } = request;
+    const { uid, fence, planVersion, digest, mustExist, permit = '', workflow = '' } = request;
     const shard = shardOf(run48Of(uid));
     const candidates = run48Candidates(run48Of(uid));
     const ended = candidates.map((run48) => this.#keys.ended(run48));
     const ofShard = [this.#keys.registry(shard), this.#keys.fence(shard)];
     const keys = [...this.#runKeys(uid), ...ofShard, this.#index, this.#keys.references(uid), ...ended];
-    const args = [fence, uid, planVersion, digest, mustExist === true ? '1' : '0', permit, ...candidates];
+    const args = [fence, uid, planVersion, digest, mustExist === true ? '1' : '0', permit, workflow, ...candidates];
     const reply = await this.#run(scripts.begin, keys, args);
     const [verdict, isNew, ...rest] = reply;
     if (String(verdict) === 'StaleFence') return { ok: false, refusal: 'StaleFence', fence: Number(isNew) };

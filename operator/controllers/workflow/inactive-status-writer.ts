@@ -2,6 +2,7 @@
 // their run.
 import { defined } from '#core/base/defined.ts';
 import { runUidOf } from '#core/resources/sent-canvases/run-uid.ts';
+import { hadEndedInBackup } from '#core/resources/workflow/restored-workflow.ts';
 import type { Workflow, WorkflowSpec } from '#core/resources/workflow/workflow.ts';
 import type { WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
 import type { Plan } from '#core/canvas/plan.ts';
@@ -17,7 +18,7 @@ import type { StartDelay } from './workflow-home.ts';
 import { neverStartedStatus, waitingStatus } from './workflow-status.ts';
 import type { WorkflowStatusWriter } from './workflow-status-writer.ts';
 
-interface Deps extends Pick<ControllerDeps, 'runCosts' | 'config' | 'nowMs'> {
+interface Deps extends Pick<ControllerDeps, 'runCosts' | 'config' | 'nowMs' | 'history' | 'reflectors' | 'client'> {
   readonly writer: WorkflowStatusWriter;
   readonly admission: WorkflowAdmission;
 }
@@ -49,9 +50,22 @@ export class InactiveStatusWriter {
   async finish(workflow: Workflow, status: WorkflowStatus): Promise<undefined> {
     this.#shownUids.set(keyOf(workflow), runUidOf(workflow));
     const cost = this.#deps.runCosts.statusCostOf(workflow, status);
+    await this.#record(workflow, status);
     await this.#deps.writer.write(workflow, { ...status, ...defined({ cost }) });
     this.#events.recordChange(workflow, status);
     return undefined;
+  }
+
+  /**
+   * The record comes before the status, so that a crash in between cannot lose it. A Workflow that had already ended
+   * when it was backed up is no new run, and would hide the record of the real one.
+   */
+  async #record(workflow: Workflow, status: WorkflowStatus): Promise<void> {
+    const { history, reflectors, client } = this.#deps;
+    if (hadEndedInBackup(workflow)) return;
+    await reflectors.workflows.whole.use(workflow, client, (whole) =>
+      history.addNow(whole, { ...whole.status, ...status }),
+    );
   }
 
   /** With a `plan`, status also shows the tasks that the run is going to have. */

@@ -12,7 +12,10 @@ import { isLive } from './workflow-settings.ts';
 /** The number of engine sweeps between two searches, which is about five minutes. */
 const sweepsPerSearch = 60;
 
-type Deps = Pick<ControllerDeps, 'reflectors' | 'canvasRuns' | 'log'>;
+interface Deps extends Pick<ControllerDeps, 'reflectors' | 'canvasRuns' | 'log'> {
+  /** Called before a run whose Workflow no longer exists is stopped. */
+  readonly onOrphan?: (run: RunKey, home: { readonly engine: RunEngine; readonly ref: ConnectionRef }) => Promise<void>;
+}
 
 /**
  * Searches when a home connection opens, after a Workflow was deleted (this leader may never have resumed its run), and
@@ -67,10 +70,17 @@ export class OrphanedRuns {
     if (missing.length === 0) return;
     // The watch cache may lack a Workflow whose run was started by another operator that has not stopped leading yet.
     // Confirm with the API server, or that live run would lose its messages.
-    const confirmed = missingFrom(await reflectors.workflows.listUncached(), missing);
+    const workflows = await reflectors.workflows.listUncached();
+    const confirmed = missingFrom(workflows, missing);
+    const existing = new Set(
+      workflows.filter(({ metadata }) => metadata.deletionTimestamp === undefined).map(runUidOf),
+    );
     const orphans = confirmed.filter(({ uid }) => engine.find(uid) === undefined);
     const queues = wireNamesOf(reflectors, ref);
-    for (const run of orphans) await engine.endOrphan(run, queues);
+    for (const run of orphans) {
+      if (!existing.has(run.uid)) await this.#deps.onOrphan?.(run, { engine, ref });
+      await engine.endOrphan(run, queues);
+    }
     if (orphans.length > 0)
       log.info({ runs: orphans.length }, 'stopped and cleaned up runs whose Workflows no longer exist');
   }

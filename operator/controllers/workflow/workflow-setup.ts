@@ -8,6 +8,7 @@ import type { RunningController } from '../../control/controller.ts';
 import type { ControllerDeps, ControllerSetup } from '../controller-deps.ts';
 import { causeOfStall } from '../../observed/diagnoses/stall-cause.ts';
 import { releaseOfTemplate } from '../../observed/releases/release.ts';
+import { recordIfDeleted, recordOrphan } from './deleted-runs.ts';
 import { OrphanedRuns } from './orphaned-runs.ts';
 import { RunLimits } from './run-limits.ts';
 import { onListed } from './scheduled-runs.ts';
@@ -28,7 +29,7 @@ export function createWorkflowController(deps: ControllerDeps): ControllerSetup 
   let running: RunningController | undefined;
   const enqueue = (key: string): void => running?.enqueue(key);
   const { enqueueLive, reroute, enqueueOn, close } = workflowWakers(deps, enqueue);
-  const orphanedRuns = new OrphanedRuns(deps);
+  const orphanedRuns = new OrphanedRuns({ ...deps, onOrphan: (run, home) => recordOrphan(run, home, deps) });
   engines.onOpen(({ ref }, engine) => {
     enqueueOn(ref);
     orphanedRuns.watch(ref, engine);
@@ -113,16 +114,18 @@ function onNewTemplate({ reflectors }: ControllerDeps, enqueue: (key: string) =>
 }
 
 function onWorkflowChange(
-  { reflectors }: ControllerDeps,
+  deps: ControllerDeps,
   changed: (key: string) => void,
   orphanedRuns: OrphanedRuns,
 ): () => void {
-  return reflectors.workflows.subscribe(({ key, object, previous }) => {
+  return deps.reflectors.workflows.subscribe((change) => {
+    const { key, object, previous } = change;
     changed(key);
     // A search reads all live runs, and ended Workflows are deleted all the time. Deleting one of those leaves no new
     // orphan, because its run already counted as one.
     if (object === undefined && previous !== undefined && isLive(previous))
       orphanedRuns.searchSoon(nameOf(key).namespace);
+    recordIfDeleted(change, deps);
   });
 }
 

@@ -274,6 +274,7 @@ export class WorkflowController implements Controller {
       plan,
       digest,
       permit: permitOf(workflow),
+      workflow: workflow.metadata.name,
       recordsRoundsInStatus: true,
       router: routerFor(workflow, at.planned, at.connection, this.#deps),
       settings: this.#releases.settingsOf(workflow),

@@ -1,16 +1,28 @@
-// Background job that copies the history of ended runs from Redis to PostgreSQL, and deletes rows that are older than
-// the history's maximum age.
+// Background job that copies the history of ended runs from Redis to the archive in PostgreSQL, and deletes rows that
+// are older than the history's maximum age. Besides the runs that have just ended, it copies all that the archive
+// lacks, so a new, emptied or restored database gets what Redis still has.
+import { chunksOf } from '#core/base/chunks.ts';
 import { errorText } from '#core/base/error-text.ts';
+import { encodePastRunPart } from '#core/history/past-run.ts';
 import { BrokerUnavailable } from '#io/brokers/broker.ts';
-import { PostgresHistory } from '#io/history/postgres/postgres-history.ts';
-import { forgetUncopied, readUncopied } from '#io/history/redis/uncopied-runs.ts';
-import type { OpenConnection } from '../../connections/connection-state.ts';
+import { costSettlesWithinMs } from '#io/cost/with-costs.ts';
+import { PostgresHistory, type ArchivedRunKey } from '#io/history/postgres/postgres-history.ts';
+import { uncopiedName } from '#io/history/redis/history-keys.ts';
+import { readRunKeys, trimPastRuns, type HistoryLocation, type NewPastRun } from '#io/history/redis/redis-history.ts';
+import { forgetUncopied, parseUncopiedName, readCopyBacklog, readUncopied } from '#io/history/redis/uncopied-runs.ts';
+import { resultsLocationOf, type OpenConnection } from '../../connections/connection-state.ts';
+import type { ArchiveReading } from '../../reporting/history/history-monitor.ts';
 import type { Job, JobDeps, Work } from '../job.ts';
 
-type Postgres = Pick<PostgresHistory, 'prepare' | 'add' | 'dropBefore' | 'close'>;
+type Postgres = Pick<PostgresHistory, 'prepare' | 'add' | 'selectMissing' | 'dropBefore' | 'close'>;
 
-/** How often ended runs are copied, and how many runs of a connection go into one batch. */
-const [COPY_INTERVAL_MS, COPY_BATCH_SIZE] = [5_000, 100];
+const COPY_INTERVAL_MS = 5_000;
+/** The interval while runs wait, so that the backlog of a busy namespace stays short. */
+const BUSY_INTERVAL_MS = 1_000;
+const COPY_BATCH_SIZE = 100;
+
+/** How often all runs of a Redis are looked up in the archive, in case single rows have disappeared. */
+const COMPARE_INTERVAL_MS = 600_000;
 
 /** How often old runs are deleted, and how many by one statement, so that each statement is quick. */
 const [DROP_INTERVAL_MS, DROP_BATCH_SIZE] = [3_600_000, 1_000];
@@ -24,51 +36,160 @@ export const copyPastRuns: Job = (deps) => {
   return historyUrl === undefined ? undefined : copyTo(new PostgresHistory(historyUrl, deps.config), deps);
 };
 
-/** Copies from one connection at a time, because they share the PostgreSQL. */
-export function copyTo(postgres: Postgres, { connections, config, log, nowMs, term }: JobDeps): Work {
-  let [isPrepared, isUnavailable, droppedAtMs] = [false, false, 0];
-  const run = async (): Promise<void> => {
-    try {
-      if (!isPrepared) await postgres.prepare();
-      isPrepared = true;
-      for (const connection of connections.listReady()) await copyFrom(connection, postgres, term);
-      if (nowMs() - droppedAtMs > DROP_INTERVAL_MS) {
-        // Set before the attempt, so that it also counts if it fails. A slow PostgreSQL would otherwise get the same
-        // work again and again.
-        droppedAtMs = nowMs();
-        await dropOld(postgres, nowMs() - config.history.maxAgeMs, term);
-      }
-      if (isUnavailable) log.info({}, 'copying the run history to PostgreSQL works again');
-      isUnavailable = false;
-    } catch (error) {
-      if (!isUnavailable)
-        log.warn(
-          { why: errorText(error) },
-          'could not copy the run history to PostgreSQL; the records stay in Redis for now',
-        );
-      isUnavailable = true;
-    }
-  };
-  return { everyMs: COPY_INTERVAL_MS, runsImmediately: true, run, close: () => postgres.close() };
+export function copyTo(postgres: Postgres, deps: JobDeps): Work {
+  const archiver = new Archiver(postgres, deps);
+  return { everyMs: COPY_INTERVAL_MS, runsImmediately: true, run: () => archiver.run(), close: () => postgres.close() };
 }
 
-async function dropOld(postgres: Postgres, endedAtMs: number, term: AbortSignal): Promise<void> {
-  for (let dropped = DROP_BATCH_SIZE; dropped === DROP_BATCH_SIZE && !term.aborted;)
-    dropped = await postgres.dropBefore(endedAtMs, DROP_BATCH_SIZE);
+/** How far the archive is known to have the runs of one connection. */
+interface Progress {
+  readonly comparedAtMs: number;
+  /** The run that was copied last. If the archive no longer has it, it may lack any other. */
+  latest: ArchivedRunKey | undefined;
 }
 
-async function copyFrom(connection: OpenConnection, postgres: Postgres, term: AbortSignal): Promise<void> {
-  const { results: client, settings, namespaceUid = '' } = connection;
-  const location = { client, prefix: settings.resultKeyPrefix, namespaceUid };
-  try {
-    while (!term.aborted && namespaceUid !== '') {
-      const { names, runs } = await readUncopied(location, COPY_BATCH_SIZE);
-      if (names.length === 0) return;
-      await postgres.add(runs);
-      await forgetUncopied(location, names);
-    }
-  } catch (error) {
-    // An unreachable Redis is already reported in the conditions of its TaskQueues.
-    if (!(error instanceof BrokerUnavailable)) throw error;
+class Archiver {
+  readonly #postgres: Postgres;
+  readonly #deps: JobDeps;
+  readonly #progress = new WeakMap<OpenConnection, Progress>();
+  #loggedProblem: string | undefined;
+  #droppedAtMs = 0;
+
+  constructor(postgres: Postgres, deps: JobDeps) {
+    this.#postgres = postgres;
+    this.#deps = deps;
   }
+
+  /** Copies from one connection at a time, because they share the PostgreSQL. Returns the delay of the next pass. */
+  async run(): Promise<number> {
+    const { connections, history } = this.#deps;
+    const ready = connections.listReady().filter(({ namespaceUid = '' }) => namespaceUid !== '');
+    // Two connections of a namespace may refer to the same store.
+    const stores = [...new Map(ready.map((each) => [each.ref.namespace + resultsLocationOf(each), each])).values()];
+    const problem = await this.#checkArchive(stores).then(() => undefined, postgresProblemOf);
+    const readings = new Map<string, ArchiveReading>();
+    for (const connection of stores) {
+      const { namespace } = connection.ref;
+      readings.set(namespace, sumOf(await this.#serve(connection, problem), readings.get(namespace)));
+    }
+    history.monitor.recordArchive(readings);
+    const firstProblem = problem ?? [...readings.values()].find((each) => each.problem !== undefined)?.problem;
+    this.#logChange(firstProblem);
+    if (problem === undefined) {
+      await history.unwritten.flush((namespace, runs) => this.#addUnwritten(namespace, runs));
+      await this.#dropOld();
+    }
+    const isBusy = firstProblem === undefined && [...readings.values()].some(({ waiting }) => waiting > 0);
+    return isBusy ? BUSY_INTERVAL_MS : COPY_INTERVAL_MS;
+  }
+
+  /** Creates the table if it is missing, and forgets the progress of connections whose latest run has disappeared. */
+  async #checkArchive(stores: readonly OpenConnection[]): Promise<void> {
+    await this.#postgres.prepare();
+    const latest = stores.flatMap((connection) => {
+      const run = this.#progress.get(connection)?.latest;
+      return run === undefined ? [] : [{ ...run, connection }];
+    });
+    for (const { connection } of await this.#postgres.selectMissing(latest)) this.#progress.delete(connection);
+  }
+
+  /** A row that PostgreSQL rejects stops only the runs of its own connection. */
+  async #serve(connection: OpenConnection, archiveProblem: string | undefined): Promise<ArchiveReading> {
+    const { results: client, settings, namespaceUid = '', ref } = connection;
+    const location = { client, prefix: settings.resultKeyPrefix, namespaceUid };
+    const { history, nowMs } = this.#deps;
+    let problem = archiveProblem;
+    try {
+      const before = await readCopyBacklog(location);
+      problem ??= await this.#copy(connection, location, before.names).then(() => undefined, postgresProblemOf);
+      if (before.names.length === 0) return { waiting: 0, lost: before.lost, problem };
+      // Also keeps the keys from expiring, which would lose the waiting runs without counting them.
+      const dropped = await trimPastRuns(location, history.limitsOf(ref.namespace), nowMs());
+      history.monitor.recordDropped(ref.namespace, dropped);
+      const { names, lost } = await readCopyBacklog(location);
+      return { waiting: names.length, lost, problem };
+    } catch (error) {
+      // An unreachable Redis is already reported in the conditions of its TaskQueues.
+      if (!(error instanceof BrokerUnavailable)) throw error;
+      return { waiting: 0, lost: 0, problem };
+    }
+  }
+
+  /** The oldest runs go first, because Redis drops those first. */
+  async #copy(connection: OpenConnection, location: HistoryLocation, backlog: readonly string[]): Promise<void> {
+    const { nowMs, term } = this.#deps;
+    const known = this.#progress.get(connection);
+    const isDue = known === undefined || nowMs() - known.comparedAtMs > COMPARE_INTERVAL_MS;
+    const { progress, missing } = isDue ? await this.#compare(location) : { progress: known, missing: [] };
+    const waiting = new Set(backlog);
+    const due = [...new Set([...backlog, ...missing])]
+      .map((name) => ({ name, endedAtMs: parseUncopiedName(name)?.endedAtMs ?? 0 }))
+      // A run that has just ended stays in the backlog until its cost is final.
+      .filter(({ name, endedAtMs }) => !waiting.has(name) || Math.abs(nowMs() - endedAtMs) >= costSettlesWithinMs)
+      .sort((one, other) => one.endedAtMs - other.endedAtMs)
+      .map(({ name }) => name);
+    for (const names of chunksOf(due, COPY_BATCH_SIZE)) {
+      if (term.aborted) return;
+      const runs = await readUncopied(location, names);
+      await this.#postgres.add(runs);
+      await forgetUncopied(location, names);
+      const [{ namespaceUid }, last] = [location, runs.at(-1)];
+      if (last !== undefined) progress.latest = { namespaceUid, uid: last.uid, endedAtMs: last.endedAtMs };
+    }
+    this.#progress.set(connection, progress);
+  }
+
+  /** Finds the runs that Redis has and the archive lacks, apart from those that are too old for the archive. */
+  async #compare(location: HistoryLocation): Promise<{ progress: Progress; missing: readonly string[] }> {
+    const { nowMs, config } = this.#deps;
+    const oldestMs = nowMs() - config.history.maxAgeMs;
+    const runs = (await readRunKeys(location))
+      .filter((run) => run.endedAtMs >= oldestMs && parseUncopiedName(uncopiedName(run)) !== undefined)
+      .map((run) => ({ ...run, namespaceUid: location.namespaceUid }));
+    const missing = new Set(await this.#postgres.selectMissing(runs));
+    const progress = { comparedAtMs: nowMs(), latest: runs.find((run) => !missing.has(run)) };
+    return { progress, missing: [...missing].map(uncopiedName) };
+  }
+
+  async #addUnwritten(namespace: string, runs: readonly NewPastRun[]): Promise<void> {
+    const namespaceUid = await this.#deps.history.namespaceUidOf(namespace);
+    const rows = runs.map(({ summary, details, endedAtMs }) => ({
+      ...{ namespaceUid, uid: summary.uid, endedAtMs },
+      ...{ summary: encodePastRunPart(summary), details: encodePastRunPart(details) },
+    }));
+    if (namespaceUid !== '') await this.#postgres.add(rows);
+  }
+
+  async #dropOld(): Promise<void> {
+    const { nowMs, config, term, log } = this.#deps;
+    if (nowMs() - this.#droppedAtMs <= DROP_INTERVAL_MS) return;
+    // Set before the attempt, so that it also counts if it fails. A slow PostgreSQL would otherwise get the same work
+    // again and again.
+    this.#droppedAtMs = nowMs();
+    try {
+      for (let dropped = DROP_BATCH_SIZE; dropped === DROP_BATCH_SIZE && !term.aborted;)
+        dropped = await this.#postgres.dropBefore(nowMs() - config.history.maxAgeMs, DROP_BATCH_SIZE);
+    } catch (error) {
+      log.warn({ why: errorText(error) }, 'could not delete old runs from PostgreSQL; trying again in an hour');
+    }
+  }
+
+  #logChange(problem: string | undefined): void {
+    const { log } = this.#deps;
+    if (problem === this.#loggedProblem) return;
+    this.#loggedProblem = problem;
+    if (problem === undefined) log.info({}, 'copying the run history to PostgreSQL works again');
+    else log.warn({ why: problem }, 'could not copy the run history to PostgreSQL; the records stay in Redis for now');
+  }
+}
+
+function postgresProblemOf(error: unknown): string {
+  if (error instanceof BrokerUnavailable) throw error;
+  // The error has no message of its own if all addresses of a host refuse the connection.
+  return errorText(error instanceof AggregateError ? error.errors[0] : error);
+}
+
+function sumOf(one: ArchiveReading, other: ArchiveReading | undefined): ArchiveReading {
+  if (other === undefined) return one;
+  return { waiting: one.waiting + other.waiting, lost: one.lost + other.lost, problem: one.problem ?? other.problem };
 }

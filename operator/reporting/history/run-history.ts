@@ -1,7 +1,8 @@
 // Writes a history record to Redis for each run that ends, which the data API serves as a PastWorkflow. Also reads the
 // timings of earlier runs with the same steps, to estimate when a live run will end and to forecast its work.
 import { createHash } from 'node:crypto';
-import type { Log } from '#core/base/log.ts';
+import type { Fields } from '#core/base/json-fields.ts';
+import type { Timers } from '#core/base/timers.ts';
 import type { Plan } from '#core/canvas/plan.ts';
 import {
   comparablePastTimes,
@@ -10,9 +11,10 @@ import {
   lastMilestoneOf,
   type PastTimes,
 } from '#core/history/expected-end.ts';
-import { pastDetails, pastSummary, type EndedRun } from '#core/history/past-run.ts';
+import { pastDetails, pastSummary, pastValues, type RunFacts } from '#core/history/past-run.ts';
 import { shapeOf } from '#core/history/run-shape.ts';
 import { stepTimesOf } from '#core/history/step-times.ts';
+import { isStoredCanvasRun } from '#core/resources/sent-canvases/stored-canvas-run.ts';
 import { runUidOf } from '#core/resources/sent-canvases/run-uid.ts';
 import type { WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
@@ -31,26 +33,39 @@ import type { KubeClient } from '#io/kube/client.ts';
 import { isRedisFull } from '#io/redis/full-redis.ts';
 import { connectionKeyOf, type ConnectionRef, type ConnectionState } from '../../connections/connection-state.ts';
 import { readNamespaceUid } from '../../observed/namespace-uids.ts';
+import type { Reflectors } from '../../observed/reflectors.ts';
 import type { RunDriver } from '../../engine/driver/run-driver.ts';
 import { reportOf } from '../../engine/driver/run-report.ts';
+import { HistoryMonitor, type HistoryMonitorDeps } from './history-monitor.ts';
 import { PastTimesCache } from './past-times-cache.ts';
+import { readTemplateDefaults } from './template-defaults.ts';
+import { UnwrittenRuns } from './unwritten-runs.ts';
 import { clusterStartOf } from '#core/workflow/state/run-state.ts';
 
-export interface RunHistoryOptions {
+export interface RunHistoryOptions extends HistoryMonitorDeps {
   readonly client: KubeClient;
+  readonly reflectors: Pick<Reflectors, 'taskQueues' | 'workflowTemplates'>;
   readonly connections: { get(ref: ConnectionRef): ConnectionState };
   readonly store: { readonly add: typeof addPastRuns; readonly times: typeof readPastTimes };
   readonly bounds: HistoryLimits;
   /** Whether runs are to be copied to PostgreSQL (`retention/copy-past-runs.ts`). */
   readonly areCopied: boolean;
+  /** Whether records have the parameters, the images and the result of their runs. */
+  readonly keepsValues: boolean;
   /** Whether the runs of a namespace record the timings of all their steps, for `startAhead`. Default: no. */
   readonly timesStepsIn?: (namespace: string) => boolean;
-  readonly log: Log;
-  readonly nowMs: () => number;
+  readonly timers: Timers;
+  readonly term: AbortSignal;
 }
 
-export interface EndedWorkflow extends Omit<EndedRun, 'times'> {
+interface LoadedRun extends Omit<RunFacts, 'times'> {
   readonly identity: RunIdentity;
+}
+
+export interface EndedWorkflow extends LoadedRun {
+  readonly workflow: Workflow;
+  /** The final status of the run. */
+  readonly status: WorkflowStatus;
 }
 
 /**
@@ -65,12 +80,16 @@ const MAX_TIMED_PER_SECOND = 10;
  */
 const UID_CACHE_TTL_MS = 5_000;
 
-/** A run whose record cannot be written ends without one after this time. */
+/** A run whose record cannot be written ends after this time, and the record is written later. */
 const WRITE_TIMEOUT_MS = 15_000;
 
 /** A failure to write the history delays the end of a run for a limited time, and never fails it. */
 export class RunHistory {
+  readonly monitor: HistoryMonitor;
+  readonly unwritten: UnwrittenRuns;
   readonly #options: RunHistoryOptions;
+  /** The defaults of each live run's parameters, read at its start because its template may change before its end. */
+  readonly #defaults = new Map<string, Fields>();
   readonly #uids = new Map<string, { readonly uid: Promise<string>; readonly atMs: number }>();
   readonly #past = new PastTimesCache();
   /** Runs with the same steps that begin together share one read. */
@@ -80,11 +99,16 @@ export class RunHistory {
 
   constructor(options: RunHistoryOptions) {
     this.#options = options;
+    this.monitor = new HistoryMonitor(options);
+    const write = (namespace: string, runs: readonly NewPastRun[]) => this.#storeAnywhere(namespace, runs);
+    this.unwritten = new UnwrittenRuns({ ...options, monitor: this.monitor, write });
   }
 
   /** Loads the timings of earlier runs, before the first status of a run is written. Never rejects. */
   async prepare(workflow: Workflow, plan: Plan, connection: string): Promise<void> {
     const [uid, { namespace, name }] = [runUidOf(workflow), workflow.metadata];
+    const defaults = await this.#defaultsOf(workflow);
+    if (defaults !== undefined) this.#defaults.set(uid, defaults);
     const shape = this.#options.bounds.maxRuns === 0 || this.#past.has(uid) ? undefined : digestOf(plan);
     if (shape === undefined) return;
     try {
@@ -133,24 +157,37 @@ export class RunHistory {
    * crash records it again. `Later` means that its Redis did not accept the record, and the caller must retry shortly.
    */
   async add(workflow: Workflow, status: WorkflowStatus, driver: RunDriver): Promise<'Done' | 'Later'> {
-    const { bounds, log, nowMs } = this.#options;
-    const [uid, { namespace, name }] = [runUidOf(workflow), workflow.metadata];
-    if (bounds.maxRuns === 0) return 'Done';
+    const [uid, { namespace }] = [runUidOf(workflow), workflow.metadata];
+    const record = await this.#recordOf(workflow, status, loadedRunOf(driver));
+    if (record === undefined) return 'Done';
     try {
-      const location = await this.#locationOf({ namespace, name: workflow.status?.home?.connection ?? '' });
-      const { view, identity } = driver.run;
-      const queueOf = reportOf(driver).queueOf ?? (() => undefined);
-      await this.#store(location, [{ workflow, status, view, identity, queueOf }]);
+      await this.#store({ namespace, name: workflow.status?.home?.connection ?? '' }, [record]);
     } catch (error) {
-      const sinceMs = this.#failingSinceMs.get(uid) ?? nowMs();
+      const sinceMs = this.#failingSinceMs.get(uid) ?? this.#options.nowMs();
       this.#failingSinceMs.set(uid, sinceMs);
-      if (isWorthRetrying(error, nowMs() - sinceMs)) return 'Later';
-      log.warn(
-        { err: error, namespace, workflow: name },
-        'the run has ended, but could not be recorded in the run history',
-      );
+      if (isWorthRetrying(error, this.#options.nowMs() - sinceMs)) return 'Later';
+      this.#postpone(namespace, [record], error);
     }
     return 'Done';
+  }
+
+  /**
+   * Records a run whose end does not wait for its record, because it never began, was lost or was deleted. Never
+   * rejects.
+   */
+  async addNow(
+    workflow: Workflow,
+    status: WorkflowStatus,
+    { driver, keepsRecord = false }: { readonly driver?: RunDriver | undefined; readonly keepsRecord?: boolean } = {},
+  ): Promise<void> {
+    const { namespace } = workflow.metadata;
+    const record = await this.#recordOf(workflow, status, driver && loadedRunOf(driver));
+    if (record === undefined || (keepsRecord && this.unwritten.has(namespace, record.summary.uid))) return;
+    const home = isStoredCanvasRun(workflow) ? workflow.objectless.connection : status.home?.connection;
+    const records = [{ ...record, keepsRecord }];
+    await this.#storeAnywhere(namespace, records, home).catch((error: unknown) =>
+      this.#postpone(namespace, records, error),
+    );
   }
 
   /**
@@ -158,51 +195,82 @@ export class RunHistory {
    * has, this does not need the API server. Rejects if a retry may help.
    */
   async addAll(runs: readonly EndedWorkflow[], namespaceUid?: string): Promise<void> {
-    const [first] = runs;
-    if (first === undefined || this.#options.bounds.maxRuns === 0) return;
+    const found = await Promise.all(runs.map((run) => this.#recordOf(run.workflow, run.status, run)));
+    const [[first], records] = [runs, found.filter((record) => record !== undefined)];
+    if (first === undefined || records.length === 0) return;
     const { namespace } = first.workflow.metadata;
     try {
       const ref = { namespace, name: first.status.home?.connection ?? '' };
       // A store uses the namespace's name as its UID if the operator may not read the namespace.
-      await this.#store(await this.#locationOf(ref, namespaceUid === namespace ? '' : namespaceUid), runs);
+      await this.#store(ref, records, namespaceUid === namespace ? '' : namespaceUid);
     } catch (error) {
       if (isWorthRetrying(error, 0)) throw error;
-      this.#options.log.warn(
-        { err: error, namespace, runs: runs.length },
-        'runs have ended, but could not be recorded in the run history',
-      );
+      this.#postpone(namespace, records, error);
     }
   }
 
   forget(uid: string): void {
     this.#past.forget(uid);
+    this.#defaults.delete(uid);
     this.#failingSinceMs.delete(uid);
   }
 
-  async #store(location: HistoryLocation | undefined, runs: readonly EndedWorkflow[]): Promise<void> {
-    const { store, bounds, areCopied: isCopied } = this.#options;
-    if (location !== undefined)
-      await store.add(
-        location,
-        runs.map((run) => ({ ...this.#recordOf(run), isCopied })),
-        bounds,
-      );
+  limitsOf(namespace: string): HistoryLimits {
+    const { bounds, areCopied } = this.#options;
+    return areCopied ? { ...bounds, archive: this.monitor.isArchiveDown(namespace) ? 'Down' : 'Up' } : bounds;
   }
 
-  #recordOf(run: EndedWorkflow): NewPastRun {
-    const { workflow, status, view, identity } = run;
-    const times = new TaskTimes(view.plan, view.state, identity.roundsAt);
-    const ended = { ...run, times };
+  #postpone(namespace: string, records: readonly NewPastRun[], err: unknown): void {
+    this.#options.log.debug({ err, namespace }, 'ended runs cannot be recorded in the run history yet');
+    for (const record of records) this.unwritten.add(namespace, record);
+  }
+
+  async #store(ref: ConnectionRef, records: readonly NewPastRun[], namespaceUid?: string): Promise<void> {
+    const [{ namespace }, location] = [ref, await this.#locationOf(ref, namespaceUid)];
+    if (location === undefined) return;
+    this.monitor.recordDropped(namespace, await this.#options.store.add(location, records, this.limitsOf(namespace)));
+    for (const { summary, keepsRecord } of records)
+      if (keepsRecord !== true) this.unwritten.remove(namespace, summary.uid);
+  }
+
+  /** Any open connection of the namespace will do, because the data API reads those of all its TaskQueues. */
+  async #storeAnywhere(namespace: string, records: readonly NewPastRun[], home?: string): Promise<void> {
+    const { reflectors, connections } = this.#options;
+    if ((await this.namespaceUidOf(namespace)) === '') return;
+    const names = reflectors.taskQueues.group(namespace).map(({ spec }) => spec.connection);
+    const refs = [...(home === undefined ? [] : [home]), ...names.sort()].map((name) => ({ namespace, name }));
+    const ref = refs.find((each) => connections.get(each).state === 'Ready');
+    if (ref === undefined) throw new Error(`namespace ${namespace} has no TaskQueue with an open connection`);
+    await this.#store(ref, records);
+  }
+
+  async #defaultsOf(workflow: Workflow): Promise<Fields | undefined> {
+    if (!this.#options.keepsValues) return undefined;
+    return this.#defaults.get(runUidOf(workflow)) ?? readTemplateDefaults(workflow, this.#options);
+  }
+
+  /** Undefined if no past runs are kept. */
+  async #recordOf(workflow: Workflow, status: WorkflowStatus, run?: LoadedRun): Promise<NewPastRun | undefined> {
+    const { bounds, areCopied, keepsValues, nowMs } = this.#options;
+    if (bounds.maxRuns === 0 && !areCopied) return undefined;
+    const facts = run && { ...run, times: new TaskTimes(run.view.plan, run.view.state, run.identity.roundsAt) };
+    const ended = { workflow, status, facts };
+    // `finishedAt` has whole seconds, and runs are listed in the order in which they ended.
+    const exactEndMs = facts === undefined ? nowMs() : clusterStartOf(facts.view.state) + facts.times.lastEnd * tickMs;
+    const endedAtMs = Math.round(Math.max(Date.parse(status.finishedAt ?? ''), exactEndMs));
+    // The run may be unloaded while the defaults are read.
+    const [summary, details] = [pastSummary(ended), pastDetails(ended)];
+    const timed = facts && this.#timingsOf({ ...facts, workflow, status }, facts.times);
+    const values = keepsValues ? pastValues(ended, (await this.#defaultsOf(workflow)) ?? {}) : { omitsValues: true };
+    return { summary: { ...summary, ...values }, details, endedAtMs, timed };
+  }
+
+  #timingsOf(run: EndedWorkflow, times: TaskTimes): NewPastRun['timed'] {
     const shape = this.#timedShapeOf(run);
-    const timesSteps = shape !== undefined && this.#options.timesStepsIn?.(workflow.metadata.namespace) === true;
-    const steps = timesSteps ? { steps: stepTimesOf(view, times) } : {};
-    return {
-      summary: pastSummary(ended),
-      details: pastDetails(ended),
-      // `finishedAt` has whole seconds, and runs are listed in the order in which they ended.
-      endedAtMs: Math.max(Date.parse(status.finishedAt ?? ''), clusterStartOf(view.state) + times.lastEnd * tickMs),
-      timed: shape === undefined ? undefined : { shape, times: { ...pastTimesOf(view, times), ...steps } },
-    };
+    if (shape === undefined) return undefined;
+    const timesSteps = this.#options.timesStepsIn?.(run.workflow.metadata.namespace) === true;
+    const steps = timesSteps ? { steps: stepTimesOf(run.view, times) } : {};
+    return { shape, times: { ...pastTimesOf(run.view, times), ...steps } };
   }
 
   /** Returns undefined if the timings of the run are not to be recorded. */
@@ -235,11 +303,12 @@ export class RunHistory {
     const state = this.#options.connections.get(ref);
     if (state.state !== 'Ready') throw new Error(`connection ${connectionKeyOf(ref)} is not open`);
     const { results: client, settings } = state.connection;
-    const namespaceUid = knownUid ?? (await this.#uidOf(ref.namespace));
+    const namespaceUid = knownUid ?? (await this.namespaceUidOf(ref.namespace));
     return namespaceUid === '' ? undefined : { client, prefix: settings.resultKeyPrefix, namespaceUid };
   }
 
-  #uidOf(namespace: string): Promise<string> {
+  /** Empty if the namespace is gone, or the operator may not read it. */
+  namespaceUidOf(namespace: string): Promise<string> {
     const nowMs = this.#options.nowMs();
     for (const [key, { atMs }] of this.#uids) if (nowMs - atMs > UID_CACHE_TTL_MS) this.#uids.delete(key);
     const known = this.#uids.get(namespace) ?? { uid: readNamespaceUid(this.#options.client, namespace), atMs: nowMs };
@@ -257,6 +326,11 @@ export class RunHistory {
 export function isWorthRetrying(error: unknown, failingForMs: number): boolean {
   const isRefused = error instanceof BrokerUnavailable && (error.isForbidden || error.isRefusal);
   return !isRefused && !isRedisFull(error) && failingForMs < WRITE_TIMEOUT_MS;
+}
+
+function loadedRunOf(driver: RunDriver): LoadedRun {
+  const { view, identity } = driver.run;
+  return { view, identity, queueOf: reportOf(driver).queueOf ?? (() => undefined) };
 }
 
 function digestOf(plan: Plan): string | undefined {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { PastSummary } from '#core/history/past-run.ts';
 import { latestFirst, type HistoryStore } from '#io/history/history-store.ts';
-import { addPastRuns, type HistoryLocation } from '#io/history/redis/redis-history.ts';
+import { addPastRuns, type HistoryLimits, type HistoryLocation } from '#io/history/redis/redis-history.ts';
 
 export const day = 86_400_000;
 
@@ -9,28 +9,29 @@ export interface Ended {
   readonly uid: string;
   readonly endedAtMs: number;
   readonly seconds?: number;
-  readonly isCopied?: boolean;
+  readonly keepsRecord?: boolean;
+  readonly template?: string;
   readonly workflow?: string;
 }
 
-export function partsOf({ uid, endedAtMs, workflow = 'nightly' }: Ended) {
-  const texts = { uid, workflow, state: 'Succeeded', message: '\u0000', finishedAt: '2026-12-01T00:00:00Z' };
+export function partsOf({ uid, endedAtMs, workflow = 'nightly', template = 'train' }: Ended) {
+  const texts = { uid, workflow, template, state: 'Succeeded', message: '\u0000', finishedAt: '2026-12-01T00:00:00Z' };
   const summary: PastSummary = { ...texts, total: 1, done: 1, failed: 0, tasks: ['a'], queues: ['q'], labels: {} };
   return { summary, details: { failures: [], steps: [], spec: { task: uid, at: endedAtMs } } };
 }
 
-/** Several runs are added in one call. */
+/** Several runs are added in one call. Returns how many runs were lost. */
 export async function addToPlace(
   place: HistoryLocation,
   ended: Ended | readonly Ended[],
-  maxRuns = 2_000,
-): Promise<void> {
+  limits: Partial<HistoryLimits> = {},
+): Promise<number> {
   const runs = [ended].flat().map((run) => {
-    const { endedAtMs, seconds, isCopied = false } = run;
+    const { endedAtMs, seconds, keepsRecord = false } = run;
     const timed = seconds === undefined ? undefined : { shape: 's', times: { seconds, ends: {} } };
-    return { ...partsOf(run), endedAtMs, timed, isCopied };
+    return { ...partsOf(run), endedAtMs, timed, keepsRecord };
   });
-  await addPastRuns(place, runs, { maxRuns, maxAgeMs: 30 * day });
+  return addPastRuns(place, runs, { maxRuns: 2_000, maxAgeMs: 30 * day, ...limits });
 }
 
 export async function uidsIn(store: HistoryStore, most = 500): Promise<readonly string[]> {
@@ -46,7 +47,7 @@ export async function uidsIn(store: HistoryStore, most = 500): Promise<readonly 
 
 /** What every store of past runs does with those of one namespace. */
 export function runHistorySuite(
-  add: (namespaceUid: string, run: Ended) => Promise<void>,
+  add: (namespaceUid: string, run: Ended) => Promise<unknown>,
   open: (namespaceUid: string) => HistoryStore,
 ): void {
   test('has the latest run first, page by page, and each once', async () => {
@@ -56,6 +57,14 @@ export function runHistorySuite(
     expect(inOrder).toEqual(['e', 'd', 'c', 'b', 'a']);
     for (const most of [1, 2, 500]) expect(await uidsIn(open('shop'), most)).toEqual(inOrder);
     expect(await uidsIn(open('other'))).toEqual([]);
+  });
+
+  test('finds the runs of one template behind pages of other runs', async () => {
+    for (const [at, template] of ['score', 'train', 'train', 'score', 'train'].entries())
+      await add('lab', { uid: `${at}`, endedAtMs: 40 * day + at, template });
+    const first = await open('lab').pageAfter(undefined, 1, { source: 'score' });
+    const next = await open('lab').pageAfter(first[0], 1, { source: 'score' });
+    expect([...first, ...next].map(({ uid }) => uid)).toEqual(['3', '0']);
   });
 
   test('replaces a run that is recorded again', async () => {

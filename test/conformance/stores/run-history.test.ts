@@ -1,13 +1,19 @@
 import { describe, expect, test } from 'vitest';
-import { readPastTimes, redisHistoryStore, type HistoryLocation } from '#io/history/redis/redis-history.ts';
-import { readUncopied } from '#io/history/redis/uncopied-runs.ts';
+import {
+  maxExtraUncopiedRuns,
+  readPastTimes,
+  redisHistoryStore,
+  trimPastRuns,
+  type HistoryLocation,
+} from '#io/history/redis/redis-history.ts';
+import { forgetUncopied, readCopyBacklog } from '#io/history/redis/uncopied-runs.ts';
 import { redisFixture } from '../../support/redis/fixture.ts';
 import { addToPlace, day, runHistorySuite, uidsIn, type Ended } from './run-history-suite.ts';
 
 const redis = redisFixture();
 const place = (namespaceUid: string): HistoryLocation => ({ client: redis.client(), prefix: 'p:', namespaceUid });
-const addToRedis = (namespaceUid: string, run: Ended, maxRuns?: number) =>
-  addToPlace(place(namespaceUid), run, maxRuns);
+const addToRedis = (namespaceUid: string, run: Ended, maxRuns = 2_000) =>
+  addToPlace(place(namespaceUid), run, { maxRuns });
 
 describe('the history in Redis', () => {
   runHistorySuite(addToRedis, (uid) => redisHistoryStore(place(uid)));
@@ -32,14 +38,13 @@ describe('the history in Redis', () => {
     const runs = Array.from({ length: 250 }, (_, at) => ({
       uid: `run-${1_000 + (at === 249 ? 247 : at)}`,
       endedAtMs: (at === 0 ? 1 : 40) * day + at,
-      isCopied: at % 2 === 1,
       ...(at % 3 === 0 && { seconds: at + 1 }),
     }));
-    await addToPlace(place('together'), runs, 5);
-    for (const run of runs) await addToRedis('singly', run, 5);
+    await addToPlace(place('together'), runs, { maxRuns: 5, archive: 'Down' });
+    for (const run of runs) await addToPlace(place('singly'), run, { maxRuns: 5, archive: 'Down' });
     const kept = async (name: string) => {
       const store = redisHistoryStore(place(name));
-      const [page, { names }] = [await store.pageAfter(undefined, 500), await readUncopied(place(name), 500)];
+      const [page, { names }] = [await store.pageAfter(undefined, 500), await readCopyBacklog(place(name))];
       const details = await Promise.all(runs.map(({ uid }) => store.details(uid)));
       return { page, details, times: await readPastTimes(place(name), 's'), uncopied: names.toSorted() };
     };
@@ -48,11 +53,62 @@ describe('the history in Redis', () => {
     expect(together).toEqual(await kept('singly'));
   });
 
-  test('notes no more runs for a PostgreSQL that is away than it keeps, however often they end', async () => {
-    const endedAtMs = 1_798_000_000_001;
+  test('keeps the record of a run that ended, when its deletion is recorded afterwards', async () => {
+    await addToRedis('kept', { uid: 'a', endedAtMs: 40 * day });
+    for (const uid of ['a', 'b']) await addToRedis('kept', { uid, endedAtMs: 41 * day, keepsRecord: true });
+    const page = await redisHistoryStore(place('kept')).pageAfter(undefined, 10);
+    expect(page.map(({ uid, endedAtMs }) => [uid, endedAtMs / day])).toEqual([
+      ['b', 41],
+      ['a', 40],
+    ]);
+  });
+});
+
+describe('runs that wait in Redis for PostgreSQL', () => {
+  const endedAtMs = 1_798_000_000_001;
+  const runsOf = (count: number, from = 0) =>
+    Array.from({ length: count }, (_, at) => ({ uid: `run-${from + at}`, endedAtMs: endedAtMs + from + at }));
+  const up = { maxRuns: 3, maxAgeMs: 30 * day, archive: 'Up' } as const;
+
+  test('stay beyond maxRuns until they are copied', async () => {
+    const burst = place('burst');
+    expect(await addToPlace(burst, runsOf(250), up)).toBe(0);
+    const { names, lost } = await readCopyBacklog(burst);
+    expect([names.length, lost]).toEqual([250, 0]);
+    await forgetUncopied(burst, names);
+    expect(await trimPastRuns(burst, up, endedAtMs)).toBe(0);
+    expect(await uidsIn(redisHistoryStore(burst))).toEqual(['run-249', 'run-248', 'run-247']);
+  });
+
+  test('have a limit, beyond which the oldest are dropped and counted', async () => {
+    let lost = 0;
+    for (let from = 0; from < maxExtraUncopiedRuns + 500; from += 500)
+      lost += await addToPlace(place('flood'), runsOf(500, from), up);
+    const backlog = await readCopyBacklog(place('flood'));
+    expect([backlog.names.length, backlog.lost, lost]).toEqual([maxExtraUncopiedRuns + 3, 497, 497]);
+  });
+
+  test('do not grow in number while PostgreSQL is down, however often a run ends', async () => {
     for (const [at, uid] of ['a', 'a', 'b', 'c', 'd', 'd'].entries())
-      await addToRedis('away', { uid, endedAtMs: endedAtMs + at, isCopied: true }, 2);
-    const { names } = await readUncopied(place('away'), 10);
-    expect(names.toSorted()).toEqual([`c ${endedAtMs + 3}`, `d ${endedAtMs + 5}`]);
+      await addToPlace(place('away'), { uid, endedAtMs: endedAtMs + at }, { maxRuns: 2, archive: 'Down' });
+    const { names, lost } = await readCopyBacklog(place('away'));
+    expect([names.toSorted(), lost]).toEqual([[`c ${endedAtMs + 3}`, `d ${endedAtMs + 5}`], 2]);
+  });
+
+  test('are not dropped merely because PostgreSQL goes down', async () => {
+    await addToPlace(place('outage'), runsOf(8), up);
+    expect(await trimPastRuns(place('outage'), { ...up, archive: 'Down' }, endedAtMs)).toBe(0);
+    expect(await addToPlace(place('outage'), runsOf(1, 8), { ...up, archive: 'Down' })).toBe(1);
+  });
+
+  test('are counted as lost when they become too old', async () => {
+    await addToPlace(place('aged'), runsOf(2), up);
+    expect(await trimPastRuns(place('aged'), up, endedAtMs + 31 * day)).toBe(2);
+  });
+
+  test('are dropped without being counted once the archive is switched off', async () => {
+    await addToPlace(place('off'), runsOf(8), up);
+    expect(await addToPlace(place('off'), runsOf(1, 8), { maxRuns: 3 })).toBe(0);
+    expect(await uidsIn(redisHistoryStore(place('off')))).toHaveLength(3);
   });
 });

@@ -194,6 +194,18 @@ const rows: readonly Row[] = [
   },
   troubleRow('ArpeggioScheduleStuck', 'ScheduleStuck', 'TimesSkipped'),
   troubleRow('ArpeggioScheduleFails', 'RunsFail', 'TimesSkipped'),
+  {
+    alert: 'ArpeggioArchiveFails',
+    fires: { 'arpeggio_history_archive_up{namespace="a"}': '0x100' },
+    silent: { 'arpeggio_history_archive_up{namespace="a"}': '1x87 0x13' },
+    labels: { namespace: 'a' },
+  },
+  {
+    alert: 'ArpeggioPastRunsLost',
+    fires: { 'arpeggio_history_lost_runs_total{namespace="a"}': '0x70 3x30' },
+    silent: { 'arpeggio_history_lost_runs_total{namespace="a"}': '0x10 3x90' },
+    labels: { namespace: 'a' },
+  },
   troubleRow('ArpeggioTemplateInvalid', 'TemplateInvalid', 'TemplateNotReady'),
   {
     alert: 'ArpeggioWorkflowsWait',

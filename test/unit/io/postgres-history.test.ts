@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { connectionStringOf } from '#io/history/postgres/mounted-secret.ts';
 import { PostgresHistory } from '#io/history/postgres/postgres-history.ts';
 
 test.each(['postgres://user:se#cret@host/database', 'mysql://user:secret@host/database', 'secret'])(
@@ -24,4 +25,21 @@ test('a missing Secret is named, and connects to nothing', async () => {
     /^the Secret named by history\.postgresSecret in the Helm chart is missing/,
   );
   await history.close();
+});
+
+test.each([
+  'postgres://user:secret@a:5432,b:5432/runs',
+  'postgresql://user:secret@a,b/runs?target_session_attrs=read-write',
+  'postgres://a:5432,b:5432',
+  'postgres:///runs?host=a,b',
+])('a URL with several hosts is refused for that reason: %s', (url) => {
+  expect(() => connectionStringOf(url, {})).toThrow(/^the URL of PostgreSQL lists several hosts, but only one/);
+});
+
+test.each([
+  ['postgres://user:a,b@host/runs', 'postgres://user:a,b@host/runs'],
+  ['postgres://host/runs?sslrootcert=system', 'postgres://host/runs?sslmode=verify-full'],
+  ['postgres://host/runs?sslmode=verify-full&sslrootcert=system', 'postgres://host/runs?sslmode=verify-full'],
+])('the client gets %s as %s', (url, expected) => {
+  expect(connectionStringOf(url, {})).toBe(expected);
 });

@@ -8,8 +8,6 @@ const details = (text: string | Buffer): Buffer => deflateRawSync(text);
 /** A Redis in which somebody has written more than runs. */
 function redisWith(runs: Readonly<Record<string, readonly [summary: string, details: Buffer]>>): Redis {
   return {
-    srandmember: () =>
-      Promise.resolve([...Object.keys(runs).map((uid) => `${uid} 7`), 'a\0b 7', 'late never', 'far 1e99']),
     hget: (_key: string, uid: string) => Promise.resolve(runs[uid]?.[0] ?? null),
     hmget: () => Promise.resolve([]),
     hgetBuffer: (_key: string, uid: string) => Promise.resolve(runs[uid]?.[1] ?? null),
@@ -25,8 +23,13 @@ test('only runs are copied, in a form that PostgreSQL takes, whatever the Redis 
     zero: ['{"uid":"x","workflow":"a\0"}', details('{}')],
     text: ['nothing', details('{}')],
   });
-  const { names, runs } = await readUncopied({ client, prefix: '', namespaceUid: 'n' }, 100);
-  expect(names).toHaveLength(8);
+  const names = [
+    ...['good', 'bomb', 'broken', 'zero', 'text'].map((uid) => `${uid} 7`),
+    'a\0b 7',
+    'late never',
+    'far 1e99',
+  ];
+  const runs = await readUncopied({ client, prefix: '', namespaceUid: 'n' }, names);
   expect(runs.map(({ uid }) => uid)).toEqual(['good', 'bomb', 'broken']);
   expect(new Set(runs.map((run) => run.details)).size).toBe(1);
 });

@@ -234,6 +234,9 @@ describe('the metrics', () => {
       'arpeggio_redis_memory_limit_bytes',
       'arpeggio_redis_memory_full_in_seconds',
       'arpeggio_connection_writes_refused',
+      'arpeggio_history_archive_up',
+      'arpeggio_history_archive_waiting_runs',
+      'arpeggio_history_lost_runs_total',
       'arpeggio_workqueue_depth',
       'arpeggio_workqueue_oldest_seconds',
     ]);

@@ -156,9 +156,13 @@ export function linkedPastRuns(redis: FakeRedis, link: Link): TermPorts['pastRun
     [...redis.data.pastRuns.values()].flatMap(({ timed }) => (timed?.shape === shape ? [timed.times] : [])).reverse();
   return {
     add: (_, runs) =>
-      link.call('add past run', () =>
-        redis.change(({ pastRuns }) => runs.forEach((run) => pastRuns.set(run.summary.uid, run))),
-      ),
+      link.call('add past run', () => {
+        redis.change(({ pastRuns }) => {
+          for (const run of runs)
+            if (run.keepsRecord !== true || !pastRuns.has(run.summary.uid)) pastRuns.set(run.summary.uid, run);
+        });
+        return 0;
+      }),
     times: (_, shape) => link.call('read past runs', () => timesOf(shape)),
   };
 }

@@ -113,6 +113,10 @@ spec:
               value: {{ int .Values.history.maxRuns | quote }}
             - name: ARPEGGIO_HISTORY_MAX_AGE
               value: {{ .Values.history.maxAge | quote }}
+            {{- if eq (toString .Values.history.keepValues) "false" }}
+            - name: ARPEGGIO_HISTORY_KEEP_VALUES
+              value: "false"
+            {{- end }}
             {{- with (.Values.workflowDefaults).ttlAfterFinished }}
             - name: ARPEGGIO_DEFAULT_TTL_AFTER_FINISHED
               value: {{ . | quote }}

@@ -6,8 +6,18 @@ const done = (): Promise<void> => Promise.resolve();
 
 /** Copies for ten minutes. Returns how often old runs were to be dropped. */
 async function dropsWith(dropBefore: () => Promise<number>): Promise<number> {
-  const postgres = { prepare: done, add: done, close: done, dropBefore: vi.fn(dropBefore) };
-  const bench = jobHarnessOf({ copy: (deps) => copyTo(postgres, deps) }, { config: { history: { maxAgeMs: 1_000 } } });
+  const postgres = {
+    prepare: done,
+    add: done,
+    close: done,
+    selectMissing: () => Promise.resolve([]),
+    dropBefore: vi.fn(dropBefore),
+  };
+  const history = { monitor: { recordArchive: done }, unwritten: { flush: done } };
+  const bench = jobHarnessOf(
+    { copy: (deps) => copyTo(postgres, deps) },
+    { history, config: { history: { maxAgeMs: 1_000 } } },
+  );
   for (const ms of [0, 600_000]) await bench.clock.advance(ms);
   bench.end();
   return postgres.dropBefore.mock.calls.length;

@@ -1,34 +1,87 @@
 import { expect, test } from 'vitest';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import { BrokerUnavailable } from '#io/brokers/broker.ts';
-import type { KubeClient } from '#io/kube/client.ts';
-import { isWorthRetrying, RunHistory } from '#operator/reporting/history/run-history.ts';
-import { realPorts } from '#operator/term-ports.ts';
-import type { RunDriver } from '#operator/engine/driver/run-driver.ts';
+import type { NewPastRun } from '#io/history/redis/redis-history.ts';
+import { isWorthRetrying, RunHistory, type RunHistoryOptions } from '#operator/reporting/history/run-history.ts';
+import { ManualClock } from '../../../support/fixtures/manual-clock.ts';
 
-/** Client and driver are not reached, because the connection comes first. */
-test('an ended run waits a moment for its record, but not for ever', async () => {
-  let nowMs = 0;
-  const warnings: string[] = [];
+/** A history whose only Redis is away until `redis.isUp` is set. */
+function historyOf(options: Partial<RunHistoryOptions> = {}) {
+  const [clock, term] = [new ManualClock(), new AbortController()];
+  const redis = { isUp: false, runs: [] as NewPastRun[] };
   const quiet = (): void => undefined;
+  const connection = { settings: { resultKeyPrefix: '' } };
   const history = new RunHistory({
-    store: realPorts.pastRuns,
-    client: undefined as unknown as KubeClient,
-    // The Redis of the run has gone away.
-    connections: { get: () => ({ state: 'Opening' }) },
+    store: { add: (_: unknown, runs: NewPastRun[]) => Promise.resolve((redis.runs.push(...runs), 0)) },
+    client: { call: () => Promise.resolve('{"metadata":{"uid":"of-namespace"}}') },
+    connections: { get: () => (redis.isUp ? { state: 'Ready', connection } : { state: 'Opening' }) },
+    reflectors: { taskQueues: { group: () => [{ spec: { connection: 'arpeggio' } }] }, workflowTemplates: new Map() },
     bounds: { maxRuns: 10, maxAgeMs: 1_000 },
     areCopied: false,
-    log: { debug: quiet, info: quiet, error: quiet, warn: (_fields, message) => warnings.push(message) },
-    nowMs: () => nowMs,
-  });
-  const metadata = { namespace: 'n', name: 'nightly', uid: 'u' };
-  const add = () => history.add({ metadata } as Workflow, { state: 'Succeeded' }, undefined as unknown as RunDriver);
-  expect(await add()).toBe('Later');
-  nowMs = 10_000;
-  expect(await add()).toBe('Later');
-  nowMs = 20_000;
-  expect(await add()).toBe('Done');
-  expect(warnings).toEqual(['the run has ended, but could not be recorded in the run history']);
+    keepsValues: true,
+    log: { debug: quiet, info: quiet, error: quiet, warn: quiet },
+    nowMs: () => clock.nowMs(),
+    timers: clock,
+    term: term.signal,
+    ...options,
+  } as unknown as RunHistoryOptions);
+  const end = (uid: string, spec: object = { task: 'a' }): Promise<void> =>
+    history.addNow({ metadata: { namespace: 'n', name: 'nightly', uid }, spec } as Workflow, {
+      state: 'Skipped',
+      finishedAt: '2027-01-31T02:00:00Z',
+      result: 7,
+    });
+  return { clock, term, redis, end, lost: () => history.monitor.healthOf('n')?.lost ?? 0 };
+}
+
+test('a run that ends while its Redis is away is recorded when Redis is back', async () => {
+  const { clock, redis, end, lost } = historyOf();
+  await end('a');
+  await clock.advance(300_000);
+  redis.isUp = true;
+  await clock.advance(400_000);
+  expect([redis.runs.map(({ summary }) => summary.uid), lost()]).toEqual([['a'], 0]);
+});
+
+test('a run that no Redis accepts for ten minutes is counted as lost', async () => {
+  const { clock, end, lost } = historyOf();
+  await end('a');
+  await clock.advance(590_000);
+  expect(lost()).toBe(0);
+  await clock.advance(20_000);
+  expect(lost()).toBe(1);
+});
+
+test('of a flood of runs without a Redis, each is either recorded later or counted as lost', async () => {
+  const { clock, redis, end, lost } = historyOf();
+  for (let run = 0; run < 5_000; run += 1) await end(`run-${run}`);
+  redis.isUp = true;
+  await clock.advance(10_000);
+  expect(lost()).toBeGreaterThan(0);
+  expect(redis.runs.length + lost()).toBe(5_000);
+});
+
+test('runs that are still unrecorded when the operator stops leading are counted as lost', async () => {
+  const { term, end, lost } = historyOf();
+  await end('a');
+  term.abort();
+  expect(lost()).toBe(1);
+});
+
+test.each([
+  [true, { parameters: { rows: 3 }, omittedParameters: ['text'], result: 7 }],
+  [false, { omitsValues: true }],
+])('with history.keepValues %s, the values of a past run are %j', async (keepsValues, expected) => {
+  const { redis, end } = historyOf({ keepsValues });
+  redis.isUp = true;
+  await end('a', { template: { name: 'train', parameters: { text: 'x'.repeat(5_000), rows: 3 } } });
+  const { template, parameters, omittedParameters, result, omitsValues } = redis.runs[0]?.summary ?? {};
+  expect({ template, parameters, omittedParameters, result, omitsValues }).toEqual({ template: 'train', ...expected });
+});
+
+test('an ended run waits a moment for its record, but not for ever', () => {
+  const error = new Error('connection n/arpeggio is not open');
+  expect([0, 10_000, 20_000].map((ms) => isWorthRetrying(error, ms))).toEqual([true, true, false]);
 });
 
 test.each(['isForbidden', 'isRefusal'])('a run ends at once if Redis refuses its record: %s', (why) => {

@@ -1,0 +1,243 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { Client } from 'pg';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import type { PastWorkflow } from '#core/queue-contents/show-past-workflow.ts';
+import type { RunningDataApi } from '#data-api/data-api.ts';
+import type { RunningOperator } from '#operator/operator.ts';
+import { startTestDataApi } from '../../support/data-api.ts';
+import { buildPlugin, pluginOf } from '../../support/kubernetes/kubectl-plugin.ts';
+import { kubectlOf } from '../../support/kubernetes/kubectl.ts';
+import { startTestOperator } from '../../support/operator.ts';
+import { startPostgres, type RunningPostgres } from '../../support/servers/postgres.ts';
+import { openWorkflowLab, type WorkflowLab } from '../../support/workflow-lab.ts';
+
+let lab: WorkflowLab;
+let postgres: RunningPostgres;
+let operator: RunningOperator;
+let dataApi: RunningDataApi;
+let pluginFolder: string;
+
+const secretFolder = mkdtempSync(join(tmpdir(), 'arpeggio-history-'));
+const urlFile = join(secretFolder, 'url');
+const urlOf = (database: string): string => postgres.url.replace(/postgres$/, database);
+const archived = { ARPEGGIO_HISTORY_SECRET: 'history', ARPEGGIO_HISTORY_URL_FILE: urlFile };
+
+beforeAll(async () => {
+  [lab, postgres, pluginFolder] = await Promise.all([openWorkflowLab('past'), startPostgres(), buildPlugin()]);
+  operator = await startTestOperator(lab.chart);
+  dataApi = await startTestDataApi(lab.cluster, '127.7.1.104', {});
+});
+afterAll(async () => {
+  await dataApi.stop();
+  await operator.stop();
+  await Promise.all([lab.stop(), postgres.stop()]);
+  rmSync(secretFolder, { recursive: true });
+});
+
+const kubectl = (...args: string[]): Promise<string> => kubectlOf(lab.cluster)(['-n', 'past', ...args]);
+const plugin = (...args: string[]) => pluginOf(lab.cluster, pluginFolder)(...args, '-n', 'past');
+const pastPath = '/apis/data.arpeggio.dev/v1alpha1/namespaces/past/pastworkflows';
+const pastRun = async (name: string): Promise<PastWorkflow> =>
+  (await lab.cluster.api.call('GET', `${pastPath}/${name}`)).body as PastWorkflow;
+
+async function runAndDelete(name: string, spec: object): Promise<void> {
+  await lab.space.run(name, spec);
+  await lab.delete(name);
+}
+
+async function restartOperator(environment: Record<string, string>, meanwhile?: () => Promise<void>): Promise<void> {
+  await operator.stop();
+  await meanwhile?.();
+  operator = await startTestOperator(lab.chart, { environment });
+}
+
+describe('a Workflow that ends before its first task', () => {
+  const limit = (overlap: string) => ({ name: 'sync', overlap });
+  beforeAll(async () => {
+    await lab.space.create('Workflow', 'holder', { wait: 'go', limit: limit('Wait') });
+    await lab.untilState('holder', 'WaitingForSignal');
+  });
+
+  test.each([
+    ['skipped', 'Skipped', { task: 'add', args: ['x'.repeat(8_000)], limit: limit('Skip') }],
+    ['withdrawn', 'Cancelled', { task: 'add', limit: limit('Wait'), cancel: true }],
+    ['overdue', 'DeadlineExceeded', { task: 'add', queue: 'typo', deadline: '1s' }],
+    ['invalid', 'Invalid', { task: 'add', args: [{ $result: 'nothing' }] }],
+    ['empty', 'Succeeded', { map: { task: 'add', over: [] } }],
+  ])('is a past run with its spec: %s', async (name, state, spec) => {
+    await runAndDelete(name, spec);
+    expect(await pastRun(name)).toMatchObject({ workflow: name, state, spec });
+  });
+});
+
+describe('a Workflow that is deleted before it has ended', () => {
+  const spec = { chain: [{ task: 'add', args: [1] }, { wait: 'go' }] };
+
+  test('is a past run with the state Deleted, and with how far it came', async () => {
+    await lab.space.create('Workflow', 'deleted', spec);
+    await lab.untilState('deleted', 'WaitingForSignal');
+    await lab.delete('deleted');
+    const message = 'the Workflow was deleted while it was WaitingForSignal';
+    await expect.poll(() => pastRun('deleted')).toMatchObject({ state: 'Deleted', message, done: 1, spec });
+  });
+
+  test('is recorded even if it never found its queue', async () => {
+    await lab.space.create('Workflow', 'stranded', { task: 'add', queue: 'typo' });
+    await lab.untilState('stranded', 'NoQueue');
+    await lab.delete('stranded');
+    await expect.poll(() => pastRun('stranded')).toMatchObject({ state: 'Deleted', tasks: ['add'] });
+  });
+
+  test('is recorded under its name if no operator was running, and cannot be resubmitted', async () => {
+    await lab.space.create('Workflow', 'unseen', spec);
+    await lab.untilState('unseen', 'WaitingForSignal');
+    await restartOperator({}, () => lab.delete('unseen'));
+    await expect.poll(() => pastRun('unseen')).toMatchObject({ state: 'Deleted' });
+    expect((await plugin('resubmit', 'unseen')).stderr).toContain('the operator did not see it being deleted');
+  });
+});
+
+describe('a past run whose Workflow is gone', () => {
+  beforeAll(async () => {
+    const parameters = [
+      { name: 'rows', type: 'integer' },
+      { name: 'extra', type: 'integer', default: 100 },
+    ];
+    const args = [{ $parameter: 'rows' }, { $parameter: 'extra' }];
+    await lab.space.create('WorkflowTemplate', 'train', { parameters, task: 'add', args });
+    await runAndDelete('night-1', { template: { name: 'train', parameters: { rows: 1 } } });
+    await lab.space.run('night-2', { template: { name: 'train', parameters: { rows: 2 } } });
+  });
+
+  test('has its parameters, with their defaults, and its result, and is listed by its template', async () => {
+    const columns = 'custom-columns=RUN:.workflow,ROWS:.parameters.rows,EXTRA:.parameters.extra,RESULT:.result';
+    const listed = await kubectl(
+      'get',
+      'pastworkflows',
+      '--field-selector=template=train',
+      '-o',
+      columns,
+      '--no-headers',
+    );
+    expect(listed.trim().split(/\s+/)).toEqual(['night-2', '2', '100', '102', 'night-1', '1', '100', '101']);
+  });
+
+  test('answers get, result and why', async () => {
+    const [get, result, why] = await Promise.all(['get', 'result', 'why'].map((verb) => plugin(verb, 'night-1')));
+    expect(get?.stdout).toMatch(/^night-1:\w{8} +Succeeded[^]*Parameters: extra=100 rows=1\n[^]*Result: 101\n/);
+    expect(result?.stdout).toBe('101\n');
+    expect(why?.stdout).toMatch(/^night-1:\w{8} is a past run, which ended as Succeeded/);
+  });
+
+  test('is resubmitted with its own parameters, and without the labels of the data API', async () => {
+    expect((await plugin('resubmit', 'night-1', '--name', 'again')).stdout).toBe('again submitted\n');
+    expect(await lab.untilState('again', 'Succeeded')).toMatchObject({ result: 101 });
+    expect(await kubectl('get', 'awf', 'again', '-o', 'jsonpath={.metadata.labels}')).not.toContain('Succeeded');
+  });
+
+  test('is never replaced by the run of another night', async () => {
+    const asked = [
+      ['logs', 'night-1'],
+      ['result', 'night-3'],
+      ['result', 'train'],
+    ];
+    const [logs, missing, template] = await Promise.all(asked.map((words) => plugin(...words)));
+    expect(logs?.stderr).toContain('only get, result, why and resubmit work on it');
+    expect(missing?.stderr).toContain('there is no Workflow night-3 in namespace past; kubectl arpeggio get');
+    expect(template?.stderr).toContain('there is no Workflow train');
+  });
+
+  test('is not resubmitted if its spec was too long to keep', async () => {
+    await runAndDelete('long', { task: 'add', args: ['x'.repeat(40_000)] });
+    expect((await plugin('resubmit', 'long')).stderr).toMatch(/cannot be resubmitted, because its spec was not kept/);
+  });
+
+  test('keeps no result that its status did not show', async () => {
+    await runAndDelete('discreet', { task: 'add', args: [7], showResult: false });
+    expect(await pastRun('discreet')).not.toHaveProperty('result');
+  });
+
+  test('is found by the name of its schedule', async () => {
+    await lab.space.create('CronWorkflow', 'nightly', {
+      every: '1m',
+      workflow: { template: { name: 'train', parameters: { rows: 5 } } },
+    });
+    await expect
+      .poll(() => pastRun('nightly'), { timeout: 120_000 })
+      .toMatchObject({ schedule: 'nightly', result: 105 });
+    await kubectl('delete', 'acwf', 'nightly');
+    expect(await kubectl('get', 'pastworkflows', '--field-selector=schedule=nightly', '-o', 'name')).toMatch(
+      /^\S+\/nightly-/,
+    );
+    expect(await kubectl('explain', 'cronworkflow.spec.workflow.template.parameters')).toContain('A value for each');
+  });
+});
+
+describe('the archive in PostgreSQL', () => {
+  async function query(database: string, text: string): Promise<readonly Record<string, unknown>[]> {
+    const client = new Client(urlOf(database));
+    await client.connect();
+    return (await client.query<Record<string, unknown>>(text).finally(() => client.end())).rows;
+  }
+  const runsIn = (database: string): Promise<readonly unknown[]> =>
+    query(database, 'SELECT workflow FROM arpeggio_past_runs').then(
+      (rows) => rows.map((row) => row['workflow']),
+      () => [],
+    );
+  const metrics = async (): Promise<string> =>
+    (await fetch(`http://127.0.0.1:${operator.metricsPort ?? 0}/metrics`)).text();
+  const burst = (name: string) => Array.from({ length: 8 }, (_, at) => `${name}-${at}`);
+  const runAll = (names: readonly string[]) => Promise.all(names.map((name) => lab.space.run(name, { task: 'add' })));
+
+  test('gets the runs that Redis has when it is switched on', async () => {
+    await runAndDelete('earlier', { task: 'add' });
+    for (const database of ['first', 'second']) await query('postgres', `CREATE DATABASE ${database}`);
+    writeFileSync(urlFile, urlOf('first'));
+    await restartOperator({ ...archived, ARPEGGIO_HISTORY_MAX_RUNS: '3', ARPEGGIO_METRICS_PORT: '0' });
+    await expect.poll(() => runsIn('first')).toContain('earlier');
+  });
+
+  test('gets all runs when more than maxRuns end together, and Redis then keeps only maxRuns', async () => {
+    await runAll(burst('burst'));
+    await expect.poll(() => runsIn('first')).toEqual(expect.arrayContaining(burst('burst')));
+    const [ended = ''] = await lab.resultKeys.keys('arp:past:*:ended');
+    await expect.poll(() => lab.resultKeys.zcard(ended)).toBe(3);
+  });
+
+  test('moves to the database that its Secret names, without a restart', async () => {
+    writeFileSync(urlFile, urlOf('second'));
+    await lab.space.run('moved', { task: 'add' });
+    await expect.poll(() => runsIn('second')).toContain('moved');
+    expect(await runsIn('first')).not.toContain('moved');
+  });
+
+  test.each(['TRUNCATE', 'DROP TABLE'])('is filled again after %s', async (command) => {
+    await query('second', `${command} arpeggio_past_runs`);
+    await expect.poll(() => runsIn('second')).toContain('moved');
+  });
+
+  test('says in the metrics and in doctor that it fails, and what was lost', async () => {
+    writeFileSync(urlFile, urlOf('missing'));
+    await expect.poll(metrics).toContain('arpeggio_history_archive_up{namespace="past"} 0');
+    // For its first minute, an outage loses nothing.
+    let count = 0;
+    const lostAfterOneMore = async (): Promise<string> => {
+      await lab.space.run(`outage-${(count += 1)}`, { task: 'add' });
+      return metrics();
+    };
+    await expect
+      .poll(lostAfterOneMore, { interval: 5_000, timeout: 150_000 })
+      .toContain('arpeggio_history_lost_runs_total{namespace="past"} 1');
+    await expect
+      .poll(async () => (await plugin('doctor')).stdout, { interval: 5_000 })
+      .toMatch(
+        /Bad +past runs: cannot be copied to PostgreSQL since \S+ database "missing" does not exist.*1 ended run could not/,
+      );
+    writeFileSync(urlFile, urlOf('second'));
+    const kept = async () => (await runsIn('second')).filter((name) => String(name).startsWith('outage-')).length;
+    await expect.poll(kept).toBe(count - 1);
+    await expect.poll(metrics).toContain('arpeggio_history_archive_up{namespace="past"} 1');
+  });
+});
