@@ -99,10 +99,11 @@ const failures: Subcommand = {
 
 const compare: Subcommand = {
   usage: 'compare [name] [step]',
-  summary: "show the items of a run's map beside their results, as a table",
+  summary: "show a table of a run's map with items and results, or of the past runs of template/NAME or schedule/NAME",
   options: [
     ['--sort <column>', 'sort by this column, the highest value first'],
     ['--ascending', 'with --sort: the lowest value first'],
+    ['--plot <column>', 'for past runs: plot this number over time; default on a terminal: the first of the result'],
     outputFlag,
   ],
   names: 'workflow',

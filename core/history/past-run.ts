@@ -8,6 +8,8 @@ import { run48Of } from '../base/task-id.ts';
 import { routingRepresentativesOf } from '../canvas/routing-representatives.ts';
 import type { PastFailure, PastStep, PastWorkflowFields } from '../resources/queue-contents/past-workflow.ts';
 import { runUidOf } from '../resources/sent-canvases/run-uid.ts';
+import { storedValueOf, type Parameter } from '../resources/templates/parameters.ts';
+import { stringifyWithFloats } from '../resources/workflow/float.ts';
 import { isTrimmed } from '../resources/trimmed.ts';
 import type { WorkflowStatus } from '../resources/workflow/workflow-status.ts';
 import type { Workflow } from '../resources/workflow/workflow.ts';
@@ -100,18 +102,15 @@ export function pastSummary({ workflow, status, facts }: EndedRun): PastSummary 
 }
 
 /**
- * The fields of a summary by which runs are compared. `defaults` has those of the template's parameters. If the
+ * The fields of a summary by which runs are compared. `declared` gives parameters their defaults and types. If the
  * parameters are too long, the longest are only named.
  */
 export function pastValues(
   { workflow, status }: EndedRun,
-  defaults: Fields,
+  declared: readonly Parameter[],
 ): Pick<PastSummary, 'parameters' | 'omittedParameters' | 'result'> {
-  const given = Object.entries(objectOf(templateOf(workflow)['parameters']) ?? {}).filter(
-    ([, value]) => value !== null,
-  );
   // A trimmed Workflow lacks its values, and the defaults would pass for them.
-  const all = isTrimmed(workflow) ? [] : Object.entries({ ...defaults, ...Object.fromEntries(given) });
+  const all = isTrimmed(workflow) ? [] : parameterValuesOf(workflow, declared);
   const sizes = all.map((entry) => [entry[0], stringifyJson(entry).length] as const).sort(([, a], [, b]) => a - b);
   let free: number = recordLimits.parameterCharacters;
   const omitted = new Set(sizes.filter(([, size]) => (free -= size) < 0).map(([name]) => name));
@@ -121,6 +120,18 @@ export function pastValues(
     ...(omitted.size > 0 && { omittedParameters }),
     ...(status.result !== undefined && { result: status.result }),
   };
+}
+
+/** The values as tasks get them: a float has its decimal point, which the API server removes from a whole number. */
+function parameterValuesOf(
+  workflow: Workflow,
+  declared: readonly Parameter[],
+): readonly (readonly [string, unknown])[] {
+  const given = new Map(Object.entries(objectOf(templateOf(workflow)['parameters']) ?? {}));
+  const values = new Map(declared.map((each) => [each.name, storedValueOf(each, given.get(each.name))]));
+  return [...values, ...[...given].filter(([name]) => !values.has(name))]
+    .filter(([, value]) => (value ?? null) !== null)
+    .map(([name, value]) => [name, parseJson(stringifyWithFloats(value))]);
 }
 
 /** The spec of an invalid Workflow may have anything here. */

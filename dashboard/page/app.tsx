@@ -14,6 +14,7 @@ import { useObservable } from './connection/observable.ts';
 import { token } from './connection/token.ts';
 import { CopyCommand } from './parts/copy-command.tsx';
 import { Loading, Notice, ProblemNotice } from './parts/notice.tsx';
+import { CompareRunsPage } from './comparison/compare-runs-page.tsx';
 import { CostsPage } from './pages/costs-page.tsx';
 import { FailurePage } from './pages/failure-page.tsx';
 import { FailuresPage } from './pages/failures-page.tsx';
@@ -108,6 +109,7 @@ const pages: { readonly [Name in PageName]: (props: { readonly route: RouteOf<Na
   letters: DeadLettersPage,
   pastRuns: PastRunsPage,
   pastRun: PastRunPage,
+  compare: CompareRunsPage,
   schedules: SchedulesPage,
 };
 

@@ -27,6 +27,7 @@ const patterns = {
   letters: 'dead-letters',
   pastRuns: 'past-runs',
   pastRun: 'past-runs/:namespace/:name',
+  compare: 'compare/:namespace/:kind/:name',
   schedules: 'schedules',
 } as const;
 

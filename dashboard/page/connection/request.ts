@@ -45,6 +45,8 @@ export interface ItemPage<Item> {
   readonly items: readonly Item[];
   /** The `continue` token for the next page, or `''` if this is the last page. */
   readonly next: string;
+  /** Why items may be missing. */
+  readonly warnings: readonly string[];
 }
 
 /**
@@ -61,9 +63,9 @@ export async function readPage<Item>(
     items: readonly Item[];
     metadata?: { continue?: string };
   };
-  const [warning] = items.length === 0 ? parseWarningHeader(response.headers.get('warning') ?? '') : [];
-  if (warning !== undefined) throw new Problem('Refused', warning);
-  return { items, next: metadata?.continue ?? '' };
+  const warnings = parseWarningHeader(response.headers.get('warning') ?? '');
+  if (items.length === 0 && warnings[0] !== undefined) throw new Problem('Refused', warnings[0]);
+  return { items, next: metadata?.continue ?? '', warnings };
 }
 
 const PAGE_SIZE = 500;

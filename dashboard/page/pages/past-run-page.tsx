@@ -2,9 +2,10 @@
 // even if the Workflow has been deleted.
 import { describeStoredRun, headingOf } from '#core/resources/workflow/run-title.ts';
 import { pageHref, type RouteOf } from '../address/routes.ts';
-import { dataPath, readJson } from '../connection/request.ts';
+import { dataPath, readLosslessJson } from '../connection/request.ts';
 import { useRemote } from '../connection/use-remote.ts';
 import { RunCost } from '../cost/run-cost.tsx';
+import { DetailList } from '../parts/detail-list.tsx';
 import { RelativeTime } from '../parts/relative-time.tsx';
 import { Loading, ProblemNotice } from '../parts/notice.tsx';
 import { StatRow } from '../parts/stat-row.tsx';
@@ -20,7 +21,7 @@ import { SignalList } from '../workflow/signals/run-signals.tsx';
 export function PastRunPage({ route }: { readonly route: RouteOf<'pastRun'> }) {
   const { namespace, name } = route.parameters;
   const path = dataPath('pastworkflows', namespace, name);
-  const { value, problem, reload } = useRemote(path, (signal) => readJson<PastRun>(path, signal));
+  const { value, problem, reload } = useRemote(path, (signal) => readLosslessJson<PastRun>(path, signal));
   if (value === undefined)
     return problem === undefined ? (
       <Loading what={name} />
@@ -50,6 +51,7 @@ export function PastRunPage({ route }: { readonly route: RouteOf<'pastRun'> }) {
             ['Took', <ElapsedTime from={startedAt} to={finishedAt} />],
           ]}
         />
+        <RunValues run={value} />
         <SignalList signals={value.signals} />
         <RunFailures
           namespace={namespace}
@@ -64,5 +66,25 @@ export function PastRunPage({ route }: { readonly route: RouteOf<'pastRun'> }) {
         <RunCost cost={value.cost} spec={value.spec} />
       </section>
     </StepPositions>
+  );
+}
+
+/** The template and the schedule link to the comparison of their runs. */
+function RunValues({ run }: { readonly run: PastRun }) {
+  const linkTo = (kind: 'template' | 'schedule') => {
+    const name = run[kind];
+    return name && <a href={pageHref('compare', { namespace: run.metadata.namespace, kind, name })}>{name}</a>;
+  };
+  const json = (value: unknown) => (value === undefined ? undefined : <code>{JSON.stringify(value)}</code>);
+  return (
+    <DetailList
+      facts={[
+        ['Template', linkTo('template')],
+        ['Schedule', linkTo('schedule')],
+        ['Parameters', json(run.parameters)],
+        ['Too long to keep', run.omittedParameters?.join(', ')],
+        ['Result', json(run.result)],
+      ]}
+    />
   );
 }

@@ -47,7 +47,12 @@ const columnsWith = (reload: () => void): readonly Column<CronWorkflow>[] => [
   {
     key: 'outcome',
     title: 'Last outcome',
-    cell: ({ status }) => status?.lastOutcome && <StateLabel state={status.lastOutcome.state} />,
+    cell: ({ metadata: { namespace, name }, status }) => (
+      <span className="last-outcome">
+        {status?.lastOutcome && <StateLabel state={status.lastOutcome.state} />}
+        <a href={pageHref('compare', { namespace, kind: 'schedule', name })}>Compare runs</a>
+      </span>
+    ),
   },
   { key: 'actions', title: '', cell: (schedule) => <ScheduleButtons schedule={schedule} done={reload} /> },
   { key: 'why', title: '', cell: remarksWithLink },

@@ -37,8 +37,11 @@ const groups = [
 
 type Entry = typeof overview | (typeof groups)[number]['entries'][number];
 
+/** Pages that belong to the same entry as another detail page. */
+const alike: Partial<Record<PageName, PageName>> = { job: 'task', compare: 'pastRun' };
+
 const isEntryFor = (entry: Entry, page: PageName): boolean =>
-  entry.page === page || ('below' in entry && entry.below === (page === 'job' ? 'task' : page));
+  entry.page === page || ('below' in entry && entry.below === (alike[page] ?? page));
 
 export function pageTitleOf(page: PageName): string {
   const entries = groups.flatMap((group): readonly Entry[] => group.entries);

@@ -35,7 +35,9 @@ export function TemplatePage({ route }: { readonly route: RouteOf<'template'> })
   };
   return (
     <section className="page" aria-labelledby="title">
-      <ObjectHeader {...head}>{null}</ObjectHeader>
+      <ObjectHeader {...head}>
+        <a href={pageHref('compare', { namespace, kind: 'template', name })}>Compare its runs</a>
+      </ObjectHeader>
       {why === undefined ? <TemplateForm key={value.metadata.uid} template={value} /> : null}
     </section>
   );

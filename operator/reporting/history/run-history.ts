@@ -1,7 +1,6 @@
 // Writes a history record to Redis for each run that ends, which the data API serves as a PastWorkflow. Also reads the
 // timings of earlier runs with the same steps, to estimate when a live run will end and to forecast its work.
 import { createHash } from 'node:crypto';
-import type { Fields } from '#core/base/json-fields.ts';
 import type { Timers } from '#core/base/timers.ts';
 import type { Plan } from '#core/canvas/plan.ts';
 import {
@@ -16,6 +15,7 @@ import { shapeOf } from '#core/history/run-shape.ts';
 import { stepTimesOf } from '#core/history/step-times.ts';
 import { isStoredCanvasRun } from '#core/resources/sent-canvases/stored-canvas-run.ts';
 import { runUidOf } from '#core/resources/sent-canvases/run-uid.ts';
+import type { Parameter } from '#core/resources/templates/parameters.ts';
 import type { WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import type { RunIdentity } from '#core/workflow/publish/message.ts';
@@ -38,7 +38,7 @@ import type { RunDriver } from '../../engine/driver/run-driver.ts';
 import { reportOf } from '../../engine/driver/run-report.ts';
 import { HistoryMonitor, type HistoryMonitorDeps } from './history-monitor.ts';
 import { PastTimesCache } from './past-times-cache.ts';
-import { readTemplateDefaults } from './template-defaults.ts';
+import { readDeclaredParameters } from './template-parameters.ts';
 import { UnwrittenRuns } from './unwritten-runs.ts';
 import { clusterStartOf } from '#core/workflow/state/run-state.ts';
 
@@ -88,8 +88,8 @@ export class RunHistory {
   readonly monitor: HistoryMonitor;
   readonly unwritten: UnwrittenRuns;
   readonly #options: RunHistoryOptions;
-  /** The defaults of each live run's parameters, read at its start because its template may change before its end. */
-  readonly #defaults = new Map<string, Fields>();
+  /** The parameters of each live run's template, read at its start because its template may change before its end. */
+  readonly #declared = new Map<string, readonly Parameter[]>();
   readonly #uids = new Map<string, { readonly uid: Promise<string>; readonly atMs: number }>();
   readonly #past = new PastTimesCache();
   /** Runs with the same steps that begin together share one read. */
@@ -107,8 +107,8 @@ export class RunHistory {
   /** Loads the timings of earlier runs, before the first status of a run is written. Never rejects. */
   async prepare(workflow: Workflow, plan: Plan, connection: string): Promise<void> {
     const [uid, { namespace, name }] = [runUidOf(workflow), workflow.metadata];
-    const defaults = await this.#defaultsOf(workflow);
-    if (defaults !== undefined) this.#defaults.set(uid, defaults);
+    const declared = await this.#declaredOf(workflow);
+    if (declared !== undefined) this.#declared.set(uid, declared);
     const shape = this.#options.bounds.maxRuns === 0 || this.#past.has(uid) ? undefined : digestOf(plan);
     if (shape === undefined) return;
     try {
@@ -211,7 +211,7 @@ export class RunHistory {
 
   forget(uid: string): void {
     this.#past.forget(uid);
-    this.#defaults.delete(uid);
+    this.#declared.delete(uid);
     this.#failingSinceMs.delete(uid);
   }
 
@@ -244,9 +244,9 @@ export class RunHistory {
     await this.#store(ref, records);
   }
 
-  async #defaultsOf(workflow: Workflow): Promise<Fields | undefined> {
+  async #declaredOf(workflow: Workflow): Promise<readonly Parameter[] | undefined> {
     if (!this.#options.keepsValues) return undefined;
-    return this.#defaults.get(runUidOf(workflow)) ?? readTemplateDefaults(workflow, this.#options);
+    return this.#declared.get(runUidOf(workflow)) ?? readDeclaredParameters(workflow, this.#options);
   }
 
   /** Undefined if no past runs are kept. */
@@ -258,10 +258,10 @@ export class RunHistory {
     // `finishedAt` has whole seconds, and runs are listed in the order in which they ended.
     const exactEndMs = facts === undefined ? nowMs() : clusterStartOf(facts.view.state) + facts.times.lastEnd * tickMs;
     const endedAtMs = Math.round(Math.max(Date.parse(status.finishedAt ?? ''), exactEndMs));
-    // The run may be unloaded while the defaults are read.
+    // The run may be unloaded while the template is read.
     const [summary, details] = [pastSummary(ended), pastDetails(ended)];
     const timed = facts && this.#timingsOf({ ...facts, workflow, status }, facts.times);
-    const values = keepsValues ? pastValues(ended, (await this.#defaultsOf(workflow)) ?? {}) : { omitsValues: true };
+    const values = keepsValues ? pastValues(ended, (await this.#declaredOf(workflow)) ?? []) : { omitsValues: true };
     return { summary: { ...summary, ...values }, details, endedAtMs, timed };
   }
 

@@ -126,7 +126,7 @@ describe('a past run whose Workflow is gone', () => {
 
   test('answers get, result and why', async () => {
     const [get, result, why] = await Promise.all(['get', 'result', 'why'].map((verb) => plugin(verb, 'night-1')));
-    expect(get?.stdout).toMatch(/^night-1:\w{8} +Succeeded[^]*Parameters: extra=100 rows=1\n[^]*Result: 101\n/);
+    expect(get?.stdout).toMatch(/^night-1:\w{8} +Succeeded[^]*Parameters: rows=1 extra=100\n[^]*Result: 101\n/);
     expect(result?.stdout).toBe('101\n');
     expect(why?.stdout).toMatch(/^night-1:\w{8} is a past run, which ended as Succeeded/);
   });

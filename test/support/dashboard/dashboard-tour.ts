@@ -81,5 +81,6 @@ function pagesOf(main: Locator, { namespace, workflow, queue, pool, task, taskId
     ['dead-letters', 'Dead letters', main.getByRole('article').or(main.getByText('No dead letters'))],
     [`past-runs?q=${workflow}`, 'Past runs', link(workflow)],
     [`past-runs/${namespace}/${workflow}`, workflow, main.getByText('How long each step took')],
+    [`compare/${namespace}/template/${workflow}`, `Runs of template ${workflow}`],
   ];
 }

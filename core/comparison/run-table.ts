@@ -1,0 +1,97 @@
+// Lays out the past runs of a template or schedule as a table of parameters and results, and places one of its numeric
+// columns on a time axis. The plugin and the dashboard draw both.
+import { msOf } from '#core/base/iso-date.ts';
+import type { PastWorkflowFields } from '#core/resources/queue-contents/past-workflow.ts';
+import { pluralize } from '#core/why/why.ts';
+import { buildValueTable, type ValueTable } from './value-table.ts';
+
+export const maxComparedRuns = 2_000;
+
+export type ComparedRun = PastWorkflowFields & { readonly metadata: { readonly name: string } };
+
+export interface RunTable extends ValueTable {
+  /** Sentences that say what the table lacks. */
+  readonly gaps: readonly string[];
+}
+
+/** The query for `buildRunTable`. It asks for one run more, which shows whether there are others. */
+export function comparedRunsQuery(kind: 'template' | 'schedule', name: string): Record<string, string> {
+  return { fieldSelector: `${kind}=${name}`, limit: String(maxComparedRuns + 1) };
+}
+
+/** `listed` has the latest run first, and so has the table. Its first column is the end of each run. */
+export function buildRunTable(listed: readonly ComparedRun[], hasMore: boolean): RunTable {
+  const runs = listed.slice(0, maxComparedRuns);
+  const { columns, rows, omittedColumns } = buildValueTable(
+    runs.map(({ metadata, state, parameters, result }) => ({ label: metadata.name, state, input: parameters, result })),
+    'parameters',
+  );
+  const count = (isCounted: (run: ComparedRun) => boolean, what: string): readonly string[] => {
+    const { length } = runs.filter(isCounted);
+    return length === 0 ? [] : [`For ${pluralize(length, 'run')}, ${what}.`];
+  };
+  return {
+    columns: [{ name: 'Ended', side: 'Input', isNumeric: false }, ...columns],
+    rows: rows.map((row, at) => ({ ...row, cells: [runs[at]?.finishedAt ?? '', ...row.cells] })),
+    omittedColumns,
+    gaps: [
+      ...(hasMore || listed.length > runs.length
+        ? [`Only the latest ${runs.length.toLocaleString('en')} runs are shown.`]
+        : []),
+      ...count(
+        (run) => run.omitsValues === true,
+        "no values were kept, because the chart's history.keepValues was false",
+      ),
+      ...count((run) => run.omittedParameters !== undefined, 'some parameters were too long to keep'),
+      ...count(lacksResult, 'no result was kept: it was too large, hidden by showResult, or recorded before 0.9.0'),
+    ],
+  };
+}
+
+function lacksResult({ state, result, omitsValues }: ComparedRun): boolean {
+  return state === 'Succeeded' && result === undefined && omitsValues !== true;
+}
+
+/** The names of the columns that can be plotted, those of results first. */
+export function plottableColumnsOf({ columns }: RunTable): readonly string[] {
+  const numeric = columns.filter(({ isNumeric }) => isNumeric);
+  return ['Result', 'Input'].flatMap((wanted) => numeric.filter(({ side }) => side === wanted)).map(({ name }) => name);
+}
+
+export interface PlotPoint {
+  readonly run: string;
+  readonly finishedAt: string;
+  /** The number as the table shows it. */
+  readonly text: string;
+  /** From 0 for the first run to 1 for the last. */
+  readonly x: number;
+  /** From 0 for the lowest value to 1 for the highest. */
+  readonly y: number;
+}
+
+export interface Plot {
+  /** Oldest first. Runs without a finite number are left out. */
+  readonly points: readonly PlotPoint[];
+  readonly lowest: string;
+  readonly highest: string;
+}
+
+/** The axis spans only the values, because a metric such as accuracy changes in its last digits. */
+export function plotOf({ columns, rows }: RunTable, name: string): Plot {
+  const column = columns.findIndex((each) => each.name === name && each.isNumeric);
+  const found = rows
+    .map(({ label, cells }) => ({ run: label, finishedAt: cells[0] ?? '', text: cells[column] ?? '' }))
+    .filter(({ text, finishedAt }) => text !== '' && Number.isFinite(Number(text) + msOf(finishedAt)))
+    .toReversed();
+  const xs = fractionsOf(found.map(({ finishedAt }) => msOf(finishedAt)));
+  const ys = fractionsOf(found.map(({ text }) => Number(text)));
+  const points = found.map((point, at) => ({ ...point, x: xs[at] ?? 0, y: ys[at] ?? 0 }));
+  const byValue = points.toSorted((one, other) => one.y - other.y);
+  return { points, lowest: byValue[0]?.text ?? '', highest: byValue.at(-1)?.text ?? '' };
+}
+
+/** Equal numbers go to the middle. */
+function fractionsOf(numbers: readonly number[]): readonly number[] {
+  const [min, max] = [Math.min(...numbers), Math.max(...numbers)];
+  return numbers.map((number) => (max === min ? 0.5 : (number - min) / (max - min)));
+}

@@ -1,0 +1,126 @@
+// The dashboard page that compares the past runs of a template or schedule: a plot of one number over time, and a table
+// of parameters and results.
+import { useMemo } from 'react';
+import { buildRunTable, comparedRunsQuery, plotOf, plottableColumnsOf } from '#core/comparison/run-table.ts';
+import type { ComparedRun, RunTable } from '#core/comparison/run-table.ts';
+import type { ValueRow } from '#core/comparison/value-table.ts';
+import { pageHref, type RouteOf } from '../address/routes.ts';
+import { dataPath, parseLosslessJson, readPage } from '../connection/request.ts';
+import { useRemote } from '../connection/use-remote.ts';
+import { ChoiceChips } from '../parts/choice-chips.tsx';
+import { Loading, Notice, ProblemNotice } from '../parts/notice.tsx';
+import { ValueTableView } from './value-table-view.tsx';
+
+type Props = { readonly route: RouteOf<'compare'> };
+
+export function CompareRunsPage({ route }: Props) {
+  const { namespace, name } = route.parameters;
+  const kind = route.parameters.kind === 'schedule' ? 'schedule' : 'template';
+  const path = `${dataPath('pastworkflows', namespace)}?${new URLSearchParams(comparedRunsQuery(kind, name)).toString()}`;
+  const { value, problem, reload } = useRemote(path, (signal) => readRunTable(path, signal));
+  const command = `kubectl arpeggio compare ${kind}/${name} -n ${namespace}`;
+  return (
+    <section className="page" aria-labelledby="title">
+      <header className="run-head">
+        <p className="crumbs">
+          <a href={pageHref('pastRuns', {})}>Past runs</a> / {namespace}
+        </p>
+        <h1 id="title">{`Runs of ${kind} ${name}`}</h1>
+      </header>
+      {value !== undefined ? (
+        <Comparison route={route} table={value} />
+      ) : problem === undefined ? (
+        <Loading what="past runs" />
+      ) : (
+        <ProblemNotice problem={problem} retry={reload} command={command} />
+      )}
+    </section>
+  );
+}
+
+async function readRunTable(path: string, signal: AbortSignal): Promise<RunTable> {
+  const { items, next, warnings } = await readPage<ComparedRun>(path, signal, parseLosslessJson);
+  const table = buildRunTable(items, next !== '');
+  return { ...table, gaps: [...warnings.map((warning) => `Runs may be missing: ${warning}`), ...table.gaps] };
+}
+
+function Comparison({ route, table }: Props & { readonly table: RunTable }) {
+  const { namespace } = route.parameters;
+  const names = plottableColumnsOf(table);
+  const plotted = names.find((name) => name === route.query['plot']) ?? names[0];
+  const cell = ({ label }: ValueRow) => <a href={pageHref('pastRun', { namespace, name: label })}>{label}</a>;
+  return (
+    <>
+      {table.gaps.map((gap) => (
+        <p key={gap} className="faint" role="note">
+          {gap}
+        </p>
+      ))}
+      {plotted === undefined ? null : (
+        <>
+          <ChoiceChips
+            label="Plotted number"
+            route={route}
+            name="plot"
+            choices={names.map((name) => [name, name])}
+            chosen={plotted}
+          />
+          <RunPlot namespace={namespace} table={table} name={plotted} />
+        </>
+      )}
+      {table.rows.length === 0 ? (
+        <Notice title="No past run was found" />
+      ) : (
+        <ValueTableView label="Runs" route={route} table={table} first={{ title: 'Run', width: '320px', cell }} />
+      )}
+    </>
+  );
+}
+
+/** Each dot leads to its run. The table has the same links, so the dots are hidden from the keyboard. */
+function RunPlot({
+  namespace,
+  table,
+  name,
+}: {
+  readonly namespace: string;
+  readonly table: RunTable;
+  readonly name: string;
+}) {
+  const { points, lowest, highest } = useMemo(() => plotOf(table, name), [table, name]);
+  const timeOf = (at: number): string => {
+    const time = points.at(at)?.finishedAt;
+    return time === undefined
+      ? ''
+      : new Date(time).toLocaleString('en-GB', { dateStyle: 'medium', timeStyle: 'short' });
+  };
+  return (
+    <figure className="chart run-plot" aria-label={`${name} over time`}>
+      <figcaption>
+        <h3>{name}</h3>
+        <span className="chart-key">
+          latest <strong>{points.at(-1)?.text ?? 'not known'}</strong>
+        </span>
+      </figcaption>
+      <div className="chart-scale">
+        <span>{highest}</span>
+        <span>{lowest}</span>
+      </div>
+      <div className="chart-plot">
+        <svg className="tone-busy" aria-hidden="true">
+          {points.map(({ run, text, finishedAt, x, y }) => (
+            <a key={run} href={pageHref('pastRun', { namespace, name: run })} tabIndex={-1}>
+              <circle cx={`${1 + 98 * x}%`} cy={`${100 - 100 * y}%`} r={points.length > 200 ? 2 : 4}>
+                <title>{`${text} in ${run}, ${finishedAt}`}</title>
+              </circle>
+            </a>
+          ))}
+        </svg>
+      </div>
+      <div className="run-plot-times">
+        <span>{timeOf(0)}</span>
+        <span>{timeOf(-1)}</span>
+      </div>
+    </figure>
+  );
+}

@@ -1,0 +1,42 @@
+import { expect, test } from 'vitest';
+import { buildRunTable, plotOf, plottableColumnsOf, type ComparedRun } from '#core/comparison/run-table.ts';
+
+/** The latest run comes first, as the data API lists them. */
+function tableOf(...runs: readonly object[]) {
+  const listed = runs.map((run, at) => ({
+    metadata: { name: `night-${at + 1}` },
+    state: 'Succeeded',
+    finishedAt: `2027-01-0${at + 1}T02:00:00Z`,
+    ...run,
+  }));
+  return buildRunTable(listed.toReversed() as ComparedRun[], false);
+}
+
+test('a plot spans the values and the times of the runs that have a finite number', () => {
+  const table = tableOf({ result: -2 }, { result: 'NaN' }, { result: 6 }, { state: 'Failed' }, { result: 0 });
+  const { points, lowest, highest } = plotOf(table, 'result');
+  expect(points.map(({ run, x, y }) => [run, x, y])).toEqual([
+    ['night-1', 0, 0],
+    ['night-3', 0.5, 1],
+    ['night-5', 1, 0.25],
+  ]);
+  expect([lowest, highest]).toEqual(['-2', '6']);
+});
+
+test('a single run is plotted in the middle', () => {
+  expect(plotOf(tableOf({ result: 3 }), 'result').points).toMatchObject([{ x: 0.5, y: 0.5 }]);
+});
+
+test('numbers of the result are offered for the plot before those of the parameters, and text is not', () => {
+  const table = tableOf({ parameters: { depth: 3, model: 'tree' }, result: { accuracy: 0.9 } });
+  expect(plottableColumnsOf(table)).toEqual(['accuracy', 'depth']);
+});
+
+test('the table says which values were not kept', () => {
+  const { gaps } = tableOf({}, { omitsValues: true }, { result: 1, omittedParameters: ['text'] }, { state: 'Failed' });
+  expect(gaps).toEqual([
+    expect.stringMatching(/^For 1 run, no values were kept/),
+    'For 1 run, some parameters were too long to keep.',
+    expect.stringMatching(/^For 1 run, no result was kept/),
+  ]);
+});
