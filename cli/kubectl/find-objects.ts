@@ -77,7 +77,7 @@ export async function findObject<T extends KubeObject>(call: Invocation, kind: K
 /** A name that differs only in its numbers or its random suffix is no typo, but that of another run. */
 async function missingRunError(call: Invocation, name: string, workflows: readonly KubeObject[]): Promise<Unusable> {
   const { namespace } = call.cluster;
-  const { run, unknown } = name === latest ? {} : await findPastRun(call, name);
+  const { run, unknown } = await findPastRun(call, name);
   if (run !== undefined) return new OnlyPastRun(run);
   const seriesOf = (text: string): string => stemOf(text).replaceAll(/[-\d]/g, '');
   const isOtherRun = (near: string): boolean => seriesOf(near) === seriesOf(name);

@@ -111,7 +111,7 @@ export function pastValues(
 ): Pick<PastSummary, 'parameters' | 'omittedParameters' | 'result'> {
   // A trimmed Workflow lacks its values, and the defaults would pass for them.
   const all = isTrimmed(workflow) ? [] : parameterValuesOf(workflow, declared);
-  const sizes = all.map((entry) => [entry[0], stringifyJson(entry).length] as const).sort(([, a], [, b]) => a - b);
+  const sizes = all.map((entry) => [entry[0], jsonLengthOf(entry)] as const).sort(([, a], [, b]) => a - b);
   let free: number = recordLimits.parameterCharacters;
   const omitted = new Set(sizes.filter(([, size]) => (free -= size) < 0).map(([name]) => name));
   const omittedParameters = [...omitted].slice(0, recordLimits.names).map((name) => truncateText(name, 63));
@@ -131,7 +131,19 @@ function parameterValuesOf(
   const values = new Map(declared.map((each) => [each.name, storedValueOf(each, given.get(each.name))]));
   return [...values, ...[...given].filter(([name]) => !values.has(name))]
     .filter(([, value]) => (value ?? null) !== null)
-    .map(([name, value]) => [name, parseJson(stringifyWithFloats(value))]);
+    .map(([name, value]) => [
+      name,
+      jsonLengthOf(value) > recordLimits.parameterCharacters ? value : parseJson(stringifyWithFloats(value)),
+    ]);
+}
+
+/** Infinite for a value that is nested too deeply to be written, which the API server accepts. */
+function jsonLengthOf(value: unknown): number {
+  try {
+    return stringifyJson(value).length;
+  } catch {
+    return Infinity;
+  }
 }
 
 /** The spec of an invalid Workflow may have anything here. */
@@ -146,7 +158,7 @@ export function runIdOfSummary({ uid, run }: PastSummary): string {
 export function pastDetails({ workflow, status, facts }: EndedRun): PastDetails {
   const isWhole = !isTrimmed(workflow) && workflow.spec !== undefined;
   const isShort = (facts?.view.plan.steps.length ?? 0) <= maxStepsOfStoredSpec;
-  const keepsSpec = isWhole && isShort && stringifyJson(workflow.spec).length <= recordLimits.specCharacters;
+  const keepsSpec = isWhole && isShort && jsonLengthOf(workflow.spec) <= recordLimits.specCharacters;
   const failures = (status.failures ?? []).slice(0, recordLimits.failures);
   return {
     failures: failures.map(({ path, name, task, member, taskId, type, message, pool, worker }) => {

@@ -3,7 +3,7 @@ import type { PastWorkflow } from '#core/queue-contents/show-past-workflow.ts';
 import { dataApiGroup, dataApiVersion } from '#core/resources/queue-contents/data-api-group.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
 import type { KubeObject } from '#io/kube/object.ts';
-import type { Resource } from '#io/kube/resource.ts';
+import { collectionPath, type Resource } from '#io/kube/resource.ts';
 import { readObject } from '#io/kube/verbs.ts';
 import { workflowNameOf } from '#io/sent-canvases/run-names.ts';
 import { Unusable } from '../../exit-code.ts';
@@ -45,8 +45,8 @@ export function isPastRun(run: { readonly kind?: string }): run is PastRun {
 }
 
 /**
- * `word` is the name of a PastWorkflow, that of a Workflow for its latest run, or the task id of a sent canvas.
- * `unknown` is set if the data API could not tell, and says why.
+ * `word` is the name of a PastWorkflow, that of a Workflow for its latest run, the task id of a sent canvas, or
+ * `@latest`. `unknown` is set if the data API could not tell, and says why.
  */
 export async function findPastRun(
   { cluster: { client, namespace } }: Invocation,
@@ -55,10 +55,20 @@ export async function findPastRun(
   // Without the colon, the data API would answer the name of a schedule with that schedule's latest run.
   const read = (name: string) => readObject<PastRun>(client, pastWorkflows, { namespace, name });
   try {
+    if (word === '@latest') {
+      const text = await client.call({
+        method: 'GET',
+        path: collectionPath(pastWorkflows, namespace),
+        query: { limit: 1 },
+      });
+      const [last] = (JSON.parse(text) as { readonly items: readonly PastRun[] }).items;
+      return { run: last && (await read(last.metadata.name)) };
+    }
     if (word.includes(':')) return { run: await read(word) };
     return { run: (await read(`${word}:`)) ?? (await read(`${workflowNameOf(word)}:`)) };
   } catch (error) {
     if (!isKubeError(error) || error.status === undefined) throw error;
+    if (isKubeError(error, 'NotFound')) return {};
     return { unknown: isKubeError(error, 'Forbidden') ? 'you may not get pastworkflows' : formatCommandError(error) };
   }
 }

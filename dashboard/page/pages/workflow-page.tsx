@@ -86,7 +86,7 @@ function LoadError({ namespace, name, problem, reload }: LoadErrorProps) {
         command={`kubectl get workflows.arpeggio.dev ${name} -n ${namespace} -o yaml`}
       />
       {problem.kind === 'Missing' ? (
-        <a href={pageHref('pastRun', { namespace, name })}>Look for it among the past runs</a>
+        <a href={pageHref('pastRun', { namespace, name: `${name}:` })}>Look for it among the past runs</a>
       ) : null}
     </section>
   );

@@ -249,10 +249,19 @@ export class RunHistory {
     return this.#declared.get(runUidOf(workflow)) ?? readDeclaredParameters(workflow, this.#options);
   }
 
-  /** Undefined if no past runs are kept. */
+  /** Undefined if no past runs are kept. Never rejects, because a run must end even without a record. */
   async #recordOf(workflow: Workflow, status: WorkflowStatus, run?: LoadedRun): Promise<NewPastRun | undefined> {
-    const { bounds, areCopied, keepsValues, nowMs } = this.#options;
+    const { bounds, areCopied, log } = this.#options;
     if (bounds.maxRuns === 0 && !areCopied) return undefined;
+    return this.#buildRecord(workflow, status, run).catch((err: unknown) => {
+      log.error({ err, workflow: workflow.metadata.name }, 'the record of an ended run could not be built');
+      this.monitor.recordUnrecorded(workflow.metadata.namespace, 1);
+      return undefined;
+    });
+  }
+
+  async #buildRecord(workflow: Workflow, status: WorkflowStatus, run: LoadedRun | undefined): Promise<NewPastRun> {
+    const { keepsValues, nowMs } = this.#options;
     const facts = run && { ...run, times: new TaskTimes(run.view.plan, run.view.state, run.identity.roundsAt) };
     const ended = { workflow, status, facts };
     // `finishedAt` has whole seconds, and runs are listed in the order in which they ended.

@@ -75,6 +75,12 @@ test('compare prints the runs in the order of a result, and plots it', async () 
   expect(refused.stderr).toContain('the columns with numbers are accuracy, size.leaves, depth, share');
 });
 
+test('result without a name gives that of the latest past run once no Workflow is left', async () => {
+  const { stdout, stderr } = await plugin('result', '-n', 'shop');
+  expect(JSON.parse(stdout)).toMatchObject({ accuracy: 0.9 });
+  expect(stderr).toMatch(/^night-4:\w{8} is a past run/m);
+});
+
 test('a past run that is resubmitted passes its float on as a float', async () => {
   await plugin('resubmit', 'night-2', '-n', 'shop', '--name', 'again', '--wait');
   const args = await lab.admin(['-n', 'shop', 'get', 'awf', 'again', '-o', 'jsonpath={.spec.args}']);

@@ -79,6 +79,19 @@ test.each([
   expect({ template, parameters, omittedParameters, result, omitsValues }).toEqual({ template: 'train', ...expected });
 });
 
+test('a run whose parameter is nested too deeply to be written is recorded without it and without its spec', async () => {
+  const { redis, end } = historyOf();
+  redis.isUp = true;
+  const deep: unknown = JSON.parse(`${'['.repeat(50_000)}${']'.repeat(50_000)}`);
+  await end('a', { template: { name: 'train', parameters: { deep, rows: 3 } } });
+  const [{ summary, details } = {}] = redis.runs;
+  expect([summary?.parameters, summary?.omittedParameters, details?.spec === undefined]).toEqual([
+    { rows: 3 },
+    ['deep'],
+    true,
+  ]);
+});
+
 test('an ended run waits a moment for its record, but not for ever', () => {
   const error = new Error('connection n/arpeggio is not open');
   expect([0, 10_000, 20_000].map((ms) => isWorthRetrying(error, ms))).toEqual([true, true, false]);
