@@ -401,6 +401,10 @@ spec:
                       x-kubernetes-preserve-unknown-fields: true
                       nullable: true
                       description: Limits how many runs with the same name and key are in progress in this namespace. See kubectl explain workflows.spec.limit.
+                    waitForRelease:
+                      x-kubernetes-preserve-unknown-fields: true
+                      nullable: true
+                      description: Whether the run waits for a change of its pools' pods that is rolling out. See kubectl explain workflows.spec.waitForRelease.
                     noCache:
                       x-kubernetes-preserve-unknown-fields: true
                       nullable: true

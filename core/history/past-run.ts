@@ -108,7 +108,7 @@ export function pastSummary({ workflow, status, facts }: EndedRun): PastSummary 
 export function pastValues(
   { workflow, status }: EndedRun,
   declared: readonly Parameter[],
-): Pick<PastSummary, 'parameters' | 'omittedParameters' | 'result'> {
+): Pick<PastSummary, 'parameters' | 'omittedParameters' | 'result' | 'images'> {
   // A trimmed Workflow lacks its values, and the defaults would pass for them.
   const all = isTrimmed(workflow) ? [] : parameterValuesOf(workflow, declared);
   const sizes = all.map((entry) => [entry[0], jsonLengthOf(entry)] as const).sort(([, a], [, b]) => a - b);
@@ -118,7 +118,8 @@ export function pastValues(
   return {
     ...(all.length > 0 && { parameters: Object.fromEntries(all.filter(([name]) => !omitted.has(name))) }),
     ...(omitted.size > 0 && { omittedParameters }),
-    ...(status.result !== undefined && { result: status.result }),
+    // Readers replace the images with those of the run's cost, which has the last steps too, while Redis keeps that.
+    ...defined({ result: status.result, images: status.images }),
   };
 }
 

@@ -18,7 +18,8 @@ export async function pastRunsWithCosts<Run extends { readonly summary: PastSumm
   return runs.map((run) => {
     const cost = costs.get(runIdOfSummary(run.summary));
     if (cost === undefined) return run;
-    return { ...run, summary: { ...run.summary, cost: showRunCost(cost), ...defined({ images: cost.images }) } };
+    const images = run.summary.omitsValues === true ? undefined : cost.images;
+    return { ...run, summary: { ...run.summary, cost: showRunCost(cost), ...defined({ images }) } };
   });
 }
 

@@ -22,7 +22,7 @@ import { readResult } from './stored-result.ts';
 
 export function printPastRun(call: Invocation, run: PastRun): void {
   const { style } = call.terminal;
-  const { metadata, state, done, total, duration, steps = [], failures = [] } = run;
+  const { metadata, state, done, total, duration, steps = [], failures = [], images = [] } = run;
   const { title, shape } = describeStoredRun(run);
   const head = [style('bold', metadata.name), style(markOf(state).colour, plainLine(state)), `${done}/${total} tasks`];
   const parameters = Object.entries(run.parameters ?? {}).map(([name, value]) => `${name}=${stringifyJson(value)}`);
@@ -32,6 +32,7 @@ export function printPastRun(call: Invocation, run: PastRun): void {
     Template: run.template,
     Schedule: run.schedule,
     Parameters: [...parameters, ...omitted].join(' ') || undefined,
+    Images: images.map(({ pool, image }) => `${image} (pool ${pool})`).join(', ') || undefined,
     Result: run.result === undefined ? undefined : stringifyJson(run.result),
   });
   const columns = [

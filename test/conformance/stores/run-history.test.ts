@@ -1,4 +1,8 @@
 import { describe, expect, test } from 'vitest';
+import { withCharges } from '#core/cost/run-cost.ts';
+import type { PastSummary } from '#core/history/past-run.ts';
+import type { CostStore } from '#io/cost/cost-store.ts';
+import { pastRunsWithCosts } from '#io/cost/with-costs.ts';
 import {
   maxExtraUncopiedRuns,
   readPastTimes,
@@ -8,7 +12,7 @@ import {
 } from '#io/history/redis/redis-history.ts';
 import { forgetUncopied, readCopyBacklog } from '#io/history/redis/uncopied-runs.ts';
 import { redisFixture } from '../../support/redis/fixture.ts';
-import { addToPlace, day, runHistorySuite, uidsIn, type Ended } from './run-history-suite.ts';
+import { addToPlace, day, partsOf, runHistorySuite, uidsIn, type Ended } from './run-history-suite.ts';
 
 const redis = redisFixture();
 const place = (namespaceUid: string): HistoryLocation => ({ client: redis.client(), prefix: 'p:', namespaceUid });
@@ -51,6 +55,15 @@ describe('the history in Redis', () => {
     const together = await kept('together');
     expect(together.page.map(({ uid }) => uid)).toEqual(['run-1247', 'run-1248', 'run-1246', 'run-1245', 'run-1244']);
     expect(together).toEqual(await kept('singly'));
+  });
+
+  test.each([false, true])("adds the images of a run's cost unless it omits values: %s", async (omitsValues) => {
+    const images = [{ pool: 'gpu', image: 'train:2', release: 'r', steps: [0] }];
+    const store = { runs: (ids: readonly string[]) => Promise.resolve(new Map(ids.map((id) => [id, { ...withCharges(undefined, new Map()), images }]))) };
+    const summary: PastSummary = { ...partsOf({ uid: 'a', endedAtMs: day }).summary, run: 'run', omitsValues };
+    const [run] = await pastRunsWithCosts(store as unknown as CostStore, [{ summary }]);
+    expect(run?.summary).toMatchObject({ cost: {} });
+    expect(run?.summary.images).toEqual(omitsValues ? undefined : images);
   });
 
   test('keeps the record of a run that ended, when its deletion is recorded afterwards', async () => {
