@@ -18,7 +18,7 @@ import { pluginExitCodes } from '../plugin-exit-codes.ts';
 import { outputFormatOf, printObjects } from '../print-objects.ts';
 import type { Column } from '../table.ts';
 import { findJob, printJob, type Job } from '../tasks/show-job.ts';
-import { isPastRun, OnlyPastRun, pastWorkflows, type PastRun } from './find-past-run.ts';
+import { isPastRun, pastRunOf, pastWorkflows, type PastRun } from './find-past-run.ts';
 import { printPastRun } from './past-run.ts';
 import { dataResources, readRunDetails } from './read-run.ts';
 import { lookUpOneTask } from '../tasks/why-waiting.ts';
@@ -69,9 +69,8 @@ function resourceOf(objects: readonly ShownRun[]): Resource {
 
 async function findRunOrJob(call: Invocation, name: string): Promise<ShownRun> {
   try {
-    return await findWorkflow(call, name);
+    return await findWorkflow(call, name).catch(pastRunOf);
   } catch (error) {
-    if (error instanceof OnlyPastRun) return error.run;
     if (!(error instanceof Unusable) || name === '@latest') throw error;
     const { job, unknown } = await findJob(call, name);
     if (job !== undefined) return job;

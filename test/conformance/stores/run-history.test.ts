@@ -59,7 +59,10 @@ describe('the history in Redis', () => {
 
   test.each([false, true])("adds the images of a run's cost unless it omits values: %s", async (omitsValues) => {
     const images = [{ pool: 'gpu', image: 'train:2', release: 'r', steps: [0] }];
-    const store = { runs: (ids: readonly string[]) => Promise.resolve(new Map(ids.map((id) => [id, { ...withCharges(undefined, new Map()), images }]))) };
+    const store = {
+      runs: (ids: readonly string[]) =>
+        Promise.resolve(new Map(ids.map((id) => [id, { ...withCharges(undefined, new Map()), images }]))),
+    };
     const summary: PastSummary = { ...partsOf({ uid: 'a', endedAtMs: day }).summary, run: 'run', omitsValues };
     const [run] = await pastRunsWithCosts(store as unknown as CostStore, [{ summary }]);
     expect(run?.summary).toMatchObject({ cost: {} });
