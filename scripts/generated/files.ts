@@ -16,6 +16,7 @@ import { mutableSpecKeys } from '#core/resources/workflow/workflow.ts';
 import { buildCelerySettingsPage } from './celery-settings-page.ts';
 import { buildChartReadme } from './chart-readme.ts';
 import { buildPinnedDockerfile, pinnedDockerfilePaths } from './dockerfile-pins.ts';
+import { buildErasedFieldsPage, erasedFieldsPath } from './erased-fields-page.ts';
 import { buildGrafanaDashboard } from './grafana-dashboard.ts';
 import { buildKustomizeConfiguration, kustomizeConfigurationPath } from './kustomize-configuration.ts';
 import { buildLauncherValues, launcherValuesPath } from './launcher-values.ts';
@@ -44,6 +45,7 @@ export function buildGeneratedFiles(): ReadonlyMap<string, string> {
   files.set('docs/look-up/reference.md', buildReferencePage());
   files.set('docs/celery/celery-settings.md', buildCelerySettingsPage());
   files.set('docs/look-up/redis-keys.md', buildRedisKeysPage());
+  files.set(erasedFieldsPath, buildErasedFieldsPage());
   files.set('docs/watch/metrics.md', buildMetricsPage());
   files.set('charts/arpeggio/files/grafana-dashboard.json', buildGrafanaDashboard());
   files.set(kustomizeConfigurationPath, buildKustomizeConfiguration());
