@@ -3,7 +3,7 @@
 import { defined } from '../base/defined.ts';
 import { msOf, secondsTimeOf } from '../base/iso-date.ts';
 import type { FailingTask, ReleaseHealth } from '../resources/worker-pool/release-health.ts';
-import { failsMoreThan, isWorking } from './task-outcome.ts';
+import { failsMoreThan, isWorking, minFailures } from './task-outcome.ts';
 
 /** A release that has completed tasks for longer is only named: data may depend on it by then. */
 const undoWithinMs = 3_600_000;
@@ -101,7 +101,9 @@ function reasonToResume(known: ReleaseHealth, facts: ReleaseFacts, nowMs: number
 
 /** Bad input that made half of the release's attempts fail may hit fewer of the restored one's. */
 function failsOnBoth({ before, restored }: FailingTask): boolean {
-  return restored !== undefined && failsMoreThan(before, restored, 0.25);
+  if (restored === undefined) return false;
+  // The record before may include the same outage, and then no number of failures is unlikely.
+  return failsMoreThan(before, restored, 0.25) || restored.failed >= Math.max(minFailures, restored.total);
 }
 
 function isDueToRelease(task: FailingTask): boolean {

@@ -52,7 +52,7 @@ export function isWorking({ failed, total }: OutcomeCounts): boolean {
   return total - 2 * failed >= 4;
 }
 
-const minFailures = 5;
+export const minFailures = 5;
 const maxChance = 1e-4;
 /** Even a task that has never failed is assumed to fail this often. */
 const minUsualRate = 0.05;

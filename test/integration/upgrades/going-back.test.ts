@@ -30,6 +30,8 @@ const objectOf = (kind: string, name: string, spec: object) => {
   return { apiVersion: 'arpeggio.dev/v1alpha1', kind, metadata: { name, namespace: 'demo' }, spec };
 };
 
+const template = { task: 'train', queue: 'work', args: [{ $parameter: 'rate' }, { $parameter: 'weights' }] };
+
 /** A new field of a resource needs a value here. If it needs a step of its own, add that to the page and below. */
 const manifests = [
   objectOf('TaskQueue', 'work', {}),
@@ -41,6 +43,15 @@ const manifests = [
     accelerator: { check: 'Require' },
   }),
   objectOf('WorkerPool', 'follower', { ...celery, workloadRef: { name: 'native' } }),
+  objectOf('Workflow', 'migrate', { task: 'migrate', queue: 'work', waitForRelease: 'Required', cancel: true }),
+  objectOf('WorkflowTemplate', 'train', {
+    ...template,
+    waitForRelease: 'Required',
+    parameters: [
+      { name: 'rate', type: 'float' },
+      { name: 'weights', type: 'array', items: 'float' },
+    ],
+  }),
 ];
 
 const labels = { app: 'native' };
@@ -133,8 +144,14 @@ test(`going back to ${version} as the page says interrupts no task`, { timeout: 
   const [plainPods, shopPods] = [await podsOf('plain'), await podsOf('shop')];
   const claimOf = ([uid]: readonly string[]): string => `arp:${uid}.1:work:1`;
   for (const pods of [plainPods, shopPods]) await redis.hset('unacked', claimOf(pods), '["{}","","work"]');
-  await expect.poll(() => read(`get taskqueue work -n demo`), patiently).toMatchObject({ status: { running: 2 } });
+  await expect.poll(() => read(`get taskqueue work -n demo`), patiently).toMatchObject({ status: { inFlight: 2 } });
 
+  await kubectl(['delete', 'workflow/migrate', '-n', 'demo']);
+  const parameters = [
+    { name: 'rate', type: 'number' },
+    { name: 'weights', type: 'array' },
+  ];
+  await kubectl(['apply', '-f', '-'], objectOf('WorkflowTemplate', 'train', { ...template, parameters }));
   for (const pool of ['shop', 'follower']) await shell(pause.replace('shop', pool));
   await shell(untilIdle.replace('shop', 'follower'));
   await expect.poll(async () => JSON.stringify(await poolOf('shop')), patiently).toContain('finishing running tasks');
@@ -163,6 +180,7 @@ test(`going back to ${version} as the page says interrupts no task`, { timeout: 
   for (const pool of ['shop', 'follower', 'plain']) await shell(resume.replace('shop', pool));
   await untilRolledOut();
   expect(await podsOf('plain')).toEqual(plainPods);
+  await kubectl(['wait', '--for=condition=Ready', 'workflowtemplate/train', '-n', 'demo']);
 
   await released.stop(0);
   await install(join(REPOSITORY, 'charts/arpeggio'));

@@ -1,6 +1,7 @@
 // Ejection with real workers. `test/conformance/broker/ejection.test.ts` has the rules in detail.
 import { existsSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
+import { setTimeout as wait } from 'node:timers/promises';
 import { chain, Client } from 'arpeggio/client';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { whyPool } from '#core/why/pools/why-pool.ts';
@@ -168,3 +169,19 @@ test.each([
   expect(await call('score', 10)).toBe(10);
   expect(await broken.ejection()).toBeNull();
 });
+
+test.for(['prefork', 'TypeScript'] as const)(
+  'the only %s pod of a pool that may undo its release leaves a backlog waiting after its first failures',
+  async (runtime) => {
+    const spec = { replicas: 1, concurrency: 1, undoFailingRelease: true };
+    const { broken, call } = await open(runtime, 'Redis', spec);
+    broken.break();
+    const failed = call('score', 30);
+    await expect.poll(broken.failures, patiently).toBeGreaterThanOrEqual(5);
+    await expect.poll(broken.ejection, patiently).toHaveProperty('pausedUntilMs');
+    // Without the pause, the whole backlog would fail in this time.
+    await wait(3_000);
+    broken.repair();
+    expect(await failed).toBeLessThanOrEqual(7);
+  },
+);

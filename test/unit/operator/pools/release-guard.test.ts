@@ -164,6 +164,15 @@ describe('a release that is undone', () => {
     expect(shop.health()).toMatchObject({ verdict: 'Resumed', resumedFor: 'BothFail' });
   });
 
+  test('is rolled out again if one outage has spoilt the record before it, and fails the restored release', () => {
+    const shop = releasedPool(`${'.'.repeat(10)}${'c'.repeat(30)}`);
+    shop.changeLeader();
+    shop.run(2, 'c'.repeat(40));
+    expect(shop.verdict()).toBe('Undone');
+    shop.run(1, 'ccccc');
+    expect(shop.verdict()).toBe('Resumed');
+  });
+
   test('stays undone if an outage hits the restored release later', () => {
     const shop = releasedPool();
     shop.run(2, 'mmmmm');
