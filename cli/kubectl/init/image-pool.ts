@@ -55,6 +55,7 @@ export function imagePoolSections(
     head: { comments: queues.length > 1 ? [separatePoolsComment] : [], fields: { queues, runtime: 'Celery', image } },
     ...celeryPlan(found, options),
     app,
+    accelerator: pod.accelerator,
     rest: [
       { comments: policyComments(found), fields: pod },
       envSection(options, keepValuesOf(found).includes('ResultBackend')),
@@ -142,6 +143,6 @@ function aboutTasks(tasks: readonly string[], comment: (names: string) => string
 function gpuComments(modules: readonly string[]): readonly string[] {
   return [
     `CHOOSE: the app imports ${modules.join(' and ')}. If these tasks need a GPU, add`,
-    'accelerator: { count: 1 }',
+    'accelerator: { count: 1, check: Require }',
   ];
 }

@@ -50,6 +50,8 @@ export interface PoolPlan {
   readonly app: AppDescription | undefined;
   /** The size and the pod. */
   readonly rest: readonly SpecSection[];
+  /** The devices of the pod, also if it comes from a Deployment. */
+  readonly accelerator: PodFields['accelerator'];
   /** Whether to leave out the comments that only explain a field. */
   readonly isBrief?: boolean;
 }
@@ -67,6 +69,17 @@ export function poolSections(plan: PoolPlan): readonly SpecSection[] {
       ? { fields: { celery } }
       : { ...suggestedInCelery, under: 'celery', fields: celery },
     ...plan.rest,
+    { comments: gpuCheckComments(plan.accelerator) },
+  ];
+}
+
+/** Only a suggestion, because the app may run well on its fallback to the CPU. */
+function gpuCheckComments(accelerator: PoolPlan['accelerator']): readonly string[] {
+  const { resource = 'nvidia.com/gpu', count = 1 } = accelerator ?? {};
+  if (accelerator === undefined || !resource.startsWith('nvidia.com/')) return [];
+  return [
+    'So that a pod whose GPUs do not work takes no task, set',
+    `accelerator: { resource: ${resource}, count: ${count}, check: Require }`,
   ];
 }
 

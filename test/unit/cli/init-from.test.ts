@@ -316,3 +316,11 @@ test.each([
   const { text } = await converted(deployment({ command, args: [], env: envOf({ CELERY_APP: 'shop' }) }));
   expect(/condition=Ready.*can-stop.*cancel_consumer.*--replicas=0/.test(text)).toBe(drains);
 });
+
+test.each([
+  ['nvidia.com/gpu', true],
+  ['amd.com/gpu', false],
+])('for a worker with %s, whether init suggests to require the check of its GPUs', async (resource, isSuggested) => {
+  const { text } = await converted(deployment({ resources: { limits: { [resource]: 2 } } }));
+  expect(text.includes(`accelerator: { resource: ${resource}, count: 2, check: Require }`)).toBe(isSuggested);
+});

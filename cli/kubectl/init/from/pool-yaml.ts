@@ -87,6 +87,7 @@ export function poolYaml(draft: PoolDraft, context: PoolContext): WithNotices<st
     celery: fieldsOf(celery),
     ...(beat && { suggestedInCelery: beat.value }),
     app: found?.app,
+    accelerator: draft.pod.accelerator,
     rest: [{ fields: size }, ...scaling.value, ...pod.value],
     isBrief: overrides !== undefined,
   });
