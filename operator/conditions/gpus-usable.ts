@@ -8,7 +8,9 @@ import type { Verdict } from './condition-list.ts';
 
 export interface GpuFacts {
   readonly faults: readonly GpuFault[];
-  /** One for each pod about which anything is known. Undefined for a worker that reports nothing about GPUs. */
+  /** Whether anything is known about any pod. */
+  readonly hasWorkers: boolean;
+  /** One for each such pod of the current release. Undefined for a worker that reports nothing about GPUs. */
   readonly reports: readonly (GpuReport | undefined)[];
   /** Whether the pool's status is of its current release. */
   readonly isSameRelease: boolean;
@@ -23,16 +25,18 @@ const type = 'GpusUsable';
 
 /** A pool without pods keeps a verdict of the same release. */
 export function judgeGpusUsable(facts: GpuFacts, known: readonly Condition[] = []): Verdict {
-  const { faults, reports, isSameRelease } = facts;
+  const { faults, reports, isSameRelease, hasWorkers } = facts;
   const [fault] = faults;
   if (fault !== undefined) {
-    const message = `${reports.length === 0 ? 'as last reported, ' : ''}${describeGpuFaults(faults)}`;
+    const message = `${hasWorkers ? '' : 'as last reported, '}${describeGpuFaults(faults)}`;
     return { type, status: 'False', reason: fault.reason, message };
   }
   if (reports.length === 0) {
     const earlier = known.find((each) => each.type === type && each.status === 'True' && isSameRelease);
     if (earlier !== undefined) return { type, status: 'True', reason: earlier.reason, message: earlier.message };
-    return unverified('no worker is running; spec.verifyTemplate starts one whenever the pool changes');
+    return unverified(
+      'no worker of this release has reported; spec.verifyTemplate starts one whenever the pool changes',
+    );
   }
   if (reports.some((report) => report?.reason !== 'Verified')) return unverified(whyUnverified(facts));
   const devices = Math.min(...reports.map((report) => report?.devices ?? 1));

@@ -37,15 +37,15 @@ export class GpuUseMeter {
     if (facts === undefined) return undefined;
     const known = this.#meterOf(pool, nowMs);
     const meter = added === undefined ? known : withSamples(known, added, pool, nowMs);
-    const hasPods = facts.reports.length > 0;
+    const { hasWorkers } = facts;
     const next: GpuUseStatus = {
       ...showGpuUse(meter.use),
       sampledSeconds: Math.round(meter.use.sampledMs / 1_000),
       untouchedSeconds: Math.round(meter.untouchedMs / 1_000),
       since: known.shown.since,
-      ...defined({ unknownBecause: hasPods ? facts.unknownBecause : known.shown.unknownBecause }),
+      ...defined({ unknownBecause: hasWorkers ? facts.unknownBecause : known.shown.unknownBecause }),
     };
-    const isDue = !hasPods || nowMs - known.shownAtMs >= writeIntervalMs || kindOf(next) !== kindOf(known.shown);
+    const isDue = !hasWorkers || nowMs - known.shownAtMs >= writeIntervalMs || kindOf(next) !== kindOf(known.shown);
     this.#meter = isDue ? { ...meter, shown: next, shownAtMs: nowMs } : meter;
     return this.#meter.shown;
   }

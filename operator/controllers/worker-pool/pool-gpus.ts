@@ -8,7 +8,7 @@ import { describeGpuFaults } from '#core/why/pools/pool-gpus.ts';
 import type { GpuFacts } from '../../conditions/gpus-usable.ts';
 import { isNvidia } from '../../desired/devices.ts';
 import type { Pod } from '../../observed/observed-objects.ts';
-import { templateHashOf } from '../../observed/releases/release.ts';
+import { releaseOfPod, templateHashOf } from '../../observed/releases/release.ts';
 import { isLivePod } from '../../observed/workers/pod-facts.ts';
 import { gpuReportOf, sharesGpus } from '../../observed/workers/pod-gpus.ts';
 import type { PoolObservation } from './pool-observation.ts';
@@ -30,7 +30,7 @@ export function withGpus(seen: PoolObservation, pool: WorkerPool, pods: readonly
     const report = gpuReportOf(pod, lease, accelerator.resource);
     return (lease ?? report) === undefined ? [] : [{ pod, hasWorker: lease !== undefined, report }];
   });
-  const gpus = factsOf(pool, all, seen.leases !== undefined);
+  const gpus = factsOf(pool, all, seen);
   if (accelerator.check !== 'Require') return { ...seen, gpus };
   const faults = new Map(all.flatMap((each) => faultOf(each, false)).map((fault) => [fault.pod, fault]));
   const running = new Set(all.flatMap(({ pod, hasWorker }) => (hasWorker ? [pod.metadata.name] : [])));
@@ -49,7 +49,7 @@ export function withGpus(seen: PoolObservation, pool: WorkerPool, pods: readonly
       .filter(({ name }) => !isStopped(name))
       .map((pod) => {
         const fault = faults.get(pod.name);
-        return fault === undefined ? pod : { ...pod, gpuFault: describeGpuFaults([fault]) };
+        return fault === undefined || pod.isReady ? pod : { ...pod, gpuFault: describeGpuFaults([fault]) };
       }),
     ...defined({
       workers: seen.workers?.map((each) =>
@@ -59,22 +59,23 @@ export function withGpus(seen: PoolObservation, pool: WorkerPool, pods: readonly
   };
 }
 
-function factsOf({ spec, status = {} }: WorkerPool, pods: readonly GpuPod[], areLeasesKnown: boolean): GpuFacts {
-  const isSameRelease = status.template?.hash === templateHashOf(spec);
-  if (pods.length === 0 || !areLeasesKnown) {
-    const earlier = isSameRelease ? (status.gpuFaults ?? []) : [];
-    // A lost GPU was that of one pod, but the next pod will have the same image and settings.
-    const kept = earlier.filter(({ reason }) => reason !== 'GpuLost' || !areLeasesKnown);
-    const faults = pods.flatMap((pod) => faultOf(pod, spec.accelerator?.check !== 'Require'));
-    return { faults: (faults.length > 0 ? faults : kept).slice(0, maxGpuFaults), isSameRelease, reports: [] };
-  }
-  const faults = pods.flatMap((pod) => faultOf(pod, spec.accelerator?.check !== 'Require'));
-  const unmeasured = pods.flatMap((pod) => unknownUseOf(spec, pod) ?? []);
+function factsOf({ spec, status = {} }: WorkerPool, pods: readonly GpuPod[], seen: PoolObservation): GpuFacts {
+  const release = templateHashOf(spec);
+  const isSameRelease = status.template?.hash === release;
+  const isIdle = seen.leases !== undefined && pods.length === 0;
+  // A lost GPU was that of one pod, but the next pod will have the same image and settings.
+  const earlier = (isSameRelease ? (status.gpuFaults ?? []) : []).filter(
+    ({ reason }) => !isIdle || reason !== 'GpuLost',
+  );
+  const found = pods.flatMap((pod) => faultOf(pod, spec.accelerator?.check !== 'Require'));
+  const faults = pods.length === 0 ? earlier : found.toSorted((one, other) => one.pod.localeCompare(other.pod));
+  const current = pods.filter(({ pod }) => [release, ''].includes(releaseOfPod(pod, seen.deployment)));
   return {
-    faults: faults.toSorted((one, other) => one.pod.localeCompare(other.pod)).slice(0, maxGpuFaults),
+    faults: faults.slice(0, maxGpuFaults),
     isSameRelease,
-    reports: pods.map(({ report }) => report),
-    ...defined({ unknownBecause: unmeasured.toSorted()[0] }),
+    hasWorkers: pods.length > 0,
+    reports: current.map(({ report }) => report),
+    ...defined({ unknownBecause: pods.flatMap((pod) => unknownUseOf(spec, pod) ?? []).toSorted()[0] }),
   };
 }
 

@@ -78,7 +78,7 @@ describe('the samples of a worker', () => {
 
 describe("a pool's use", () => {
   const spec = { queues: ['q'], image: 'train:1', accelerator: { resource: 'nvidia.com/gpu', count: 2 } };
-  const facts = { faults: [], reports: [{ reason: 'Verified' as const }], isSameRelease: true };
+  const facts = { faults: [], reports: [{ reason: 'Verified' as const }], isSameRelease: true, hasWorkers: true };
 
   /** Each minute, `pods` pods run tasks all the time. */
   function operatorFor(start: Partial<WorkerPool> = {}) {

@@ -20,14 +20,16 @@ interface Situation {
   readonly gpu?: object | null;
   readonly device?: object;
   readonly waiting?: number;
+  /** That of the pod. Default: the pool's. */
+  readonly release?: string;
   readonly status?: object;
 }
 
-function observe({ accelerator, gpu, device, waiting = 0, status }: Situation) {
+function observe({ accelerator, gpu, device, waiting = 0, release, status }: Situation) {
   const spec = { concurrency: 4, accelerator: { ...nvidia, ...accelerator } } as WorkerPoolSpec;
   const allocatedResourcesStatus = [{ name: spec.accelerator?.resource, resources: device ? [device] : [] }];
   const pod = {
-    metadata: { name: 'a', uid: 'a' },
+    metadata: { name: 'a', uid: 'a', annotations: { 'arpeggio.dev/release': release } },
     spec: { nodeName: 'n' },
     status: {
       conditions: [{ type: 'Ready', status: 'True' }],
@@ -47,6 +49,7 @@ const earlierFault = (reason: string) => ({ gpuFaults: [{ pod: 'old', node: 'n',
 
 test.each([
   ['a worker that has passed its check', { gpu: verified }, 'Verified', undefined],
+  ['only a worker of the previous release', { gpu: verified, release: 'earlier' }, 'Unverified', undefined],
   ['a worker of 0.8.0', {}, 'Unverified', 'OlderWorker'],
   ['a report that is none', { gpu: { reason: 7 } }, 'Unverified', 'OlderWorker'],
   ['a GPU of AMD', { accelerator: { resource: 'amd.com/gpu' } }, 'Unverified', 'OtherVendor'],
