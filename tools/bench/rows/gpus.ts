@@ -65,9 +65,9 @@ async function measure(
   const withGpu = await withWorker(options, url, check, async (pid) => {
     const trips = (await countTrips(options, url)) / plainTrips;
     const [monitor, ms] = [monitorOf(pid), waitMs(options, OBSERVE_MS)];
-    const before = treeCpuMicros(monitor);
+    const before = cpuMicrosOf(monitor);
     await sleep(ms);
-    return { trips, sampling: (100 * (treeCpuMicros(monitor) - before)) / 1_000 / ms };
+    return { trips, sampling: (100 * (cpuMicrosOf(monitor) - before)) / 1_000 / ms };
   });
   return {
     ready: median(rounds.map(({ ready }) => ready)),
@@ -106,6 +106,16 @@ function monitorOf(worker: number): number {
     .find((child) => childrenOf(child).length > 0);
   if (monitor === undefined) throw new Error('the worker does not sample its GPU');
   return monitor;
+}
+
+/** Includes the children that have ended, since the monitor starts a new one each minute. */
+function cpuMicrosOf(monitor: number): number {
+  const stat = readFileSync(`/proc/${monitor}/stat`, 'latin1');
+  const [userTicks, systemTicks] = stat
+    .slice(stat.lastIndexOf(')') + 2)
+    .split(' ')
+    .slice(13, 15);
+  return treeCpuMicros(monitor) + (Number(userTicks) + Number(systemTicks)) * 10_000;
 }
 
 /** Redis reads once for each round trip. Those of the client are the same on both sides. */
