@@ -77,6 +77,7 @@ async function openApp({ release = '5.7.0', env: settings = {}, isOnRabbit = fal
   onTestFinished(() => ledger.disconnect());
   const path = `/apis/data.arpeggio.dev/v1alpha1/namespaces/${namespace}/celeryjobs`;
   return {
+    space,
     python: (source: string) => runPython(options, `from native_jobs import *\n${source}`),
     calls: async () => (await ledger.lrange('ledger', 0, -1)).map((text) => JSON.parse(text) as Call),
     history: async () => (await ledger.zrange((await ledger.keys('*arp:tasks:*:succeeded')).join(), '0', '-1')).join(),
@@ -147,6 +148,16 @@ test('on RabbitMQ, why and tree answer about a task that waits or has ended, and
   expect(await cli('tree', id)).toMatch(/is not the id of a run .*RabbitMQ/);
   await startWorker('celery');
   await expect.poll(() => cli('tree', id), patiently).toMatch(/succeed \S+ succeeded .*belongs to no run or job/);
+});
+
+test('a step that the delivery limit of a quorum queue has dropped is not promised another attempt', async () => {
+  const { space, python, cli, startWorker } = await openApp({ isOnRabbit: true, env: { QUORUM_QUEUE: 'limited' } });
+  await space.create('TaskQueue', 'limited', { queueType: 'quorum' });
+  await startWorker('limited');
+  const id = await python("print((requeue.s().set(queue='limited') | succeed.s()).apply_async().id)");
+  await expect
+    .poll(() => cli('tree', id), patiently)
+    .toMatch(/Job: +Unknown[^]*requeue \S+ was to run again, but is in no TaskQueue[^]*delivery limit or a TTL/);
 });
 
 test('a caller on rpc:// learns that its task was dropped, and so were the later steps of its chain', async () => {

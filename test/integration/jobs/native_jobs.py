@@ -7,12 +7,15 @@ import time
 
 import redis
 from celery import Celery, chain, chord, group, signals, signature
-from celery.exceptions import Ignore
+from celery.exceptions import Ignore, Reject
+from kombu import Queue
 
 app = Celery('native_jobs')
 app.conf.update(task_serializer=os.environ.get('SERIALIZER', 'json'), accept_content=['json', 'pickle'])
 if os.environ.get('BACKEND'):
     app.conf.result_backend = os.environ['BACKEND']
+if os.environ.get('QUORUM_QUEUE'):
+    app.conf.task_queues = [Queue(os.environ['QUORUM_QUEUE'], queue_arguments={'x-queue-type': 'quorum'})]
 ledger = redis.Redis.from_url(os.environ['LEDGER'])
 
 
@@ -43,6 +46,11 @@ def fail(self, *_, job=None):
 def ignore(self, *_, job=None):
     note(self, job, 'Ignored')
     raise Ignore()
+
+
+@app.task(name='requeue', acks_late=True)
+def requeue():
+    raise Reject('the store is down', requeue=True)
 
 
 @app.task(name='retry', bind=True)
