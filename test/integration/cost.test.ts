@@ -143,6 +143,17 @@ async function expectSettledWithoutNumbers(space: TestNamespace, hit: object): P
   for (const name of names) expect((await space.workflowStatus(name)).cost).toEqual({ settled: true });
 }
 
+/** The images of a run are stored with its cost. A short run has them in the data API only. */
+async function expectImages(space: TestNamespace): Promise<void> {
+  const ran = { pool: 'gpu', image: 'none', release: (await poolStatus(space)).template?.hash };
+  expect((await space.workflowStatus('train')).images).toEqual([{ ...ran, steps: [1, 2] }]);
+  expect((await served<PastWorkflow>(space, 'pastworkflows/moment')).images).toEqual([{ ...ran, steps: [0] }]);
+  expect(await served(space, 'workflowtasks?labelSelector=workflow=moment')).toMatchObject({
+    items: [{ images: [ran] }],
+  });
+  expect((await served<CanvasRun>(space, 'canvasruns/c')).status?.images).toEqual([{ ...ran, steps: [2] }]);
+}
+
 test('runs with and without an object, a run of a moment and a plain task on a TypeScript worker add up to the time of their pod', async () => {
   const [connection, beganMs] = [redis.connection(), Date.now()];
   const space = await openTestNamespace(cluster.api, 'typed', connection);
@@ -186,6 +197,7 @@ test('runs with and without an object, a run of a moment and a plain task on a T
   const moment = await space.run('moment', slow(600));
   const costOfMoment = async () => (await served<PastWorkflow>(space, 'pastworkflows/moment')).cost?.gpuSeconds;
   await expect.poll(costOfMoment, often).toBeDefined();
+  await expectImages(space);
   const texts = { argsText: '[500]' as JsonText, kwargsText: '{}' as JsonText };
   await redis
     .brokerKeys()

@@ -59,6 +59,26 @@ test('a running task has no result yet, shows its arguments and its wait, and it
   await panel.getByText('null', { exact: true }).waitFor();
 });
 
+test('a step shows its image, and a run whose last image arrives after its end is marked for two releases', async () => {
+  const step = { task: 'await_file', args: [folder], immutable: true };
+  const gate = gateFile('mixed');
+  await lab.space.create('Workflow', 'mixed', { chain: [step, { ...step, args: [gate] }] });
+  const page = await open('#/workflows/shop/mixed?step=spec.chain[0]');
+  // The lab's worker runs outside a pod, so the test adds the images to the status of the ended run.
+  const images = [1, 2].map((at) => ({ pool: 'cpu', image: `shop:${at}`, release: `r${at}`, steps: [at] }));
+  let readsAfterEnd = 0;
+  await page.route('**/k8s/**/workflows/mixed', async (route) => {
+    const json = (await (await route.fetch()).json()) as { readonly status: { readonly finishedAt?: string } };
+    if (json.status.finishedAt !== undefined) readsAfterEnd += 1;
+    await route.fulfill({ json: { ...json, status: { ...json.status, ...(readsAfterEnd > 1 && { images }) } } });
+  });
+  await page.route('**/workflowtasks?**', (route) => route.fulfill({ json: { metadata: {}, items: [] } }));
+  await page.locator('.panel').waitFor();
+  writeFileSync(gate, '');
+  await page.getByText('steps ran on 2 releases of WorkerPool cpu: shop:1, shop:2').waitFor();
+  await page.locator('.panel').getByText('shop:1', { exact: true }).waitFor();
+});
+
 test('the numbers of a map are those of the moment, however old its status is', async () => {
   const gate = gateFile('map');
   const over = [...Array.from({ length: 7 }, () => folder), ...Array.from({ length: 23 }, () => gate)];
