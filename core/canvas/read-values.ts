@@ -35,6 +35,14 @@ function readTasks(plan: Plan): ReadTasks {
   return found;
 }
 
+const hasBinaryByPlan = new WeakMap<Plan, boolean>();
+
+export function hasBinaryStep(plan: Plan): boolean {
+  const has = hasBinaryByPlan.get(plan) ?? plan.steps.some((step) => step.kind === 'Task' && step.binary === true);
+  hasBinaryByPlan.set(plan, has);
+  return has;
+}
+
 const passedOnMemo = new WeakMap<Plan, ReadonlySet<number>>();
 
 /** Whether another step, a condition or the cache gets the value of a task. The result of the run does not count. */

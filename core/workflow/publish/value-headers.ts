@@ -3,6 +3,7 @@
 import { entries } from '#core/base/json-span.ts';
 import { stringifyJson, type JsonText } from '#core/base/json-text.ts';
 import type { Argument, Plan, TaskStep } from '#core/canvas/plan.ts';
+import { hasBinaryStep } from '#core/canvas/read-values.ts';
 import { binaryHeader } from '#core/celery/values/binary-value.ts';
 import { hasReference } from '#core/celery/values/large-value.ts';
 import { streamHeader } from '#core/celery/values/streamed-arguments.ts';
@@ -22,14 +23,6 @@ export function valueHeadersOf(plan: Plan, step: TaskStep, call: Call): readonly
 export function needsNewWorker(plan: Plan, step: TaskStep, { args, kwargs }: Call): boolean {
   if (step.stream === true || step.binary === true) return true;
   return hasBinaryStep(plan) && [kwargs, ...args].some(hasReference);
-}
-
-const hasBinaryByPlan = new WeakMap<Plan, boolean>();
-
-export function hasBinaryStep(plan: Plan): boolean {
-  const has = hasBinaryByPlan.get(plan) ?? plan.steps.some((step) => step.kind === 'Task' && step.binary === true);
-  hasBinaryByPlan.set(plan, has);
-  return has;
 }
 
 /**
