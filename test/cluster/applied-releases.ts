@@ -41,7 +41,12 @@ export function testAppliedReleases(lab: EffectsLab): void {
     const train = { task: 'train', queue: name };
     const applyRelease = (release: string, spec: object): Promise<string> => {
       const pool = {
-        ...{ queues: [name], runtime, image, replicas: 1, concurrency: 1, drainTimeout: '5s' },
+        queues: [name],
+        runtime,
+        image,
+        replicas: 1,
+        concurrency: 1,
+        drainTimeout: '5s',
         ...(runtime === 'Celery' && { celery: { app: 'shop', pool: 'solo' } }),
         env: Object.entries({ PYTHONPATH: mountPath, RELEASE: release }).map(([name, value]) => ({ name, value })),
         volumes: [{ name: 'tasks', mountPath, configMap: { name } }],

@@ -65,5 +65,6 @@ function troublesOf({ status = {} }: WorkerPool, isApplied: boolean): Pick<PoolR
 }
 
 function failureOf({ state, failure }: TemplateStatus, problem: Condition | undefined): string | undefined {
-  return state === 'Unverified' || state === 'Verified' ? undefined : ((failure ?? problem)?.message ?? state);
+  if (state === 'Unverified' || state === 'Verified') return undefined;
+  return (failure ?? problem)?.message ?? `its status.template.state is ${state}`;
 }

@@ -9,7 +9,11 @@ const pods = (text: string) =>
   (text.match(/./g) ?? []).map((each) => ({ release: each.toUpperCase(), isReady: each === each.toUpperCase() }));
 const on = (release: string) => ({ wanted: release, applied: release, template: release });
 const pool = (facts: Partial<PoolReleases> = {}): PoolReleases => ({
-  ...{ pool: 'shop', ...on('B'), pods: pods('AAb'), mayRestore: false, isOverdue: false },
+  pool: 'shop',
+  ...on('B'),
+  pods: pods('AAb'),
+  mayRestore: false,
+  isOverdue: false,
   ...facts,
 });
 

@@ -115,7 +115,8 @@ describe('a field that the new status lacks', () => {
       'they identify the run': ['startedAt', 'run', 'runUid', 'round', 'rev', 'resultTaskId'],
       'it is written only before a round, and the next operator finds the run by it': ['home'],
       'it is written only while a run waits, and a retry replaces it': ['ticket'],
-      'they only grow': ['retried', 'lost', 'cost', 'signals'],
+      'they only grow': ['retried', 'lost', 'cost', 'signals', 'images'],
+      'it is written only until a run starts, and tells later whether its release was undone': ['releases'],
     };
     expect(new Set(await leftAfter({ rev: 2 }))).toEqual(new Set(Object.values(kept).flat()));
   });
