@@ -30,7 +30,9 @@ const shell = (script: string) =>
 const helm = (words: string) => shell(`${cluster.helm} ${words}`);
 const plugin = async (...words: string[]) => (await pluginOf(cluster, await buildPlugin())(...words)).stdout;
 const conditionOf = (type: string) => () =>
-  shell(`kubectl get -n shop workerpool/pool -o 'jsonpath={.status.conditions[?(@.type=="${type}")].reason}'`);
+  shell(
+    `kubectl get -n shop workerpool/shop-worker-pool -o 'jsonpath={.status.conditions[?(@.type=="${type}")].reason}'`,
+  );
 
 function buildRelease(release: number) {
   const context = join(folder, `release-${release}`);
@@ -58,26 +60,19 @@ afterAll(async () => {
 });
 
 async function follow(namespace: string, url: string): Promise<void> {
-  const object = (kind: string, name: string, spec: object) =>
-    JSON.stringify({ apiVersion: 'arpeggio.dev/v1alpha1', kind, metadata: { name }, spec });
-  const pool = {
-    workloadRef: { name: 'shop-worker' },
-    runtime: 'Celery',
-    celery: { app: 'shop' },
-    queues: ['celery'],
-    concurrency: 2,
-  };
+  const chart = join(folder, `${namespace}.yaml`);
+  await helm(`get manifest shop -n ${namespace} > ${chart}`);
   await shell(`kubectl create secret generic arpeggio -n ${namespace} --type=arpeggio.dev/connection \
     --from-literal=broker=${url} --from-literal=results=${url}`);
   await kubectlFor(cluster).run(
-    ['apply', '-n', namespace, '-f', '-'],
-    object('TaskQueue', 'celery', {}) + object('WorkerPool', 'pool', pool),
+    ['apply', '-f', '-'],
+    await plugin('init', '--from', chart, '--follow', '-n', namespace),
   );
-  await shell(`kubectl wait -n ${namespace} --for=condition=Ready --timeout=4m workerpool/pool`);
+  await shell(`kubectl wait -n ${namespace} --for=condition=Ready --timeout=4m workerpool/shop-worker-pool`);
 }
 
 const describeWorker = (namespace: string) =>
-  shell(`kubectl exec -n ${namespace} deployment/pool -- \
+  shell(`kubectl exec -n ${namespace} deployment/shop-worker-pool -- \
     python -c 'import os; print(os.getuid(), os.environ["HOME"], os.path.exists("/node"))'`);
 
 test("a pool has the chart's image through an upgrade and a rollback under load, and each task runs once", async () => {
@@ -94,7 +89,7 @@ test("a pool has the chart's image through an upgrade and a rollback under load,
   const untilOn = async (release: number): Promise<void> => {
     const images = "-l app.kubernetes.io/component=worker -o 'jsonpath={.items[*].spec.containers[*].image}'";
     await expect.poll(() => shell(`kubectl get pods -n shop ${images}`), slowly).toBe(imageOf(release));
-    await expect.poll(latestTask, slowly).toMatch(new RegExp(` pool-\\S+ release ${release}$`));
+    await expect.poll(latestTask, slowly).toMatch(new RegExp(` shop-worker-pool-\\S+ release ${release}$`));
   };
   await untilOn(1);
 
@@ -125,7 +120,7 @@ test('root and hostPath are kept only in a namespace that the chart lists', asyn
 });
 
 test("a pool that runs beat reports the chart's beat until that is stopped", async () => {
-  await shell(`kubectl patch -n shop workerpool/pool --type=merge -p '{"spec":{"celery":{"beat":{}}}}'`);
+  await shell(`kubectl patch -n shop workerpool/shop-worker-pool --type=merge -p '{"spec":{"celery":{"beat":{}}}}'`);
   await expect.poll(conditionOf('BeatSending'), slowly).toBe('SecondBeat');
   expect(await plugin('doctor', '-n', 'shop')).toMatch(/second beat .* Deployment shop-beat\./);
   await shell('kubectl scale -n shop deployment/shop-beat --replicas=0');

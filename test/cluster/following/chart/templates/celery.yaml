@@ -37,5 +37,5 @@ metadata:
   name: check-{{ .Values.release }}
 spec:
   task: shop.release
-  queue: celery
+  queue: default
 {{- end }}
