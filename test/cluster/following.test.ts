@@ -95,8 +95,9 @@ test("a pool has the chart's image through an upgrade and a rollback under load,
 
   await helm(`upgrade shop ${app}/chart -n shop --set workers=0,release=2,checksRelease=true`);
   await untilOn(2);
-  await shell('kubectl wait -n shop --for=condition=Succeeded --timeout=2m workflow/check-2');
-  const checked = await shell("kubectl get -n shop workflow/check-2 -o 'jsonpath={.status.result}'");
+  const checked = () => shell("kubectl get -n shop workflow/check-2 -o 'jsonpath={.status}'");
+  await expect.poll(checked, { ...slowly, timeout: 90_000 }).toContain('"finishedAt"');
+  expect(JSON.parse(await checked()), await checked()).toMatchObject({ state: 'Succeeded', result: '2' });
   await helm('rollback shop -n shop');
   await untilOn(1);
 
@@ -108,7 +109,6 @@ test("a pool has the chart's image through an upgrade and a rollback under load,
   expect(begun.toSorted((one, other) => one - other)).toEqual([...Array(sent).keys()]);
   const managers = "--show-managed-fields -o 'jsonpath={.metadata.managedFields[*].manager}'";
   expect(await shell(`kubectl get -n shop deployment/shop-worker ${managers}`)).not.toContain('arpeggio');
-  expect(checked, 'the release that ran the Workflow of the upgrade').toBe('2');
 });
 
 test('root and hostPath are kept only in a namespace that the chart lists', async () => {

@@ -15,6 +15,7 @@ import { readObject, senderOf } from '#io/kube/verbs.ts';
 import type { RunSettings } from '../../engine/ports/run-settings.ts';
 import { poolReleasesOf } from '../../observed/releases/pool-releases.ts';
 import type { ControllerDeps } from '../controller-deps.ts';
+import { withCurrentWorkload } from '../workload/workload-reader.ts';
 import type { HomeDeps, StartDelay } from './workflow-home.ts';
 import type { PlannedWorkflow } from './workflow-plan.ts';
 import { settingsOf } from './workflow-settings.ts';
@@ -26,7 +27,7 @@ const pauseMemoryMs = 60_000;
 /** How soon a waiting run is checked again. The interval grows with the number of Workflows, up to the maximum. */
 const releaseRecheck = { minMs: 250, maxMs: 2_000 } as const;
 
-type Deps = Pick<ControllerDeps, 'client' | 'reflectors' | 'nowMs' | 'timers'> & Pick<HomeDeps, 'routesOf'>;
+type Deps = Pick<ControllerDeps, 'client' | 'config' | 'reflectors' | 'nowMs' | 'timers'> & Pick<HomeDeps, 'routesOf'>;
 
 export class ReleaseGate {
   readonly #deps: Deps;
@@ -140,9 +141,10 @@ export class ReleaseGate {
       .group(namespace)
       .filter((pool) => pool.spec.queues.some((q) => queues.has(q)));
     const read = serving.map(({ metadata }) => readObject<WorkerPool>(client, resources.workerPools, metadata));
-    return (await Promise.all(read)).flatMap((pool) =>
+    const pools = (await Promise.all(read)).flatMap((pool) =>
       pool === undefined ? [] : { ...pool, spec: withoutEmptyKeys(pool.spec) },
     );
+    return Promise.all(pools.map((pool) => withCurrentWorkload(pool, this.#deps)));
   }
 }
 

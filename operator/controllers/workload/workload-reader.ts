@@ -1,6 +1,7 @@
 // Gets the pod of a WorkerPool with `spec.workloadRef`, for the controllers that apply the pool's Deployments.
 import { fail, ok, type Result } from '#core/base/result.ts';
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
+import { withWorkload } from '#core/resources/worker-pool/workload-ref.ts';
 import { keyOf } from '#io/kube/object.ts';
 import { resources } from '#io/kube/resource.ts';
 import { readObject } from '#io/kube/verbs.ts';
@@ -9,6 +10,7 @@ import { followWorkload, type FollowedPod } from '../../desired/workload/follow-
 import { keptTemplateOf, templateOfWorkload, type WorkloadTemplate } from '../../desired/workload/workload-template.ts';
 import type { Deployment } from '../../observed/observed-objects.ts';
 import type { ControllerDeps } from '../controller-deps.ts';
+import { judgeWorkload } from './workload-status.ts';
 
 /** Returns only the template that `status.workload` names, so that the pods always match the pool's effective spec. */
 export class WorkloadReader {
@@ -55,4 +57,22 @@ export class WorkloadReader {
     }
     return isWanted() ? this.#template : undefined;
   }
+}
+
+/**
+ * Returns a pool with the effective spec that it will have once the workload controller has seen its Deployment as it
+ * is now. Throws `KubeError`.
+ */
+export async function withCurrentWorkload(
+  pool: WorkerPool,
+  { client, config }: Pick<ControllerDeps, 'client' | 'config'>,
+): Promise<WorkerPool> {
+  const name = pool.spec.workloadRef?.name;
+  if (name === undefined) return pool;
+  const { namespace } = pool.metadata;
+  const deployment = await readObject<Deployment>(client, resources.deployments, { namespace, name });
+  if (deployment === undefined) return withWorkload(pool);
+  // The other facts only decide which problems are reported.
+  const facts = { name, deployment, config, ownDeployment: undefined, servedQueues: new Set<string>(), hasBeat: false };
+  return withWorkload({ ...pool, status: { ...pool.status, workload: judgeWorkload(pool, facts).status } });
 }

@@ -121,6 +121,23 @@ test('a new template is a release of the workers and the beat, and a rollback is
   await expect.poll(hash).toBe(first);
 });
 
+test('a Workflow that is applied with a new template waits for that release, and then starts', async () => {
+  await space.create('TaskQueue', 'waits', {});
+  await createDeployment('waits');
+  await createPool('waits', { queues: ['waits'] });
+  await expect.poll(() => read('waits-pool')).toMatchObject({ status: { readyReplicas: 1 } });
+  const setScheduler = (schedulerName: string) =>
+    patch(`${deployments}/waits`, { spec: { template: { spec: { schedulerName, subdomain: 'next' } } } });
+  await setScheduler('absent');
+  await space.create('Workflow', 'applied', { task: 'shop.work', queue: 'waits', waitForRelease: 'Preferred' });
+  const state = async () => (await space.workflowStatus('applied')).state;
+  await expect.poll(state).toBe('WaitingForRelease');
+  const [awaited] = (await space.workflowStatus('applied')).releases ?? [];
+  await expect.poll(async () => (await statusOf('waits'))?.template?.hash).toBe(awaited?.release);
+  await setScheduler('default-scheduler');
+  await expect.poll(state).toBe('Running');
+});
+
 test('a pool keeps its last template when the Deployment is gone, also across a restart of the operator', async () => {
   await createPool('gone');
   expect((await until('gone', 'WorkloadNotFound', 'Ready')).message).toContain('there is no Deployment gone');
