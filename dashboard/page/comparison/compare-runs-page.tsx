@@ -21,7 +21,7 @@ export function CompareRunsPage({ route }: Props) {
   const command = `kubectl arpeggio compare ${kind}/${name} -n ${namespace}`;
   return (
     <section className="page" aria-labelledby="title">
-      <header className="run-head">
+      <header className="run-head compare-head">
         <p className="crumbs">
           <a href={pageHref('pastRuns', {})}>Past runs</a> / {namespace}
         </p>
@@ -48,6 +48,8 @@ function Comparison({ route, table }: Props & { readonly table: RunTable }) {
   const { namespace } = route.parameters;
   const names = plottableColumnsOf(table);
   const plotted = names.find((name) => name === route.query['plot']) ?? names[0];
+  const longest = Math.max(12, ...table.rows.map(({ label }) => label.length));
+  const width = `${Math.min(longest, 40) * 8.5}px`;
   const cell = ({ label }: ValueRow) => <a href={pageHref('pastRun', { namespace, name: label })}>{label}</a>;
   return (
     <>
@@ -71,7 +73,7 @@ function Comparison({ route, table }: Props & { readonly table: RunTable }) {
       {table.rows.length === 0 ? (
         <Notice title="No past run was found" />
       ) : (
-        <ValueTableView label="Runs" route={route} table={table} first={{ title: 'Run', width: '320px', cell }} />
+        <ValueTableView label="Runs" route={route} table={table} first={{ title: 'Run', width, cell }} />
       )}
     </>
   );

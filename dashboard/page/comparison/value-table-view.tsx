@@ -15,6 +15,20 @@ interface ValueTableViewProps {
   readonly first: { readonly title: string; readonly width: string; readonly cell: (row: ValueRow) => ReactNode };
 }
 
+const COLUMN_GAP = 16;
+const CHARACTER_WIDTH = 9;
+/** A longer text goes on in the next line. */
+const MAX_COLUMN_CHARACTERS = 22;
+
+/** Each column is only as wide as its longest text, so that results are not pushed off the screen by short inputs. */
+function columnWidthsOf({ columns, rows }: ValueTable): readonly number[] {
+  return columns.map(({ name }, at) => {
+    // The title needs room for the arrow of the order.
+    const longest = rows.reduce((most, { cells }) => Math.max(most, cells[at]?.length ?? 0), name.length + 2);
+    return Math.min(longest, MAX_COLUMN_CHARACTERS) * CHARACTER_WIDTH;
+  });
+}
+
 /** In the query, `sort=NAME` puts the highest value first, and `order=ascending` the lowest. */
 export function ValueTableView({ label, route, table, first }: ValueTableViewProps) {
   const { sort, order } = route.query;
@@ -38,8 +52,11 @@ export function ValueTableView({ label, route, table, first }: ValueTableViewPro
     { key: 'outcome', title: 'State', cell: ({ state }) => <StateLabel state={state} /> },
     ...values,
   ];
-  const widths = [first.width, '140px', ...values.map(() => 'minmax(150px, 1fr)')];
-  const style = { '--columns': widths.join(' '), '--value-columns': values.length } as CSSProperties;
+  const widths = useMemo(() => columnWidthsOf(table), [table]);
+  const style = {
+    '--columns': [first.width, '140px', ...widths.map((width) => `minmax(${width}px, 1fr)`)].join(' '),
+    '--value-widths': `calc(${first.width} + ${widths.reduce((sum, width) => sum + width + COLUMN_GAP, 0)}px)`,
+  } as CSSProperties;
   return (
     <>
       <div className="task-list value-table" style={style}>
