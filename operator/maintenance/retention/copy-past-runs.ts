@@ -154,8 +154,11 @@ class Archiver {
   async #addUnwritten(namespace: string, runs: readonly NewPastRun[]): Promise<void> {
     const namespaceUid = await this.#deps.history.namespaceUidOf(namespace);
     const rows = runs.map(({ summary, details, endedAtMs }) => ({
-      ...{ namespaceUid, uid: summary.uid, endedAtMs },
-      ...{ summary: encodePastRunPart(summary), details: encodePastRunPart(details) },
+      namespaceUid,
+      uid: summary.uid,
+      endedAtMs,
+      summary: encodePastRunPart(summary),
+      details: encodePastRunPart(details),
     }));
     if (namespaceUid !== '') await this.#postgres.add(rows);
   }

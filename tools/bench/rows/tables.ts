@@ -100,9 +100,18 @@ async function timeRuns(lab: WorkflowLab, runs: number): Promise<number> {
 function madeUpRun(at: number): NewPastRun {
   const endedAtMs = Date.now() - at * 600_000;
   const summary = {
-    ...{ uid: randomUUID(), workflow: `train-${at}`, template: 'train', labels: {} },
-    ...{ state: 'Succeeded', message: 'all 3 tasks succeeded', finishedAt: new Date(endedAtMs).toISOString() },
-    ...{ total: 3, done: 3, failed: 0, tasks: ['load', 'fit', 'score'], queues: ['default'] },
+    uid: randomUUID(),
+    workflow: `train-${at}`,
+    template: 'train',
+    labels: {},
+    state: 'Succeeded',
+    message: 'all 3 tasks succeeded',
+    finishedAt: new Date(endedAtMs).toISOString(),
+    total: 3,
+    done: 3,
+    failed: 0,
+    tasks: ['load', 'fit', 'score'],
+    queues: ['default'],
     parameters: { rows: at, depth: 8, rate: 0.001, model: 'forest' },
     result: { accuracy: 0.9 + Math.sin(at) / 20, loss: 1 / (at + 3), epochs: 12 },
   };
