@@ -6,6 +6,7 @@ import type { KubeObject } from '#io/kube/object.ts';
 import { connectionVolumeName } from '#operator/desired/connection-volume.ts';
 import { buildDeployment } from '#operator/desired/deployment.ts';
 import { launcher, withoutWhiteSpace } from '#operator/desired/runtimes/launcher.ts';
+import { pythonSources } from '#operator/desired/runtimes/python-sources.ts';
 import type { InitOptions } from './init-options.ts';
 
 /** One way to start Python in the image. */
@@ -78,4 +79,9 @@ function variablesOf(
     ...(keepsHome === true ? [] : [{ name: 'HOME', value: '/tmp' }]),
   ];
   return [...poolVariables.filter(({ name }) => !env.some((given) => given.name === name)), ...env];
+}
+
+/** The program that asks the app of a running worker for its queues, in that worker's own pod. */
+export function workerQueuesSource(): string {
+  return String(pythonSources()['pod_commands/worker_queues.py']);
 }

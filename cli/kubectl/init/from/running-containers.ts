@@ -10,8 +10,8 @@ import { isKubeError } from '#io/kube/kube-error.ts';
 import { listObjects } from '#io/kube/list.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import { resources } from '#io/kube/resource.ts';
-import { pythonSources } from '#operator/desired/runtimes/python-sources.ts';
 import type { Invocation } from '../../invocation.ts';
+import { workerQueuesSource } from '../inspection-pod.ts';
 import type { Process } from './find-workers.ts';
 import {
   parseProcessList,
@@ -100,7 +100,7 @@ export async function askForQueues(
     folder,
     variables['PATH'] ?? '',
   ];
-  const source = String(pythonSources()['pod_commands/worker_queues.py']);
+  const source = workerQueuesSource();
   const request = JSON.stringify({ pid, app, variables, mark });
   const output = await exec(call, running.container, [...start, ...program, '-B', '-c', source], request);
   if (!output.ok) return output;

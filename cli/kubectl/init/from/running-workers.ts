@@ -1,7 +1,6 @@
 // Interprets what a running container shows: the real command line of each Celery process, and the queues of a worker.
 import { celeryCommandsOf, type CeleryCommand } from '#core/celery/command-line/celery-command.ts';
 import { workerSettingsOf } from '#core/celery/command-line/worker-settings.ts';
-import type { Process } from './find-workers.ts';
 
 type Environment = Readonly<Record<string, string>>;
 
@@ -29,6 +28,11 @@ export interface Running {
   readonly process: RunningProcess | undefined;
   /** Undefined if no process shows Celery's options. */
   readonly command: CeleryCommand | undefined;
+}
+
+interface Worker {
+  readonly command: CeleryCommand;
+  readonly running?: Running;
 }
 
 export interface ConsumedQueue {
@@ -107,7 +111,7 @@ function commandLineOf(words: readonly string[]): readonly string[] {
  * neither shows them.
  */
 export function queuesOfWorker(
-  worker: Process,
+  worker: Worker,
   report: QueueReport | undefined,
 ): { readonly queues: readonly ConsumedQueue[]; readonly isAnswer: boolean } | undefined {
   const answers = Object.entries(report?.workers ?? {}).filter(([node]) => isNodeOf(worker, node));
@@ -122,7 +126,7 @@ export function queuesOfWorker(
   return queues && { queues: queues.filter(({ name }) => !excludedQueues.includes(name)), isAnswer: false };
 }
 
-function isNodeOf({ running }: Process, node: string): boolean {
+function isNodeOf({ running }: Worker, node: string): boolean {
   if (running === undefined) return false;
   const { hostname } = running.container;
   if (running.command?.script !== undefined || running.command === undefined) return node.endsWith(`@${hostname}`);
