@@ -107,8 +107,13 @@ describe.concurrent.each([
       };
       const reports = (situation: string, running: number, ended: number, more: object = {}): Promise<void> =>
         expect.poll(reported, { timeout: 40_000, message: situation }).toEqual({
-          ...{ slots: 3, busy: running, done: { running, ended, workedMs: expect.any(Number) as number } },
-          ...{ canRest: true, continuesCanvases: true, keyRulesVersion: keyRulesVersions.current, isCordoned: false },
+          slots: 3,
+          busy: running,
+          done: { running, ended, workedMs: expect.any(Number) as number },
+          canRest: true,
+          continuesCanvases: true,
+          keyRulesVersion: keyRulesVersions.current,
+          isCordoned: false,
           ...more,
         });
 
@@ -152,7 +157,12 @@ describe.concurrent.each([
       const time = expect.any(Number) as number;
       const anyText = expect.any(String) as string;
       const ended = (attempt: string, more: object = {}): object => ({
-        ...{ attempt, task: 'end', queue, worker: anyText, beganAtMs: time, endedAtMs: time },
+        attempt,
+        task: 'end',
+        queue,
+        worker: anyText,
+        beganAtMs: time,
+        endedAtMs: time,
         ...more,
       });
       await expect.poll(ends, { timeout: 40_000 }).toEqual({
