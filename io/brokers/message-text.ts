@@ -65,6 +65,11 @@ export function wasRouted(text: string): boolean {
   return /"exchange":\s*"[^"]/.test(text) || text.includes(`"${routedHeader}"`);
 }
 
+/** Whether a delivery from RabbitMQ came through a named exchange. A republished message never does. */
+export function isFromExchange(text: string): boolean {
+  return /"delivery_info":\s*\{\s*"exchange":\s*"[^"]/.test(text);
+}
+
 /** The priority in a message's properties. 0 if it cannot be read. */
 export function messagePriority(text: string): number {
   try {

@@ -678,6 +678,10 @@ if not (worker.resultIsLast or hasFlag(state, 'resultIsLast')) then return false
 local status = storedStatus(worker.results .. message.id)
 return status == 'SUCCESS' or status == 'FAILURE' or status == 'REVOKED'
 end
+local function isEndedByResult(message, state)
+local wasHeldHere = message.isFromExchange and state.mark and hasFlag(state, 'bookReturns') and hasFlag(state, 'resultIsLast')
+return (message.endsWithResult or wasHeldHere) and hasFinalResult(message, state)
+end
 local function copiesOf(message) return tonumber(redis.call('GET', copiesKeyOf(message)) or 0) end
 local function refusalOfCopy(message, state, requeueSource)
 if requeueSource == 'RabbitMQ' then
@@ -689,7 +693,7 @@ end
 if requeueSource then return {verdict = 'Copy'} end
 local ofOlder = older.verdictOf(message)
 if ofOlder then return {verdict = ofOlder} end
-if state.over or older.isOver(message) or (message.endsWithResult and hasFinalResult(message, state)) then
+if state.over or older.isOver(message) or isEndedByResult(message, state) then
 forgetLosses(message)
 return {verdict = 'Ended'}
 end

@@ -139,6 +139,30 @@ describe.each(runtimes)('a worker of %s', (runtime) => {
   });
 });
 
+describe('a TypeScript worker dies', () => {
+  const storeResult = () => client.set('celery-task-meta-order', '{"status": "SUCCESS", "result": 1}');
+
+  test('after it has stored the result: only the other queue runs the task', async () => {
+    const [dead, worker] = [await open('TypeScript'), await open('TypeScript')];
+    await dead.take(order);
+    await Promise.all([storeResult(), client.del(dead.book)]);
+    expect([await worker.take(order, 'Again'), await worker.take(order, 'Again', 'audit')]).toEqual(['Ended', 'Run']);
+  });
+
+  test.each([
+    ['from Redis', order, 'AgainFromRedis'],
+    ['republished', sentThrough('', order), 'Again'],
+  ] as const)(
+    "in the task: the requeued copy runs despite the other queue's result, %s",
+    async (_how, text, arrival) => {
+      const [dead, worker] = [await open('TypeScript'), await open('TypeScript')];
+      await dead.take(order);
+      await Promise.all([storeResult(), broker.retire(dead.podUid, 'Died')]);
+      expect(await worker.take(text, arrival)).toBe('Run');
+    },
+  );
+});
+
 test('a busy Celery worker, which records in batches, keeps the two queues apart', async () => {
   const [busy, other] = [await open('Busy'), await open('Celery')];
   await busy.take(message('earlier'));

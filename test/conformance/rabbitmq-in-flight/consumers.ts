@@ -24,8 +24,11 @@ const WITHOUT_QUEUE_MARKS = 'ddd68182';
 export const queue = 'work';
 const keys = new BrokerKeys('');
 
-/** How RabbitMQ delivers a message. `Overtaken`: for the first time, on a channel that has died since. */
-export type Arrival = 'First' | 'Again' | 'Overtaken' | 'AgainOvertaken';
+/**
+ * How RabbitMQ delivers a message. `Overtaken`: for the first time, on a channel that has died since. `AgainFromRedis`:
+ * a TypeScript worker takes it from Redis instead, to which it was requeued.
+ */
+export type Arrival = 'First' | 'Again' | 'Overtaken' | 'AgainOvertaken' | 'AgainFromRedis';
 
 /** One worker process, as far as it talks with the Redis of the books. */
 export interface Taker {
@@ -60,7 +63,7 @@ export async function typeScriptTaker(client: Redis, podUid: string): Promise<Cu
         queue: from,
         text,
         isAgain: arrival.startsWith('Again'),
-        isStillOurs,
+        ...(arrival === 'AgainFromRedis' ? {} : { isStillOurs }),
         ...callOf(text, tag),
       };
       const [entered] = await books.record([message]);

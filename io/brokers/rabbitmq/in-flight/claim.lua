@@ -8,6 +8,8 @@
 -- - message.isAgain: the message may have been delivered or published before.
 -- - message.endsWithResult: storing the result is the task's last action. It does not report to a chord, for example.
 --   It is not set if an exchange may have routed the message to other queues too, whose tasks store the same result.
+-- - message.isFromExchange: set instead of `endsWithResult` for the very message that the exchange put into the queue,
+--   as opposed to a copy that went through Redis.
 -- - message.sending: optional. Differs each time that Celery's beat sends the same message. Only the first one runs.
 -- - message.knownCopies: when retrying after the verdict `Unsure`, the field `copies` of that reply.
 -- - message.knowsLoss: set when retrying after the verdict `Lost`.

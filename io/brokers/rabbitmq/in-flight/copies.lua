@@ -37,6 +37,13 @@ local function hasFinalResult(message, state)
   return status == 'SUCCESS' or status == 'FAILURE' or status == 'REVOKED'
 end
 
+-- Another queue's task may have stored the result of a routed message. But RabbitMQ's delivery is surplus anyway if a
+-- TypeScript worker has held it in this queue: unless that worker has ended the task, Redis has a copy that runs.
+local function isEndedByResult(message, state)
+  local wasHeldHere = message.isFromExchange and state.mark and hasFlag(state, 'bookReturns') and hasFlag(state, 'resultIsLast')
+  return (message.endsWithResult or wasHeldHere) and hasFinalResult(message, state)
+end
+
 local function copiesOf(message) return tonumber(redis.call('GET', copiesKeyOf(message)) or 0) end
 
 local function refusalOfCopy(message, state, requeueSource)
@@ -49,7 +56,7 @@ local function refusalOfCopy(message, state, requeueSource)
   if requeueSource then return {verdict = 'Copy'} end
   local ofOlder = older.verdictOf(message)
   if ofOlder then return {verdict = ofOlder} end
-  if state.over or older.isOver(message) or (message.endsWithResult and hasFinalResult(message, state)) then
+  if state.over or older.isOver(message) or isEndedByResult(message, state) then
     forgetLosses(message)
     return {verdict = 'Ended'}
   end

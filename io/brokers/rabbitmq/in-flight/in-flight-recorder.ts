@@ -8,7 +8,7 @@ import { resultKeyPrefix } from '#core/celery/results/result-meta.ts';
 import { redisScript, type RedisScript } from '../../../redis/redis-script.ts';
 import type { BrokerKeys } from '../../broker-keys.ts';
 import { finishOnRabbitLua, keepOnRabbitLua, takeFromRabbitLua } from '../../lua-scripts.ts';
-import { endsWithResult, wasRouted } from '../../message-text.ts';
+import { endsWithResult, isFromExchange, wasRouted } from '../../message-text.ts';
 import { withBrokerErrors } from '../../redis/broker-errors.ts';
 import type { Call } from './call-identity.ts';
 
@@ -167,9 +167,9 @@ export function mayBeCopy({
 }
 
 function requestOf(requested: VerdictRequest): object {
-  const { tag, call, id, queue, text, sending, isAgain, isLined, knownCopies, knowsLoss } = requested;
+  const { tag, call, id, queue, sending, isAgain, isLined, knownCopies, knowsLoss } = requested;
   if (isLined === true) return { tag, call, id, queue, isLined };
-  const ofCopy = isAgain ? { isAgain, knowsLoss, endsWithResult: endsWithResult(text) && !wasRouted(text) } : {};
+  const ofCopy = isAgain ? { isAgain, knowsLoss, ...resultFlagsOf(requested) } : {};
   return { tag, call, id, queue, sending, knownCopies, ...ofCopy };
 }
 
@@ -186,4 +186,12 @@ export function withHeaders(text: string, more: string): string {
   if (message === undefined || headers === undefined) return text;
   message.set('headers', objectOf(new Map([...headers, ...(entries(more) ?? [])])));
   return objectOf(message);
+}
+
+/** Says what a stored result proves about a message that may be a copy (`claim.lua`). */
+function resultFlagsOf({ text, isStillOurs }: TaggedMessage): object {
+  if (!endsWithResult(text)) return {};
+  if (!wasRouted(text)) return { endsWithResult: true };
+  const isFromRabbit = isStillOurs !== undefined;
+  return { isFromExchange: isFromRabbit && isFromExchange(text) };
 }
