@@ -84,6 +84,12 @@ export function breaksCalls({ reason, message }: { readonly reason: string; read
   );
 }
 
+/** The queues without a TaskQueue that the message of the condition `SettingsSafe` names. */
+export function missingQueuesIn(message: string): readonly string[] {
+  const [before = '', after = ''] = messages.QueueMissing('\n').split('\n');
+  return message.split(before)[1]?.split(after)[0]?.split(', ') ?? [];
+}
+
 /** Describes settings that would lose, duplicate or hide work (`python/arpeggio_launcher/settings/`). */
 export function describeUnsafeSettings(
   concerns: Concerns,

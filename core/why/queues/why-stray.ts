@@ -5,7 +5,7 @@ import type { Stray } from '../../resources/queue-contents/stray.ts';
 import { shellQuote } from '../suggested-commands.ts';
 import type { Why } from '../why.ts';
 
-/** A stray queue does not count as a problem, because workers outside Arpeggio may serve it. */
+/** It is not known whether workers outside Arpeggio serve a stray queue. */
 export function whyStray(queue: string, { connection, waiting, nearest, countOnly }: Stray, namespace: string): Why {
   const tasks = waiting === 1 ? '1 task waits' : `${numberText(waiting)} tasks wait`;
   const meant = nearest === undefined ? '' : ` (did the sender mean ${nearest}?)`;

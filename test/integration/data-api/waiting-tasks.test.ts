@@ -156,7 +156,7 @@ describe('a queue without a TaskQueue', () => {
     expect(await said('why', 'queue/natvie')).toMatch(
       /^3 tasks wait in queue natvie .* waiting tasks are astray \(3\)\n/,
     );
-    expect(doctor.match(/Note +queue \S+:/g)).toEqual(['Note     queue natvie:', 'Note     queue routed:']);
+    expect(doctor.match(/(Bad|Note) +queue \S+:/g)).toEqual(['Bad      queue natvie:', 'Note     queue routed:']);
     expect(dry).toContain('no matching task is waiting in a TaskQueue');
     await said('tasks', 'drop', '--task', 'astray');
     expect(await lab.brokerKeys.llen('natvie')).toBe(3);

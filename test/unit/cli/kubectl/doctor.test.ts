@@ -326,3 +326,27 @@ test('a task that runs long while the value store is down is not called hung', a
   expect(printed).toMatch(/Bad +queue\/work: .*may be waiting for the value store; .*refuses connections/);
   expect(printed).not.toMatch(/hung|deadlock/);
 });
+
+test.each([
+  { state: 'Bad', when: 'the app of a pool names it', named: ['a', 'mail'] },
+  { state: 'Bad', when: 'the app names it, and RabbitMQ has no management API', named: ['mail'], kept: 'Unknown' },
+  { state: 'Bad', when: 'its name looks misspelt', more: { nearest: 'mails' } },
+  { state: 'Note', when: 'it may hold dead letters', more: { nearest: 'mails', countOnly: true } },
+  { state: 'Note', when: 'it may belong to another app', named: ['mail-v2'] },
+])('a queue with waiting tasks and no TaskQueue is $state if $when', async (row) => {
+  const { state, named = [], more = {}, kept = 'True' } = row;
+  const metadata = { name: 'work', namespace: 'ml' };
+  const conditions = [ready, { type: 'MessagesKept', status: kept, reason: '', message: '' }];
+  const queue = { metadata, spec: { connection: 'arpeggio' }, status: { conditions, waiting: 0 } };
+  const safe = judgeSettingsSafe({ AcknowledgedEarly: ['x'], QueueMissing: named, BroadcastsMissed: ['y'] });
+  const pool = { metadata, spec: { queues: ['work'], replicas: 1 }, status: { conditions: [ready, safe] } };
+  const backlog = { metadata, queueName: 'mail', stray: { connection: 'arpeggio', waiting: 2, ...more } };
+  const answer = ({ path, query }: KubeRequest): object => {
+    if (/apiservices|reviews/.test(path)) throw new KubeError('Forbidden', 'you may not');
+    const asked = JSON.stringify(query ?? {});
+    if (asked.includes(kept === 'True' ? 'arpeggio.dev/stray' : 'stray:mail')) return listOf([backlog]);
+    return listOf(path.endsWith('/taskqueues') ? [queue] : path.endsWith('/workerpools') ? [pool] : []);
+  };
+  const { out } = await performed(runDoctor, { answer });
+  expect(out.match(/\w+(?= +queue mail: 2 tasks wait)/g)).toEqual([state]);
+});
