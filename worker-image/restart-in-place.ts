@@ -28,7 +28,7 @@ export async function finishRunningTasks(
   const untilMs = Date.now() + timeoutMs;
   await worker.stopClaiming();
   while (worker.busy > 0 && !stopped.aborted && Date.now() < untilMs) {
-    lease.reportCapacity(worker.busy);
+    lease.reportCapacity(worker.busy, 'Restart');
     await sleep(POLL_INTERVAL_MS);
   }
 }

@@ -86,8 +86,8 @@ export class LeaseManager implements LeaseTracker, Heartbeat {
     }, FLUSH_DELAY_MS).unref();
   }
 
-  reportCapacity(capacity: number | undefined): void {
-    this.#post({ kind: 'Room', capacity });
+  reportCapacity(capacity: number | undefined, cause: 'Suspect' | 'Restart' = 'Suspect'): void {
+    this.#post({ kind: 'Room', capacity, isolatesSuspect: cause === 'Suspect' });
   }
 
   reportGpu(report: GpuReport): void {

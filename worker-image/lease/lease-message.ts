@@ -26,7 +26,7 @@ export type ToLeaseThread =
   /** Delivery tags that the worker has claimed, and those that it has released since. */
   | { readonly kind: 'Held'; readonly took: readonly string[]; readonly released: readonly string[] }
   /** The current capacity: how many tasks may run at present. Undefined means the worker's full concurrency. */
-  | { readonly kind: 'Room'; readonly capacity: number | undefined }
+  | { readonly kind: 'Room'; readonly capacity: number | undefined; readonly isolatesSuspect: boolean }
   | { readonly kind: 'Startup'; readonly report: StartupReport }
   | { readonly kind: 'Gpu'; readonly report: GpuReport }
   /** Redis has just refused a write that the worker repeats. */

@@ -61,6 +61,7 @@ let startup: StartupReport = {};
 let { gpu } = workerData as LeaseThreadData;
 let isOnline = false;
 let capacity: number | undefined;
+let isolatesSuspect = false;
 let refusal = { reply: '', untilMs: 0 };
 /** When the oldest unanswered ping was sent to the results Redis. */
 let pingedAtMs = Infinity;
@@ -72,8 +73,8 @@ function post(message: FromLeaseThread): void {
 async function renew(): Promise<void> {
   try {
     const tags = [...held];
-    const isolation = capacity === undefined ? {} : { room: Math.min(capacity, slots), isolatesSuspect: true };
-    const text = { pool, slots, busy: held.size, ...isolation, queues, ...startup, ...work.read(Date.now()) };
+    const room = capacity === undefined ? {} : { room: Math.min(capacity, slots), isolatesSuspect };
+    const text = { pool, slots, busy: held.size, ...room, queues, ...startup, ...work.read(Date.now()) };
     const refusedWrite = performance.now() < refusal.untilMs ? refusal.reply : undefined;
     const lacksBroker = isOnline && amqpConnection?.isConnected === false ? true : undefined;
     const lacksResults = performance.now() - pingedAtMs >= resultsPing.withinMs ? true : undefined;
@@ -126,7 +127,7 @@ function trackInFlight(message: ToLeaseThread): void {
   }
   if (message.kind === 'Startup') startup = message.report;
   if (message.kind === 'Gpu') gpu = message.report;
-  if (message.kind === 'Room') capacity = message.capacity;
+  if (message.kind === 'Room') ({ capacity, isolatesSuspect } = message);
   if (message.kind === 'Refusal') refusal = { reply: message.reply, untilMs: performance.now() + refusalReport.ms };
 }
 

@@ -36,8 +36,8 @@ export interface LeaseTracker {
   claimed(tags: readonly string[]): void;
   released(tags: readonly string[]): void;
   /**
-   * Reports how many tasks may run in this worker from now on. Undefined means its full concurrency. Absent where
-   * nothing scales the workers.
+   * Reports how many tasks may run in this worker because of a suspect. Undefined means its full concurrency. Absent
+   * where nothing scales the workers.
    */
   reportCapacity?(tasks: number | undefined): void;
   /** Reports for a few seconds that Redis has refused a write with this reply. */

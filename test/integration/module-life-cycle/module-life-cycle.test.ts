@@ -118,7 +118,7 @@ test('a restart for inline tasks closes the free slots, and lets a task outlast 
   const running = await send('inline', null, gate.path);
   await harness.meta(running, /PROGRESS/);
   const before = await run('stray');
-  await expect.poll(leases, patiently).toContain('"room":1');
+  await expect.poll(leases, patiently).toContain('"room":1,"isolatesSuspect":false');
   gate.open();
   expect(await resultOf(running)).toBe(before);
   expect(await run('inline', null)).not.toBe(before);
