@@ -14,10 +14,10 @@ from ..eta_schedule.entries import EntriesOnRedis
 from ..replacing import Replacement, rely_on, wrap
 from .channel_check import ping_on_publishing_connection
 from .closed_sockets import poll_open_sockets, remember_socket
-from .fanout_bindings import bind_under_shared_name
 from .free_slots import FreeSlots
 from .intake import RedisIntake
 from .lost_connection import mark_as_unbegun
+from .pod_bindings import bind_under_shared_name, unbind_direct_queue_at_shutdown
 
 if TYPE_CHECKING:
     from ..worker_parts import WorkerParts
@@ -76,7 +76,9 @@ def _connections(parts: WorkerParts) -> Iterator[Replacement]:
     yield wrap('kombu.transport.redis:Channel.__init__(self)', ping_on_publishing_connection)
     # Leaves no binding behind for each pod.
     yield wrap(
-        'kombu.transport.redis:Channel._queue_bind(self, exchange, routing_key, pattern, queue)', bind_under_shared_name
+        'kombu.transport.redis:Channel._queue_bind(self, exchange, routing_key, pattern, queue)',
+        bind_under_shared_name,
+        partial(unbind_direct_queue_at_shutdown, parts),
     )
     # These two notice that the reply to a claim is lost, or that the subscription for remote control is silent.
     yield wrap('kombu.transport.redis:MultiChannelPoller._register_BRPOP(self, channel)', check_claim)

@@ -50,6 +50,17 @@ test.each([
   expect(bound).toEqual([['\x06\x16\x06\x16arpeggio.celery.pidbox'], ['celery\x06\x16\x06\x16arpeggio.everyone']]);
 });
 
+test('a pod that stops removes the binding of its worker_direct queue from Redis', async () => {
+  const connection = redis.connection(5);
+  const env = { WORKER_DIRECT: '1' };
+  const pod = await startLaunched({ app, connection, podUid: 'direct', pool: 'threads', env });
+  onTestFinished(() => pod.stop(0));
+  const bound = () => brokerKeysOf(connection).smembers('_kombu.binding.C.dq2');
+  await expect.poll(bound).toEqual(['celery@direct\x06\x16\x06\x16celery@direct.dq2']);
+  await pod.stop(60_000);
+  expect(await bound()).toEqual([]);
+});
+
 test('a pod reports missed broadcasts, stores the results of steps, refuses to grow, and lists a message without headers', async () => {
   const connection = redis.connection(2);
   const keys = brokerKeysOf(connection);

@@ -10,6 +10,7 @@ from kombu.common import Broadcast
 
 app = Celery('broadcasting')
 app.conf.task_queues = [Queue('celery'), Broadcast('everyone')]
+app.conf.worker_direct = 'WORKER_DIRECT' in os.environ
 notes = redis.Redis.from_url(os.environ['CELERY_RESULT_BACKEND'])
 
 

@@ -1,0 +1,57 @@
+"""Keeps pods from leaving their names in kombu's sets of bindings, such as `_kombu.binding.celery.pidbox`.
+
+Each worker binds a queue of its own for remote control, and one for each `Broadcast`. kombu never removes the first,
+nor the others if the worker is killed. A fanout exchange on Redis is a pub/sub channel, and delivers without these
+entries. So all pods share one, from which the operator learns the app's separator (`broadcast.lua`). The queue of
+`worker_direct` needs its own entry, which the worker removes when it shuts down.
+"""
+
+from __future__ import annotations
+
+import contextlib
+from typing import TYPE_CHECKING, Callable
+
+from celery import signals
+from celery.utils.nodenames import worker_direct
+from kombu.transport.redis import Channel
+
+from ..connections.redis_errors import REDIS_ERRORS
+
+if TYPE_CHECKING:
+    from ..worker_parts import WorkerParts
+
+
+def bind_under_shared_name(
+    bind: Callable[..., None], channel: Channel, exchange: str, routing_key: str, pattern: str, queue: str
+) -> None:
+    is_of_one_worker = queue in channel.auto_delete_queues or exchange.endswith('.pidbox')
+    if not is_of_one_worker or channel.typeof(exchange).type != 'fanout':
+        return bind(channel, exchange, routing_key, pattern, queue)
+    shared = f'arpeggio.{exchange}'
+    bind(channel, exchange, routing_key, pattern, shared)
+    channel._fanout_queues[queue] = channel._fanout_queues[shared]
+    # kombu 5.7 would add the entry of a queue that expires again, each time that it renews the expiry.
+    getattr(channel, '_expires', {}).pop(queue, None)
+    return None
+
+
+def unbind_direct_queue_at_shutdown(
+    parts: WorkerParts,
+    bind: Callable[..., None],
+    channel: Channel,
+    exchange: str,
+    routing_key: str,
+    pattern: str,
+    queue: str,
+) -> None:
+    bind(channel, exchange, routing_key, pattern, queue)
+    if queue != worker_direct(parts.pod.node_name).name:
+        return
+    key = parts.servers.broker_prefix + channel.keyprefix_queue % (exchange,)
+    entry = channel.sep.join([routing_key, pattern or '', queue])
+
+    def unbind(**_: object) -> None:
+        with contextlib.suppress(*REDIS_ERRORS):
+            parts.lease.in_flight.client.srem(key, entry)
+
+    signals.worker_shutdown.connect(unbind, weak=False, dispatch_uid=entry)
