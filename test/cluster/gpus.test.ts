@@ -167,13 +167,14 @@ describe('with whole GPUs', () => {
       await expect.poll(reasonOf(name, 'Ready'), patiently).toBe('GpuLost');
       const pod = (await poolNamed(name)).status?.gpuFaults?.[0]?.pod ?? '';
       expect(await arpeggio('doctor')).toContain(`kubectl delete pod -n default ${pod}`);
-      const releaseSecond = await hold(`${name}-second`, name);
-      await expect.poll(async () => (await statusOfRun(`${name}-second`))?.steps?.[0]?.worker, patiently).toBeDefined();
-      expect((await statusOfRun(`${name}-second`))?.steps?.[0]?.worker).not.toContain(pod);
+      await apply('Workflow', `${name}-second`, { defaultQueue: name, task: 'describe' });
+      // The scheduler counts the old pod against the node's one healthy GPU, so the new pod has to wait for it.
+      await expect.poll(reasonOf(name, 'PodsSchedulable'), patiently).toBe('Unschedulable');
       release();
-      releaseSecond();
       await expect.poll(() => statusOfRun(`${name}-first`), patiently).toMatchObject({ state: 'Succeeded' });
-      await kubectl('delete', 'pod', pod, '--ignore-not-found');
+      expect((await statusOfRun(`${name}-second`))?.state).not.toBe('Succeeded');
+      await kubectl('delete', 'pod', pod);
+      await expect.poll(() => statusOfRun(`${name}-second`), patiently).toMatchObject({ result: { device: 'cuda' } });
       await expect.poll(reasonOf(name, 'Ready'), patiently).not.toBe('GpuLost');
     }
   });

@@ -31,6 +31,8 @@ export const gpusRow: Row = {
     figure('ready', 'a Celery worker without an accelerator: start → ready', 'ms'),
     { ...figure('check', 'the same with the check of its GPU, relative to that', '×'), target: 1.1 },
     figure('gke', "the same with the driver only in GKE's folder, for which the launcher starts twice", '×'),
+    figure('checkCpu', 'with the check: CPU time until it is ready, relative to the first', '×'),
+    figure('gkeCpu', "with GKE's folder: CPU time until it is ready, relative to the first", '×'),
     { ...figure('sampling', 'sampling: share of one core', '%'), target: 1 },
     figure('trips', 'round trips to Redis for a task, relative to a worker without an accelerator', '×'),
   ],
@@ -57,7 +59,8 @@ async function measure(
   url: string,
   { check, gke }: Record<'check' | 'gke', Environment>,
 ): Promise<Values> {
-  const start = (env: Environment) => withWorker(options, url, env, (_, readyMs) => Promise.resolve(readyMs));
+  const start = (env: Environment) =>
+    withWorker(options, url, env, (pid, ms) => Promise.resolve({ ms, cpu: treeCpuMicros(pid) }));
   const rounds = [];
   for (let round = 0; round < repeats(options, STARTS); round += 1)
     rounds.push({ ready: await start({}), check: await start(check), gke: await start(gke) });
@@ -70,9 +73,11 @@ async function measure(
     return { trips, sampling: (100 * (cpuMicrosOf(monitor) - before)) / 1_000 / ms };
   });
   return {
-    ready: median(rounds.map(({ ready }) => ready)),
-    check: median(rounds.map((each) => each.check / each.ready)),
-    gke: median(rounds.map((each) => each.gke / each.ready)),
+    ready: median(rounds.map(({ ready }) => ready.ms)),
+    check: median(rounds.map((each) => each.check.ms / each.ready.ms)),
+    gke: median(rounds.map((each) => each.gke.ms / each.ready.ms)),
+    checkCpu: median(rounds.map((each) => each.check.cpu / each.ready.cpu)),
+    gkeCpu: median(rounds.map((each) => each.gke.cpu / each.ready.cpu)),
     ...withGpu,
   };
 }
@@ -122,7 +127,7 @@ function cpuMicrosOf(monitor: number): number {
 async function countTrips(options: BenchOptions, url: string): Promise<number> {
   const [redis, client] = [new Redis(url), new Client(plainConnection(url))];
   const reads = async () => Number(/^total_reads_processed:(\d+)/m.exec(await redis.info('stats'))?.[1]);
-  const call = async () => (await client.task('noop').delay()).get();
+  const call = async () => (await client.task('noop', { queue: 'celery' }).delay()).get();
   try {
     await call();
     const before = await reads();
