@@ -95,19 +95,24 @@ function variableOptionsOf({ role, script }: Omit<CeleryCommand, 'others'>, vari
     ...(script === undefined ? [['--app', 'APP'] as const] : []),
     ...Object.entries(role === 'beat' ? { '--scheduler': 'CELERY_BEAT_SCHEDULER' } : optionVariables),
   ];
-  return names.flatMap(([option, name]): (readonly [string, string])[] => {
-    const value = variables.has(name) ? (printableValueOf(name, variables) ?? `$${name}`) : '';
-    if (takesNoValue.test(option)) return /^(1|true|t|yes|y|on)$/i.test(value.trim()) ? [[option, '']] : [];
-    return value === '' ? [] : [[option, value]];
-  });
+  return names.flatMap(([option, name]) =>
+    optionOf(option, variables.has(name) ? (printableValueOf(name, variables) ?? `$${name}`) : ''),
+  );
+}
+
+/** No option if the value of its variable is empty, or turns a flag off. */
+function optionOf(option: string, value: string): readonly (readonly [string, string])[] {
+  if (takesNoValue.test(option)) return /^(1|true|t|yes|y|on)$/i.test(value.trim()) ? [[option, '']] : [];
+  return value === '' ? [] : [[option, value]];
 }
 
 /** By convention, a script passes variables such as SHOP_CELERY_WORKER_CONCURRENCY to Celery. */
 const scriptVariables = {
-  '--queues': /CELERY_+(WORKER_)?QUEUES$/,
+  '--queues': /CELERY_+(WORKER_QUEUES?|QUEUES)$/,
   '--concurrency': /CELERY_+(WORKER_)?CONCURRENCY$/,
   '--pool': /CELERY_+(WORKER_)?POOL(_TYPE)?$/,
   '--prefetch-multiplier': /CELERY_+(WORKER_)?PREFETCH_MULTIPLIER$/,
+  '--beat': /CELERY_+WORKER_(BEAT_ENABLED|(ENABLE|WITH)_BEAT)$/,
 };
 
 /** What the rest of a container shows of the options that its script hides. A probe often names the app. */
@@ -120,9 +125,9 @@ function hiddenOptionsOf(container: Container, variables: Variables): readonly (
   const options = Object.entries(scriptVariables).flatMap(([option, shape]) =>
     [...variables.keys()]
       .filter((name) => shape.test(name))
-      .map((name) => [option, printableValueOf(name, variables) ?? ''] as const),
+      .flatMap((name) => optionOf(option, printableValueOf(name, variables) ?? '')),
   );
-  return [['--app', app ?? ''] as const, ...options].filter(([, value]) => value !== '');
+  return [...optionOf('--app', app ?? ''), ...options];
 }
 
 function readCommand(words: readonly string[]): Omit<CeleryCommand, 'others'> {

@@ -66,6 +66,18 @@ function queueNamesOf(value: string, isOfScript: boolean): readonly string[] {
   return value.match(new RegExp(String.raw`(?:\$\([^)]*\)+|\$\{[^}]*\}|\x60[^\x60]*\x60|${character})+`, 'g')) ?? [];
 }
 
+/**
+ * Whether `text` has the name before the @ of `--hostname`, also without its hyphens. The workers of a pool are named
+ * `celery`, so a probe with this name, such as one that reads /tmp/mail.alive, would fail there.
+ */
+export function hasWorkerName(text: string, command: CeleryCommand | undefined): boolean {
+  const name = /^([a-z][\w.-]{0,62})@/i.exec(command?.options.get('--hostname') ?? '')?.[1];
+  // Probes have these words whatever the worker's name is, as in /tmp/worker_heartbeat.
+  if (name === undefined || /^(celery|worker|celery.?worker)$/.test(name)) return false;
+  const shape = new RegExp(`(?<![a-z0-9])${name.replaceAll(/[-_.]+/g, '[-_.]?')}(?![a-z0-9])`, 'i');
+  return shape.test(text);
+}
+
 const urlVariables = {
   broker: { ofCommand: ['BROKER_URL', 'CELERY_BROKER'], ofApp: 'CELERY_BROKER_URL' },
   results: { ofCommand: ['RESULT_BACKEND'], ofApp: 'CELERY_RESULT_BACKEND' },

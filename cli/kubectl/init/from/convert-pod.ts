@@ -1,7 +1,9 @@
 // Translates the pod of a Celery worker into fields of a WorkerPool. It handles those that a pool writes differently,
 // and passes all others on: `fit-to-schema.ts` reports each that a pool does not have.
 import { isDeepStrictEqual } from 'node:util';
+import type { CeleryCommand } from '#core/celery/command-line/celery-command.ts';
 import { redacted } from '#core/celery/command-line/credentials.ts';
+import { hasWorkerName } from '#core/celery/command-line/worker-settings.ts';
 import { selectorOfPool } from '#core/resources/worker-pool/worker-labels.ts';
 import { fieldsOf } from '../../../manifest/manifest.ts';
 import { convertVolumes, mountsOf } from './convert-volumes.ts';
@@ -45,7 +47,7 @@ export function convertPod(worker: Process, name: string, sidecars: readonly Con
     ...pod
   } = spec;
   const merged = { ...worker.container, securityContext: { ...securityContext, ...worker.container.securityContext } };
-  const main = convertContainer(merged);
+  const main = convertContainer(merged, worker.command);
   const { name: _name, command: _command, args: _args, startupProbe, ...own } = main.value;
   const others = convertOthers(worker, sidecars);
   const placement = withoutDefaults(pod, podDefaults);
@@ -104,10 +106,10 @@ function convertOthers({ workload, container }: Process, sidecars: readonly Cont
   };
 }
 
-export function convertContainer(container: Container): WithNotices<Fields> {
+export function convertContainer(container: Container, command?: CeleryCommand): WithNotices<Fields> {
   const { runAsUser, supplementalGroups, ...securityContext } = withoutDefaults(container.securityContext, restricted);
   const fields = ['livenessProbe', 'readinessProbe', 'startupProbe'];
-  const probes = allOf(fields.map((field) => convertProbe(container, field)));
+  const probes = allOf(fields.map((field) => convertProbe(container, field, command)));
   const value = withoutDefaults(
     {
       ...container,
@@ -129,18 +131,9 @@ export function lastOfEachName<T extends { readonly name: string }>(all: readonl
   return all.filter(({ name }, at) => all.findLastIndex((each) => each.name === name) === at);
 }
 
-function convertProbe(container: Container, field: string): WithNotices<Fields | undefined> {
+function convertProbe(container: Container, field: string, command?: CeleryCommand): WithNotices<Fields | undefined> {
   const probe = withoutDefaults(fieldsOf(container[field]), { successThreshold: 1, timeoutSeconds: 1 });
-  const text = (JSON.stringify(probe).match(/(?<=[[:,]")(\\.|[^"])*(?="[,\]}])/g) ?? [])
-    .join(' ')
-    .replaceAll('\\"', '"');
-  const why = [
-    /celery.*\b(inspect|status|ping)\b/.test(text) &&
-      'it asks Celery through the broker, as celery inspect does. A pool has other worker names, and restarts a hung worker itself',
-    /\.pid\b/.test(text) && 'a pool writes no pidfile',
-    (redacted(text) !== text || /"name":"[^"]*(authorization|token|key)"/i.test(JSON.stringify(probe))) &&
-      'it contains a credential',
-  ].find((each) => each !== false);
+  const why = whyProbeIsLeftOut(probe, command);
   if (why !== undefined)
     return { value: undefined, notices: remark(`Not carried over: the ${field} of ${container.name}: ${why}.`) };
   for (const kind of ['httpGet', 'tcpSocket']) {
@@ -151,6 +144,22 @@ function convertProbe(container: Container, field: string): WithNotices<Fields |
   const mayNameWorker = /@|hostname/i.test(JSON.stringify(fieldsOf(probe['exec'])));
   const advice = `remove the ${field} if it asks for the worker by its name, because the workers of a pool have other names.`;
   return { value: probe, notices: decision(mayNameWorker && advice) };
+}
+
+function whyProbeIsLeftOut(probe: Fields, command: CeleryCommand | undefined): string | undefined {
+  const text = (JSON.stringify(probe).match(/(?<=[[:,]")(\\.|[^"])*(?="[,\]}])/g) ?? [])
+    .join(' ')
+    .replaceAll('\\"', '"');
+  return [
+    /celery.*\b(inspect|status|ping)\b/.test(text) &&
+      'it asks Celery through the broker, as celery inspect does. A pool has other worker names, and restarts a hung worker itself',
+    /\.pid\b/.test(text) && 'a pool writes no pidfile',
+    'exec' in probe &&
+      hasWorkerName(text, command) &&
+      'it has the name that --hostname gives the worker, and a pool has other worker names',
+    (redacted(text) !== text || /"name":"[^"]*(authorization|token|key)"/i.test(JSON.stringify(probe))) &&
+      'it contains a credential',
+  ].find((each) => each !== false);
 }
 
 export function acceleratorOf({ resources: { requests, limits, claims: _ofPod } }: Container): Fields {

@@ -152,8 +152,9 @@ function hasSignOfCelery({ container }: Process, all: readonly Process[], object
     });
 }
 
+/** Without options, URLs, and what a script such as worker-with-exporter.sh starts only in addition. */
 function scriptOf({ command }: Process): string {
-  return (command.script ?? '').replaceAll(/ -\S+|\S+:\S+/g, '');
+  return (command.script ?? '').replaceAll(/ -\S+|\S+:\S+|(?<=celery|worker)[-_](with|and)[-_](exporter|flower)/g, '');
 }
 
 function isOtherProgram(each: Process): boolean {
@@ -171,9 +172,15 @@ function guessRole(process: Process, all: readonly Process[]): CeleryCommand['ro
   const hints = [
     scriptOf(process),
     ...(isMain
-      ? [modes.join(' '), container.name, workload.metadata.name]
+      ? [...modes, ...(runsOtherCommand(process, all) ? [] : [container.name, workload.metadata.name])]
       : [/celery|^(worker|beat)$/.test(container.name) ? container.name : '']),
   ].join(' ');
   if (/(\b|_|celery|worker)beat|celery.?scheduler/i.test(hints)) return 'beat';
   return /worker|celeryd?([^-\w]|$)/i.test(hints) && !hints.includes('flower') ? 'worker' : undefined;
+}
+
+/** If a chart writes out `celery worker` for an image, a name does not make another command in it a worker. */
+function runsOtherCommand({ container, command }: Process, all: readonly Process[]): boolean {
+  const isWrittenOut = (each: Process): boolean => each.command.role === 'worker' && each.command.script === undefined;
+  return command.script !== '' && all.some((each) => each.container.image === container.image && isWrittenOut(each));
 }

@@ -24,7 +24,7 @@ import {
   type WithNotices,
 } from './notices.ts';
 import type { PoolDraft } from './pool-draft.ts';
-import { selects, withoutDefaults, type Fields, type SourceObject } from './workload.ts';
+import { selects, titleOf, withoutDefaults, type Fields, type SourceObject } from './workload.ts';
 
 export interface PoolContext {
   /** The names of the pool's TaskQueues. */
@@ -101,14 +101,16 @@ function unknownNotices(draft: PoolDraft): readonly Notice[] {
     ...(script === undefined ? guessesOf(draft) : [aboutScript(script, draft.worker)]),
     draft.command.app === undefined && 'Set celery.app to the value of celery -A, or run init again with --app.',
   ].filter((each) => each !== false);
-  return decision(sentences.length > 0 && sentences.join(' '));
+  const isOfFile = draft.worker.running === undefined && draft.found === undefined;
+  const wayOut = isOfFile ? [`With a running worker, --from ${titleOf(draft.worker.workload)} asks it instead.`] : [];
+  return decision(sentences.length > 0 && [...sentences, ...wayOut].join(' '));
 }
 
 function guessesOf(draft: PoolDraft): readonly (string | false)[] {
   const guessed = [
     ...(knownQueuesOf(draft) === undefined ? ["queues (the app's settings may name others)"] : []),
     ...(concurrencyOf(draft) === undefined
-      ? ["concurrency (by default Celery takes the number of the node's CPUs)"]
+      ? ["concurrency (the app's worker_concurrency, or else the number of the node's CPUs)"]
       : []),
   ];
   return [guessed.length > 0 && `the command does not show ${guessed.join(' or ')}. Check the guess below.`];

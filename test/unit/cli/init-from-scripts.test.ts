@@ -1,0 +1,60 @@
+import { expect, test } from 'vitest';
+import { converted, convertedWith, deployment, envOf, sh } from './convert-workloads.ts';
+
+const env = envOf({ CELERY_APP: 'shop' });
+const followed = (yaml: string) => yaml.match(/(?<=workloadRef: \{ name: )[\w-]+/g);
+
+test.each([
+  ['/bin/worker-with-exporter', ['main', 'jobs']],
+  ['/bin/celery_and_flower.sh', ['main', 'jobs']],
+  ['/bin/celery-exporter', ['main']],
+  ['/bin/worker-exporter', ['main']],
+])(
+  'a script that starts another program beside its worker gets a pool, and that program alone none: %s',
+  async (script, names) => {
+    const other = deployment({ command: [script], args: [], image: 'shop:2', env }, {}, 'jobs');
+    const { yaml } = await convertedWith({ follow: true }, deployment({}, {}, 'main'), other);
+    expect(followed(yaml)).toEqual(names);
+  },
+);
+
+test.each([
+  ['python manage.py listen', [], false],
+  ['/start-worker', [], true],
+  ['/start', envOf({ ROLE: 'worker' }), true],
+])(
+  'beside a written-out worker of its image, the command or the role decides whether %s is a worker, and not the name',
+  async (script, own, isWorker) => {
+    const other = deployment({ ...sh(script), env: own }, {}, 'worker-events');
+    const { yaml, instructions } = await convertedWith({ follow: true }, deployment(), other);
+    expect(followed(yaml)?.includes('worker-events')).toBe(isWorker);
+    expect(instructions.includes('scale deployment/worker-events')).toBe(isWorker);
+  },
+);
+
+test.each([
+  ['True', true],
+  ['False', false],
+])("a script's variables give the queues, and with %s whether its worker runs beat", async (value, hasBeat) => {
+  const own = envOf({ CELERY_APP: 'shop', CELERY_WORKER_QUEUE: 'mail,video', CELERY_WORKER_BEAT_ENABLED: value });
+  const { pool, text } = await convertedWith({ follow: true }, deployment({ ...sh('/start-worker'), env: own }));
+  expect(pool['queues']).toEqual(['mail', 'video']);
+  expect(text.includes('Uncomment beat')).toBe(hasBeat);
+});
+
+test('a mark for what a file does not show names the command that asks the running worker', async () => {
+  const { text } = await converted(deployment(sh('/start-celery')));
+  expect(text).toContain('With a running worker, --from deployment/worker asks it instead.');
+});
+
+test.each([
+  ['mail@%h', '/tmp/shop_mail_alive', false],
+  ['bulk-mail@%n', '/tmp/bulkmail.alive', false],
+  ['mail@%h', '/tmp/email.alive', true],
+  ['worker@%h', '/tmp/worker_heartbeat', true],
+])("a copy leaves out a probe that depends on the worker's name: %s, %s", async (name, file, isKept) => {
+  const readinessProbe = { exec: { command: ['test', '-f', file] } };
+  const { pool, text } = await converted(deployment({ ...sh(`celery -A shop worker -n ${name}`), readinessProbe }));
+  expect('readinessProbe' in pool).toBe(isKept);
+  expect(text.includes('it has the name that --hostname gives')).toBe(!isKept);
+});
