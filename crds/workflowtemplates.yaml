@@ -6226,7 +6226,7 @@ spec:
                   description: The TaskQueue for tasks that name no queue and match no route. It must be in this namespace. If unset, the TaskQueue named `default` is used.
                   x-kubernetes-preserve-unknown-fields: true
                 deadline:
-                  description: The longest time from the start of the run to its end, such as 2h. After it, all unfinished tasks are cancelled, and the run fails with DeadlineExceeded. Can be changed after creation.
+                  description: The longest time from the start of the run to its end, such as 2h. A wait for a release counts too. After it, all unfinished tasks are cancelled, and the run fails with DeadlineExceeded. Can be changed after creation.
                   x-kubernetes-preserve-unknown-fields: true
                 ttlAfterFinished:
                   description: How long the Workflow is kept after it has ended. If unset, it is never deleted. Can be changed after creation.

@@ -94,6 +94,16 @@ export function judgeReleases(
   return { awaited, wait: { message: lead + message, sinceMs } };
 }
 
+/** Records in each release that the run has stopped waiting for it. */
+export function withEndOfWait(awaited: readonly AwaitedRelease[], nowMs: number): AwaitedRelease[] {
+  return awaited.map((each) => ({ ...each, until: secondsTimeOf(nowMs) }));
+}
+
+/** How long a run waited before its start. */
+export function waitedMsOf(awaited: readonly AwaitedRelease[]): number {
+  return Math.max(0, ...awaited.map(({ since, until = since }) => msOf(until) - msOf(since)));
+}
+
 const requiredLead = 'the run waits for a release that works, because spec.waitForRelease is Required and ';
 
 /** Whether the message of a waiting run says that only a user can end the wait. */

@@ -227,6 +227,18 @@ describe('time', () => {
     expect(driver.run.view.evaluation.stage).toBe('Finalizing');
   });
 
+  test('the time that a run waited before its start counts towards its deadline', async () => {
+    const world = new RunWorld();
+    world.settings = { ...world.settings, deadlineMs: 60_000, waitedMs: 45_000 };
+    const driver = await world.begin(await world.engine(), { task: 'add' });
+    await world.clock.advance(14_000);
+    await settle();
+    expect(driver.run.view.state.cancelled).toBe('');
+    await world.clock.advance(1_000);
+    await settle();
+    expect(driver.run.view.state.cancelled).toBe('DeadlineExceeded');
+  });
+
   test('a waitLimit takes the message back and fails the step; one that was claimed goes on', async () => {
     const world = new RunWorld();
     const group = [

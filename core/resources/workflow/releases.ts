@@ -30,6 +30,7 @@ const awaitedReleaseSchema = z.strictObject({
   olderPods: count().describe('The lowest number of pods of older releases that the run has seen.'),
   since: timestamp().describe('When the run began to wait.'),
   progressAt: timestamp().describe('When olderPods last fell.'),
+  until: timestamp().exactOptional().describe('When the wait ended. The time until then counts towards spec.deadline.'),
 });
 
 export const awaitedReleasesSchema = z

@@ -38,8 +38,8 @@ export const runFields = {
   deadline: positiveDuration()
     .exactOptional()
     .describe(
-      'The longest time from the start of the run to its end, such as 2h. After it, all unfinished tasks are ' +
-        'cancelled, and the run fails with DeadlineExceeded. Can be changed after creation.',
+      'The longest time from the start of the run to its end, such as 2h. A wait for a release counts too. After it, ' +
+        'all unfinished tasks are cancelled, and the run fails with DeadlineExceeded. Can be changed after creation.',
     ),
   ttlAfterFinished: limitedDuration()
     .exactOptional()

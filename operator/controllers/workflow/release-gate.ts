@@ -3,7 +3,8 @@
 // continue it.
 import { secondsTimeOf } from '#core/base/iso-date.ts';
 import { routingRepresentativesOf } from '#core/canvas/routing-representatives.ts';
-import { judgeReleases, withNewReleases, type ReleaseVerdict } from '#core/releases/release-wait.ts';
+import { judgeReleases, waitedMsOf, withEndOfWait, withNewReleases } from '#core/releases/release-wait.ts';
+import type { ReleaseVerdict } from '#core/releases/release-wait.ts';
 import { awaitsTemplates } from '#core/resources/templates/template-steps.ts';
 import { withoutEmptyKeys } from '#core/resources/validation/empty-keys.ts';
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
@@ -70,7 +71,7 @@ export class ReleaseGate {
    */
   async delayOf(workflow: Workflow, planned: PlannedWorkflow): Promise<StartDelay | undefined> {
     const { reflectors, nowMs } = this.#deps;
-    const { releases = [], finishedAt } = workflow.status ?? {};
+    const { releases = [], finishedAt, state } = workflow.status ?? {};
     const policy = policyOf(workflow);
     // A retry keeps its status until it starts, so it could not record a wait that has to end.
     if (finishedAt !== undefined && policy !== 'Required') return undefined;
@@ -80,14 +81,19 @@ export class ReleaseGate {
     const context = { policy, nowMs: nowMs() };
     const awaited = withNewReleases(releases, pools, context);
     const verdict = judgeReleases(awaited, (name) => pools.find(({ pool }) => pool === name), context);
-    if (verdict.wait === undefined) this.#passed.set(workflow, verdict);
-    return this.#delayOf(verdict);
+    if (verdict.wait !== undefined) return this.#delayOf(verdict);
+    const ended = state === 'WaitingForRelease' ? withEndOfWait(verdict.awaited, context.nowMs) : verdict.awaited;
+    this.#passed.set(workflow, { ...verdict, awaited: ended });
+    return undefined;
   }
 
-  /** The settings of a run, which is suspended while it is held. */
+  /** The settings of a run, whose wait counts towards its deadline, and which is suspended while it is held. */
   settingsOf(workflow: Workflow): RunSettings {
     const settings = settingsOf(workflow);
-    return this.#holdOf(workflow) === undefined ? settings : { ...settings, suspended: true };
+    const awaited = this.#passed.get(workflow)?.awaited ?? workflow.status?.releases;
+    if (awaited === undefined) return settings;
+    const suspended = settings.suspended || this.#holdOf(workflow) !== undefined;
+    return { ...settings, suspended, waitedMs: waitedMsOf(awaited) };
   }
 
   /** Why a run with `Required` that has started may send no tasks now. */

@@ -11,6 +11,8 @@ export interface RunSettings {
   readonly cancel: boolean;
   /** Counted from the beginning of the run. */
   readonly deadlineMs?: number | undefined;
+  /** How much of `deadlineMs` was used up before the run began. Default: 0. */
+  readonly waitedMs?: number;
   /** Maximum number of the canvas's tasks in flight at a time. Handlers do not count. */
   readonly maxParallel?: number | undefined;
   /** Each time this number is raised, the failed tasks run again in a new round, once the run has ended. */
@@ -37,5 +39,5 @@ export interface RunSettings {
 /** Compares only settings that may change while a run lives. */
 export function isSameSettings(one: RunSettings, other: RunSettings): boolean {
   const keys = ['suspended', 'cancel', 'deadlineMs', 'retryFailed', 'retryItems', 'retrySetup'] as const;
-  return keys.every((key) => one[key] === other[key]);
+  return keys.every((key) => one[key] === other[key]) && (one.waitedMs ?? 0) === (other.waitedMs ?? 0);
 }

@@ -51,7 +51,7 @@ export function requestedExtendedRound(settings: RunSettings, memory: RunStateCa
 
 /** Why the run must be cancelled now. Also undefined when its outcome is already final. */
 function requestedCancel(
-  settings: Pick<RunSettings, 'cancel' | 'deadlineMs'>,
+  settings: Pick<RunSettings, 'cancel' | 'deadlineMs' | 'waitedMs'>,
   view: RunView,
   nowMs: number,
 ): Exclude<Cancelled, ''> | undefined {
@@ -66,12 +66,12 @@ function requestedCancel(
  * timer and the decision share this function: if they differed, the run would be woken for nothing again and again.
  */
 export function msUntilDeadline(
-  { deadlineMs }: Pick<RunSettings, 'deadlineMs'>,
+  { deadlineMs, waitedMs = 0 }: Pick<RunSettings, 'deadlineMs' | 'waitedMs'>,
   { state, evaluation }: RunView,
   nowMs: number,
 ): number | undefined {
   if (deadlineMs === undefined || state.cancelled !== '' || evaluation.stage !== 'Running') return undefined;
-  return Math.max(0, Math.ceil(state.begunAtMs + deadlineMs - nowMs));
+  return Math.max(0, Math.ceil(state.begunAtMs + deadlineMs - waitedMs - nowMs));
 }
 
 /**

@@ -178,6 +178,21 @@ test('a canvas from a client waits only if it asks for that', async ({ onTestFin
   expect(await waiting.get({ timeout: 90 })).toBe('waits');
 });
 
+test('the wait for a release counts towards the deadline of the run', async () => {
+  await rolledOut();
+  await changePool({ image: 'shop:slow', ...stuck });
+  await kubectl('create -f -', objectOf('Workflow', 'hurried', { task: 'gate', args: ['hurried'], deadline: '2h' }));
+  const { releases = [] } = await lab.untilState('hurried', 'WaitingForRelease');
+  const since = new Date(Date.now() - 3_600_000).toISOString().replace(/\.\d+/, '');
+  await patch(`${lab.pathOf('hurried')}/status`, { status: { releases: [{ ...releases[0], since }] } });
+  await changePool(unstuck);
+  await lab.untilCalled('hurried');
+  await lab.patch('hurried', { deadline: '1h' });
+  await lab.untilStatus('hurried', ({ state }) => state !== 'Running');
+  lab.open('hurried');
+  await lab.untilState('hurried', 'DeadlineExceeded');
+});
+
 describe('the order within one apply', () => {
   const templateOf = (name: string, value: string): string => {
     lab.open(value);

@@ -8414,7 +8414,7 @@ spec:
                   pattern: ^[a-z0-9]+((-+|\.)[a-z0-9]+)*$
                   nullable: true
                 deadline:
-                  description: The longest time from the start of the run to its end, such as 2h. After it, all unfinished tasks are cancelled, and the run fails with DeadlineExceeded. Can be changed after creation.
+                  description: The longest time from the start of the run to its end, such as 2h. A wait for a release counts too. After it, all unfinished tasks are cancelled, and the run fails with DeadlineExceeded. Can be changed after creation.
                   type: string
                   maxLength: 32
                   x-kubernetes-validations:
@@ -8992,6 +8992,11 @@ spec:
                         maxLength: 64
                         format: date-time
                         description: When olderPods last fell.
+                      until:
+                        description: When the wait ended. The time until then counts towards spec.deadline.
+                        type: string
+                        maxLength: 64
+                        format: date-time
                     required:
                       - pool
                       - release
