@@ -4,7 +4,7 @@ import { checkBatchSequence } from './batch-sequence.ts';
 import type { PodWork } from './charge-work.ts';
 import type { Charges } from './charges.ts';
 
-const shared: GpuUse = { sampledMs: 0, activeMs: 0, peakBytes: 0, isShared: true };
+const shared: GpuUse = { sampledMs: 0, activeMs: 0, isShared: true };
 
 export function chargeGpuUse(work: PodWork, pool: string, charges: Charges): void {
   if (work.batches.every(({ gpu }) => gpu === undefined)) return;

@@ -28,34 +28,36 @@ export interface GpuUse {
   readonly sampledMs: number;
   /** The part of it in which a device was computing. */
   readonly activeMs: number;
-  /** 0 if unknown. */
-  readonly peakBytes: number;
+  /** Absent if unknown. */
+  readonly peakBytes?: number;
   /** Set for a step that has run beside another task on the same device, so that its share is unknown. */
   readonly isShared?: true;
 }
 
-export function useOfSample({ ms, percent, bytes = 0 }: GpuSample): GpuUse {
+export function useOfSample({ ms, percent, bytes }: GpuSample): GpuUse {
   const sampledMs = percent === undefined ? 0 : ms;
-  return { sampledMs, activeMs: (sampledMs * (percent ?? 0)) / 100, peakBytes: bytes };
+  return { sampledMs, activeMs: (sampledMs * (percent ?? 0)) / 100, ...defined({ peakBytes: bytes }) };
 }
 
 export function addGpuUse(one: GpuUse | undefined, other: GpuUse): GpuUse {
   if (one === undefined) return other;
+  const peaks = [one, other].flatMap(({ peakBytes }) => peakBytes ?? []);
   return {
     sampledMs: one.sampledMs + other.sampledMs,
     activeMs: one.activeMs + other.activeMs,
-    peakBytes: Math.max(one.peakBytes, other.peakBytes),
+    ...(peaks.length === 0 ? {} : { peakBytes: Math.max(...peaks) }),
     ...defined({ isShared: one.isShared ?? other.isShared }),
   };
 }
 
 /** Leaves out what is unknown. Undefined if everything is. */
 export function showGpuUse(use: GpuUse | undefined): GpuFigures | undefined {
-  if (use === undefined || use.isShared === true || use.sampledMs + use.peakBytes === 0) return undefined;
+  if (use === undefined || use.isShared === true) return undefined;
   const { sampledMs, activeMs, peakBytes } = use;
+  if (sampledMs === 0 && peakBytes === undefined) return undefined;
   return {
     ...(sampledMs === 0 ? {} : { meanPercent: Math.min(100, Math.round((100 * activeMs) / sampledMs)) }),
-    ...(sampledMs === 0 && peakBytes === 0 ? {} : { peakMemoryBytes: Math.round(peakBytes) }),
+    ...(peakBytes === undefined ? {} : { peakMemoryBytes: Math.round(peakBytes) }),
   };
 }
 
@@ -68,8 +70,8 @@ export function gpuUseOf({ meanPercent, peakMemoryBytes }: GpuFigures, ms: numbe
 export function parseGpuUse(value: unknown): GpuUse | undefined {
   const fields = fieldsOf(value);
   const [sampledMs, activeMs, peakBytes] = ['sampledMs', 'activeMs', 'peakBytes'].map((key) => amountOf(fields[key]));
-  if (sampledMs === undefined || activeMs === undefined || peakBytes === undefined) return undefined;
-  return { sampledMs, activeMs, peakBytes, ...(fields['isShared'] === true ? { isShared: true } : {}) };
+  if (sampledMs === undefined || activeMs === undefined) return undefined;
+  return { sampledMs, activeMs, ...defined({ peakBytes }), ...(fields['isShared'] === true ? { isShared: true } : {}) };
 }
 
 /** Skips invalid samples. */

@@ -61,6 +61,8 @@ describe('the samples of a worker', () => {
 
   test('show an idle GPU as 0%, and a missing or invalid figure as unknown', () => {
     expect(ofPool(charged([1, sample(0, 0)]))).toEqual(['0%', '0 MiB']);
+    expect(ofPool(charged([1, sample(40, undefined), sample(60, undefined)]))).toEqual(['50%', 'unknown']);
+    expect(ofSteps(charged([1, sample(40, undefined, member(1))]))).toEqual([{ meanPercent: 40 }]);
     expect(ofPool(charged([1, sample(undefined, 2 ** 29)]))).toEqual(['unknown', '512 MiB']);
     expect(ofPool(charged([1, sample(101, -1, 7), null, { ms: 'x' }]))).toEqual(['unknown', 'unknown']);
     expect(ofPool(charged([1]))).toEqual(['unknown', 'unknown']);
