@@ -1,6 +1,6 @@
 // Runs nvidia-smi under a time limit, and reads from its output and exit code whether the GPUs work and how much they are
 // used.
-import { spawn } from 'node:child_process';
+import { spawn, type ChildProcess } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { defined } from '#core/base/defined.ts';
@@ -22,8 +22,26 @@ export interface CommandResult {
   readonly output: string;
 }
 
-/** Never waits for the process to die, because one that hangs in the driver cannot be killed. */
-export function runWithLimit(
+/** The processes that have outlived their time limit. One that hangs in the driver cannot be killed. */
+const hanging = new Set<ChildProcess>();
+const maxHanging = 3;
+
+/** Never rejects, and never waits for the process to die. `Missing` also means that it could not be started. */
+export async function runWithLimit(
+  command: readonly [string, ...string[]],
+  timeoutMs: number,
+  env: NodeJS.ProcessEnv,
+): Promise<CommandResult> {
+  if (hanging.size >= maxHanging) return { end: 'TimedOut', output: '' };
+  try {
+    return await run(command, timeoutMs, env);
+  } catch {
+    // Node throws some errors instead of emitting them, such as ENOMEM.
+    return { end: 'Missing', output: '' };
+  }
+}
+
+function run(
   [program, ...args]: readonly [string, ...string[]],
   timeoutMs: number,
   env: NodeJS.ProcessEnv,
@@ -31,14 +49,17 @@ export function runWithLimit(
   const { promise, resolve } = Promise.withResolvers<CommandResult>();
   const child = spawn(program, args, { env, stdio: ['ignore', 'pipe', 'pipe'] });
   let output = '';
+  // First, because a child has no streams after EMFILE, and an error without a listener would stop the worker.
+  child.on('error', () => resolve({ end: 'Missing', output }));
   for (const stream of [child.stdout, child.stderr]) stream.on('data', (chunk: Buffer) => (output += chunk.toString()));
   // An inline task may have blocked the event loop meanwhile. Then the exit is noticed before the immediate runs.
   const timer = setTimeout(() => setImmediate(() => resolve({ end: child.exitCode ?? 'TimedOut', output })), timeoutMs);
-  child.on('error', () => resolve({ end: 'Missing', output }));
   child.on('close', (code) => resolve({ end: code ?? 'Crashed', output }));
   return promise.finally(() => {
     clearTimeout(timer);
-    child.kill('SIGKILL');
+    if (!child.kill('SIGKILL')) return;
+    hanging.add(child);
+    child.on('exit', () => hanging.delete(child));
   });
 }
 
