@@ -85,7 +85,7 @@ export function followWorkload(
     worker,
     ...metadata.value,
     hasOtherUser: getsOtherUser({ ...merged.containers[0]?.securityContext }, { ...merged.securityContext }, policy),
-    changes: [secured, adapted, others, metadata, { changes: podChangesOf(own, pod) }].flatMap(
+    changes: [secured, adapted, others, metadata, { changes: podChangesOf(own, pod, worker) }].flatMap(
       ({ changes }) => changes,
     ),
   });
@@ -226,14 +226,24 @@ function resourcesOf({ resources: { limits = {}, requests = {} } = {} }: Contain
   };
 }
 
-function podChangesOf(own: WorkerPoolSpec, pod: FollowedPod['pod']): readonly string[] {
+function podChangesOf(own: WorkerPoolSpec, pod: FollowedPod['pod'], worker: Container): readonly string[] {
   const { terminationGracePeriodSeconds: graceSeconds = 0 } = pod;
   const isCutShort = graceSeconds * 1000 > (parseDurationMs(own.drainTimeout) ?? 0);
   return [
     isCutShort && `running tasks get spec.drainTimeout (${own.drainTimeout}) to finish, instead of ${graceSeconds}s`,
+    deviceChangeOf(own, worker),
     lacksToken(own, pod) &&
       'the pod gets no token for Kubernetes, because it names no ServiceAccount; set automountServiceAccountToken if tasks need one',
   ].filter((change) => change !== false);
+}
+
+/** An `accelerator` that only sets `check` gets the default of one `nvidia.com/gpu`, which is easy to miss. */
+function deviceChangeOf({ accelerator }: WorkerPoolSpec, worker: Container): string | false {
+  const [own, followed] = [accelerator, resourcesOf(worker).accelerator].map(
+    (each) => each && `${each.count} ${each.resource}`,
+  );
+  if (own === undefined || followed === undefined || own === followed) return false;
+  return `the worker gets spec.accelerator (${own}) instead of ${followed}; set its count and resource to keep those`;
 }
 
 export function lacksToken(own: WorkerPoolSpec, pod: FollowedPod['pod']): boolean {
