@@ -84,9 +84,11 @@ function applyPool(changes: object = {}): Promise<unknown> {
     { name: 'pytorch', mountPath: '/pytorch', readOnly: true, persistentVolumeClaim: { claimName: 'pytorch' } },
     { name: 'code', mountPath: '/app', configMap: { name: 'code' } },
   ];
+  // The cluster's GPUs are simulated, which doctor would report.
+  const accelerator = { ...pool.spec.accelerator, check: 'Skip' };
   return apply({
     ...pool,
-    spec: { ...pool.spec, celery: { ...pool.spec.celery, app: 'faults' }, volumes, ...changes },
+    spec: { ...pool.spec, celery: { ...pool.spec.celery, app: 'faults' }, accelerator, volumes, ...changes },
   });
 }
 
