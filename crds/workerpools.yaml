@@ -4558,7 +4558,7 @@ spec:
                     - since
                     - until
                 gpuFaults:
-                  description: Up to 20 pods whose GPUs do not work. While no worker reports, the last faults of the same release stay, except for lost GPUs.
+                  description: Up to 20 pods whose GPUs do not work. While no worker reports, the last faults of the same release stay, except for GpuLost and DriverUnresponsive.
                   maxItems: 20
                   type: array
                   items:

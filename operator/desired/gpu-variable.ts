@@ -3,6 +3,7 @@
 import { gpuVariable, type GpuSettings } from '#core/gpus/gpu-report.ts';
 import type { WorkerPoolSpec } from '#core/resources/worker-pool/worker-pool.ts';
 import type { Deployment } from '../observed/observed-objects.ts';
+import { releaseOfTemplate, templateHashOf } from '../observed/releases/release.ts';
 import type { DesiredDeployment } from './deployment.ts';
 import { isNvidia } from './devices.ts';
 
@@ -22,20 +23,23 @@ export function withGpuVariable(
   return { metadata, spec: { ...spec, template: { ...spec.template, spec: pod } } };
 }
 
-/** Running TypeScript pods that lack the variable get it with their next image, or with `accelerator.check`. */
+/** Running TypeScript pods that lack the variable get it with their next release or image, or with `accelerator.check`. */
 function keepsUncheckedPods(
-  { accelerator, runtime }: WorkerPoolSpec,
+  pool: WorkerPoolSpec,
   existing: Deployment | undefined,
   image: string | undefined,
 ): boolean {
-  if (runtime !== 'TypeScript' || accelerator?.check !== undefined) return false;
-  const worker = runningWorkerOf(existing);
+  if (pool.runtime !== 'TypeScript' || pool.accelerator?.check !== undefined) return false;
+  const worker = runningWorkerOf(existing, templateHashOf(pool));
   if (worker === undefined || worker.image !== image) return false;
   const { env = [], resources: { limits = {} } = {} } = worker;
   return Object.keys(limits).some(isNvidia) && env.every(({ name }) => name !== gpuVariable);
 }
 
-function runningWorkerOf(deployment: Deployment | undefined) {
-  const { replicas, template } = deployment?.spec ?? {};
-  return replicas === 0 ? undefined : template?.spec?.containers?.[0];
+/** Undefined if the Deployment has no pods, or those of another release. */
+function runningWorkerOf(deployment: Deployment | undefined, release: string) {
+  if (deployment === undefined) return undefined;
+  const { replicas, template } = deployment.spec ?? {};
+  const isOfRelease = [release, ''].includes(releaseOfTemplate(deployment, deployment));
+  return replicas === 0 || !isOfRelease ? undefined : template?.spec?.containers?.[0];
 }

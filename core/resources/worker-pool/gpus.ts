@@ -54,7 +54,7 @@ export const gpuFaultsSchema = z
   .exactOptional()
   .describe(
     'Up to 20 pods whose GPUs do not work. While no worker reports, the last faults of the same release stay, ' +
-      'except for lost GPUs.',
+      'except for GpuLost and DriverUnresponsive.',
   );
 
 export const gpuFiguresSchema = z.strictObject({

@@ -63,9 +63,9 @@ function factsOf({ spec, status = {} }: WorkerPool, pods: readonly GpuPod[], see
   const release = templateHashOf(spec);
   const isSameRelease = status.template?.hash === release;
   const isIdle = seen.leases !== undefined && pods.length === 0;
-  // A lost GPU was that of one pod, but the next pod will have the same image and settings.
+  // A lost GPU or a hanging driver was that of one node, but the next pod will have the same image and settings.
   const earlier = (isSameRelease ? (status.gpuFaults ?? []) : []).filter(
-    ({ reason }) => !isIdle || reason !== 'GpuLost',
+    ({ reason }) => !isIdle || (reason !== 'GpuLost' && reason !== 'DriverUnresponsive'),
   );
   const found = pods.flatMap((pod) => faultOf(pod, spec.accelerator?.check !== 'Require'));
   const faults = pods.length === 0 ? earlier : found.toSorted((one, other) => one.pod.localeCompare(other.pod));

@@ -30,7 +30,9 @@ const sharingLabels = ['nvidia.com/gpu.sharing-strategy', 'cloud.google.com/gke-
  * Whether other pods may use the same GPU, by time slicing or MPS. A container cannot always tell. NVIDIA's plugin names
  * such a device `GPU-…::1`, and GKE's `nvidia0/vgpu1`.
  */
-export function sharesGpus({ accelerator, nodeSelector = {} }: WorkerPoolSpec, pod: Pod): boolean {
+export function sharesGpus({ accelerator }: WorkerPoolSpec, pod: Pod): boolean {
+  // The pod's, because a pool with `workloadRef` may have it from its Deployment.
+  const { nodeSelector = {} } = pod.spec ?? {};
   const { resource, products = [] } = accelerator ?? {};
   return (
     resource?.endsWith('.shared') === true ||

@@ -19,18 +19,19 @@ interface Situation {
   /** Null: the pool has no pod. */
   readonly gpu?: object | null;
   readonly device?: object;
+  readonly nodeSelector?: object;
   readonly waiting?: number;
   /** That of the pod. Default: the pool's. */
   readonly release?: string;
   readonly status?: object;
 }
 
-function observe({ accelerator, gpu, device, waiting = 0, release, status }: Situation) {
+function observe({ accelerator, gpu, device, nodeSelector, waiting = 0, release, status }: Situation) {
   const spec = { concurrency: 4, accelerator: { ...nvidia, ...accelerator } } as WorkerPoolSpec;
   const allocatedResourcesStatus = [{ name: spec.accelerator?.resource, resources: device ? [device] : [] }];
   const pod = {
     metadata: { name: 'a', uid: 'a', annotations: { 'arpeggio.dev/release': release } },
-    spec: { nodeName: 'n' },
+    spec: { nodeName: 'n', nodeSelector },
     status: {
       conditions: [{ type: 'Ready', status: 'True' }],
       containerStatuses: [{ name: 'worker', allocatedResourcesStatus }],
@@ -63,6 +64,18 @@ test.each([
   ["a time slice of GKE's plugin", { gpu: verified, device: { resourceID: 'nvidia0/vgpu1' } }, 'Verified', 'Shared'],
   ['a shared resource', { gpu: verified, accelerator: { resource: 'nvidia.com/gpu.shared' } }, 'Verified', 'Shared'],
   ['a shared product', { gpu: verified, accelerator: { products: ['NVIDIA-L4-SHARED'] } }, 'Verified', 'Shared'],
+  [
+    'a node selector for time slicing that only the pod has, as from a followed Deployment',
+    { gpu: verified, nodeSelector: { 'cloud.google.com/gke-gpu-sharing-strategy': 'time-sharing' } },
+    'Verified',
+    'Shared',
+  ],
+  [
+    'no pod, after a driver that hung',
+    { gpu: null, status: earlierFault('DriverUnresponsive') },
+    'Unverified',
+    undefined,
+  ],
   ['no pod, after a missing driver', { gpu: null, status: earlierFault('DriverMissing') }, 'DriverMissing', undefined],
   ['no pod, after a lost GPU', { gpu: null, status: earlierFault('GpuLost') }, 'Unverified', undefined],
   [
@@ -101,9 +114,11 @@ describe('a pod whose GPU only the device plugin knows to be lost', () => {
   });
 });
 
-const running = (worker: object, replicas = 1) => ({
+const running = (worker: object, replicas = 1, release?: string) => ({
+  metadata: { annotations: { 'arpeggio.dev/first-release': release } },
   spec: { replicas, template: { spec: { containers: [worker] } } },
 });
+const typeScriptPool = { runtime: 'TypeScript', accelerator: nvidia } as WorkerPoolSpec;
 const oldWorker = { image: 'a:1', resources: { limits: { 'nvidia.com/gpu': '1' } } };
 
 test.each([
@@ -113,12 +128,14 @@ test.each([
   ['a pool whose check is off', { accelerator: { ...nvidia, check: 'Skip' } }, undefined, false],
   ['running TypeScript pods of an older operator', {}, running(oldWorker), false],
   ['the same with a new image', {}, running({ ...oldWorker, image: 'a:0' }), true],
+  ['the same with their release known', {}, running(oldWorker, 1, templateHashOf(typeScriptPool)), false],
+  ['the same with a new release, such as one that removes check: Skip', {}, running(oldWorker, 1, 'earlier'), true],
   ['the same at zero', {}, running(oldWorker, 0), true],
   ['the same with a check in the spec', { accelerator: { ...nvidia, check: 'Report' } }, running(oldWorker), true],
   ['pods that had no GPU so far', {}, running({ image: 'a:1' }), true],
   ['pods that have the variable', {}, running({ ...oldWorker, env: [{ name: 'ARPEGGIO_GPUS' }] }), true],
 ])('whether a worker is asked to check its GPUs, for %s', (_, spec, existing, isAsked) => {
-  const pool = { runtime: 'TypeScript', accelerator: nvidia, ...spec } as WorkerPoolSpec;
+  const pool = { ...typeScriptPool, ...spec } as WorkerPoolSpec;
   const desired = withGpuVariable(running({ image: 'a:1' }) as never, pool, existing as never);
   expect(JSON.stringify(desired).includes('ARPEGGIO_GPUS')).toBe(isAsked);
 });
