@@ -50,7 +50,7 @@ export class PoolDeployer {
   async apply(pool: WorkerPool, state: PoolState, seen: PoolObservation, replicas: number): Promise<DeployResult> {
     const release = state.guard.releaseToRestore;
     const isAllowed = (earlier: Deployment): boolean => !this.#isForbidden(pool, earlier);
-    await state.rollout.observe(pool, seen.deployment, release === undefined ? undefined : { release, isAllowed });
+    await state.rollout.observe(pool, seen.deployment, { release, isAllowed });
     const applied = await this.#applyTemplate(pool, state, seen, replicas);
     if (applied.ok) return { deployment: applied.value, ...defined({ problem: state.guard.problemOf(pool) }) };
     state.rollout.noteRefusal(applied.error, seen.deployment);

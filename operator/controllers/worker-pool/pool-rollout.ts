@@ -61,9 +61,10 @@ export interface RolloutTarget {
   readonly connectionVersion?: string;
 }
 
-/** The release whose template a pool must get back, because its own has failed tasks. */
-export interface RestoreRequest {
-  readonly release: string;
+/** Which earlier template a pool must get back, and which it may. */
+export interface RestoreRules {
+  /** Set if the pool's own release has failed tasks. */
+  readonly release: string | undefined;
   /** Whether the operator's policy still allows the pods of a ReplicaSet. */
   readonly isAllowed: (set: Deployment) => boolean;
 }
@@ -81,7 +82,7 @@ export class PoolRollout {
   #removesFirst = false;
   /** The last ReplicaSet whose pods worked. An idle pod may be gone before a reconcile sees it terminate. */
   #lastWorking: string | undefined;
-  #request: RestoreRequest | undefined;
+  #rules: RestoreRules = { release: undefined, isAllowed: () => false };
   #restoreProblem: ReleaseFacts['restoreProblem'];
 
   constructor(deps: Deps, annotator: PodAnnotator) {
@@ -98,7 +99,7 @@ export class PoolRollout {
 
   /** Call it if the Deployment could not be applied. */
   noteRefusal(problem: PoolProblem, deployment: Deployment | undefined): void {
-    const isRestoring = this.#request !== undefined && rolloutIn(deployment)?.isUndone !== true;
+    const isRestoring = this.#rules.release !== undefined && rolloutIn(deployment)?.isUndone !== true;
     if (isRestoring && isTemplateRefusal(problem)) this.#restoreProblem = 'Unavailable';
   }
 
@@ -110,14 +111,15 @@ export class PoolRollout {
   }
 
   /** Call it first in each reconcile. */
-  async observe(pool: WorkerPool, deployment: Deployment | undefined, request?: RestoreRequest): Promise<void> {
-    this.#request = request;
+  async observe(pool: WorkerPool, deployment: Deployment | undefined, rules: RestoreRules): Promise<void> {
+    this.#rules = rules;
     const pods = this.#podsOf(pool);
     this.#removesFirst = removesOldPodsFirst(pool, isUnderKueue(deployment, pods));
     this.#lastWorking = deployment && lastWorkingOf(deployment, pods, this.#lastWorking);
     const isNeeded = deployment !== undefined && this.#needsReplicaSets(deployment, pods);
     this.#sets = isNeeded ? await this.#reader.read(deployment, this.#deps.nowMs()) : undefined;
-    this.#restoreProblem = request && !this.#templateToRestore(deployment) ? 'Unavailable' : undefined;
+    const isWanted = rules.release !== undefined;
+    this.#restoreProblem = isWanted && !this.#templateToRestore(deployment) ? 'Unavailable' : undefined;
     if (this.#sets !== undefined) return;
     [this.#facts, this.#trouble] = [undefined, undefined];
     if (!isNeeded) this.#reader.forget();
@@ -140,16 +142,16 @@ export class PoolRollout {
       podFacts: seen.pods,
       removesFirst: this.#removesFirst,
       lastWorking: this.#lastWorking,
+      isAllowed: this.#rules.isAllowed,
       isConnectionOpen: isOpenToWorkers(seen.connection),
     };
     this.#facts = rolloutFactsOf(pool, { ...observed, ...target }, this.#deps.nowMs());
     const restartedAt = lastRestartOf(deployment);
     const next = this.#decide(deployment, releaseOf(pool, restartedAt, target), this.#facts);
-    const rollout = next && { ...next, ...defined({ restartedAt }) };
-    if (rollout?.step === 'Replacing' && rolloutIn(deployment)?.step === 'Refused') await this.#protectBusyPods(seen);
-    const previous =
-      this.#templateToRestore(deployment) ??
-      [sets.current, ...sets.earlier].find(({ metadata }) => metadata.name === rollout?.previous);
+    const rollout =
+      next && this.#mayRestore(setNamed(sets, next.previous)) ? { ...next, ...defined({ restartedAt }) } : undefined;
+    if (beginsToReplace(rolloutIn(deployment), rollout)) await this.#protectBusyPods(seen);
+    const previous = this.#templateToRestore(deployment) ?? setNamed(sets, rollout?.previous);
     await this.#alignRestart(deployment, restartedAt, previous);
     return (desired) => withQuotaRollout(desired, rollout, previous);
   }
@@ -175,8 +177,14 @@ export class PoolRollout {
     };
   }
 
+  /** The policy may have changed since a rollout began, which then starts over. */
+  #mayRestore(set: Deployment | undefined): boolean {
+    return set === undefined || this.#rules.isAllowed(set);
+  }
+
   #needsReplicaSets(deployment: Deployment, pods: readonly Pod[]): boolean {
-    if ((this.#request ?? rolloutIn(deployment)) !== undefined || mayShowEarlierErrors(deployment, pods)) return true;
+    if ((this.#rules.release ?? rolloutIn(deployment)) !== undefined || mayShowEarlierErrors(deployment, pods))
+      return true;
     const names = [this.#lastWorking, ...pods.filter((pod) => !isEndedPod(pod)).map(replicaSetOf)];
     return this.#removesFirst && new Set(names.filter((name) => name !== undefined)).size > 1;
   }
@@ -217,11 +225,11 @@ export class PoolRollout {
   /** The latest ReplicaSet of the release to restore. A paused Deployment would accept its template, and do nothing. */
   #templateToRestore(deployment: Deployment | undefined): Deployment | undefined {
     const sets = this.#sets;
-    const request = this.#request;
-    if (deployment === undefined || sets === undefined || request === undefined) return undefined;
+    const { release, isAllowed } = this.#rules;
+    if (deployment === undefined || sets === undefined || release === undefined) return undefined;
     if (deployment.spec?.paused === true && rolloutIn(deployment)?.isUndone !== true) return undefined;
-    const found = [sets.current, ...sets.earlier].find((set) => releaseOfTemplate(set, deployment) === request.release);
-    return found !== undefined && request.isAllowed(found) ? found : undefined;
+    const found = [sets.current, ...sets.earlier].find((set) => releaseOfTemplate(set, deployment) === release);
+    return found !== undefined && isAllowed(found) ? found : undefined;
   }
 
   /**
@@ -279,6 +287,14 @@ function lastWorkingOf({ spec, status }: Deployment, pods: readonly Pod[], known
   const ready = new Set(pods.filter((pod) => isLivePod(pod) && podFactsOf(pod).isReady).map(replicaSetOf));
   const isProven = known === undefined || (status?.availableReplicas ?? 0) > 0;
   return ready.size === 1 && isProven ? [...ready][0] : known;
+}
+
+function beginsToReplace(known: QuotaRollout | undefined, next: QuotaRollout | undefined): boolean {
+  return known?.step === 'Refused' && next?.step === 'Replacing';
+}
+
+function setNamed({ current, earlier }: ReplicaSets, name: string | undefined): Deployment | undefined {
+  return [current, ...earlier].find(({ metadata }) => metadata.name === name);
 }
 
 function replicaSetOf({ metadata }: Pod): string | undefined {

@@ -29,20 +29,23 @@ interface RolloutObservation {
   readonly isConnectionOpen: boolean;
   /** The name of the last ReplicaSet whose pods worked. */
   readonly lastWorking: string | undefined;
+  /** Whether the operator's policy still allows the pods of a ReplicaSet. Default: yes. */
+  readonly isAllowed?: (set: ReplicaSet) => boolean;
   readonly missingVolume?: TemplateFailure | undefined;
 }
 
 export function rolloutFactsOf(pool: WorkerPool, seen: RolloutObservation, nowMs: number): RolloutFacts {
-  const { sets, pods, podFacts, replicas, removesFirst, lastWorking } = seen;
+  const { sets, pods, podFacts, replicas, removesFirst, lastWorking, isAllowed = () => true } = seen;
   const live = pods.filter(isLivePod);
   const terminating = pods.filter((pod) => !isEndedPod(pod) && countedUntilMs(pod) > nowMs);
   const isCurrent = (pod: Pod): boolean => isOwnedBy(pod, sets.current);
   const names = new Set(live.filter(isCurrent).map(({ metadata }) => metadata.name));
   const refusal = refusalOf(sets.current);
   const working = [...live, ...terminating].filter((pod) => podFactsOf(pod).isReady);
+  const restorable = sets.earlier.filter(isAllowed);
   const previous =
-    sets.earlier.find((set) => working.some((pod) => isOwnedBy(pod, set))) ??
-    sets.earlier.find(({ metadata }) => metadata.name === lastWorking);
+    restorable.find((set) => working.some((pod) => isOwnedBy(pod, set))) ??
+    restorable.find(({ metadata }) => metadata.name === lastWorking);
   return {
     replicas,
     removesFirst,

@@ -135,3 +135,13 @@ test('a refused ReplicaSet is prompted until it counts its ready pod as availabl
   const later = [10, 15, 99].map((seconds) => advanceRollout(rollout, facts, seconds * 1_000));
   expect(later).toEqual([{ ...rollout, retry: 3 }, { ...rollout, retry: 4 }, rollout]);
 });
+
+test('a ReplicaSet that the policy no longer allows, such as one with root, is not restored', () => {
+  const pool = { metadata: { namespace: 'ml' }, spec: { runtime: 'Celery' } } as WorkerPool;
+  const sets = { current: { metadata: { name: 'gpu-2' } }, earlier: [{ metadata: { name: 'gpu-1' } }] };
+  const seen = { sets, pods: [], podFacts: [], replicas: 1, image: 'model:2', removesFirst: true };
+  const previousIf = (isAllowed: boolean) =>
+    rolloutFactsOf(pool, { ...seen, lastWorking: 'gpu-1', isConnectionOpen: true, isAllowed: () => isAllowed }, 0)
+      .previous;
+  expect([true, false].map(previousIf)).toEqual(['gpu-1', undefined]);
+});
