@@ -19,13 +19,37 @@ const wordPart = /'([^']*)'|"((?:\\[^]|[^"\\])*)"|\\(.)|([^'"\\]+)/g;
 
 export const assignment: RegExp = /^([A-Za-z_]\w*)=(.*)$/s;
 
+/** A few assignments can double a text again and again, and a variable can hold a command that runs itself. */
+const maxExpandedLength = 16_384;
+const maxNestedShells = 8;
+const maxCommands = 256;
+
+/** The variables of a script. Once it has expanded too much text, their values count as unknown. */
+class Scope extends Map<string, Variable> {
+  #expandedLength = 0;
+
+  expand(name: string): string | undefined {
+    this.#expandedLength += this.get(name)?.value?.length ?? 0;
+    return this.#expandedLength > maxExpandedLength ? undefined : printableValueOf(name, this);
+  }
+
+  /** Whether `$@` may still be replaced by these parameters. */
+  admits(parameters: readonly string[]): boolean {
+    if (this.#expandedLength <= maxExpandedLength) this.#expandedLength += parameters.join(' ').length;
+    return this.#expandedLength <= maxExpandedLength;
+  }
+}
+
+/** A script with too many commands stays whole. */
 export function simpleCommandsOf(words: readonly string[], variables: Variables): readonly (readonly string[])[] {
+  const scope = new Scope(variables);
   const expanded = words.map((word) =>
     word.replaceAll(/\$\$|\$\((\w+)\)/g, (all, name?: string) =>
-      name === undefined ? '$' : (printableValueOf(name, variables) ?? all),
+      name === undefined ? '$' : (scope.expand(name) ?? all),
     ),
   );
-  return splitShell(expanded, new Map(variables));
+  const commands = splitShell(expanded, scope, 0);
+  return commands.length > maxCommands ? [expanded] : commands;
 }
 
 /** A value that may be printed: it is known, and no credential. Of a Secret, only the worker's options are. */
@@ -39,9 +63,7 @@ export function printableValueOf(name: string, variables: Variables): string | u
   return value === undefined || isCredential(name, value) ? undefined : value;
 }
 
-type Scope = Map<string, Variable>;
-
-function splitShell(words: readonly string[], scope: Scope): readonly (readonly string[])[] {
+function splitShell(words: readonly string[], scope: Scope, depth: number): readonly (readonly string[])[] {
   const shell = words.findIndex((word) => /(^|\/)(ba|da|a|z)?sh$/.test(word));
   const flag = words.findIndex((word, at) => at > shell && /^-[a-z]*c[a-z]*$/.test(word));
   const script = words.slice(flag + 1).find((word) => !word.startsWith('-'));
@@ -49,9 +71,10 @@ function splitShell(words: readonly string[], scope: Scope): readonly (readonly 
   const runsFile = words.some(
     (word, at) => at > shell && at < flag && !/^[-+]/.test(word) && !/^[-+]\w*o$/i.test(words[at - 1] ?? ''),
   );
-  if (shell < 0 || flag < 0 || script === undefined || runsFile) return [words];
+  if (shell < 0 || flag < 0 || script === undefined || runsFile || depth >= maxNestedShells) return [words];
   const parameters = words.slice(words.indexOf(script) + 2);
-  return [words.slice(0, shell), ...splitScript(script, parameters, scope)].filter(({ length }) => length > 0);
+  const commands = splitScript(script, parameters, scope).flatMap((each) => splitShell(each, scope, depth + 1));
+  return [words.slice(0, shell), ...commands].filter(({ length }) => length > 0);
 }
 
 function splitScript(script: string, parameters: readonly string[], scope: Scope): readonly (readonly string[])[] {
@@ -60,12 +83,12 @@ function splitScript(script: string, parameters: readonly string[], scope: Scope
     const { end, word } = groups;
     if (end !== undefined) commands.push([]);
     if (word === undefined) continue;
-    const fields = /^"?\$@"?$/.test(word) ? parameters : expandWord(word, scope);
+    const fields = /^"?\$@"?$/.test(word) && scope.admits(parameters) ? parameters : expandWord(word, scope);
     const [, name, value] = assignment.exec(fields.join(' ')) ?? [];
     if (name !== undefined) scope.set(name, { value });
     commands.at(-1)?.push(...fields);
   }
-  return commands.flatMap((words) => splitShell(words, scope));
+  return commands;
 }
 
 /** The value of an unquoted variable may be several words, or none. */
@@ -76,7 +99,7 @@ function expandWord(word: string, scope: Scope): readonly string[] {
       (all, plain?: string, braced?: string, fallback?: string) => {
         const name = plain ?? braced ?? '';
         const isEmpty = !scope.has(name) || scope.get(name)?.value === '';
-        return (isEmpty ? fallback : undefined) ?? printableValueOf(name, scope) ?? all;
+        return (isEmpty ? fallback : undefined) ?? scope.expand(name) ?? all;
       },
     );
   const text = [...word.matchAll(wordPart)]

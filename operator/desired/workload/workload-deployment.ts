@@ -4,10 +4,7 @@ import { canonicalJson } from '#core/base/json-text.ts';
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
 import type { DeploymentInputs, DesiredDeployment } from '../deployment.ts';
 import { lacksToken, type FollowedPod } from './follow-workload.ts';
-import { workloadAnnotation, type Container, type PodSpec } from './workload-template.ts';
-
-/** The digest of the user's template. With it every change of that template, also a restart, replaces the pods. */
-const templateHashAnnotation = 'arpeggio.dev/workload-template';
+import { templateHashAnnotation, workloadAnnotation, type Container, type PodSpec } from './workload-template.ts';
 
 /** Returns what `build` returns for the pool, with the followed pod if there is one. */
 export function buildWithWorkload(

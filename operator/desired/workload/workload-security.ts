@@ -7,7 +7,7 @@ import type { Deployment } from '../../observed/observed-objects.ts';
 import type { Desired } from '../desired.ts';
 import { restrictedContainer } from '../pod-runtime.ts';
 import { defaultUid, rootGroup } from '../runtimes/celery.ts';
-import { workloadAnnotation, type Container, type PodSpec } from './workload-template.ts';
+import { templateHashAnnotation, type Container, type PodSpec } from './workload-template.ts';
 
 type PodContext = Desired<V1PodSecurityContext>;
 type ContainerContext = Desired<V1SecurityContext>;
@@ -38,19 +38,30 @@ export function findRefusedSetting(pod: PodSpec): string | undefined {
   return shared ?? (privileged && `the privileged container ${privileged.name}`);
 }
 
+/**
+ * The kinds of volume of the Pod Security level `restricted`, and NFS. The others name a file, a device or a driver of
+ * the node, or a disk that may belong to another namespace.
+ */
+const confinedVolume =
+  /^(configMap|csi|downwardAPI|emptyDir|ephemeral|image|nfs|persistentVolumeClaim|projected|secret)$/;
+
+type Volume = NonNullable<PodSpec['volumes']>[number];
+
 /** A `gitRepo` volume runs git on the node, as root. */
-export function allowedVolumes(
-  { volumes = [] }: PodSpec,
-  { allowsRootAndHostPath }: SecurityPolicy,
-): Changed<NonNullable<PodSpec['volumes']>> {
-  const lost = volumes.filter(({ hostPath, gitRepo }) => gitRepo ?? (!allowsRootAndHostPath && hostPath));
+function forbiddenKindOf(volume: Volume, { allowsRootAndHostPath }: SecurityPolicy): string | undefined {
+  return Object.keys(volume).find((kind) =>
+    allowsRootAndHostPath ? kind === 'gitRepo' : kind !== 'name' && !confinedVolume.test(kind),
+  );
+}
+
+export function allowedVolumes({ volumes = [] }: PodSpec, policy: SecurityPolicy): Changed<readonly Volume[]> {
   return {
-    value: volumes.filter((volume) => !lost.includes(volume)),
-    changes: lost.map(({ name, hostPath }) =>
-      hostPath === undefined
-        ? `the gitRepo volume ${name} is left out; clone the repository in an init container`
-        : `the hostPath volume ${name} is left out, because ${unlisted}`,
-    ),
+    value: volumes.filter((volume) => forbiddenKindOf(volume, policy) === undefined),
+    changes: volumes.flatMap((volume) => {
+      const kind = forbiddenKindOf(volume, policy);
+      const why = kind === 'gitRepo' ? '; clone the repository in an init container' : `, because ${unlisted}`;
+      return kind === undefined ? [] : [`the ${kind} volume ${volume.name} is left out${why}`];
+    }),
   };
 }
 
@@ -109,11 +120,12 @@ export function getsOtherUser(container: ContainerContext, pod: PodContext, poli
   return runAsUser === undefined ? runAsNonRoot !== true && !policy.namespaceChoosesUser : runAsUser === 0;
 }
 
-/** Whether a pool's own Deployment has root or a `hostPath` from a time when its namespace was listed. */
-export function hasLostPermission(own: Deployment | undefined, { allowsRootAndHostPath }: SecurityPolicy): boolean {
-  if (allowsRootAndHostPath || own?.metadata.annotations?.[workloadAnnotation] === undefined) return false;
-  const { securityContext, volumes = [] } = own.spec?.template?.spec as PodSpec;
-  return securityContext?.runAsNonRoot !== true || volumes.some(({ hostPath }) => hostPath !== undefined);
+/** Whether a pool's Deployment or ReplicaSet has root or a `hostPath` from a time when its namespace was listed. */
+export function hasLostPermission(own: Deployment | undefined, policy: SecurityPolicy): boolean {
+  const { metadata, spec } = { ...own?.spec?.template };
+  if (policy.allowsRootAndHostPath || metadata?.annotations?.[templateHashAnnotation] === undefined) return false;
+  const { securityContext, volumes = [] } = spec as PodSpec;
+  return securityContext?.runAsNonRoot !== true || volumes.some((each) => forbiddenKindOf(each, policy) !== undefined);
 }
 
 /** Removes the settings that lift the confinement of a container. */

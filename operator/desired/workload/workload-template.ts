@@ -25,31 +25,51 @@ export interface WorkloadTemplate {
  */
 export const workloadAnnotation = 'arpeggio.dev/workload';
 
+/** The digest of the user's template. With it every change of that template, also a restart, replaces the pods. */
+export const templateHashAnnotation = 'arpeggio.dev/workload-template';
+
 export function templateOfWorkload(deployment: Deployment): WorkloadTemplate {
   const { metadata: { labels = {}, annotations = {} } = {}, spec } = { ...deployment.spec?.template };
   const template = { metadata: { labels, annotations }, spec: spec as PodSpec };
-  return { name: deployment.metadata.name, hash: digestOf(canonicalJson(template)), ...template };
+  return { name: deployment.metadata.name, hash: hashOf(template), ...template };
 }
 
-/** The copy in a pool's own Deployment, if it is of the Deployment with this name. */
+function hashOf({ metadata, spec }: Pick<WorkloadTemplate, 'metadata' | 'spec'>): string {
+  return digestOf(canonicalJson({ metadata, spec }));
+}
+
+/** The copy in a pool's own Deployment, if it is of the Deployment with this name and nobody has edited it. */
 export function keptTemplateOf(own: Deployment | undefined, name: string): WorkloadTemplate | undefined {
   try {
     const kept = JSON.parse(own?.metadata.annotations?.[workloadAnnotation] ?? '') as WorkloadTemplate;
-    return kept.name === name && Array.isArray(kept.spec.containers) ? kept : undefined;
+    return kept.name === name && kept.hash === hashOf(kept) ? kept : undefined;
   } catch {
     return undefined;
   }
 }
 
-/** The operator reads no ConfigMap or Secret of the user's, so with `envFrom` any variable may have an unknown value. */
+/** Parsing takes more than linear time, during which the operator serves no other namespace. */
+export const maxParsedLength = 8_192;
+const maxVariables = 1_024;
+const maxValueLength = 1_024;
+
+/**
+ * The operator reads no ConfigMap or Secret of the user's, so with `envFrom` any variable may have an unknown value. A
+ * container that is too large to parse has no known command.
+ */
 export function commandsOf(container: Container): readonly CeleryCommand[] {
   const { command = [], args = [], env = [], envFrom = [] } = container;
+  const parsed = [command, args, container.livenessProbe, container.readinessProbe, container.startupProbe];
+  if (JSON.stringify(parsed).length > maxParsedLength || env.length > maxVariables) return [];
   const imported = envFrom.length === 0 ? [] : ([...command, ...args].join(' ').match(/(?<=\$\{)\w+/g) ?? []);
   return celeryCommandsOf(
     container,
     new Map([
       ...imported.map((name) => [name, { value: undefined }] as const),
-      ...env.map(({ name, value = '', valueFrom }) => [name, { value: valueFrom ? undefined : value }] as const),
+      ...env.map(
+        ({ name, value = '', valueFrom }) =>
+          [name, { value: valueFrom || value.length > maxValueLength ? undefined : value }] as const,
+      ),
     ]),
   );
 }

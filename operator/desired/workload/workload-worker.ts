@@ -4,7 +4,7 @@ import { defined } from '#core/base/defined.ts';
 import { celeryVariables } from '#core/resources/worker-pool/celery-worker.ts';
 import type { WorkerPoolSpec } from '#core/resources/worker-pool/worker-pool.ts';
 import type { Changed } from './workload-security.ts';
-import type { Container } from './workload-template.ts';
+import { maxParsedLength, type Container } from './workload-template.ts';
 
 /** Celery reads its options from variables too. These would contradict the pool, which has no option to override them. */
 const contradictingVariable =
@@ -23,7 +23,7 @@ export function adaptWorker(container: Container, own: WorkerPoolSpec): Changed<
   const { preStop, postStart } = { ...lifecycle };
   const probes = Object.entries(defined({ livenessProbe, readinessProbe }))
     .filter(([field]) => !(field in own))
-    .map(([field, probe]) => ({ field, probe, why: whyProbeFails(probe.exec?.command?.join(' ') ?? '') }));
+    .map(([field, probe]) => ({ field, probe, why: whyProbeFails(probe.exec?.command) }));
   const variables = (container.env ?? []).map((variable) => ({ variable, why: whyReplaced(variable.name, own) }));
   return {
     value: {
@@ -41,7 +41,8 @@ export function adaptWorker(container: Container, own: WorkerPoolSpec): Changed<
   };
 }
 
-function whyProbeFails(command: string): string | undefined {
+function whyProbeFails(words: readonly string[] = []): string | undefined {
+  const command = words.join(' ').slice(0, maxParsedLength);
   if (/celery.*\b(inspect|status|ping)\b/s.test(command))
     return 'it asks Celery through the broker, as celery inspect does; the pool restarts a hung worker itself';
   if (/\b(pgrep|pidof|ps)\b.*celery/s.test(command))

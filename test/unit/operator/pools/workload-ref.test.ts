@@ -10,7 +10,7 @@ import { buildDeployment } from '#operator/desired/deployment.ts';
 import { followWorkload } from '#operator/desired/workload/follow-workload.ts';
 import { buildWithWorkload } from '#operator/desired/workload/workload-deployment.ts';
 import { hasLostPermission } from '#operator/desired/workload/workload-security.ts';
-import { templateOfWorkload } from '#operator/desired/workload/workload-template.ts';
+import { commandsOf, keptTemplateOf, templateOfWorkload } from '#operator/desired/workload/workload-template.ts';
 import type { Deployment } from '#operator/observed/observed-objects.ts';
 import { templateHashOf } from '#operator/observed/releases/release.ts';
 
@@ -177,8 +177,27 @@ describe('the pod of a pool that follows a Deployment', () => {
     expect(JSON.stringify([pod.volumes, worker.volumeMounts])).not.toContain('node');
     expect(pod.automountServiceAccountToken).toBe(false);
     const unlisted = { allowsRootAndHostPath: false, namespaceChoosesUser: false };
-    expect([kept.desired, desired].map((each) => hasLostPermission(each, unlisted))).toEqual([true, false]);
+    const restored = { ...kept.desired, metadata: { name: 'pool' } };
+    expect([kept.desired, restored, desired].map((each) => hasLostPermission(each, unlisted))).toEqual([
+      true,
+      true,
+      false,
+    ]);
   });
+
+  test.each(['flexVolume', 'fc', 'iscsi', 'cephfs', 'rbd', 'awsElasticBlockStore'])(
+    'keeps a volume of the kind %s, which can reach past its namespace, only in a listed namespace',
+    (kind) => {
+      const volumes = [
+        { name: 'disk', [kind]: {} },
+        { name: 'share', nfs: {} },
+      ];
+      expect(built({ pod: { volumes }, config: listed }).pod.volumes).toEqual(expect.arrayContaining(volumes));
+      const { pod, changes } = built({ pod: { volumes } });
+      expect(pod.volumes?.filter(({ name }) => /disk|share/.test(name))).toEqual([volumes[1]]);
+      expect(changes).toContain(`the ${kind} volume disk is left out`);
+    },
+  );
 
   test.each<[string, Given]>([
     ['says that its image is not root', { container: { securityContext: { runAsNonRoot: true } } }],
@@ -233,6 +252,23 @@ test('any change of the followed template is a new release, also for a pool that
   expect(templateHashOf(next({}))).toBe(templateHashOf(pool.spec));
   expect(templateHashOf(next({ metadata: { annotations: { checksum: '2' } } }))).not.toBe(templateHashOf(pool.spec));
   expect(next({ container: { image: 'shop:2' } }).image).toBe('shop:2');
+});
+
+test("the copy of the template in the pool's Deployment counts only if nobody has edited it", () => {
+  const { desired } = built();
+  expect(keptTemplateOf(desired, 'shop')).toEqual(templateOfWorkload(objectsOf({}).deployment));
+  const edited = JSON.parse(JSON.stringify(desired).replaceAll('shop:1', 'other:1')) as Deployment;
+  expect(keptTemplateOf(edited, 'shop')).toBeUndefined();
+});
+
+test.each<[string, string, Record<string, string>, (string | undefined)[]]>([
+  ['doubles a variable 60 times', `A=ab; ${'A=$A$A; '.repeat(60)}celery -A shop beat`, {}, ['beat']],
+  ['runs itself', '$LOOP; celery -A shop beat', { LOOP: 'sh -c $LOOP' }, ['beat']],
+  ['has thousands of commands', 'a;'.repeat(4_000), {}, [undefined]],
+  ['is very long', 'a '.repeat(100_000), {}, []],
+])('the operator gets through a script that %s', (_what, script, variables, roles) => {
+  const env = Object.entries(variables).map(([name, value]) => ({ name, value }));
+  expect(commandsOf({ name: 'main', command: ['sh', '-c', script], env }).map(({ role }) => role)).toEqual(roles);
 });
 
 describe("a Deployment's command", () => {
