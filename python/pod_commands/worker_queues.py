@@ -41,6 +41,17 @@ def queue_fields(queue: dict[str, Any]) -> dict[str, Any]:
     return {'name': queue['alias'] if is_broadcast else queue['name'], 'isBroadcast': is_broadcast}
 
 
+def queues_by_node(replies: list[dict[str, Any]]) -> dict[str, list[dict[str, Any]]]:
+    """Workers without `-n` in one pod have the same name, and `celery inspect` would show only the last of them."""
+    nodes: dict[str, list[dict[str, Any]]] = {}
+    for reply in replies:
+        for node, queues in reply.items():
+            if isinstance(queues, list):
+                known = nodes.setdefault(node, [])
+                known.extend(fields for fields in map(queue_fields, queues) if fields not in known)
+    return nodes
+
+
 def describe(name: str) -> dict[str, Any]:
     from celery.app.utils import find_app
 
@@ -48,19 +59,15 @@ def describe(name: str) -> dict[str, Any]:
     with app.connection_for_read() as connection:
         try:
             connection.ensure_connection(max_retries=1)
-            replies = app.control.inspect(timeout=5, connection=connection).active_queues() or {}
+            replies = app.control.broadcast('active_queues', reply=True, timeout=5, connection=connection) or []
         except Exception:  # Some brokers have no remote control. The caller then relies on the worker's command.
-            replies = {}
+            replies = []
         broker = connection.as_uri()
     return {
         'broker': broker,
         'keyPrefix': (app.conf.broker_transport_options or {}).get('global_keyprefix') or '',
         'configured': [queue_fields(queue.as_dict(recurse=True)) for queue in app.amqp.queues.consume_from.values()],
-        'workers': {
-            node: [queue_fields(queue) for queue in queues]
-            for node, queues in replies.items()
-            if isinstance(queues, list)
-        },
+        'workers': queues_by_node(replies),
     }
 
 

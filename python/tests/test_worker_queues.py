@@ -2,7 +2,7 @@ import os
 
 import pytest
 
-from worker_queues import lacks_memory
+from worker_queues import lacks_memory, queues_by_node
 
 V2 = ('memory.max', 'memory.stat', 'anon')
 V1 = ('memory/memory.limit_in_bytes', 'memory/memory.stat', 'rss')
@@ -17,3 +17,9 @@ def test_the_app_is_loaded_only_if_a_second_copy_fits_the_container(tmp_path, fi
     (tmp_path / limit_file).write_text(f'{limit}\n')
     (tmp_path / usage_file).write_text(f'{label}_huge 0\n{label} {2**30}\n')
     assert lacks_memory('self', str(tmp_path)) is lacks
+
+
+def test_workers_that_share_a_name_are_reported_with_the_queues_of_all():
+    replies = [{'celery@pod': [{'name': name}, {'name': 'both'}]} for name in 'ab'] + [{'old@pod': {'error': 'no'}}]
+    found = {node: [queue['name'] for queue in queues] for node, queues in queues_by_node(replies).items()}
+    assert found == {'celery@pod': ['a', 'both', 'b']}

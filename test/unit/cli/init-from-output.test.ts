@@ -192,3 +192,23 @@ test.each([
   const { status, stdout } = spawnSync('bash', ['-c', `${kubectl}\n${command}`], { encoding: 'utf8' });
   expect([status, stdout.includes('--from-literal=broker=redis://redis ')]).toEqual([failures, failures === 0]);
 });
+
+test.each<[string, object, object[], string]>([
+  [
+    'in another container',
+    sh('celery -A shop beat'),
+    [{ name: 'mail', image: 'shop:1', ...sh('celery -A shop worker -Q mail') }],
+    'deployment/clock cannot be scaled to zero',
+  ],
+  [
+    'in its script',
+    sh('celery -A shop beat & celery -A shop worker -Q mail'),
+    [],
+    'deployment/clock cannot be scaled to zero',
+  ],
+  ['that a script starts', sh('/start-worker -B -Q mail'), [], 'Remove --beat from deployment/clock'],
+])('the steps do not stop a beat together with a worker %s that gets no pool', async (_where, beat, others, says) => {
+  const { text } = await convertedWith({ worker: ['worker'] }, deployment(), deployment(beat, { others }, 'clock'));
+  expect(text).not.toContain('scale deployment/clock');
+  expect(text).toContain(says);
+});

@@ -2,7 +2,12 @@ import { expect, test } from 'vitest';
 import { convertCommand } from '#cli/kubectl/init/from/convert-command.ts';
 import { findWorkers } from '#cli/kubectl/init/from/find-workers.ts';
 import { whyNotServed, type Pools } from '#cli/kubectl/init/from/queue-coverage.ts';
-import { parseProcessList, queuesOfWorker, type QueueReport } from '#cli/kubectl/init/from/running-workers.ts';
+import {
+  parseProcessList,
+  queuesOfWorker,
+  withoutSharedAnswers,
+  type QueueReport,
+} from '#cli/kubectl/init/from/running-workers.ts';
 import { sourceObjectsOf } from '#cli/kubectl/init/from/workload.ts';
 
 /** The output of the script that lists a container's processes. Each process is its words and its variables. */
@@ -91,6 +96,17 @@ test.each<[string, QueueReport | undefined, string[] | undefined]>([
   },
 );
 
+test('of two workers with the same name, each gets a pool for the queues of its own command', () => {
+  const commands = ['a', 'b', 'c -n c@%h'].map((options) => [`python -m celery -A shop worker -Q ${options}`] as const);
+  const { workers } = found(['supervisord'], ...commands);
+  const own = withoutSharedAnswers(report({ 'celery@pod-1': queues('a', 'b'), 'c@pod-1': queues('c', 'd') }), workers);
+  expect(workers.map((each) => queuesOfWorker(each, own)?.queues)).toEqual([
+    queues('a'),
+    queues('b'),
+    queues('c', 'd'),
+  ]);
+});
+
 const ready = { conditions: [{ type: 'Ready', status: 'True', observedGeneration: 2 }] };
 
 test.each<
@@ -104,6 +120,12 @@ test.each<
   ['the pool has another queue', { queue: { queueName: 'celery' } }, /create a TaskQueue/],
   ['the pool does not list it', { spec: { queues: ['other'] } }, /add it to the pool/],
   ['the pool has changed since it was ready', { pool: { metadata: { name: 'new', generation: 3 } } }, /not ready/],
+  [
+    'no pod has started since the queue was added to the pool',
+    { pool: { status: { ...ready, template: { state: 'Unverified' } } } },
+    /no pod with the current settings/,
+  ],
+  ['the followed Deployment has just changed', { pool: { status: { ...ready, observedGeneration: 1 } } }, /not ready/],
   ['the pool is paused', { spec: { paused: true } }, /pool new is paused/],
   ['the queue is paused', { queue: { paused: true } }, /TaskQueue mail is paused/],
   [

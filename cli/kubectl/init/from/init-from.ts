@@ -17,7 +17,7 @@ import { decision, noticesOfComments, remark, type Notice } from './notices.ts';
 import { draftPools, type DraftOptions, type PoolDraft } from './pool-draft.ts';
 import { readClusterSource, readFileSource, type Source } from './read-objects.ts';
 import { askForQueues, readRunningPods } from './running-containers.ts';
-import { queuesOfWorker } from './running-workers.ts';
+import { queuesOfWorker, withoutSharedAnswers } from './running-workers.ts';
 import { titleOf, workloadsOf } from './workload.ts';
 
 type Arguments = Pick<Invocation, 'words' | 'options'>;
@@ -71,7 +71,11 @@ export async function convertWorkload(call: Invocation, reference: string): Prom
   const drafts: PoolDraft[] = [];
   for (const draft of draftPools(processes, source.objects, given))
     drafts.push(
-      await inspected(call, given.queues === undefined ? await withRunningQueues(call, draft) : draft, given),
+      await inspected(
+        call,
+        given.queues === undefined ? await withRunningQueues(call, draft, processes.workers) : draft,
+        given,
+      ),
     );
   const failure = processes.workers.some(({ running }) => running === undefined) ? pod?.failure : undefined;
   const notices = [
@@ -107,13 +111,13 @@ async function connectionNotices(
   );
 }
 
-async function withRunningQueues(call: Invocation, draft: PoolDraft): Promise<PoolDraft> {
+async function withRunningQueues(call: Invocation, draft: PoolDraft, workers: readonly Process[]): Promise<PoolDraft> {
   const { worker, command, notices } = draft;
   if (worker.running === undefined) return draft;
   const report = await askForQueues(call, worker, command);
   if (!report.ok)
     return { ...draft, notices: [...notices, ...remark(`The worker was not asked for its queues: ${report.error}.`)] };
-  const all = queuesOfWorker(worker, report.value)?.queues;
+  const all = queuesOfWorker(worker, withoutSharedAnswers(report.value, workers))?.queues;
   const { hostname } = worker.running.container;
   const isOfPod = (name: string): boolean => name.includes(hostname);
   const ofPod = (all ?? []).map(({ name }) => name).filter(isOfPod);

@@ -38,13 +38,23 @@ export function whyNotServed(old: OldQueue, all: Pools): string | undefined {
   return `the queue ${old.name} is not served: ${reasons[0] ?? advice}`;
 }
 
-function whyNotWorking({ metadata, spec, status }: WorkerPool): string | undefined {
+function whyNotWorking(pool: WorkerPool): string | undefined {
+  const { metadata, spec, status: { template } = {} } = pool;
   if (spec.paused === true || (spec.autoscaling === undefined && spec.replicas === 0))
     return `the pool ${metadata.name} is paused, or has no replicas`;
-  const ready = status?.conditions?.find(({ type }) => type === 'Ready');
-  if (ready?.status !== 'True' || ready.observedGeneration !== metadata.generation)
+  if (!isReady(pool))
     return `the pool ${metadata.name} is not ready; kubectl arpeggio why pool/${metadata.name} says why`;
-  return undefined;
+  // A pool is also ready at zero, and while only pods from before its last change run, which may lack the queue.
+  return ['Unverified', 'Failed'].some((state) => state === template?.state)
+    ? `no pod with the current settings of the pool ${metadata.name} has started; wait for one, or set verifyTemplate: true if the pool is at zero`
+    : undefined;
+}
+
+/** A new template of a followed Deployment lowers `status.observedGeneration`, but not that of the conditions. */
+function isReady({ metadata: { generation }, status = {} }: WorkerPool): boolean {
+  const { conditions = [], observedGeneration = generation } = status;
+  const ready = conditions.find(({ type }) => type === 'Ready');
+  return ready?.status === 'True' && ready.observedGeneration === generation && observedGeneration === generation;
 }
 
 function whyOtherQueue({ on }: OldQueue, { metadata, spec }: TaskQueue, all: Pools): string | undefined {

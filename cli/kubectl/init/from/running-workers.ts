@@ -126,6 +126,12 @@ export function queuesOfWorker(
   return queues && { queues: queues.filter(({ name }) => !excludedQueues.includes(name)), isAnswer: false };
 }
 
+/** `workers` are those of one pod. The answers of those with the same name cannot be told apart, and are left out. */
+export function withoutSharedAnswers(report: QueueReport, workers: readonly Worker[]): QueueReport {
+  const isShared = (node: string): boolean => workers.filter((each) => isNodeOf(each, node)).length > 1;
+  return { ...report, workers: Object.fromEntries(Object.entries(report.workers).filter(([node]) => !isShared(node))) };
+}
+
 function isNodeOf({ running }: Worker, node: string): boolean {
   if (running === undefined) return false;
   const { hostname } = running.container;

@@ -1,5 +1,6 @@
 // Writes the steps that move the work from the old workers to their pools and back.
 import { plainLine } from '#core/base/plain-text.ts';
+import { celeryCommandsOf } from '#core/celery/command-line/celery-command.ts';
 import { beatLabel, poolLabel } from '#core/resources/worker-pool/worker-labels.ts';
 import { shellQuote } from '#core/why/suggested-commands.ts';
 import { scalerOf } from './convert-scaling.ts';
@@ -129,19 +130,30 @@ function scalingOf(old: Process, { objects, processes, drafts, beats }: Switch):
   const hasStayingBeat = processes.beats.some(
     (each) => each.workload === workload && ![...beats.values()].includes(each),
   );
-  const hasOtherWork = old.command.role === 'worker' && !processes.workers.includes(old);
+  const hasOtherWork = old.command.options.has('--beat') && !processes.workers.includes(old);
   if (hasOtherWork)
     return {
       stop: [`Remove --beat from ${title}, and wait for its rollout.`],
       start: [`Add --beat to ${title} again.`],
     };
-  if (workload.kind === 'DaemonSet' || hasStayingBeat || otherContainersOf(old, processes).staying.length > 0)
+  const hasStayingWorker = !drafts.some(({ worker }) => worker.workload === workload) && mayHaveWorker(old);
+  const hasServer = otherContainersOf(old, processes).staying.length > 0;
+  if (workload.kind === 'DaemonSet' || hasStayingBeat || hasStayingWorker || hasServer)
     return {
       stop: [`${title} cannot be scaled to zero. Remove from it what the pools replace, and wait for its rollout.`],
       start: [`Restore ${title}.`],
     };
   const isFollowed = drafts.some(({ worker, overrides }) => worker.workload === workload && overrides !== undefined);
   return replicaScalingOf(workload, objects, isFollowed);
+}
+
+/** Whether the pod of a beat may also run a worker. No step checks the queues of a workload that gets no pool. */
+function mayHaveWorker({ workload, container, variables }: Process): boolean {
+  return workload.spec.template.spec.containers.some(
+    (each) =>
+      (each !== container && each.image === container.image) ||
+      celeryCommandsOf(each, variables).some(({ role }) => role === 'worker'),
+  );
 }
 
 function replicaScalingOf(workload: Workload, objects: readonly SourceObject[], isFollowed: boolean): Scaling {
