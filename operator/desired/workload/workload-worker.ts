@@ -1,10 +1,11 @@
 // Removes from the worker container of a followed Deployment what cannot work in a WorkerPool, whose launcher names the
 // worker, connects it and stops it.
 import { defined } from '#core/base/defined.ts';
+import { hasWorkerName } from '#core/celery/command-line/worker-settings.ts';
 import { celeryVariables } from '#core/resources/worker-pool/celery-worker.ts';
 import type { WorkerPoolSpec } from '#core/resources/worker-pool/worker-pool.ts';
 import type { Changed } from './workload-security.ts';
-import { maxParsedLength, type Container } from './workload-template.ts';
+import { commandsOf, maxParsedLength, type Container } from './workload-template.ts';
 
 /** Celery reads its options from variables too. These would contradict the pool, which has no option to override them. */
 const contradictingVariable =
@@ -23,7 +24,7 @@ export function adaptWorker(container: Container, own: WorkerPoolSpec): Changed<
   const { preStop, postStart } = { ...lifecycle };
   const probes = Object.entries(defined({ livenessProbe, readinessProbe }))
     .filter(([field]) => !(field in own))
-    .map(([field, probe]) => ({ field, probe, why: whyProbeFails(probe.exec?.command) }));
+    .map(([field, probe]) => ({ field, probe, why: whyProbeFails(container, probe.exec?.command) }));
   const variables = (container.env ?? []).map((variable) => ({ variable, why: whyReplaced(variable.name, own) }));
   return {
     value: {
@@ -41,12 +42,14 @@ export function adaptWorker(container: Container, own: WorkerPoolSpec): Changed<
   };
 }
 
-function whyProbeFails(words: readonly string[] = []): string | undefined {
+function whyProbeFails(container: Container, words: readonly string[] = []): string | undefined {
   const command = words.join(' ').slice(0, maxParsedLength);
   if (/celery.*\b(inspect|status|ping)\b/s.test(command))
     return 'it asks Celery through the broker, as celery inspect does; the pool restarts a hung worker itself';
   if (/\b(pgrep|pidof|ps)\b.*celery/s.test(command))
     return "it looks for Celery's command line, which the pool replaces";
+  if (commandsOf(container).some((each) => hasWorkerName(command, each)))
+    return 'it has the name that --hostname gives the worker, and the pool names each worker celery@POD';
   return /\.pid\b/.test(command) ? 'the pool writes no pidfile' : undefined;
 }
 

@@ -120,6 +120,17 @@ describe('the pod of a pool that follows a Deployment', () => {
       /livenessProbe .*celery inspect/,
       '"ping"',
     ],
+    [
+      'a probe for a file that is named after the worker',
+      {
+        container: {
+          ...commandOf('celery -A shop worker -n mail@%h'),
+          readinessProbe: { exec: commandOf('test -f /tmp/mail.ready') },
+        },
+      },
+      /readinessProbe .*--hostname/,
+      'mail.ready',
+    ],
     ['a preStop hook', { container: { lifecycle: { preStop: { exec: commandOf('sleep 77') } } } }, /preStop/, '"77"'],
     [
       'a broker',
