@@ -58,6 +58,8 @@ export async function listRuns(call: Invocation, choice: Omit<RunQuery, 'namespa
 export async function findObject<T extends KubeObject>(call: Invocation, kind: Kind, name: string): Promise<T> {
   const { client, namespace } = call.cluster;
   const resource = kinds[kind];
+  // The API server would answer with the list.
+  if (name === '') throw new Unusable(`the name of the ${resource.kind} is missing`);
   if (name !== latest) {
     const found =
       (await readObject<T>(client, resource, { namespace, name })) ?? (await findCanvas<T>(call, kind, name));

@@ -141,10 +141,12 @@ const explainers: Readonly<Record<WorkflowReason, (input: ExplainInput) => Why>>
     command: `kubectl get workflowtemplates.arpeggio.dev -n ${metadata.namespace}`,
   }),
   WaitingForLimit: ({ message, workflow }) => ({ sentence: message, command: limitsCommand(workflow) }),
-  WaitingForRelease: ({ message, workflow: { metadata } }) => ({
-    sentence: message,
-    command: pluginCommand('why pool/', { ...metadata, name: /WorkerPool (\S+)/.exec(message)?.[1] ?? '' }),
-  }),
+  WaitingForRelease: (input) => {
+    const { message, workflow } = input;
+    const name = /WorkerPool (\S+)/.exec(message)?.[1];
+    if (name === undefined) return suggestDoctor(input);
+    return { sentence: message, command: pluginCommand('why pool/', { ...workflow.metadata, name }) };
+  },
   Skipped: ({ message, workflow: { metadata } }) => ({
     sentence: message,
     command: pluginCommand('resubmit', metadata),
