@@ -74,6 +74,10 @@ describe('rendering', () => {
     { set: 'payloads.maxResultBytes=67108865', says: "at '/payloads/maxResultBytes'" },
     { set: 'payloads.maxListBytes=1023', says: "at '/payloads/maxListBytes'" },
     { set: 'payloads.maxListBytes=1048575', says: 'set it to 1048576 (payloads.maxResultBytes) or more' },
+    {
+      set: 'rootAndHostPathNamespaces={ml},admissionPolicy.enabled=false',
+      says: 'rootAndHostPathNamespaces needs admissionPolicy.enabled',
+    },
     { set: 'redis.persistence.size=big', says: "at '/redis/persistence/size'" },
   ])('refuses $set', async ({ set, says }) => {
     const { code, stderr } = await tryCommand(program, ['template', 'arpeggio', chart, '--set', set]);

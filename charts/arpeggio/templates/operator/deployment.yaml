@@ -92,6 +92,9 @@ spec:
               value: {{ join "," . | quote }}
             {{- end }}
             {{- with .Values.rootAndHostPathNamespaces }}
+            {{- if not $.Values.admissionPolicy.enabled }}
+            {{- fail "rootAndHostPathNamespaces needs admissionPolicy.enabled, or every author of a WorkerPool could use the root user and the hostPath volumes of any Deployment there: enable the policy, or empty the list" }}
+            {{- end }}
             - name: ARPEGGIO_ROOT_AND_HOST_PATH_NAMESPACES
               value: {{ join "," . | quote }}
             {{- end }}
