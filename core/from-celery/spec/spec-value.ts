@@ -3,6 +3,7 @@
 import { isRawNumber, parseJson, type JsonText } from '#core/base/json-text.ts';
 import { limits } from '#core/base/limits.ts';
 import { strictJson } from '#core/base/python-json.ts';
+import { floatKey, floatTextOf } from '#core/resources/workflow/float.ts';
 import { namedResultKey } from '#core/resources/workflow/named-result.ts';
 
 const longInteger = /^-?\d{19,}$/;
@@ -42,18 +43,24 @@ function nearest(value: unknown, onLoss: OnLossyConversion | undefined): unknown
   if (isRawNumber(value)) return isRepresentable(value.rawJSON, onLoss) ? value : value.rawJSON;
   if (typeof value !== 'object' || value === null) return value;
   if (Array.isArray(value)) return value.map((item: unknown) => nearest(item, onLoss));
-  if (Object.hasOwn(value, namedResultKey))
-    onLoss?.(
-      'key',
-      `the key ${namedResultKey}, which refers to the result of a step in a YAML Workflow and is therefore ` +
-        `escaped as $${namedResultKey}`,
-    );
+  if (onLoss !== undefined) reportReservedKeys(value, onLoss);
   return Object.fromEntries(
     Object.entries(value).map(([key, item]) => [
       key === namedResultKey ? `$${key}` : key.toWellFormed(),
       nearest(item, onLoss),
     ]),
   );
+}
+
+function reportReservedKeys(value: object, onLoss: OnLossyConversion): void {
+  if (floatTextOf(value) !== undefined)
+    onLoss(floatKey, `an object whose only key is ${floatKey}, which a YAML Workflow passes to the task as a float`);
+  if (Object.hasOwn(value, namedResultKey))
+    onLoss(
+      'key',
+      `the key ${namedResultKey}, which refers to the result of a step in a YAML Workflow and is therefore ` +
+        `escaped as $${namedResultKey}`,
+    );
 }
 
 function isRepresentable(number: string, onLoss: OnLossyConversion | undefined): boolean {

@@ -275,6 +275,7 @@ describe('what has no counterpart', () => {
 
   test.each([
     { sent: '{"$result": "b"}', shown: { $$result: 'b' }, says: 'contain the key $result' },
+    { sent: '{"$float": 1}', shown: { $float: 1 }, says: 'whose only key is $float' },
     { sent: '[NaN]', shown: ['NaN'], says: 'contain NaN or Infinity' },
     { sent: '1180591620717411303424', shown: '1180591620717411303424', says: 'contain a number of more than 64 bits' },
     { sent: '{"b": 1, "a": 2}', shown: { b: 1, a: 2 }, says: 'a dictionary whose keys Kubernetes will sort' },
