@@ -1,4 +1,5 @@
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { Client } from 'pg';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { encodePastRunPart } from '#core/history/past-run.ts';
 import { PostgresHistory } from '#io/history/postgres/postgres-history.ts';
 import type { HistoryLocation } from '#io/history/redis/redis-history.ts';
@@ -47,6 +48,39 @@ describe('the history in PostgreSQL', () => {
     const first = await store.pageAfter(undefined, 1, { workflow: 'hourly' });
     const next = await store.pageAfter(first[0], 10, { workflow: 'hourly' });
     expect([first, next].map((page) => page.map(({ uid }) => uid))).toEqual([['2'], ['0']]);
+  });
+
+  test('finds the runs of a schedule, also those that have it only as a label', async () => {
+    const labels = { 'arpeggio.dev/cron-workflow': 'hourly' };
+    const fields = [
+      { labels },
+      { schedule: 'hourly' },
+      { schedule: 'hourly', template: 'hourly' },
+      { state: 'hourly' },
+    ];
+    await postgres.prepare();
+    await postgres.add(
+      fields.map((each, at) => {
+        const run = { namespaceUid: 'scheduled', uid: `${at}`, endedAtMs: 50 * day + at, details: '{}' };
+        return { ...run, summary: JSON.stringify({ uid: run.uid, workflow: 'a', ...each }) };
+      }),
+    );
+    const page = await postgres.of('scheduled').pageAfter(undefined, 10, { source: 'hourly' });
+    expect(page.map(({ uid }) => uid)).toEqual(['2', '1', '0']);
+  });
+
+  test('adds an index that a table of 0.8.0 lacks, and rebuilds one whose build was interrupted', async () => {
+    await postgres.prepare();
+    const client = new Client(server.url);
+    await client.connect();
+    onTestFinished(() => client.end());
+    const listed = "SELECT indexrelid::regclass::text FROM pg_index WHERE indrelid = 'arpeggio_past_runs'::regclass";
+    const validIndexes = async () => (await client.query(`${listed} AND indisvalid ORDER BY 1`)).rows as unknown[];
+    const ofNewTable = await validIndexes();
+    await client.query(`DROP INDEX arpeggio_past_runs_template;
+      UPDATE pg_index SET indisvalid = false WHERE indexrelid = 'arpeggio_past_runs_schedule'::regclass`);
+    await postgres.addIndexes();
+    expect(await validIndexes()).toEqual(ofNewTable);
   });
 
   test('drops the oldest runs, a few at a time', async () => {

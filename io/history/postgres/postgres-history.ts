@@ -3,8 +3,9 @@
 import type { Socket } from 'node:net';
 import { Pool, type PoolClient, type QueryResultRow } from 'pg';
 import { parseDetails, parseSummary } from '#core/history/past-run.ts';
+import { scheduleLabel } from '#core/schedules/scheduled-run.ts';
 import { watchSilence } from '../../silence-watch.ts';
-import { summaryTextOf, type HistoryStore, type PastRunKey } from '../history-store.ts';
+import { summaryTextOf, type HistoryStore, type PastRunKey, type RunHint } from '../history-store.ts';
 import { connectionStringOf, readMountedUrl, type SecretFiles } from './mounted-secret.ts';
 
 export interface ArchivedRunKey extends PastRunKey {
@@ -16,6 +17,19 @@ export interface CopiedRun extends ArchivedRunKey {
   readonly summary: string;
   readonly details: string;
 }
+
+/**
+ * The indexes of runs by template and by schedule. They are on expressions, so that the table keeps the columns that
+ * older releases write. Records of releases before 0.9.0 have the schedule only as a label.
+ */
+const sourceIndexes = [
+  { name: 'arpeggio_past_runs_template', keys: 'template' },
+  { name: 'arpeggio_past_runs_schedule', keys: `schedule|${scheduleLabel}` },
+].map(({ name, keys }) => {
+  const source = `left(substring(summary FROM '"(?:${keys})":"([^"]*)"'), 253)`;
+  const columns = `(namespace_uid, (${source}), ended_at_ms DESC, uid DESC) WHERE ${source} IS NOT NULL`;
+  return { name, source, definition: `${name} ON arpeggio_past_runs ${columns}` };
+});
 
 /** Summary and details are `text`, because `jsonb` rejects some characters that tasks may put into an error message. */
 const createTable = `
@@ -32,7 +46,12 @@ CREATE TABLE IF NOT EXISTS arpeggio_past_runs (
 CREATE INDEX IF NOT EXISTS arpeggio_past_runs_ended ON arpeggio_past_runs (namespace_uid, ended_at_ms DESC, uid DESC);
 CREATE INDEX IF NOT EXISTS arpeggio_past_runs_workflow
   ON arpeggio_past_runs (namespace_uid, workflow, ended_at_ms DESC, uid DESC);
-CREATE INDEX IF NOT EXISTS arpeggio_past_runs_age ON arpeggio_past_runs (ended_at_ms)`;
+CREATE INDEX IF NOT EXISTS arpeggio_past_runs_age ON arpeggio_past_runs (ended_at_ms);
+${sourceIndexes.map(({ definition }) => `CREATE INDEX IF NOT EXISTS ${definition}`).join(';\n')}`;
+
+const selectIndexState = `
+SELECT EXISTS (SELECT FROM pg_index WHERE indexrelid = to_regclass($1) AND indisvalid) AS is_valid,
+  EXISTS (SELECT FROM pg_stat_progress_create_index WHERE relid = to_regclass('arpeggio_past_runs')) AS is_building`;
 
 const insertRuns = `
 INSERT INTO arpeggio_past_runs (namespace_uid, uid, ended_at_ms, workflow, state, summary, details)
@@ -44,6 +63,10 @@ const selectPage = (condition: string): string => `
 SELECT uid, ended_at_ms, summary FROM arpeggio_past_runs
 WHERE namespace_uid = $1 AND (ended_at_ms, uid) < ($2::bigint, $3::text COLLATE "C")
   AND strpos(summary, $5) > 0 ${condition}
+ORDER BY ended_at_ms DESC, uid DESC LIMIT $4`;
+
+const selectPageOfSource = `
+${sourceIndexes.map(({ source }) => `(${selectPage(`AND ${source} = $6`)})`).join(' UNION ')}
 ORDER BY ended_at_ms DESC, uid DESC LIMIT $4`;
 
 const selectMissing = `
@@ -88,6 +111,20 @@ export class PostgresHistory {
     if (found?.name == null) await this.#openPool.query(createTable);
   }
 
+  /**
+   * Adds the indexes that a table of an older release lacks, without blocking writes. If that takes long, this rejects
+   * while PostgreSQL continues, and a later call adds the rest.
+   */
+  async addIndexes(): Promise<void> {
+    for (const { name, definition } of sourceIndexes) {
+      const [state] = await this.#rows<{ is_valid: boolean; is_building: boolean }>(selectIndexState, [name]);
+      if (state?.is_valid !== false || state.is_building) continue;
+      // An interrupted build leaves an invalid index.
+      await this.#openPool.query(`DROP INDEX CONCURRENTLY IF EXISTS ${name}`);
+      await this.#openPool.query(`CREATE INDEX CONCURRENTLY ${definition}`);
+    }
+  }
+
   /** Inserts or replaces runs. No run may occur twice in one call. */
   async add(runs: readonly CopiedRun[]): Promise<void> {
     if (runs.length === 0) return;
@@ -123,10 +160,8 @@ export class PostgresHistory {
   of(namespaceUid: string): HistoryStore {
     return {
       pageAfter: async (last, limit, hint = {}) => {
-        const { workflow } = hint;
         const before = [last === undefined ? endOfTime : last.endedAtMs, last?.uid ?? ''];
-        const text = selectPage(workflow === undefined ? '' : 'AND workflow = $6');
-        const named = workflow === undefined ? [] : [workflow];
+        const [text, ...named] = pageQueryOf(hint);
         const values = [namespaceUid, ...before, limit, summaryTextOf(hint), ...named];
         const rows = await this.#rows<{ uid: string; ended_at_ms: string; summary: string }>(text, values);
         return rows.flatMap(({ uid, ended_at_ms: ended, summary: text }) => {
@@ -171,6 +206,12 @@ export class PostgresHistory {
       throw error;
     }
   }
+}
+
+/** The statement that reads a page, and the value of its sixth parameter if it has one. */
+function pageQueryOf({ workflow, source }: RunHint): readonly [string, ...string[]] {
+  if (workflow !== undefined) return [selectPage('AND workflow = $6'), workflow];
+  return source === undefined ? [selectPage('')] : [selectPageOfSource, source];
 }
 
 /** Replaces `query_timeout`, which limits a query's total time. The pending query rejects. */
