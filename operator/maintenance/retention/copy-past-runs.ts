@@ -10,11 +10,12 @@ import { PostgresHistory, type ArchivedRunKey } from '#io/history/postgres/postg
 import { uncopiedName } from '#io/history/redis/history-keys.ts';
 import { readRunKeys, trimPastRuns, type HistoryLocation, type NewPastRun } from '#io/history/redis/redis-history.ts';
 import { forgetUncopied, parseUncopiedName, readCopyBacklog, readUncopied } from '#io/history/redis/uncopied-runs.ts';
+import type { CopyBacklog } from '#io/history/redis/uncopied-runs.ts';
 import { resultsLocationOf, type OpenConnection } from '../../connections/connection-state.ts';
 import type { ArchiveReading } from '../../reporting/history/history-monitor.ts';
 import type { Job, JobDeps, Work } from '../job.ts';
 
-type Postgres = Pick<PostgresHistory, 'prepare' | 'add' | 'selectMissing' | 'dropBefore' | 'close'>;
+type Postgres = Pick<PostgresHistory, 'prepare' | 'addIndexes' | 'add' | 'selectMissing' | 'dropBefore' | 'close'>;
 
 const COPY_INTERVAL_MS = 5_000;
 /** The interval while runs wait, so that the backlog of a busy namespace stays short. */
@@ -23,6 +24,9 @@ const COPY_BATCH_SIZE = 100;
 
 /** How often all runs of a Redis are looked up in the archive, in case single rows have disappeared. */
 const COMPARE_INTERVAL_MS = 600_000;
+
+/** How long the size of a backlog is remembered while its Redis is away. */
+const BACKLOG_MEMORY_MS = 86_400_000;
 
 /** How often old runs are deleted, and how many by one statement, so that each statement is quick. */
 const [DROP_INTERVAL_MS, DROP_BATCH_SIZE] = [3_600_000, 1_000];
@@ -48,10 +52,20 @@ interface Progress {
   latest: ArchivedRunKey | undefined;
 }
 
+/** The backlog that a pass left in a store. All connections to that store share the object. */
+interface SeenBacklog {
+  /** Set to 0 when the next pass has compared it. */
+  waiting: number;
+  readonly lost: number;
+  readonly atMs: number;
+}
+
 class Archiver {
   readonly #postgres: Postgres;
   readonly #deps: JobDeps;
   readonly #progress = new WeakMap<OpenConnection, Progress>();
+  /** By the name of each connection, because a Redis that restarts counts as another store. */
+  readonly #backlogs = new Map<string, SeenBacklog>();
   #loggedProblem: string | undefined;
   #droppedAtMs = 0;
 
@@ -62,22 +76,25 @@ class Archiver {
 
   /** Copies from one connection at a time, because they share the PostgreSQL. Returns the delay of the next pass. */
   async run(): Promise<number> {
-    const { connections, history } = this.#deps;
+    const { connections, history, nowMs } = this.#deps;
+    for (const [key, { atMs }] of this.#backlogs) if (nowMs() - atMs > BACKLOG_MEMORY_MS) this.#backlogs.delete(key);
     const ready = connections.listReady().filter(({ namespaceUid = '' }) => namespaceUid !== '');
     // Two connections of a namespace may refer to the same store.
-    const stores = [...new Map(ready.map((each) => [each.ref.namespace + resultsLocationOf(each), each])).values()];
+    const byStore = Map.groupBy(ready, storeKeyOf);
+    const stores = [...byStore.values()].flatMap((same) => same.at(-1) ?? []);
     const problem = await this.#checkArchive(stores).then(() => undefined, postgresProblemOf);
     const readings = new Map<string, ArchiveReading>();
     for (const connection of stores) {
       const { namespace } = connection.ref;
-      readings.set(namespace, sumOf(await this.#serve(connection, problem), readings.get(namespace)));
+      const keys = (byStore.get(storeKeyOf(connection)) ?? []).map(backlogKeyOf);
+      readings.set(namespace, sumOf(await this.#serve(connection, keys, problem), readings.get(namespace)));
     }
     history.monitor.recordArchive(readings);
     const firstProblem = problem ?? [...readings.values()].find((each) => each.problem !== undefined)?.problem;
     this.#logChange(firstProblem);
     if (problem === undefined) {
       await history.unwritten.flush((namespace, runs) => this.#addUnwritten(namespace, runs));
-      await this.#dropOld();
+      await this.#maintainTable();
     }
     const isBusy = firstProblem === undefined && [...readings.values()].some(({ waiting }) => waiting > 0);
     return isBusy ? BUSY_INTERVAL_MS : COPY_INTERVAL_MS;
@@ -94,25 +111,45 @@ class Archiver {
   }
 
   /** A row that PostgreSQL rejects stops only the runs of its own connection. */
-  async #serve(connection: OpenConnection, archiveProblem: string | undefined): Promise<ArchiveReading> {
+  async #serve(
+    connection: OpenConnection,
+    backlogKeys: readonly string[],
+    archiveProblem: string | undefined,
+  ): Promise<ArchiveReading> {
     const { results: client, settings, namespaceUid = '', ref } = connection;
     const location = { client, prefix: settings.resultKeyPrefix, namespaceUid };
     const { history, nowMs } = this.#deps;
     let problem = archiveProblem;
     try {
       const before = await readCopyBacklog(location);
+      this.#countVanished(ref.namespace, backlogKeys, before);
       problem ??= await this.#copy(connection, location, before.names).then(() => undefined, postgresProblemOf);
       if (before.names.length === 0) return { waiting: 0, lost: before.lost, problem };
       // Also keeps the keys from expiring, which would lose the waiting runs without counting them.
       const dropped = await trimPastRuns(location, history.limitsOf(ref.namespace), nowMs());
       history.monitor.recordDropped(ref.namespace, dropped);
       const { names, lost } = await readCopyBacklog(location);
+      const seen = { waiting: names.length, lost, atMs: nowMs() };
+      for (const key of backlogKeys) this.#backlogs.set(key, seen);
       return { waiting: names.length, lost, problem };
     } catch (error) {
       // An unreachable Redis is already reported in the conditions of its TaskQueues.
       if (!(error instanceof BrokerUnavailable)) throw error;
       return { waiting: 0, lost: 0, problem };
     }
+  }
+
+  /**
+   * Between two passes a backlog shrinks only by the runs that Redis counts as lost, unless Redis has lost its data.
+   * Runs that have ended since the last pass are not known, so the count is a lower bound.
+   */
+  #countVanished(namespace: string, keys: readonly string[], { names, lost }: CopyBacklog): void {
+    const last = keys.flatMap((key) => this.#backlogs.get(key) ?? []).find(({ waiting }) => waiting > 0);
+    if (last === undefined) return;
+    const counted = lost < last.lost ? lost : lost - last.lost;
+    const vanished = last.waiting - names.length - counted;
+    last.waiting = 0;
+    if (vanished > 0) this.#deps.history.monitor.recordVanished(namespace, vanished);
   }
 
   /** The oldest runs go first, because Redis drops those first. */
@@ -163,7 +200,7 @@ class Archiver {
     if (namespaceUid !== '') await this.#postgres.add(rows);
   }
 
-  async #dropOld(): Promise<void> {
+  async #maintainTable(): Promise<void> {
     const { nowMs, config, term, log } = this.#deps;
     if (nowMs() - this.#droppedAtMs <= DROP_INTERVAL_MS) return;
     // Set before the attempt, so that it also counts if it fails. A slow PostgreSQL would otherwise get the same work
@@ -175,6 +212,12 @@ class Archiver {
     } catch (error) {
       log.warn({ why: errorText(error) }, 'could not delete old runs from PostgreSQL; trying again in an hour');
     }
+    // Copying must not wait for the index of a large table.
+    this.#postgres.addIndexes().catch((error: unknown) => {
+      const message =
+        'PostgreSQL has not finished indexing past runs by template and schedule; trying again in an hour';
+      log.warn({ why: errorText(error) }, message);
+    });
   }
 
   #logChange(problem: string | undefined): void {
@@ -184,6 +227,14 @@ class Archiver {
     if (problem === undefined) log.info({}, 'copying the run history to PostgreSQL works again');
     else log.warn({ why: problem }, 'could not copy the run history to PostgreSQL; the records stay in Redis for now');
   }
+}
+
+function storeKeyOf(connection: OpenConnection): string {
+  return connection.ref.namespace + resultsLocationOf(connection);
+}
+
+function backlogKeyOf({ namespaceUid = '', ref }: OpenConnection): string {
+  return `${namespaceUid} ${ref.name}`;
 }
 
 function postgresProblemOf(error: unknown): string {

@@ -30,7 +30,7 @@ export interface HistoryMonitorDeps {
 export class HistoryMonitor {
   readonly #deps: HistoryMonitorDeps;
   #archive = new Map<string, ArchiveReading & { readonly failingSinceMs: number | undefined }>();
-  /** The lost runs that never reached Redis, which therefore has not counted them. */
+  /** The lost runs that Redis has not counted, because they never reached it or it lost its data. */
   readonly #unrecorded = new Map<string, { readonly runs: number; readonly atMs: number }>();
   #loggedAtMs = -Infinity;
 
@@ -57,10 +57,13 @@ export class HistoryMonitor {
     if (runs > 0) this.#report(namespace, runs, 'past runs were dropped from Redis before PostgreSQL had them');
   }
 
+  recordVanished(namespace: string, runs: number): void {
+    this.#remember(namespace, runs);
+    this.#report(namespace, runs, 'Redis has lost past runs before PostgreSQL had them');
+  }
+
   recordUnrecorded(namespace: string, runs: number): void {
-    const atMs = this.#deps.nowMs();
-    for (const [key, lost] of this.#unrecorded) if (this.#isOld(lost.atMs)) this.#unrecorded.delete(key);
-    this.#unrecorded.set(namespace, { runs: runs + (this.#unrecorded.get(namespace)?.runs ?? 0), atMs });
+    this.#remember(namespace, runs);
     this.#report(namespace, runs, 'runs have ended, but could not be recorded in the run history');
   }
 
@@ -80,6 +83,12 @@ export class HistoryMonitor {
       set('arpeggio_history_archive_up', { namespace }, Number(problem === undefined));
       set('arpeggio_history_archive_waiting_runs', { namespace }, waiting);
     }
+  }
+
+  #remember(namespace: string, runs: number): void {
+    const atMs = this.#deps.nowMs();
+    for (const [key, lost] of this.#unrecorded) if (this.#isOld(lost.atMs)) this.#unrecorded.delete(key);
+    this.#unrecorded.set(namespace, { runs: runs + (this.#unrecorded.get(namespace)?.runs ?? 0), atMs });
   }
 
   #isOld(atMs: number): boolean {

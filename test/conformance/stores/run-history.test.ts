@@ -11,6 +11,9 @@ import {
   type HistoryLocation,
 } from '#io/history/redis/redis-history.ts';
 import { forgetUncopied, readCopyBacklog } from '#io/history/redis/uncopied-runs.ts';
+import { copyTo } from '#operator/maintenance/retention/copy-past-runs.ts';
+import type { JobDeps } from '#operator/maintenance/job.ts';
+import { HistoryMonitor } from '#operator/reporting/history/history-monitor.ts';
 import { redisFixture } from '../../support/redis/fixture.ts';
 import { addToPlace, day, partsOf, runHistorySuite, uidsIn, type Ended } from './run-history-suite.ts';
 
@@ -126,5 +129,52 @@ describe('runs that wait in Redis for PostgreSQL', () => {
     await addToPlace(place('off'), runsOf(8), up);
     expect(await addToPlace(place('off'), runsOf(1, 8), { maxRuns: 3 })).toBe(0);
     expect(await uidsIn(redisHistoryStore(place('off')))).toHaveLength(3);
+  });
+});
+
+describe('the count of lost runs', () => {
+  /** Three runs wait for a PostgreSQL that is down. `pass` copies through a connection of the given name. */
+  async function backlogIn(namespaceUid: string) {
+    const [nowMs, done] = [() => 41 * day, () => Promise.resolve()];
+    const log = { warn: () => undefined, info: () => undefined } as unknown as JobDeps['log'];
+    const [monitor, state] = [new HistoryMonitor({ log, nowMs }), { isUp: false, ready: [] as object[] }];
+    const prepare = () => (state.isUp ? done() : Promise.reject(new Error('the database is down')));
+    const none = { selectMissing: () => Promise.resolve([]), dropBefore: () => Promise.resolve(0) };
+    const limits = { maxRuns: 3, maxAgeMs: 30 * day, archive: 'Down' } as const;
+    const work = copyTo({ ...none, prepare, addIndexes: done, add: done, close: done }, {
+      connections: { listReady: () => state.ready },
+      history: { monitor, limitsOf: () => limits, unwritten: { flush: done } },
+      config: { history: limits },
+      term: new AbortController().signal,
+      log,
+      nowMs,
+    } as unknown as JobDeps);
+    const add = (uid: string) => addToPlace(place(namespaceUid), { uid, endedAtMs: 40 * day }, limits);
+    for (const uid of ['a', 'b', 'c']) await add(uid);
+    const pass = async (resultsRunId: string, ...names: string[]) => {
+      const store = { results: redis.client(), resultsRunId, settings: { resultKeyPrefix: 'p:' }, namespaceUid };
+      state.ready = names.map((name) => ({ ...store, ref: { namespace: 'shop', name } }));
+      await work.run?.();
+      return monitor.healthOf('shop')?.lost;
+    };
+    return { add, pass, state };
+  }
+
+  test('includes the waiting runs of a Redis that restarts without its data', async () => {
+    const { add, pass } = await backlogIn('restarted');
+    expect(await pass('first', 'main')).toBe(0);
+    await pass('first');
+    await redis.client().del(await redis.client().keys('p:arp:past:restarted:*'));
+    await add('d');
+    expect([await pass('second', 'main'), await pass('second', 'main')]).toEqual([2, 2]);
+  });
+
+  test('has a displaced run once, and none that was copied through another connection', async () => {
+    const { add, pass, state } = await backlogIn('shared');
+    await pass('first', 'main', 'other');
+    await add('d');
+    expect(await pass('first', 'main', 'other')).toBe(1);
+    state.isUp = true;
+    expect([await pass('second', 'other'), await pass('second', 'main')]).toEqual([1, 1]);
   });
 });

@@ -8,6 +8,7 @@ const done = (): Promise<void> => Promise.resolve();
 async function dropsWith(dropBefore: () => Promise<number>): Promise<number> {
   const postgres = {
     prepare: done,
+    addIndexes: done,
     add: done,
     close: done,
     selectMissing: () => Promise.resolve([]),
