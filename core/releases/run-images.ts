@@ -72,9 +72,9 @@ export function imageLabelsByPath(graph: GraphElement, images: readonly RunImage
   return labels;
 }
 
-/** Says that a run has started on older pods, or that its steps in one pool ran on several releases. */
+/** Says that a run has used older pods than it waited for, or that its steps in one pool ran on several releases. */
 export function releaseWarnings(
-  { conditions = [] }: Pick<WorkflowStatus, 'conditions'>,
+  { conditions = [], releases = [] }: Pick<WorkflowStatus, 'conditions' | 'releases'>,
   images: readonly RunImage[] = [],
 ): readonly string[] {
   const mixed = mixedPoolsOf(images).map((ofPool) => {
@@ -82,5 +82,14 @@ export function releaseWarnings(
     return `steps ran on ${ofPool.length} releases of WorkerPool ${plainLine(ofPool[0]?.pool ?? '')}: ${labels}`;
   });
   const older = conditions.filter(({ type }) => type === olderReleaseCondition);
-  return [...older.map(({ message }) => plainLine(message)), ...mixed];
+  if (older.length > 0) return [...older.map(({ message }) => plainLine(message)), ...mixed];
+  // A release that is undone after the run has started leaves no condition, so only the images show the older code.
+  const replaced = images
+    .filter((ran) => releases.some(({ pool, replaces }) => pool === ran.pool && replaces.includes(ran.release)))
+    .map(
+      (ran) =>
+        `steps ran on an older release of WorkerPool ${plainLine(ran.pool)} than the run waited for: ` +
+        imageLabel(ran, images),
+    );
+  return [...replaced, ...mixed];
 }

@@ -41,3 +41,13 @@ test.for<[string, RanImage[], string[]]>([
     ),
   ).toEqual(warnings);
 });
+
+test('a run warns of steps on the release that its awaited one replaced, as after an undo', () => {
+  const since = '2027-01-01T00:00:00Z';
+  const releases = [{ pool: 'shop', release: '2', replaces: ['1'], olderPods: 0, since, progressAt: since }];
+  const warningsOn = (image: RanImage) => releaseWarnings({ releases }, [{ ...image, steps: [0] }]);
+  expect(warningsOn(ran('1'))).toEqual([
+    'steps ran on an older release of WorkerPool shop than the run waited for: shop:1',
+  ]);
+  expect([ran('2'), ran('3'), ran('1', 'gpu:1', 'gpu')].flatMap(warningsOn)).toEqual([]);
+});
