@@ -142,6 +142,12 @@ const slowPodStartMs = 120_000;
 function ttlComments(queue: Queue | undefined): readonly string[] {
   const ttlMs = queue?.arguments['x-message-ttl'];
   if (typeof ttlMs !== 'number' || ttlMs > slowPodStartMs) return [];
+  if (queue?.arguments['x-dead-letter-exchange'] !== undefined)
+    return [
+      `CHOOSE: RabbitMQ dead-letters a task that waits here for ${formatDuration(ttlMs)} (x-message-ttl). If this queue ` +
+        'only delays tasks, remove it from the pool. Otherwise raise that TTL, or give the pool ' +
+        'autoscaling.minReplicas: 1, because a pod may take longer to start.',
+    ];
   return [
     `CHOOSE: RabbitMQ drops a task that waits here for ${formatDuration(ttlMs)} (x-message-ttl), and a pod may take ` +
       'longer to start. Raise that TTL, or give the pool autoscaling.minReplicas: 1.',

@@ -240,6 +240,10 @@ describe('what init prints', () => {
       app: { queues: [queue('site', { arguments: { 'x-message-ttl': 2_000 } })] },
       says: 'RabbitMQ drops a task that waits here for 2s (x-message-ttl)',
     },
+    {
+      app: { queues: [queue('site', { arguments: { 'x-message-ttl': 2_000, 'x-dead-letter-exchange': 'due' } })] },
+      says: 'RabbitMQ dead-letters a task that waits here for 2s (x-message-ttl)',
+    },
     { app: { hasSchedule: true }, says: 'the app has a beat schedule' },
     { app: { gpuModules: ['torch'] }, says: 'the app imports torch' },
     { app: { broker: 'sqs' }, says: "the app's broker is sqs" },
