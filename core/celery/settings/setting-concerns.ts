@@ -55,7 +55,8 @@ const messages: Readonly<Record<Concern, (what: string) => string>> = {
   QueueArgumentsDiffer: (what) =>
     `the broker rejects the app's declaration of ${what}, so the workers use the existing queue, and the app's ` +
     `clients cannot publish to it: copy the app's arguments to queueArguments, maxPriority and queueType of ` +
-    'the TaskQueue, then delete the queue in the broker when it is empty; or change the app',
+    'the TaskQueue, then delete the queue in the broker when it is empty; or change the app' +
+    (/\((durable|auto_delete) is /.test(what) ? ', which is the only fix for durable and auto_delete' : ''),
   OptionRefused: (what) =>
     `the workers were started with the option ${what}, which conflicts with the pool: remove it from ` +
     'spec.celery.args, or remove its CELERY_WORKER_… variable from the image and the pool',
