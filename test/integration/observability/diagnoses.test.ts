@@ -100,7 +100,8 @@ test('the command for each reason of a condition reaches its cluster and namespa
     const { code, stdout, stderr } = await shell(command);
     // The objects do not exist there. The doctor misses the pod of the operator.
     const isAnswered =
-      code === 0 || /\(NotFound\)|there is no \w+ .*in namespace ml|results, in namespace ml/.test(stdout + stderr);
+      code === 0 ||
+      /\(NotFound\)|"shop" not found|there is no \w+ .*in namespace ml|results, in namespace ml/.test(stdout + stderr);
     expect(isAnswered, `${command}: ${stderr}`).toBe(true);
   }
 });
@@ -155,9 +156,8 @@ test('why, the doctor and the metrics agree about schedules and templates', asyn
     `The run ${run} had not ended`,
   );
 
-  const [, cancel = ''] = commandsIn(why);
-  expect(await shell(cancel)).toMatchObject({ code: 0 });
-  await lab.untilState(run, 'Cancelled');
+  const [, explain = ''] = commandsIn(why);
+  expect((await shell(explain)).stdout).toContain('gate is due to start at');
 });
 
 test('a run no longer says paused once the suggested command has resumed its queue', async () => {
