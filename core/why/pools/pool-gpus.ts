@@ -23,6 +23,23 @@ export const gpuRemedies: Readonly<Record<GpuFaultReason, string>> = {
   GpuLost: 'Delete the pod, which first finishes its running tasks, and check the node for Xid errors',
 };
 
+/** Errors that have a known cause on the node, for which the remedy of their reason would mislead. */
+const remediesOfErrors: readonly (readonly [RegExp, string])[] = [
+  [
+    /^CUDA returned .*\(802\)$/,
+    'Check that nvidia-fabricmanager runs on the node and has the version of the driver, as GPUs with NVSwitch need',
+  ],
+  [
+    /^nvmlInit_v2 returned .*\(999\)$/,
+    'Delete the pod, which first finishes its running tasks. If nvidia-smi works on the node, the container has ' +
+      'lost access to its devices, as after systemctl daemon-reload',
+  ],
+];
+
+function remedyOf({ reason, error }: GpuFault): string {
+  return remediesOfErrors.find(([pattern]) => pattern.test(error))?.[1] ?? gpuRemedies[reason];
+}
+
 /** Describes the first fault in full. */
 export function describeGpuFaults([first, ...others]: readonly GpuFault[]): string {
   if (first === undefined) return '';
@@ -33,7 +50,7 @@ export function describeGpuFaults([first, ...others]: readonly GpuFault[]): stri
     : 'Such a pod takes no tasks';
   const names = others.map((each) => `${each.pod} on ${each.node}`).join(', ');
   const more = others.length === 0 ? '' : `. The GPUs of ${pluralize(others.length, 'more pod')} fail too: ${names}`;
-  return `${what} in pod ${pod} on node ${node}: ${error}. ${gpuRemedies[reason]}. ${effect}${more}`;
+  return `${what} in pod ${pod} on node ${node}: ${error}. ${remedyOf(first)}. ${effect}${more}`;
 }
 
 /** The command for a message of `describeGpuFaults`. */

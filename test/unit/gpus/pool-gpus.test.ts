@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { parseGpuReport } from '#core/gpus/gpu-report.ts';
 import type { WorkerPool, WorkerPoolSpec } from '#core/resources/worker-pool/worker-pool.ts';
 import { planRemoval } from '#core/scaling/plan-removal.ts';
+import { describeGpuFaults } from '#core/why/pools/pool-gpus.ts';
 import { judgeGpusUsable } from '#operator/conditions/gpus-usable.ts';
 import { withGpus } from '#operator/controllers/worker-pool/pool-gpus.ts';
 import type { PoolObservation } from '#operator/controllers/worker-pool/pool-observation.ts';
@@ -87,6 +88,15 @@ test.each([
 ])('with %s, GpusUsable and the use say what is known', (_, situation, reason, unknownBecause) => {
   const gpus = observe(situation).gpus!;
   expect([judgeGpusUsable(gpus).reason, gpus.unknownBecause]).toEqual([reason, unknownBecause]);
+});
+
+test.each([
+  ['DriverFailed', 'CUDA returned CUDA_ERROR_SYSTEM_NOT_READY (802)', 'nvidia-fabricmanager'],
+  ['DriverFailed', 'CUDA returned CUDA_ERROR_SYSTEM_DRIVER_MISMATCH (803)', 'LD_LIBRARY_PATH'],
+  ['GpuLost', 'nvmlInit_v2 returned Unknown Error (999)', 'systemctl daemon-reload'],
+  ['GpuLost', 'nvmlDeviceGetHandleByIndex_v2 returned Unknown Error (999)', 'Xid errors'],
+] as const)('the remedy for %s with "%s" names %s', (reason, error, remedy) => {
+  expect(describeGpuFaults([{ pod: 'a', node: 'n', reason, error, takesTasks: true }])).toContain(remedy);
 });
 
 test('a pool whose check is off has no verdict', () => {
