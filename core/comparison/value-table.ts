@@ -64,8 +64,8 @@ export function buildValueTable(entries: readonly ComparedValues[], inputName: s
     return { name, side, isNumeric, key };
   };
   const columns = [
-    ...inputKeys.slice(0, maxColumnsOfSide).map((key) => column('Input', key, inputName)),
-    ...resultKeys.slice(0, maxColumnsOfSide).map((key) => column('Result', key, 'result')),
+    ...shownKeysOf(inputKeys).map((key) => column('Input', key, inputName)),
+    ...shownKeysOf(resultKeys).map((key) => column('Result', key, 'result')),
   ];
   return {
     columns: columns.map(({ name, side, isNumeric }) => ({ name, side, isNumeric })),
@@ -76,6 +76,14 @@ export function buildValueTable(entries: readonly ComparedValues[], inputName: s
     })),
     omittedColumns: inputKeys.length + resultKeys.length - columns.length,
   };
+}
+
+/** Of too many fields, the most deeply nested are left out, so that details do not displace a result's main metric. */
+function shownKeysOf(keys: readonly string[]): readonly string[] {
+  const byDepth = keys.map((key) => ({ key, depth: key.split('.').length }));
+  byDepth.sort((one, other) => one.depth - other.depth);
+  const shown = new Set(byDepth.slice(0, maxColumnsOfSide).map(({ key }) => key));
+  return keys.filter((key) => shown.has(key));
 }
 
 function joinKeys(outer: string, inner: string): string {

@@ -35,6 +35,12 @@ test('a table with too many fields counts those that it leaves out', () => {
   expect(tableOf(['1', wide])).toMatchObject({ omittedColumns: 6, columns: { length: 25 } });
 });
 
+test('a table with too many fields leaves out nested ones before a metric at the top of a result', () => {
+  const folds = Object.fromEntries(Array.from({ length: 30 }, (_, at) => [`f${at}`, at]));
+  const { columns, omittedColumns } = tableOf(['1', JSON.stringify({ folds, accuracy: 0.9 })]);
+  expect([columns[1]?.name, columns.at(-1)?.name, omittedColumns]).toEqual(['folds.f0', 'accuracy', 7]);
+});
+
 test.each([
   { isDescending: true, want: '2,0,4,1,3' },
   { isDescending: false, want: '4,0,2,1,3' },
