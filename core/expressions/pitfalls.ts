@@ -54,7 +54,8 @@ function isFraction({ op, args }: SyntaxNode): boolean {
 /** Whether the author's intent is clear: the value is certainly a double, or int(…) marks it as an integer. */
 function isDouble(node: SyntaxNode): boolean {
   if (node.op === 'value') return typeof node.args === 'number';
-  if (['+', '-', '*', '/', '-_'].includes(node.op)) return childNodesOf(node).some(isDouble);
+  // A template's parameter is replaced by dyn(VALUE).
+  if (['+', '-', '*', '/', '-_'].includes(node.op) || isCallOf(node, 'dyn')) return childNodesOf(node).some(isDouble);
   return isCallOf(node, 'double') || isCallOf(node, 'int');
 }
 

@@ -16,7 +16,7 @@ import {
 import type { WorkflowSpec } from '../workflow/workflow.ts';
 import { fillParameters, type ParameterUse } from './fill-parameters.ts';
 import { parameterFields } from './parameter-fields.ts';
-import { problemOfValue, typeDescriptions, unknownParameter, type Parameter } from './parameters.ts';
+import { problemOfValue, storedValueOf, typeDescriptions, unknownParameter, type Parameter } from './parameters.ts';
 import { parseOutline } from './parse-outline.ts';
 import { perRunKeys, parameterSchema, parametersSchema } from './workflow-template.ts';
 
@@ -142,7 +142,7 @@ function declaredValueOf(parameter: Parameter | undefined): unknown {
 }
 
 export function sampleOf(parameter: Parameter, { field = '', isInCondition }: ParameterUse): unknown {
-  if (isInCondition === true) return declaredValueOf(parameter) ?? null;
+  if (isInCondition === true) return storedValueOf(parameter, declaredValueOf(parameter)) ?? null;
   // Only an item of a map with `unpack` must have a particular type, namely a list.
   const { sample = parameter.type === 'array' ? [] : null } = parameterFields.get(field) ?? {};
   return declaredValueOf(parameter) ?? sample;

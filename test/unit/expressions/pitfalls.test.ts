@@ -39,6 +39,7 @@ describe('what is sound and hardly meant', () => {
 
   test.each([
     ['result.failed / result.total < 0.05', 'write double(result.failed) / result.total'],
+    ['dyn(1) / 2 < 1', 'is an integer division'],
     ['result.list.exists(x, x / 2 > 1)', 'write double(x) / 2'],
     ['result.x == 0.3', 'compare with a range'],
     ['result.list.length > 0', 'size(result.list)'],
@@ -50,6 +51,7 @@ describe('what is sound and hardly meant', () => {
   test.each([
     'double(result.failed) / result.total < 0.05',
     'result.a / 2.0 < 1',
+    'dyn(1.0) / 2 < 1',
     'int(result.a / 2) == 1',
     'result.a * 100 >= 90',
     'result.a == 1.0',

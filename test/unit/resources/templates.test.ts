@@ -172,3 +172,9 @@ describe('a Workflow made from a template', () => {
     expect(said(resolve(template, { v: 1 }, own))).toContain('cannot be combined with template');
   });
 });
+
+test('the sample of a template has a float in a condition that reads a float parameter with a whole default', () => {
+  const parameters = [{ name: 'share', type: 'float', default: 1 }];
+  const parsed = parseTemplate({ parameters, chain: [{ task: 'a', when: 'parameters.share / 2 > 0.1' }] });
+  expect(JSON.stringify(parsed.ok && parsed.value.sample)).toContain('dyn(1.0) / 2');
+});
