@@ -50,6 +50,7 @@ export async function refreshRun(call: Invocation, run: Workflow): Promise<Workf
     return found;
   }
   const found = await readObject<Workflow & KubeObject>(call.cluster.client, resources.workflows, { namespace, name });
-  if (found?.metadata.uid !== uid) throw new Unusable(`Workflow ${name} was deleted`);
+  if (found?.metadata.uid !== uid)
+    throw new Unusable(`Workflow ${name} was deleted; kubectl get pastworkflows -n ${namespace} shows how it ended`);
   return found;
 }
