@@ -106,11 +106,29 @@ export class ReleaseGate {
   /** Adds to the status of a run how its wait ended, or that it is held. */
   withRelease(workflow: Workflow, status: WorkflowStatus): WorkflowStatus {
     const { awaited = [], older } = this.#passed.get(workflow) ?? {};
-    if (awaited.length === 0) return withHold(workflow, status, this.#holdOf(workflow));
+    if (awaited.length > 0) return this.#withOlder({ ...status, releases: awaited }, older);
+    const late = this.#undoneAfterStart(workflow, status);
+    return withHold(workflow, late === undefined ? status : this.#withOlder(status, late), this.#holdOf(workflow));
+  }
+
+  #withOlder(status: WorkflowStatus, older: ReleaseVerdict['older']): WorkflowStatus {
     const lastTransitionTime = secondsTimeOf(this.#deps.nowMs());
     const added = older && { type: olderReleaseCondition, status: 'True' as const, ...older, lastTransitionTime };
     const conditions = (status.conditions ?? []).filter(({ type }) => type !== olderReleaseCondition);
-    return { ...status, releases: awaited, conditions: added === undefined ? conditions : [...conditions, added] };
+    return { ...status, conditions: added === undefined ? conditions : [...conditions, added] };
+  }
+
+  /**
+   * A release may fail or be undone after the run has started, and restored pods then take its tasks. A run with
+   * `Required` is held instead, so it is affected only if the tasks that it had already queued end it.
+   */
+  #undoneAfterStart(workflow: Workflow, { state = '', conditions = [] }: WorkflowStatus): ReleaseVerdict['older'] {
+    const releases = releasesOfLiveRun(workflow);
+    if (releases === undefined) return undefined;
+    const isHeld = policyOf(workflow) === 'Required' && !['Succeeded', 'Failed'].includes(state);
+    if (isHeld || conditions.some(({ type }) => type === olderReleaseCondition)) return undefined;
+    const { older } = this.#judge(workflow, releases, 'Preferred');
+    return older?.reason === 'ReleaseStalled' ? undefined : older;
   }
 
   #judge({ metadata }: Workflow, releases: ReleaseVerdict['awaited'], policy: WaitForRelease): ReleaseVerdict {
@@ -152,6 +170,10 @@ export class ReleaseGate {
     );
     return Promise.all(pools.map((pool) => withCurrentWorkload(pool, this.#deps)));
   }
+}
+
+function releasesOfLiveRun({ status = {} }: Workflow): WorkflowStatus['releases'] {
+  return status.finishedAt === undefined ? status.releases : undefined;
 }
 
 export function policyOf(workflow: Workflow): WaitForRelease {

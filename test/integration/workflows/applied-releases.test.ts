@@ -163,6 +163,25 @@ test('a run that requires its release sends no more tasks while that is undone',
   await lab.untilState('held', 'Succeeded');
 });
 
+test('a run whose release is undone after its start says that it may have used older code', async () => {
+  await rolledOut();
+  await changePool({ image: 'shop:6', ...stuck });
+  const policies = ['Preferred', 'Required'].map((policy) => [`late-${policy.toLowerCase()}`, policy] as const);
+  for (const [name, waitForRelease] of policies) {
+    await kubectl('create -f -', objectOf('Workflow', name, { task: 'gate', args: [name], waitForRelease }));
+    await lab.untilState(name, 'WaitingForRelease');
+  }
+  await changePool(unstuck);
+  for (const [name] of policies) await lab.untilCalled(name);
+  await changePool({ image: 'shop:5' });
+  await lab.untilState('late-required', 'WaitingForRelease');
+  for (const [name] of policies) {
+    lab.open(name);
+    expect(olderRelease(await lab.untilState(name, 'Succeeded'))).toMatchObject({ reason: 'ReleaseUndone' });
+    await lab.untilEvents(name, ['Warning ReleaseUndone']);
+  }
+});
+
 test('a canvas from a client waits only if it asks for that', async ({ onTestFinished }) => {
   await lab.space.create('TaskQueue', 'workflows', { canvases: { workflowAfter: '1h' } });
   await rolledOut();
