@@ -9,7 +9,7 @@ export interface ValueColumn {
   /** The keys that lead to the field, joined by dots. Unique in the table. */
   readonly name: string;
   readonly side: 'Input' | 'Result';
-  /** Whether every known cell is a number. */
+  /** Whether every known cell is a number or null. */
   readonly isNumeric: boolean;
 }
 
@@ -91,7 +91,7 @@ function joinKeys(outer: string, inner: string): string {
 }
 
 function isNumberText(text: string): boolean {
-  return /^(-?(\d+(\.\d+)?([eE][-+]?\d+)?|Infinity)|NaN)$/.test(text);
+  return /^(-?(\d+(\.\d+)?([eE][-+]?\d+)?|Infinity)|NaN|null)$/.test(text);
 }
 
 /** The text of each small field, by its keys. A value without fields has the empty key. */
@@ -105,12 +105,12 @@ function fieldsOf(whole: unknown): ReadonlyMap<string, string> {
     else if (depth < maxDepth && !isLongList(value))
       for (const [inner, item] of Object.entries(value)) add(item, joinKeys(key, inner), depth + 1);
   };
-  add(whole, '', 0);
+  add(whole ?? undefined, '', 0);
   return fields;
 }
 
 function isAbsent(value: unknown): boolean {
-  return value === undefined || value === null || isOmitted(value);
+  return value === undefined || isOmitted(value);
 }
 
 function isLongList(value: object): boolean {
@@ -121,14 +121,14 @@ function cellOf(value: unknown): string {
   return shorten(typeof value === 'string' ? value : stringifyJson(value), maxCellLength);
 }
 
-/** Sorts by one column. Rows without a value or with NaN come last in both directions, and equal rows keep their order. */
+/** Sorts by one column. Rows without a value, or with null or NaN, come last in both directions, and equal rows keep their order. */
 export function sortValueRows(
   { columns, rows }: ValueTable,
   { column, isDescending }: ValueOrder,
 ): readonly ValueRow[] {
   const isNumeric = columns[column]?.isNumeric === true;
   const cell = ({ cells }: ValueRow): string => cells[column] ?? '';
-  const isKnown = (row: ValueRow): boolean => cell(row) !== '' && !(isNumeric && cell(row) === 'NaN');
+  const isKnown = (row: ValueRow): boolean => cell(row) !== '' && !(isNumeric && Number.isNaN(Number(cell(row))));
   const keyed = rows.filter(isKnown).map((row) => ({ row, key: isNumeric ? Number(cell(row)) : cell(row) }));
   keyed.sort((one, other) => (one.key === other.key ? 0 : one.key < other.key === isDescending ? 1 : -1));
   return [...keyed.map(({ row }) => row), ...rows.filter((row) => !isKnown(row))];

@@ -17,6 +17,7 @@ test.each([
   { of: 'scalars', input: '3', result: '"a"', want: { item: '3', result: 'a' } },
   { of: 'nested objects', input: '{"a":{"b":1.0}}', result: '{"ok":true}', want: { 'a.b': '1.0', ok: 'true' } },
   { of: 'a key on both sides', input: '{"lr":1}', result: '{"lr":2}', want: { 'item.lr': '1', lr: '2' } },
+  { of: 'an item with null', input: '{"depth":null}', result: 'null', want: { depth: 'null' } },
   { of: 'short lists', input: '[1]', result: '[2,3]', want: { 'item.0': '1', 'result.0': '2', 'result.1': '3' } },
   { of: 'a long list', input: '1', result: '{"loss":[1,2,3,4,5,6,7,8,9],"n":9}', want: { item: '1', n: '9' } },
   {
