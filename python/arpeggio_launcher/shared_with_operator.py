@@ -561,7 +561,8 @@ function older.verdictOf(message)
 if not message.isAgain then return nil end
 for _, name in ipairs(recordsToSearch()) do
 local other = prefix .. 'unacked:' .. name
-if other ~= inFlight and queueOfEntry(other, message.tag) == message.queue then return 'Held' end
+local queue, isHeld = queueOfEntry(other, message.tag)
+if other ~= inFlight and isHeld and (queue or message.queue) == message.queue then return 'Held' end
 end
 end
 function older.isOver(message)
@@ -609,7 +610,7 @@ end
 local function queueOfEntry(record, tag)
 local entry = redis.call('HGET', record, tag) or redis.call('HGET', record, tag .. RELEASED)
 local queue = entry and string.match(entry, '^.*, "", (".*")%]$')
-return queue and cjson.decode(queue) or nil
+return queue and cjson.decode(queue) or nil, entry ~= false
 end
 local function stateIn(text)
 if not text then return {} end

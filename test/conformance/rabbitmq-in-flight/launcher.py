@@ -33,12 +33,13 @@ def unpack_released(launcher_file, folder):
 
 def delivered(text, queue, is_again):
     envelope = json.loads(text)
+    route = envelope['properties'].get('delivery_info', {})
     return Message(
         base64.b64decode(envelope['body']),
         content_type=envelope['content-type'],
         content_encoding=envelope['content-encoding'],
         headers=envelope['headers'],
-        delivery_info={**envelope['properties']['delivery_info'], 'redelivered': is_again, 'arpeggio_queue': queue},
+        delivery_info={**route, 'redelivered': is_again, 'arpeggio_queue': queue},
     )
 
 

@@ -68,11 +68,11 @@ local function markOf(queue)
   return queueMarks[queue]
 end
 
--- The queue of an entry in an in-flight record, or nil if there is no such entry.
+-- The queue of an entry in an in-flight record, or nil if it names none. Also returns whether there is such an entry.
 local function queueOfEntry(record, tag)
   local entry = redis.call('HGET', record, tag) or redis.call('HGET', record, tag .. RELEASED)
   local queue = entry and string.match(entry, '^.*, "", (".*")%]$')
-  return queue and cjson.decode(queue) or nil
+  return queue and cjson.decode(queue) or nil, entry ~= false
 end
 
 local function stateIn(text)

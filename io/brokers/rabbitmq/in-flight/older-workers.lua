@@ -70,7 +70,8 @@ else
     if not message.isAgain then return nil end
     for _, name in ipairs(recordsToSearch()) do
       local other = prefix .. 'unacked:' .. name
-      if other ~= inFlight and queueOfEntry(other, message.tag) == message.queue then return 'Held' end
+      local queue, isHeld = queueOfEntry(other, message.tag)
+      if other ~= inFlight and isHeld and (queue or message.queue) == message.queue then return 'Held' end
     end
   end
   function older.isOver(message)
