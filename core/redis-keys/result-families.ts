@@ -120,7 +120,7 @@ export const runFamilies: readonly KeyFamily[] = [
     keys: ['arp:canvas:<run48>'],
     holds:
       'The state of a [canvas whose workers send each next ' +
-      'step](../celery/runs-without-objects.md#small-runs), or a tombstone after the operator has taken over ' +
+      'step](../celery/celery-canvases.md#worker-driven-runs), or a tombstone after the operator has taken over ' +
       'that canvas',
     owner: 'a run',
     lifetime: '`ttlAfterFinished`. A tombstone lasts 10 minutes, or 7 days if a step may still be in flight',
@@ -131,13 +131,13 @@ export const runFamilies: readonly KeyFamily[] = [
   {
     keys: ['arp:objectless:<namespace>:<connection>:*'],
     holds:
-      '[CanvasRuns](../celery/runs-without-objects.md) (runs that have no Workflow object). Also indexes of ' +
+      '[CanvasRuns](../celery/celery-canvases.md#canvasruns) (runs that have no Workflow object). Also indexes of ' +
       'the runs in which workers send each next step, and the names of recent runs, for deduplication',
     owner: 'a connection',
     lifetime:
       'A run lasts for its `ttlAfterFinished`. A name lasts a day, or `records.maxAge` if shorter. If no run ' +
       'is live, the keys expire when no operator has run for 7 days',
-    cap: '[384 MiB, and limits on the number of runs](../celery/runs-without-objects.md#bounds)',
+    cap: '[384 MiB, and limits on the number of runs](../celery/celery-canvases.md#bounds)',
     deletedBy: 'the operator',
     lingerSeconds: 7 * days,
     isFixed: true,

@@ -14,9 +14,8 @@ const messages: Readonly<Record<CanvasLimitReason, (maxRunning: number | undefin
     `the limit of ${maxRunning} concurrent runs (canvases.maxRunning) is reached, counting runs that are only ` +
     'waiting in a queue or for a retry; raise or remove the limit',
   TooManyRuns: () =>
-    `the queue has reached the maximum of ${limits.runningCanvases} unfinished runs, not counting small runs ` +
-    'that workers drive themselves; add workers to the queues in which their tasks wait, or send canvases to ' +
-    'several TaskQueues',
+    `the queue has reached the maximum of ${limits.runningCanvases} unfinished runs, not counting worker-driven ` +
+    'runs; add workers to the queues in which their tasks wait, or send canvases to several TaskQueues',
   TooManyBytes: () =>
     `the queue's unfinished runs have reached the maximum size for one queue, ` +
     `${limits.liveCanvasRunBytes / bytesPerMib} MiB of messages in Redis or ` +

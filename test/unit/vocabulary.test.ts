@@ -1,4 +1,5 @@
-// Keeps retired words out of the product's file names and exported names. `docs/glossary.md` has the terms to use.
+// Keeps retired words out of the product's file names and exported names, and one of them out of the manual.
+// `docs/glossary.md` has the terms to use.
 import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
@@ -56,6 +57,12 @@ test('no file name or exported name has a retired word', () => {
   const paths = globSync(`${folders}/**/*.{ts,tsx,lua,py}`, { cwd: ROOT, exclude: ['**/node_modules'] });
   const found = [...new Set(paths.flatMap(namesIn))].filter((name) => adviceFor(name) !== undefined);
   expect(found.map((name) => `${name}: say ${adviceFor(name)}`)).toEqual([]);
+});
+
+test('the manual does not say "small run" for a worker-driven run', () => {
+  const pages = globSync(['README.md', 'docs/**/*.md'], { cwd: ROOT, exclude: ['docs/decisions'] });
+  expect(pages.length).toBeGreaterThan(50);
+  expect(pages.filter((page) => /\bsmall\s+runs?\b/i.test(readFileSync(join(ROOT, page), 'utf8')))).toEqual([]);
 });
 
 test.each([

@@ -56,7 +56,7 @@ afterAll(async () => {
 });
 
 const call = (gate: string, options = {}) => ({ task: 'gate', args: [gate], options });
-/** Too long for a small run. */
+/** Too long for a worker-driven run. */
 const long = (gate: string, bytes = 50_000, options = {}) => ({
   task: 'gate',
   args: ['x'.repeat(bytes), gate],

@@ -32,7 +32,7 @@ export const waitingRow = (id: string, hasPool: boolean): Row => ({
   id,
   isHeavy: true,
   figures: (options) => {
-    const runs = `${formatCount(sized(options, runCount))} small runs that wait ${hasPool ? 'for a pool at zero' : 'for the engine'}`;
+    const runs = `${formatCount(sized(options, runCount))} small canvases that wait ${hasPool ? 'for a pool at zero' : 'for the engine'}`;
     const better = 'Lower';
     return [
       {

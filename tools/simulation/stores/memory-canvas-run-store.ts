@@ -117,7 +117,7 @@ export class MemoryCanvasRunStore implements CanvasRunStore {
     return Promise.resolve();
   }
 
-  /** Returns whether the write was applied. This store never has a small run of 0.4.0 to take over. */
+  /** Returns whether the write was applied. This store never has a worker-driven run of 0.4.0 to take over. */
   #applyWrite(write: CanvasRunWrite, nowMs: number): boolean {
     const { entries, taken, asked } = this.data;
     if (write.is === 'Answer') asked.delete(`${write.request} ${write.name}`);
