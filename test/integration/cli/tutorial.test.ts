@@ -20,7 +20,9 @@ const manifestsOf = (page: string): string[] =>
   [...page.matchAll(/```yaml\n([\s\S]*?)```/g)].map(([, text = '']) => text);
 
 const page = read('watching.md');
-const shown = [...page.matchAll(/^\$ (.*)\n((?:(?!\$ |```).*\n)*)/gm)].map(([, command = '', output = '']) => ({
+// The page begins with the result, but here the run has to wait for a GPU first.
+const inRunOrder = page.replace(/^([\s\S]*)(\n## Why it waits\n[\s\S]*?)(?=\n## )/, '$2$1');
+const shown = [...inRunOrder.matchAll(/^\$ (.*)\n((?:(?!\$ |```).*\n)*)/gm)].map(([, command = '', output = '']) => ({
   command,
   output,
 }));
