@@ -93,10 +93,18 @@ function cellsOf(measured: Measured, shownPeers: readonly PeerName[], hasBaselin
     formatAmount(ours, figure.unit),
     ...(hasBaseline ? [formatAmount(baseline, figure.unit), formatAmount(timesBetter(measured, baseline), '×')] : []),
     ...shownPeers.map((name) => formatAmount(peers[name], figure.unit)),
-    formatAmount(ratioTo(measured, figure.ratioTarget?.of ?? peerNames), '×'),
+    formatAmount(shownRatioOf(measured), '×'),
     formatTarget(measured),
     met === undefined ? unjudged : met ? 'met' : 'NOT MET',
   ];
+}
+
+/** A ratio that misses its target is rounded down, so that it never prints as the target. */
+function shownRatioOf(measured: Measured): number | undefined {
+  const { of = peerNames, times = 0 } = measured.figure.ratioTarget ?? {};
+  const ratio = ratioTo(measured, of);
+  if (ratio === undefined || ratio >= times || formatNumber(ratio) !== formatNumber(times)) return ratio;
+  return times - (times > 10 ? 0.1 : 0.01);
 }
 
 /** A ratio target names its peers if another peer is faster, so that nobody takes it for the ratio to the fastest. */

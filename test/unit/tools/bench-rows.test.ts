@@ -113,6 +113,7 @@ describe('a target that is a ratio', () => {
   const seconds: Figure = { ...rate, unit: 's', better: 'Lower' };
   it.each([
     [rate, 15, { Celery: 1, asynq: 10, BullMQ: 6 }, '| 15 /s | 1 /s | 10 /s | 6 /s | 1.5× | ≥ 1.5× | met |'],
+    [rate, 14.98, { asynq: 10, BullMQ: 6 }, '| 15 /s | 10 /s | 6 /s | 1.49× | ≥ 1.5× | NOT MET |'],
     [rate, 14, { asynq: 10, BullMQ: 6 }, '| 14 /s | 10 /s | 6 /s | 1.4× | ≥ 1.5× | NOT MET |'],
     [seconds, 5, { asynq: 10, BullMQ: 6 }, '| 5 s | 10 s | 6 s | 1.2× | ≥ 1.5× | NOT MET |'],
     [seconds, 3, { asynq: 10, BullMQ: 6 }, '| 3 s | 10 s | 6 s | 2× | ≥ 1.5× | met |'],
