@@ -4,8 +4,8 @@ import { parseConfig } from '#operator/config.ts';
 
 const least = { ARPEGGIO_NAMESPACE: 'arpeggio-system', ARPEGGIO_POD_NAME: 'op-1', ARPEGGIO_WORKER_IMAGE: 'worker:1' };
 
-describe('the configuration', () => {
-  test('has a default for all but who the operator is and what it runs', () => {
+describe("the operator's configuration", () => {
+  test("has defaults for everything but the operator's namespace, pod name and worker image", () => {
     expect(parseConfig(least)).toEqual({
       namespace: 'arpeggio-system',
       podName: 'op-1',
@@ -74,7 +74,7 @@ describe('the configuration', () => {
     },
     // The Secret is missing. The operator starts, and says so.
     { name: 'ARPEGGIO_HISTORY_SECRET', value: 'history', want: { historyUrl: '' } },
-  ])('takes $name=$value', ({ name, value, want }) => {
+  ])('accepts $name=$value', ({ name, value, want }) => {
     expect(parseConfig({ ...least, [name]: value })).toMatchObject(want);
   });
 
@@ -100,13 +100,13 @@ describe('the configuration', () => {
     { name: 'ARPEGGIO_RECORDS_MAX_AGE', value: '30s' },
     { name: 'ARPEGGIO_HEALTH_PORT', value: '70000' },
     { name: 'ARPEGGIO_LOG_LEVEL', value: 'loud' },
-  ])('names $name when it is $value', ({ name, value }) => {
+  ])('is refused with an error that names $name when it is $value', ({ name, value }) => {
     const parse = (): unknown => parseConfig({ ...least, [name]: value });
     expect(parse).toThrow(ConfigError);
     expect(parse).toThrow(name);
   });
 
-  test('asks for a list that holds a result, and says of how much', () => {
+  test('is refused if the size limit of lists is below that of results, and the error gives the minimum', () => {
     const wanted = { ARPEGGIO_MAX_RESULT_BYTES: '4096', ARPEGGIO_MAX_LIST_BYTES: '4095' };
     expect(() => parseConfig({ ...least, ...wanted })).toThrow(/ARPEGGIO_MAX_LIST_BYTES is 4095, but .*4096, or more/);
     expect(parseConfig({ ...least, ...wanted, ARPEGGIO_MAX_LIST_BYTES: '4096' }).payloadLimits).toEqual({

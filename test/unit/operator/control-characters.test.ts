@@ -9,35 +9,38 @@ import type { ApiRequest } from '#data-api/serving/respond.ts';
 
 const [raw, plain] = ['a\u0007b\u0086c\u202ed', String.raw`a\u0007b\u0086c\u202ed`];
 
-test('the message of a condition has none', () => {
+test('the message of a condition contains no control characters', () => {
   const verdict = { type: 'Ready', status: 'False', reason: 'Crashing', message: raw } as const;
   expect(buildConditions([], [verdict], { generation: 1, now: '' })[0]?.message).toBe(plain);
 });
 
-test('the entries of a beat have none', () => {
+test('the status entries of a beat contain no control characters', () => {
   const cursor = JSON.stringify({ task: raw, rule: raw, error: raw, sent: 0, missed: 0 });
   expect(beatEntriesOf({ [raw]: cursor })).toMatchObject([{ name: plain, task: plain, schedule: plain, error: plain }]);
 });
 
-test.each(['get', 'list'] as const)('in the answer of the data API to %s, only data has them', async (verb) => {
-  const data = { metadata: { name: 'a' }, result: { error: raw }, spec: { args: [raw] } };
-  const item = { ...data, traceback: `${raw}\n`, examples: [{ error: raw }], args: JSON.stringify([raw]) };
-  const served = { verbs: [verb], get: () => Promise.resolve(item), list: () => Promise.resolve({ items: [item] }) };
-  const answerOf = async (more: object): Promise<unknown> => {
-    const request = { url: new URL('https://data-api'), accept: '' } as ApiRequest;
-    const target = { verb, namespace: 'n', name: verb === 'get' ? 'a' : undefined };
-    const { body } = await handleResourceRequest(
-      request,
-      target as never,
-      { ...served, ...more } as unknown as ServedResource,
-    );
-    return 'items' in body ? (body.items as unknown[])[0] : body;
-  };
-  expect(await answerOf({})).toEqual({
-    ...data,
-    traceback: `${plain}\n`,
-    examples: [{ error: plain }],
-    args: `["${plain}"]`,
-  });
-  expect(await answerOf({ isForPrograms: true })).toEqual(item);
-});
+test.each(['get', 'list'] as const)(
+  "in the data API's response to %s, only the user's data keeps its control characters",
+  async (verb) => {
+    const data = { metadata: { name: 'a' }, result: { error: raw }, spec: { args: [raw] } };
+    const item = { ...data, traceback: `${raw}\n`, examples: [{ error: raw }], args: JSON.stringify([raw]) };
+    const served = { verbs: [verb], get: () => Promise.resolve(item), list: () => Promise.resolve({ items: [item] }) };
+    const answerOf = async (more: object): Promise<unknown> => {
+      const request = { url: new URL('https://data-api'), accept: '' } as ApiRequest;
+      const target = { verb, namespace: 'n', name: verb === 'get' ? 'a' : undefined };
+      const { body } = await handleResourceRequest(
+        request,
+        target as never,
+        { ...served, ...more } as unknown as ServedResource,
+      );
+      return 'items' in body ? (body.items as unknown[])[0] : body;
+    };
+    expect(await answerOf({})).toEqual({
+      ...data,
+      traceback: `${plain}\n`,
+      examples: [{ error: plain }],
+      args: `["${plain}"]`,
+    });
+    expect(await answerOf({ isForPrograms: true })).toEqual(item);
+  },
+);

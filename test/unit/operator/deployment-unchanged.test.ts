@@ -17,7 +17,7 @@ const file = join(import.meta.dirname, '..', '..', 'golden', 'typescript-pods.js
 const recorded = JSON.parse(readFileSync(file, 'utf8')) as readonly Recorded[];
 
 test.each(recorded)(
-  'an upgrade of the operator replaces no pod of a TypeScript pool that is there (%#)',
+  'an upgrade of the operator replaces no pod of an existing TypeScript pool (%#)',
   ({ pool, inputs, template }) => {
     const metadata = { name: 'train', namespace: 'ml', uid: 'pool-uid', resourceVersion: '1', generation: 1 };
     const object = { apiVersion: 'arpeggio.dev/v1alpha1', kind: 'WorkerPool', metadata, spec: pool } as WorkerPool;

@@ -45,7 +45,7 @@ async function openWith(reflectors: object, partition = allNamespaces): Promise<
   return metrics;
 }
 
-test('counts of deleted queues, pools and namespaces are told once more, and then dropped', async () => {
+test('the counters of deleted queues, pools and namespaces are exported once more, and then dropped', async () => {
   const taskQueues = copyOf('old/mail', 'team/mail', 'team/gpu');
   const workerPools = copyOf('team/gpu');
   const metrics = await openWith({ taskQueues, workerPools, workflows: copyOf() });
@@ -82,7 +82,7 @@ test('counts of deleted queues, pools and namespaces are told once more, and the
   expect(await scrape()).not.toMatch(/namespace="old"|queue="mail"|pool="gpu"/);
 });
 
-test('an operator reports the objects of its own namespaces alone', async () => {
+test('an operator exports metrics only for the objects of its own namespaces', async () => {
   const [taskQueues, partition] = [
     copyOf('ours/mail', 'theirs/mail'),
     { ...allNamespaces, has: (name: string) => name === 'ours' },
@@ -94,7 +94,7 @@ test('an operator reports the objects of its own namespaces alone', async () => 
   expect(text).not.toContain('theirs');
 });
 
-test('an object that cannot be shown fails the request, not the operator', async () => {
+test('an object that cannot be turned into metrics fails the request, and does not crash the operator', async () => {
   const taskQueues = copyOf('team/mail');
   taskQueues.set('team/mail', { metadata: {}, spec: {}, status: { waiting: 'many' } } as unknown as KubeObject);
   await openWith({ taskQueues, workerPools: copyOf(), workflows: copyOf() });
@@ -102,7 +102,7 @@ test('an object that cannot be shown fails the request, not the operator', async
   expect(answer.status).toBe(500);
 });
 
-test('a series is there at 0 before its first event, so that increase() sees that event', async () => {
+test('a metric series exists at 0 before its first event, so that increase() sees that event', async () => {
   const metrics = await openWith({ taskQueues: copyOf('team/a'), workerPools: copyOf('team/a'), workflows: copyOf() });
   const object = { namespace: 'team', name: 'a' };
   metrics.watchBegan('pods');

@@ -9,7 +9,7 @@ const log = { debug: quiet, info: quiet, warn: quiet, error: quiet };
 test.each([
   [new KubeError('Conflict', 'it changed'), 'done'],
   [new KubeError('Forbidden', 'no right'), 'failed'],
-])('%s counts as %s', async (error, outcome) => {
+])('the controller metrics count a reconcile that throws %s as %s', async (error, outcome) => {
   const reconciled = vi.fn();
   const controller = { name: 'pool', reconcile: () => Promise.reject(error) };
   const options = { concurrency: 1, log, signal: new AbortController().signal };

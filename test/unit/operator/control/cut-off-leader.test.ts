@@ -65,29 +65,32 @@ describe('a leader that is cut off', () => {
     { states: ['Held', 'Silent'], leads: true, closed: [] },
     { states: ['Held', 'Taken'], leads: false, closed: [] },
     { states: ['Missing', 'Silent'], leads: false, closed: ['0'] },
-  ])('with the tokens $states on two connections leads on: $leads', async ({ states, leads, closed }) => {
-    const { clock, renew, ...leader } = newLeader();
-    const disconnected: string[] = [];
-    const all = ['0', '1'].map((name) => ({
-      ref: { namespace: 'ml', name },
-      results: { disconnect: () => disconnected.push(name) },
-    }));
-    const engines = {
-      onOpen: (listener: (connection: unknown) => void) => all.forEach(listener),
-      keepOnly: nothing,
-      engines: () => [],
-      checkFences: ({ ref }: OpenConnection) =>
-        states[Number(ref.name)] === 'Silent' ? new Promise(nothing) : Promise.resolve(states[Number(ref.name)]),
-    };
-    const connections = { listReady: () => all.filter(({ ref }) => !disconnected.includes(ref.name)) };
-    const watch = new FenceWatch({ ...leader, log, engines, connections } as unknown as FenceWatchOptions);
-    for (let seconds = 0; seconds < 60; seconds += 1) await clock.advance(1_000);
-    expect([!leader.term.aborted, disconnected]).toEqual([leads, closed]);
-    const unopenable = (): string[] => all.flatMap(({ ref }) => (watch.mayOpen(ref) ? [] : ref.name));
-    expect(unopenable()).toEqual(closed);
-    renew();
-    expect(unopenable()).toEqual([]);
-  });
+  ])(
+    'keeps leading only if its fencing tokens allow it: with $states on two connections, $leads',
+    async ({ states, leads, closed }) => {
+      const { clock, renew, ...leader } = newLeader();
+      const disconnected: string[] = [];
+      const all = ['0', '1'].map((name) => ({
+        ref: { namespace: 'ml', name },
+        results: { disconnect: () => disconnected.push(name) },
+      }));
+      const engines = {
+        onOpen: (listener: (connection: unknown) => void) => all.forEach(listener),
+        keepOnly: nothing,
+        engines: () => [],
+        checkFences: ({ ref }: OpenConnection) =>
+          states[Number(ref.name)] === 'Silent' ? new Promise(nothing) : Promise.resolve(states[Number(ref.name)]),
+      };
+      const connections = { listReady: () => all.filter(({ ref }) => !disconnected.includes(ref.name)) };
+      const watch = new FenceWatch({ ...leader, log, engines, connections } as unknown as FenceWatchOptions);
+      for (let seconds = 0; seconds < 60; seconds += 1) await clock.advance(1_000);
+      expect([!leader.term.aborted, disconnected]).toEqual([leads, closed]);
+      const unopenable = (): string[] => all.flatMap(({ ref }) => (watch.mayOpen(ref) ? [] : ref.name));
+      expect(unopenable()).toEqual(closed);
+      renew();
+      expect(unopenable()).toEqual([]);
+    },
+  );
 
   test('aborts its calls, makes no new ones, and reads a Secret from memory', async () => {
     const { clock, leadership } = newLeader();

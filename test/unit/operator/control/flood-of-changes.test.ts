@@ -91,7 +91,7 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-test('TaskQueues that are made, changed and deleted wake only themselves, and a pass reads no others', async () => {
+test('creating, changing and deleting TaskQueues reconciles only those queues, and reads no others', async () => {
   const { taskQueues, workerPools, workflows, runs, queues, pools } = await aCluster(300);
   workerPools.put(pool('other', ['elsewhere']));
   pools.woken.length = 0;
@@ -105,7 +105,7 @@ test('TaskQueues that are made, changed and deleted wake only themselves, and a 
   expect(taskQueues.handedOut).toBeLessThan(400 * 20);
 });
 
-test('WorkerPools that are made, changed and deleted wake only themselves and their queues', async () => {
+test('creating, changing and deleting WorkerPools reconciles only those pools and their queues', async () => {
   const { taskQueues, workerPools, runs, queues, pools } = await aCluster(300);
   for (const name of names(400)) taskQueues.put(queue(name, { weight: 2 }));
   queues.woken.length = 0;
@@ -116,7 +116,7 @@ test('WorkerPools that are made, changed and deleted wake only themselves and th
   expect(Math.max(queues.woken.length, pools.woken.length, workerPools.handedOut)).toBeLessThan(400 * 10);
 });
 
-test('many changes that concern many Workflows wake them at once, and once more after the last', async () => {
+test('many changes that affect many Workflows reconcile them at once, and once more after the last change', async () => {
   const { taskQueues, runs } = await aCluster(300);
   for (let generation = 2; generation < 400; generation += 1) taskQueues.put(queue('default', {}, generation));
   expect(runs.woken).toHaveLength(300);
@@ -124,7 +124,7 @@ test('many changes that concern many Workflows wake them at once, and once more 
   expect(runs.woken).toHaveLength(600);
 });
 
-test('deleting a live Workflow has all runs searched for orphans, and deleting an ended one does not', async () => {
+test('deleting a running Workflow starts a search for orphaned runs, and deleting an ended one does not', async () => {
   const { workflows } = await aCluster();
   const searchSoon = vi.spyOn(OrphanedRuns.prototype, 'searchSoon');
   onTestFinished(() => searchSoon.mockRestore());
@@ -138,7 +138,7 @@ test('deleting a live Workflow has all runs searched for orphans, and deleting a
   expect(searchesAfterDeleting({ state: 'WaitingForSignal' })).toBe(1);
 });
 
-test('many pools of one queue do not wake each other for every change', async () => {
+test("many pools of one queue do not trigger each other's reconcile on every change", async () => {
   const { workerPools, pools } = await aCluster();
   for (const name of names(400)) workerPools.put(pool(name, ['default']));
   vi.advanceTimersByTime(10_000);
@@ -146,7 +146,7 @@ test('many pools of one queue do not wake each other for every change', async ()
   expect(pools.woken.slice(-400)).toEqual(names(400));
 });
 
-test('a Secret wakes the queues and pools of its connection, and reads no Workflow of another namespace', async () => {
+test('a changed Secret reconciles the queues and pools of its connection, and reads no Workflow of another namespace', async () => {
   const { taskQueues, workerPools, workflows, queues, pools, changeSecret } = await aCluster(300);
   for (const name of names(100)) taskQueues.put(queue(name, { connection: name }));
   for (const name of names(100)) workerPools.put(pool(name, [name]));
@@ -157,7 +157,7 @@ test('a Secret wakes the queues and pools of its connection, and reads no Workfl
   expect([queues.woken, pools.woken, workflows.handedOut]).toEqual([names(100), names(100), 300]);
 });
 
-test('a Secret wakes the runs that are stored on its connection, and no others', async () => {
+test('a changed Secret reconciles the runs that are stored on its connection, and no others', async () => {
   const { workflows, runs, changeSecret } = await aCluster();
   for (const name of names(100)) {
     const status = { home: { connection: name === 'flood-7' ? 'other' : 'arpeggio' } };
@@ -168,7 +168,7 @@ test('a Secret wakes the runs that are stored on its connection, and no others',
   expect([runs.woken, workflows.handedOut]).toEqual([['flood-7'], 1]);
 });
 
-test('a change wakes the queues whose route or wire name it touches, and the pools that share its work', async () => {
+test('a changed TaskQueue reconciles the queues whose route or wire name it affects, and the pools that share its work', async () => {
   const { taskQueues, workerPools, queues, pools } = await aCluster();
   for (const each of [queue('glob', { routes: ['a.*'] }), queue('twin', { queueName: 'new' })]) taskQueues.put(each);
   for (const each of [pool('near', ['twin', 'glob']), pool('far', ['glob']), pool('no', ['default'])])
@@ -189,13 +189,16 @@ test.each([
   ['routes its task by a glob', queue('q', { routes: ['n*'] }), true],
   ['shares the wire name of its queue', queue('q', { queueName: 'default' }), true],
   ['routes other tasks', queue('q', { routes: ['other', 'o*'] }), false],
-])('whether runs are concerned by a TaskQueue that %s', (_what, changed, concerns) => {
-  const routes = new UsedRoutes('loud', fakeReflectorsOf([queue('default')]) as never);
-  for (const asked of [{ task: 'nap' }, { task: 'x', queue: 'named' }]) routes.find(asked);
-  expect(routes.onQueueChange([changed])).toBe(concerns);
-});
+])(
+  'a changed TaskQueue affects runs only if their routing depends on it: a queue that %s',
+  (_what, changed, concerns) => {
+    const routes = new UsedRoutes('loud', fakeReflectorsOf([queue('default')]) as never);
+    for (const asked of [{ task: 'nap' }, { task: 'x', queue: 'named' }]) routes.find(asked);
+    expect(routes.onQueueChange([changed])).toBe(concerns);
+  },
+);
 
-test('a change that concerned no run counts at once for the first run that needs it', () => {
+test('a queue change that affected no run applies at once to the first run that needs it', () => {
   const copies = fakeReflectorsOf([queue('default'), queue('routed', { routes: ['nap'] })]);
   const routes = new UsedRoutes('loud', copies as never);
   routes.find({ task: 'nap', queue: 'default' });
@@ -207,7 +210,7 @@ test('a change that concerned no run counts at once for the first run that needs
   expect(routes.find({ task: 'new' })).toMatchObject({ queue: { name: 'late' } });
 });
 
-test('the workers of a queue are found without a look at the pools of other queues', () => {
+test('the workers of a queue are found without reading the pools of other queues', () => {
   const all = names(500);
   const copies = fakeReflectorsOf(
     all.map((name) => queue(name)),
@@ -225,7 +228,7 @@ test('the workers of a queue are found without a look at the pools of other queu
   expect(copies.workerPools.handedOut).toBe(2);
 });
 
-test('the pods of a large pool wake it once for many changes, and after the last one', async () => {
+test("many changes of a large pool's pods reconcile the pool once, and again after the last change", async () => {
   const { pods, pools } = await aCluster();
   const labels = { 'arpeggio.dev/pool': 'large' };
   for (const name of names(400)) pods.put({ metadata: { namespace: 'loud', name, uid: name, labels } });

@@ -69,8 +69,8 @@ function contend() {
   return { clock, server, terms, start, isCertain: () => isCertain() };
 }
 
-describe('the leader gate', () => {
-  test('leads on for as long as it renews', async () => {
+describe('the leader', () => {
+  test('keeps leading for as long as it renews its Lease', async () => {
     const { clock, terms, start } = contend();
     await start();
     await clock.advance(60_000);
@@ -87,7 +87,7 @@ describe('the leader gate', () => {
     expect(terms).toEqual([{ fromMs: 0, toMs: 10_000 + leaseTimes.renewWithinMs }]);
   });
 
-  test('is certain that nobody else leads for only as long as others believe it alive', async () => {
+  test('is certain of its leadership only for as long as other operators consider it alive', async () => {
     const { clock, server, terms, start, isCertain } = contend();
     await start();
     await clock.advance(10_500);
@@ -100,7 +100,7 @@ describe('the leader gate', () => {
     expect([certain, terms]).toEqual([[true, false, false], [{ fromMs: 0 }]]);
   });
 
-  test('does not lead by a Lease that it won before it fell asleep, but asks again', async () => {
+  test('does not lead with a Lease that it acquired before its process was paused, but asks again', async () => {
     const { clock, server, terms, start } = contend();
     server.answersAfterMs = 4_500;
     await start();
@@ -109,7 +109,7 @@ describe('the leader gate', () => {
     expect(terms).toEqual([{ fromMs: 4_500 + leaseTimes.retryIntervalMs }]);
   });
 
-  test('counts from when it asked for the Lease, for others may have seen it taken by then', async () => {
+  test('counts its Lease from the time of the request, since other operators may have seen it taken by then', async () => {
     const { clock, server, terms, start } = contend();
     server.answersAfterMs = 2_000;
     await start();
@@ -145,18 +145,18 @@ async function startStandby() {
   return { clock, server, heldMs };
 }
 
-describe('a standby', () => {
-  test('takes the place of a holder that was killed in less than five seconds', async () => {
+describe('a standby operator', () => {
+  test('takes over from a killed leader in less than five seconds', async () => {
     const { heldMs } = await startStandby();
     expect(await heldMs(leaseTimes.retryIntervalMs * 1.2, 60_000)).toBeLessThan(5_000);
   });
 
-  test('leaves a holder its place for longer when it looks late itself: that one is as short of time', async () => {
+  test('gives the leader more time when its own check is late, since the leader may be overloaded too', async () => {
     const { heldMs } = await startStandby();
     expect(await heldMs(3_000, 20_000)).toBeGreaterThanOrEqual(20_000);
   });
 
-  test('does so, too, when the API server is slow to answer', async () => {
+  test('gives the leader more time when the API server is slow to answer', async () => {
     const { server, heldMs } = await startStandby();
     server.tellsAfterMs = 2_000;
     expect(await heldMs(2_250, 15_000)).toBeGreaterThanOrEqual(15_000);

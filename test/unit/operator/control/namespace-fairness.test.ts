@@ -16,20 +16,20 @@ function startedBy(keys: readonly string[], options: Partial<WorkQueueOptions>):
   return started;
 }
 
-test('a key does not wait behind the keys of another namespace', async () => {
+test("an object's reconcile does not wait behind the objects of another namespace", async () => {
   const started = startedBy([...keysOf('loud', 1_000), ...keysOf('quiet', 3)], {});
   await expect.poll(() => started.length).toBe(1_003);
   expect(started.indexOf('quiet/2')).toBeLessThan(7);
   expect(started.filter((key) => key.startsWith('loud'))).toEqual(keysOf('loud', 1_000));
 });
 
-test('a namespace whose passes hang keeps no other from beginning, and the spare places have a limit', () => {
+test('a namespace whose reconciles hang blocks no other namespace, and the extra concurrency is limited', () => {
   const others = keysOf('x', 20).map((_, at) => `team-${at}/a`);
   const started = startedBy([...keysOf('loud', 10), ...others], { concurrency: 2, work: () => never });
   expect(started).toEqual(['loud/0', 'loud/1', ...others.slice(0, sparePermits)]);
 });
 
-test('passes that never wait still leave the thread to timers and sockets', async () => {
+test('reconciles that never wait still yield the event loop to timers and sockets', async () => {
   let nowMs = 0;
   const work = () => ((nowMs += 1), Promise.resolve());
   const started = startedBy(keysOf('loud', 100), { work, slice: eventLoopSlice(() => nowMs) });
@@ -46,7 +46,7 @@ test('a call to the API server does not wait for the calls about another namespa
   expect(made).toEqual(['loud/0', 'loud/1']);
 });
 
-test('one namespace does not fill the queue of the API server, although places are free', async () => {
+test("one namespace does not fill the API server's request queue, although the client could send more", async () => {
   const [turns, made] = [new CallLimiter(24), [] as string[]];
   for (const key of [...keysOf('loud', 100), ...keysOf('other', 3)])
     void turns.run(`/api/v1/namespaces/${key}`, () => (made.push(key), never));

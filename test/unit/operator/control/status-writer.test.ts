@@ -30,11 +30,16 @@ function openWriter(): StatusWriter<KubeObject & { status?: object }> {
 }
 
 test.each([
-  { why: 'numbers wait until it was quiet', status: { waiting: 3 }, atMs: 1_999, waitMs: 1 },
-  { why: 'numbers are written after that', status: { waiting: 3 }, atMs: 2_000, waitMs: undefined },
+  { why: 'changed numbers wait for two seconds', status: { waiting: 3 }, atMs: 1_999, waitMs: 1 },
+  { why: 'changed numbers are written after two seconds', status: { waiting: 3 }, atMs: 2_000, waitMs: undefined },
   { why: 'a condition waits a moment', status: { conditions: [{ type: 'Ready' }] }, atMs: 199, waitMs: 1 },
-  { why: 'a condition waits no longer', status: { conditions: [{ type: 'Ready' }] }, atMs: 200, waitMs: undefined },
-])('$why', async ({ status, atMs, waitMs }) => {
+  {
+    why: 'a condition is written after that short wait',
+    status: { conditions: [{ type: 'Ready' }] },
+    atMs: 200,
+    waitMs: undefined,
+  },
+])('the status writer delays frequent writes: $why', async ({ status, atMs, waitMs }) => {
   const writer = openWriter();
   expect(await writer.write(queue, { waiting: 2 })).toBeUndefined();
   nowMs = atMs;

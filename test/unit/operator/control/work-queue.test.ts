@@ -38,7 +38,7 @@ afterEach(() => {
 });
 
 describe('a work queue', () => {
-  test('looks once at a key that was added many times while it waited', async () => {
+  test('processes a key once although it was added many times while it waited', async () => {
     const { queue, started, end } = aQueue(1);
     queue.add('a');
     for (let i = 0; i < 5; i += 1) queue.add('b');
@@ -48,7 +48,7 @@ describe('a work queue', () => {
     expect(started).toEqual(['a', 'b']);
   });
 
-  test('knows for how long its first key has waited, however often that was added', async () => {
+  test('reports how long its oldest key has waited, however often that key was added', async () => {
     const { queue, end } = aQueue(1);
     for (const key of ['a', 'b', 'c', 'b']) {
       queue.add(key);
@@ -61,7 +61,7 @@ describe('a work queue', () => {
     expect(queue.oldestWaitMs).toBe(0);
   });
 
-  test('never works on one key twice at once, and looks again at one that was added meanwhile', async () => {
+  test('never processes one key twice at once, and processes it again if it was added meanwhile', async () => {
     const { queue, started, end } = aQueue();
     queue.add('a');
     queue.add('a');
@@ -73,7 +73,7 @@ describe('a work queue', () => {
     expect(started).toEqual(['a', 'a']);
   });
 
-  test('works on no more keys at once than allowed', async () => {
+  test('processes no more keys at once than its concurrency allows', async () => {
     const { queue, started, end } = aQueue(2);
     for (const key of ['a', 'b', 'c', 'd']) queue.add(key);
     expect(started).toEqual(['a', 'b']);
@@ -81,7 +81,7 @@ describe('a work queue', () => {
     expect(started).toEqual(['a', 'b', 'c']);
   });
 
-  test('a key whose pass fails comes back after a wait that doubles', async () => {
+  test('retries a failed key after a delay that doubles', async () => {
     const { queue, started, failures, end } = aQueue();
     queue.add('a');
     for (let failure = 1; failure <= 3; failure += 1) {
@@ -96,7 +96,7 @@ describe('a work queue', () => {
     expect(third).toBeGreaterThanOrEqual(100);
   });
 
-  test('waits at most 60 s however often a pass fails', async () => {
+  test('waits at most 60 s however often a key fails', async () => {
     const { queue, failures, end } = aQueue();
     queue.add('a');
     for (let failure = 1; failure <= 20; failure += 1) {
@@ -107,7 +107,7 @@ describe('a work queue', () => {
     expect(failures.at(-1)!.waitMs).toBeLessThanOrEqual(60_000);
   });
 
-  test('a pass that succeeds ends the row of failures', async () => {
+  test('resets the delay of a key after a success', async () => {
     const { queue, failures, end } = aQueue();
     queue.add('a');
     await end('a', new Error('broken'));
@@ -125,7 +125,7 @@ describe('a work queue', () => {
     expect(failures.at(-1)!.waitMs).toBe(7_000);
   });
 
-  test('of several times to look again the earliest counts', () => {
+  test('uses the earliest of several times at which a key is to be requeued', () => {
     const { queue, started } = aQueue();
     queue.addAfter('a', 1_000);
     queue.addAfter('a', 200);
@@ -136,7 +136,7 @@ describe('a work queue', () => {
     expect(started).toEqual(['a']);
   });
 
-  test('closing waits for the passes that run, and begins no other', async () => {
+  test('waits for running reconciles when it is closed, and starts no others', async () => {
     const { queue, started, end } = aQueue(1);
     queue.add('a');
     queue.add('b');

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { WriteRateLimiter } from '#operator/controllers/workflow/write-rate-limiter.ts';
 
-test('as many as a second allows pass at once, the others wait for their turns in the order of asking', () => {
+test("the write rate limiter allows one second's writes at once, and makes the others wait in order of arrival", () => {
   const turns = new WriteRateLimiter(5);
   const waits = ['a', 'b', 'c', 'd', 'e', 'f', 'g', 'h'].map((who) => turns.waitMs(who, 10_000));
   expect(waits).toEqual([0, 0, 0, 0, 0, 0, 200, 400]);
@@ -9,7 +9,7 @@ test('as many as a second allows pass at once, the others wait for their turns i
   expect([turns.waitMs('g', 10_200), turns.waitMs('h', 10_400)]).toEqual([0, 0]);
 });
 
-test('a turn is for one write: who writes again asks again', () => {
+test('the write rate limiter grants one write at a time, so that constant writers share the rate equally', () => {
   const turns = new WriteRateLimiter(1);
   const written = Array.from({ length: 600 }, (_, second) =>
     ['a', 'b', 'c'].filter((who) => turns.waitMs(who, second * 1_000) === 0),

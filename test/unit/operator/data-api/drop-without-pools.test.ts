@@ -38,7 +38,7 @@ test('a data API with the role of an older release drops a task, and leaves its 
   expect(done).toEqual(['taken out']);
 });
 
-test('nothing leaves a queue while the API server does not answer', async () => {
+test('no task is dropped from a queue while the API server does not answer', async () => {
   const done: string[] = [];
   await expect(dropWhile('Unreachable', done)).rejects.toThrow('no pools');
   expect(done).toEqual([]);

@@ -32,7 +32,7 @@ function historyOf(namespaces: number): { history: HistoryDeps; read: () => numb
   return { history: { gateway, client, postgres: { of: storeOf } } as unknown as HistoryDeps, read: () => read };
 }
 
-test('a list of a thousand namespaces does not begin with everything that they have', async () => {
+test('listing the past runs of a thousand namespaces does not read all of them before it returns the first', async () => {
   const { history, read } = historyOf(1_000);
   const warnings: string[] = [];
   for await (const { endedAtMs } of pastRuns(history, { namespace: undefined }, warnings)) {
@@ -43,7 +43,7 @@ test('a list of a thousand namespaces does not begin with everything that they h
   expect(read()).toBeLessThan(20_000);
 });
 
-test('all runs come, the latest first, however small the pages are', async () => {
+test('all past runs are listed, the latest first, however small the pages are', async () => {
   const { history } = historyOf(150);
   const ends: number[] = [];
   for await (const run of pastRuns(history, { namespace: undefined }, [])) ends.push(run.endedAtMs);

@@ -36,7 +36,7 @@ test.each([
     isShown: false,
     warns: 2,
   },
-])('of a namespace $why, queues are shown: $isShown', async ({ read, isShown, warns }) => {
+])('the data API shows the queues of a namespace $why: $isShown', async ({ read, isShown, warns }) => {
   const { gateway, warnings } = gatewayWhere(read);
   expect((await gateway.list('ml')).length).toBe(isShown ? 1 : 0);
   expect((await gateway.find('ml', 'mail')) !== undefined).toBe(isShown);

@@ -7,7 +7,7 @@ function aRun(workflow: string, steps: number): RunSnapshot {
   return { namespace: 'ml', workflow, readAtMs: Date.now(), specBytes: 0, view } as unknown as RunSnapshot;
 }
 
-test('hundreds of Workflows that are looked at do not use up the memory of the data API', () => {
+test('reading hundreds of Workflows does not use up the memory of the data API', () => {
   const snapshots = new RunSnapshots();
   const names = Array.from({ length: 300 }, (_, n) => `w${n}`);
   for (const name of names) snapshots.add(aRun(name, 1_000));
@@ -23,7 +23,7 @@ test('the arguments of runs count towards the memory of the data API', () => {
   expect(snapshots.get('ml', 'w0')?.workflow).toBeUndefined();
 });
 
-test('the run that was looked at last is remembered whatever its size', () => {
+test('the data API caches the most recently read run, whatever its size', () => {
   const snapshots = new RunSnapshots();
   for (const name of ['a', 'b']) snapshots.add(aRun(name, 1_000_000));
   expect([snapshots.get('ml', 'a'), snapshots.get('ml', 'b')?.workflow]).toEqual([undefined, 'b']);

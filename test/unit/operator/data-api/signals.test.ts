@@ -15,15 +15,18 @@ test.each([
     says: /^the signal did not count, because the Redis of release is full; raise its maxmemory/,
   },
   { failure: 'Command timed out', says: /^Command timed out; it is not known whether the signal counted/ },
-])('the sender of a signal learns whether it may have counted: $failure', async ({ failure, says }) => {
-  const signals = new Signals(
-    {
-      mayShow: () => Promise.resolve(true),
-      list: () => Promise.resolve([]),
-      connect: () => Promise.reject(new RunStoreUnavailable(failure)),
-    },
-    { findExisting: () => Promise.resolve(workflow) },
-  );
-  const body = JSON.stringify({ workflow: 'release', signal: 'ok', value: true });
-  await expect(signals.create('ml', body, { user: 'ann', uid: '', groups: [], extra: {} })).rejects.toThrow(says);
-});
+])(
+  'the sender of a signal is told whether it may have been delivered despite the error: $failure',
+  async ({ failure, says }) => {
+    const signals = new Signals(
+      {
+        mayShow: () => Promise.resolve(true),
+        list: () => Promise.resolve([]),
+        connect: () => Promise.reject(new RunStoreUnavailable(failure)),
+      },
+      { findExisting: () => Promise.resolve(workflow) },
+    );
+    const body = JSON.stringify({ workflow: 'release', signal: 'ok', value: true });
+    await expect(signals.create('ml', body, { user: 'ann', uid: '', groups: [], extra: {} })).rejects.toThrow(says);
+  },
+);

@@ -67,10 +67,13 @@ test.each(cases)('teams share $slots slots equally if all tasks take $ms ms', ({
   expect(shareOfFirstTeam(slots, { a: ms, b: ms, c: ms })).toBeCloseTo(1 / 3, 1);
 });
 
-test.each([4, 10, 40])('tasks of minutes get their part of %i slots beside tasks of an hour', (slots) => {
-  expect(shareOfFirstTeam(slots, { a: 360_000, b: 3_600_000 })).toBeGreaterThan(0.3);
-  expect(shareOfFirstTeam(slots, { b: 3_600_000, a: 360_000 })).toBeGreaterThan(0.3);
-});
+test.each([4, 10, 40])(
+  'tasks that take minutes get their share of %i slots beside tasks that take an hour',
+  (slots) => {
+    expect(shareOfFirstTeam(slots, { a: 360_000, b: 3_600_000 })).toBeGreaterThan(0.3);
+    expect(shareOfFirstTeam(slots, { b: 3_600_000, a: 360_000 })).toBeGreaterThan(0.3);
+  },
+);
 
 test.each([
   [1, 16],

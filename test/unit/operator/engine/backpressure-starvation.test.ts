@@ -66,7 +66,7 @@ test.each(loads)(
   },
 );
 
-test('the step of a chain goes ahead also where wide runs of long tasks overtake each other', async () => {
+test('the step of a chain skips the backlog even while large runs of long tasks overtake each other', async () => {
   const world = openWorld(12);
   for (const run of ['a', 'b', 'c']) world.come(run, 1_000);
   for (let second = 0; second < 60; second += 1) await world.passSecond();
@@ -75,7 +75,7 @@ test('the step of a chain goes ahead also where wide runs of long tasks overtake
   expect(world.begun).toContain('chain');
 });
 
-test('a task that went ahead keeps its place until it ends itself, not until another one of its run does', () => {
+test('a task that skipped the backlog counts as such until it ends, not until another task of its run ends', () => {
   const window = new Backpressure({ clock: new ManualClock(), capacityOf: () => 2, onCapacity: () => undefined });
   window.setInFlight('wide', new Map([[queue, 15]]));
   const run = new RunPermits('small', window);
@@ -92,7 +92,7 @@ test('a task that went ahead keeps its place until it ends itself, not until ano
   expect(goesFirst(3)).toBe(true);
 });
 
-test('all runs have their turns while one of them holds a task of hours', async () => {
+test('all runs get their share of slots while one of them has a task that takes hours', async () => {
   const world = openWorld(4, (run) => (run === 'hours' ? Infinity : 1));
   world.come('hours', 1);
   await world.passSecond();

@@ -38,7 +38,7 @@ function wantAndTake(window: Backpressure, run: string, count: number, most = In
   return window.grant(run, queue, defaultPriority, most);
 }
 
-describe('the window', () => {
+describe('backpressure', () => {
   let world: World;
   let window: Backpressure;
   beforeEach(() => {
@@ -46,13 +46,13 @@ describe('the window', () => {
     window = world.window;
   });
 
-  test('a run alone gets all the room in one grant, and the rest is held', () => {
+  test("grants a single run the queue's whole capacity at once, and holds its other tasks", () => {
     expect(wantAndTake(window, 'a', 20_000)).toBe(46);
     expect(window.heldBack()).toEqual(new Map([[queue, 19_954]]));
     expect(window.grant('a', queue, defaultPriority, 500)).toBe(0);
   });
 
-  test('what has ended makes room, of which the waiting run is told once', async () => {
+  test('frees capacity when tasks end, and notifies the waiting run once', async () => {
     wantAndTake(window, 'a', 20_000);
     window.recordEnded('a', queue, 3);
     window.recordEnded('a', queue, 4);
@@ -61,28 +61,28 @@ describe('the window', () => {
     expect(window.grant('a', queue, defaultPriority, 500)).toBe(7);
   });
 
-  test('a run that takes its grants at once is not told of them', async () => {
+  test('does not notify a run that takes its grants at once', async () => {
     wantAndTake(window, 'a', 5);
     await settle();
     expect(world.told).toEqual([]);
     expect(window.heldBack()).toEqual(new Map());
   });
 
-  test('one task gets in at once beside a hundred thousand, and goes ahead of them', () => {
+  test('admits a single task at once, ahead of the 100,000 tasks of another run', () => {
     wantAndTake(window, 'large', 100_000);
     expect(window.grantAhead('large', queue, 46)).toBe(0);
     expect(wantAndTake(window, 'small', 1)).toBe(1);
     expect(window.grantAhead('small', queue, 1)).toBe(1);
   });
 
-  test('nothing goes ahead of what others have sent, or of nothing', () => {
+  test('sends no task to the front of an empty queue, or ahead of messages that other clients sent', () => {
     expect(window.grantAhead('small', queue, wantAndTake(window, 'small', 1))).toBe(0);
     wantAndTake(window, 'large', 100_000);
     window.recordWaiting(queue, 1_000);
     expect(window.grantAhead('other', queue, wantAndTake(window, 'other', 1))).toBe(0);
   });
 
-  test('the more urgent goes first, whoever waits longer', async () => {
+  test('admits the task with the higher priority first, whichever has waited longer', async () => {
     wantAndTake(window, 'large', 100_000);
     want(window, 'urgent', [3, 5]);
     want(window, 'large', [2, 100_000]);
@@ -92,7 +92,7 @@ describe('the window', () => {
     expect(window.grant('urgent', queue, 3, 500)).toBe(5);
   });
 
-  test('fast workers get as much as they took within the last 100 ms', async () => {
+  test('admits as many tasks as fast workers took within the last 100 ms', async () => {
     window.setInFlight('a', new Map([[queue, 500]]));
     want(window, 'a', [defaultPriority, 20_000]);
     window.recordEnded('a', queue, 400);
@@ -105,7 +105,7 @@ describe('the window', () => {
     expect(window.grant('a', queue, defaultPriority, 1_000)).toBe(0);
   });
 
-  test('what was taken back or lost is room, and no sign of fast workers', async () => {
+  test('frees the capacity of removed or lost messages, and does not take them as a sign of fast workers', async () => {
     window.setInFlight('a', new Map([[queue, 500]]));
     want(window, 'a', [defaultPriority, 20_000]);
     window.recordRemoved('a', queue, 460);
@@ -117,7 +117,7 @@ describe('the window', () => {
     expect(window.grant('a', queue, defaultPriority, 1_000)).toBe(46);
   });
 
-  test('new workers are noticed although nobody says so', async () => {
+  test('notices new workers without a notification', async () => {
     wantAndTake(window, 'a', 20_000);
     world.slots = 20;
     await world.clock.advance(100);
@@ -125,7 +125,7 @@ describe('the window', () => {
     expect(window.grant('a', queue, defaultPriority, 500)).toBe(30);
   });
 
-  test('workers that nobody knows are noticed by what is gone from the queue', async () => {
+  test('infers unknown workers from the messages that have left the queue', async () => {
     world.slots = undefined;
     expect(wantAndTake(window, 'a', 1_000)).toBe(64);
     window.recordWaiting(queue, 64);
@@ -134,7 +134,7 @@ describe('the window', () => {
     expect(window.grant('a', queue, defaultPriority, 500)).toBe(60);
   });
 
-  test('places for which a run does not come go to the others, until it asks again', async () => {
+  test('gives capacity that a run does not take to the other runs, until that run asks again', async () => {
     wantAndTake(window, 'first', 46);
     want(window, 'stuck', [defaultPriority, 100]);
     want(window, 'busy', [defaultPriority, 100]);
@@ -148,7 +148,7 @@ describe('the window', () => {
     expect(wantAndTake(window, 'stuck', 54)).toBeGreaterThan(0);
   });
 
-  test('a run is told of its places although the process stood still before it could be told', async () => {
+  test('notifies a run of its capacity even if the process was paused before the notification', async () => {
     wantAndTake(window, 'first', 50);
     window.recordEnded('first', queue, 10);
     want(window, 'second', [defaultPriority, 1]);
@@ -157,7 +157,7 @@ describe('the window', () => {
     expect(window.grant('first', queue, defaultPriority, 500)).toBe(4);
   });
 
-  test('what was granted and not published is room again', async () => {
+  test('frees capacity that was granted and not used to publish', async () => {
     expect(wantAndTake(window, 'a', 46)).toBe(46);
     want(window, 'b', [defaultPriority, 100]);
     window.release('a', queue, 40);
@@ -165,7 +165,7 @@ describe('the window', () => {
     expect(window.grant('b', queue, defaultPriority, 500)).toBe(40);
   });
 
-  test('a run that is gone leaves its places and its wishes', async () => {
+  test('frees the capacity and the requests of a run that is gone', async () => {
     wantAndTake(window, 'a', 1_000);
     want(window, 'b', [defaultPriority, 5]);
     window.drop('a');
@@ -177,7 +177,7 @@ describe('the window', () => {
     expect(wantAndTake(window, 'b', 1_000)).toBe(41);
   });
 
-  test('what is wanted no more is held no more', () => {
+  test('stops counting tasks as held when their run no longer wants to send them', () => {
     wantAndTake(window, 'a', 1_000);
     window.request('a', new Map([['cpu', new Map([[defaultPriority, 90]])]]));
     expect(window.heldBack()).toEqual(new Map([['cpu', 90]]));
@@ -185,14 +185,14 @@ describe('the window', () => {
     expect(window.heldBack()).toEqual(new Map());
   });
 
-  test('what is in flight after a restart fills the window', () => {
+  test('counts the tasks that are in flight after a restart against the limit', () => {
     window.setInFlight('a', new Map([[queue, 46]]));
     expect(wantAndTake(window, 'a', 100)).toBe(0);
     window.setInFlight('a', new Map());
     expect(wantAndTake(window, 'a', 100)).toBe(46);
   });
 
-  test('a queue does not grow while all workers have long tasks, however many runs wait', async () => {
+  test('keeps a queue from growing while all workers have long tasks, however many runs wait', async () => {
     const { clock, told } = world;
     const runs = Array.from({ length: 100 }, (_, at) => `run-${at}`);
     const take = (run: string): number => {
@@ -212,7 +212,7 @@ describe('the window', () => {
     );
   });
 
-  test('nothing is looked at any more when it is closed', async () => {
+  test('checks nothing more after it is closed', async () => {
     wantAndTake(window, 'a', 100);
     window.close();
     world.slots = 50;
@@ -262,8 +262,8 @@ async function work(runs: Readonly<Record<string, Kind>>): Promise<(run: string)
   return (run) => ended.get(run) ?? 0;
 }
 
-describe('workers', () => {
-  test('go on with short tasks beside long ones, although they took the long ones first', async () => {
+describe('under backpressure', () => {
+  test('workers keep running short tasks beside long ones, although they took the long ones first', async () => {
     const ended = await work({
       long: { taskMs: 2_000, tasks: 1_000 },
       short: { taskMs: 10, tasks: 10_000, comesAtMs: 500 },
@@ -272,7 +272,7 @@ describe('workers', () => {
     expect(ended('long')).toBeGreaterThan(20);
   });
 
-  test('give ten runs of one team as much as one run of another', async () => {
+  test('ten runs of one team get as many slots as one run of another team', async () => {
     const many = Array.from({ length: 10 }, (_, at) => `many-${at}`);
     const kind = { taskMs: 50, tasks: 10_000 };
     const ended = await work({
@@ -284,7 +284,7 @@ describe('workers', () => {
     expect(ended('one') / ofMany).toBeLessThan(1.25);
   });
 
-  test('go on with a wide run, however many small ones there are', async () => {
+  test('a run with many tasks makes progress, however many small runs there are', async () => {
     const runs = ['wide', ...Array.from({ length: 200 }, (_, at) => `small-${at}`)];
     const ended = await work(Object.fromEntries(runs.map((run) => [run, { taskMs: 20, tasks: 10_000 }])));
     expect(Math.min(...runs.map(ended))).toBeGreaterThan(10);
@@ -362,7 +362,7 @@ class Model {
   }
 }
 
-test('no more waits than is allowed, freed places are used, and nobody is passed over for long', async () => {
+test('no more messages wait than allowed, freed capacity is used, and no run is passed over for long', async () => {
   await fc.assert(
     fc.asyncProperty(fc.integer({ min: 1, max: 20 }), fc.array(event, { maxLength: 60 }), async (slots, events) => {
       const model = new Model(slots);
@@ -376,7 +376,7 @@ test('no more waits than is allowed, freed places are used, and nobody is passed
   );
 });
 
-test('ten thousand runs of one task are served in the order in which they came, in no time', async () => {
+test('ten thousand runs of one task each are served quickly and in order of arrival', async () => {
   const { window, told } = openWorld(10);
   const before = process.cpuUsage();
   const served: string[] = [];

@@ -24,7 +24,7 @@ function openWindow(lines: Partial<KeyedQueueLoad>) {
   return { window, take, fill };
 }
 
-test('a map of a million tasks that wait for their key parks a bounded number, and other runs still get in', () => {
+test('a map of a million tasks that wait for their key parks a bounded number, and other runs can still send tasks', () => {
   const { fill } = openWindow({});
   expect(fill('loud', 1_000_000)).toBe(maxParkedMessages + 10);
   expect(fill('quiet', 3)).toBe(3);
@@ -32,13 +32,13 @@ test('a map of a million tasks that wait for their key parks a bounded number, a
   expect(fill('also loud', 1_000_000)).toBe(72);
 });
 
-test('keys get their turns also if all tasks can begin, and a first portion shows how large they are', () => {
+test('backpressure admits enough tasks for round-robin among keys, after a first batch has shown their size', () => {
   const { take, fill } = openWindow({});
   expect([take('a', 5_046), take('a', 5_000)]).toEqual([46, 0]);
   expect(fill('a', 5_000, 5_000)).toBe(5_000);
 });
 
-test('a wide run without keys has the usual window, and other runs get in beside thousands that can begin', () => {
+test('a large run without keys has the usual backpressure limit, and other runs can send beside thousands of startable tasks', () => {
   expect(openWindow({ keyless: 46 }).fill('a', 5_000, 5_000)).toBe(46);
   const { window, fill } = openWindow({});
   fill('loud', 5_000, 5_000);
@@ -46,16 +46,16 @@ test('a wide run without keys has the usual window, and other runs get in beside
   expect(fill('quiet', 3, 5_000)).toBe(3);
 });
 
-test('with unique alone, only tasks that cannot begin widen the window', () => {
+test('on a queue with only unique, the backpressure limit grows only for tasks that cannot start', () => {
   expect(openWindow({ isRoundRobin: false }).fill('a', 5_000, 5_000)).toBe(46);
   expect(openWindow({ isRoundRobin: false }).fill('a', 5_000, 0)).toBe(5_000);
 });
 
-test('when the parked messages are too large, a run has the usual window', () => {
+test('when the parked messages are too large, a run has the usual backpressure limit', () => {
   expect(openWindow({ isFull: true }).fill('a', 5_000)).toBe(46);
 });
 
-test('no message goes ahead until the rules are gone', () => {
+test('no message skips the backlog of a keyed queue until its key rules are removed', () => {
   const { window, take } = openWindow({ isRoundRobin: false });
   take('large', 100_000);
   window.recordRemoved('large', 'q', 2);

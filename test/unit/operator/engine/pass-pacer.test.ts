@@ -9,7 +9,7 @@ test.each([
   [20_000, 4],
   [100_000, 20],
   [250_000, 20],
-])('a run of %i slots rests for %i ms between turns', async (slots, cordonMs) => {
+])('the engine pauses a run of %i state slots for %i ms between passes', async (slots, cordonMs) => {
   const clock = new ManualClock();
   const pace = new PassPacer({ clock, narrowRunActivity: new NarrowRunActivity() });
   const turnsMs: number[] = [];
@@ -23,7 +23,7 @@ test.each([
   expect(turnsMs).toEqual([0, cordonMs]);
 });
 
-test('a narrow run that always has more to do pauses once a second, so that its status is written', async () => {
+test('a run with few tasks that always has more to do pauses once a second, so that its status is written', async () => {
   const clock = new ManualClock();
   const pace = new PassPacer({ clock, narrowRunActivity: new NarrowRunActivity() });
   pace.begin(() => undefined);
@@ -37,7 +37,7 @@ test('a narrow run that always has more to do pauses once a second, so that its 
   expect(pace.endPass(1_500)).toBe(false);
 });
 
-test('a wide run takes short turns with short pauses while a narrow run is active, and only then', async () => {
+test('a run with many tasks gets short passes and pauses while a run with few tasks is active, and only then', async () => {
   const shared = { clock: new ManualClock(), narrowRunActivity: new NarrowRunActivity() };
   const { clock } = shared;
   const [wide, narrow] = [new PassPacer(shared), new PassPacer(shared)];

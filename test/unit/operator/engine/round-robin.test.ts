@@ -16,19 +16,19 @@ function served(ring: RoundRobin<string>, times: number): string {
   }).join('');
 }
 
-describe('turns', () => {
-  test('everybody is served once a round, in the order of coming', () => {
+describe('round-robin', () => {
+  test('serves each participant once in a cycle, in order of arrival', () => {
     expect(served(ringOf('a', 'b', 'c'), 7)).toBe('abcabca');
   });
 
-  test('a newcomer comes before those who had their turn', () => {
+  test('serves a new participant before those that were already served', () => {
     const ring = ringOf('a');
     expect(served(ring, 3)).toBe('aaa');
     ring.join('b');
     expect(served(ring, 3)).toBe('bab');
   });
 
-  test('newcomers without end do not keep an older one waiting for long', () => {
+  test('does not let a constant stream of new participants delay an older one for long', () => {
     const ring = ringOf('a');
     served(ring, 1);
     let waited = 0;
@@ -43,7 +43,7 @@ describe('turns', () => {
     expect(waited).toBeLessThanOrEqual(3);
   });
 
-  test('who left has no turn, and who comes twice has one', () => {
+  test('skips a participant that left, and serves one that was added twice only once', () => {
     const ring = ringOf('a', 'b', 'b', 'c');
     ring.leave('a');
     expect(ring.size).toBe(2);

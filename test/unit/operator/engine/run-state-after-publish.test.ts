@@ -46,7 +46,7 @@ function memoryOf(known: StoredRun): RunStateCache {
   });
 }
 
-test('what is due after a publish, by each way, is what a new look finds', () => {
+test('the due tasks of each route after a publish equal those that a full evaluation finds', () => {
   const memory = memoryOf(stored);
   const retried = [1, 2].map((at) => ({ ...push(at, 'm'), slot: slot('Published', { attempt: 1 }) }));
   const publishes = [...retried, { ...push(4, 'm'), slot: slot('Published') }];

@@ -35,17 +35,17 @@ test.each([
     ahead: [995, 1_005],
   },
   {
-    what: 'is not spoilt by an answer that was long on its way',
+    what: 'is not distorted by a delayed response',
     questions: [quick, { askedMs: 100, serverMs: 1_101, answeredMs: 8_100 }],
     ahead: [995, 1_001],
   },
   {
-    what: 'nor by a question that was',
+    what: 'is not distorted by a delayed request',
     questions: [quick, { askedMs: 100, serverMs: 9_098, answeredMs: 8_100 }],
     ahead: [998, 1_005],
   },
   {
-    what: 'comes closer with quicker answers',
+    what: 'improves with faster responses',
     questions: [quick, { askedMs: 100, serverMs: 1_101, answeredMs: 102 }],
     ahead: [999, 1_001],
   },
@@ -54,7 +54,7 @@ test.each([
     questions: [quick, { askedMs: 100, serverMs: 51, answeredMs: 102 }],
     ahead: [-49, -49],
   },
-])('the clock of a run store $what', async ({ questions, ahead }) => {
+])("the operator's estimate of the run store's clock $what", async ({ questions, ahead }) => {
   expect(await aheadAfter(questions)).toEqual(ahead);
 });
 
@@ -77,7 +77,16 @@ test.each([
   { what: 'asks once if the answer is quick', times: 1, answersMs: [2], questions: 1, behindMs: 2 },
   { what: 'asks again at once after a slow answer', times: 1, answersMs: [2_100, 2], questions: 2, behindMs: 2 },
   { what: 'takes the best of three slow answers', times: 1, answersMs: [900, 80, 400], questions: 3, behindMs: 80 },
-  { what: 'insists only at first if Redis is far away', times: 3, answersMs: [80], questions: 5, behindMs: 80 },
-])('an operator that does not know the clock yet $what', async ({ times, answersMs, questions, behindMs }) => {
-  expect(await measured(times, answersMs)).toEqual({ questions, behindMs });
-});
+  {
+    what: 'asks repeatedly only the first time if Redis is always slow',
+    times: 3,
+    answersMs: [80],
+    questions: 5,
+    behindMs: 80,
+  },
+])(
+  "an operator that has not yet measured the run store's clock $what",
+  async ({ times, answersMs, questions, behindMs }) => {
+    expect(await measured(times, answersMs)).toEqual({ questions, behindMs });
+  },
+);

@@ -5,7 +5,7 @@ import { aRunView } from '../../../support/runs/run-view.ts';
 
 const worker = 'cpu@cpu-1-2';
 
-test('what tasks say is remembered by slot, that of members of a map as well; of strangers nothing', () => {
+test('progress reports are kept for each task, including members of a map, and those of unknown tasks are ignored', () => {
   const { plan, state } = aRunView({ chain: [{ task: 'a' }, { map: { task: 'm', range: 3 } }] });
   const map = plan.steps.findIndex(({ kind }) => kind === 'Map');
   const base = state.maps.get(map)?.base;
@@ -27,7 +27,7 @@ test('what tasks say is remembered by slot, that of members of a map as well; of
   expect([...told.workers]).toEqual([[1, { attempt: 0, worker }]]);
 });
 
-test('of a wide map only those members are remembered that spoke last, and every task that stands in the plan', () => {
+test('progress reports are kept for every task of the plan, but only for the most recent members of a large map', () => {
   const { plan, state } = aRunView({ group: [{ task: 'a' }, { map: { task: 'm', range: 5_000 } }] });
   const map = plan.steps.findIndex(({ kind }) => kind === 'Map');
   const base = state.maps.get(map)?.base ?? 0;

@@ -7,7 +7,7 @@ import { RetainedTexts } from '#operator/engine/memory/retained-texts.ts';
 import { TextFetcher, type TextFetcherOptions } from '#operator/engine/run/text-fetcher.ts';
 import { WorkBudget } from '#operator/engine/memory/work-budget.ts';
 
-test('a list of many large results is fetched in several answers, for a Redis may not answer without end', async () => {
+test('a list of many large results is fetched in several requests, because Redis may limit the size of a reply', async () => {
   const length = limits.fetchedBytes / 4;
   const slots = Array.from({ length: 50 }, (_, slot) => slot);
   const texts = new RetainedTexts({ budget: new RetainedBudget(), namespace: 'ml', mayEvict: () => true });

@@ -17,15 +17,15 @@ function runsIn(room: WorkBudget) {
 
 const bounds = { namespace: 32 * mib, all: 64 * mib };
 
-describe('what runs are at that is large', () => {
-  test('goes on at once while it is small, whatever others are at', () => {
+describe('the memory budget for passes over large values', () => {
+  test('admits a small request at once, whatever other runs use', () => {
     const room = new WorkBudget({ namespace: 0, all: 0 });
     const { run } = runsIn(room);
     expect(run('a', 'n').covers(60 * mib)).toBe(true);
     expect(run('b', 'n').covers(mib)).toBe(true);
   });
 
-  test('waits for others of the namespace, and holds up none of another', () => {
+  test('makes a run wait for others of its namespace, without delaying another namespace', () => {
     const room = new WorkBudget(bounds);
     const { told, run } = runsIn(room);
     const [first, second, other] = [run('first', 'n'), run('second', 'n'), run('other', 'm')];
@@ -35,7 +35,7 @@ describe('what runs are at that is large', () => {
     expect(second.covers(20 * mib)).toBe(true);
   });
 
-  test('has its turn when nothing else is taken, should it be more than there is', () => {
+  test('admits a request that exceeds the whole budget once nothing else is reserved', () => {
     const room = new WorkBudget(bounds);
     const { told, run } = runsIn(room);
     const [small, large, late] = [run('small', 'a'), run('large', 'b'), run('late', 'c')];
@@ -49,7 +49,7 @@ describe('what runs are at that is large', () => {
     expect(told).toEqual(['large', 'late']);
   });
 
-  test('keeps its place in the row, however often it asks', () => {
+  test("keeps a waiting run's position, however often the run asks", () => {
     const room = new WorkBudget(bounds);
     const { told, run } = runsIn(room);
     const [busy, first, second] = [run('busy', 'n'), run('first', 'n'), run('second', 'n')];
@@ -62,7 +62,7 @@ describe('what runs are at that is large', () => {
     expect(told).toEqual(['first']);
   });
 
-  test('takes nothing for a run that does not come for it, and waits no more for one that has ended', () => {
+  test('reserves nothing for a run that does not take its grant, and stops waiting for a run that has ended', () => {
     const room = new WorkBudget(bounds);
     const { told, run } = runsIn(room);
     const [busy, gone, ended, next] = [run('busy', 'n'), run('gone', 'n'), run('ended', 'n'), run('next', 'n')];
@@ -75,7 +75,7 @@ describe('what runs are at that is large', () => {
     expect(room.taken).toBe(0);
   });
 
-  test('is taken once by who waits behind a run that does not come for its turn', () => {
+  test('is reserved only once for a run that waits behind one that does not take its grant', () => {
     const room = new WorkBudget(bounds);
     const { told, run } = runsIn(room);
     const [busy, gone, next] = [run('busy', 'a'), run('gone', 'b'), run('next', 'c')];
@@ -88,7 +88,7 @@ describe('what runs are at that is large', () => {
     expect(room.taken).toBe(0);
   });
 
-  test('is kept past turns that do not use it, for the outcome of a run comes after them', () => {
+  test("keeps a reservation through passes that do not use it, because the run's outcome is computed later", () => {
     const room = new WorkBudget(bounds);
     const { told, run } = runsIn(room);
     const [busy, first, second] = [run('busy', 'n'), run('first', 'n'), run('second', 'n')];
@@ -100,7 +100,7 @@ describe('what runs are at that is large', () => {
     expect(told).toEqual(['first', 'second']);
   });
 
-  test('costs no more than moments in all where thousands of a namespace wait their turn', () => {
+  test('takes little time in total when thousands of runs of one namespace wait', () => {
     const room = new WorkBudget(bounds);
     const { told, run } = runsIn(room);
     const runs = Array.from({ length: 2_000 }, (_, index) => run(String(index), 'n'));

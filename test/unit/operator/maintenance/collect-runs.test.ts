@@ -63,11 +63,14 @@ async function collectorWith(waitingRuns: number) {
   return { clock, index, store, canvasRuns, change, endCanvasRun };
 }
 
-test.for([1_000, 10_000])('an hour with %i waiting runs reads as many entries as one with 500', async (runs) => {
-  const [few, many] = [await collectorWith(500), await collectorWith(runs)];
-  for (const { clock } of [few, many]) await clock.advance(3_600_000);
-  expect([few.store.read, many.store.read]).toEqual([120_000, 120_000]);
-});
+test.for([1_000, 10_000])(
+  'an hour of garbage collection with %i waiting runs reads as many entries as with 500',
+  async (runs) => {
+    const [few, many] = [await collectorWith(500), await collectorWith(runs)];
+    for (const { clock } of [few, many]) await clock.advance(3_600_000);
+    expect([few.store.read, many.store.read]).toEqual([120_000, 120_000]);
+  },
+);
 
 test('runs that end or are deleted beside 10,000 waiting ones are collected without reading those', async () => {
   const { clock, index, store, change } = await collectorWith(10_000);
@@ -90,16 +93,19 @@ test('an ended CanvasRun is deleted soon after its store drops it, which no even
   expect(store.read).toBeLessThan(10);
 });
 
-test.for(['isDown', 'refuses'] as const)('the next pass makes up for one in which Redis %s', async (fault) => {
-  const { clock, index, store, change } = await collectorWith(10_000);
-  store[fault] = true;
-  change('run-1', succeeded);
-  change('run-2');
-  await clock.advance(30_000);
-  store[fault] = false;
-  await clock.advance(15_000);
-  expect([index.get('run-1'), index.has('run-2')]).toEqual(['2', false]);
-});
+test.for(['isDown', 'refuses'] as const)(
+  'the next garbage collection of runs makes up for one that failed in Redis (%s)',
+  async (fault) => {
+    const { clock, index, store, change } = await collectorWith(10_000);
+    store[fault] = true;
+    change('run-1', succeeded);
+    change('run-2');
+    await clock.advance(30_000);
+    store[fault] = false;
+    await clock.advance(15_000);
+    expect([index.get('run-1'), index.has('run-2')]).toEqual(['2', false]);
+  },
+);
 
 test('a run whose deletion was never reported is found within ten minutes, however many Workflows there are', async () => {
   const { clock, index } = await collectorWith(30_000);

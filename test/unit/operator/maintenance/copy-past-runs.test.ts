@@ -28,7 +28,7 @@ test('a PostgreSQL that is too slow to drop old runs is not asked again at once'
   expect(await dropsWith(() => Promise.reject(new Error('Query read timeout')))).toBe(1);
 });
 
-test('old runs are dropped in parts until none is left', async () => {
+test('old past runs are deleted in batches until none is left', async () => {
   const parts = [1_000, 1_000, 3];
   expect(await dropsWith(() => Promise.resolve(parts.shift() ?? 0))).toBe(3);
 });

@@ -52,27 +52,27 @@ async function watch(
   return { unwanted, revoked, told, takenBack };
 }
 
-test('in a namespace that goes, runs are cancelled at once, and what has not heard of it is told again', async () => {
+test('in a terminating namespace, runs are cancelled at once, and tasks that still run are revoked again', async () => {
   const { unwanted, revoked, told, takenBack } = await watch(deletedAt, deletedAt, [own, shared, sharedSmall, foreign]);
   expect([told, revoked, takenBack]).toEqual([['ml'], [[own], [own]], 0]);
   expect(unwanted.isTerminating(workflowOf('ml', '2026-01-01T00:00:30Z'))).toBe(true);
   expect(unwanted.isTerminating(workflowOf('other', '2026-01-01T00:00:00Z'))).toBe(false);
 });
 
-test('what other clients sent, or namespaces that share the Redis, goes back to its queue', async () => {
+test('a terminating namespace requeues the tasks of other clients and of namespaces that share its Redis', async () => {
   const { revoked, takenBack } = await watch(deletedAt, deletedAt, [shared, foreign]);
   expect([revoked, takenBack]).toEqual([[], 1]);
 });
 
-test('a namespace that is made anew under the name is another one', async () => {
+test('a namespace that is created again under the same name is not treated as terminating', async () => {
   const { unwanted } = await watch(deletedAt, deletedAt);
   expect(unwanted.isTerminating(workflowOf('ml', '2026-01-01T00:00:31Z'))).toBe(false);
 });
 
 test.each([
   { why: 'pods that were scaled in finish', namespace: undefined, pod: deletedAt },
-  { why: 'pods that nobody deleted are nobody’s business', namespace: deletedAt, pod: undefined },
-])('$why', async ({ namespace, pod }) => {
+  { why: 'pods that were not deleted are left alone', namespace: deletedAt, pod: undefined },
+])('no task is revoked unless both its namespace and its pod are being deleted: $why', async ({ namespace, pod }) => {
   const { unwanted, revoked, told } = await watch(namespace, pod);
   expect([revoked, told, unwanted.isTerminating(workflowOf('ml', '2026-01-01T00:00:00Z'))]).toEqual([[], [], false]);
 });

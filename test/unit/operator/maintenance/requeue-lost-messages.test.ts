@@ -41,7 +41,7 @@ function watch() {
   return { world, bench, connection, hear, readFor };
 }
 
-test('however many pods are gone, what is asked about them leaves nothing behind on the client', async () => {
+test('asking the broker about any number of deleted pods leaves no listeners on the Redis client', async () => {
   const client = new Redis({ port: 1, lazyConnect: true, enableOfflineQueue: false }).on('error', () => undefined);
   const { bench, hear } = watch();
   bench.open({ ref, broker: operatorBrokerOnRedis({ client, db: 0, prefix: '', openSubscriber: () => client }) });
@@ -54,7 +54,7 @@ test('however many pods are gone, what is asked about them leaves nothing behind
   client.disconnect();
 });
 
-test('the broker is told whether a pod was asked to go', () => {
+test("the broker is told whether a lost worker's pod was stopped on purpose", () => {
   const { world, hear } = watch();
   hear({ key: 'ml/scaled', previous: { metadata: metadata('scaled') } });
   hear({
@@ -68,7 +68,7 @@ test('the broker is told whether a pod was asked to go', () => {
   ]);
 });
 
-test('with a rule by key, a pod that was deleted with force keeps its tasks until its kubelet has killed it', async () => {
+test('on a keyed queue, a force-deleted pod keeps its tasks until its kubelet has killed it', async () => {
   const { world, bench, hear } = watch();
   const vanish = (uid: string, state: object): void =>
     hear({
@@ -85,7 +85,7 @@ test('with a rule by key, a pod that was deleted with force keeps its tasks unti
   expect(world.retired.at(-1)).toEqual(['forced', 'Stopped', undefined]);
 });
 
-test('what a crashed worker held goes back while its container waits to be started again', async () => {
+test("a crashed worker's messages are requeued while its container waits to restart", async () => {
   const { world, readFor } = watch();
   const terminated = { exitCode: 137, reason: 'OOMKilled' };
   const podWith = (state: object): object[] => [
@@ -101,7 +101,7 @@ test('what a crashed worker held goes back while its container waits to be start
   expect(world.retired).toEqual([['p', 'Died', 4]]);
 });
 
-test('a pod that was asked to go while its broker was away is no death once that is back', async () => {
+test('a pod that was stopped while its broker was unavailable does not count as a worker death afterwards', async () => {
   const { world, bench, connection, hear, readFor } = watch();
   bench.close(ref);
   hear({ key: 'ml/scaled', previous: { metadata: metadata('scaled') } });
@@ -124,7 +124,7 @@ test('a worker without a known pod keeps its tasks while Redis refuses new clien
 });
 
 test.each(['was away', 'took no writes'])(
-  'a worker that nobody knows has time to say that it lives after its Redis %s',
+  'an unknown worker gets time to renew its lease after its Redis %s',
   async (why) => {
     const { world, bench, connection, readFor } = watch();
     // Whenever it happens: the looks have a rhythm of their own.
@@ -144,7 +144,7 @@ test.each(['was away', 'took no writes'])(
   },
 );
 
-test('what a Celery worker held goes back at once when its container has started again', async () => {
+test("a Celery worker's messages are requeued at once when its container has restarted", async () => {
   const { world, bench } = watch();
   const containerStatuses = [{ name: 'worker', state: { running: {} } }];
   world.pods = [{ metadata: { uid: 'p' }, status: { containerStatuses } }];

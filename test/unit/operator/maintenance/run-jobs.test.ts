@@ -12,7 +12,7 @@ const onEach =
   (onConnection: (scope: JobScope) => ConnectionWork): Job =>
   () => ({ onConnection });
 
-test('a job has one instance for each open connection, which ends with it or with the term', async () => {
+test("a background job has one instance for each open connection, which ends with the connection or the leader's term", async () => {
   const [passes, closed] = [[] as string[], [] as string[]];
   let made = 0;
   const job = onEach(({ connection }) => {
@@ -32,7 +32,7 @@ test('a job has one instance for each open connection, which ends with it or wit
   expect(closed).toEqual(passes);
 });
 
-test('a connection that is opened anew all the time still gets its passes', async () => {
+test('background jobs still run for a connection that is constantly reopened', async () => {
   let passes = 0;
   const bench = jobHarnessOf({ job: onEach(() => ({ everyMs: 30_000, run: () => void (passes += 1) })) });
   for (let seconds = 0; seconds < 91; seconds += 7) {
@@ -42,7 +42,7 @@ test('a connection that is opened anew all the time still gets its passes', asyn
   expect(passes).toBe(3);
 });
 
-test('a pass that hangs is not begun again, holds up no other connection, and is waited for at the end', async () => {
+test('a background job that hangs is not started again, delays no other connection, and is awaited at shutdown', async () => {
   const [hanging, told] = [Promise.withResolvers<undefined>(), [] as string[]];
   const job = onEach(({ connection: { ref: own } }) => ({
     everyMs: 1_000,
@@ -59,7 +59,7 @@ test('a pass that hangs is not begun again, holds up no other connection, and is
   await expect.poll(() => told.at(-1)).toBe('arpeggio closed');
 });
 
-test('a job that falls over is named in the log and tried again, and the others go on', async () => {
+test('a background job that throws is logged and retried, and the other jobs continue', async () => {
   const fall = (): never => {
     throw new Error('a bug');
   };
@@ -77,7 +77,7 @@ test('a job that falls over is named in the log and tried again, and the others 
   expect(seen).toBe(1);
 });
 
-test('what a job has found goes with its connection, and a late answer does not bring it back', () => {
+test("a background job's findings are dropped with its connection, and a late response does not restore them", () => {
   const [board, scopes] = [new ConnectionFindings<string>(), [] as JobScope[]];
   const bench = jobHarnessOf({ job: onEach((scope) => (scopes.push(scope), {})) });
   bench.open({ ref });
@@ -91,7 +91,7 @@ test('what a job has found goes with its connection, and a late answer does not 
   expect(board.get(ref), 'a controller may be in the middle of a pass').toBe('new');
 });
 
-test('of attempts with one key only one is under way, and its failure is logged', async () => {
+test('a background job runs only one operation for each key at a time, and logs its failure', async () => {
   const answer = Promise.withResolvers<undefined>();
   let begun = 0;
   const failure = { key: 'mail', message: 'it failed', about: { queue: 'mail' } };

@@ -16,7 +16,7 @@ const conditions = (ready: string, containers: string) => [
 
 describe('a lost node', () => {
   test.each([
-    { why: 'a pod that is well', status: { conditions: conditions('True', 'True') }, want: false },
+    { why: 'a healthy pod', status: { conditions: conditions('True', 'True') }, want: false },
     { why: 'one whose container does not run', status: { conditions: conditions('False', 'False') }, want: false },
     {
       why: 'one that the node controller called unready',
@@ -24,7 +24,7 @@ describe('a lost node', () => {
       want: true,
     },
     {
-      why: 'one that was evicted, of a container that was unwell before',
+      why: 'an evicted pod whose container was unready before',
       status: {
         conditions: [
           ...conditions('False', 'False'),
@@ -34,7 +34,9 @@ describe('a lost node', () => {
       want: true,
     },
     { why: 'one of which nothing is known', status: { phase: 'Unknown' }, want: true },
-  ])('is told by its pods: $why', ({ status, want }) => expect(isNodeLost({ ...pod, status })).toBe(want));
+  ])('is recognized from the conditions of its pods: $why', ({ status, want }) =>
+    expect(isNodeLost({ ...pod, status })).toBe(want),
+  );
 });
 
 /** A worker that holds a message; time passes while it speaks or not, and its node as well. */
@@ -80,8 +82,8 @@ function watch(namespace = 'ml') {
   return { world, pass, silent: { in: (each: string) => board.in(each).flat() }, beganMs };
 }
 
-describe('a worker that says nothing and has messages', () => {
-  test('keeps them for as long as its node answers, and is named', async () => {
+describe('an unresponsive worker with messages in flight', () => {
+  test('keeps its messages for as long as its node responds, and is reported', async () => {
     const { world, pass, silent, beganMs } = watch();
     await pass(30);
     expect(silent.in('ml')).toEqual([]);
@@ -95,14 +97,14 @@ describe('a worker that says nothing and has messages', () => {
     expect([silent.in('ml'), world.told]).toEqual([[], 2]);
   });
 
-  test('is none whose namespace shares the Redis, for what it says is read with a connection of its own', async () => {
+  test('is ignored by another namespace that shares the Redis, since its own connection checks it', async () => {
     const { world, pass, silent } = watch('other');
     Object.assign(world, { speaks: false, isNodeLost: true });
     await pass(600);
     expect([silent.in('ml'), world.retiredAfterS]).toEqual([[], []]);
   });
 
-  test('loses them when both have been silent for a minute, and it was said before', async () => {
+  test('loses its messages when it and its node have been silent for a minute, at a time announced beforehand', async () => {
     const { world, pass, silent, beganMs } = watch();
     world.speaks = false;
     await pass(40);
@@ -115,7 +117,7 @@ describe('a worker that says nothing and has messages', () => {
     expect(world.retiredAfterS[0]).toBeLessThan(110);
   });
 
-  test('keeps them when the node comes back in between', async () => {
+  test('keeps its messages if its node comes back in time', async () => {
     const { world, pass } = watch();
     Object.assign(world, { speaks: false, isNodeLost: true });
     await pass(50);
@@ -126,14 +128,14 @@ describe('a worker that says nothing and has messages', () => {
     expect(world.retiredAfterS).toEqual([]);
   });
 
-  test('is not taken for silent while Redis takes no writes, and so nobody can speak', async () => {
+  test('is not reported while Redis refuses writes, since no worker can renew its lease then', async () => {
     const { world, pass, silent } = watch();
     Object.assign(world, { speaks: false, isRedisFull: true, isNodeLost: true });
     await pass(600);
     expect([silent.in('ml'), world.retiredAfterS]).toEqual([[], []]);
   });
 
-  test('is not reported while Redis refuses new clients, but loses them with its node', async () => {
+  test('is not reported while Redis refuses new clients, but loses its messages if its node is lost', async () => {
     const { world, pass, silent } = watch();
     Object.assign(world, { speaks: false, refusesClients: true });
     await pass(600);
@@ -143,7 +145,7 @@ describe('a worker that says nothing and has messages', () => {
     expect(world.retiredAfterS).toHaveLength(1);
   });
 
-  test('has its minute anew when Redis was away meanwhile, for it could not speak', async () => {
+  test('gets another full minute after an outage of Redis, during which it could not renew its lease', async () => {
     const { world, pass, silent } = watch();
     Object.assign(world, { speaks: false, isNodeLost: true });
     await pass(55);

@@ -35,7 +35,7 @@ function environmentOf(...given: Parameters<typeof podOf>): Record<string, strin
 }
 
 describe('the pods of a Celery pool', () => {
-  test('learn the wire names of the queues whose in-flight record is synchronous', () => {
+  test('are given the wire names of the queues whose in-flight record is synchronous', () => {
     const specs: Record<string, object> = {
       cpu: { inFlightRecord: 'Batched' },
       io: { inFlightRecord: 'Synchronous', queueName: 'io.slow' },
@@ -53,12 +53,12 @@ describe('the pods of a Celery pool', () => {
     expect(args).toEqual(['-A', 'shop', 'worker', '--pool', 'prefork', '--concurrency', '4']);
   });
 
-  test('count memory in KiB, as Celery does', () => {
+  test('get memory limits in KiB, the unit that Celery uses', () => {
     const { args } = workerOf({}, { maxTasksPerChild: 9, maxMemoryPerChild: '500Mi', args: ['-O', 'fair'] });
     expect(args?.slice(-6)).toEqual(['--max-tasks-per-child', '9', '--max-memory-per-child', '512000', '-O', 'fair']);
   });
 
-  test('get another Python also for the question whether the worker is online', () => {
+  test('use a custom Python command for the startup probe as well as for the worker', () => {
     const { command, startupProbe } = workerOf({}, { command: ['poetry', 'run', 'python'] });
     expect(command?.slice(0, 4)).toEqual(['poetry', 'run', 'python', '-c']);
     expect(startupProbe?.exec?.command?.slice(0, 3)).toEqual(['poetry', 'run', 'python']);
@@ -74,13 +74,13 @@ describe('the pods of a Celery pool', () => {
     });
   });
 
-  test('are told of settings only that the spec has', () => {
+  test('are given only the Celery settings that the spec sets', () => {
     expect(environmentOf()['ARPEGGIO_CELERY']).toBe('{"pool":"prefork"}');
     const chosen = environmentOf({ prefetch: 4, acks: 'Early' }, { pool: 'threads' })['ARPEGGIO_CELERY'];
     expect(JSON.parse(chosen ?? '')).toEqual({ pool: 'threads', prefetch: 4, acks: 'Early' });
   });
 
-  test('have a home and a name, which the author may choose', () => {
+  test('have defaults for HOME and USER, which the spec can override', () => {
     expect(environmentOf()).toMatchObject({ HOME: '/tmp', USER: 'celery', LOGNAME: 'celery' });
     const own = workerOf({ env: [{ name: 'HOME', value: '/home/app' }] }).env?.filter(({ name }) => name === 'HOME');
     expect(own).toEqual([{ name: 'HOME', value: '/home/app' }]);
@@ -97,7 +97,7 @@ describe('the pods of a Celery pool', () => {
     expect([command, args[0], startupProbe?.exec?.command?.[0]]).toEqual([undefined, 'python', 'python']);
   });
 
-  test('meet the Pod Security level "restricted" as a user with a number, never 0, in group 0', () => {
+  test('meet the Pod Security level "restricted", with a numeric user other than 0, in group 0', () => {
     const { securityContext, containers } = podOf();
     expect(securityContext).toMatchObject({ runAsNonRoot: true, runAsUser: 1_000, runAsGroup: 0 });
     expect(containers[0]?.securityContext).toEqual({
@@ -108,7 +108,7 @@ describe('the pods of a Celery pool', () => {
     expect(podOf({ runAsUser: 1_001 }).securityContext?.runAsUser).toBe(1_001);
   });
 
-  test('name no user where the namespace gives one', () => {
+  test('set no user if the namespace assigns one', () => {
     const { securityContext } = podOf({}, {}, { namespaceChoosesUser: true });
     expect(securityContext).toEqual({ runAsNonRoot: true, seccompProfile: { type: 'RuntimeDefault' } });
   });
@@ -117,7 +117,7 @@ describe('the pods of a Celery pool', () => {
     { pool: 'prefork' as const, seconds: 75 },
     { pool: 'threads' as const, seconds: 75 },
     { pool: 'gevent' as const, seconds: 135 },
-  ])('have $seconds s to finish with $pool', ({ pool, seconds }) => {
+  ])('have $seconds s to finish their tasks with the Celery pool type $pool', ({ pool, seconds }) => {
     expect(podOf({}, { pool }).terminationGracePeriodSeconds).toBe(seconds);
   });
 
@@ -127,21 +127,21 @@ describe('the pods of a Celery pool', () => {
     expect(workerOf(own)).toEqual({ ...workerOf(), ...own });
   });
 
-  test('are asked nothing once they are online', () => {
+  test('have no liveness probe, readiness probe or ports by default', () => {
     expect(workerOf()).not.toHaveProperty('livenessProbe');
     expect(workerOf()).not.toHaveProperty('readinessProbe');
     expect(workerOf()).not.toHaveProperty('ports');
   });
 });
 
-describe('volumes', () => {
+describe("a pool's volumes", () => {
   const typescript = { runtime: 'TypeScript', celery: undefined } as unknown as Partial<WorkerPoolSpec>;
   const models = { name: 'models', mountPath: '/models', readOnly: true, persistentVolumeClaim: { claimName: 'm' } };
 
   test.each([
     { runtime: 'Celery', spec: {}, paths: ['/tmp', '/dev/shm', '/etc/arpeggio/connection', '/models'] },
     { runtime: 'TypeScript', spec: typescript, paths: ['/tmp', '/etc/arpeggio/connection', '/models'] },
-  ])('of a pool stand beside those of the operator: $runtime', ({ spec, paths }) => {
+  ])('are mounted beside those of the operator: $runtime', ({ spec, paths }) => {
     const { volumes, containers } = podOf({ ...spec, volumes: [models] });
     expect(containers[0]?.volumeMounts?.map(({ mountPath }) => mountPath)).toEqual(paths);
     expect(containers[0]?.volumeMounts?.at(-1)).toEqual({ name: 'models', mountPath: '/models', readOnly: true });
@@ -158,7 +158,7 @@ describe('volumes', () => {
     expect(containers[0]?.volumeMounts).toContainEqual({ name: 'arpeggio-shm', mountPath: '/dev/shm' });
   });
 
-  test('at a path of the operator take its place', () => {
+  test("replace the operator's volume if they have the same mount path", () => {
     const scratch = { name: 'scratch', mountPath: '/tmp', emptyDir: { sizeLimit: 5 } };
     const { volumes, containers } = podOf({ volumes: [scratch] });
     expect(containers[0]?.volumeMounts?.filter(({ mountPath }) => mountPath === '/tmp')).toHaveLength(1);
@@ -166,7 +166,7 @@ describe('volumes', () => {
     expect(volumes?.map(({ name }) => name)).not.toContain('tmp');
   });
 
-  test('and sources of variables are handed on', () => {
+  test('are passed on to its pods, as are its sources of environment variables', () => {
     const envFrom = [{ secretRef: { name: 'shop' } }];
     expect(workerOf({ envFrom }).envFrom).toEqual(envFrom);
   });

@@ -11,7 +11,7 @@ function deploymentWith({ connectionVersion = '', connectionDigest = '' }: Conne
 }
 
 test.each<[string, object, string | undefined, ConnectionVersion, string]>([
-  ['stays after a label', { version: 'a/2' }, 'key', first, 'a/1'],
+  ['stays when the Secret gets a label', { version: 'a/2' }, 'key', first, 'a/1'],
   ['stays for a recreated Secret with the same data', { version: 'b/9' }, 'key', first, 'a/1'],
   ['changes with the data', { version: 'a/2', dataHash: 'two' }, 'key', first, 'a/2'],
   ['stays after an upgrade', {}, 'key', { connectionVersion: 'a/1' }, 'a/1'],
@@ -24,7 +24,7 @@ test.each<[string, object, string | undefined, ConnectionVersion, string]>([
   expect(connectionVersion).toBe(version);
 });
 
-test('the digest cannot be reproduced with another key, or with another Secret that has the same data', () => {
+test('the digest of a connection cannot be reproduced with another key, or with another Secret that has the same data', () => {
   const digests = [
     first,
     connectionVersionFor(connection, 'other', undefined),

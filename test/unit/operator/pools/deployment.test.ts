@@ -34,7 +34,7 @@ function containerOf(spec: Partial<WorkerPoolSpec> = {}) {
 }
 
 describe('the Deployment of a pool', () => {
-  test('belongs to the pool, bears its name and asks for the pods that were decided on', () => {
+  test('is owned by the pool, has its name, and has the number of replicas that scaling decided', () => {
     const { metadata, spec } = buildDeployment(aPool(), inputs);
     expect(metadata).toMatchObject({
       name: 'train',
@@ -66,7 +66,7 @@ describe('the Deployment of a pool', () => {
   });
 
   test.each([{}, { runtime: 'Celery', celery: { app: 'shop', pool: 'prefork', command: ['python'] } }] as const)(
-    'tells the worker whose logs to keep, if the spec says it: %j',
+    "tells the worker which tasks' logs to keep, if the spec sets that: %j",
     (spec) => {
       const keepingOf = (more: object) =>
         containerOf({ ...spec, ...more } as Partial<WorkerPoolSpec>).env?.find(
@@ -77,7 +77,7 @@ describe('the Deployment of a pool', () => {
     },
   );
 
-  test('tells the worker what it has to know, then what the author adds', () => {
+  test("sets the worker's own environment variables first, and then those of the spec", () => {
     const env = containerOf({ env: [{ name: 'MODEL', value: 'x' }] }).env!;
     const values = Object.fromEntries(
       env.map(({ name, value, valueFrom }) => [name, value ?? valueFrom?.fieldRef?.fieldPath]),
@@ -95,7 +95,7 @@ describe('the Deployment of a pool', () => {
     });
   });
 
-  test('gives pods the keys of the connection that are theirs, and none of the operator', () => {
+  test("gives pods the workers' keys of the connection Secret, and none of the operator's", () => {
     const volume = podOf().volumes?.find(({ name }) => name === 'connection');
     const files = volume?.projected?.sources?.flatMap(({ secret }) => secret?.items?.map(({ key }) => key) ?? []);
     expect(files).toEqual([
@@ -109,7 +109,7 @@ describe('the Deployment of a pool', () => {
     ]);
   });
 
-  test('mounts further keys only for a connection that has them, and keeps them while it is away', () => {
+  test('mounts further Secret keys only if the connection has them, and keeps them while it is unavailable', () => {
     const data = {
       broker: 'sentinel://s:26379/0',
       results: 'sentinel://s:26379/0',
@@ -126,7 +126,7 @@ describe('the Deployment of a pool', () => {
     expect(extraKeysIn(buildDeployment(aPool(), inputs) as unknown as Deployment)).toEqual([]);
   });
 
-  test('mounts the claim for large values, and keeps it while the connection is away', () => {
+  test('mounts the volume claim for large values, and keeps it while the connection is unavailable', () => {
     const parsed = parseConnection({ broker: 'redis://r', results: 'redis://r', values: 'volume://large/a' });
     if (!parsed.ok) throw new Error(parsed.error.message);
     const { metadata, spec } = buildDeployment(aPool(), { ...inputs, ...mountsOf(parsed.value) });
@@ -151,11 +151,11 @@ describe('the Deployment of a pool', () => {
     expect(containerOf(spec).image).toBe(want);
   });
 
-  test('leaves pods the time to drain, and a little to hand back the rest', () => {
+  test('gives pods a grace period to drain, and a little more to requeue unfinished tasks', () => {
     expect(podOf({ drainTimeout: '90s' }).terminationGracePeriodSeconds).toBe(105);
   });
 
-  test('lets a worker hear that it is to go before it listens', () => {
+  test('shares the process namespace, so that SIGTERM stops a worker that has no handler yet', () => {
     expect(podOf().shareProcessNamespace).toBe(true);
   });
 
@@ -166,7 +166,7 @@ describe('the Deployment of a pool', () => {
     expect(podOf(spec).automountServiceAccountToken).toBe(want);
   });
 
-  test('replaces its pods when the connection says something else', () => {
+  test('replaces its pods when the contents of the connection change', () => {
     const templates = ['uid/1', 'uid/2'].map(
       (connectionVersion) => buildDeployment(aPool(), { ...inputs, connectionVersion }).spec.template,
     );
@@ -174,13 +174,13 @@ describe('the Deployment of a pool', () => {
   });
 });
 
-test('a pod names no user where its namespace gives it one, and is as restricted as any', () => {
+test('a pod sets no user if its namespace assigns one, and keeps its other security restrictions', () => {
   const { securityContext, containers } = podOf({}, { namespaceChoosesUser: true });
   expect(securityContext).toEqual({ runAsNonRoot: true, seccompProfile: { type: 'RuntimeDefault' } });
   expect(containers[0]?.securityContext).toEqual(containerOf().securityContext);
 });
 
-describe('annotations of pods', () => {
+describe('the pod annotations of a pool', () => {
   const allowed = ['prometheus.io/*', 'karpenter.sh/do-not-disrupt'];
 
   test.each([
@@ -189,20 +189,20 @@ describe('annotations of pods', () => {
     { name: 'karpenter.sh/do-not-disrupt-me', says: /allowedPodAnnotations/ },
     { name: 'iam.amazonaws.com/role', says: /iam\.amazonaws\.com\/role: .*allowedPodAnnotations/ },
     { name: 'arpeggio.dev/connection-version', says: /it is reserved for the operator/ },
-  ])('$name: $says', ({ name, says }) => {
+  ])('are checked against the allowed ones: $name gives the error $says', ({ name, says }) => {
     const refused = findForbiddenAnnotation({ [name]: 'x' }, [...allowed, 'arpeggio.dev/*']);
     if (says === undefined) expect(refused).toBeUndefined();
     else expect(refused?.message).toMatch(says);
   });
 
-  test('stand beside what the operator notes', () => {
+  test("are added beside the operator's own annotations", () => {
     const pool = aPool({ podAnnotations: { 'prometheus.io/scrape': 'true' } });
     const { metadata } = buildDeployment(pool, { ...inputs, connectionVersion: '7' }).spec.template;
     expect(metadata?.annotations).toEqual({ 'prometheus.io/scrape': 'true', 'arpeggio.dev/connection-version': '7' });
   });
 });
 
-test('threads are replaced after as much work as the pool says', () => {
+test('a pool passes maxTasksPerChild and maxMemoryPerChild to its worker', () => {
   const variables = containerOf({ maxTasksPerChild: 100, maxMemoryPerChild: '1Gi' }).env;
   expect(variables).toContainEqual({ name: 'ARPEGGIO_MAX_TASKS_PER_CHILD', value: '100' });
   expect(variables).toContainEqual({ name: 'ARPEGGIO_MAX_KIB_PER_CHILD', value: '1048576' });
@@ -211,19 +211,19 @@ test('threads are replaced after as much work as the pool says', () => {
 test.each([
   { spec: { ownProcess: true }, value: 'true' },
   { spec: { ownProcess: false }, value: undefined },
-])('with $spec the worker is told $value of processes', ({ spec, value }) => {
+])('a pool with $spec sets ARPEGGIO_OWN_PROCESS to $value', ({ spec, value }) => {
   expect(containerOf(spec).env?.find(({ name }) => name === 'ARPEGGIO_OWN_PROCESS')?.value).toBe(value);
 });
 
-describe('an accelerator', () => {
+describe("a pool's accelerator", () => {
   const accelerator = { resource: 'nvidia.com/gpu', count: 2, products: ['NVIDIA-L4', 'NVIDIA-A10'] };
 
-  test('is a limit of the container beside the others', () => {
+  test('becomes a resource limit of the container, beside the other limits', () => {
     const { resources } = containerOf({ accelerator, resources: { limits: { memory: '1Gi' }, requests: { cpu: 1 } } });
     expect(resources).toEqual({ limits: { memory: '1Gi', 'nvidia.com/gpu': '2' }, requests: { cpu: '1' } });
   });
 
-  test('brings pods to nodes with one of its models', () => {
+  test('schedules pods on nodes that have one of its models', () => {
     const terms = podOf({ accelerator }).affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution;
     expect(terms?.nodeSelectorTerms).toEqual([
       { matchExpressions: [{ key: 'nvidia.com/gpu.product', operator: 'In', values: ['NVIDIA-L4', 'NVIDIA-A10'] }] },
@@ -232,34 +232,34 @@ describe('an accelerator', () => {
 
   test.each([
     {
-      why: 'is borne without being written',
+      why: 'is added automatically',
       tolerations: undefined,
       want: [{ key: 'nvidia.com/gpu', operator: 'Exists' }],
     },
     {
-      why: 'is not written twice',
+      why: 'is not added twice',
       tolerations: [{ key: 'nvidia.com/gpu', operator: 'Exists' as const }],
       want: [{ key: 'nvidia.com/gpu', operator: 'Exists' }],
     },
     {
-      why: 'stands beside the others',
+      why: "is added beside the pool's other tolerations",
       tolerations: [{ key: 'spot', operator: 'Exists' as const }],
       want: [
         { key: 'spot', operator: 'Exists' },
         { key: 'nvidia.com/gpu', operator: 'Exists' },
       ],
     },
-  ])('has a taint that $why', ({ tolerations, want }) => {
+  ])('needs a toleration, which $why', ({ tolerations, want }) => {
     const borne = podOf({ accelerator, ...(tolerations && { tolerations }) }).tolerations;
     expect(borne?.filter(({ key }) => key !== 'node.kubernetes.io/unreachable')).toEqual(want);
   });
 
-  test('that is a part of a GPU is found on nodes with the taint of GPUs', () => {
+  test('tolerates the taint of GPU nodes if it is a partition of a GPU', () => {
     const borne = podOf({ accelerator: { resource: 'nvidia.com/mig-1g.5gb', count: 1 } }).tolerations;
     expect(borne?.map(({ key }) => key).slice(0, 2)).toEqual(['nvidia.com/mig-1g.5gb', 'nvidia.com/gpu']);
   });
 
-  test('or not, it is replaced a minute after its node vanished, unless the pool says otherwise', () => {
+  test('is not needed for a pod to be replaced a minute after its node is lost, which the pool can override', () => {
     const toleration = { key: 'node.kubernetes.io/unreachable', operator: 'Exists' as const };
     expect(podOf({}).tolerations).toEqual([{ ...toleration, effect: 'NoExecute', tolerationSeconds: 60 }]);
     expect(podOf({ tolerations: [toleration] }).tolerations).toEqual([toleration]);
@@ -274,7 +274,7 @@ describe('an accelerator', () => {
     { resource: 'nvidia.com/gpu.shared', labels: ['nvidia.com/gpu.product'] },
     { resource: 'gpu.intel.com/i915', labels: ['gpu.intel.com/product', 'gpu.intel.com/i915.product'] },
     { resource: 'example.com/npu', labels: ['example.com/npu.product'] },
-  ])('of $resource is found by the label that its own labeller writes', ({ resource, labels }) => {
+  ])("of the type $resource selects nodes by the label that its vendor's labeller writes", ({ resource, labels }) => {
     const { affinity } = podOf({ accelerator: { resource, count: 1, products: ['M'] } });
     const terms = affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution?.nodeSelectorTerms;
     expect(terms).toEqual(labels.map((key) => ({ matchExpressions: [{ key, operator: 'In', values: ['M'] }] })));
@@ -282,17 +282,17 @@ describe('an accelerator', () => {
 
   test.each([
     {
-      why: 'frees its device before a new pod wants it',
+      why: 'is freed before a new pod needs it',
       spec: { accelerator },
       want: { maxSurge: 0, maxUnavailable: 1 },
     },
     {
-      why: 'is like the quota of a pod in Kueue',
+      why: "is treated like a pod's quota in Kueue",
       spec: { podLabels: { 'kueue.x-k8s.io/queue-name': 'team' } },
       want: { maxSurge: 0, maxUnavailable: 1 },
     },
-    { why: 'is no reason for others to go without pods', spec: {}, want: { maxSurge: '25%', maxUnavailable: '25%' } },
-  ])('$why', ({ spec, want }) => {
+    { why: 'does not change that of other pools', spec: {}, want: { maxSurge: '25%', maxUnavailable: '25%' } },
+  ])('affects the rollout strategy: it $why', ({ spec, want }) => {
     expect(buildDeployment(aPool(spec), inputs).spec.strategy?.rollingUpdate).toEqual(want);
   });
 });
@@ -301,7 +301,7 @@ test.each<[string, Partial<WorkerPoolSpec>]>([
   ['DynamicResourceAllocation', { resourceClaims: [{ name: 'gpu', resourceClaimName: 'gpu' }] }],
   ['ImageVolume', { volumes: [{ name: 'models', mountPath: '/models', image: { reference: 'models:3' } }] }],
   ['SidecarContainers', { sidecars: [{ name: 'proxy', image: 'proxy' }] }],
-])('what an API server without the feature %s drops is noticed', (gate, spec) => {
+])('the operator notices the fields that an API server without the feature %s drops', (gate, spec) => {
   const desired = buildDeployment(aPool(spec), inputs);
   const without = buildDeployment(aPool({ initContainers: [{ name: 'proxy', image: 'proxy' }] }), inputs);
   expect(findDroppedFields(desired, without)?.message).toContain(`the feature gate ${gate},`);

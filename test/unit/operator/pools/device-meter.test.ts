@@ -28,8 +28,8 @@ const seconds = (time: DeviceTime | undefined): unknown[] => [
   time?.unknownSeconds,
 ];
 
-describe('the time of devices', () => {
-  test('is busy while a task runs and idle while none does, for each device', () => {
+describe('the device time of a pool', () => {
+  test('counts each device as busy while a task runs, and as idle while none does', () => {
     const [meter, pool] = [new DeviceMeter(), poolWith({ count: 2 })];
     const pods = [aPod('a', 0), aPod('b', 0)];
     meter.sample(pool, { pods: [], leases: [] }, at(0));
@@ -65,7 +65,7 @@ describe('the time of devices', () => {
     expect(meter.recheckAtMs()).toBeUndefined();
   });
 
-  test('goes on with another operator, which says what nobody saw', () => {
+  test('continues under a new operator, which counts the unobserved period as unknown', () => {
     const before = {
       busySeconds: 100,
       idleSeconds: 50,
@@ -81,7 +81,7 @@ describe('the time of devices', () => {
   });
 });
 
-describe("with the worker's own sum, the time of devices", () => {
+describe('the busy device time of a pool whose workers report their total task time', () => {
   const pods = [aPod('a', 0)];
   const told = (worked: number, running = 0, slots = 1) => {
     return {
@@ -98,10 +98,10 @@ describe("with the worker's own sum, the time of devices", () => {
   };
 
   test.each([
-    { what: 'has the tasks that no look has found', running: 0, slots: 1, count: 2, busy: 2 * 6 },
-    { what: 'has no more than the tasks took', running: 1, slots: 1, count: 2, busy: 2 * 6 },
-    { what: 'has the devices of each task', running: 0, slots: 2, count: 2, perTask: 1, busy: 6 },
-    { what: 'has the least that tasks which share a device have used it', running: 0, slots: 3, count: 1, busy: 2 },
+    { what: 'includes tasks that no sample has seen', running: 0, slots: 1, count: 2, busy: 2 * 6 },
+    { what: 'is no more than the tasks took', running: 1, slots: 1, count: 2, busy: 2 * 6 },
+    { what: 'counts the devices of each task', running: 0, slots: 2, count: 2, perTask: 1, busy: 6 },
+    { what: 'is the lower bound if tasks share a device', running: 0, slots: 3, count: 1, busy: 2 },
   ])('$what', ({ running, slots, busy, ...accelerator }) => {
     const [meter, pool] = [new DeviceMeter(), poolWith(accelerator)];
     meter.sample(pool, told(0, running, slots), at(0));
@@ -109,27 +109,27 @@ describe("with the worker's own sum, the time of devices", () => {
     expect(seconds(meter.sample(pool, { pods: [] }, at(10)))).toEqual([busy, 10 * accelerator.count - busy, 0]);
   });
 
-  test('is what the looks have found, where tasks may have run side by side or not', () => {
+  test('comes from the samples if it is unknown whether tasks ran concurrently', () => {
     const [meter, pool] = [new DeviceMeter(), poolWith({ count: 1 })];
     meter.sample(pool, told(0, 2, 3), at(0));
     meter.sample(pool, told(8, 0, 3), at(4));
     expect(seconds(meter.sample(pool, { pods: [] }, at(10)))).toEqual([4, 6, 0]);
   });
 
-  test('has the end of a task whose worker has gone without another sum', () => {
+  test('includes the end of a task whose worker has gone without a final report', () => {
     const [meter, pool] = [new DeviceMeter(), poolWith({ count: 1 })];
     meter.sample(pool, told(0, 1), at(0));
     meter.sample(pool, { pods, leases: [] }, at(200));
     expect(seconds(meter.sample(pool, { pods: [] }, at(201)))).toEqual([200, 1, 0]);
   });
 
-  test('has the work of a worker before and after it starts again', () => {
+  test('includes the work of a worker before and after a restart', () => {
     const [meter, pool] = [new DeviceMeter(), poolWith({ count: 1 })];
     for (const [second, worked] of [0, 5, 0, 3].entries()) meter.sample(pool, told(worked), at(second * 10));
     expect(seconds(meter.sample(pool, { pods: [] }, at(30)))).toEqual([8, 22, 0]);
   });
 
-  test('has a long task whose worker was killed and starts again', () => {
+  test('includes a long task whose worker was killed and restarted', () => {
     const [meter, pool] = [new DeviceMeter(), poolWith({ count: 1 })];
     for (let nowMs = at(0); nowMs < at(285); nowMs = meter.recheckAtMs() ?? Infinity)
       meter.sample(pool, told((nowMs - at(0)) / 1_000, 1), nowMs);
@@ -137,7 +137,7 @@ describe("with the worker's own sum, the time of devices", () => {
     expect(seconds(meter.sample(pool, { pods: [] }, at(290)))).toEqual([280, 10, 0]);
   });
 
-  test('is hardly changed by one sum that has a long task twice', () => {
+  test('is hardly changed by one report that counts a long task twice', () => {
     const [meter, pool] = [new DeviceMeter(), poolWith({ count: 1 })];
     meter.sample(pool, told(0, 1), at(0));
     meter.sample(pool, told(595, 1), at(595));
@@ -146,7 +146,7 @@ describe("with the worker's own sum, the time of devices", () => {
     expect(seconds(meter.sample(pool, { pods: [] }, at(1_200)))).toEqual([610, 590, 0]);
   });
 
-  test('has the work of the first pod after a long time at zero, if another operator takes over', () => {
+  test('includes the work of the first pod after a long time at zero, if another operator takes over', () => {
     const [first, next, late] = [new DeviceMeter(), new DeviceMeter(), [aPod('a', 600)]];
     first.sample(poolWith({ count: 1 }, before), { pods: [] }, at(0));
     const pool = poolWith({ count: 1 }, first.sample(poolWith({ count: 1 }, before), { pods: late }, at(602)));
@@ -154,14 +154,14 @@ describe("with the worker's own sum, the time of devices", () => {
     expect(seconds(next.sample(pool, { pods: [] }, at(850)))).toEqual([200, 0, 50]);
   });
 
-  test('has the work of a pod that the last operator has not written down', () => {
+  test('includes the work of a pod that the previous operator has not recorded', () => {
     const [meter, pool] = [new DeviceMeter(), poolWith({ count: 1 }, before)];
     meter.sample(pool, { pods }, at(20));
     meter.sample(pool, told(6), at(21));
     expect(seconds(meter.sample(pool, { pods: [] }, at(30)))).toEqual([6, 9, 15]);
   });
 
-  test('has no work twice that the last operator has written down', () => {
+  test('does not count work again that the previous operator has recorded', () => {
     const written = { ...before, busySeconds: 100, idleSeconds: 200, until: '2026-01-01T00:05:00Z' };
     const [meter, pool] = [new DeviceMeter(), poolWith({ count: 1 }, written)];
     meter.sample(pool, told(110), at(320));

@@ -9,7 +9,7 @@ test.each([
   { pods: [running], sampled: ['gpu'] },
   { pods: [running, terminating], sampled: ['gpu'] },
   { pods: [running, running], sampled: [] },
-])('the operator samples a queue only while its pool can grow: %j', async ({ pods, sampled }) => {
+])('the operator samples a queue for etas only while its pool can grow: %j', async ({ pods, sampled }) => {
   const ofTwoPods = pool('train', {}, { concurrency: 1 });
   const asked: string[] = [];
   const sampleEtas = (name: string) => {

@@ -23,7 +23,7 @@ test.each([
   }
 });
 
-test('only a deleted pod with an injected container has a stopped one', () => {
+test('an injected container is reported as stopped only in a pod that is being deleted', () => {
   const stoppedOf = (metadata: object, ...names: string[]) =>
     stoppedContainerOf({ metadata, spec: { containers: names.map((name) => ({ name })) } } as unknown as Pod);
   const deleted = { deletionTimestamp: '2027-01-01T00:00:00Z' };

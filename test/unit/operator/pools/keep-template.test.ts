@@ -43,12 +43,12 @@ describe.each([
     ['that 0.5.0 applied', unrecorded],
     ['that is already being kept', apply(unrecorded)],
   ])('with a template %s', (_origin, existing) => {
-    test('keeps it while it works, and still scales', () => {
+    test('keeps the template while it is busy, and still scales', () => {
       expect(earlier.spec.template).not.toEqual(build().spec.template);
       expect(apply(existing, {}, build({ replicas: 5 })).spec).toEqual({ ...earlier.spec, replicas: 5 });
     });
 
-    test('keeps it through a further upgrade that changes the default image', () => {
+    test('keeps the template through a further upgrade that changes the default image', () => {
       expect(apply(existing, { operatorVersion: '3', chartValues: { image: 'b' } }).spec).toEqual(earlier.spec);
     });
 
@@ -57,7 +57,7 @@ describe.each([
       ['it is edited', { specHash: 'b' }, {}],
       ['a queue gets another name in the broker', {}, { queueNames: ['gpu'] }],
       ['its Secret changes', {}, { connectionVersion: 's/2' }],
-    ])('gets the new one when %s', (_when, inputs, changed) => {
+    ])('gets the new template when %s', (_when, inputs, changed) => {
       expect(apply(existing, inputs, build(changed)).spec).toEqual(build(changed).spec);
     });
   });
@@ -89,7 +89,7 @@ describe('a busy Celery pool', () => {
     expect(apply(earlier, {}, desired).spec).toEqual(desired.spec);
   });
 
-  test('has the annotation by which released operators spare its pods', () => {
+  test('has the annotation that keeps older releases of the operator from replacing its pods', () => {
     for (const applied of [apply(), apply(earlier)] as unknown as CeleryDeployment[]) {
       const inputs = { secret: { uid: 's', resourceVersion: '1' }, launcher: launcherOf(applied), uids: new Map() };
       expect(forPod(applied, inputs).metadata).toEqual(applied.metadata);

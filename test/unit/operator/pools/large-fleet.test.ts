@@ -14,7 +14,7 @@ import { jobHarnessOf } from '../../../support/fixtures/job-harness.ts';
 const uids = Array.from({ length: 100 }, (_, at) => `pod-${at}`);
 const podOf = (uid: string, more: object = {}): Pod => ({ metadata: { name: uid, namespace: 'ml', uid, ...more } });
 
-test('a reading finds the unacked set of each worker without searching all of them', () => {
+test('reading a queue finds the unacked set of each worker without searching all sets', () => {
   let reads = 0;
   const unackedSets = uids.map((uid) => ({
     get name() {
@@ -28,7 +28,7 @@ test('a reading finds the unacked set of each worker without searching all of th
   expect(reads).toBeLessThanOrEqual(2 * uids.length);
 });
 
-test('callers that arrive during a scan share the next one, even if the first fails', async () => {
+test('callers that arrive during a scan of the broker share the next scan, even if the first fails', async () => {
   const first = Promise.withResolvers<number>();
   const scan = vi.fn<() => Promise<number>>().mockReturnValueOnce(first.promise).mockResolvedValue(2);
   const shared = new SharedScan(scan, Number);

@@ -11,12 +11,12 @@ const poolOf = (name: string, runtime: string, second: number, queues = ['work']
 const typescript = poolOf('ts', 'TypeScript', 1);
 
 test.each([
-  { why: 'the younger of two on one queue', pool: poolOf('py', 'Celery', 2), isRefused: true },
-  { why: 'the second by name, of one moment', pool: poolOf('zz', 'Celery', 1), isRefused: true },
-  { why: 'not the older', pool: poolOf('py', 'Celery', 0), isRefused: false },
-  { why: 'not one on another queue', pool: poolOf('py', 'Celery', 2, ['other']), isRefused: false },
-  { why: 'not one of the same runtime', pool: poolOf('ts-2', 'TypeScript', 2), isRefused: false },
-])('Celery and TypeScript on one queue: refused is $why', ({ pool, isRefused }) => {
+  { why: 'the newer pool is refused', pool: poolOf('py', 'Celery', 2), isRefused: true },
+  { why: 'at equal age, the second by name is refused', pool: poolOf('zz', 'Celery', 1), isRefused: true },
+  { why: 'the older pool is accepted', pool: poolOf('py', 'Celery', 0), isRefused: false },
+  { why: 'a pool on another queue is accepted', pool: poolOf('py', 'Celery', 2, ['other']), isRefused: false },
+  { why: 'a pool of the same runtime is accepted', pool: poolOf('ts-2', 'TypeScript', 2), isRefused: false },
+])('of a Celery pool and a TypeScript pool on one queue, only the newer is refused: $why', ({ pool, isRefused }) => {
   const problem = findRuntimeConflict(pool, [typescript, pool]);
   if (!isRefused) expect(problem).toBeUndefined();
   else

@@ -15,12 +15,12 @@ test('a pod is ready once its worker has been online, and stays so while the wor
   expect(look(nobody, 99_000)).toEqual([pod]);
 });
 
-test('nothing is held against a pod while the broker cannot be asked', () => {
+test('no pod counts as unresponsive while the broker cannot be read', () => {
   const online = new OnlineWorkers();
   expect(online.correctReadiness({ pods: [pod] }, 0)).toEqual([pod]);
 });
 
-test('a container that runs without a worker is silent, whether Kubernetes counts it as ready or not', () => {
+test('a running container whose worker is not online counts as silent, whether or not Kubernetes calls it ready', () => {
   const probed = { ...pod, name: 'probed', isReady: false, hasStarted: true };
   const pulling = { ...pod, name: 'pulling', isReady: false };
   const facts = new OnlineWorkers().correctReadiness({ pods: [pod, probed, pulling], reporting: nobody }, 0);

@@ -27,9 +27,9 @@ function annotatorRefused(code: KubeErrorCode) {
   return { annotator, told, clock, calls: () => calls };
 }
 
-describe('annotations of pods', () => {
+describe("the operator's patches of pod annotations", () => {
   test.each(['Forbidden', 'Invalid', 'Refused'] as const)(
-    'hold up nothing when they are %s, which is told once',
+    'block nothing when they fail as %s, which is reported once',
     async (code) => {
       const { annotator, told } = annotatorRefused(code);
       await annotator.annotate(pod, { a: '1' });
@@ -38,13 +38,13 @@ describe('annotations of pods', () => {
     },
   );
 
-  test('are asked for once a minute where they are refused', async () => {
+  test('are retried once a minute if they are refused', async () => {
     const { annotator, clock, calls } = annotatorRefused('Forbidden');
     for (clock.nowMs = 0; clock.nowMs <= 60_000; clock.nowMs += 1_000) await annotator.annotate(pod, { a: '1' });
     expect(calls()).toBe(2);
   });
 
-  test('are tried again when the API server is away', async () => {
+  test('are retried when the API server is unavailable', async () => {
     const { annotator, told } = annotatorRefused('ServerFailed');
     await expect(annotator.annotate(pod, { a: '1' })).rejects.toThrow();
     expect(told).toEqual([]);

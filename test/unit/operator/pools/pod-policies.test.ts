@@ -50,7 +50,7 @@ test.each([
 });
 
 test.each([{ privileged: true }, { runAsNonRoot: false }, { seccompProfile: { type: 'Unconfined' } }])(
-  'a pool cannot leave the level restricted with %j',
+  'a pool cannot go below the Pod Security level "restricted" with %j',
   (securityContext) => expect(workerPoolSpecSchema.safeParse({ ...spec, securityContext }).success).toBe(false),
 );
 
@@ -64,12 +64,14 @@ test.each([
   ['<beat> lacks <readinessProbe>', /spec.readinessProbe .*spec.celery.beat/],
   ['denied the request: the label team is missing', /set spec.podLabels [^,]*$/],
   ['not on Fridays', /pools.md#pod-policies/],
-])('the refusal "%s" names what satisfies it', (refusal, advice) => expect(adviceForPolicy(refusal)).toMatch(advice));
+])('when a policy refuses pods with "%s", the pool names the setting that satisfies it', (refusal, advice) =>
+  expect(adviceForPolicy(refusal)).toMatch(advice),
+);
 
 const folder = mkdtempSync(join(tmpdir(), 'arpeggio-marker-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 
-test('a TypeScript worker stops for a signal that came before its handler', () => {
+test('a TypeScript worker stops for a signal that arrived before its handler was installed', () => {
   const marker = join(folder, 'stopping');
   writeFileSync(marker, '');
   const program = "import('./worker-image/stop-signal.ts').then((module) => module.stopSignal).then(console.log)";

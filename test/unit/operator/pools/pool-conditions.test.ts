@@ -43,12 +43,12 @@ describe('a pool', () => {
       want: { status: 'True', reason: 'ScaledToZero' },
     },
     {
-      why: 'is of use while only some pods are ready',
+      why: 'is usable while only some pods are ready',
       facts: { replicas: 3 },
       want: { status: 'True', reason: 'Progressing', message: '1 of 3 pods are ready' },
     },
     {
-      why: 'is of no use yet while no pod is ready',
+      why: 'is not usable while no pod is ready',
       facts: { readyReplicas: 0 },
       want: { status: 'False', reason: 'Progressing' },
     },
@@ -62,17 +62,17 @@ describe('a pool', () => {
       },
     },
     {
-      why: 'points at the scheduler when that keeps its pods',
+      why: 'names the scheduler when its pods cannot be scheduled',
       facts: { readyReplicas: 0, pods: [aPod({ isUnscheduled: true, isReady: false })] },
       want: { reason: 'Progressing', message: '0 of 1 pods are ready; see the condition PodsSchedulable' },
     },
     {
-      why: 'tells what is wrong with its queues before anything else',
+      why: 'reports a problem with its queues before any other',
       facts: { problem: { reason: 'QueueNotFound', message: 'no queue' }, pods: [aPod(crashing)] },
       want: { status: 'False', reason: 'QueueNotFound', message: 'no queue' },
     },
     {
-      why: 'tells that its pods are refused',
+      why: 'reports that its pods are refused',
       facts: { podsRefused: 'exceeded quota', pods: [] },
       want: {
         status: 'False',
@@ -81,12 +81,12 @@ describe('a pool', () => {
       },
     },
     {
-      why: 'tells of an image that cannot be pulled even while other pods are ready',
+      why: 'reports an image that cannot be pulled even while other pods are ready',
       facts: { pods: [aPod(), aPod({ waitingReason: 'ErrImagePull', waitingMessage: 'not found' })] },
       want: { status: 'False', reason: 'ImagePullFailed' },
     },
     {
-      why: 'tells of a container that cannot be made',
+      why: 'reports a container that cannot be created',
       facts: { pods: [aPod({ waitingReason: 'CreateContainerConfigError', waitingMessage: 'secret "x" not found' })] },
       want: {
         reason: 'ContainerConfigError',
@@ -94,7 +94,7 @@ describe('a pool', () => {
       },
     },
     {
-      why: 'tells of a worker that crashes',
+      why: 'reports a worker that crashes',
       facts: { pods: [aPod({ ...crashing, lastEnd: { exitCode: 3, reason: 'Error', message: 'no tasks' } })] },
       want: {
         reason: 'ContainerCrashing',
@@ -103,7 +103,7 @@ describe('a pool', () => {
       },
     },
     {
-      why: 'tells the way out when memory did not do',
+      why: 'suggests a remedy when a worker ran out of memory',
       facts: { pods: [aPod({ ...crashing, lastEnd: { exitCode: 137, reason: 'OOMKilled', message: '' } })] },
       want: {
         reason: 'ContainerCrashing',
@@ -151,7 +151,7 @@ describe('a pool', () => {
       },
     })),
     {
-      why: 'names the runtime when a pod runs something else than our worker',
+      why: "names the runtime when a pod does not run Arpeggio's worker",
       facts: { runtime: 'TypeScript', readyReplicas: 0, pods: [aPod({ isReady: false, silentForMs: 60_000 })] },
       want: {
         status: 'False',
@@ -159,9 +159,9 @@ describe('a pool', () => {
         message: expect.stringContaining('set spec.runtime: Celery and spec.celery.app') as string,
       },
     },
-    { why: 'forgives one restart', facts: { pods: [aPod({ restarts: 1 })] }, want: { reason: 'Ready' } },
+    { why: 'tolerates one restart', facts: { pods: [aPod({ restarts: 1 })] }, want: { reason: 'Ready' } },
     {
-      why: 'forgives restarts of a worker that runs again',
+      why: 'tolerates restarts of a worker that runs again',
       facts: { pods: [aPod({ restarts: 9 })] },
       want: { reason: 'Ready' },
     },
@@ -170,12 +170,16 @@ describe('a pool', () => {
   });
 });
 
-describe('pods', () => {
+describe('the PodsSchedulable condition of a pool', () => {
   test.each([
-    { why: 'that are not there lack no node', pods: [], want: { status: 'True', reason: 'NoPods' } },
-    { why: 'with nodes are fine', pods: [aPod()], want: { status: 'True', reason: 'AllScheduled' } },
+    { why: 'reports no problem without pods', pods: [], want: { status: 'True', reason: 'NoPods' } },
     {
-      why: 'without a node tell what the scheduler said',
+      why: 'reports no problem when all pods have nodes',
+      pods: [aPod()],
+      want: { status: 'True', reason: 'AllScheduled' },
+    },
+    {
+      why: 'quotes the scheduler for a pod without a node',
       pods: [aPod(), aPod({ isUnscheduled: true, schedulerMessage: 'no GPU' })],
       want: {
         status: 'False',
@@ -183,7 +187,7 @@ describe('pods', () => {
       },
     },
     {
-      why: 'whose claim is missing tell where it may be named',
+      why: 'points to the fields that may name a missing claim',
       pods: [aPod({ isUnscheduled: true, schedulerMessage: 'persistentvolumeclaim "v" not found.' })],
       want: { message: expect.stringMatching(/"v" not found\. Fix that volume claim, .* the key "values"/) as string },
     },
@@ -192,7 +196,7 @@ describe('pods', () => {
   });
 });
 
-describe('scaling', () => {
+describe('the ScalingLimited condition of a pool', () => {
   const bounds = { minReplicas: 1, maxReplicas: 9, slotsPerReplica: 1, tasksPerSlot: 1, scaleDownDelayMs: 0 };
   const auto = { kind: 'Auto', ...bounds } as const;
 
@@ -206,7 +210,7 @@ describe('scaling', () => {
     { limit: 'TooFewReplicas', reason: 'ScaleDownDelay', status: 'True', says: 'minReplicas, which is 1' },
     { limit: 'NotAutoscaled', status: 'False', says: 'fixed at 2' },
     { limit: 'UnknownDepth', status: 'Unknown', says: 'held at 2' },
-  ] as const)('is limited when $limit: $status, $says', ({ limit, status, says, ...more }) => {
+  ] as const)('for the limit $limit is $status, with the message $says', ({ limit, status, says, ...more }) => {
     const { reason, ...facts } = { reason: 'Demand' as const, ...more };
     const verdict = judgeScalingLimited({ verdict: { limit, reason, replicas: 2 }, spec: auto, ...facts });
     expect(verdict).toMatchObject({ type: 'ScalingLimited', status, reason: limit });
@@ -235,7 +239,7 @@ describe('conditions', () => {
     });
   });
 
-  test('that nobody judged stay as they are', () => {
+  test('stay unchanged if a reconcile did not evaluate them', () => {
     const verdict = { type: 'Ready', status: 'True', reason: 'Ready', message: '' } as const;
     expect(buildConditions(known, [verdict], judgedAt)).toContainEqual(known[1]);
   });

@@ -38,15 +38,20 @@ const lease = { podUid: 'a', slots: 2, busy: 1 };
 describe('the slots of a pool', () => {
   test.each([
     { why: 'are none without pods', pods: [], leases: [], want: { busy: 0, free: 0 } },
-    { why: 'are what workers tell', pods: [aPod('a', 'True')], leases: [lease], want: { busy: 1, free: 1 } },
     {
-      why: 'are all taken and no more where a worker holds messages for later as well',
+      why: 'are those that its workers report',
+      pods: [aPod('a', 'True')],
+      leases: [lease],
+      want: { busy: 1, free: 1 },
+    },
+    {
+      why: 'are not counted as more than full when a worker also holds messages with an eta',
       pods: [aPod('a', 'True')],
       leases: [{ ...lease, busy: 50 }],
       want: { busy: 2, free: 0 },
     },
     {
-      why: 'are no more than may be at work beside the suspect of a death',
+      why: 'are limited to those that may be used beside a suspect',
       pods: [aPod('a', 'True')],
       leases: [{ ...lease, room: 1 }],
       want: { busy: 1, free: 0 },
@@ -58,21 +63,21 @@ describe('the slots of a pool', () => {
       want: { busy: 1, free: 0, closedForSuspects: 7 },
     },
     { why: 'are those of its own pods', pods: [], leases: [lease], want: { busy: 0, free: 0 } },
-    { why: 'are not known before a ready pod has told', pods: [aPod('a', 'True')], leases: [], want: undefined },
+    { why: 'are unknown until a ready pod has reported', pods: [aPod('a', 'True')], leases: [], want: undefined },
     {
-      why: 'are not known though some have told',
+      why: 'are unknown while only some pods have reported',
       pods: [aPod('a', 'True'), aPod('b', 'True')],
       leases: [lease],
       want: undefined,
     },
     {
-      why: 'do not wait for a pod that does not run',
+      why: 'are known without a report from a pod that does not run',
       pods: [aPod('a', 'True'), aPod('b', 'False')],
       leases: [lease],
       want: { busy: 1, free: 1 },
     },
     {
-      why: 'do not wait for a pod on its way out',
+      why: 'are known without a report from a terminating pod',
       pods: [aPod('a', 'True'), aPod('b', 'True', { deletionTimestamp: '2026-01-01T00:00:00Z' })],
       leases: [lease],
       want: { busy: 1, free: 1 },
@@ -82,7 +87,7 @@ describe('the slots of a pool', () => {
   });
 });
 
-test('slots that a suspect of a death keeps closed are told, of its own pods alone', () => {
+test('a pool reports the slots that are closed for a suspect, counting only its own pods', () => {
   const leases = [
     { ...lease, slots: 8, room: 1 },
     { ...lease, podUid: 'of another', room: 1 },
@@ -106,7 +111,7 @@ describe('the demand for a pool', () => {
   test.each([
     { why: 'is what its queues hold', reading: { ...depths, taken: [] }, want: { waiting: 3, held: 1, inFlight: 0 } },
     { why: 'is not known while nothing could be read', reading: undefined, want: undefined },
-    { why: 'is not known while it is not known what workers have', reading: depths, want: undefined },
+    { why: 'is not known while the tasks in flight are unknown', reading: depths, want: undefined },
     {
       why: 'is not known before the queue was read',
       reading: { ...depths, taken: [], waiting: new Map<string, number>() },

@@ -46,7 +46,7 @@ function observe(
   return { facts, startup, pool: poolWith({}, { startup, readyReplicas }) };
 }
 
-describe('a pod that loads', () => {
+describe('a pod whose worker is still loading', () => {
   const firstLoad = { isLoading: true, loadingSinceMs: after(1) };
 
   test.each([
@@ -55,7 +55,7 @@ describe('a pod that loads', () => {
     [undefined, false, 'has been loading its code or connecting for 3m'],
     [{}, true, 'is running normally'],
     [{ loadingSinceMs: 1e300, startupError: 7 }, true, 'is running normally'],
-  ])('with the lease %j is explained by why', (lease, isReady, sentence) => {
+  ])('is explained by the why command when its lease is %j', (lease, isReady, sentence) => {
     expect(whyPool(observe(lease, { isReady }).pool, { nowMs: after(3) }).sentence).toContain(sentence);
   });
 
@@ -107,7 +107,7 @@ test('a startup error outlives its pod until the template changes or a pod loads
 test.each([
   ['Cannot re-initialize CUDA in forked subprocess. To use CUDA', /worker_pool_start_method.*keep time limits/],
   ['daemonic processes are not allowed to have children', /celery.allowChildProcesses: true/],
-])('why names the remedy for "%s" in a hook, a task and a run', (error, advice) => {
+])('the why command names the remedy for "%s" in a hook, a task and a run', (error, advice) => {
   const conditions = [{ type: 'Succeeded', status: 'False', reason: 'Failed', message: error }];
   const run = { metadata: { name: 'train', namespace: 'ml' }, spec: {}, status: { conditions } } as Workflow;
   expect(whyPool(observe({ startupError: `${raised}: ${error}` }).pool).sentence).toMatch(advice);
@@ -120,7 +120,7 @@ test.each([
   [{ count: 2, perTask: 1 }, false],
   [{ count: 1 }, false],
   [{ count: 2, resource: 'gpu.intel.com/i915' }, false],
-])('for two processes and the accelerator %j, why suggests perTask: %s', (fields, isSuggested) => {
+])('for two processes and the accelerator %j, the why command suggests perTask: %s', (fields, isSuggested) => {
   const why = whyPool(poolWith({ accelerator: { resource: 'nvidia.com/gpu', ...fields } }));
   expect(formatWhyOnOneLine(why).includes('accelerator.perTask')).toBe(isSuggested);
 });

@@ -15,10 +15,10 @@ const fine = { namespace: 'ml', image: 'img', pods: [aPod()], replicas: 1, ready
 
 describe('a pool', () => {
   test.each([
-    { why: 'whose pods run is able to', facts: {}, want: { state: 'Able' } },
-    { why: 'without pods proves nothing', facts: { pods: [] }, want: { state: 'Unknown' } },
+    { why: 'whose pods run is not stuck', facts: {}, want: { state: 'Able' } },
+    { why: 'without pods is not known to be stuck', facts: { pods: [] }, want: { state: 'Unknown' } },
     {
-      why: 'that waits for its connection proves nothing',
+      why: 'that waits for its connection is not known to be stuck',
       facts: { pods: [], problem: { reason: 'ConnectionNotReady', message: '' } },
       want: { state: 'Unknown' },
     },
@@ -33,7 +33,7 @@ describe('a pool', () => {
       want: { state: 'Stuck', stuck: { condition: 'Ready', reason: 'ImagePullFailed', running: 0 } },
     },
     {
-      why: 'is stuck when a quota refuses one more pod, and has what runs',
+      why: 'is stuck when a quota refuses one more pod, and counts its running pods',
       facts: { podsRefused: 'exceeded quota', replicas: 2 },
       want: { state: 'Stuck', stuck: { reason: 'PodsRefused', running: 1 } },
     },
@@ -87,17 +87,17 @@ describe('a pool', () => {
       want: { state: 'Unknown', recheckAtMs: nowMs + 28_000 },
     },
     {
-      why: 'is stuck when that takes half a minute',
+      why: 'is stuck when a restart of its worker takes half a minute',
       facts: { pods: [aPod({ isReady: false, restarts: 1, createdAtMs: 0, unreadySinceMs: nowMs - 30_000 })] },
       want: { state: 'Stuck', stuck: { reason: 'Progressing' } },
     },
     {
-      why: 'is not believed while a worker runs that ended again and again',
+      why: 'is not yet trusted while a worker runs that has crashed repeatedly',
       facts: { pods: [aPod({ restarts: 3, readySinceMs: nowMs - 29_000 })] },
       want: { state: 'Stuck', stuck: { reason: 'ContainerCrashing', running: 0 }, recheckAtMs: nowMs + 1_000 },
     },
     {
-      why: 'is believed when that worker has run for half a minute',
+      why: 'is trusted once a crashing worker has run for half a minute',
       facts: { pods: [aPod({ restarts: 3, readySinceMs: nowMs - 30_000 })] },
       want: { state: 'Able' },
     },
@@ -109,13 +109,13 @@ describe('a pool', () => {
 test.each([
   { status: 'True', since: 'readySinceMs' },
   { status: 'False', since: 'unreadySinceMs' },
-])('a pod whose readiness is $status tells $since', ({ status, since }) => {
+])("a pod whose Ready condition is $status gets $since from the condition's transition time", ({ status, since }) => {
   const conditions = [{ type: 'Ready', status, lastTransitionTime: '1970-01-01T00:00:07Z' }];
   const facts = podFactsOf({ metadata: { name: 'p' }, status: { conditions } });
   expect(facts).toMatchObject({ isReady: status === 'True', [since]: 7_000 });
 });
 
-test('what a pod waits for is told of its worker, whatever was put beside it', () => {
+test("a pod's waiting reason is that of its worker container, whatever containers were injected", () => {
   const containerStatuses = [
     { name: 'istio-proxy', restartCount: 0, state: { running: {} } },
     { name: 'worker', restartCount: 4, state: { waiting: { reason: 'CrashLoopBackOff' } } },
@@ -133,9 +133,15 @@ describe('a pool that was stuck', () => {
   };
 
   test.each([
-    { why: 'stays it while it has no pods', then: { state: 'Unknown' }, generation: 1, isStuck: true, told: 1 },
-    { why: 'is free when a pod runs', then: { state: 'Able' }, generation: 1, isStuck: false, told: 2 },
-    { why: 'has a new chance with a new spec', then: { state: 'Unknown' }, generation: 2, isStuck: false, told: 2 },
+    { why: 'stays stuck while it has no pods', then: { state: 'Unknown' }, generation: 1, isStuck: true, told: 1 },
+    { why: 'is no longer stuck when a pod runs', then: { state: 'Able' }, generation: 1, isStuck: false, told: 2 },
+    {
+      why: 'is no longer stuck when its spec changes',
+      then: { state: 'Unknown' },
+      generation: 2,
+      isStuck: false,
+      told: 2,
+    },
   ] as const)('$why', ({ then, generation, isStuck, told }) => {
     const pools = new StuckPools();
     const heard: string[] = [];

@@ -6,7 +6,7 @@ test.each([
   ['a comment after code', 'a = "#"  # "why\nb = 1\n', 'a = "#"\nb = 1\n'],
   ["a module's docstring", '"""What.\n\nWhy "so".\n"""\nimport os\n', "''\n\n\n\nimport os\n"],
   ['a docstring that is a whole body', 'class A:\n    """What."""\n', "class A:\n    ''\n"],
-])('%s is removed, and its lines stay', (_, source, expected) => {
+])('stripping comments from Python source removes %s, and keeps the line numbers', (_, source, expected) => {
   expect(withoutComments(source)).toBe(expected);
 });
 
@@ -17,6 +17,6 @@ test.each([
   ['an argument', 'run(\n    """# one"""\n)\n'],
   ['a value of a dictionary', 'a = {\n    1: """one"""\n}\n'],
   ['a string that begins an expression', 'if a:\n    """{}""".format(b)\n'],
-])('%s stays', (_, source) => {
+])('stripping comments from Python source keeps %s', (_, source) => {
   expect(withoutComments(source)).toBe(source);
 });

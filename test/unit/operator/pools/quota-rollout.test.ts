@@ -49,9 +49,9 @@ test.each<[string, QuotaRollout['step'], Partial<RolloutFacts>, number, QuotaRol
     99,
     'Replacing',
   ],
-  ['is not tried again by itself', 'Restored', {}, 999, 'Restored'],
+  ['is not retried automatically', 'Restored', {}, 999, 'Restored'],
   [
-    'gives way if it took the room of an evicted pod',
+    'gives way if it took the quota of an evicted pod',
     'Restored',
     { ...failing, isOtherRefused: true },
     10,
@@ -63,7 +63,7 @@ test.each<[string, QuotaRollout['step'], Partial<RolloutFacts>, number, QuotaRol
   expect(advanceRollout(rollout, { ...full, ...facts }, seconds * 1_000)?.step).toBe(next);
 });
 
-test('a refused ReplicaSet is prompted a few times after the old pod has gone', () => {
+test('a ReplicaSet whose pods the quota refused is prompted to retry a few times after the old pod has gone', () => {
   const rollout = { release: 'r', step: 'Replacing' } as const;
   const retries = [0, 1, 2, 3, 30, 99].map((s) => advanceRollout(rollout, { ...full, ...oneGone }, s * 1_000)?.retry);
   expect(retries).toEqual([0, 1, 1, 2, 4, undefined]);
@@ -129,7 +129,7 @@ test('a restored pool with GPUs that has grown loses only one pod to kubectl rol
   expect(strategies).toMatchObject([{ maxUnavailable: 8 }, { maxUnavailable: 1 }]);
 });
 
-test('a refused ReplicaSet is prompted until it counts its ready pod as available, and is not taken back', () => {
+test('a ReplicaSet whose pods were refused is prompted until it counts its ready pod as available, and is not rolled back', () => {
   const rollout = { release: 'r', step: 'Replacing', previous: 'cpu-1' } as const;
   const facts = { ...full, ...oneGone, current: { live: 1, ready: 1, available: 0 } };
   const later = [10, 15, 99].map((seconds) => advanceRollout(rollout, facts, seconds * 1_000));

@@ -21,21 +21,21 @@ function probed(before: DesiredDeployment, ...passes: readonly DesiredDeployment
   });
 }
 
-test('a new pool gets a probe that work cannot fail', () => {
+test('a new pool gets a readiness probe that a busy worker cannot fail', () => {
   const { periodSeconds = 0, failureThreshold = 0 } = probeOf(withReadinessProbe(built('a', 1), undefined)) ?? {};
   expect(periodSeconds * failureThreshold).toBeGreaterThan(365 * 86_400);
 });
 
-test('pods without the probe stay while the pool scales, and a new image brings it for good', () => {
+test('pods without the readiness probe stay while the pool scales, and a new image adds the probe permanently', () => {
   const passes = [built('a', 1), built('a', 5), built('b', 5), built('a', 5)];
   expect(probed(built('a', 1), ...passes)).toEqual([false, false, true, true]);
 });
 
-test('a pool that was at zero starts pods with the probe', () => {
+test('a pool that was at zero starts pods with the readiness probe', () => {
   expect(probed(built('a', 1), built('a', 0), built('a', 2))).toEqual([false, true]);
 });
 
-test('pods that are replaced in the first pass get the probe', () => {
+test('pods that are replaced in the first reconcile get the readiness probe', () => {
   const celery = built('a', 1);
   Object.assign(celery.spec.template.spec!.containers[0]!, { startupProbe: {} });
   expect([probed(built('a', 1), built('b', 1)), probed(celery, built('a', 1))]).toEqual([[true], [true]]);

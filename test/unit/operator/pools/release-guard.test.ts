@@ -86,7 +86,7 @@ test.for([
   ['an outage that began before the release', `${'.'.repeat(20)}cc`, 'c'.repeat(30), undefined],
   ['another error than that of an outage before the release', `${'.'.repeat(20)}cc`, 'cccmmmmm', 'Undone'],
   ['failures of a task that is new', '', 'x'.repeat(14), 'Failing'],
-] as const)('the verdict on a release with %s', ([, before, after, verdict]) => {
+] as const)('the release guard decides whether a release is failing, given %s', ([, before, after, verdict]) => {
   const shop = releasedPool(before);
   shop.run(2, after);
   expect(shop.verdict()).toBe(verdict);
@@ -164,7 +164,7 @@ describe('a release that is undone', () => {
     expect(shop.health()).toMatchObject({ verdict: 'Resumed', resumedFor: 'BothFail' });
   });
 
-  test('is rolled out again if one outage has spoilt the record before it, and fails the restored release', () => {
+  test('is rolled out again if one outage affects both the earlier statistics and the restored release', () => {
     const shop = releasedPool(`${'.'.repeat(10)}${'c'.repeat(30)}`);
     shop.changeLeader();
     shop.run(2, 'c'.repeat(40));

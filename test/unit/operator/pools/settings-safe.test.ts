@@ -6,9 +6,9 @@ import {
 } from '#operator/conditions/settings-safe.ts';
 
 test.each([
-  { why: 'nobody has told', concerns: undefined, want: undefined },
+  { why: 'no worker has reported', concerns: undefined, want: undefined },
   { why: 'nothing was found', concerns: {}, want: { status: 'True', reason: 'AllSafe' } },
-  { why: 'a newer worker knows a reason more', concerns: { Newer: ['x'] }, want: { reason: 'AllSafe' } },
+  { why: 'a newer worker reports an unknown reason', concerns: { Newer: ['x'] }, want: { reason: 'AllSafe' } },
   {
     why: 'two things were found',
     concerns: { AcknowledgedEarly: ['shop.pay', 'shop.ship'], ResultsNotJson: ['pickle'] },
@@ -50,13 +50,13 @@ test.each([
     concerns: { SettingsReplaced: ['worker_pool'], OptionRefused: ['--beat'] },
     want: { status: 'False', reason: 'OptionRefused', message: expect.stringMatching(/--beat.*worker_pool/) as string },
   },
-])('the settings of a Celery app, when $why', ({ concerns, want }) => {
+])("the condition on a Celery app's settings reflects the workers' reports, when $why", ({ concerns, want }) => {
   const verdict = judgeSettingsSafe(concerns);
   if (want === undefined) expect(verdict).toBeUndefined();
   else expect(verdict).toMatchObject(want);
 });
 
-test('of the queues to which an app sends, only those without a TaskQueue are named', () => {
+test('a pool names only those target queues of its Celery app that have no TaskQueue', () => {
   const told = { QueueMissing: ['celery', 'reports'] };
   const verdict = judgeSettingsSafe(withoutServedQueues(told, new Set(['celery'])));
   expect(verdict).toMatchObject({ status: 'False', reason: 'QueueMissing' });
@@ -65,7 +65,7 @@ test('of the queues to which an app sends, only those without a TaskQueue are na
   expect(judgeSettingsSafe(all)).toMatchObject({ status: 'True' });
 });
 
-test('a pool that becomes one of TypeScript loses the condition', () => {
+test('a pool that changes its runtime to TypeScript loses the condition on Celery settings', () => {
   const conditions = [{ type: 'Ready' }, { type: 'SettingsSafe' }];
   expect(withoutStaleSettingsSafe(conditions, 'Celery')).toEqual(conditions);
   expect(withoutStaleSettingsSafe(conditions, 'TypeScript')).toEqual([{ type: 'Ready' }]);

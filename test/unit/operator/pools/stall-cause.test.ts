@@ -8,12 +8,15 @@ test.each([
   ['Unschedulable', 'False', 'Unschedulable'],
   ['SchedulingGated', 'False', undefined],
   ['AllScheduled', 'True', undefined],
-])('stalled tasks name only an unschedulable pod before its pool is stuck: %s', (reason, status, cause) => {
-  const metadata = { namespace: 'ml', name: 'gpu', generation: 1 };
-  const queue = { metadata, spec: { connection: 'arpeggio' } } as TaskQueue;
-  const conditions = [{ type: 'PodsSchedulable', status, reason, message: 'no GPU' }];
-  const pool = { metadata, spec: { queues: ['gpu'], replicas: 1 }, status: { conditions } } as unknown as WorkerPool;
-  const sources = { reflectors: fakeReflectorsOf([queue], [pool]), stuckPools: new Map() };
-  const stalled = { ref: { namespace: 'ml', name: 'arpeggio' }, queueName: 'gpu' };
-  expect(causeOfStall(sources as unknown as Parameters<typeof causeOfStall>[0], stalled)?.poolReason).toBe(cause);
-});
+])(
+  'before a pool is stuck, only an unschedulable pod is named as the cause of stalled tasks: %s',
+  (reason, status, cause) => {
+    const metadata = { namespace: 'ml', name: 'gpu', generation: 1 };
+    const queue = { metadata, spec: { connection: 'arpeggio' } } as TaskQueue;
+    const conditions = [{ type: 'PodsSchedulable', status, reason, message: 'no GPU' }];
+    const pool = { metadata, spec: { queues: ['gpu'], replicas: 1 }, status: { conditions } } as unknown as WorkerPool;
+    const sources = { reflectors: fakeReflectorsOf([queue], [pool]), stuckPools: new Map() };
+    const stalled = { ref: { namespace: 'ml', name: 'arpeggio' }, queueName: 'gpu' };
+    expect(causeOfStall(sources as unknown as Parameters<typeof causeOfStall>[0], stalled)?.poolReason).toBe(cause);
+  },
+);

@@ -63,7 +63,7 @@ describe('a pod whose lease has expired', () => {
     { held: 0, waiting: 1, tasksPerSlot: 1, replicas: 2 },
     { held: 4, waiting: 4, tasksPerSlot: 1, replicas: 2 },
     { held: 1, waiting: 1, tasksPerSlot: 10, replicas: 2 },
-  ])('is no capacity: %j', ({ tasksPerSlot, replicas, ...load }) => {
+  ])('does not count as capacity when the pool scales: %j', ({ tasksPerSlot, replicas, ...load }) => {
     const at = watchPool(tasksPerSlot);
     at(0, online);
     at(1, load);
@@ -71,7 +71,7 @@ describe('a pod whose lease has expired', () => {
   });
 
   test.each([{ refusal: {} }, { refusesClients: true }])(
-    'has 40 s to return after a fault of the server: %j',
+    'has 40 s to renew it after a fault of the server: %j',
     (fault) => {
       const at = watchPool();
       at(0, online);
@@ -85,7 +85,7 @@ describe('a pod whose lease has expired', () => {
     { is: 'restarts', moment: { isReady: false }, isReported: false },
     { is: 'is on a lost node', moment: { held: 1, podStatus: { phase: 'Unknown' } }, isReported: false },
     { is: 'is blocked by a task before it is ready', moment: { isReady: false, held: 1 }, isReported: true },
-  ])('and which $is is reported: $isReported', ({ moment, isReported }) => {
+  ])('and which $is is reported as unresponsive: $isReported', ({ moment, isReported }) => {
     const at = watchPool();
     at(0, online);
     at(1, moment);
@@ -108,7 +108,7 @@ test('a worker that reports that it lacks RabbitMQ is unresponsive', () => {
 });
 
 test.each([{ lacksBroker: true }, { lacksResults: true }])(
-  'a ready pod whose lease already says %j when the operator starts is unresponsive after 40 s',
+  'a ready pod whose lease is already %j when the operator starts is unresponsive after 40 s',
   (lease) => {
     const at = watchPool();
     expect([at(0, { lease }).message, at(39, { lease }).message]).toEqual([undefined, undefined]);

@@ -22,15 +22,15 @@ const ended = (exitCode: number, finishedAt: string, reason = 'Error') => ({
   terminated: { exitCode, finishedAt, reason },
 });
 
-describe('how the worker of a gone pod went', () => {
+describe("the exit of a deleted pod's worker", () => {
   test.each<{ why: string; pod: Pod; want: 'Stopped' | 'Died' }>([
     {
-      why: 'scaled in, and killed after its grace',
+      why: 'scaled in, and killed after its grace period',
       pod: pod({ state: ended(137, after) }, { asked }),
       want: 'Stopped',
     },
     { why: 'drained, and done in time', pod: pod({ state: ended(0, after, 'Completed') }, { asked }), want: 'Stopped' },
-    { why: 'stopped before it listened', pod: pod({ state: ended(143, after) }, { asked }), want: 'Stopped' },
+    { why: 'stopped before it handled signals', pod: pod({ state: ended(143, after) }, { asked }), want: 'Stopped' },
     { why: 'lost with its node', pod: pod({ state: { running: {} } }, { asked }), want: 'Stopped' },
     { why: 'deleted by force', pod: pod({ state: { running: {} } }), want: 'Stopped' },
     {
@@ -48,7 +48,7 @@ describe('how the worker of a gone pod went', () => {
       pod: pod({ state: ended(137, after, 'OOMKilled') }, { asked }),
       want: 'Died',
     },
-    { why: 'crashed while it drained', pod: pod({ state: ended(134, after) }, { asked }), want: 'Died' },
+    { why: 'ended by a crash while it drained', pod: pod({ state: ended(134, after) }, { asked }), want: 'Died' },
     {
       why: 'out of memory, and its pod was deleted before it came back',
       pod: pod(
@@ -59,7 +59,7 @@ describe('how the worker of a gone pod went', () => {
     },
     { why: 'killed just before its pod was deleted', pod: pod({ state: ended(137, before) }, { asked }), want: 'Died' },
     {
-      why: 'ended for good by itself',
+      why: 'terminated by its own exit',
       pod: pod({ state: ended(1, after) }, { status: { phase: 'Failed' } }),
       want: 'Died',
     },
@@ -68,6 +68,6 @@ describe('how the worker of a gone pod went', () => {
       pod: pod({ state: { waiting: { reason: 'ContainerCreating' } } }, { asked }),
       want: 'Stopped',
     },
-    { why: 'without a word of its state', pod: { metadata: { name: 'p' } }, want: 'Stopped' },
-  ])('$why: $want', ({ pod: gone, want }) => expect(workerEndOf(gone)).toBe(want));
+    { why: 'left without a container state', pod: { metadata: { name: 'p' } }, want: 'Stopped' },
+  ])('is classified for a worker that was $why: $want', ({ pod: gone, want }) => expect(workerEndOf(gone)).toBe(want));
 });

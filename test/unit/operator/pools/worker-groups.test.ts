@@ -46,19 +46,19 @@ const one: Given['pods'] = { p1: ['t1', 'tasks:1'], p2: ['t1', 'tasks:1'] };
 const old = { pool: 'ml/w', image: 'tasks:1', hasRefused: true };
 
 test.each([
-  { why: 'pods of one template are one crew', given: [{ pods: one }], want: [old] },
+  { why: 'pods of one template are one group', given: [{ pods: one }], want: [old] },
   {
-    why: 'a pool whose new image the operator has not looked at is about to get others',
+    why: 'a new image counts before the operator has reconciled it',
     given: [{ pods: one, image: 'tasks:2', seen: [1, 2] }],
     want: [old, { pool: 'ml/w', image: 'tasks:2', hasRefused: false }],
   },
   {
-    why: 'so is one whose Deployment the cluster has not looked at',
+    why: 'a new image counts before the Deployment has been observed',
     given: [{ pods: one, image: 'tasks:2', seen: [2, 1] }],
     want: [old, { pool: 'ml/w', image: 'tasks:2', hasRefused: false }],
   },
   {
-    why: 'pods of a new template are another crew',
+    why: 'pods of a new template are another group',
     given: [{ pods: { ...one, p3: ['t2', 'tasks:2'] }, image: 'tasks:2' }],
     want: [old, { pool: 'ml/w', image: 'tasks:2', hasRefused: false }],
   },
@@ -68,16 +68,16 @@ test.each([
     want: [old, { pool: 'ml/b', image: 'others:1', hasRefused: false }],
   },
   {
-    why: 'unless it may start none',
+    why: 'a pool that may start no pod does not count',
     given: [{ pods: one }, { name: 'b', image: 'others:1', spec: { replicas: 0 } }],
     want: [old],
   },
-] as const)('of workers that may know a task, $why', ({ given, want }) => {
+] as const)('in the worker groups that may know a task, $why', ({ given, want }) => {
   const { deps } = world(...(given as readonly Given[]));
   expect(workerGroupsOn(ref, deps)({ queue: 'default', refusedBy: new Set(['p1']) })).toEqual(want);
 });
 
-test('a task that one pool does not know asks for a pod of another, until that one has refused it, too', () => {
+test('a task that one pool does not know starts a pod of another pool, until that pool has refused it too', () => {
   const atZero = { name: 'b', image: 'others:1', spec: { autoscaling: { maxReplicas: 3 } } };
   const asked = [{ queue: 'default', task: 'x', podUid: 'p1', atMs: 0 }];
   const { pools, deps } = world({ pods: one }, atZero);
@@ -90,7 +90,7 @@ test('a task that one pool does not know asks for a pod of another, until that o
   ]);
 });
 
-test('however many tasks are not known, the pools of a queue are looked at once', () => {
+test('the pools of a queue are read only once, however many tasks are unknown', () => {
   const { pools, deps } = world({ pods: one }, { name: 'b', pods: { p9: ['t9', 'tasks:1'] } });
   const asked = Array.from({ length: 100 }, (_, task) => ({
     queue: 'default',

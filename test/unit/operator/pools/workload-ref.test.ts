@@ -168,7 +168,7 @@ describe('the pod of a pool that follows a Deployment', () => {
       /lacks the capabilities SYS_ADMIN/,
       'SYS_ADMIN',
     ],
-  ])('loses %s, and status says so', (_what, given, says, lost) => {
+  ])('loses %s, which the status reports', (_what, given, says, lost) => {
     const { pod, changes } = built(given);
     expect(changes).toMatch(says);
     expect(JSON.stringify(pod)).not.toContain(lost);
@@ -277,7 +277,7 @@ test.each<[string, string, Record<string, string>, (string | undefined)[]]>([
   ['runs itself', '$LOOP; celery -A shop beat', { LOOP: 'sh -c $LOOP' }, ['beat']],
   ['has thousands of commands', 'a;'.repeat(4_000), {}, [undefined]],
   ['is very long', 'a '.repeat(100_000), {}, []],
-])('the operator gets through a script that %s', (_what, script, variables, roles) => {
+])('the operator finishes parsing a start script that %s', (_what, script, variables, roles) => {
   const env = Object.entries(variables).map(([name, value]) => ({ name, value }));
   expect(commandsOf({ name: 'main', command: ['sh', '-c', script], env }).map(({ role }) => role)).toEqual(roles);
 });
@@ -305,7 +305,7 @@ describe("a Deployment's command", () => {
     expect(problemOf({ ...changed, generation: 2 })).toBeUndefined();
   });
 
-  test('that differs is a finding of doctor, and why also names the Services that select the pods', () => {
+  test('that differs from the pool is a finding of doctor, and the why command also names the Services that select the pods', () => {
     const workload = { ...statusOf({ container: withDefault }), services: ['site'] };
     const { pool } = objectsOf({ status: { workload, conditions: [] } });
     expect(findTroubles({ pools: [pool] }).map(({ why }) => why.sentence)).toEqual([

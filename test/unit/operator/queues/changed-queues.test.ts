@@ -5,7 +5,7 @@ test.each([
   ['its time comes near: pods are needed', 10_200, 9_900, ['slow']],
   ['it is far away', 50_000, 49_000, []],
   ['it may begin at once', 3_000, 0, []],
-])('the next task of a queue with a rate: %s', (_what, before, after, changed) => {
+])('a rate-limited queue counts as changed only when its next task comes near: %s', (_what, before, after, changed) => {
   const reading = (nextInMs: number): DepthReading => ({
     waiting: new Map([['slow', 5]]),
     held: new Map(),

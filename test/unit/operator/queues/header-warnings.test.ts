@@ -6,17 +6,20 @@ import { findHeaderWarnings } from '#operator/conditions/keyed-queue-problems.ts
 test.each<[string, KeyedSpec, readonly string[]]>([
   ['compares headers', { unique: [{ task: 'a', ignoreHeaders: ['*'] }, { task: 'b' }] }, ['WorkersIgnoreHeaders']],
   ['ignores all headers', { unique: [{ task: 'a', ignoreHeaders: ['*'] }] }, []],
-  ['shuts them out', { unique: [{ task: 'a', includeScheduled: true }] }, []],
+  ['excludes those workers', { unique: [{ task: 'a', includeScheduled: true }] }, []],
   ['merges nothing', { perKey: { key: 'task' } }, []],
-])('workers of 0.4.0 on a queue that %s', (_, spec, reasons) => {
-  expect(findHeaderWarnings(spec, undefined, 'old').map(({ reason }) => reason)).toEqual(reasons);
-});
+])(
+  'the warning that workers of 0.4.0 ignore headers is given only where it matters: a queue that %s',
+  (_, spec, reasons) => {
+    expect(findHeaderWarnings(spec, undefined, 'old').map(({ reason }) => reason)).toEqual(reasons);
+  },
+);
 
 test.each([
   ['a', 19, []],
   ['a', 20, ['HeaderPreventsMerging']],
   ['removed', 20, []],
-])('a header that kept the task %s from merging %i times gives %j', (task, calls, reasons) => {
+])('a header that kept the task %s from being deduplicated %i times gives the warnings %j', (task, calls, reasons) => {
   const lines = { separatedByHeader: { [task]: { header: 'sent_at', calls } } };
   expect(findHeaderWarnings({ unique: [{ task: 'a' }] }, lines, undefined).map(({ reason }) => reason)).toEqual(
     reasons,

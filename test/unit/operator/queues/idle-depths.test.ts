@@ -45,7 +45,7 @@ test.each([
   { why: 'a task that the engine holds back', change: { held: 1 }, readings: 2 },
   { why: 'a new TaskQueue', change: { queues: ['mail', 'new'] }, readings: 2 },
   { why: 'a refused check', change: { isProbeRefused: true }, readings: 2 },
-])('after $why, the next two polls make $readings readings', async ({ change, readings }) => {
+])('after $why, the next two polls read an idle queue $readings times', async ({ change, readings }) => {
   const { world, clock } = await idleOperator();
   Object.assign(world, change);
   await clock.advance(2 * POLL_MS);

@@ -32,13 +32,13 @@ function openCapacity(connection = 'arpeggio'): LiveCapacity {
   });
 }
 
-test('ready pods have as many slots as their pool says, for each of its queues', () => {
+test("a queue's capacity is the number of ready pods times their concurrency, for each queue of the pool", () => {
   readyReplicas = 3;
   const slots = openCapacity();
   expect([slots.capacityOf(ref, 'train'), slots.capacityOf(ref, 'score')]).toEqual([12, 12]);
 });
 
-test('workers that say how many they have are believed, whether or not their pods are ready', () => {
+test("a queue's capacity uses the slots that workers report, whether or not their pods are ready", () => {
   readyReplicas = 1;
   leases = [
     { podUid: 'pod-1', slots: 64, busy: 0 },
@@ -48,14 +48,14 @@ test('workers that say how many they have are believed, whether or not their pod
   expect(openCapacity().capacityOf(ref, 'train')).toBe(128);
 });
 
-test('no worker, no pool or another connection is not known', () => {
+test("a queue's capacity is unknown without a worker, without a pool, or on another connection", () => {
   expect(openCapacity().capacityOf(ref, 'train')).toBeUndefined();
   readyReplicas = 1;
   expect(openCapacity().capacityOf(ref, 'elsewhere')).toBeUndefined();
   expect(openCapacity('other').capacityOf(ref, 'train')).toBeUndefined();
 });
 
-test('a new pod counts within 200 ms', () => {
+test("a new pod counts towards a queue's capacity within 200 ms", () => {
   const slots = openCapacity();
   expect(slots.capacityOf(ref, 'train')).toBeUndefined();
   readyReplicas = 1;

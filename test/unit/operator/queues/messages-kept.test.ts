@@ -42,20 +42,23 @@ test.each([
   { args: quorum, policy: { 'delivery-limit': 10 }, reason: 'Kept', says: 'retains' },
   { args: { ...quorum, 'x-delivery-limit': -1 }, policy: {}, reason: 'Kept', says: 'retains' },
   { args: {}, policy: { 'delivery-limit': 3 }, reason: 'Kept', says: 'retains' },
-])('with the arguments $args and the policy $policy: $reason', ({ args, policy, reason, says }) => {
-  const facts = factsOf({ arguments: args, policySettings: policy, policy: 'lim' });
-  const verdict = judgeMessagesKept('jobs', { state: 'Known', facts }, mq);
-  expect([verdict.reason, verdict.status]).toEqual([reason, reason === 'Kept' ? 'True' : 'False']);
-  expect(verdict.message).toContain(says);
-});
+])(
+  'a RabbitMQ queue with the arguments $args and the policy $policy keeps or loses messages, with the reason $reason',
+  ({ args, policy, reason, says }) => {
+    const facts = factsOf({ arguments: args, policySettings: policy, policy: 'lim' });
+    const verdict = judgeMessagesKept('jobs', { state: 'Known', facts }, mq);
+    expect([verdict.reason, verdict.status]).toEqual([reason, reason === 'Kept' ? 'True' : 'False']);
+    expect(verdict.message).toContain(says);
+  },
+);
 
-test('a queue with auto_delete is said to lose its messages with its last worker', () => {
+test('a queue with auto_delete is reported to lose its messages when its last worker leaves', () => {
   const facts = factsOf({ arguments: {}, policySettings: {}, isAutoDeleted: true });
   const verdict = judgeMessagesKept('jobs', { state: 'Known', facts }, mq);
   expect([verdict.reason, verdict.message]).toEqual(['QueueExpires', expect.stringContaining('remove auto_delete')]);
 });
 
-test('what is not known is said to be unknown, with the way out', () => {
+test('a queue reports when it is unknown whether it keeps its messages, and how to find out', () => {
   expect(judgeMessagesKept('jobs', { state: 'NotAsked' }, mq)).toMatchObject({
     status: 'Unknown',
     message:

@@ -23,11 +23,14 @@ test.each([
   ['limits alone keep no failures', queue('a', { deadLetters: { maxKept: 5 } }), {}, {}],
   ['no longer wanted', queue('a'), { a: '0 2 0' }, { a: undefined }],
   ['that of a deleted TaskQueue', queue('a'), { gone: '1 0 0', b: '1 0 0' }, { gone: undefined }],
-])('%s', (_what, own, there, changes) => {
-  expect(changedRules(own, stored(there), (name) => ['a', 'b'].includes(name))).toEqual(
-    new Map(Object.entries(changes)),
-  );
-});
+])(
+  'the operator writes only those queue rules to the broker that differ from the spec: %s',
+  (_what, own, there, changes) => {
+    expect(changedRules(own, stored(there), (name) => ['a', 'b'].includes(name))).toEqual(
+      new Map(Object.entries(changes)),
+    );
+  },
+);
 
 test('namespaces that share a broker do not remove the rules of each other', async () => {
   const of = (namespace: string, name: string, spec: object = {}, day = 1): TaskQueue => {

@@ -46,7 +46,7 @@ test.each<[string, readonly Reading[], string]>([
   ['without a limit', [{ limitBytes: 0 }], 'NoMemoryLimit'],
   ['that hides its limit', [{ limitBytes: undefined }], 'MemoryLimitUnknown'],
   ['that hides its limit and refuses', [{ limitBytes: undefined }, { ...refused, limitBytes: undefined }], 'RedisFull'],
-])('a Redis %s', (_why, readings, reason) => {
+])('the memory condition of a connection follows the usage of a Redis %s', (_why, readings, reason) => {
   expect(stateAfter(...readings).reason).toBe(reason);
 });
 
@@ -62,14 +62,14 @@ test.each<[string, readonly Reading[], number | undefined]>([
   expect(secondsUntilFull && Math.round(secondsUntilFull)).toBe(seconds);
 });
 
-describe('the message', () => {
+describe('the message about a nearly full Redis', () => {
   const servers = [
     { server: 'broker:6379', state: stateAfter(10) },
     { server: 'results:6379', state: stateAfter(78, 79, 80) },
   ];
   const letters = { server: 'results:6379', what: 'dead letters', bytes: 50 * MIB, remedy: 'drop them' };
 
-  test('names the server that is worse off, the time left, what takes its memory and the way out', () => {
+  test('names the fuller server, the time left, what uses its memory and the remedy', () => {
     const others = [
       { ...letters, server: 'broker:6379' },
       { ...letters, what: 'logs', bytes: 100 },

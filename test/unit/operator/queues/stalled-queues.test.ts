@@ -35,53 +35,58 @@ function seenAfter(reads: readonly Read[]): { readonly isStalled: boolean | unde
 
 const empty: Read = { afterMs: 0, waiting: 0 };
 
-describe('a queue is stalled', () => {
+describe('a queue', () => {
   test.each<{ why: string; reads: readonly Read[]; isStalled: boolean | undefined; told: number }>([
     {
-      why: 'when its messages wait for ten seconds and nobody takes one',
+      why: 'is stalled when its messages wait for ten seconds and no worker takes one',
       reads: [empty, { afterMs: 1, waiting: 2 }, { afterMs: 10_000, waiting: 2 }],
       isStalled: true,
       told: 1,
     },
     {
-      why: 'still, when more come then',
+      why: 'stays stalled when more messages arrive',
       reads: [empty, { afterMs: 1, waiting: 2 }, { afterMs: 10_000, waiting: 2 }, { afterMs: 1, waiting: 3 }],
       isStalled: true,
       told: 1,
     },
     {
-      why: 'not while it grows: of what comes, some may be taken',
+      why: 'is not stalled while it grows, since workers may be taking some messages',
       reads: [empty, ...Array.from({ length: 12 }, (_, at) => ({ afterMs: 1_000, waiting: 15 * (at + 1) }))],
       isStalled: false,
       told: 0,
     },
     {
-      why: 'not before',
+      why: 'is not stalled before ten seconds have passed',
       reads: [empty, { afterMs: 1, waiting: 2 }, { afterMs: 9_999, waiting: 2 }],
       isStalled: false,
       told: 0,
     },
-    { why: 'not while it is empty', reads: [empty, { afterMs: 60_000, waiting: 0 }], isStalled: false, told: 0 },
     {
-      why: 'not while a worker of ours has a message of it',
+      why: 'is not stalled while it is empty',
+      reads: [empty, { afterMs: 60_000, waiting: 0 }],
+      isStalled: false,
+      told: 0,
+    },
+    {
+      why: 'is not stalled while an Arpeggio worker has one of its messages',
       reads: [empty, { afterMs: 1, waiting: 2, taken: 1 }, { afterMs: 60_000, waiting: 2, taken: 1 }],
       isStalled: false,
       told: 0,
     },
     {
-      why: 'not while its messages become fewer, whoever takes them',
+      why: 'is not stalled while its messages become fewer, whoever takes them',
       reads: [empty, { afterMs: 1, waiting: 9 }, { afterMs: 8_000, waiting: 8 }, { afterMs: 8_000, waiting: 8 }],
       isStalled: false,
       told: 0,
     },
     {
-      why: 'no longer, when one is taken',
+      why: 'is no longer stalled when a message is taken',
       reads: [empty, { afterMs: 1, waiting: 2 }, { afterMs: 10_000, waiting: 2 }, { afterMs: 1, waiting: 1 }],
       isStalled: false,
       told: 2,
     },
     {
-      why: 'perhaps, where it waited before the first look, less than ten seconds ago',
+      why: 'may be stalled if it had messages at the first reading, less than ten seconds ago',
       reads: [
         { afterMs: 0, waiting: 2 },
         { afterMs: 9_000, waiting: 2 },
@@ -90,7 +95,7 @@ describe('a queue is stalled', () => {
       told: 0,
     },
     {
-      why: 'perhaps, where its depth cannot be read',
+      why: 'may be stalled if its depth cannot be read',
       reads: [empty, { afterMs: 1, waiting: 2 }, { afterMs: 10_000, waiting: 2 }, { afterMs: 1 }],
       isStalled: undefined,
       told: 1,

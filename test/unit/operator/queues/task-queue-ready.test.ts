@@ -19,7 +19,7 @@ test('a queue that nobody serves names the settings of Celery that lead a worker
   expect(message).toContain('its broker_url or global_keyprefix does not match connection arpeggio');
 });
 
-test('a queue whose largeValues have no store says so', () => {
+test('a queue reports that its largeValues have no store', () => {
   const message = judgeTaskQueueReady({
     ...facts,
     isUnserved: false,
@@ -29,7 +29,7 @@ test('a queue whose largeValues have no store says so', () => {
   expect(message).toMatch(/; largeValues has no effect until the connection Secret arpeggio has the key "values"$/);
 });
 
-test('a queue whose store for large values does not work can be used, and says why', () => {
+test("a queue whose store for large values does not work stays usable, and reports the store's error", () => {
   const verdict = judgeTaskQueueReady({ ...facts, valueStoreProblem: 'the store is full', priorityLists: [] });
   expect(verdict).toMatchObject({ status: 'True', reason: 'ValueStoreUnavailable' });
   expect(verdict?.message).toMatch(/large results cannot be stored: the store is full$/);
@@ -47,7 +47,7 @@ test('a queue whose weight a pool cannot keep names the pool', () => {
   );
 });
 
-test('a paused queue still warns of what loses work', () => {
+test('a paused queue still warns of settings that lose tasks', () => {
   const warnings = [{ reason: 'TasksLeftBehind', message: '3 tasks wait in its former place' }] as const;
   const verdict = judgeTaskQueueReady({ ...facts, isPaused: true, warnings, priorityLists: [] });
   expect(verdict).toMatchObject({ status: 'True', reason: 'Paused' });

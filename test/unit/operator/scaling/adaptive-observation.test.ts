@@ -22,17 +22,20 @@ test.each([
   ['a quota refuses a pod', [], 'pods "a" is forbidden: exceeded quota: team', 2, 'Quota'],
   ['a webhook refuses a pod', [], 'admission webhook denied the request', 2, 'Refused'],
   ['a quota refuses only the extra pod of a rollout', [], 'exceeded quota: team', 1, undefined],
-])('finds what blocks a pool if %s', (...[, starting, message, currentReplicas, blocker]) => {
-  const conditions = message === undefined ? [] : [{ type: 'ReplicaFailure', status: 'True', message }];
-  const seen = {
-    queues: { ok: true },
-    currentReplicas,
-    deployment: { status: { conditions } },
-    pods: [pod(900, { name: 'old', isReady: true }), ...starting],
-    reporting: new Set(['old']),
-  } as unknown as PoolObservation;
-  expect(adaptiveFactsOf(seen, { podStart, done: { ended: 0, workedMs: 0 } }, nowMs).blockedBy).toBe(blocker);
-});
+])(
+  'the adaptive policy determines whether a pool is blocked if %s',
+  (...[, starting, message, currentReplicas, blocker]) => {
+    const conditions = message === undefined ? [] : [{ type: 'ReplicaFailure', status: 'True', message }];
+    const seen = {
+      queues: { ok: true },
+      currentReplicas,
+      deployment: { status: { conditions } },
+      pods: [pod(900, { name: 'old', isReady: true }), ...starting],
+      reporting: new Set(['old']),
+    } as unknown as PoolObservation;
+    expect(adaptiveFactsOf(seen, { podStart, done: { ended: 0, workedMs: 0 } }, nowMs).blockedBy).toBe(blocker);
+  },
+);
 
 /** The facts of a pool whose only pod was created at `nowMs`, a second after `Ready` changed. */
 function factsAfter(status: string, changedAfterMs: number, measured?: typeof podStart) {

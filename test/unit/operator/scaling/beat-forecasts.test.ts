@@ -11,7 +11,7 @@ test.each<[string, object, { queueNames?: string[]; sends?: 'True' | 'False' }, 
   ['nowhere if the pool has several queues then', {}, { queueNames: ['cpu', 'mail'] }, []],
   ['nowhere if its last run could not be sent', { error: 'TypeError' }, {}, []],
   ['nowhere while no beat sends', { queue: 'gpu' }, { sends: 'False' }, []],
-])('an entry of a beat is expected %s', (_where, more, { queueNames = ['cpu'], sends = 'True' }, work) => {
+])('the task of a beat entry is forecast %s', (_where, more, { queueNames = ['cpu'], sends = 'True' }, work) => {
   const beat = beatStatusOf(beatEntriesOf({ nightly: JSON.stringify({ ...cursor, ...more }) }));
   const shop = pool('shop', { beat, conditions: [condition('BeatSending', sends, '')] });
   const expected = expectedOfBeat(shop, { ref: { namespace: 'ml', name: 'main' }, queueNames });

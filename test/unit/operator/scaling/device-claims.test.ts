@@ -23,7 +23,7 @@ test.each([
   ['nothing in another namespace', pool('b', {}, 'other'), [pending()], 1, 0],
   ['nothing of another product', pool('b', { accelerator: { ...gpu, products: ['T4'] } }), [pending()], 1, 0],
   ['nothing on other nodes', pool('b', { nodeSelector: { zone: 'b' } }), [pending()], 1, 0],
-] as const)('a pool claims %s', (...[, claimant, pods, missing, expected]) => {
+] as const)('a pool that waits for devices claims from another pool %s', (...[, claimant, pods, missing, expected]) => {
   const claims = new DeviceClaims();
   claims.record(claimant, pods, missing, 0);
   expect(claims.podsClaimedFrom(holder, 0)).toBe(expected);

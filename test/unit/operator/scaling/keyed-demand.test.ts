@@ -45,7 +45,7 @@ const sourcesOf = (seen: Seen): DemandSources => {
   return { reading: readingOf(seen), poolKeyOf: () => 'ml/a', stuckOf: () => undefined, taskMsOf: () => undefined };
 };
 
-describe('the demand of a queue with rules by key', () => {
+describe('the demand of a keyed queue', () => {
   test.each<Seen & { why: string; waiting: number; held?: number; tasksPerSlot?: number }>([
     { why: 'is none before anything is sorted', waiting: 0 },
     { why: 'is what can begin while the rest is being sorted', lines: { startable: 3 }, waiting: 3 },
@@ -100,7 +100,7 @@ describe('the demand of a queue with rules by key', () => {
     { version: 0, spec: mutex },
     { version: 1, spec: { perKey: { ...mutex.perKey, strictOrder: true } } },
   ])(
-    'goes to the pool with new workers, and that of version $version keeps a pod and its tasks',
+    'goes to the pool with new workers, while the pool of version $version keeps a pod and its tasks',
     ({ version, spec }) => {
       const pools = [poolOf('a'), poolOf('b')];
       const sources = {
@@ -114,7 +114,7 @@ describe('the demand of a queue with rules by key', () => {
     },
   );
 
-  test('is one task while the operator cannot sort', () => {
+  test('is one task while the operator cannot park messages by key', () => {
     const [own, sources] = [poolOf('a'), sourcesOf({})];
     const reading = { ...sources.reading, failingMaintenance: new Set(['q']) };
     expect(findDemand(own, [own], { ...sources, reading })).toMatchObject({ waiting: 1 });
@@ -131,7 +131,7 @@ describe('the demand of a queue with rules by key', () => {
 test.each([
   [0, false],
   [1, true],
-])('with %i parked tasks that can begin, it is %s that their queue stalls', (startable, isStalled) => {
+])('with %i parked tasks that can start and are not taken, the keyed queue is stalled: %s', (startable, isStalled) => {
   let nowMs = 0;
   const stalled = new StalledQueues(() => nowMs);
   for (nowMs of [0, 60_000]) stalled.record(ref, readingOf({ lines: { unsorted: 0, startable } }));
@@ -139,11 +139,23 @@ test.each([
 });
 
 test.each([
-  { why: 'works and leads here', state: { state: 'Ready', connection: { rulesLocation: 'here' } }, stay: true },
-  { why: 'works and leads elsewhere', state: { state: 'Ready', connection: { rulesLocation: 'there' } }, stay: false },
-  { why: 'is away for a moment', state: { state: 'Failed', failure: { reason: 'BrokerUnreachable' } }, stay: true },
+  {
+    why: 'works and points to this Redis',
+    state: { state: 'Ready', connection: { rulesLocation: 'here' } },
+    stay: true,
+  },
+  {
+    why: 'works and points to another Redis',
+    state: { state: 'Ready', connection: { rulesLocation: 'there' } },
+    stay: false,
+  },
+  {
+    why: 'is unavailable for a moment',
+    state: { state: 'Failed', failure: { reason: 'BrokerUnreachable' } },
+    stay: true,
+  },
   { why: 'does not exist', state: { state: 'Failed', failure: { reason: 'ConnectionNotFound' } }, stay: false },
-])('it is $stay that the rules of a TaskQueue on another connection stay, if that $why', ({ state, stay }) => {
+])('stored key rules stay ($stay) for a TaskQueue of the same name whose other connection $why', ({ state, stay }) => {
   const namesake = { metadata: { namespace: 'other', name: 'q' }, spec: { connection: 'arpeggio' } };
   const taskQueues = { group: (group: string) => (group === queueNameGroup('q') ? [namesake] : []) };
   const reflectors = { taskQueues, workerPools: { group: () => [] } };

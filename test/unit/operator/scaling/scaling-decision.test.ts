@@ -24,7 +24,7 @@ test('a pool that never changed its size has no earlier decisions', () => {
   expect(after([2, 2, 2])).not.toHaveProperty('earlierDecisions');
 });
 
-test('the sizes before the latest one are kept, the newest first', () => {
+test('a pool keeps its earlier scaling decisions, the newest first', () => {
   expect(after([0, 2, 2, 5])).toMatchObject({
     lastDecision: { replicas: 5, at: '1970-01-01T00:00:03Z' },
     earlierDecisions: [
@@ -34,19 +34,19 @@ test('the sizes before the latest one are kept, the newest first', () => {
   });
 });
 
-test('only the newest ten are kept', () => {
+test('a pool keeps only its ten newest scaling decisions', () => {
   const sizes = Array.from({ length: 15 }, (_, at) => at);
   expect(after(sizes)?.earlierDecisions?.map(({ replicas }) => replicas)).toEqual([13, 12, 11, 10, 9, 8, 7, 6, 5, 4]);
 });
 
-test('another reason for the same size is no other size', () => {
+test('a new reason for the same number of pods is not a new scaling decision', () => {
   const first = buildDecisions(undefined, passOf(2), 0);
   const second = buildDecisions(first, passOf(2, 'MinReplicas'), 1_000);
   expect(second).toMatchObject({ lastDecision: { reason: 'MinReplicas' } });
   expect(second).not.toHaveProperty('earlierDecisions');
 });
 
-test('each size is shown with the time and the reason of the change to it', () => {
+test('each size of a pool is shown with the time and the reason of the change to it', () => {
   const passes = [
     passOf(0, 'NoDemand'),
     passOf(3),
@@ -63,7 +63,7 @@ test('each size is shown with the time and the reason of the change to it', () =
   ]);
 });
 
-test('a rise is never explained by a delay', () => {
+test('a scale-up is never explained by the scale-down delay', () => {
   const status = buildDecisions(after([0]), passOf(3, 'ScaleDownDelay'), 1_000);
   expect(describeResizes(status)[0]?.text).toBe('3 pods: the reason for this change is not known.');
 });

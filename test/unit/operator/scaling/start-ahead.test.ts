@@ -82,18 +82,18 @@ function factsIn(second: Second, pool: WorkerPool, replicas: number, nowMs: numb
   return { nowMs, spec: scalingSpecOf(pool), seen, status: pool.status, ahead, workers: [] };
 }
 
-describe('a right guess', () => {
+describe('a correct prediction', () => {
   const pipeline = (second: number): Second =>
     second < 90 ? { expected: [work(90)] } : { tasks: Number(second < 100) };
 
-  test('has its pod ready just before the work, and the pod then stays for the delay', () => {
+  test('has its pod ready just before the work, and the pod then stays for the scale-down delay', () => {
     const { sizes, outcomes, shown } = live(200, pipeline);
     expect(sizes).toEqual(['26: 1', '130: 0']);
     expect(outcomes).toEqual([{ isUsed: true, pods: 1, savedMs: 60_000, wastedMs: 5_000 }]);
     expect(shown).toBeUndefined();
   });
 
-  test('needs the field', () => {
+  test('starts no pod early unless startAhead is set', () => {
     expect(live(200, pipeline, { startAhead: undefined }).sizes).toEqual(['90: 1', '130: 0']);
   });
 
@@ -109,7 +109,7 @@ describe('a right guess', () => {
     expect(outcomes).toMatchObject([{ isUsed: true }]);
   });
 
-  test('is looked at every second while its work is about to come, since a short task does not wake the pool', () => {
+  test('is checked every second while its work is about to come, since a short task triggers no reconcile', () => {
     const until = (seconds: number) => live(seconds, (second) => (second < 90 ? pipeline(second) : {})).recheckAtMs;
     expect([until(50), until(92)]).toEqual([90_000, 92_000]);
   });
@@ -151,7 +151,7 @@ describe('work that expires', () => {
   });
 });
 
-describe('a wrong guess has its pod for startAhead at most', () => {
+describe('a wrong prediction', () => {
   const lasting = { idleTimeout: '1h', scaleDownDelay: '10m' };
 
   test.each<[string, (second: number) => Second]>([
@@ -162,7 +162,7 @@ describe('a wrong guess has its pod for startAhead at most', () => {
       'when operators come and go',
       (second) => (second % 20 === 19 ? { isNew: true } : { expected: [work(second + 30)] }),
     ],
-  ])('%s', (_when, at) => {
+  ])('keeps its pod no longer than startAhead %s', (_when, at) => {
     const { podSeconds, sizes, outcomes } = live(2_000, at, lasting);
     expect(podSeconds).toBeGreaterThan(120);
     expect(podSeconds).toBeLessThanOrEqual(180);
@@ -170,26 +170,26 @@ describe('a wrong guess has its pod for startAhead at most', () => {
     expect(outcomes.filter(({ isUsed }) => isUsed)).toEqual([]);
   });
 
-  test('and loses it soon when the run is cancelled', () => {
+  test('loses its pod soon when the run is cancelled', () => {
     const { sizes, outcomes, shown } = live(100, (second) => (second < 40 ? { expected: [work(90)] } : {}), lasting);
     expect(sizes).toEqual(['26: 1', '50: 0']);
     expect(outcomes).toEqual([{ isUsed: false, pods: 1, savedMs: 0, wastedMs: 25_000 }]);
     expect(shown).toBeUndefined();
   });
 
-  test('and none if it is late from the start', () => {
+  test('starts no pod if its work is overdue from the start', () => {
     expect(live(100, (second) => ({ expected: [work(second + 5, { isLate: true })] })).sizes).toEqual([]);
   });
 });
 
-describe('the number of pods', () => {
+describe('the number of pods that are started ahead', () => {
   const other = (at: number, more: Partial<ExpectedWork> = {}): ExpectedWork => work(at, { id: 'w/4', ...more });
   const ends = (at: number, more: Partial<EndingWork> = {}): EndingWork[] => [
     { queue: 'gpu', atMs: at * 1_000, tasks: 1, workflow: 'v', isLate: false, ...more },
   ];
 
   test.each<[string, Second, number]>([
-    ['is that of the tasks side by side', { expected: [work(30, { tasks: 2 }), other(40)] }, 3],
+    ['is enough for the tasks that run concurrently', { expected: [work(30, { tasks: 2 }), other(40)] }, 3],
     ['is one for steps that follow each other', { expected: [work(30, { untilMs: 40_000 }), other(40)] }, 1],
     ['stays within maxReplicas', { expected: [work(30, { tasks: 100 })] }, 4],
     ['adds to the tasks that will still run', { tasks: 1, ending: ends(50), expected: [work(30)] }, 2],
@@ -211,7 +211,7 @@ describe('the number of pods', () => {
   });
 });
 
-describe('the start of pods', () => {
+describe('the measured start time of a pod', () => {
   const before = { usual: '50s', latest: ['50s', '40s'] };
   const pod = (isReady: boolean, restarts = 0) => ({ name: 'a', isReady, restarts, isUnscheduled: false });
   const [none, starting] = [[], [pod(false)]].map((pods) => ({ pods, reporting: new Set<string>() }));
@@ -219,10 +219,14 @@ describe('the start of pods', () => {
 
   test.each<[string, readonly unknown[], readonly string[]]>([
     ['lasts until the worker is online', [none, starting, { ...starting, pods: [pod(true)] }, online, online], ['60s']],
-    ['and has loaded its model', [none, starting, { ...online, loading: new Set(['a']) }, online, online], ['60s']],
-    ['is not measured of a pod that was there before', [starting, starting, online], []],
-    ['nor of one that crashed', [none, starting, { ...online, pods: [pod(true, 1)] }], []],
-    ['nor while the broker cannot be read', [none, starting, { pods: [pod(true)] }, online], []],
+    [
+      'lasts until the worker has loaded its model',
+      [none, starting, { ...online, loading: new Set(['a']) }, online, online],
+      ['60s'],
+    ],
+    ['is not taken from a pod that already existed', [starting, starting, online], []],
+    ['is not taken from a pod that crashed', [none, starting, { ...online, pods: [pod(true, 1)] }], []],
+    ['is not taken while the broker cannot be read', [none, starting, { pods: [pod(true)] }, online], []],
   ])('%s', (_what, looks, measured) => {
     const starts = new PodStartTimer();
     const shown = looks.map((seen, at) => starts.observe(before, seen as PoolObservation, at * 30_000));

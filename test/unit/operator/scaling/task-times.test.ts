@@ -49,14 +49,14 @@ test('a new operator knows from the first reading how long the tasks of each poo
   expect([times.meanOf(pool('cpu')), times.meanOf(pool('gpu'))]).toEqual([2_000, 60_000]);
 });
 
-test('what a worker reports again does not count again', () => {
+test('task times that a worker reports twice are counted once', () => {
   const { times, report } = open();
   report({ a: [10, 10_000], b: [10, 30_000] });
   for (let i = 0; i < 10; i += 1) report({ a: [10, 10_000], b: [10, 30_000] });
   expect(times.meanOf(pool('cpu'))).toBe(2_000);
 });
 
-test('a pool without workers has the time that its status shows, until a task has ended', () => {
+test('a pool without workers uses the task time in its status, until a task has ended', () => {
   const { times, report } = open();
   expect([times.meanOf(pool('cpu')), times.meanOf(pool('cpu', '1.5s'))]).toEqual([undefined, 1_500]);
   report({ a: [0, 200], b: undefined });

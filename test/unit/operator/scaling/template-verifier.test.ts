@@ -51,7 +51,7 @@ const [one, two] = [{ image: 'shop:1' }, { image: 'shop:2' }];
 const working = { spec: one, pods: [ready('old')] };
 const changed = { spec: two, pods: [ready('old')], isDeploymentBehind: true };
 
-describe('the state of a template', () => {
+describe("the verification of a pool's pod template", () => {
   test.each<{ why: string; steps: Step[]; states: string }>([
     {
       why: 'a release that fails beside a ready old pod stays failed at zero, until the next one',
@@ -88,7 +88,7 @@ describe('the state of a template', () => {
       states: 'Unverified',
     },
     {
-      why: 'a full quota is not either, but a policy that rejects the pods is',
+      why: "a full quota is not the template's fault, but a policy that rejects the pods is",
       steps: [{ podsRefused: 'exceeded quota: q' }, { podsRefused: 'violates PodSecurity' }],
       states: 'Unverified Failed',
     },
@@ -96,17 +96,20 @@ describe('the state of a template', () => {
     expect(follow(steps).seen.map(({ state }) => state)).toEqual(states.split(' '));
   });
 
-  test.each([false, true])('a failure has one Event, and keeps its cause at zero (new leaders: %s)', (restarts) => {
-    const { seen, events } = follow([{ pods: [crashing('a')] }, { pods: [crashing('a', 3)] }, {}], restarts);
-    expect(events).toEqual(['Warning TemplateFailed']);
-    expect(seen.map(({ condition }) => condition.reason)).toEqual([
-      'ContainerCrashing',
-      'ContainerCrashing',
-      'TemplateFailed',
-    ]);
-    expect(seen[2]?.condition.status).toBe('False');
-    expect(seen[2]?.condition.message).toMatch(/KeyError: 'STRIPE_API_KEY' \(2 restarts\)\. Correct the pool/);
-  });
+  test.each([false, true])(
+    'a failed pod template has one Event, and keeps its cause at zero pods (new leaders: %s)',
+    (restarts) => {
+      const { seen, events } = follow([{ pods: [crashing('a')] }, { pods: [crashing('a', 3)] }, {}], restarts);
+      expect(events).toEqual(['Warning TemplateFailed']);
+      expect(seen.map(({ condition }) => condition.reason)).toEqual([
+        'ContainerCrashing',
+        'ContainerCrashing',
+        'TemplateFailed',
+      ]);
+      expect(seen[2]?.condition.status).toBe('False');
+      expect(seen[2]?.condition.message).toMatch(/KeyError: 'STRIPE_API_KEY' \(2 restarts\)\. Correct the pool/);
+    },
+  );
 });
 
 describe('verifyTemplate', () => {
@@ -158,7 +161,7 @@ describe('verifyTemplate', () => {
   });
 });
 
-test('only what shapes the pods of workers makes a new template', () => {
+test('only fields that affect the pods of workers make a new pod template', () => {
   const hashOf = (spec: object): string => templateHashOf(pool('cpu', {}, { celery: { app: 'a' }, ...spec }).spec);
   const same = [{ paused: true }, { preference: 1 }, { verifyTemplate: true }, { autoscaling: { maxReplicas: 9 } }];
   expect(new Set([{}, ...same, { celery: { app: 'a', beat: {} } }].map(hashOf)).size).toBe(1);

@@ -85,7 +85,7 @@ test('why and doctor give the count of unused pods, and suggest the adaptive pol
   expect(findTroubles({ pools: [poolWith({}, { unusedPods: { count: 6, of: 50 } })] })).toEqual([]);
 });
 
-test('why gives the wait, the busy share and the reason for the size of a pool with the adaptive policy', () => {
+test('the why command gives the wait, the busy share and the reason for the size of a pool with the adaptive policy', () => {
   const adaptive = { targetWait: '30s', p95Wait: '41s', busyPercent: 62, obstacle: 'no GPU is free' };
   const pool = poolWith({ policy: 'Adaptive' }, { adaptive, lastDecision: { replicas: 2, message: 'bursts recur' } });
   expect(

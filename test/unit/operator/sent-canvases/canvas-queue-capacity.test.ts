@@ -22,28 +22,52 @@ test.each<{
   kind?: 'Inner';
   room: object;
 }>([
-  { why: 'owed runs get places first', owesRecords: true, room: { bound: undefined, workflows: 0 } },
-  { why: 'a written bound counts all runs', canvases: { maxRunning: 2 }, load: { running: 2 }, room: { runs: 0 } },
-  { why: 'a full engine leaves small runs', load: { live: 10_000 }, room: { bound: 'TooManyRuns', runs: Infinity } },
-  { why: 'inner canvases have more', load: { live: 10_000 }, kind: 'Inner', room: { engineRuns: 10_000 } },
-  { why: 'but not without end', load: { live: 20_000 }, kind: 'Inner', room: { engineRuns: 0, workflows: 0 } },
+  {
+    why: 'runs that still lack their Workflow come first',
+    owesRecords: true,
+    room: { bound: undefined, workflows: 0 },
+  },
+  {
+    why: 'an explicit maxRunning counts all runs',
+    canvases: { maxRunning: 2 },
+    load: { running: 2 },
+    room: { runs: 0 },
+  },
+  {
+    why: 'a full engine still allows worker-driven runs',
+    load: { live: 10_000 },
+    room: { bound: 'TooManyRuns', runs: Infinity },
+  },
+  { why: 'nested canvases get extra capacity', load: { live: 10_000 }, kind: 'Inner', room: { engineRuns: 10_000 } },
+  {
+    why: 'the extra capacity of nested canvases is limited',
+    load: { live: 20_000 },
+    kind: 'Inner',
+    room: { engineRuns: 0, workflows: 0 },
+  },
   { why: 'a Workflow would wait for memory', load: { unadmitted: 1 }, room: { lacksMemory: true, workflows: 0 } },
-])('the room of a queue: $why', ({ canvases = {}, load, owesRecords = false, kind = 'Any' as const, room }) => {
-  const loads = { objects: emptyRunCounts(), objectless: { ...emptyRunCounts(), ...load }, owesRecords };
-  expect(capacityOf(queueWith(canvases), loads, kind)).toMatchObject(room);
-});
+])(
+  'the capacity of a canvas queue for new runs is limited: $why',
+  ({ canvases = {}, load, owesRecords = false, kind = 'Any' as const, room }) => {
+    const loads = { objects: emptyRunCounts(), objectless: { ...emptyRunCounts(), ...load }, owesRecords };
+    expect(capacityOf(queueWith(canvases), loads, kind)).toMatchObject(room);
+  },
+);
 
 test.each([
   { bound: 'MaxRunning', waiting: 0, reason: 'NoneHeld' },
   { bound: 'MaxRunning', waiting: 1, reason: 'MaxRunning' },
   { bound: 'OperatorFull', waiting: 0, reason: 'OperatorFull' },
   { bound: 'MaxRunning', waiting: undefined, reason: undefined },
-] as const)('the bound $bound with $waiting messages shows as $reason', ({ bound, waiting, reason }) => {
-  const hold = { bound, isSearchIncomplete: false, handedOut: 0 };
-  expect(judgeTakesCanvases({ canvases: {} }, hold, waiting)?.reason).toBe(reason);
-});
+] as const)(
+  'a canvas queue at the limit $bound with $waiting waiting messages has the reason $reason',
+  ({ bound, waiting, reason }) => {
+    const hold = { bound, isSearchIncomplete: false, handedOut: 0 };
+    expect(judgeTakesCanvases({ canvases: {} }, hold, waiting)?.reason).toBe(reason);
+  },
+);
 
-test('a place comes back only when the last run that it was lent on to has ended', () => {
+test('a permit that was lent to nested runs is free only when the last of them has ended', () => {
   const lent = new PermitLoans();
   lent.lend('outer', 'middle');
   lent.lend('middle', 'inner');
@@ -53,7 +77,7 @@ test('a place comes back only when the last run that it was lent on to has ended
   expect(lent.isFree('outer')).toBe(true);
 });
 
-test('the searches of all queues stay within their share of memory, and their queues say so', async () => {
+test('the searches of all canvas queues stay within their share of memory, and the queues report that limit', async () => {
   const deps = {
     config: { memoryBytes: 16_000 },
     timers: { nowMs: () => 0 },
@@ -105,14 +129,14 @@ function quorumQueue() {
   return { state, giveBack, held, search: () => held.search({ fromStart: false, fetchesMore: true }) };
 }
 
-test('a held canvas is shown once, and again when its channel has broken', async () => {
+test('a held canvas is reported once, and again when its channel has broken', async () => {
   const { giveBack, search } = quorumQueue();
   expect([(await search()).deliveries.length, (await search()).deliveries.length]).toEqual([1, 0]);
   await giveBack();
   expect(await search()).toMatchObject({ isAnew: true, deliveries: [{ text: 'one' }] });
 });
 
-test('a canvas that is held back for a day returns too seldom to be dropped, and is never sent anew', async () => {
+test('a canvas that is held for a day is redelivered too seldom to be dropped, and is never published again', async () => {
   const { state, held, search } = quorumQueue();
   await search();
   state.nowMs = 29 * 60_000;

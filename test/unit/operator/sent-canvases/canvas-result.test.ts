@@ -45,7 +45,7 @@ describe.for([
   { state: 'Cancelled', end: 'REVOKED' },
 ])('a sent canvas that ends as $state', ({ state, end }) => {
   test.for([0, 1, 2].flatMap((retries) => [false, true].map((isRevoked) => ({ retries, isRevoked }))))(
-    'keeps its end when a leader wakes from a pause: $retries retries, revoked $isRevoked',
+    'keeps its final state when a leader resumes after a pause: $retries retries, revoked $isRevoked',
     async ({ retries, isRevoked }) => {
       const { show } = site();
       expect(await show(canvas(retries, { state, finishedAt }))).toBe(end);
@@ -64,11 +64,14 @@ describe.for([
   });
 });
 
-test.for([0, 1])('what a worker stores for a revoked id is not the end of its canvas: %i retries', async (retries) => {
-  const { texts, show } = site();
-  texts.set(id, `{"status": "REVOKED", "result": null, "task_id": "${id}"}`);
-  expect(await show(canvas(retries, { state: 'Cancelling' }), true)).toBe('PROGRESS');
-});
+test.for([0, 1])(
+  'the state that a worker stores for a revoked id does not count as the end of its canvas: %i retries',
+  async (retries) => {
+    const { texts, show } = site();
+    texts.set(id, `{"status": "REVOKED", "result": null, "task_id": "${id}"}`);
+    expect(await show(canvas(retries, { state: 'Cancelling' }), true)).toBe('PROGRESS');
+  },
+);
 
 describe('a sent canvas that is deleted while its connection is not ready', () => {
   async function deleteCanvas() {

@@ -57,7 +57,7 @@ function add(runs: CanvasRunRegistry, name: string): Promise<boolean> {
 
 const namesOf = (runs: CanvasRunRegistry): string[] => runs.list().map(({ metadata }) => metadata.name);
 
-test('two operators that take the same canvas make one run of it', async () => {
+test('two operators that take the same canvas create only one run', async () => {
   const store = new MemoryCanvasRunStore();
   const [one, other] = [await operate(store), await operate(store)];
   await Promise.all([add(one, 'a'), add(other, 'a'), add(other, 'b')]);
@@ -66,7 +66,7 @@ test('two operators that take the same canvas make one run of it', async () => {
   await expect.poll(() => namesOf(one)).toEqual(['a', 'b']);
 });
 
-test('a Workflow that another leader has made for a run is no run of its own, unless that run is gone', async () => {
+test('a Workflow that another leader created to promote a CanvasRun starts no second run, unless the CanvasRun is gone', async () => {
   const [store, objects] = [new MemoryCanvasRunStore(), new Map<string, object>()];
   const [one, other] = [await operate(store), await operate(store, objects)];
   await add(one, 'a');
@@ -81,7 +81,7 @@ test('a Workflow that another leader has made for a run is no run of its own, un
   await expect.poll(() => other.workflowAt('shop/b')?.metadata.uid).toBe('object b');
 });
 
-test('a change of a run outlives an older backup of the store', async () => {
+test('a change of a CanvasRun survives the restore of an older backup of the store', async () => {
   const store = new MemoryCanvasRunStore();
   const runs = await operate(store);
   await add(runs, 'a');
@@ -93,7 +93,7 @@ test('a change of a run outlives an older backup of the store', async () => {
   }
 });
 
-test('runs that are abandoned while the connection is closed leave the store when it is open again', async () => {
+test('CanvasRuns that are abandoned while the connection is closed are removed from the store when it reopens', async () => {
   const store = new MemoryCanvasRunStore();
   await add(await operate(store), 'a');
   const shelf = new LiveCanvasRuns({
@@ -113,7 +113,7 @@ test('runs that are abandoned while the connection is closed leave the store whe
   expect(await store.uids()).toEqual([]);
 });
 
-test('sweeps leave the runs that are kept, and those whose store cannot be read', async () => {
+test('the cleanup of CanvasRuns spares those that are kept, and those whose store cannot be read', async () => {
   const store = new MemoryCanvasRunStore();
   const runs = await operate(store);
   await Promise.all([add(runs, 'ended'), add(runs, 'live')]);
@@ -132,7 +132,7 @@ test('sweeps leave the runs that are kept, and those whose store cannot be read'
   expect(await runs.selectUnknownUids(all, 'Live')).toEqual(new Set([ended, uidIn('shop'), uidIn('gone'), ofObject]));
 });
 
-test('a hundred Workflows are made at once, and then one a second', () => {
+test('a hundred CanvasRuns are promoted to Workflows at once, and then one a second', () => {
   const allowance = new TokenBucket();
   const takenAt = (nowMs: number): number => Array.from({ length: 500 }).filter(() => allowance.take(nowMs)).length;
   expect([takenAt(0), takenAt(3_000), takenAt(3_600_000)]).toEqual([100, 3, 100]);

@@ -27,19 +27,19 @@ const read = (...tasks: readonly string[]): Promise<Reading> =>
     (given) => ({ undeclared: tasks.filter((task) => !(task in given.options)) }),
   );
 
-describe('while a worker has not answered', () => {
-  test('a canvas whose tasks are known is made', async () => {
+describe('while a worker has not reported its task options', () => {
+  test('a canvas whose tasks are already known is started', async () => {
     expect(await read('known')).toEqual({ reading: { undeclared: [] }, silent: 0 });
     expect(asked).toHaveLength(1);
   });
 
-  test('a canvas with another task waits for the answer', async () => {
+  test('a canvas with an unknown task waits for the report', async () => {
     expect(await read('known', 'new')).toBeUndefined();
     answer = { options: { ...answer.options, new: {} }, silent: 0 };
     expect(await read('known', 'new')).toEqual({ reading: { undeclared: [] }, silent: 0 });
   });
 
-  test('each task makes canvases wait only once, and then it is said who was silent', async () => {
+  test('each task delays canvases only once, and then the silent worker is named', async () => {
     expect(await read('new')).toBeUndefined();
     nowMs = workerReplyTimeoutMs - 1;
     expect(await read('new')).toBeUndefined();

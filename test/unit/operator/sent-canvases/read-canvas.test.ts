@@ -15,7 +15,7 @@ const surroundings: CanvasParseContext = {
   nowMs: 0,
 };
 
-test('a canvas that is nested too deeply to be read ends, so that those behind it go on', () => {
+test('a canvas that is nested too deeply to be read fails, so that it does not block those behind it', () => {
   const levels = 5_000;
   const open = '{"task": "celery.group", "kwargs": {"tasks": ['.repeat(levels);
   const argsText = `[{"task": "a", "options": {"link": [${open}${']}}'.repeat(levels)}]}}]` as JsonText;

@@ -101,7 +101,7 @@ test('a canvas whose Workflow may have been created does not start without it wh
   expect([created.length, added]).toEqual([2, []]);
 });
 
-test('a short message counts as large if its canvas is', () => {
+test('a short message counts as large if its canvas is large', () => {
   const members = Array.from({ length: 15 }, () => sig('a'));
   const text = runMessage({ ...group(members), args: ['x'.repeat(100_000)] });
   expect(largeBytesOf(workflowOf(readCanvas(text, canvasParseContext)))).toBeGreaterThan(1_500_000);
@@ -116,7 +116,7 @@ test('only a few large canvases are taken at once', async () => {
 test.each([
   { count: 2, room: { bound: undefined, workflows: 98 } },
   { count: 3, room: { bound: 'TooManyBytes', workflows: 0, engineRuns: 0, runs: Infinity } },
-])('$count live canvases of 45 MiB leave $room.places places', async ({ count, room }) => {
+])('$count running canvases of 45 MiB leave capacity for $room.places more', async ({ count, room }) => {
   const all = Array.from({ length: count }, () => sized(45 * mib));
   const workflows = {
     list: () => all,

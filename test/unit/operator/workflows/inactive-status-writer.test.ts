@@ -7,8 +7,8 @@ const workflow = (uid: string) => ({ metadata: { namespace: 'a', name: 'w', uid 
 test.each([
   { what: 'is still there', now: workflow('old'), forgotten: [] },
   { what: 'was deleted', now: undefined, forgotten: ['old'] },
-  { what: 'was made anew', now: workflow('new'), forgotten: ['old'] },
-])('the writer forgets $forgotten if a Workflow that waited $what', async ({ now, forgotten }) => {
+  { what: 'was created again', now: workflow('new'), forgotten: ['old'] },
+])('the status writer forgets $forgotten if a waiting Workflow $what', async ({ now, forgotten }) => {
   const forgot: string[] = [];
   const writer = { writeIfDue: () => Promise.resolve({ written: false }), forget: (uid: string) => forgot.push(uid) };
   const deps = {

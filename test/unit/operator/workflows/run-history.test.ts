@@ -34,7 +34,7 @@ function historyOf(options: Partial<RunHistoryOptions> = {}) {
   return { clock, term, redis, end, lost: () => history.monitor.healthOf('n')?.lost ?? 0 };
 }
 
-test('a run that ends while its Redis is away is recorded when Redis is back', async () => {
+test('a run that ends while its Redis is unavailable is recorded in the history when Redis is back', async () => {
   const { clock, redis, end, lost } = historyOf();
   await end('a');
   await clock.advance(300_000);
@@ -43,7 +43,7 @@ test('a run that ends while its Redis is away is recorded when Redis is back', a
   expect([redis.runs.map(({ summary }) => summary.uid), lost()]).toEqual([['a'], 0]);
 });
 
-test('a run that no Redis accepts for ten minutes is counted as lost', async () => {
+test('a run whose history record no Redis accepts for ten minutes is counted as lost', async () => {
   const { clock, end, lost } = historyOf();
   await end('a');
   await clock.advance(590_000);
@@ -52,7 +52,7 @@ test('a run that no Redis accepts for ten minutes is counted as lost', async () 
   expect(lost()).toBe(1);
 });
 
-test('of a flood of runs without a Redis, each is either recorded later or counted as lost', async () => {
+test('when many runs end while Redis is unavailable, each is either recorded later or counted as lost', async () => {
   const { clock, redis, end, lost } = historyOf();
   for (let run = 0; run < 5_000; run += 1) await end(`run-${run}`);
   redis.isUp = true;
@@ -92,12 +92,12 @@ test('a run whose parameter is nested too deeply to be written is recorded witho
   ]);
 });
 
-test('an ended run waits a moment for its record, but not for ever', () => {
+test('an ended run waits briefly for its history record to be written, but not for ever', () => {
   const error = new Error('connection n/arpeggio is not open');
   expect([0, 10_000, 20_000].map((ms) => isWorthRetrying(error, ms))).toEqual([true, true, false]);
 });
 
-test.each(['isForbidden', 'isRefusal'])('a run ends at once if Redis refuses its record: %s', (why) => {
+test.each(['isForbidden', 'isRefusal'])('a run ends at once if Redis refuses its history record: %s', (why) => {
   expect(isWorthRetrying(new BrokerUnavailable('the broker did not answer'), 0)).toBe(true);
   expect(isWorthRetrying(new BrokerUnavailable('the broker refused', { [why]: true }), 0)).toBe(false);
 });

@@ -69,9 +69,9 @@ function search({ queues, served = [], waitedMs, route = ours, before, stuck = {
   return { queue: unservedQueue, pausedQueue, stuckPool, cause };
 }
 
-describe('the TaskQueue in which a task waits for a worker', () => {
+describe('the TaskQueue that is named as the cause of a stalled task', () => {
   test.each<Case>([
-    { why: 'is one that nobody serves', queues: { gpu: 'a' }, waitedMs: { a: 10_000 }, found: 'gpu' },
+    { why: 'is one that no worker serves', queues: { gpu: 'a' }, waitedMs: { a: 10_000 }, found: 'gpu' },
     {
       why: 'may be one that Celery workers served',
       queues: { gpu: 'a' },
@@ -79,23 +79,23 @@ describe('the TaskQueue in which a task waits for a worker', () => {
       route: celerys,
       found: 'gpu',
     },
-    { why: 'is none for ten seconds', queues: { gpu: 'a' }, waitedMs: { a: 9_999 }, found: undefined },
+    { why: 'is not named in the first ten seconds', queues: { gpu: 'a' }, waitedMs: { a: 9_999 }, found: undefined },
     {
-      why: 'is none that a pool serves, however long its messages wait',
+      why: 'is never one that a pool serves, however long its messages wait',
       queues: { gpu: 'a' },
       served: ['gpu'],
       waitedMs: { a: 60_000 },
       found: undefined,
     },
     {
-      why: 'is none of another connection, though both queues have one name on the wire',
+      why: 'is never one of another connection, even with the same wire name',
       queues: { gpu: 'a', other: 'b' },
       served: ['gpu'],
       waitedMs: { a: 10_000, b: 10_000 },
       found: undefined,
     },
     {
-      why: 'is none where the task goes to another connection',
+      why: 'is not named if the task goes to another connection',
       queues: { gpu: 'a' },
       waitedMs: { a: 10_000 },
       route: elsewhere,
@@ -109,7 +109,7 @@ describe('the TaskQueue in which a task waits for a worker', () => {
       found: 'gpu',
     },
     {
-      why: 'does not stay it when a pool serves it by now',
+      why: 'is no longer named once a pool serves it',
       queues: { gpu: 'a' },
       served: ['gpu'],
       waitedMs: { a: 5_000 },
@@ -126,8 +126,13 @@ describe('the paused TaskQueue in which a task waits', () => {
 
   test.each([
     { why: 'is named though a pool serves it', paused: 'gpu', waitedMs: { a: 10_000 }, want: 'gpu' },
-    { why: 'is none while its messages are few seconds old', paused: 'gpu', waitedMs: { a: 9_999 }, want: undefined },
-    { why: 'is none if no queue is paused', paused: 'none', waitedMs: { a: 10_000 }, want: undefined },
+    {
+      why: 'is not named while its messages are only seconds old',
+      paused: 'gpu',
+      waitedMs: { a: 9_999 },
+      want: undefined,
+    },
+    { why: 'is not named if no queue is paused', paused: 'none', waitedMs: { a: 10_000 }, want: undefined },
   ])('$why', ({ paused, waitedMs, want }) => {
     expect(search({ ...waits, paused, waitedMs }).pausedQueue).toBe(want);
   });
@@ -138,16 +143,20 @@ describe('the WorkerPool for whose pods a task waits', () => {
   const waits = { queues: { gpu: 'a', cpu: 'a' }, served: ['gpu', 'cpu'], waitedMs: { a: 10_000 }, found: undefined };
 
   test.each([
-    { why: 'is one that cannot run any', stuck: { gpu: noImage, cpu: noImage }, want: 'gpu' },
-    { why: 'is none while another pool can run some', stuck: { gpu: noImage }, want: undefined },
+    { why: 'is named if it cannot run any pod', stuck: { gpu: noImage, cpu: noImage }, want: 'gpu' },
+    { why: 'is not named while another pool can run pods', stuck: { gpu: noImage }, want: undefined },
     {
-      why: 'is none while one is only long in starting them, as with a large image',
+      why: 'is not named while its pods only start slowly, as with a large image',
       stuck: { gpu: { ...noImage, reason: 'Progressing', isStarting: true }, cpu: noImage },
       want: undefined,
     },
-    { why: 'is none while it has some', stuck: { gpu: { ...noImage, running: 1 }, cpu: noImage }, want: undefined },
     {
-      why: 'is none before ten seconds',
+      why: 'is not named while it has pods',
+      stuck: { gpu: { ...noImage, running: 1 }, cpu: noImage },
+      want: undefined,
+    },
+    {
+      why: 'is not named in the first ten seconds',
       stuck: { gpu: noImage, cpu: noImage },
       waitedMs: { a: 9_999 },
       want: undefined,
@@ -159,7 +168,7 @@ describe('the WorkerPool for whose pods a task waits', () => {
     expect(cause?.sentence).toBe(want && 'WorkerPool gpu cannot run its pods: correct spec.image');
   });
 
-  test('is one that somebody scaled to zero, and says how to scale it up', () => {
+  test('is named if somebody scaled it to zero, with the command to scale it up', () => {
     expect(search({ why: '', ...waits, replicas: 0 }).cause).toMatchObject({
       pool: 'gpu',
       sentence: 'WorkerPool gpu has no pods, because its spec.replicas is 0',

@@ -53,7 +53,7 @@ test.for(
   expect(trimWorkflow(cached)).toEqual(cached);
 });
 
-test('small Workflows and running ones stay whole', () => {
+test('small Workflows and running Workflows are cached in full', () => {
   const cases = [
     { status: ended },
     { status: delayed },

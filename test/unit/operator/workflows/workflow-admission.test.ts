@@ -34,16 +34,19 @@ function fullOperator(isInRedis = false) {
   return { workflows, admission, woken, wait: admission.waitOf(workflow('next'), small, { has: () => isInRedis }) };
 }
 
-test.each(['has ended', 'was deleted'])('a run that %s keeps its room until its driver is gone', (how) => {
-  const { workflows, admission, woken, wait } = fullOperator();
-  if (how === 'has ended') workflows.put(workflow('first', { home: {}, finishedAt: 'now' }, '2'));
-  else workflows.remove(workflow('first'));
-  expect([wait?.reason, woken]).toEqual(['OperatorFull', []]);
-  admission.release('a/first');
-  expect(woken).toEqual(['a/next']);
-});
+test.each(['has ended', 'was deleted'])(
+  'a run that %s counts against the memory budget until the engine has stopped driving it',
+  (how) => {
+    const { workflows, admission, woken, wait } = fullOperator();
+    if (how === 'has ended') workflows.put(workflow('first', { home: {}, finishedAt: 'now' }, '2'));
+    else workflows.remove(workflow('first'));
+    expect([wait?.reason, woken]).toEqual(['OperatorFull', []]);
+    admission.release('a/first');
+    expect(woken).toEqual(['a/next']);
+  },
+);
 
-test('a run that only waits for a signal gives up its room, and takes it again when it goes on', () => {
+test('a run that only waits for a signal frees its share of the memory budget, and takes it again when it continues', () => {
   const { workflows, admission, woken } = fullOperator();
   admission.setIdle('a/first', true);
   workflows.put(workflow('first', { home: {}, state: 'WaitingForSignal' }, '2'));
@@ -55,17 +58,17 @@ test('a run that only waits for a signal gives up its room, and takes it again w
   expect(admission.waitOf(workflow('third'), small, { has: () => false })?.reason).toBe('OperatorFull');
 });
 
-test('a run that waits for its connection keeps its room', () => {
+test('a run that waits for its connection keeps its share of the memory budget', () => {
   const { admission, woken } = fullOperator();
   admission.release('a/first');
   expect(woken).toEqual([]);
 });
 
-test('a run that an earlier leader stored and did not show is taken over at once', () => {
+test('a run that an earlier leader stored without writing its status is resumed at once', () => {
   expect(fullOperator(true).wait).toBeUndefined();
 });
 
-test('a map that waits counts with its members, so that one free place begins one', () => {
+test('a waiting map counts against the memory budget with its members, so that capacity for one run admits only one', () => {
   const workflows = new CountingReflector<Workflow>(() => []);
   const woken: string[] = [];
   const deps = {
@@ -118,7 +121,7 @@ test('a Workflow that waits needs no new plan until it changes or is admitted', 
   expect(admission.waitingOutlineOf(next)).toBeUndefined();
 });
 
-test('a canvas that a task has sent begins although other canvases have all the room', () => {
+test('a canvas that a task has sent starts although other canvases use the whole memory budget', () => {
   const { workflows, admission } = fullOperator();
   const reasonOf = (id: string, isInner: boolean): string | undefined => {
     const built = buildWorkflow(

@@ -22,40 +22,40 @@ const condition = {
   observedGeneration: 1,
 } as const;
 
-describe('events of a Workflow', () => {
+describe('the Kubernetes Events of a Workflow', () => {
   test.each<{ why: string; spec?: object; shown?: WorkflowStatus; next: WorkflowStatus; tells: readonly string[] }>([
     {
-      why: 'progress is no event',
+      why: 'progress gives no Event',
       shown: { state: 'Running', done: 1 },
       next: { state: 'Running', done: 2 },
       tells: [],
     },
     {
-      why: 'a success is none either',
+      why: 'a success gives no Event',
       next: { state: 'Succeeded', conditions: [{ ...condition, status: 'True', reason: 'Succeeded' }] },
       tells: [],
     },
     {
-      why: 'suspend',
+      why: 'a suspension is reported',
       shown: { state: 'Running' },
       next: { state: 'Suspended' },
       tells: ['Normal SuspendRequested: the run is suspended; no more tasks are sent until spec.suspend is false'],
     },
     {
-      why: 'resume',
+      why: 'resuming is reported',
       shown: { state: 'Suspended' },
       next: { state: 'Running', progress: '2/5' },
       tells: ['Normal Resumed: the run was resumed at progress 2/5'],
     },
     {
-      why: 'a cancel of what stays suspended does not resume it',
+      why: 'cancelling a suspended run is not reported as resuming it',
       spec: { suspend: true, cancel: true },
       shown: { state: 'Suspended' },
       next: { state: 'Finalizing', progress: '0/5' },
       tells: [],
     },
     {
-      why: 'a worker that fell silent, once',
+      why: 'an unresponsive worker is reported once',
       shown: { silentWorker: { ...silent, pod: 'w-0' } },
       next: { silentWorker: silent },
       tells: [
@@ -63,14 +63,14 @@ describe('events of a Workflow', () => {
       ],
     },
     {
-      why: "a worker that fell silent with the Workflow's only task",
+      why: "an unresponsive worker with the Workflow's only task is reported",
       next: { silentWorker: { ...silent, path: 'spec' } },
       tells: [
         'Warning WorkerSilent: the task is held by the worker in pod w-1 on node n, which has not responded since 2027-01-01T00:00:00Z; if the node stops responding too, the task runs again a minute later',
       ],
     },
     {
-      why: 'a worker of a sent canvas that fell silent, with the position of the step',
+      why: 'an unresponsive worker of a sent canvas is reported with the position of the step',
       spec: { chain: [{ task: 'load' }, { task: 'train' }], celeryCanvas: 'packed' },
       next: { silentWorker: silent },
       tells: [
@@ -78,48 +78,48 @@ describe('events of a Workflow', () => {
       ],
     },
     {
-      why: 'that its tasks go back soon is told by the status alone',
+      why: "a coming requeue of an unresponsive worker's tasks gives no Event",
       shown: { silentWorker: silent },
       next: { silentWorker: { ...silent, againAt: '2027-01-01T00:02:00Z' } },
       tells: [],
     },
     {
-      why: 'a round',
+      why: 'a new round is reported',
       shown: { retried: 1 },
       next: { retried: 2, round: 3 },
       tells: ['Normal RetryRequested: retrying the failed and cancelled tasks (round 3)'],
     },
     {
-      why: 'a loss of data, once for each time',
+      why: 'each loss of data is reported once',
       shown: { lost: { times: 1, sentAgain: 0, runAgain: 0 } },
       next: { lost: { times: 1, sentAgain: 0, runAgain: 0 } },
       tells: [],
     },
     {
-      why: 'a wait for workers that nobody has promised',
+      why: 'a wait for a queue without workers is reported',
       next: { state: 'Running', unservedQueue: 'gpu' },
       tells: [
         'Warning NoWorkerPool: tasks wait in TaskQueue gpu, which no WorkerPool serves: create a WorkerPool that lists the queue in spec.queues, or start a Celery worker for the queue',
       ],
     },
     {
-      why: 'the same wait only once',
+      why: 'the same wait is reported only once',
       shown: { state: 'Running', unservedQueue: 'gpu' },
       next: { state: 'Running', unservedQueue: 'gpu' },
       tells: [],
     },
     {
-      why: 'tasks that vanished with their workers',
+      why: 'tasks that were lost with their workers are reported',
       next: { failures: [{ ...failure, type: 'WorkerLost' }] },
       tells: ['Warning TasksLost: tasks were lost because their workers died: 1 so far'],
     },
     {
-      why: 'tasks of which a Celery worker says that they were lost',
+      why: 'tasks that a Celery worker calls lost are reported',
       next: { failures: [failure, { ...failure, type: 'WorkerLostError' }] },
       tells: ['Warning TasksLost: tasks were lost because their workers died: 1 so far'],
     },
     {
-      why: 'a handler that failed, without a word of what it said, though the workflow succeeded',
+      why: 'a failed handler of a successful run is reported without its error message',
       next: {
         state: 'Succeeded',
         failedHandler: 'clean +1',
@@ -139,19 +139,19 @@ describe('events of a Workflow', () => {
       tells: ['Warning HandlerFailed: spec.finally[0]: task clean failed with OSError, and others failed'],
     },
     {
-      why: 'the same handler only once',
+      why: 'the same failed handler is reported only once',
       shown: { state: 'Finalizing', failedHandler: 'clean' },
       next: { state: 'Succeeded', failedHandler: 'clean' },
       tells: [],
     },
     {
-      why: 'the first of several handlers only, whenever the others fail',
+      why: 'only the first of several failed handlers is reported',
       shown: { state: 'Finalizing', failedHandler: 'clean' },
       next: { state: 'Succeeded', failedHandler: 'clean +1' },
       tells: [],
     },
     {
-      why: 'a failed end, without a word of what the task was given or said',
+      why: "a failed run is reported without the task's arguments or error message",
       next: {
         state: 'Failed',
         finishedAt: '2027-01-01T00:00:00Z',
@@ -163,7 +163,7 @@ describe('events of a Workflow', () => {
       ],
     },
     {
-      why: 'the cause of a death, and nothing else of its message',
+      why: "a worker's death is reported with its cause, and nothing else of its message",
       next: {
         state: 'Failed',
         failures: [{ ...failure, type: 'PoisonMessage', message: 'secret: out of memory (limit 1Gi), secret' }],
@@ -174,7 +174,7 @@ describe('events of a Workflow', () => {
       ],
     },
     {
-      why: 'a failed element that is no task',
+      why: 'a failed element that is not a task is reported',
       next: {
         state: 'Failed',
         failures: [{ step: 1, path: 'spec.chain[1]', type: 'NotAList' }],
@@ -185,7 +185,7 @@ describe('events of a Workflow', () => {
       ],
     },
     {
-      why: 'the same failure of a further round',
+      why: 'the same failure in a later round is reported',
       shown: { retried: 3 },
       next: { state: 'Failed', round: 1, retried: 3, failures: [failure], conditions: [condition] },
       tells: [
@@ -196,7 +196,7 @@ describe('events of a Workflow', () => {
     expect(told(shown, next, spec)).toEqual(tells);
   });
 
-  test('tell once of each change that a retry is refused while the run stays cancelled, and what to set', () => {
+  test('report once for each change that a retry is refused while the run stays cancelled, and what to set', () => {
     const notes: KubeEventInput[] = [];
     const events = new WorkflowEvents({ recordEvent: (note) => notes.push(note) });
     const metadata = { name: 'train', namespace: 'ml' };
@@ -217,7 +217,7 @@ describe('events of a Workflow', () => {
       'the run is being cancelled: waiting tasks are removed from their queues, and running tasks are asked to stop',
     ],
     ['Finalizing', 'cancel ignored: the outcome of the run is already decided, and only its handlers remain'],
-  ] as const)('a cancel while it is %s', (stage, message) => {
+  ] as const)('describe the effect of a cancel in the stage %s', (stage, message) => {
     const notes: KubeEventInput[] = [];
     const workflow = { metadata: { name: 'train', namespace: 'ml' }, spec: { cancel: true } } as unknown as Workflow;
     new WorkflowEvents({ recordEvent: (note) => notes.push(note) }).recordCancel(workflow, { stage });

@@ -49,24 +49,24 @@ async function watched({ runs, seconds, reports }: { runs: number; seconds: numb
   return { oldestMs, writes };
 }
 
-test('what a task reports is shown within 30 s, however long its run is', async () => {
+test("a task's progress report reaches the status within 30 s, however long its run is", async () => {
   const { oldestMs, writes } = await watched({ runs: 1, seconds: 3_600, reports: true });
   expect(oldestMs).toBeLessThanOrEqual(30_000);
   expect(writes).toBe(120);
 });
 
-test('a long run of which nobody reports anything costs one write', async () => {
+test('a long run without progress reports costs one status write', async () => {
   expect(await watched({ runs: 1, seconds: 3_600, reports: false })).toMatchObject({ writes: 1 });
 });
 
-test('of very many runs all are shown in turn, and no more than five a second are written', async () => {
+test('the statuses of very many runs are all written eventually, at no more than five a second', async () => {
   const runs = 200;
   const { oldestMs, writes } = await watched({ runs, seconds: 300, reports: true });
   expect(writes).toBeLessThanOrEqual(runs + 5 * 301);
   expect(oldestMs).toBeLessThan(80_000);
 });
 
-test('after each turn of a run it is shown soon that a task runs, and not for every further task', async () => {
+test("the status shows soon that a run's first task is running in each round, and is not written for every further task", async () => {
   let nowMs = Date.parse(startedAt) + hour;
   const call = (): Promise<string> => Promise.resolve(JSON.stringify({ metadata: {} }));
   const reflectors = { workflows: { adopt: () => undefined } };
@@ -89,7 +89,7 @@ test('after each turn of a run it is shown soon that a task runs, and not for ev
   expect(await isWritten({ ...running, done: 55, round: 2 })).toBe(true);
 });
 
-describe('a field that the new status lacks', () => {
+describe('a field that the new status of a Workflow lacks', () => {
   const fields = Object.keys(workflowStatusSchema.shape);
 
   /** Writes `next` over a status that has every field. Returns the fields that are left. */
@@ -106,7 +106,7 @@ describe('a field that the new status lacks', () => {
     return left;
   }
 
-  test('is removed by the status of a run, unless it is kept for a reason', async () => {
+  test("is removed when the run's status is written, unless it is one of the fields that are kept", async () => {
     const kept = {
       'every status has them': ['observedGeneration', 'conditions', 'state'],
       'every status of a run has these counts': ['progress', 'done', 'total', 'running', 'failed'],
@@ -125,7 +125,7 @@ describe('a field that the new status lacks', () => {
     expect(await leftAfter({ state: 'ConnectionNotReady' })).toEqual(fields.filter((field) => field !== 'blockedBy'));
   });
 
-  test('goes when the Workflow ends without its run, if it says how the run goes on', async () => {
+  test("is removed when the Workflow ends without its run, if it describes the run's progress", async () => {
     const left = await leftAfter({ state: 'DataLost', finishedAt: startedAt });
     expect(fields.filter((field) => !left.includes(field))).toEqual([
       'blockedBy',
@@ -141,7 +141,7 @@ describe('a field that the new status lacks', () => {
   });
 });
 
-test('an expected end is removed when it passes, although nothing else happens', async () => {
+test('an expected end time is removed from the status when it passes, although nothing else happens', async () => {
   let nowMs = Date.parse(startedAt);
   const patches: string[] = [];
   const call = ({ body }: { readonly body: string }): Promise<string> =>
@@ -166,7 +166,7 @@ test('an expected end is removed when it passes, although nothing else happens',
   expect(patches.at(-1)).toContain('{"op":"remove","path":"/status/expectedEnd"}');
 });
 
-test('a run that begins and ends within one second of its status counts with its own time', async () => {
+test('a run that begins and ends within one second is counted with its exact duration, not that of its status', async () => {
   const seconds: number[] = [];
   const telemetry = {
     ...noTelemetry,
