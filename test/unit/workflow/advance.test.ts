@@ -38,7 +38,7 @@ function publish(at: number, isCleanUp = false): Publish {
   return { at, slot: slot('Published'), dispatch: { by: 'Outbox', entry: `e${at}` }, isCleanUp };
 }
 
-describe('the deciding script refuses, and writes nothing', () => {
+describe('the script that advances a run refuses a write and changes nothing', () => {
   test.each([
     { why: 'a run that is gone', run: undefined, fence: 9, given: { rev: 1 }, answer: { refusal: 'HeadMissing' } },
     {
@@ -64,34 +64,34 @@ describe('the deciding script refuses, and writes nothing', () => {
       answer: { refusal: 'StaleRev', stored: cancelled },
     },
     {
-      why: 'a member after a cancel, clean-up or not beside it',
+      why: "a member's message after a cancel, even beside a clean-up task",
       run: cancelled,
       fence: 7,
       given: { publishes: [publish(3, true), publish(2)] },
       answer: { refusal: 'Cancelled', stored: cancelled },
     },
-  ])('$why', ({ run, fence, given, answer }) => {
+  ])('for $why', ({ run, fence, given, answer }) => {
     expect(advance(run, fence, request(given))).toEqual({ answer: { ok: false, ...answer } });
   });
 });
 
-describe('the deciding script takes', () => {
-  test('a fence that is higher than the shard’s, as after its loss', () => {
+describe('the script that advances a run', () => {
+  test('accepts a fence that is higher than the shard’s, as after the shard’s fence was lost', () => {
     expect(advance(stored, 0, request()).answer).toEqual({ ok: true, rev: 5 });
   });
 
-  test('clean-up after a cancel, and records', () => {
+  test('accepts clean-up tasks and outcome records after a cancel', () => {
     const records = [{ at: 1, slot: slot('Succeeded') }];
     expect(advance(cancelled, 7, request({ records, publishes: [publish(2, true)] })).answer.ok).toBe(true);
   });
 
-  test('a cancel together with what was published just before it', () => {
+  test('accepts a cancel together with the tasks that were published just before it', () => {
     const { next } = advance(stored, 7, request({ cancel: 'Cancelled', publishes: [publish(2)] }));
     expect(next?.head).toEqual({ ...head, rev: 5, cancelled: 'Cancelled' });
     expect(next?.outbox).toEqual(['old', 'e2']);
   });
 
-  test('outcomes of what has none, and leaves the others as first recorded', () => {
+  test('records an outcome only for a task that has none, and keeps the first outcome of the others', () => {
     const records = [
       { at: 0, slot: slot('Failed'), keep: json('"late"') },
       { at: 1, slot: slot('Succeeded'), keep: json('1.0') },
@@ -106,12 +106,12 @@ describe('the deciding script takes', () => {
     expect([...stored.kept.keys()]).toEqual([0]);
   });
 
-  test('the first reason of a cancel, and not a later one', () => {
+  test('keeps the first reason of a cancel, and not a later one', () => {
     const { next } = advance(cancelled, 7, request({ cancel: 'DeadlineExceeded' }));
     expect(next?.head.cancelled).toBe('Cancelled');
   });
 
-  test('what is held back, queue by queue', () => {
+  test('stores the number of held tasks for each queue', () => {
     const ledger = [
       { queue: 'q', held: 0 },
       { queue: 'gpu', held: 2 },
@@ -120,7 +120,7 @@ describe('the deciding script takes', () => {
     expect(advance(stored, 7, request({ backlogCounts: ledger })).next?.backlogCounts).toEqual(new Map([['gpu', 2]]));
   });
 
-  test('a map that expands, with what its members do in the same call', () => {
+  test("expands a map and applies its members' changes in the same call", () => {
     const expansions = [{ step: 1, base: 4, count: 3, width: 2 }];
     const records = [{ at: 9, slot: slot('Succeeded'), keep: json('"last"') }];
     const { next } = advance(stored, 7, request({ expansions, records, publishes: [publish(4)] }));
@@ -132,7 +132,7 @@ describe('the deciding script takes', () => {
     expect(next?.kept.get(9)).toBe('"last"');
   });
 
-  test('a new round: other slots, no cancel, no texts of what runs again', () => {
+  test('starts a new round with new state slots, no cancel, and no old results of the tasks that run again', () => {
     const kept = new Map([...stored.kept, [1, json('"failed"')], [5, json('"beyond"')]] as const);
     const newRound = { slots: withSlots(new Uint8Array(0), [[0, slot('Succeeded')]]), atTicks: 30, retried: 2 };
     const first = advance({ ...cancelled, kept }, 7, request({ newRound })).next;
@@ -146,7 +146,7 @@ describe('the deciding script takes', () => {
     expect(second?.head).toMatchObject({ rev: 6, round: 2, roundsAt: [30, 40] });
   });
 
-  test('500 messages and not one more', () => {
+  test('accepts 500 messages and not one more', () => {
     const publishes = Array.from({ length: 500 }, (_, step) => publish(step + 2));
     expect(advance(stored, 7, request({ publishes })).answer.ok).toBe(true);
     publishes.push(publish(502));
@@ -154,20 +154,20 @@ describe('the deciding script takes', () => {
   });
 });
 
-describe('a lost run is written back', () => {
+describe('a lost run is restored in Redis', () => {
   const older = { ...head, rev: 3 };
 
   test.each([
     { over: 'nothing', found: undefined },
     { over: 'an older head', found: { ...stored, head: older } },
-  ])('over $over', ({ found }) => {
+  ])('if Redis has $over', ({ found }) => {
     expect(restore(found, 7, { ...stored, fence: 7 })).toEqual({ answer: { ok: true, rev: 4 }, next: stored });
   });
 
   test.each([
     { why: 'the same head', found: stored, fence: 7, answer: { refusal: 'StaleRev', stored } },
     { why: 'a lower fence, of nothing', found: undefined, fence: 6, answer: { refusal: 'StaleFence', fence: 7 } },
-  ])('and not over $why', ({ found, fence, answer }) => {
+  ])('but not if Redis has $why', ({ found, fence, answer }) => {
     expect(restore(found, 7, { ...stored, fence })).toEqual({ answer: { ok: false, ...answer } });
   });
 });

@@ -10,24 +10,24 @@ import {
 
 const idle: BackpressureFacts = { slots: 10, inFlight: 0, recentlyEnded: 0 };
 
-describe('room in a queue', () => {
+describe('the backpressure limit of a queue', () => {
   const cases: readonly (readonly [string, Partial<BackpressureFacts>, number])[] = [
-    ['an idle queue takes what fills its slots, two for each of them, and sixteen', {}, 46],
-    ['what is in flight fills the slots first', { inFlight: 10 }, 36],
-    ['what is beyond the slots waits', { inFlight: 30 }, 16],
-    ['a full window takes nothing', { inFlight: 46 }, 0],
-    ['slots that went away leave no room, and less than none is none', { slots: 1, inFlight: 46 }, 0],
+    ['an idle queue takes one for each slot, two more for each slot, and sixteen', {}, 46],
+    ['tasks in flight fill the slots first', { inFlight: 10 }, 36],
+    ['tasks beyond the slots count as waiting', { inFlight: 30 }, 16],
+    ['none at the limit', { inFlight: 46 }, 0],
+    ['none if slots were removed and the limit is exceeded', { slots: 1, inFlight: 46 }, 0],
     ['while no worker is known sixty-four may wait', { slots: undefined }, 64],
-    ['the same of a pool without pods', { slots: 0 }, 64],
-    ['who ended a hundred within 100 ms finds a hundred', { inFlight: 10, recentlyEnded: 100 }, 100],
-    ['the broker tells of workers that nobody knows', { slots: undefined, inFlight: 64, maxWaiting: 0 }, 64],
-    ['messages of others in the broker take no room from ours', { inFlight: 10, maxWaiting: 9_000 }, 36],
+    ['for a pool without pods sixty-four may wait', { slots: 0 }, 64],
+    ['a hundred if workers ended a hundred within 100 ms', { inFlight: 10, recentlyEnded: 100 }, 100],
+    ['unknown workers are inferred from the queue depth', { slots: undefined, inFlight: 64, maxWaiting: 0 }, 64],
+    ['messages of other clients do not count', { inFlight: 10, maxWaiting: 9_000 }, 36],
   ];
-  test.each(cases)('%s', (_name, facts, room) => {
+  test.each(cases)('gives the number of messages that may be published: %s', (_name, facts, room) => {
     expect(Math.max(0, publishCapacityOf({ ...idle, ...facts }))).toBe(room);
   });
 
-  test('when it is filled, exactly what is allowed is unclaimed', () => {
+  test('leaves exactly the allowed number of messages unclaimed when it is reached', () => {
     const facts = fc.record({
       slots: fc.option(fc.nat(1_000), { nil: undefined }),
       inFlight: fc.nat(5_000),
@@ -54,13 +54,28 @@ const claim = (held: number, wanted: number): { held: number; wanted: number } =
 const claimsOf = (wanted: readonly number[]): { held: number; wanted: number }[] =>
   wanted.map((each) => claim(0, each));
 
-describe('sharing places among runs of one priority', () => {
+describe("when runs of one priority share a queue's capacity", () => {
   test.each<{ what: string; places: number; claims: { held: number; wanted: number }[]; given: number[] }>([
-    { what: 'who holds nothing comes first', places: 4, claims: [claim(40, 9), claim(0, 9)], given: [0, 4] },
-    { what: 'until both hold the same', places: 12, claims: [claim(6, 9), claim(0, 9)], given: [3, 9] },
-    { what: 'more than wanted goes to the other', places: 12, claims: [claim(40, 99), claim(0, 2)], given: [10, 2] },
     {
-      what: 'a remainder goes to the first in turn of those who hold least',
+      what: 'the run with no tasks in flight comes first',
+      places: 4,
+      claims: [claim(40, 9), claim(0, 9)],
+      given: [0, 4],
+    },
+    {
+      what: 'the run with fewer tasks is preferred until both have the same number',
+      places: 12,
+      claims: [claim(6, 9), claim(0, 9)],
+      given: [3, 9],
+    },
+    {
+      what: 'capacity that one run does not want goes to the other',
+      places: 12,
+      claims: [claim(40, 99), claim(0, 2)],
+      given: [10, 2],
+    },
+    {
+      what: 'a remainder goes to the next of the runs with the fewest tasks',
       places: 3,
       claims: [claim(5, 9), claim(1, 9), claim(1, 9)],
       given: [0, 2, 1],
@@ -72,17 +87,17 @@ describe('sharing places among runs of one priority', () => {
   const cases: readonly (readonly [string, number, readonly number[], readonly number[]])[] = [
     ['one run alone gets all', 7, [100_000], [7]],
     ['two get the same', 10, [50, 50], [5, 5]],
-    ['what one does not need goes to the other', 10, [100_000, 1], [9, 1]],
+    ['capacity that one run does not need goes to the other', 10, [100_000, 1], [9, 1]],
     ['the first in turn get the remainder', 5, [9, 9, 9], [2, 2, 1]],
-    ['fewer places than runs go to those whose turn it is', 2, [9, 9, 9], [1, 1, 0]],
+    ['with less capacity than runs, the next in turn get it', 2, [9, 9, 9], [1, 1, 0]],
     ['nobody gets what they do not want', 9, [1, 0, 2], [1, 0, 2]],
-    ['no places are no places', 0, [3, 3], [0, 0]],
+    ['no run gets anything if there is no capacity', 0, [3, 3], [0, 0]],
   ];
-  test.each(cases)('%s', (_name, places, wanted, given) => {
+  test.each(cases)('each run gets a fair share: %s', (_name, places, wanted, given) => {
     expect(shareFairly(places, claimsOf(wanted))).toEqual(given);
   });
 
-  test('every place is used while anyone wants one, nobody gets more than wanted, and nobody less than another for no reason', () => {
+  test('all wanted capacity is used, no run gets more than it wants, and none gets less than another without reason', () => {
     fc.assert(
       fc.property(fc.nat(500), fc.array(fc.nat(200), { maxLength: 30 }), (places, wanted) => {
         const given = shareFairly(places, claimsOf(wanted));

@@ -48,11 +48,11 @@ function taskNamed({ plan }: RunView, name: string): TaskStep {
 
 const t = (task: string, given: object = {}) => ({ task, ...given });
 
-describe('the value of', () => {
+describe('the result of', () => {
   const ends = { a: '1.0', b: 'NaN', c: '"c"', d: '[ ]' };
   test.each([
-    { why: 'a task is its text', spec: t('a'), want: '1.0' },
-    { why: 'a chain is its last', spec: { chain: [t('a'), t('b')] }, want: 'NaN' },
+    { why: 'a task is its stored result', spec: t('a'), want: '1.0' },
+    { why: 'a chain is that of its last step', spec: { chain: [t('a'), t('b')] }, want: 'NaN' },
     { why: 'a group is the list in the order written', spec: { group: [t('b'), t('a')] }, want: '[NaN, 1.0]' },
     { why: 'an empty group is the empty list', spec: { group: [] }, want: '[]' },
     {
@@ -60,18 +60,18 @@ describe('the value of', () => {
       spec: { group: [{ group: [t('a'), { group: [] }] }, { chain: [t('c'), t('d')] }] },
       want: '[[1.0, []], [ ]]',
     },
-    { why: 'a chord is its body', spec: { chord: { header: [t('a'), t('b')], body: t('c') } }, want: '"c"' },
+    { why: 'a chord is that of its body', spec: { chord: { header: [t('a'), t('b')], body: t('c') } }, want: '"c"' },
   ])('$why', ({ spec, want }) => {
     const { plan, state } = view(spec, ends);
     expect(valueOf(plan, state, { step: 0, member: 0 })).toBe(want);
   });
 
-  test('what failed and was told to go on is null', () => {
+  test('a step that failed with onFailure: Continue is null', () => {
     const { plan, state } = view({ group: [t('a'), t('b')] }, { a: { state: 'Continued', kept: failure }, b: '1' });
     expect(valueOf(plan, state, { step: 0, member: 0 })).toBe('[null, 1]');
   });
 
-  test('a step whose text is gone is an error that names the step', () => {
+  test('a step whose stored result is gone is an error that names the step', () => {
     const { plan, state } = view({ group: [t('a'), t('b')] }, { a: '1', b: { state: 'Succeeded' } });
     expect(() => valueOf(plan, state, { step: 0, member: 0 })).toThrow(ResultLost);
     expect(() => valueOf(plan, state, { step: 0, member: 0 })).toThrow(
@@ -80,29 +80,33 @@ describe('the value of', () => {
   });
 });
 
-describe('a call', () => {
+describe('the call of a task', () => {
   const args = { args: [1.5], kwargs: { k: 1 } };
   test.each([
-    { why: 'of the first has its own arguments', spec: t('x', args), want: ['1.5'] },
-    { why: 'gets what comes in first', spec: { chain: [t('a'), t('x', args)] }, want: ['1.0', '1.5'] },
+    { why: 'that is the first step has only its own arguments', spec: t('x', args), want: ['1.5'] },
     {
-      why: 'that is immutable gets its own',
+      why: 'gets the previous result as its first argument',
+      spec: { chain: [t('a'), t('x', args)] },
+      want: ['1.0', '1.5'],
+    },
+    {
+      why: 'that is immutable gets only its own arguments',
       spec: { chain: [t('a'), t('x', { ...args, immutable: true })] },
       want: ['1.5'],
     },
     {
-      why: 'after a group gets the list as one',
+      why: 'after a group gets the list of results as one argument',
       spec: { chain: [{ group: [t('a'), t('b')] }, t('x', args)] },
       want: ['[1.0, NaN]', '1.5'],
     },
-    { why: 'of a callback gets the value', spec: { ...t('a'), link: [t('x', args)] }, want: ['1.0', '1.5'] },
+    { why: 'that is a callback gets the result', spec: { ...t('a'), link: [t('x', args)] }, want: ['1.0', '1.5'] },
     {
-      why: 'of finally gets the outcome',
+      why: 'in finally gets the outcome',
       spec: { ...t('a'), finally: [t('x', args)] },
       want: [JSON.stringify(outcome()), '1.5'],
     },
     {
-      why: 'of an immutable finally gets none',
+      why: 'in finally gets no outcome if it is immutable',
       spec: { ...t('a'), finally: [t('x', { ...args, immutable: true })] },
       want: ['1.5'],
     },
@@ -125,13 +129,13 @@ describe('a call', () => {
   });
 
   test.each([
-    { why: 'what comes in', given: {}, what: 'its input' },
+    { why: 'the previous result', given: {}, what: 'its input' },
     {
       why: 'a named list',
       given: { immutable: true, args: [{ $result: 'all' }] },
       what: 'an argument with $result references',
     },
-  ])('is held to another limit where one is set: $why', ({ given, what }) => {
+  ])('is checked against a configured size limit: $why', ({ given, what }) => {
     const spec = { chain: [{ name: 'all', group: [t('a'), t('b')] }, t('x', given)] };
     const ends = { a: `"${'x'.repeat(1_000)}"`, b: `"${'x'.repeat(1_000)}"` };
     const held = (listBytes: number) => ({ ...view(spec, ends), payloadLimits: { resultBytes: 1_024, listBytes } });
@@ -143,7 +147,7 @@ describe('a call', () => {
     expect(call(held(2_007))).toThrow(/return references.*administrator.*payloads\.maxListBytes/);
   });
 
-  test('of an errback tells the first task that failed, as it was called', () => {
+  test('that is an errback describes the first task that failed, with its arguments', () => {
     const spec = { chain: [t('a'), { group: [t('b'), t('c', args), t('d')] }], linkError: [t('e', { args: ['own'] })] };
     const seen = view(spec, {
       a: '1.0',
@@ -159,7 +163,7 @@ describe('a call', () => {
   });
 });
 
-describe('a message', () => {
+describe('the message of a task', () => {
   const run = { uid: 'c0ffee00-1234-4abc-8def-0123456789ab', run48: 'c0ffee001234', round: 3, roundsAt: [0, 0, 0] };
   const idOf = (step: number, attempt: number): string => taskIdOf(run, { step, member: 0, attempt });
   const form = { queue: 'wire', deliveryTag: 'tag', carriesErrbacks: false };
@@ -173,7 +177,7 @@ describe('a message', () => {
     return { ...built, ...decoded.value };
   }
 
-  test('says who it is, whose it is and what it is for', () => {
+  test('identifies its task, its run and its step', () => {
     const seen = view(
       { chain: [t('a'), t('x', { args: [2.5], kwargs: { k: 1 } })] },
       { a: '1.0', x: { state: 'Waiting' } },
@@ -201,7 +205,7 @@ describe('a message', () => {
     expect(message).not.toHaveProperty('prerequisite');
   });
 
-  test('says of a task that shall not run twice that its message shall not, either', () => {
+  test('that has onLost: Fail carries that setting in a header', () => {
     const headersOf = (more: object) =>
       sent(view({ chain: [t('a'), t('x', more)] }, { a: '1', x: { state: 'Waiting' } }), 'x').headers;
     expect(headersOf({ retry: { onLost: 'Fail' } }).get('arpeggio_on_lost')).toBe('"Fail"');
@@ -214,7 +218,7 @@ describe('a message', () => {
   };
   const failed = { a: '1.0', b: { state: 'Failed' as const, kept: failure } };
 
-  test('of an errback to our own workers holds request, exception and traceback', () => {
+  test("that is an errback for Arpeggio's workers has the request, exception and traceback", () => {
     const seen = view(failing, failed);
     const { argsText, task, id } = sent(seen, 'e');
     const failedId = idOf(2, 1);
@@ -223,7 +227,7 @@ describe('a message', () => {
     expect([task, decodeTaskId(id)?.kind]).toEqual(['e', 'Message']);
   });
 
-  test('of an errback to other workers is a carrier that calls it with the failed task’s own request', () => {
+  test('that is an errback for other workers is a carrier that calls it with the failed task’s own request', () => {
     const seen = view(failing, failed);
     const message = sent(seen, 'e', true);
     expect(message).toMatchObject({ task: 'celery.chord_unlock', carried: true, ignoreResult: true });
@@ -240,13 +244,13 @@ describe('a message', () => {
     });
   });
 
-  test('of an errback that expires is not refused as a carrier, for nobody would hear of it', () => {
+  test('that is an expiring errback does not expire as a carrier, because that would go unreported', () => {
     const spec = { ...failing, linkError: [t('e', { expires: '5s' })] };
     expect(sent(view(spec, failed), 'e').expires).not.toBeNull();
     expect(sent(view(spec, failed), 'e', true).expires).toBeNull();
   });
 
-  test('of an errback of what was continued tells of the failed task by its own id', () => {
+  test('that is the errback of a step with onFailure: Continue names the failed task by its own id', () => {
     const seen = view(
       { ...failing, chain: [t('a'), t('b', { onFailure: 'Continue', linkError: [t('e')] })], linkError: [] },
       {
@@ -264,22 +268,25 @@ describe('a message', () => {
       end: { state: 'Failed', kept: encodeFailure(engineFailure('ResultTooLarge', 'x')) },
     },
     { why: 'was revoked, while a copy of it may yet succeed', end: { state: 'Cancelled', kept: failure } },
-  ] as const)('whose failed task $why goes with a FAILURE to be stored first, under an id of its own', ({ end }) => {
-    const message = sent(view(failing, { a: '1', b: end }), 'e', true);
-    const id = message.prerequisite?.id ?? '';
-    expect(decodeTaskId(id)).toMatchObject({ step: 2, attempt: 1, kind: 'Carrier' });
-    expect(message.prerequisite?.failure).toEqual(decodeFailure(json(end.kept)));
-    expect(decodeCarrier(message.argsText)).toMatchObject({ value: { failed: { id } } });
-  });
+  ] as const)(
+    'that is the errback of a task that $why comes with a FAILURE to be stored first, under an id of its own',
+    ({ end }) => {
+      const message = sent(view(failing, { a: '1', b: end }), 'e', true);
+      const id = message.prerequisite?.id ?? '';
+      expect(decodeTaskId(id)).toMatchObject({ step: 2, attempt: 1, kind: 'Carrier' });
+      expect(message.prerequisite?.failure).toEqual(decodeFailure(json(end.kept)));
+      expect(decodeCarrier(message.argsText)).toMatchObject({ value: { failed: { id } } });
+    },
+  );
 });
 
-describe('a failure', () => {
-  test.each(['null', '"a \\"tb\\"\\n"'])('comes back as it was stored, with traceback %s', (traceback) => {
+describe('a stored failure', () => {
+  test.each(['null', '"a \\"tb\\"\\n"'])('is read back as it was stored, with the traceback %s', (traceback) => {
     const given = { exc, traceback: json(traceback) };
     expect(decodeFailure(encodeFailure(given))).toEqual(given);
   });
 
-  test('that is very long is cut to be read', () => {
+  test('is truncated if it is very long', () => {
     const long = 'x'.repeat(100_000);
     const given = { exc: json(`{"exc_type":"E","exc_message":["${long}", NaN]}`), traceback: json(`"${long}"`) };
     const kept = encodeFailure(given);
@@ -288,7 +295,7 @@ describe('a failure', () => {
     expect(decodeFailure(kept).traceback).toMatch(/^"x+\\n… cut …\\nx+"$/);
   });
 
-  test('that was not kept is said so', () => {
+  test('that was not kept is reported as missing', () => {
     expect(readError(decodeFailure(undefined).exc)).toMatchObject({
       type: 'Unknown',
       message: 'the details of the failure were not stored',
@@ -308,7 +315,7 @@ describe('a failure', () => {
   ])('is read with $why', ({ text, want }) => expect(readError(json(text))).toMatchObject(want));
 });
 
-test('a list of more results than a text holds is refused by the lengths of its parts', () => {
+test('a list of results that is too long for one string is refused from the lengths of its parts', () => {
   const { plan, state } = view({ map: { range: 600, task: 'a' } }, {});
   const done = { state: 'Succeeded' as const, lost: 0, carried: false, attempt: 0, atTicks: 0 };
   const members = Array.from({ length: 600 }, (_, member) => [2 + member, done] as const);

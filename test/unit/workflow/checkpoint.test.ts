@@ -79,7 +79,7 @@ const anyRun = fc
   );
 
 describe('a checkpoint', () => {
-  test('gives back which slots had ended, how, at which attempt and in which round', () => {
+  test('restores which tasks had ended, how, at which attempt and in which round', () => {
     fc.assert(
       fc.property(anyRun, (run) => {
         const text = encodeCheckpoint(run) ?? '';
@@ -89,7 +89,7 @@ describe('a checkpoint', () => {
     );
   });
 
-  test('is refused as a whole once a character was changed, whichever', () => {
+  test('is refused as a whole if any one character was changed', () => {
     fc.assert(
       fc.property(
         anyRun,
@@ -106,7 +106,7 @@ describe('a checkpoint', () => {
     );
   });
 
-  test('reads any text without an error, and without taking it for one', () => {
+  test('is never decoded from arbitrary text, which causes no error either', () => {
     fc.assert(
       fc.property(fc.oneof(fc.string(), fc.base64String(), fc.stringMatching(/^[A-Za-z0-9_-]*$/)), (text) => {
         expect(decodeCheckpoint(text, uid)).toBeUndefined();
@@ -114,7 +114,7 @@ describe('a checkpoint', () => {
     );
   });
 
-  test('is nobody else’s', () => {
+  test('is refused for another run', () => {
     expect(decodeCheckpoint(encodeCheckpoint(aRun()) ?? '', uid.replace('5f', '60'))).toBeUndefined();
   });
 });
@@ -159,7 +159,7 @@ describe('the size of a checkpoint of 100,000 members', () => {
       { why: 'one in 100 failed', failing: 0.01, again: 0, kib: 19 },
       { why: 'one in 20 failed and one in 20 tried again', failing: 0.05, again: 0.05, kib: 31 },
       { why: 'one in three failed', failing: 0.33, again: 0, kib: 35 },
-    ])('is kept: $why', ({ failing, again, kib }) => {
+    ])('is small enough to be kept: $why', ({ failing, again, kib }) => {
       const run = aRun({ ...map, slots: randomly(failing, again) });
       const text = encodeCheckpoint(run) ?? '';
       expect(text.length).toBeLessThan(kib * 1024);
@@ -167,8 +167,8 @@ describe('the size of a checkpoint of 100,000 members', () => {
     });
 
     test.each([
-      { why: 'keeps its hits', again: 0, keepsHits: true },
-      { why: 'is kept without its hits if they leave no room', again: 0.12, keepsHits: false },
+      { why: 'leaves space for the cache hits', again: 0, keepsHits: true },
+      { why: 'is reduced by dropping the cache hits if they do not fit', again: 0.12, keepsHits: false },
     ])('$why', ({ again, keepsHits }) => {
       const slots = randomly(0.05, again);
       const plain = keptOf(aRun({ slots }));
@@ -182,12 +182,12 @@ describe('the size of a checkpoint of 100,000 members', () => {
       expect(Buffer.compare(read?.slots ?? new Uint8Array(), keepsHits ? marked : plain)).toBe(0);
     });
 
-    test('is too much to be kept when every other one was tried again', () => {
+    test('is too large to be kept when every second member was retried', () => {
       expect(encodeCheckpoint(aRun({ ...map, slots: randomly(0.3, 0.5) }))).toBeUndefined();
     });
   });
 
-  test('never passes its bound', () => {
+  test('never exceeds its limit', () => {
     fc.assert(
       fc.property(fc.nat({ max: 20_000 }), (count) => {
         const slots = slotsOf(Array.from({ length: count }, (_, at) => ({ state: (at % 2) * succeeded, attempt: at })));

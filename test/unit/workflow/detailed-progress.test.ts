@@ -13,13 +13,13 @@ const report = (done?: number, total?: number, attempt = 0): AttemptReport => ({
 });
 
 test.each([
-  { why: 'of the task that reports', reports: [report(40, 100)], shows: '1/4 40%' },
-  { why: 'of several their mean', reports: [report(1, 2), report(10, 10)], shows: '1/4 75%' },
-  { why: 'nothing of a state without numbers', reports: [report()], shows: undefined },
-  { why: 'nor of one that goes towards nothing', reports: [report(3, 0)], shows: undefined },
-  { why: 'no more than all', reports: [report(12, 10)], shows: '1/4 100%' },
-  { why: 'nothing of an earlier attempt', reports: [report(1, 2, 3)], shows: undefined },
-])('progress in detail: $why', ({ reports, shows }) => {
+  { why: 'one task gives its own progress', reports: [report(40, 100)], shows: '1/4 40%' },
+  { why: 'several tasks give their mean', reports: [report(1, 2), report(10, 10)], shows: '1/4 75%' },
+  { why: 'a state without numbers gives none', reports: [report()], shows: undefined },
+  { why: 'a report without a positive total gives none', reports: [report(3, 0)], shows: undefined },
+  { why: 'progress never exceeds the total', reports: [report(12, 10)], shows: '1/4 100%' },
+  { why: 'a report of an earlier attempt gives none', reports: [report(1, 2, 3)], shows: undefined },
+])("the detailed progress of a run comes from its tasks' reports: $why", ({ reports, shows }) => {
   const spec = { group: [{ task: 'a' }, { task: 'b' }, { task: 'c' }, { task: 'd' }] };
   const view = aRunView(spec, {
     a: [{ state: 'Running' }],
@@ -30,7 +30,7 @@ test.each([
   expect(detailedProgress(summarise(identity, view, told), view, told)).toBe(shows);
 });
 
-test('of members of a map as well, and of no handler', () => {
+test('the detailed progress of a run includes the members of a map, and no handlers', () => {
   const view = aRunView(
     { map: { task: 'm', range: 3 }, finally: [{ task: 'clean' }] },
     {

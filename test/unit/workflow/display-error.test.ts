@@ -9,7 +9,7 @@ function raised(module: string, type: string, ...args: readonly unknown[]): Fail
 
 const inWords = 'the task ran longer than its time limit of 3 s, and was terminated';
 
-describe('what status shows of an exception', () => {
+describe('for an exception, the status of a Workflow', () => {
   test.each<{ why: string; failure: Failure; type: string; message: string }>([
     {
       why: 'its type and message',
@@ -38,23 +38,23 @@ describe('what status shows of an exception', () => {
       message: 'the task ran longer than its time limit of 1.5 s, and was terminated',
     },
     {
-      why: "the operator's own words as they are",
+      why: "the operator's own message unchanged",
       failure: engineFailure('TimeLimitExceeded', 'spec: ran longer than its timeLimit of 3 s'),
       type: 'TimeLimitExceeded',
       message: 'spec: ran longer than its timeLimit of 3 s',
     },
     {
-      why: "a number that is another's",
+      why: 'the number in another exception unchanged',
       failure: raised('shop.orders', 'TimeLimitExceeded', 3),
       type: 'TimeLimitExceeded',
       message: '3',
     },
-  ])('$why', ({ failure, type, message }) => {
+  ])('shows $why', ({ failure, type, message }) => {
     expect(displayError(failure)).toEqual({ type, message });
     expect(displayErrorText(failure)).toBe(`${type}: ${message}`);
   });
 
-  test("of an error whose message is not to be shown, the operator's own words without what they quote", () => {
+  test("shows the operator's own message without its quoted parts if error messages are hidden", () => {
     const quoting = engineFailure('ConditionFailed', 'spec: retry.when: no int', '; the task failed with E: secret');
     const both = 'spec: retry.when: no int; the task failed with E: secret';
     expect([displayError(quoting).message, displayErrorText(quoting)]).toEqual([both, `ConditionFailed: ${both}`]);
@@ -65,7 +65,7 @@ describe('what status shows of an exception', () => {
     expect(displayErrorText(raised('m', 'E', 'secret'), discreet)).toBe('E');
   });
 
-  test('no more of a long one than there is room for', () => {
+  test('shows a long message only up to the length limit', () => {
     const { type, message } = displayError(raised('m', 'T'.repeat(300), 'x'.repeat(300)));
     expect([type.length, message.length]).toEqual([255, 256]);
     expect(displayErrorText(raised('m', 'E', 'x'.repeat(300)))).toHaveLength(256);

@@ -20,17 +20,41 @@ function wayOf(index: number, attempt: number, lost: number): number {
 
 test.each([
   {
-    why: 'a first attempt goes the way of its first step',
+    why: "a first attempt uses the step's own route",
     index: 3,
     attempt: 0,
     lost: 0,
     is: { step: 1, escalated: false },
   },
-  { why: 'one after a failure goes another', index: 3, attempt: 1, lost: 0, is: { step: 1, escalated: true } },
-  { why: 'one after a loss does not', index: 3, attempt: 2, lost: 2, is: { step: 1, escalated: false } },
-  { why: 'nor one that has no other queue', index: 2, attempt: 1, lost: 0, is: { step: 2, escalated: false } },
-  { why: 'one of 300 is told apart', index: 1, attempt: 300, lost: 3, is: { step: 1, escalated: true } },
-])('$why', ({ index, attempt, lost, is }) => {
+  {
+    why: 'an attempt after a failure uses the escalation queue',
+    index: 3,
+    attempt: 1,
+    lost: 0,
+    is: { step: 1, escalated: true },
+  },
+  {
+    why: 'an attempt after a lost worker keeps its route',
+    index: 3,
+    attempt: 2,
+    lost: 2,
+    is: { step: 1, escalated: false },
+  },
+  {
+    why: 'a retry without an escalation queue keeps its route',
+    index: 2,
+    attempt: 1,
+    lost: 0,
+    is: { step: 2, escalated: false },
+  },
+  {
+    why: 'attempt 300 still uses the escalation queue',
+    index: 1,
+    attempt: 300,
+    lost: 3,
+    is: { step: 1, escalated: true },
+  },
+])('the queue of a due task depends on its attempt: $why', ({ index, attempt, lost, is }) => {
   expect(stepOfRoutingClass(alike, wayOf(index, attempt, lost))).toEqual(is);
 });
 

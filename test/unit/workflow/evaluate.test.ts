@@ -48,21 +48,27 @@ interface Row {
   readonly stage?: string;
 }
 
-describe('what follows', () => {
+describe('when a run is evaluated', () => {
   test.each<Row>([
-    { why: 'the first of a chain is due at once', spec: chain, slots: {}, due: ['a'], root: 'Active' },
-    { why: 'what is on its way is not due again', spec: chain, slots: { a: 'Published' }, due: [], root: 'Active' },
-    { why: 'nor what retries', spec: chain, slots: { a: 'Retrying' }, due: [], root: 'Active' },
+    { why: 'the first step of a chain is due at once', spec: chain, slots: {}, due: ['a'], root: 'Active' },
+    { why: 'a task that was sent is not due again', spec: chain, slots: { a: 'Published' }, due: [], root: 'Active' },
+    { why: 'a task that is retrying is not due again', spec: chain, slots: { a: 'Retrying' }, due: [], root: 'Active' },
     {
-      why: 'the next is due when the one before succeeded',
+      why: 'the next step is due when the one before has succeeded',
       spec: chain,
       slots: { a: 'Succeeded' },
       due: ['b'],
       root: 'Active',
     },
-    { why: 'what was passed over counts as done', spec: chain, slots: { a: 'PassedOver' }, due: ['b'], root: 'Active' },
     {
-      why: 'so does what failed and was told to go on',
+      why: 'a step whose condition was false counts as done',
+      spec: chain,
+      slots: { a: 'PassedOver' },
+      due: ['b'],
+      root: 'Active',
+    },
+    {
+      why: 'a step that failed with onFailure: Continue counts as done',
       spec: chain,
       slots: { a: 'Continued' },
       due: ['b'],
@@ -77,7 +83,7 @@ describe('what follows', () => {
       stage: 'Ended',
     },
     {
-      why: 'what was lost for good has failed',
+      why: 'a task that was lost for good has failed',
       spec: chain,
       slots: { a: 'Lost' },
       due: [],
@@ -85,7 +91,7 @@ describe('what follows', () => {
       stage: 'Ended',
     },
     {
-      why: 'what was revoked is cancelled',
+      why: 'a revoked task is cancelled',
       spec: chain,
       slots: { a: 'Cancelled' },
       due: [],
@@ -101,7 +107,7 @@ describe('what follows', () => {
       root: 'Active',
     },
     {
-      why: 'and is failed then',
+      why: 'a group with a failure fails when its last member has ended',
       spec: group,
       slots: { a: 'Failed', b: 'Succeeded' },
       due: [],
@@ -109,7 +115,7 @@ describe('what follows', () => {
       stage: 'Ended',
     },
     {
-      why: 'a failure weighs more than a cancel',
+      why: 'a failure takes precedence over a cancel',
       spec: group,
       slots: { a: 'Cancelled', b: 'Failed' },
       due: [],
@@ -124,7 +130,7 @@ describe('what follows', () => {
       root: 'Active',
     },
     {
-      why: 'and runs when the last has succeeded',
+      why: 'a body runs when the last member of its header has succeeded',
       spec: chord,
       slots: { a: 'Succeeded', b: 'Succeeded' },
       due: ['c'],
@@ -139,7 +145,7 @@ describe('what follows', () => {
       stage: 'Ended',
     },
     {
-      why: 'a result is believed although nothing was sent',
+      why: 'a result is accepted although its task was not recorded as sent',
       spec: chord,
       slots: { a: 'Succeeded', b: 'Succeeded', c: 'Succeeded' },
       due: [],
@@ -169,7 +175,7 @@ describe('what follows', () => {
       root: 'Active',
     },
     {
-      why: 'and then hands on the empty list',
+      why: 'an empty group within a chain passes on the empty list',
       spec: { chain: [t('a'), { group: [] }, t('b')] },
       slots: { a: 'Succeeded' },
       due: ['b'],
@@ -184,7 +190,7 @@ describe('what follows', () => {
       stage: 'Finalizing',
     },
     {
-      why: 'no errback for what was skipped',
+      why: 'a skipped step has no errback',
       spec: handled,
       slots: { a: 'Failed', ea: 'Succeeded', e: 'Succeeded' },
       due: ['f'],
@@ -208,7 +214,7 @@ describe('what follows', () => {
       stage: 'Finalizing',
     },
     {
-      why: 'a failed handler does not hold it up',
+      why: 'a failed handler does not block finally',
       spec: handled,
       slots: { a: 'Succeeded', b: 'Succeeded', l: 'Failed' },
       due: ['f'],
@@ -216,7 +222,7 @@ describe('what follows', () => {
       stage: 'Finalizing',
     },
     {
-      why: 'the end comes after finally, whatever it did',
+      why: 'the run ends after finally, whatever its outcome',
       spec: handled,
       slots: { a: 'Succeeded', b: 'Succeeded', l: 'Lost', f: 'Failed' },
       due: [],
@@ -227,32 +233,32 @@ describe('what follows', () => {
     expect(seen(spec, slots)).toMatchObject({ due, root, stage });
   });
 
-  test('what comes after a failure is skipped, with all that is in it', () => {
+  test('the steps after a failure are skipped, with all that they contain', () => {
     const spec = { chain: [t('a'), { group: [t('b', { link: [t('bl')], linkError: [t('be')] }), { group: [] }] }] };
     const { states } = seen(spec, { a: 'Failed' });
     expect(['b', 'bl', 'be', 'Group'].map((name) => states.get(name))).toEqual(Array(4).fill('Skipped'));
   });
 
-  test('before its turn everything waits', () => {
+  test('every step waits until the steps before it have ended', () => {
     const { states } = seen({ chain: [t('first'), chord, t('z')] }, { first: 'Published' });
     expect(states.get('Chord')).toBe('Waiting');
     expect(states.get('z')).toBe('Waiting');
   });
 });
 
-describe('after a cancel', () => {
+describe('after a run is cancelled', () => {
   test.each<Row>([
     {
-      why: 'nothing of the canvas begins; the errbacks and finally do',
+      why: 'no step of the canvas begins, but errbacks and finally do',
       spec: handled,
       slots: {},
       due: ['ea', 'e'],
       root: 'Cancelled',
       stage: 'Finalizing',
     },
-    { why: 'what runs is waited for', spec: handled, slots: { a: 'Running' }, due: [], root: 'Active' },
+    { why: 'running tasks are waited for', spec: handled, slots: { a: 'Running' }, due: [], root: 'Active' },
     {
-      why: 'its success stands, and the next does not begin',
+      why: "a running task's success is kept, and the next step does not begin",
       spec: handled,
       slots: { a: 'Succeeded' },
       due: ['eb', 'e'],
@@ -260,7 +266,7 @@ describe('after a cancel', () => {
       stage: 'Finalizing',
     },
     {
-      why: 'a run that had ended has ended as it did',
+      why: 'a run that had already ended keeps its outcome',
       spec: handled,
       slots: { a: 'Succeeded', b: 'Succeeded' },
       due: ['l'],

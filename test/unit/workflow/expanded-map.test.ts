@@ -20,12 +20,12 @@ test.each([
   { step: 8, member: 3, at: 15 },
   { step: 9, member: 0, at: 9 },
   { step: 11, member: 0, at: 11 },
-])('step $step of member $member stands in slot $at, and back', ({ step, member, at }) => {
+])('step $step of map member $member has the state slot $at, and the slot maps back to it', ({ step, member, at }) => {
   expect(slotIndexWithin(owningMap(maps, step), { step, member })).toBe(at);
   expect(stepMemberOfSlot(maps, at)).toEqual({ step, member });
 });
 
-test('a map itself, what stands beside it, and what stands in an empty one, belong to no member', () => {
+test('the state slots of a map itself, of the steps beside it and of an empty map belong to no member', () => {
   expect([2, 6, 7, 9].map((step) => owningMap(maps, step))).toEqual([undefined, undefined, undefined, undefined]);
   expect(owningMap(maps, 5)?.map).toBe(2);
   const empty = new Map([[2, { base: 12, count: 0, width: 3 }]]);

@@ -4,10 +4,10 @@ import { describeStepFailure } from '#core/workflow/status/failure-text.ts';
 
 const at = { step: 1, path: 'spec.chain[0]', task: 'load' };
 
-describe('what a condition says of a failed step', () => {
+describe('the condition message for a failed step', () => {
   test.each<{ why: string; failure: StepFailure; says: string }>([
     {
-      why: 'its place, its task, the error',
+      why: 'its path, its task and the error',
       failure: { ...at, type: 'ValueError', message: 'no such bucket' },
       says: 'spec.chain[0]: task load failed with ValueError: no such bucket',
     },
@@ -27,7 +27,7 @@ describe('what a condition says of a failed step', () => {
       says: 'spec.chain[0]: task load for items 3 to 5 failed with ValueError: no such bucket',
     },
     {
-      why: 'an element that failed itself, its place once',
+      why: 'the path only once for an element that failed itself',
       failure: { step: 1, path: 'spec.chain[1]', name: 'all', type: 'NotAList', message: 'spec.chain[1]: it is 3' },
       says: 'spec.chain[1]: all failed with NotAList: it is 3',
     },
@@ -52,11 +52,11 @@ describe('what a condition says of a failed step', () => {
       says: "spec.chain[0]: task shop.load failed with NotRegistered: the task is not registered in the worker that received it; is the module of shop.load in the pool's image?",
     },
     {
-      why: "the operator's own words for a limit that no worker held",
+      why: "the operator's own message for a limit that no worker enforced",
       failure: { ...at, type: 'TimeLimitExceeded', message: 'spec.chain[0]: ran longer than its timeLimit of 3 s' },
       says: 'spec.chain[0]: task load failed with TimeLimitExceeded: ran longer than its timeLimit of 3 s',
     },
-  ])('$why', ({ failure, says }) => {
+  ])('gives $why', ({ failure, says }) => {
     expect(describeStepFailure(failure)).toBe(says);
   });
 });

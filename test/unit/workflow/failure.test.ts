@@ -14,14 +14,14 @@ const ofWorker = {
   traceback: stringifyJson(long),
 };
 
-describe('a failure as a run keeps it', () => {
+describe('when a run stores a failure', () => {
   test('an exception of 20,000 characters keeps its class, its module and the beginning of its message', () => {
     const kept = decodeFailure(encodeFailure(ofWorker));
     expect(readError(kept.exc)).toEqual({ type: 'TooMuch', module: 'shop.orders', message: 'x'.repeat(256) });
     expect(kept.traceback.length).toBeLessThan(10_000);
   });
 
-  test('an exception that was cut is still the worker’s, not the engine’s', () => {
+  test('a truncated exception is still attributed to the worker, not to the engine', () => {
     expect(isEngineFailure(decodeFailure(encodeFailure(ofWorker)))).toBe(false);
     expect(isEngineFailure(decodeFailure(encodeFailure(engineFailure('NotAList', long))))).toBe(true);
   });

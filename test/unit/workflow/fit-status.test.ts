@@ -8,13 +8,13 @@ const steps = Array.from({ length: 100 }, (_, id) => ({ id, path: long, task: lo
 const failures = Array.from({ length: 20 }, (_, step) => ({ step, path: long, type: 'ValueError', message: long }));
 const sizeOf = (status: WorkflowStatus): number => Buffer.byteLength(JSON.stringify(status));
 
-describe('a status', () => {
-  test('stays as it is while it is small', () => {
+describe('the status of a Workflow', () => {
+  test('is unchanged while it is within the size limit', () => {
     const status: WorkflowStatus = { state: 'Running', steps: steps.slice(0, 3), failures };
     expect(fitStatus(status)).toBe(status);
   });
 
-  test('loses steps before failures, in their order, and nothing else', () => {
+  test('drops steps before failures when it is too large, in their order, and nothing else', () => {
     const checkpoint = 'x'.repeat(8 * 1024);
     const status: WorkflowStatus = { state: 'Failed', done: 7, steps, failures, checkpoint };
     expect(sizeOf(status)).toBeGreaterThan(limits.statusBytes);
@@ -23,7 +23,7 @@ describe('a status', () => {
     expect(fitting).toEqual({ ...status, steps: steps.slice(0, 6) });
   });
 
-  test('fits however much has gone wrong', () => {
+  test('fits the size limit however many tasks have failed', () => {
     const widest = 'ü'.repeat(4_000);
     const status: WorkflowStatus = { failures: failures.map((each) => ({ ...each, message: widest })), steps };
     const fitting = fitStatus(status);

@@ -173,8 +173,8 @@ function said({ states, ...rest }: Evaluation): object {
   return { states: Array.from(states, (each) => (each as string | undefined) ?? 'Waiting'), ...rest };
 }
 
-describe('a look at what has changed', () => {
-  test('finds what a look at everything finds, whatever happens', () => {
+describe('the incremental evaluation of a run', () => {
+  test('gives the same result as a full evaluation, whatever happens', () => {
     fc.assert(
       fc.property(element, happenings, fc.constantFrom(1, 2, 3), (spec, happenings, members) => {
         const run = new Twice(planned(spec), members);
@@ -184,7 +184,7 @@ describe('a look at what has changed', () => {
     );
   });
 
-  test('comes to an end with more than one evaluation changes', () => {
+  test('schedules all members of a map that is too large for one evaluation', () => {
     const plan = planned({ map: { task: 'a', range: 5_000, countdown: '1s' } });
     // The members of the map begin where a block does.
     const run = new Twice(plan, plan.steps.length);

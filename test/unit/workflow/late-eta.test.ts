@@ -11,20 +11,20 @@ const planned = (eta: string) => planOf(normalise({ chain: [{ task: 'a' }, { tas
 
 describe('an eta', () => {
   test.each([
-    { why: 'may be past', eta: '2020-01-01T00:00:00Z' },
+    { why: 'may be in the past', eta: '2020-01-01T00:00:00Z' },
     { why: 'may be as late as a run may last', eta: '2028-05-12T00:00:00Z' },
   ])('$why', ({ eta }) => {
     expect(lateEtaError(planned(eta), createdAtMs)).toBeUndefined();
   });
 
-  test('that is later than a run may last is told with its place and the way out', () => {
+  test('that is later than a run may last is refused with its path and a remedy', () => {
     expect(lateEtaError(planned('2099-01-31T09:00:00+01:00'), createdAtMs)).toBe(
       'spec.chain[1].eta: 2099-01-31T08:00:00Z is more than 497 days after the Workflow was created, which is the maximum duration of a run; create the Workflow later',
     );
   });
 });
 
-test("a waitLimit that would end after the run's clock ends with it, and the failure says so", () => {
+test('a waitLimit beyond the maximum duration of a run is cut to that duration, which the failure explains', () => {
   const { plan, state } = aRunView({ wait: 'late', waitLimit: '365d' });
   const waiting = { ...state, slots: encodeSlot(plainSlot('Scheduled', maxTicks - 100)) };
   const at = (nowTicks: number) => evaluate(plan, waiting, { nowTicks, judge: () => 'Holds' });

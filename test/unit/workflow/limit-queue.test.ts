@@ -43,17 +43,21 @@ const retried = { spec: { retryFailed: 1 }, status: failed };
 test.each<[string, readonly Options[], string]>([
   ['runs start in the order of their arrival', [{}, {}, {}], 'a Run, b Wait, c Wait'],
   ['maxRunning is the number of permits', [{ limit: two }, { limit: two }, { limit: two }], 'a Run, b Run, c Wait'],
-  ['a holder keeps its permit, whoever came first', [{}, started], 'b Run, a Wait'],
+  ['a run keeps its permit, whichever run came first', [{}, started], 'b Run, a Wait'],
   [
     'a lower limit counts the present runs',
     [{ ...started, limit: two }, { ...started, limit: two }, {}],
     'a Run, b Run, c Wait',
   ],
-  ['a higher limit overtakes nobody', [started, {}, { limit: { maxRunning: 9 } }], 'a Run, b Wait, c Wait'],
+  [
+    'a run with a higher limit overtakes no other',
+    [started, {}, { limit: { maxRunning: 9 } }],
+    'a Run, b Wait, c Wait',
+  ],
   ['an ended run holds nothing', [{ status: failed }, {}], 'b Run'],
   ['a deleted run passes its permit on', [{ ...started, metadata: { deletionTimestamp: 'now' } }, {}], 'b Run'],
   ['a cancelled holder keeps its permit until it has ended', [{ ...started, ...cancelled }, {}], 'a Run, b Wait'],
-  ['a cancelled run that waits is in no way', [cancelled, {}], 'a Wait, b Run'],
+  ['a cancelled run that waits blocks no other', [cancelled, {}], 'a Wait, b Run'],
   ['Skip runs if a permit is free', [{ limit: skip }], 'a Run'],
   ['Skip names the holder', [started, { limit: skip }, {}], 'a Run, b Skip a, c Wait'],
   ['Replace cancels the holder and waits for its end', [started, { limit: replace }], 'a Cancel b, b Wait'],
@@ -71,18 +75,18 @@ test.each<[string, readonly Options[], string]>([
   ['Replace leaves later runs alone', [{ limit: replace }, {}], 'a Run, b Wait'],
   ['a retry waits, and replaces nobody', [started, { ...retried, limit: replace }], 'a Run, b Wait'],
   ['a retry is never skipped', [started, { ...retried, limit: skip }], 'a Run, b Wait'],
-  ['a retry that was cancelled wants nothing', [{ status: failed, spec: { retryFailed: 1, cancel: true } }], ''],
-])('%s', (_, all, expected) => {
+  ['a retry that was cancelled needs no permit', [{ status: failed, spec: { retryFailed: 1, cancel: true } }], ''],
+])('under a run limit, %s', (_, all, expected) => {
   const verdicts = decideLimit(runs(...all).flatMap((run) => contenderOf(run) ?? []));
   expect([...verdicts].map(([name, verdict]) => [name, ...Object.values(verdict)].join(' ')).join(', ')).toBe(expected);
 });
 
 test.each<[string, readonly Options[], number, boolean]>([
-  ['the next run waits for the tasks of a deleted one', [{}], 1, false],
-  ['it starts when they have stopped', [{}], 0, true],
-  ['a run does not wait for them if another permit is free', [{ limit: two }], 1, true],
-  ['it does if a run before it has that permit', [started, { limit: two }], 1, false],
-])('%s', (_, all, deleted, fits) => {
+  ['the next run waits for its tasks', [{}], 1, false],
+  ['the next run starts when its tasks have stopped', [{}], 0, true],
+  ['a run does not wait for its tasks if another permit is free', [{ limit: two }], 1, true],
+  ['a run waits for its tasks if an earlier run gets the free permit', [started, { limit: two }], 1, false],
+])('when the holder of a permit is deleted, %s', (_, all, deleted, fits) => {
   const contenders = runs(...all).flatMap((run) => contenderOf(run) ?? []);
   expect(fitsBesideDeleted(contenders.at(-1)!, decideLimit(contenders), deleted)).toBe(fits);
 });
@@ -93,19 +97,19 @@ test('the stored permit names the Workflow and its limit, and a run without a li
   expect(permitOf(plain!)).toBeUndefined();
 });
 
-test('a run keeps its ticket through edits, and a retry takes a new one', () => {
+test('a run keeps its position in the queue for a permit through edits, and a retry gets a new position', () => {
   const ticket = { resourceVersion: '3', retryFailed: 0 };
   const [edited, again] = runs({ status: { ticket } }, { ...retried, status: { ...failed, ticket } });
   expect([ticketOf(edited!), ticketOf(again!)]).toEqual([ticket, { resourceVersion: '10', retryFailed: 1 }]);
 });
 
-test('a waiting run ends when it is cancelled, and its deadline has not begun', () => {
+test('a run that waits for a permit ends when it is cancelled, and its deadline has not begun', () => {
   const waiting = { why: { reason: 'WaitingForLimit', message: '' }, deadlineMs: 1, ageMs: 2 } as const;
   expect(endNeverStarted({ ...waiting, cancel: true })?.reason).toBe('Cancelled');
   expect(endNeverStarted({ ...waiting, cancel: false })).toBeUndefined();
 });
 
-test('limits are separate by namespace, name and key, and 7 is the key "7"', () => {
+test('run limits are separate by namespace, name and key, and 7 is the key "7"', () => {
   const others = [{ limit: { name: 'backup' } }, { metadata: { namespace: 'web' } }];
   const uses = limitUsesOf(runs({}, { limit: { key: 7 } }, { limit: { key: '7' } }, ...others));
   expect(uses.map(({ namespace, name, key, holders, waiting }) => [namespace, name, key, holders, waiting])).toEqual([
@@ -116,7 +120,7 @@ test('limits are separate by namespace, name and key, and 7 is the key "7"', () 
   ]);
 });
 
-test('why names the holder and the position', () => {
+test('the why command names the holder of the permit and the position of a waiting run', () => {
   const all = runs(started, {}, {});
   expect(whyLimited(all[0]!, all)).toBeUndefined();
   expect(whyLimited(all[2]!, all)).toEqual({
@@ -126,7 +130,7 @@ test('why names the holder and the position', () => {
   });
 });
 
-describe('the field', () => {
+describe('the limit field of a Workflow', () => {
   test.each([
     [{}, 'spec: limit.name is required'],
     ['release', 'spec.limit: must be an object'],
@@ -134,7 +138,7 @@ describe('the field', () => {
     [{ name: 'a', overlap: 'Allow' }, 'spec.limit.overlap: must be Wait, Skip or Replace'],
     [{ name: 'a', key: ['x'] }, 'spec.limit.key: must be text of at most 253 characters, or an integer'],
     [{ name: 'a', maxRuning: 2 }, 'did you mean maxRunning?'],
-  ])('%j is refused', (limit, says) => {
+  ])('is refused if it is %j', (limit, says) => {
     const parsed = parseWorkflowSpec({ task: 't', limit });
     expect(parsed.ok ? '' : summariseProblems(parsed.error)).toContain(says);
   });
@@ -148,7 +152,7 @@ describe('the field', () => {
     expect(run.ok && limitOf({ spec: run.value })).toEqual({ name: 'ship', key: '7', maxRunning: 1, overlap: 'Wait' });
   });
 
-  test("has Python's spelling in arpeggio.run", () => {
+  test("accepts Python's spelling max_running in arpeggio.run", () => {
     expect(readRunArguments({ limit: { name: 'a', max_running: 2 } })).toEqual({ limit: { name: 'a', maxRunning: 2 } });
   });
 });

@@ -22,33 +22,33 @@ interface Row {
 const heldByA = { holder: { nodename: 'a', atMs: 100 } };
 
 const rows: readonly Row[] = [
-  { why: 'nobody knows who had it', absent: {}, started: { a: 0 }, fate: 'Lost' },
-  { why: 'its holder lives', absent: heldByA, started: { a: 0, b: 0 }, fate: 'NoResult' },
-  { why: 'its holder began in that very moment', absent: heldByA, started: { a: 100 }, fate: 'NoResult' },
-  { why: 'its holder is gone', absent: heldByA, started: { b: 0 }, fate: 'Lost' },
-  { why: 'another process has the name of its holder', absent: heldByA, started: { a: 101 }, fate: 'Lost' },
-  { why: 'its holder leaves', absent: heldByA, left: { a: 200 }, fate: 'Unknown' },
-  { why: 'another one leaves', absent: heldByA, started: { a: 0 }, left: { b: 200 }, fate: 'NoResult' },
-  { why: 'someone leaves who may have it', absent: { notStartedAtMs: 50 }, left: { b: 50 }, fate: 'Unknown' },
-  { why: 'someone left before it was sent', absent: { notStartedAtMs: 50 }, left: { b: 49 }, fate: 'Lost' },
+  { why: 'its worker is unknown', absent: {}, started: { a: 0 }, fate: 'Lost' },
+  { why: 'its worker is alive', absent: heldByA, started: { a: 0, b: 0 }, fate: 'NoResult' },
+  { why: 'its worker started at that very moment', absent: heldByA, started: { a: 100 }, fate: 'NoResult' },
+  { why: 'its worker is gone', absent: heldByA, started: { b: 0 }, fate: 'Lost' },
+  { why: 'another process has the name of its worker', absent: heldByA, started: { a: 101 }, fate: 'Lost' },
+  { why: 'its worker is stopping', absent: heldByA, left: { a: 200 }, fate: 'Unknown' },
+  { why: 'another worker is stopping', absent: heldByA, started: { a: 0 }, left: { b: 200 }, fate: 'NoResult' },
+  { why: 'a worker that may have it is stopping', absent: { notStartedAtMs: 50 }, left: { b: 50 }, fate: 'Unknown' },
+  { why: 'a worker stopped before it was sent', absent: { notStartedAtMs: 50 }, left: { b: 49 }, fate: 'Lost' },
   {
-    why: 'someone may have left unheard who has it',
+    why: 'a worker that has it may have stopped unnoticed',
     absent: { notStartedAtMs: 50 },
     unheardUntil: 51,
     fate: 'Unknown',
   },
-  { why: 'who left unheard did so before it was sent', absent: { notStartedAtMs: 50 }, unheardUntil: 50, fate: 'Lost' },
-  { why: 'its holder may have left unheard', absent: heldByA, unheardUntil: 101, fate: 'Unknown' },
-  { why: 'its holder would have been heard when it left', absent: heldByA, unheardUntil: 100, fate: 'Lost' },
+  { why: 'any unnoticed stop was before it was sent', absent: { notStartedAtMs: 50 }, unheardUntil: 50, fate: 'Lost' },
+  { why: 'its worker may have stopped unnoticed', absent: heldByA, unheardUntil: 101, fate: 'Unknown' },
+  { why: 'a stop of its worker would have been noticed', absent: heldByA, unheardUntil: 100, fate: 'Lost' },
   {
-    why: 'its holder lives, whoever left unheard',
+    why: 'its worker is alive, whichever stopped unnoticed',
     absent: heldByA,
     started: { a: 0 },
     unheardUntil: 101,
     fate: 'NoResult',
   },
   {
-    why: 'its holder’s name is another’s, whoever left unheard',
+    why: 'another process has its worker’s name, whichever stopped unnoticed',
     absent: heldByA,
     started: { a: 101 },
     unheardUntil: 101,
@@ -71,17 +71,20 @@ const rows: readonly Row[] = [
   { why: 'another worker came since', absent: { notStartedAtMs: 50, wasLost: true }, sameSince: 51, fate: 'Lost' },
 ];
 
-describe('a message that is nowhere any more', () => {
-  test.each(rows)('$fate when $why', ({ absent, started = {}, left = {}, unheardUntil, sameSince = 99, fate }) => {
-    const [startedAtMs, leftAtMs] = [new Map(Object.entries(started)), new Map(Object.entries(left))];
-    const seen = { holder: undefined, notStartedAtMs: 0, wasLost: false, ...absent };
-    expect(
-      classifyMissingMessage(seen, {
-        startedAtMs,
-        leftAtMs,
-        noticesMissedUntilMs: unheardUntil,
-        sameSinceMs: sameSince,
-      }),
-    ).toBe(fate);
-  });
+describe('a message that is neither in its queue nor with a worker', () => {
+  test.each(rows)(
+    'is classified as $fate when $why',
+    ({ absent, started = {}, left = {}, unheardUntil, sameSince = 99, fate }) => {
+      const [startedAtMs, leftAtMs] = [new Map(Object.entries(started)), new Map(Object.entries(left))];
+      const seen = { holder: undefined, notStartedAtMs: 0, wasLost: false, ...absent };
+      expect(
+        classifyMissingMessage(seen, {
+          startedAtMs,
+          leftAtMs,
+          noticesMissedUntilMs: unheardUntil,
+          sameSinceMs: sameSince,
+        }),
+      ).toBe(fate);
+    },
+  );
 });

@@ -25,28 +25,28 @@ function renewed(
   return names;
 }
 
-describe('in a further round waits again', () => {
+describe('a new round of a run resets', () => {
   test.each([
     {
-      why: 'what failed, and not what succeeded before it',
+      why: 'the task that failed, and not those that succeeded before it',
       spec: { chain: [t('a'), t('b'), t('c')] },
       became: { a: [ok], b: [bad] },
       want: ['b'],
     },
     {
-      why: 'what was lost or cancelled',
+      why: 'tasks that were lost or cancelled',
       spec: { group: [t('a'), t('b'), t('c')] },
       became: { a: [{ state: 'Lost' }], b: [{ state: 'Cancelled' }], c: [ok] },
       want: ['a', 'b'],
     },
     {
-      why: 'nothing whose failure did not count',
+      why: 'no task whose failure was tolerated',
       spec: { group: [t('a', { onFailure: 'Continue' }), t('b')] },
       became: { a: [{ state: 'Continued' }], b: [bad] },
       want: ['b'],
     },
     {
-      why: 'a handler of what is run again, and none of what stands',
+      why: 'the handlers of steps that run again, and no others',
       spec: { chain: [t('a', { link: [t('la')] }), t('b', { linkError: [t('eb')] })], linkError: [t('e')] },
       became: { a: [ok], la: [ok], b: [bad], eb: [ok], e: [ok] },
       want: ['b', 'eb', 'e'],
@@ -58,7 +58,7 @@ describe('in a further round waits again', () => {
       want: ['a', 'f'],
     },
     {
-      why: 'of a map the members that failed',
+      why: 'the failed members of a map',
       spec: { map: { task: 'a', range: 3 } },
       became: { a: [ok, { ...bad, member: 1 }, { ...ok, member: 2 }] },
       want: ['a 1'],
@@ -68,22 +68,22 @@ describe('in a further round waits again', () => {
   });
 });
 
-describe('an element whose failure does not count, and of which a cancel ended some', () => {
+describe('in a new round, an element with tolerated failures and cancelled tasks', () => {
   const spec = { chain: [{ group: [t('a'), { group: [t('b'), t('c')], onFailure: 'Continue' }] }, t('d')] };
   const became = { a: [ok], b: [bad], c: [{ state: 'Cancelled' as const, kept: '{}' }] };
 
-  test('waits again after the cancel', () => {
+  test('runs again if the run was cancelled', () => {
     expect(renewed(spec, became, { cancelled: 'Cancelled' })).toEqual(['b', 'c']);
   });
 
-  test('stands where nobody cancelled the run: what follows it went on', () => {
+  test('does not run again if the run was not cancelled, because the steps after it went on', () => {
     expect(renewed(spec, { ...became, d: [bad] })).toEqual(['d']);
   });
 });
 
 test.each([
   { why: 'a tick after now', roundsAt: [], nowTicks: 7, want: 8 },
-  { why: 'a tick after the latest, by a clock that was set back', roundsAt: [3, 9], nowTicks: 7, want: 10 },
-])('a further round begins $why', ({ roundsAt, nowTicks, want }) => {
+  { why: 'a tick after the latest recorded time if the clock was set back', roundsAt: [3, 9], nowTicks: 7, want: 10 },
+])('a new round of a run begins $why', ({ roundsAt, nowTicks, want }) => {
   expect(nextRoundAt({ roundsAt }, nowTicks)).toBe(want);
 });

@@ -19,7 +19,7 @@ interface Row {
 
 describe('an attempt', () => {
   test.each<Row>([
-    { why: 'without bounds is never overdue', task: {}, slot: published, at: seconds(1e6) },
+    { why: 'without limits is never overdue', task: {}, slot: published, at: seconds(1e6) },
     {
       why: 'may wait for its waitLimit',
       task: { waitLimit: '10s' },
@@ -35,29 +35,34 @@ describe('an attempt', () => {
       overdue: { by: 'Withdraw', type: 'WaitLimitExceeded', attempt: 0 },
     },
     {
-      why: "waits no longer than the run's clock lasts",
+      why: 'waits no longer than a run may last',
       task: { waitLimit: '365d' },
       slot: { state: 'Published', atTicks: maxTicks - 100 },
       at: maxTicks,
       overdue: { type: 'WaitLimitExceeded', limit: "within the run's maximum duration of 497 days" },
     },
-    { why: 'that runs waits no more', task: { waitLimit: '10s' }, slot: running, at: seconds(99) },
     {
-      why: 'expires so long after it was sent',
+      why: 'that runs is no longer subject to its waitLimit',
+      task: { waitLimit: '10s' },
+      slot: running,
+      at: seconds(99),
+    },
+    {
+      why: 'expires the given duration after it was sent',
       task: { expires: '5s' },
       slot: published,
       at: seconds(5),
       overdue: { by: 'Withdraw', type: 'Expired' },
     },
     {
-      why: 'expires at a moment',
+      why: 'expires at the given time',
       task: { expires: '1970-01-01T00:00:20Z' },
       slot: published,
       at: 1_999,
       next: 2_000,
     },
     {
-      why: 'that runs has its timeLimit and 30 s, for its worker is to end it',
+      why: 'that runs gets its timeLimit plus 30 s, so that its worker can end it',
       task: { timeLimit: '60s' },
       slot: running,
       at: seconds(89),
@@ -71,7 +76,7 @@ describe('an attempt', () => {
       overdue: { by: 'Fail', type: 'TimeLimitExceeded' },
     },
     {
-      why: 'that has ended is not looked at',
+      why: 'that has ended is never overdue',
       task: { waitLimit: '1s' },
       slot: { state: 'Succeeded' },
       at: seconds(99),
@@ -96,10 +101,15 @@ describe('an attempt', () => {
   });
 
   test.each([
-    { why: 'a handler that nobody took has 20 minutes', handler: {}, slot: published, minutes: 20 },
-    { why: 'one that was seen to run has 10', handler: {}, slot: running, minutes: 10 },
-    { why: 'or what it was given', handler: { waitLimit: '1m', timeLimit: '30s' }, slot: published, minutes: 2 },
-  ])('$why', ({ handler, slot, minutes }) => {
+    { why: 'after 20 minutes if no worker took it', handler: {}, slot: published, minutes: 20 },
+    { why: 'after 10 minutes if it was seen to run', handler: {}, slot: running, minutes: 10 },
+    {
+      why: 'after its own limit if it has one',
+      handler: { waitLimit: '1m', timeLimit: '30s' },
+      slot: published,
+      minutes: 2,
+    },
+  ])('of a handler times out: $why', ({ handler, slot, minutes }) => {
     const view = aRunView(
       { task: 'a', link: [{ task: 'l', ...handler }] },
       { a: [{ state: 'Succeeded', kept: '1' }], l: [slot] },
@@ -111,7 +121,7 @@ describe('an attempt', () => {
     expect(late.length).toBe(1);
   });
 
-  test('that was not sent before a cancel is never given up: it is never sent', () => {
+  test('that was not sent before a cancel never times out, because it is never sent', () => {
     const due: MemberState = { state: 'Scheduled', atTicks: 1_000 };
     const spec = { group: [{ task: 'a', waitLimit: '1s' }], link: [{ task: 'l', waitLimit: '1s' }] };
     const view = aRunView(spec, { a: [due], l: [due] }, { cancelled: 'Cancelled' });
@@ -119,7 +129,7 @@ describe('an attempt', () => {
     expect(overdue.map(({ step }) => step)).toEqual([2]);
   });
 
-  test('of a map is looked at member by member', () => {
+  test('is checked separately for each member of a map', () => {
     const view = aRunView(
       { map: { task: 'a', range: 3, waitLimit: '10s' } },
       {

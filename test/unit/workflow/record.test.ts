@@ -58,18 +58,18 @@ describe('a ChordError under the id of an errback', () => {
   });
 });
 
-describe('what is seen of a task is recorded', () => {
+describe('from the observations of a task, the engine records', () => {
   const success: Seen = { seen: 'Succeeded', result: json('1.0') };
   const failed: Seen = { seen: 'Failed', failure };
   const lost: Seen = { seen: 'Lost', failure };
   test.each<Row>([
     { why: 'its start', seen: { seen: 'Started' }, want: { state: 'Running' } },
-    { why: 'its start anew', slot: { state: 'Running' }, seen: { seen: 'Started' }, want: { state: 'Running' } },
+    { why: 'a repeated start', slot: { state: 'Running' }, seen: { seen: 'Started' }, want: { state: 'Running' } },
     { why: 'not the start of an older attempt', attempt: 1, seen: { seen: 'Started' } },
     { why: 'its retry', slot: { state: 'Running' }, seen: { seen: 'Retrying' }, want: { state: 'Retrying' } },
     { why: 'its success', seen: success, want: { state: 'Succeeded' } },
     { why: 'the success of an older attempt', attempt: 0, seen: success, want: { state: 'Succeeded' } },
-    { why: 'the success of an attempt that nobody knows of', attempt: 9, seen: success, want: { state: 'Succeeded' } },
+    { why: 'the success of an unknown attempt', attempt: 9, seen: success, want: { state: 'Succeeded' } },
     {
       why: 'a success although nothing was sent',
       slot: { state: 'Waiting' },
@@ -78,21 +78,21 @@ describe('what is seen of a task is recorded', () => {
     },
     { why: 'its failure', seen: failed, want: { state: 'Failed', keep: failureText } },
     { why: 'not the failure of an older attempt', attempt: 1, seen: failed },
-    { why: 'nor of a newer one than is known', attempt: 3, seen: failed },
+    { why: 'not the failure of an attempt that is newer than any known', attempt: 3, seen: failed },
     { why: 'its revocation', seen: { seen: 'Revoked', failure }, want: { state: 'Cancelled', keep: failureText } },
     {
-      why: 'its loss: it is to be sent again as a new attempt',
+      why: 'its loss, so that it is sent again as a new attempt',
       seen: lost,
       want: { state: 'Waiting', lost: 1, attempt: 3 },
     },
     {
-      why: 'the last loss within the bound',
+      why: 'the last loss within the limit',
       slot: { lost: 2 },
       seen: lost,
       want: { state: 'Waiting', lost: 3, attempt: 3 },
     },
     {
-      why: 'a loss beyond it as the end',
+      why: "a loss beyond the limit as the task's end",
       slot: { lost: 3 },
       seen: lost,
       want: { state: 'Lost', lost: 3, keep: failureText },
@@ -108,13 +108,13 @@ describe('what is seen of a task is recorded', () => {
       want: { state: 'Succeeded', carried: true },
     },
     {
-      why: 'another failure of it as one',
+      why: 'any other failure of a carried errback as a failure',
       slot: { carried: true },
       seen: failed,
       want: { state: 'Failed', carried: true, keep: failureText },
     },
     {
-      why: 'a ChordError of what was not carried as a failure',
+      why: 'a ChordError of a task without a carrier as a failure',
       seen: { seen: 'Failed', failure: chordError },
       want: { state: 'Failed', keep: `{"exc":${chordError.exc},"traceback":null}` },
     },
@@ -133,19 +133,19 @@ describe('what is seen of a task is recorded', () => {
     });
   });
 
-  test('a result that nobody asks for is not kept', () => {
+  test('no result that no other step needs', () => {
     expect(recorded(1, { why: '', seen: success })).not.toHaveProperty('keep');
   });
 
-  test('nothing of a composite, nor of a step that is not in the plan', () => {
+  test('nothing for an element that is not a task, or for a step that is not in the plan', () => {
     for (const step of [0, 3]) expect(recorded(step, { why: '', seen: success })).toBeUndefined();
   });
 
   test.each([
-    { why: 'of the largest size that is taken', text: `"${'x'.repeat(resultBytes - 2)}"`, state: 'Succeeded' },
-    { why: 'a byte larger', text: `"${'x'.repeat(resultBytes - 1)}"`, state: 'Failed' },
-    { why: 'larger in bytes, not in characters', text: `"${'ü'.repeat(resultBytes / 2)}"`, state: 'Failed' },
-  ])('a result $why: $state', ({ text, state }) => {
+    { why: 'of the largest allowed size', text: `"${'x'.repeat(resultBytes - 2)}"`, state: 'Succeeded' },
+    { why: 'one byte over the limit', text: `"${'x'.repeat(resultBytes - 1)}"`, state: 'Failed' },
+    { why: 'over the limit in bytes but not in characters', text: `"${'ü'.repeat(resultBytes / 2)}"`, state: 'Failed' },
+  ])('a result $why as $state', ({ text, state }) => {
     const got = recorded(2, { why: '', seen: { seen: 'Succeeded', result: json(text) } });
     expect(got?.slot.state).toBe(state);
     if (state === 'Failed') {
@@ -156,9 +156,9 @@ describe('what is seen of a task is recorded', () => {
   });
 
   test.each([
-    { why: 'as large as another limit allows', length: 2_046, state: 'Succeeded' },
-    { why: 'a byte larger than another limit', length: 2_047, state: 'Failed' },
-  ])('a result $why: $state', ({ length, state }) => {
+    { why: 'at a configured limit', length: 2_046, state: 'Succeeded' },
+    { why: 'one byte over a configured limit', length: 2_047, state: 'Failed' },
+  ])('a result $why as $state', ({ length, state }) => {
     const seen: Seen = { seen: 'Succeeded', result: json(`"${'x'.repeat(length)}"`) };
     const got = recorded(2, { why: '', seen }, { ...defaultPayloadLimits, resultBytes: 2_048 });
     expect(got?.slot.state).toBe(state);
@@ -171,7 +171,7 @@ describe('what is seen of a task is recorded', () => {
 test.each([
   { how: 'signal 9 (SIGKILL)', want: { state: 'Scheduled', attempt: 3, lost: 2 } },
   { how: 'exitcode 1', want: { state: 'Waiting', attempt: 3, lost: 3 } },
-])('a process that ended with $how: $want.state', ({ how, want }) => {
+])('a process that ended with $how as $want.state', ({ how, want }) => {
   const exc = json(`{"exc_type":"WorkerLostError","exc_message":["Worker exited prematurely: ${how} Job: 0."]}`);
   const escalating = planOf(normalise({ task: 'a', retry: { maxRetries: 1, escalateTo: 'large' } }));
   const state = { ...initialState(0), slots: withSlots(new Uint8Array(0), [[0, { ...at, lost: 2 }]]) };
@@ -179,12 +179,12 @@ test.each([
   expect(recordOf(escalating, state, seen, context)?.slot).toMatchObject(want);
 });
 
-describe('a decision', () => {
+describe('a pass of the engine', () => {
   const empty = initialState(0);
   const a = { step: 1, member: 0, attempt: 0 };
   const now = { ...context, run: { name: 'w', namespace: 'n', uid: 'u' } };
 
-  test('folds what was seen in order and tells one record a step', () => {
+  test('applies observations in order, and gives one record for each step', () => {
     const seen: Observation[] = [
       { ...a, seen: 'Started' },
       { ...a, seen: 'Succeeded', result: json('1') },
@@ -197,13 +197,13 @@ describe('a decision', () => {
     expect(evaluation.due).toEqual([2]);
   });
 
-  test('leaves the state that it was made on as it was', () => {
+  test('does not modify the state that it starts from', () => {
     const slots = new Uint8Array(24);
     decide(plan, { ...empty, slots }, [{ ...a, seen: 'Started' }], now);
     expect(slots).toEqual(new Uint8Array(24));
   });
 
-  test('of a loss and the success that came after all is the success', () => {
+  test('records a success if a task was seen as lost and then succeeded', () => {
     const seen: Observation[] = [
       { ...a, seen: 'Lost', failure },
       { ...a, seen: 'Succeeded', result: json('1') },
@@ -212,7 +212,7 @@ describe('a decision', () => {
     expect(records).toMatchObject([{ at: 1, slot: { state: 'Succeeded', attempt: 1, lost: 1 } }]);
   });
 
-  test('tells what landed because a worker said so from what the engine ended', () => {
+  test('distinguishes outcomes that a worker reported from those that the engine decided', () => {
     const wide = planOf(normalise({ group: ['a', 'b', 'c', 'd'].map((task) => ({ task })) }));
     const sent = [1, 2, 3, 4].map((slot) => [slot, { ...at, attempt: 0 }] as const);
     const slots = withSlots(new Uint8Array(0), sent);
@@ -228,7 +228,7 @@ describe('a decision', () => {
     expect(unanswered).toEqual(new Set([3]));
   });
 
-  test('of nothing seen is what is due', () => {
+  test('without observations records nothing, and gives the tasks that are due', () => {
     expect(decide(plan, empty, [], now)).toMatchObject({ records: [], evaluation: { due: [1], stage: 'Running' } });
   });
 });

@@ -141,13 +141,13 @@ const apart = { chain: [task('a'), task('b', { immutable: true }), task('c', { i
 const chord = { chain: [{ group: [task('a'), task('b'), task('c')] }, task('d')] };
 const map = { chain: [task('list'), { map: { each: { chain: [task('x'), task('y')] } } }, task('sum')] };
 
-describe('a run whose operator lives', () => {
+describe("the recovery of a lost run from the operator's memory", () => {
   test.each([
     { why: 'between two steps of a chain', spec: chain, ends: 2 },
     { why: 'in the middle of a chord', spec: chord, ends: 2 },
     { why: 'in the middle of a map', spec: map, ends: 4 },
     { why: 'after its end', spec: apart, ends: 3 },
-  ])('sends again what was on its way and nothing else: $why', ({ spec, ends }) => {
+  ])('sends again only the tasks that were in progress: $why', ({ spec, ends }) => {
     const [run, other] = [new TestRun(spec), new TestRun(spec)];
     for (let i = 0; i < ends; i += 1) run.end(i);
     const before = new Map(run.ended);
@@ -159,38 +159,46 @@ describe('a run whose operator lives', () => {
     for (const [name, times] of before) expect(run.ended.get(name)).toBe(times);
   });
 
-  test.each([false, true])('runs nothing of finally before all has ended again (immutable: %s)', (immutable) => {
-    const run = new TestRun({ ...task('a'), finally: [task('f', { immutable })] });
-    const namesInFlight = () => run.inFlight().map((at) => (run.plan.steps[at] as TaskStep).task);
-    run.end(0);
-    expect(namesInFlight()).toEqual(['f']);
-    run.take(recoveredRun(run.plan, { ...run.stored(), kept: new Map() }, run.nowTicks));
-    expect(namesInFlight()).toEqual(['a']);
-    run.finish();
-    expect(Object.fromEntries(run.ended)).toEqual({ 'a/0': 2, 'f/0': 1 });
-  });
+  test.each([false, true])(
+    'runs no task of finally before all other tasks have ended again (immutable: %s)',
+    (immutable) => {
+      const run = new TestRun({ ...task('a'), finally: [task('f', { immutable })] });
+      const namesInFlight = () => run.inFlight().map((at) => (run.plan.steps[at] as TaskStep).task);
+      run.end(0);
+      expect(namesInFlight()).toEqual(['f']);
+      run.take(recoveredRun(run.plan, { ...run.stored(), kept: new Map() }, run.nowTicks));
+      expect(namesInFlight()).toEqual(['a']);
+      run.finish();
+      expect(Object.fromEntries(run.ended)).toEqual({ 'a/0': 2, 'f/0': 1 });
+    },
+  );
 
-  test('ends where rounds end', () => {
+  test('is refused when the run has reached the maximum number of rounds', () => {
     const run = new TestRun(chain);
     run.round = 4_095;
     expect(recoveredRun(run.plan, run.stored(), 0)).toBeUndefined();
   });
 });
 
-describe('a run of which Redis has nothing, under a new operator', () => {
+describe('the recovery of a lost run from its status, by a new operator', () => {
   test.each([
-    { why: 'a value that is needed is made again, and what made it', spec: chain, ends: 2, again: ['a', 'b'] },
-    { why: 'a value that nobody needs is not', spec: apart, ends: 2, again: [] },
-    { why: 'of a chord all of the header', spec: chord, ends: 2, again: ['a', 'b'] },
     {
-      why: 'a body that ended needs its header no more',
+      why: 'computes a needed result again, with the results that it depends on',
+      spec: chain,
+      ends: 2,
+      again: ['a', 'b'],
+    },
+    { why: 'does not compute a result again that no step needs', spec: apart, ends: 2, again: [] },
+    { why: 'runs the whole header of a chord again', spec: chord, ends: 2, again: ['a', 'b'] },
+    {
+      why: 'does not run a header again whose body has ended',
       spec: { chain: [...chord.chain, task('e')] },
       ends: 4,
       again: ['d'],
     },
-    { why: 'of a map its list, and all of its members', spec: map, ends: 3, again: ['list', 'x', 'x'] },
+    { why: 'computes the list of a map and all its members again', spec: map, ends: 3, again: ['list', 'x', 'x'] },
     {
-      why: 'a name is a need',
+      why: 'computes a result again that a step refers to by name',
       spec: { chain: [task('a', { name: 'n' }), task('b'), task('c', { immutable: true, args: [{ $result: 'n' }] })] },
       ends: 2,
       again: ['a'],
@@ -209,7 +217,7 @@ describe('a run of which Redis has nothing, under a new operator', () => {
     expect(runAgain).toBeGreaterThanOrEqual(again.length);
   });
 
-  test('counts as sent again what was on its way as far as anybody knows', () => {
+  test('counts the tasks that were last known to be in progress as sent again', () => {
     const run = new TestRun(chord);
     const then = run.stored();
     expect(fromStatus(run, then)?.sentAgain).toBe(3);
@@ -217,7 +225,7 @@ describe('a run of which Redis has nothing, under a new operator', () => {
     expect(fromStatus(run, run.stored())).toMatchObject({ sentAgain: 2, runAgain: 1 });
   });
 
-  test('keeps the beginning that status knows, if the run was created anew since', () => {
+  test('keeps the start time from the status, if the run was created again since', () => {
     const run = new TestRun(apart);
     const first = run.stored();
     const anew = { ...first, head: { ...first.head, rev: 0, begunAtMs: first.head.begunAtMs + 5_000 } };
@@ -225,7 +233,7 @@ describe('a run of which Redis has nothing, under a new operator', () => {
     expect(fromStatus(run, run.stored(), anew)?.run.head.begunAtMs).toBe(first.head.begunAtMs);
   });
 
-  test('takes an older snapshot for the values, and status for what ended after it', () => {
+  test('takes results from an older snapshot, and later outcomes from the status', () => {
     const run = new TestRun({
       chain: [task('a'), task('b'), task('c', { immutable: true }), task('d', { immutable: true })],
     });
@@ -242,7 +250,7 @@ describe('a run of which Redis has nothing, under a new operator', () => {
   test.each([
     { why: 'another plan', change: { planVersion: planVersion + 1 } },
     { why: 'another spec', change: { digestStart: '00000000' } },
-    { why: 'a map that is none', change: { maps: new Map([[0, { base: 4, count: 1, width: 1 }]]) } },
+    { why: 'a map that is not a map in the plan', change: { maps: new Map([[0, { base: 4, count: 1, width: 1 }]]) } },
     { why: 'more slots than there are', change: { slots: new Uint8Array(800) } },
     { why: 'rounds without a beginning', change: { round: 3 } },
   ])('refuses a checkpoint of $why', ({ change }) => {
@@ -263,7 +271,7 @@ describe('a run of which Redis has nothing, under a new operator', () => {
   });
 });
 
-test('without a checkpoint the older snapshot is what there is, in a round that nobody used', () => {
+test('uses the older snapshot if there is no checkpoint, in a round number that was never used', () => {
   const run = new TestRun(chain);
   run.end(0);
   const stored = run.stored();
@@ -276,8 +284,8 @@ test('without a checkpoint the older snapshot is what there is, in a round that 
   expect(recoverFromStatus(run.plan, { ...from, stored: undefined })).toBeUndefined();
 });
 
-describe('a run of which one value is gone', () => {
-  test('makes it again within the round, under an attempt of its own', () => {
+describe('a run that has lost one result', () => {
+  test('computes that result again in the same round, with a new attempt', () => {
     const run = new TestRun(chord);
     run.end(0);
     const { kept, ...rest } = run.stored();
@@ -328,8 +336,8 @@ const richSpec = fc
   .array(composite, { maxLength: 5 })
   .map((rest) => ({ chain: [{ task: 'a', name: 'n' }, ...rest], finally: [{ task: 'f' }] }) as WorkflowSpec);
 
-describe('a run of which nothing is lost', () => {
-  test('never runs anything again, at whatever point it is taken up', () => {
+describe('a run that has lost no data', () => {
+  test('never runs a task again, at whatever point it is resumed', () => {
     fc.assert(
       fc.property(richSpec, fc.array(fc.nat({ max: 99 }), { maxLength: 20 }), (spec, ends) => {
         const run = new TestRun(spec);
@@ -364,8 +372,8 @@ const anySpec = fc.oneof(
   fc.tuple(element, fc.constantFrom({}, { range: 2 }, { over: [4, 5, 6] })).map(([each, over]) => mapOf(each, over)),
 );
 
-describe('a random run that loses everything', () => {
-  test('ends with the value that it would have had, whatever was left and whoever found it', () => {
+describe('a random run that loses its state', () => {
+  test('ends with the same result as without the loss, whatever was left and whichever operator recovers it', () => {
     fc.assert(
       fc.property(
         anySpec,

@@ -14,7 +14,7 @@ function raised(type: string, module = 'builtins', bases: readonly string[] = []
 const requests = 'requests.exceptions';
 const first = { attempt: 0, retries: 0 };
 
-describe('retry.for names a class and all that are derived from it', () => {
+describe('retry.for matches a class and all its subclasses', () => {
   test.each<{ names: readonly string[]; failure: Failure; expected: boolean }>([
     { names: ['Timeout'], failure: raised('Timeout', requests), expected: true },
     { names: ['Timeout'], failure: raised('ReadTimeout', requests), expected: true },
@@ -39,13 +39,13 @@ describe('retry.for names a class and all that are derived from it', () => {
     { names: ['Exception'], failure: engineFailure('ResultTooLarge', 'no'), expected: false },
     { names: ['ResultTooLarge'], failure: engineFailure('ResultTooLarge', 'no'), expected: true },
     { names: ['constructor'], failure: raised('toString', 'constructor'), expected: false },
-  ])('$names: $failure.exc', ({ names, failure, expected }) => {
+  ])('when $names is compared with $failure.exc', ({ names, failure, expected }) => {
     expect(shouldRetry({ for: names }, failure, first)).toEqual({ ok: true, value: expected });
   });
 });
 
 test.each(['ValueNotStored', 'ValueUnavailable'] as const)(
-  '%s is tried again: the store may be back by then',
+  'a task that failed with %s is retried, because the store may be back by then',
   (type) => {
     const failure = { exc: encodeException(celeryException(type, 'the store is away')), traceback: nullText };
     expect(shouldRetry({}, failure, first)).toEqual({ ok: true, value: true });
@@ -77,14 +77,14 @@ test('a task that killed its worker is tried again only by workers that it has n
   ]).toEqual([false, true, true, false, false, false]);
 });
 
-describe('retry.when says of an error and its attempt whether there is another', () => {
+describe('retry.when', () => {
   const failure = raised('HttpError', 'tasks', [], '503 Service Unavailable');
   test.each([
     { when: 'error.message.startsWith("503")', attempt: 0, expected: true },
     { when: 'error.type == "HttpError" && error.module == "tasks" && attempt < 2', attempt: 1, expected: true },
     { when: 'attempt < 2', attempt: 2, expected: false },
     { when: 'error.type in ["A", "B"]', attempt: 0, expected: false },
-  ])('$when after attempt $attempt', ({ when, attempt, expected }) => {
+  ])('decides from the error whether to retry: $when after attempt $attempt', ({ when, attempt, expected }) => {
     expect(shouldRetry({ when }, failure, { attempt, retries: attempt })).toEqual({ ok: true, value: expected });
     expect(shouldRetry({ when, for: ['OSError'] }, failure, { attempt, retries: attempt })).toEqual({
       ok: true,
@@ -92,7 +92,7 @@ describe('retry.when says of an error and its attempt whether there is another',
     });
   });
 
-  test('or why it cannot say', () => {
+  test('reports why it cannot be evaluated', () => {
     expect(shouldRetry({ when: 'int(error.message) > 500' }, failure, first)).toMatchObject({
       ok: false,
       error: expect.stringContaining('the condition cannot be evaluated') as string,

@@ -24,8 +24,8 @@ const anySlot = fc.record({
   atTicks: fc.nat({ max: 0xffffffff }),
 });
 
-describe('slots', () => {
-  test('say what was written, wherever they stand', () => {
+describe('the state slots of a run', () => {
+  test('read back what was written, at any position', () => {
     fc.assert(
       fc.property(anySlot, fc.nat({ max: 50 }), (slot, step) => {
         const slots = withSlots(new Uint8Array(0), [[step, slot]]);
@@ -35,7 +35,7 @@ describe('slots', () => {
     );
   });
 
-  test('keep the layout that stands in live runs', () => {
+  test('keep the byte layout that stored runs use', () => {
     const slot = { state: 'Retrying', lost: 3, carried: true, attempt: 0x1234, atTicks: 0x6553f100 } as const;
     expect(Buffer.from(encodeSlot(slot)).toString('hex')).toBe('051312346553f100');
     expect(slotStates).toEqual({
@@ -53,23 +53,23 @@ describe('slots', () => {
     });
   });
 
-  test('beyond the end read as waiting, as Redis keeps a short string', () => {
+  test('read as waiting beyond the end of the string that Redis has stored', () => {
     const nothing = { state: 'Waiting', lost: 0, carried: false, attempt: 0, atTicks: 0 };
     expect(readSlot(new Uint8Array(3), 0)).toEqual(nothing);
     expect(readSlot(new Uint8Array(8), 7)).toEqual(nothing);
   });
 
-  test('of a state that this version does not know are refused', () => {
+  test('are refused if they have a state that this version does not know', () => {
     expect(() => readSlot(Uint8Array.of(99), 0)).toThrow('slot 0: state 99 is not known to this version');
   });
 
-  test('are copied, not changed', () => {
+  test('are copied on a write, not changed in place', () => {
     const slots = new Uint8Array(8);
     withSlots(slots, [[0, { state: 'Lost', lost: 1, carried: false, attempt: 1, atTicks: 1 }]]);
     expect(slots).toEqual(new Uint8Array(8));
   });
 
-  test('have ended from 16 on, and are in flight between sent and ended', () => {
+  test('count as ended from state code 16 on, and as in flight when published, running or retrying', () => {
     expect(states.filter(hasEnded)).toEqual(states.slice(5));
     expect(states.filter(isInFlight)).toEqual(['Published', 'Running', 'Retrying']);
   });
@@ -89,21 +89,21 @@ test('a wait ends in the first tick that is not before its time, whenever in a t
 describe('the digest of a spec', () => {
   test.each([
     {
-      why: 'does not hang on the order of keys',
+      why: 'does not depend on the order of keys',
       a: '{"task":"t","kwargs":{"a":1,"b":2}}',
       b: '{"kwargs":{"b":2,"a":1},"task":"t"}',
       same: true,
     },
-    { why: 'hangs on the order of lists', a: '{"args":[1,2]}', b: '{"args":[2,1]}', same: false },
-    { why: 'hangs on the text of numbers', a: '{"args":[1.0]}', b: '{"args":[1]}', same: false },
-    { why: 'hangs on every value', a: '{"task":"t"}', b: '{"task":"t","immutable":false}', same: false },
+    { why: 'depends on the order of lists', a: '{"args":[1,2]}', b: '{"args":[2,1]}', same: false },
+    { why: 'depends on how numbers are written', a: '{"args":[1.0]}', b: '{"args":[1]}', same: false },
+    { why: 'depends on every value', a: '{"task":"t"}', b: '{"task":"t","immutable":false}', same: false },
   ])('$why', ({ a, b, same }) => {
     expect(frozenSpecText(parseJson(a) as object) === frozenSpecText(parseJson(b) as object)).toBe(same);
   });
 });
 
-describe('bytes of a text', () => {
-  test('are those that an encoder writes', () => {
+describe('the computed byte length of a string', () => {
+  test('equals the length of its UTF-8 encoding', () => {
     fc.assert(
       fc.property(fc.string({ unit: 'binary' }), fc.nat({ max: 40 }), (text, bytes) => {
         expect(utf8Length(text)).toBe(Buffer.byteLength(text));

@@ -29,15 +29,21 @@ const heldBy = (causes: string): WorkflowStatus => ({
 });
 const hour = 3_600_000;
 
-describe('a status is written', () => {
+describe('the status of a Workflow is written', () => {
   test.each([
-    { why: 'at first sight', shown: undefined, next: running, age: 0, since: 0, want: 'Now' },
+    { why: 'when the run is first seen', shown: undefined, next: running, age: 0, since: 0, want: 'Now' },
     { why: 'at the end, however soon', shown: running, next: { ...running, finishedAt: 'now' }, since: 1, want: 'Now' },
     { why: 'not when nothing changed', shown: running, next: { ...running }, since: hour, want: 'No' },
-    { why: 'at another state', shown: running, next: { ...running, state: 'NoQueue' }, since: 1_000, want: 'Now' },
+    {
+      why: 'when the state changes',
+      shown: running,
+      next: { ...running, state: 'NoQueue' },
+      since: 1_000,
+      want: 'Now',
+    },
     { why: 'never twice a second', shown: running, next: { ...running, state: 'NoQueue' }, since: 400, want: 600 },
     {
-      why: 'when nothing runs any more of what was suspended',
+      why: 'when the last running task of a suspended run ends',
       shown: { ...running, state: 'Suspended' },
       next: { ...running, state: 'Suspended', running: 0, done: 11 },
       since: 500,
@@ -90,19 +96,53 @@ describe('a status is written', () => {
       since: 1_000,
       want: 599_000,
     },
-    { why: 'at five points, early', shown: running, next: { ...running, done: 15 }, age: 900, since: 900, want: 100 },
-    { why: 'at five points, later', shown: running, next: { ...running, done: 15 }, age: 6_000, since: 1e3, want: 3e3 },
     {
-      why: 'at five points, old',
+      why: 'soon after a progress of five percentage points in a new run',
+      shown: running,
+      next: { ...running, done: 15 },
+      age: 900,
+      since: 900,
+      want: 100,
+    },
+    {
+      why: 'less soon after a progress of five percentage points in an older run',
+      shown: running,
+      next: { ...running, done: 15 },
+      age: 6_000,
+      since: 1e3,
+      want: 3e3,
+    },
+    {
+      why: 'after a progress of five percentage points in an old run',
       shown: running,
       next: { ...running, done: 15 },
       age: hour,
       since: 5_000,
       want: 'Now',
     },
-    { why: 'at four points, young', shown: running, next: { ...running, done: 14 }, since: 1_000, want: 19_000 },
-    { why: 'at four points, old', shown: running, next: { ...running, done: 14 }, age: hour, since: 0, want: 600_000 },
-    { why: 'for a report', shown: reporting('1/9'), next: reporting('2/9'), age: 9_000, since: 1_000, want: 4_000 },
+    {
+      why: 'late after a progress of four percentage points in a new run',
+      shown: running,
+      next: { ...running, done: 14 },
+      since: 1_000,
+      want: 19_000,
+    },
+    {
+      why: 'much later after a progress of four percentage points in an old run',
+      shown: running,
+      next: { ...running, done: 14 },
+      age: hour,
+      since: 0,
+      want: 600_000,
+    },
+    {
+      why: "for a task's progress report",
+      shown: reporting('1/9'),
+      next: reporting('2/9'),
+      age: 9_000,
+      since: 1_000,
+      want: 4_000,
+    },
     { why: 'not for the same report', shown: reporting('1/9'), next: reporting('1/9'), since: hour, want: 'No' },
     { why: 'for an old report', shown: reporting('1/9'), next: reporting('2/9'), age: 60_000, since: 0, want: 20_000 },
     {
@@ -151,7 +191,13 @@ describe('a status is written', () => {
       since: 1_500,
       want: 598_500,
     },
-    { why: 'for small news at last', shown: running, next: { ...running, running: 4 }, since: 600_000, want: 'Now' },
+    {
+      why: 'eventually for a minor change',
+      shown: running,
+      next: { ...running, running: 4 },
+      since: 600_000,
+      want: 'Now',
+    },
   ])('$why', ({ shown, next, age = 1_000, since, wasTransition, want }) => {
     const due = statusDue(shown, next, { nowMs: 1e9, begunAtMs: 1e9 - age, writtenAtMs: 1e9 - since, wasTransition });
     expect(due).toEqual(typeof want === 'number' ? { write: 'Later', afterMs: want } : { write: want });
@@ -172,7 +218,7 @@ function writesOf(seconds: number, at: (share: number, nowMs: number) => Workflo
   return writes + 1;
 }
 
-describe('writes of a run in all', () => {
+describe('the status writes of one run', () => {
   const many = (share: number): WorkflowStatus => ({ ...running, total: 100_000, done: Math.floor(share * 100_000) });
 
   test.each([
@@ -190,12 +236,12 @@ describe('writes of a run in all', () => {
     expect(writesOf(seconds, oneByOne)).toBeLessThanOrEqual(most);
   });
 
-  test('are few though a task reports without end', () => {
+  test('are few even if a task reports progress constantly', () => {
     expect(writesOf(3_600, (_, nowMs) => reporting(`${nowMs}/9`))).toBeLessThanOrEqual(31);
   });
 });
 
-test('a status that lost its last steps because it was too large is not written for what they report', () => {
+test('a status that dropped its last steps because it was too large is not written for their progress reports', () => {
   const step = (id: number, progress: string) => ({ id, path: 'spec', state: 'Running', report: 'PROGRESS', progress });
   const shown: WorkflowStatus = { ...running, steps: [step(1, '1/9')] };
   const next = (first: string): WorkflowStatus => ({ ...running, steps: [step(1, first), step(2, '5/9')] });

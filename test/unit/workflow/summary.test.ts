@@ -7,8 +7,8 @@ const identity = { uid: 'aaaaaaaa-bbbb-4000-8000-000000000000', run48: 'aaaaaaaa
 const ok: MemberState = { state: 'Succeeded', kept: '1' };
 const failure = encodeFailure(engineFailure('WorkerLost', 'gone'));
 
-describe('what a run shows', () => {
-  test('counts tasks, those of a map with its members, and names what is due and held back', () => {
+describe('the summary of a run', () => {
+  test('counts tasks, including the members of a map, and names those that are due and held', () => {
     const view = aRunView(
       { group: [{ task: 'a' }, { map: { task: 'm', range: 10 } }] },
       { a: [{ state: 'Running' }], m: [ok, { ...ok, member: 1 }, { state: 'Published', member: 2 }] },
@@ -24,7 +24,7 @@ describe('what a run shows', () => {
     });
   });
 
-  test('counts what success did not need as done, once it has succeeded', () => {
+  test('counts skipped steps and tolerated failures as done once the run has succeeded', () => {
     const chain = [
       { task: 'a', onFailure: 'Continue' },
       { task: 'b', when: 'false' },
@@ -44,7 +44,7 @@ describe('what a run shows', () => {
     expect([went.done, went.total, went.succeeded]).toEqual([2, 2, 0]);
   });
 
-  test('one row for a map whatever its size, with how far it is', () => {
+  test('has one row for a map of any size, with its progress', () => {
     const members = Array.from({ length: 40_000 }, (_, member) => ({ ...ok, member }));
     const view = aRunView({ map: { task: 'm', range: 100_000 } }, { m: members });
     const { steps, ...rest } = summarise(identity, view, new Map());
@@ -52,7 +52,7 @@ describe('what a run shows', () => {
     expect(JSON.stringify(rest).length).toBeLessThan(1_000);
   });
 
-  test('the row of a map tells how many of its ended members failed or were cancelled', () => {
+  test("shows in a map's row how many of its ended members failed or were cancelled", () => {
     const members = (['Continued', 'Failed', 'Cancelled'] as const).map((state, member) => ({
       state,
       member,
@@ -62,7 +62,7 @@ describe('what a run shows', () => {
     expect(summarise(identity, view, new Map()).steps).toMatchObject([{ progress: '4/9', failed: 2, cancelled: 1 }]);
   });
 
-  test('tells which item of a map failed, of a chunk its first and how many it has', () => {
+  test('names the item of a map that failed, and for a chunk its first item and its size', () => {
     const failed = { state: 'Failed', kept: failure } as const;
     const spec = { group: [{ map: { task: 'm', range: 9 } }, { map: { task: 'c', range: 9, chunk: 4 } }] };
     const view = aRunView(spec, { m: [{ ...failed, member: 7 }], c: [{ ...failed, member: 2 }] });
@@ -74,7 +74,7 @@ describe('what a run shows', () => {
     expect(summarise(identity, whole, new Map()).failures).toMatchObject([{ item: 4, items: 4 }]);
   });
 
-  test('what would not stop after a cancel', () => {
+  test('lists the tasks that did not stop after a cancel', () => {
     const stubborn = encodeFailure(engineFailure('Unstoppable', 'goes on'));
     const view = aRunView(
       { group: [{ task: 'a' }, { task: 'b' }] },
@@ -84,7 +84,7 @@ describe('what a run shows', () => {
     expect(summarise(identity, view, new Map()).notStopped).toMatchObject([{ step: 1, task: 'a' }]);
   });
 
-  test('what a running task reports of itself, and no longer when it has ended', () => {
+  test("shows a task's progress report while it runs, and not after it has ended", () => {
     const report = new Map([[0, { attempt: 0, state: 'PROGRESS', done: 30, total: 100 }]]);
     const running = aRunView({ task: 'a' }, { a: [{ state: 'Running' }] });
     expect(summarise(identity, running, report).steps).toMatchObject([{ report: 'PROGRESS', progress: '30/100' }]);
@@ -92,7 +92,7 @@ describe('what a run shows', () => {
     expect(ended).not.toHaveProperty('report');
   });
 
-  test('which handlers failed, those of the members of a map as well, and not those that did not', () => {
+  test("lists the handlers that failed, including those of a map's members, and no others", () => {
     const spec = {
       group: [
         { task: 'a', link: [{ task: 'told' }] },
@@ -114,7 +114,7 @@ describe('what a run shows', () => {
     expect(summarise(identity, aRunView(spec, all), new Map())).not.toHaveProperty('failedHandler');
   });
 
-  test('the id of what ended in an earlier round is the one from then', () => {
+  test('gives a task that ended in an earlier round the id that it had then', () => {
     const view = aRunView(
       { chain: [{ task: 'a' }, { task: 'b' }] },
       { a: [{ ...ok, atTicks: 50 }], b: [{ state: 'Published', atTicks: 150 }] },

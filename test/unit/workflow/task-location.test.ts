@@ -22,19 +22,27 @@ function shown(
   return withTaskLocations(summarise(identity, view, new Map()), source, before);
 }
 
-describe('where a task is', () => {
+describe('the location of a task in the status', () => {
   test.each([
-    { why: 'ours is a pod of a pool', name: 'gpu@gpu-5d8f-x2x8k', is: { pool: 'gpu', worker: 'gpu-5d8f-x2x8k' } },
-    { why: 'a Celery pool names its pod', name: 'celery@cpu-64d7fdf465-nw8gd', is: { worker: 'cpu-64d7fdf465-nw8gd' } },
-    { why: "a Celery worker's name says nothing of a pool", name: 'celery@host-1', is: { worker: 'celery@host-1' } },
-    { why: 'nor does one that is no nodename', name: 'gpu-5d8f', is: { worker: 'gpu-5d8f' } },
-    { why: 'what steers a terminal is left out', name: 'celery@\x1b[31mhost\n1', is: { worker: 'celery@host 1' } },
-    { why: 'of a longer one than status holds the beginning', name: 'x'.repeat(999), is: { worker: 'x'.repeat(320) } },
+    {
+      why: 'is the pod and pool of a TypeScript worker',
+      name: 'gpu@gpu-5d8f-x2x8k',
+      is: { pool: 'gpu', worker: 'gpu-5d8f-x2x8k' },
+    },
+    { why: 'is the pod of a Celery pool', name: 'celery@cpu-64d7fdf465-nw8gd', is: { worker: 'cpu-64d7fdf465-nw8gd' } },
+    { why: 'has no pool for a Celery worker outside pools', name: 'celery@host-1', is: { worker: 'celery@host-1' } },
+    {
+      why: 'has no pool for a worker name that is not a Celery node name',
+      name: 'gpu-5d8f',
+      is: { worker: 'gpu-5d8f' },
+    },
+    { why: 'omits control characters', name: 'celery@\x1b[31mhost\n1', is: { worker: 'celery@host 1' } },
+    { why: 'truncates a worker name that is too long', name: 'x'.repeat(999), is: { worker: 'x'.repeat(320) } },
   ])('$why', ({ name, is }) => {
     expect(workerFieldsOf(name)).toEqual(is);
   });
 
-  test('its queue while it waits or runs, its worker once that said so, and no queue when all is well', () => {
+  test('has its queue while it waits or runs, its worker once that has reported, and no queue after a success', () => {
     const chain = [{ task: 'a' }, { group: [{ task: 'b' }, { task: 'c' }] }];
     const workers = new Map([1, 3].map((slot) => [slot, { attempt: 0, worker: 'cpu@cpu-1-2' }]));
     const { steps } = shown({ chain }, { a: [{ state: 'Succeeded', kept: '1' }], b: [{ state: 'Running' }] }, workers);
@@ -46,7 +54,7 @@ describe('where a task is', () => {
     ]);
   });
 
-  test('of a map its queue, and the last of its members as soon as it is alone', () => {
+  test('has the queue of a map, and the worker of its last member once that is the only one left', () => {
     const spec = { map: { each: { chain: [{ task: 'a' }, { task: 'b' }] }, range: 3 } };
     const done = { state: 'Succeeded', kept: '1' } as const;
     const of = (member: number, [a, b]: readonly MemberState[]) => ({ a: { ...a, member }, b: { ...b, member } });
@@ -63,13 +71,13 @@ describe('where a task is', () => {
     expect(rowAfter(of(0, [done, done]), of(1, [done, done]), of(2, [done, done]))).not.toHaveProperty('queue');
   });
 
-  test('not where an earlier attempt was', () => {
+  test('is not that of an earlier attempt', () => {
     const workers = new Map([[0, { attempt: 0, worker: 'cpu@cpu-1-2' }]]);
     const { steps } = shown({ task: 'a' }, { a: [{ state: 'Running', attempt: 1 }] }, workers);
     expect(steps[0]).not.toHaveProperty('worker');
   });
 
-  test('as an earlier operator had heard: a worker says once that it has a task', () => {
+  test("is kept from an earlier operator's status, because a worker reports a task's start only once", () => {
     const became = { a: [{ state: 'Running' } as const] };
     const [row] = shown({ task: 'a' }, became).steps;
     const before = { steps: [{ ...row, pool: 'cpu', worker: 'cpu-1-2' }] };
@@ -78,7 +86,7 @@ describe('where a task is', () => {
     expect(shown({ task: 'a' }, became, new Map(), other).steps[0]).not.toHaveProperty('worker');
   });
 
-  test('stands with each failure, that of the member of a map and that of a handler as well', () => {
+  test("is given with each failure, including those of a map's members and of handlers", () => {
     const failed = { state: 'Failed', kept: encodeFailure(failure) } as const;
     const spec = { map: { task: 'm', range: 3 }, finally: [{ task: 'clean' }] };
     const { failures, handlers } = shown(spec, { m: [{ ...failed, member: 2 }], clean: [failed] });
@@ -91,10 +99,10 @@ describe('where a task is', () => {
   });
 
   test.each([
-    { why: 'as STARTED says it', status: 'STARTED', result: '{"pid": 1, "hostname": "celery@a"}', more: '' },
-    { why: 'beside a state of its own', status: 'PROGRESS', result: '{}', more: ', "worker": "celery@a"' },
-    { why: 'beside a failure', status: 'FAILURE', result: '{"exc_type": "E"}', more: ', "worker": "celery@a"' },
-  ])('is heard $why', ({ status, result, more }) => {
+    { why: 'in the state STARTED', status: 'STARTED', result: '{"pid": 1, "hostname": "celery@a"}', more: '' },
+    { why: 'in a custom state', status: 'PROGRESS', result: '{}', more: ', "worker": "celery@a"' },
+    { why: 'of a failure', status: 'FAILURE', result: '{"exc_type": "E"}', more: ', "worker": "celery@a"' },
+  ])("is read from the worker's report $why", ({ status, result, more }) => {
     const meta = decodeResultMeta(`{"status": "${status}", "result": ${result}, "traceback": null${more}}`);
     const id = 'aaaaaaaa-bbbb-8000-8000-040000000000';
     const seen = meta.ok ? observeResult(id, meta.value, defaultPayloadLimits) : undefined;

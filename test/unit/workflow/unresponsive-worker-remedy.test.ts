@@ -3,13 +3,13 @@ import { unresponsiveWorkerCause } from '#core/why/runs/unresponsive-worker.ts';
 
 const worker = { path: 'spec', pod: 'w-1', node: 'n', since: '2027-01-01T00:00:00Z' };
 
-test('why advises a forced deletion of a draining pod, whose grace period the kubelet does not shorten', () => {
+test('the why command advises a forced deletion of a draining pod, whose grace period the kubelet does not shorten', () => {
   const { sentence, command } = unresponsiveWorkerCause({ ...worker, stoppedContainer: 'mesh' }, 'shop');
   expect(command).toBe('kubectl delete pod w-1 -n shop --force');
   expect(sentence).toContain('--force to run its tasks again (its worker may go on until drainTimeout)');
 });
 
-test('why advises a short grace period for another pod, unless it is terminating', () => {
+test('the why command advises a short grace period for an unresponsive pod that is not draining, unless it is terminating', () => {
   const { sentence, command } = unresponsiveWorkerCause(worker, 'shop');
   expect(command).toBe('kubectl delete pod w-1 -n shop --grace-period=1');
   expect(sentence).toContain('with --force if it is already terminating');

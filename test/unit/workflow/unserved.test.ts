@@ -21,17 +21,17 @@ interface Case {
 const nobody = { cause: 'NoWorkerPool', queue: 'gpu', sentence: 'no WorkerPool serves TaskQueue gpu' } as const;
 const wait = `waiting for a worker: ${nobody.sentence}`;
 
-describe('a run with a queue that nobody serves', () => {
+describe('a run with a queue that no worker serves', () => {
   test.each<Case>([
     {
-      why: 'says that it waits for a worker',
+      why: 'reports that it waits for a worker',
       spec: { chain: [{ task: 'a' }, { task: 'b' }] },
       became: { a: [ok], b: [queued] },
       says: `1 of 2 tasks done; ${wait}`,
       shows: 'gpu',
     },
     {
-      why: 'says so of a map with a member that waits',
+      why: 'reports the wait for a member of a map',
       spec: { map: { task: 'm', range: 3 } },
       became: { m: [ok, { state: 'Running', member: 1 }, { ...queued, member: 2 }] },
       unserved: [4],
@@ -39,21 +39,21 @@ describe('a run with a queue that nobody serves', () => {
       shows: 'gpu',
     },
     {
-      why: 'says so of a handler',
+      why: 'reports the wait for a handler',
       spec: { chain: [{ task: 'a' }], finally: [{ task: 'f' }] },
       became: { a: [ok], f: [queued] },
       says: `1 of 1 tasks succeeded; waiting for spec.finally[0]: task f, Queued; ${wait}`,
       shows: 'gpu',
     },
     {
-      why: 'says nothing of it while its tasks there run',
+      why: 'reports no wait while its tasks in that queue run',
       spec: { group: [{ task: 'a' }, { task: 'b' }] },
       became: { a: [{ state: 'Running' }], b: [ok] },
       says: '1 of 2 tasks done',
       shows: undefined,
     },
     {
-      why: 'says nothing of it where what waits is elsewhere',
+      why: 'reports no wait if its waiting tasks are in another queue',
       spec: { group: [{ task: 'a' }, { task: 'b' }] },
       became: { a: [{ state: 'Running' }], b: [queued] },
       unserved: [1],
@@ -61,7 +61,7 @@ describe('a run with a queue that nobody serves', () => {
       shows: undefined,
     },
     {
-      why: 'says nothing of it while it is suspended',
+      why: 'reports no wait while it is suspended',
       spec: { chain: [{ task: 'a' }, { task: 'b' }] },
       became: { a: [queued] },
       suspended: true,
@@ -101,7 +101,7 @@ describe('a run with a queue that nobody serves', () => {
       againAt: 't1',
       then: '; the node is not responding either: unless one of them recovers by t1, the task is requeued at that time',
     },
-  ])('names the silent worker that has a task of it: $then', ({ againAt, then }) => {
+  ])('names the unresponsive worker that has one of its tasks, and what happens next: $then', ({ againAt, then }) => {
     const view = aRunView({ chain: [{ task: 'a' }] }, { a: [{ state: 'Running' }] });
     const report = { identity, view, rev: 1, begunAtMs: 0, suspended: false, reports: new Map<number, never>() };
     const silentWorker = { path: 'spec.chain[0]', pod: 'w-1', node: 'n', since: 't0', ...(againAt && { againAt }) };

@@ -34,13 +34,13 @@ function said(spec: object, { became, cancelled = '', ...times }: Case): string 
   return `${reason}: ${message}`;
 }
 
-describe('what the condition says of a run', () => {
+describe('the condition of a Workflow', () => {
   const chain = [{ task: 'a' }, { task: 'b' }, { task: 'c' }];
 
   test.each<Case>([
-    { why: 'that goes on', became: { a: [ok], b: [{ state: 'Running' }] }, says: 'Running: 1 of 3 tasks done' },
+    { why: 'that is in progress', became: { a: [ok], b: [{ state: 'Running' }] }, says: 'Running: 1 of 3 tasks done' },
     {
-      why: 'that is cancelled, and waits for what runs',
+      why: 'that is cancelled, and waits for its running tasks',
       became: { a: [ok], b: [{ state: 'Running' }] },
       cancelled: 'Cancelled',
       says: 'Cancelling: 1 of 3 tasks done; spec.cancel is true, so running tasks were asked to stop: 1 task',
@@ -86,7 +86,7 @@ describe('what the condition says of a run', () => {
       became: { a: [ok], b: [ok], c: [ok], clean: [{ state: 'Failed', kept: gone.kept ?? '' }] },
       says: 'Succeeded: 3 of 3 tasks succeeded; spec.finally[0]: task clean failed with Cancelled',
     },
-  ])('$why', (row) => {
+  ])('describes a run $why', (row) => {
     expect(said('clean' in row.became ? { chain, finally: [{ task: 'clean' }] } : { chain }, row)).toBe(row.says);
   });
 });
