@@ -18,11 +18,11 @@ describe('autoretryFor', () => {
     ['Error, whatever is thrown', 'text', [Error], true],
     ['a class of JavaScript from another realm', runInNewContext('new TypeError("no")') as unknown, [TypeError], true],
     ['nothing', new Busy(), [], false],
-  ])('takes %s', (_what, error, autoretryFor, isRetried) => {
+  ])('decides whether to retry an error when it lists %s', (_what, error, autoretryFor, isRetried) => {
     expect(shouldAutoRetry(error, { autoretryFor })).toBe(isRetried);
   });
 
-  test('gives way to dontAutoretryFor', () => {
+  test('is overridden by dontAutoretryFor', () => {
     const options = { autoretryFor: [Error], dontAutoretryFor: [Busy] };
     expect([new VeryBusy(), new Error()].map((error) => shouldAutoRetry(error, options))).toEqual([false, true]);
   });
@@ -32,14 +32,14 @@ describe('retryBackoff', () => {
   const waits = (options: object): readonly (number | undefined)[] =>
     [0, 1, 2, 3, 20, 5_000].map((retries) => backoffSeconds(options, { id: 'a', retries }));
 
-  test('doubles the wait, up to the longest', () => {
+  test('doubles the wait, up to the maximum', () => {
     expect(waits({ retryBackoff: true, retryJitter: false })).toEqual([1, 2, 4, 8, 600, 600]);
     expect(waits({ retryBackoff: 3, retryBackoffMax: 20, retryJitter: false })).toEqual([3, 6, 12, 20, 20, 20]);
     expect(waits({ retryBackoff: 0.1, retryJitter: false })[0]).toBe(1);
     expect(waits({})[0]).toBeUndefined();
   });
 
-  test('with jitter spreads the waits over the whole time, and each task has the same ones again', () => {
+  test('with jitter spreads the waits over the whole interval, and gives the same task the same waits', () => {
     const jitter = (id: string): number => backoffSeconds({ retryBackoff: 100 }, { id, retries: 0 })!;
     const all = Array.from({ length: 500 }, (_, index) => jitter(`task-${index}`)).sort((a, b) => a - b);
     expect([all[0]! < 3, all[250]! > 35 && all[250]! < 65, all[499]! > 97 && all[499]! <= 100]).toEqual([

@@ -9,7 +9,7 @@ afterEach(() => {
   Error.stackTraceLimit = original;
 });
 
-test('stacks stay deep until the last of several loads has ended', async () => {
+test('the stack trace limit stays raised until the last of several module loads has ended', async () => {
   const [first, second] = [Promise.withResolvers<undefined>(), Promise.withResolvers<undefined>()];
   const loads = [first, second].map(({ promise }) => withDeepStacks(() => promise));
   first.resolve(undefined);

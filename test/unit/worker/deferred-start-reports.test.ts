@@ -16,8 +16,8 @@ function watched() {
   return { clock, timers, starts, told, begin: (tag: string) => starts.began(tag, () => told.push(tag)) };
 }
 
-describe('tasks that have begun', () => {
-  test('are told once they have run for a second, each once', async () => {
+describe('the starts of tasks', () => {
+  test('are reported once, after a task has run for a second', async () => {
     const { clock, told, begin } = watched();
     begin('a');
     await clock.advance(400);
@@ -32,7 +32,7 @@ describe('tasks that have begun', () => {
     expect(told).toEqual(['a', 'b']);
   });
 
-  test('are not told when they ended before, and cost one timer however many they are', async () => {
+  test('are not reported for tasks that end sooner, and need one timer however many tasks there are', async () => {
     const { clock, timers, starts, told, begin } = watched();
     for (let index = 0; index < 1_000; index += 1) {
       begin(`short-${index}`);

@@ -27,8 +27,8 @@ function held(bounds: { maxMessages: number; maxTextLength: number }) {
   return { clock, delayed, due, hold };
 }
 
-describe('messages that wait for their eta', () => {
-  test('come when they are due', async () => {
+describe('messages that wait in a worker for their eta', () => {
+  test('are run when they are due', async () => {
     const { clock, due, hold, delayed } = held({ maxMessages: 9, maxTextLength: 99 });
     for (const [id, ms] of [
       ['b', 200],
@@ -45,7 +45,7 @@ describe('messages that wait for their eta', () => {
     expect(delayed.held).toEqual([]);
   });
 
-  test('are held as far as there is room, those that are due first', () => {
+  test("are held up to the worker's limit, preferring those that are due first", () => {
     const { hold, delayed } = held({ maxMessages: 2, maxTextLength: 99 });
     expect([hold('late', 300), hold('later', 400)]).toEqual([[], []]);
     expect(hold('latest', 500)).toEqual(['latest']);
@@ -57,7 +57,7 @@ describe('messages that wait for their eta', () => {
     expect(hold('late3', 900)).toEqual([]);
   });
 
-  test('take room by their length, but one always has it', () => {
+  test('count against the limit by their size, but a single message is always held', () => {
     const { hold, delayed } = held({ maxMessages: 9, maxTextLength: 10 });
     expect(hold('huge', 300, 'x'.repeat(50))).toEqual([]);
     expect(hold('small', 100, 'xx')).toEqual(['huge']);
@@ -66,7 +66,7 @@ describe('messages that wait for their eta', () => {
     expect(delayed.held.map(({ id }) => id)).toEqual(['small', 'small2']);
   });
 
-  test('without room stay in their queue, and hold up nothing that lies behind them', async () => {
+  test('stay in their queue beyond the limit, and do not block the messages behind them', async () => {
     const [broker, results] = [new MemoryBroker(), new MemoryResultStore()];
     const ran: string[] = [];
     const tasks = registryOf([{ name: 'tasks', exports: { note: (id: string) => void ran.push(id) } }]);
@@ -205,7 +205,7 @@ describe('messages that wait for their eta', () => {
     await worker.drain(1_000);
   });
 
-  test('are looked through a few at a time where they are large', async () => {
+  test('are scanned a few at a time if they are large', async () => {
     const [broker, results] = [new MemoryBroker(), new MemoryResultStore()];
     const claimed: number[] = [];
     class Counted extends MemoryConsumer {

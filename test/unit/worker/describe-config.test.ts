@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { parseConfig } from '#worker/config.ts';
 import { workerInfoOf } from '#worker/describe-config.ts';
 
-test('a worker on RabbitMQ shows it as its broker, without the password', () => {
+test("a worker on RabbitMQ shows the broker's URL in its configuration, without the password", () => {
   const urls = { ARPEGGIO_BROKER_URL: 'amqp://shop:secret@rabbit/orders', ARPEGGIO_RESULTS_URL: 'redis://redis/1' };
   const info = workerInfoOf(parseConfig({ ...urls, ARPEGGIO_QUEUES: 'celery' }));
   expect(info).toMatchObject({

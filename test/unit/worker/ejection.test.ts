@@ -26,7 +26,7 @@ test.each<[HealthVerdict, string[]]>([
   ['Skip:score', ['score']],
   ['Wait', ['score', 'mail']],
   ['Restart', ['score', 'mail']],
-])('a worker with the verdict %s skips the arriving calls of %j', async (verdict, skipped) => {
+])('a worker with the ejection verdict %s skips the arriving calls of %j', async (verdict, skipped) => {
   const { ejection } = ejectionWith(verdict);
   await ejection.start();
   expect(['score', 'mail'].filter((task) => ejection.skips(task))).toEqual(skipped);
@@ -37,10 +37,13 @@ test.each<[HealthVerdict, HealthVerdict, number]>([
   ['Skip:score', 'Wait', 1],
   ['Wait', 'Wait', 1],
   ['Wait', 'Skip:score', 1],
-])('after %s, the verdict %s requeues the held calls %i times', async (first, second, times) => {
-  const { ejection, requeue } = ejectionWith(first, second);
-  await ejection.start();
-  requeue.mockClear();
-  await ejection.start();
-  expect(requeue).toHaveBeenCalledTimes(times);
-});
+])(
+  'when the ejection verdict changes from %s to %s, a worker requeues its held calls %i times',
+  async (first, second, times) => {
+    const { ejection, requeue } = ejectionWith(first, second);
+    await ejection.start();
+    requeue.mockClear();
+    await ejection.start();
+    expect(requeue).toHaveBeenCalledTimes(times);
+  },
+);

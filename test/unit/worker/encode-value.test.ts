@@ -12,7 +12,7 @@ class Point {
 
 const png = [137, 80, 78, 71];
 
-describe('what a task returns leaves it', () => {
+describe('the return value of a task', () => {
   test.each<{ what: string; value: unknown; text: string }>([
     { what: 'bytes', value: Uint8Array.from(png), text: '{"__type__":"base64","__value__":"iVBORw=="}' },
     { what: 'a Buffer', value: Buffer.from(png), text: '{"__type__":"base64","__value__":"iVBORw=="}' },
@@ -23,18 +23,18 @@ describe('what a task returns leaves it', () => {
       value: new DataView(Uint8Array.of(97, 98).buffer, 1),
       text: '{"__type__":"bytes","__value__":"b"}',
     },
-    { what: 'numbers in an array of their own', value: Float32Array.of(0.5, 2), text: '[0.5,2]' },
+    { what: 'a typed array', value: Float32Array.of(0.5, 2), text: '[0.5,2]' },
     {
       what: 'a date',
       value: [{ at: new Date('2026-01-02T03:04:05.678Z') }],
       text: '[{"at":{"__type__":"datetime","__value__":"2026-01-02T03:04:05.678000+00:00"}}]',
     },
     {
-      what: 'numbers that JSON has not',
+      what: 'numbers that JSON lacks',
       value: [10 / 0, -10 / 0, { x: Number.NaN }],
       text: '[Infinity,-Infinity,{"x":NaN}]',
     },
-    { what: 'text that looks like them', value: ['1e999', Infinity], text: '["1e999",Infinity]' },
+    { what: 'text that looks like such numbers', value: ['1e999', Infinity], text: '["1e999",Infinity]' },
     { what: 'a long integer', value: { n: 2n ** 70n }, text: '{"n":1180591620717411303424}' },
     { what: 'a Map', value: new Map<unknown, unknown>([['a', new Map([[1, 2]])]]), text: '{"a":{"1":2}}' },
     { what: 'a Set', value: { seen: new Set(['a', 'b']) }, text: '{"seen":["a","b"]}' },
@@ -42,7 +42,7 @@ describe('what a task returns leaves it', () => {
     { what: 'nothing in a list', value: [undefined, 1], text: '[null,1]' },
     { what: 'nothing in an object', value: { a: undefined, b: 1 }, text: '{"b":1}' },
     { what: 'the data of an object of a class', value: new Point(), text: '{"x":1}' },
-    { what: 'what says itself how it is written', value: new URL('http://a.b/'), text: '"http://a.b/"' },
+    { what: 'an object with its own JSON encoding', value: new URL('http://a.b/'), text: '"http://a.b/"' },
     {
       what: 'an error, as Promise.allSettled has it',
       value: { status: 'rejected', reason: Object.assign(new TypeError('no'), { code: 'E1' }) },
@@ -53,7 +53,7 @@ describe('what a task returns leaves it', () => {
       value: JSON.parse('{"__proto__":1}'),
       text: '{"__proto__":1}',
     },
-  ])('$what', ({ value, text }) => {
+  ])('is encoded if it is $what', ({ value, text }) => {
     expect(encodeValue(value)).toBe(text);
   });
 
@@ -67,7 +67,7 @@ describe('what a task returns leaves it', () => {
     },
     { what: 'a response', value: new Response('x'), why: 'the value is a Response' },
     { what: 'an iterator', value: { keys: new Map().keys() }, why: '"keys" is a Map Iterator' },
-    { what: 'a date that is none', value: { at: new Date('soon') }, why: '"at" is an invalid date' },
+    { what: 'an invalid date', value: { at: new Date('soon') }, why: '"at" is an invalid date' },
     {
       what: 'a date that Python cannot read',
       value: new Date('+010000-01-01T00:00:00Z'),
@@ -75,7 +75,7 @@ describe('what a task returns leaves it', () => {
     },
     { what: 'a Map by objects', value: new Map([[{}, 1]]), why: 'keys are objects' },
     {
-      what: 'what is within itself',
+      what: 'a value that contains itself',
       value: circle,
       why: "the value has a circular reference: property 'back' closes the circle",
     },
@@ -84,12 +84,12 @@ describe('what a task returns leaves it', () => {
       value: ((map) => map.set('a', map))(new Map<string, unknown>()),
       why: 'a circular reference',
     },
-  ])('or fails by name: $what', ({ value, why }) => {
+  ])('is refused with an error that names it if it is $what', ({ value, why }) => {
     expect(() => encodeValue(value)).toThrow(EncodeError);
     expect(() => encodeValue(value)).toThrow(why);
   });
 
-  test('and arrives at the next as it was', () => {
+  test('arrives unchanged at the next task', () => {
     const value = { image: Uint8Array.from(png), at: new Date(1_767_323_045_678), sizes: [Infinity, 0.5] };
     expect(decodeValue(encodeValue(value))).toEqual(value);
   });

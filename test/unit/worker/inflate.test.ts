@@ -24,14 +24,14 @@ describe('a compressed message', () => {
     { type: 'application/x-gzip', compress: gzipSync, how: 'as others do' },
     { type: 'application/x-brotli', compress: brotliCompressSync, how: 'brotli' },
     { type: 'application/zstd', compress: zstdCompressSync, how: 'zstd' },
-  ])('is read: $how', ({ type, compress }) => {
+  ])('is decompressed: $how', ({ type, compress }) => {
     expect(decodeMessage(compressed(type, compress))).toMatchObject({ ok: true, value: { argsText: '["ü", 1.0]' } });
   });
 
   test.each([
-    { why: 'that says bzip2 and is something else', text: compressed('application/x-bz2', gzipSync) },
-    { why: 'that says lzma and is something else', text: compressed('application/x-lzma', gzipSync) },
-    { why: 'in a way that Celery has not', text: compressed('application/x-lz4', gzipSync) },
+    { why: 'if it is labelled bzip2 and is something else', text: compressed('application/x-bz2', gzipSync) },
+    { why: 'if it is labelled lzma and is something else', text: compressed('application/x-lzma', gzipSync) },
+    { why: 'if Celery does not have its compression', text: compressed('application/x-lz4', gzipSync) },
     { why: 'that is broken', text: compressed('application/x-gzip', (bytes) => bytes) },
     {
       why: 'that would fill the memory',
@@ -55,9 +55,9 @@ describe('a message that is not compressed', () => {
   });
 
   test.each([
-    { why: 'that is no longer than may be', text: long(64) },
-    { why: 'that belongs to a workflow, whatever its length', text: long(70, ',"arpeggio_key":"u/1/0"') },
-    { why: 'that Celery put back in its own hand', text: long(70, ', "arpeggio_key": "u/1/0"') },
+    { why: 'if it is within the size limit', text: long(64) },
+    { why: 'if it belongs to a workflow, whatever its length', text: long(70, ',"arpeggio_key":"u/1/0"') },
+    { why: 'if Celery itself has republished it', text: long(70, ', "arpeggio_key": "u/1/0"') },
   ])('is read $why', ({ text }) => {
     // It is no array; but somebody looked.
     expect(decodeMessage(text)).toMatchObject({ ok: false, error: { code: 'MalformedBody' } });

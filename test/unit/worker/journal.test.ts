@@ -6,7 +6,7 @@ import { journalEnd, journalLine, openJournal, readJournal } from '#worker/logs/
 
 const attempt = (id: string) => ({ id, task: 'talk', retries: 0, beganAtMs: 1 });
 
-test('a journal that has gone round has the last lines of unfinished attempts, whole and in order', () => {
+test('a log journal that has wrapped around has the last lines of unfinished attempts, whole and in order', () => {
   const folder = mkdtempSync(join(tmpdir(), 'arpeggio-journal-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const path = join(folder, 'journal');

@@ -61,7 +61,7 @@ async function keptOf(values: ValueStore, run: string): Promise<JsonText> {
 }
 
 describe('a large argument', () => {
-  test('is put in its place, and the message still names its task', async () => {
+  test('replaces its reference, and the message still names its task', async () => {
     const values = new MemoryValueStore();
     const message = messageOf('run', await keptOf(values, 'run'));
     expect(message.task).toBe('add');
@@ -76,7 +76,7 @@ describe('a large argument', () => {
         [...objects.keys()].forEach((path) => objects.set(path, Buffer.from(large.replace('x', 'y')))),
       says: /was changed there/,
     },
-  ])('that $why fails the task by name, after a few tries', async ({ change, says }) => {
+  ])('that $why fails the task with a specific error, after a few tries', async ({ change, says }) => {
     const objects = new Map<string, Buffer>();
     const values = new MemoryValueStore(objects);
     const message = messageOf('run', await keptOf(values, 'run'));
@@ -88,7 +88,7 @@ describe('a large argument', () => {
     expect(pausesMs).toHaveLength(2);
   });
 
-  test('of another run is not read, nor one in another store', async () => {
+  test('is not read if it belongs to another run or is in another store', async () => {
     const values = new MemoryValueStore();
     const ofOther = messageOf('run', await keptOf(values, 'other'));
     expect(JSON.stringify(await run(worker(values).given, ofOther))).toMatch(/can read values only from memory:.*run/);
@@ -114,8 +114,8 @@ describe('a large result', () => {
   }
 
   test.each([
-    { why: 'waits for a store that is away', times: 8, isRefusal: false, want: 'Succeeded' },
-    { why: 'fails its task when the store stays away', times: 99, isRefusal: false, want: 'Failed' },
+    { why: 'waits for a store that is unavailable', times: 8, isRefusal: false, want: 'Succeeded' },
+    { why: 'fails its task when the store stays unavailable', times: 99, isRefusal: false, want: 'Failed' },
     { why: 'fails its task soon when the store refuses it', times: 3, isRefusal: true, want: 'Failed' },
   ])('$why', async ({ times, isRefusal, want }) => {
     const { given, pausesMs } = worker(failing(times, isRefusal));
@@ -134,7 +134,7 @@ describe('a large result', () => {
     expect(pausesMs).toEqual([250, 1_000, 4_000]);
   });
 
-  test('stays where it is if it is not larger than the queue says, or if there is no store', async () => {
+  test("stays inline if it is within the queue's threshold, or if there is no store", async () => {
     const small = { kind: 'Succeeded', resultText: `"${'x'.repeat(1_022)}"` as JsonText } as const;
     expect(await worker(new MemoryValueStore()).given.store(messageOf('run'), small)).toBe(small);
     const result = { kind: 'Succeeded', resultText: large } as const;
@@ -142,7 +142,7 @@ describe('a large result', () => {
   });
 });
 
-describe('a task that has to read its values', () => {
+describe('a task that has to read large values', () => {
   /** Begins a task with a time limit of 30 s. The store answers when the test says so. */
   async function begin(headers: ReadonlyMap<string, JsonText> = new Map(), { hasStore = true } = {}) {
     const store = new MemoryValueStore();
@@ -172,7 +172,7 @@ describe('a task that has to read its values', () => {
     return { runs, events, end: () => (gate.resolve(undefined), ended) };
   }
 
-  test('has its whole time limit after that', async () => {
+  test('has its whole time limit after it has read them', async () => {
     const { events, end } = await begin();
     expect(await end()).toMatchObject({ kind: 'Succeeded' });
     expect(events).toEqual(['asked', 'timer 30000', 'called']);
@@ -192,7 +192,7 @@ describe('a task that has to read its values', () => {
   });
 });
 
-test('the time spent waiting for a silent store counts towards the five minutes', async () => {
+test('the time spent waiting for an unresponsive store of large values counts towards the five-minute limit', async () => {
   let spentMs = 0;
   const put = (): Promise<void> => {
     spentMs += 30_000;

@@ -35,7 +35,7 @@ const raised = {
 };
 
 describe('the log of a worker', () => {
-  test('tells of a failed task what failed where, and no word of what it was given', () => {
+  test('shows what failed and where for a failed task, and none of its arguments', () => {
     const [line] = told({ kind: 'Failed', ...raised });
     expect(line).toEqual({
       level: 'error',
@@ -49,7 +49,7 @@ describe('the log of a worker', () => {
     expect(JSON.stringify(line)).not.toContain('secret');
   });
 
-  test('tells of a task that has run the places of its own code, and none of the worker', async () => {
+  test("shows the stack frames of a task's own code, and none of the worker's", async () => {
     const fails = (): never => {
       throw new RangeError('secret');
     };
@@ -59,7 +59,7 @@ describe('the log of a worker', () => {
     expect(told(outcome)).toMatchObject([{ at: [expect.stringMatching(/^(?:Object\.)?fails .*log-failure\.test/)] }]);
   });
 
-  test.each(['NaN', '{"a":1}'])('is not kept from telling by a header that is no key: %s', (key) => {
+  test.each(['NaN', '{"a":1}'])('still reports a failure if a header is not a valid key: %s', (key) => {
     const [line] = told({ kind: 'Failed', ...raised }, key);
     expect(line).toMatchObject({ task: 'load', taskId: 'i' });
     expect(line).not.toHaveProperty('key');
@@ -68,11 +68,11 @@ describe('the log of a worker', () => {
   test.each([
     { kind: 'Ignored', text: 'a task raised Ignore, so no result is stored' },
     { kind: 'Requeued', text: 'a task raised Reject or got no thread, so its message was requeued' },
-  ] as const)('tells of a task that was $kind, which nobody else does', ({ kind, text }) => {
+  ] as const)('reports a task that was $kind, which is recorded nowhere else', ({ kind, text }) => {
     expect(told({ kind })).toEqual([{ level: 'info', task: 'load', taskId: 'i', key: 'uid/3/0', text }]);
   });
 
-  test('takes no line of a message for a place', () => {
+  test('does not mistake a line of an error message for a stack frame', () => {
     const traceback = 'ValueError: not\n    at secret\n    at parse (file:///app/tasks/rows.ts:7:1)';
     expect(told({ kind: 'Failed', ...raised, traceback })).toMatchObject([
       { at: ['parse (file:///app/tasks/rows.ts:7:1)'] },
@@ -102,14 +102,14 @@ describe('the log of a worker', () => {
       outcome: { kind: 'Poisonous', deaths: 3 },
       says: 'a task will not run again in this queue: 3 workers died while running only this task',
     },
-  ])('tells of $outcome.kind', ({ outcome, says }) => {
+  ])('reports the outcome $outcome.kind', ({ outcome, says }) => {
     expect(told(outcome)).toMatchObject([{ task: 'load', taskId: 'i', text: says }]);
   });
 
   test.each<Outcome>([
     { kind: 'Succeeded', resultText: '1' as JsonText },
     { kind: 'Revoked', reason: 'revoked' },
-  ])('says nothing of $kind', (outcome) => {
+  ])('does not report the outcome $kind', (outcome) => {
     expect(told(outcome)).toEqual([]);
   });
 });

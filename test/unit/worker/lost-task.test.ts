@@ -41,13 +41,13 @@ async function withStubbornTask() {
   return { worker, tags: await broker.heldTags() };
 }
 
-test('a worker that is asked to go does not stay for a task that runs elsewhere by now', async () => {
+test('a draining worker does not wait for a task that already runs on another worker', async () => {
   const { worker, tags } = await withStubbornTask();
   worker.lose(tags);
   expect(await worker.drain(3_600_000)).toBe(true);
 });
 
-test('nor for one of which it hears so while it drains', async () => {
+test('a draining worker stops waiting for a task when it learns that the task runs elsewhere', async () => {
   const { worker, tags } = await withStubbornTask();
   const drained = worker.drain(3_600_000);
   await expect.poll(() => worker.runs.running.length).toBe(1);
@@ -55,7 +55,7 @@ test('nor for one of which it hears so while it drains', async () => {
   expect(await drained).toBe(true);
 });
 
-test('what is its own has all the time to drain', async () => {
+test('a draining worker waits the whole drain timeout for a task that is still its own', async () => {
   const { worker } = await withStubbornTask();
   expect(await worker.drain(60_000)).toBe(false);
 });

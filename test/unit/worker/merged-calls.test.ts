@@ -50,7 +50,7 @@ async function reportOf(...given: Parameters<typeof survivor>): Promise<string |
   return ends[0] && `${ends[0].isUnshared === true ? 'Unshared ' : ''}${ends[0].outcome?.() ?? 'Gone'}`;
 }
 
-describe('a survivor', () => {
+describe('the primary call of deduplicated calls', () => {
   const retried = { kind: 'Retried', afterSeconds: 1, isBare: false, ...boom } as const;
 
   test.each<[string, EndOutcome]>([
@@ -59,7 +59,7 @@ describe('a survivor', () => {
     ['TimeLimitExceeded', { kind: 'TimedOut', hardSeconds: 1 }],
     ['WorkerLostError', { kind: 'Lost', message: 'gone' }],
     ['PoisonMessage', { kind: 'Poisonous', deaths: 3, isTriedElsewhere: false }],
-  ])('shares its failure %s, which makes no second dead letter', async (type, outcome) => {
+  ])('shares its failure %s with its duplicates, which creates no second dead letter', async (type, outcome) => {
     const merged = received('second', { [mergedHeader]: await reportOf(outcome) });
     const { ended, deadLetter } = settle(merged.message, merged.outcome as EndOutcome, context);
     const { resultText, traceback } = survivor(outcome).ended!;
@@ -71,7 +71,7 @@ describe('a survivor', () => {
     ['is terminated', { kind: 'Revoked', reason: 'terminated' }],
     ['is unknown', { kind: 'NotRegistered' }],
     ['has lost its arguments', { ...boom, kind: 'Failed', exception: celeryException('ValueUnavailable') }],
-  ])('leaves no outcome if it %s', async (_name, outcome) => {
+  ])('shares no outcome if it %s', async (_name, outcome) => {
     expect(await reportOf(outcome)).toBe('Gone');
   });
 
@@ -79,7 +79,7 @@ describe('a survivor', () => {
     ['that task is being retried on other workers', { kind: 'Poisonous', deaths: 1, isTriedElsewhere: true }],
     ['the result was not stored', { ...boom, kind: 'Failed', exception: celeryException('ValueNotStored') }],
     ['the result is larger than 8 MiB', { kind: 'Succeeded', resultText: json('x'.repeat(MAX_MERGED_RESULT_BYTES)) }],
-  ])('leaves a failure for older calls in place of the outcome if %s', async (reason, outcome) => {
+  ])('gives its duplicates a failure instead of its outcome if %s', async (reason, outcome) => {
     const [, text] = (await reportOf(outcome))?.split('Unshared ') ?? [];
     const messageText: unknown = expect.stringContaining(`the task first, whose outcome cannot be shared: ${reason}.`);
     expect(received('second', { [mergedHeader]: text }).outcome).toMatchObject({ exception: { messageText } });
@@ -115,7 +115,7 @@ describe('a survivor', () => {
   });
 });
 
-describe('a merged call', () => {
+describe('a duplicate call', () => {
   const stepOf = (run: string, more: object) => ({ [keyHeader]: `${run}/step`, ...more });
   const tensors = [{ dtype: 'I16' as const, shape: [2], data: new Uint8Array([1, 0, 2, 0]) }];
   const content = encodeBinaryValue({ valueText: json({ $tensor: '0' }), key: '$tensor', tensors });
@@ -149,13 +149,19 @@ describe('a merged call', () => {
     expect(outcome).toEqual({ kind: 'Succeeded', resultText: '[9007199254740993, NaN, 1.0]' });
   });
 
-  test.each(['{"into": "first", "status": "SUCCESS", "encoded": {}}', 'no JSON'])('fails with %s', (report) => {
-    const { outcome } = received('second', { [mergedHeader]: report });
-    expect(outcome).toMatchObject({ kind: 'Failed', exception: { type: 'OutcomeNotShared', bases: ['EncodeError'] } });
-  });
+  test.each(['{"into": "first", "status": "SUCCESS", "encoded": {}}', 'no JSON'])(
+    'fails if the shared outcome is the invalid text %s',
+    (report) => {
+      const { outcome } = received('second', { [mergedHeader]: report });
+      expect(outcome).toMatchObject({
+        kind: 'Failed',
+        exception: { type: 'OutcomeNotShared', bases: ['EncodeError'] },
+      });
+    },
+  );
 });
 
-test('keys take turns while they wait for the rate limit of their task', () => {
+test('keys are served round-robin while they wait for the rate limit of their task', () => {
   const delayed = new DelayBuffer(delayedLimits, new ManualClock());
   const hold = (ids: string): void => {
     for (const id of ids.split(' ')) {

@@ -12,7 +12,7 @@ function got(call: TaskFunction, args: readonly unknown[], named: Readonly<Recor
 
 const add = (x: number, y: number): number => x + y;
 
-describe('named arguments come to the parameters of their names', () => {
+describe('keyword arguments are bound to the parameters of the same names', () => {
   const methods = {
     async scale(image: string, by = 2) {
       return Promise.resolve([image, by]);
@@ -41,12 +41,12 @@ describe('named arguments come to the parameters of their names', () => {
       expected: [undefined, undefined, 1],
     },
     { call: (first: number, ...others: number[]) => [first, others], named: { first: 1 }, expected: [1] },
-  ])('$call: $named', ({ call, args = [], named, expected }) => {
+  ])('when $call is called with $named', ({ call, args = [], named, expected }) => {
     expect(got(call, args, named)).toEqual(expected);
   });
 });
 
-describe('those that are no parameters come as one object where the function takes options', () => {
+describe('keyword arguments that match no parameter are passed as one options object', () => {
   const named = { epochs: 5 };
   test.each<{
     why: string;
@@ -56,46 +56,55 @@ describe('those that are no parameters come as one object where the function tak
     expected: unknown[];
   }>([
     {
-      why: 'taken apart',
+      why: 'to a destructured parameter',
       call: (data: number[], { epochs = 300 } = {}) => [data, epochs],
       args: [[1]],
       expected: [[1], named],
     },
-    { why: 'taken apart, alone', call: ({ epochs }: typeof named) => epochs, expected: [named] },
     {
-      why: 'with the others by name',
+      why: 'to a destructured parameter that is the only one',
+      call: ({ epochs }: typeof named) => epochs,
+      expected: [named],
+    },
+    {
+      why: 'while the other arguments are bound by name',
       call: (data: number[], { epochs = 300 } = {}) => [data, epochs],
       named: { data: [1], epochs: 5 },
       expected: [[1], named],
     },
     {
-      why: 'the first of two',
+      why: 'to the first of two options parameters',
       call: ({ epochs }: typeof named, { lr } = { lr: 1 }) => [epochs, lr],
       expected: [named],
     },
     {
-      why: 'the last, whatever is left out before',
+      why: 'to the last parameter, whichever earlier ones are omitted',
       call: (data: number[], seed = 1, { epochs = 300 } = {}) => [data, seed, epochs],
       args: [[1]],
       expected: [[1], undefined, named],
     },
     {
-      why: 'a plain name that is left',
+      why: 'to a remaining plain parameter',
       call: (data: number[], options: object) => [data, options],
       args: [[1]],
       expected: [[1], named],
     },
     {
-      why: 'a plain name before what may be left out',
+      why: 'to a plain parameter before optional ones',
       call: (options: object, log = console) => [options, log],
       expected: [named],
     },
-    { why: 'behind all, where it has all that it takes', call: add, args: [1, 2], expected: [1, 2, named] },
-    { why: 'unnoticed by what takes nothing', call: () => 1, args: [1], expected: [1, named] },
-    { why: 'a rest', call: (...args: unknown[]) => args, args: [1, 2], expected: [1, 2, named] },
-    { why: 'behind all, of what shows no parameters', call: add.bind(undefined), args: [1], expected: [1, named] },
+    { why: 'after all arguments if every parameter has a value', call: add, args: [1, 2], expected: [1, 2, named] },
+    { why: 'without effect on a function that takes nothing', call: () => 1, args: [1], expected: [1, named] },
+    { why: 'to a rest parameter', call: (...args: unknown[]) => args, args: [1, 2], expected: [1, 2, named] },
     {
-      why: 'and of what a compiler has wrapped',
+      why: 'after all arguments if the parameters cannot be read',
+      call: add.bind(undefined),
+      args: [1],
+      expected: [1, named],
+    },
+    {
+      why: 'after all arguments if a compiler has wrapped the function',
       call: eval('(function (_x) { return add.apply(this, arguments); })') as TaskFunction,
       expected: [named],
     },
@@ -104,19 +113,19 @@ describe('those that are no parameters come as one object where the function tak
   });
 });
 
-describe('what has no place is refused', () => {
+describe('keyword arguments that cannot be bound throw a TypeError', () => {
   test.each<{ call: TaskFunction; args?: unknown[]; named: Record<string, unknown>; why: string }>([
     { call: add, named: { x: 1, z: 2 }, why: 'no parameter is called z; the parameters are x, y' },
     { call: add, named: { a: 1, b: 2 }, why: 'no parameter is called a or b; the parameters are x, y' },
     { call: add, args: [1], named: { x: 3 }, why: 'the argument x is given twice: by position and by name' },
     { call: (x: number, times = 2) => x * times, args: [1], named: { by: 3 }, why: 'no parameter is called by' },
-  ])('$call: $args $named', ({ call, args = [], named, why }) => {
+  ])('when $call is called with $args and $named', ({ call, args = [], named, why }) => {
     expect(() => got(call, args, named)).toThrow(TypeError);
     expect(() => got(call, args, named)).toThrow(why);
   });
 });
 
-test('task({ parameters }) names them where the function does not', () => {
+test('task({ parameters }) gives the parameter names that the function does not show', () => {
   const wrapped = (...args: number[]) => args;
   const parameters = parametersOf(wrapped, { parameters: ['x', 'y'], bind: true })!;
   expect(bindArguments(['context'], { y: 2, x: 1 }, parameters)).toEqual(['context', 1, 2]);

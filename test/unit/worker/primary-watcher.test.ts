@@ -12,7 +12,7 @@ const message = { id: 'one', headers: new Map([[uniqueHeader, '"abc q"' as JsonT
 test.each([
   ['ends within a second', { mayRunAgain: false }, 0],
   ['waits for its retry', { mayRunAgain: true }, 1],
-])('a task that %s (%j) is polled %i times in the next second', async (_name, end, polls) => {
+])('a primary call that %s (%j) is polled %i times in the next second', async (_name, end, polls) => {
   const [clock, pollPrimary] = [new ManualClock(), vi.fn<() => unknown>(() => Promise.resolve({ status: 'Away' }))];
   let nowMs = 0;
   const ports = { primaries: { pollPrimary }, nowMs: () => nowMs, after: clock.after.bind(clock) };
@@ -32,10 +32,10 @@ const stored = (status: string, result: unknown = null, more = {}): string =>
 test.each([
   ['progress', stored('PROGRESS', 4), undefined, [['PROGRESS', 4]]],
   ['only the name of a long state', stored('PROGRESS', 'x'.repeat(40_000)), undefined, [['PROGRESS', null]]],
-  ["no copy of an earlier survivor's state", stored('P', 4, { merged_into: 'old' }), undefined, [['PENDING', null]]],
+  ["no copy of an earlier primary's state", stored('P', 4, { merged_into: 'old' }), undefined, [['PENDING', null]]],
   ['no final state', stored('SUCCESS', 4), undefined, []],
   ['nothing after it was revoked', stored('PROGRESS', 4), stored('REVOKED'), []],
-])('a merged call gets %s', (_name, survivor, text, expected) => {
+])('a duplicate call gets from its primary %s', (_name, survivor, text, expected) => {
   const copies = stateCopiesOf({ id: 'one', text: survivor }, [{ id: 'two', text, isRevoked: false }], 0);
   expect(copies.map((copy) => Object.values(JSON.parse(copy.text) as Record<string, unknown>).slice(0, 2))).toEqual(
     expected,

@@ -8,7 +8,7 @@ function linesOf(lines: QuickCallBatcher, tasks: string): readonly string[] {
   return lines.split(calls).map((line) => line.map(({ call }) => call.request.task).join(''));
 }
 
-test('only calls that are known to be quick share a line, and only for about a millisecond', () => {
+test('only calls that are known to be quick are batched for one thread, and only up to about a millisecond', () => {
   const lines = new QuickCallBatcher();
   lines.recordDuration('q', 0.3);
   lines.recordDuration('s', 20);
@@ -23,7 +23,7 @@ test('one slow call among quick ones does not give each call a thread', () => {
   expect(linesOf(lines, 'qqqq')).toEqual(['qqqq']);
 });
 
-test('a task that keeps holding up lines runs alone until it is quick again', () => {
+test('a task that keeps delaying batches runs alone until it is quick again', () => {
   const lines = new QuickCallBatcher();
   for (let n = 0; n < 20; n += 1) lines.recordDuration('q', 0.01);
   for (let n = 0; n < 3; n += 1) lines.recordStall('q');
@@ -32,7 +32,7 @@ test('a task that keeps holding up lines runs alone until it is quick again', ()
   expect(linesOf(lines, 'qq')).toEqual(['qq']);
 });
 
-test('a call of a line belongs to its thread or is taken back, never both', () => {
+test('a batched call either runs in its thread or is taken back, never both', () => {
   const main = new BatchGate();
   const thread = new BatchGate(main.memory);
   main.open(2);

@@ -90,7 +90,7 @@ test.each([
 });
 
 describe('a task with a rate limit', () => {
-  test('begins in turn, and other tasks pass it by', async () => {
+  test('starts when the limit allows, and does not delay other tasks', async () => {
     const pool = new Pool();
     const worker = pool.work('a', 1);
     await pool.send('limited', 4);
@@ -105,7 +105,7 @@ describe('a task with a rate limit', () => {
     expect(pool.began.slice(6)).toEqual(['a limited0 60', 'a limited1 70']);
   });
 
-  test('shows in inspect: the limit, and what waits for it', async () => {
+  test('appears in inspect with its limit and its waiting calls', async () => {
     const pool = new Pool();
     const worker = pool.work('a');
     await pool.send('limited', 3);
@@ -119,7 +119,7 @@ describe('a task with a rate limit', () => {
     ]);
   });
 
-  test('counts from its eta on', async () => {
+  test('counts against the limit from its eta on', async () => {
     const pool = new Pool();
     pool.work('a');
     await pool.send('limited', 2, 100);
@@ -127,7 +127,7 @@ describe('a task with a rate limit', () => {
     expect(pool.began).toEqual(['a limited0 100', 'a limited1 110']);
   });
 
-  test('is handed back when its worker leaves, and is shared with workers that come later', async () => {
+  test('is requeued when its worker stops, and is shared with workers that start later', async () => {
     const pool = new Pool();
     const first = pool.work('a');
     await pool.send('limited', 9);
@@ -143,7 +143,7 @@ describe('a task with a rate limit', () => {
     expect(pool.began).toHaveLength(9);
   });
 
-  test('waits for room when its turn comes, or goes to a worker that has some', async () => {
+  test('waits for a free slot when the limit allows it to start, or goes to a worker that has one', async () => {
     const pool = new Pool();
     pool.work('a', 1);
     await pool.send('limited', 3);
@@ -154,7 +154,7 @@ describe('a task with a rate limit', () => {
     expect(pool.began.slice(2)).toEqual(['a limited1 25', 'a limited2 35']);
   });
 
-  test('follows a new limit, for what waits already too', async () => {
+  test('follows a changed limit, also for calls that already wait', async () => {
     const pool = new Pool();
     const worker = pool.work('a', 9);
     await pool.send('limited', 6);
@@ -178,7 +178,7 @@ describe('a task with a rate limit', () => {
   });
 });
 
-test('a task whose eta comes while all capacity is in use waits for room', async () => {
+test('a task whose eta comes while all slots are in use waits for a free slot', async () => {
   const pool = new Pool();
   pool.work('a', 1);
   await pool.send('free', 2, 10);

@@ -15,7 +15,7 @@ function called(registry: Registry, name: string, ...args: readonly unknown[]): 
 }
 
 describe('the tasks of a worker', () => {
-  test('are what its modules export as functions, by name', () => {
+  test('are the functions that its modules export, by name', () => {
     class NotATask {
       readonly limit = 3;
     }
@@ -27,13 +27,13 @@ describe('the tasks of a worker', () => {
     ]);
   });
 
-  test('the same function may be exported twice, two functions of one name may not', () => {
+  test('may export the same function twice, but not two functions under one name', () => {
     expect(registryFor({ add }, { add }).size).toBe(1);
     expect(() => registryFor({ add }, { add: () => 0 })).toThrow(DuplicateTask);
   });
 });
 
-describe('one function may have several names', () => {
+describe('one function may be registered under several task names', () => {
   test('each with options of its own', () => {
     const resize = (path: string): string => `small ${path}`;
     const registry = registryFor(
@@ -57,7 +57,7 @@ describe('one function may have several names', () => {
     expect(called(registryFor({ resize }, { resize: () => 'other' }), 'resize')).toBe('other');
   });
 
-  test('and what comes back is called as the function is', () => {
+  test('and task() returns a function with the same behaviour and properties', () => {
     function twice(x: number): number {
       return 2 * x;
     }
@@ -67,7 +67,7 @@ describe('one function may have several names', () => {
   });
 });
 
-describe('a module that exports one thing as a whole', () => {
+describe('a task module with a single default export', () => {
   const whole = {
     add,
     total(list: readonly number[]): number {
@@ -77,16 +77,19 @@ describe('a module that exports one thing as a whole', () => {
 
   test.each([
     { why: 'module.exports = { … } in CommonJS', exports: { default: whole, 'module.exports': whole } },
-    { why: 'of which Node found the names', exports: { default: whole, 'module.exports': whole, ...whole } },
+    {
+      why: 'CommonJS whose export names Node detected',
+      exports: { default: whole, 'module.exports': whole, ...whole },
+    },
     { why: 'export default { … }', exports: { default: whole } },
     { why: 'the same, made CommonJS by TypeScript', exports: { default: { __esModule: true, default: whole } } },
-  ])('has the functions within: $why', ({ exports }) => {
+  ])('provides the functions inside that export as tasks: $why', ({ exports }) => {
     const registry = registryFor(exports);
     expect([...registry.keys()].sort()).toEqual(['add', 'total']);
     expect(called(registry, 'total', [1, 2, 3])).toBe(6);
   });
 
-  test('is a task by its own name when it is a function', () => {
+  test("provides a task under the function's own name if that export is a function", () => {
     expect([...registryFor({ default: add, 'module.exports': add }).keys()]).toEqual(['add', 'default']);
     expect([
       ...registryFor({
@@ -98,7 +101,7 @@ describe('a module that exports one thing as a whole', () => {
     ]).toEqual(['default']);
   });
 
-  test('is told to have none when its functions are methods', () => {
+  test('gets a warning that it has no tasks if its functions are methods of a class', () => {
     class Tasks {
       static add = add;
       twice = (x: number): number => 2 * x;
@@ -115,7 +118,7 @@ describe('a module that exports one thing as a whole', () => {
     expect(said({ Boom: class Boom extends Error {}, limit: 3 })).toEqual([]);
   });
 
-  test('gives way to what is exported by name', () => {
+  test('gives precedence to its named exports', () => {
     expect(called(registryFor({ default: { add: () => 0 } }, { add }), 'add', 1, 2)).toBe(3);
   });
 });

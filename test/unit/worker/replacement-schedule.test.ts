@@ -35,7 +35,7 @@ function secondsServed(): number {
   return seconds;
 }
 
-test('the interval doubles up to ten minutes while errors keep coming, and a quiet minute resets it', () => {
+test('the interval between thread replacements doubles up to ten minutes while errors continue, and a quiet minute resets it', () => {
   expect(Array.from({ length: 13 }, secondsServed)).toEqual([0, 1, 2, 4, 8, 16, 32, 64, 128, 256, 512, 600, 600]);
   const { fail, replace } = loadThread();
   vi.advanceTimersByTime(60_000);
@@ -53,7 +53,7 @@ test('a fault that hits all threads replaces them at once, and counts once', () 
   expect(replacements).toMatchObject([{ count: 1, error: 'Error: connection lost' }]);
 });
 
-test('an error during the load waits for the interval, and a thread that has exited is not replaced', () => {
+test('a thread with an error during its load is replaced only after the interval, and one that has exited is not replaced', () => {
   secondsServed();
   const [watch, replace] = [schedule.watch(), vi.fn(() => true)];
   watch.onError(error);
@@ -83,7 +83,7 @@ test.each([
   expect(replace).toHaveBeenCalledOnce();
 });
 
-test('a slow first load with an error serves before it is replaced', () => {
+test('a thread whose first load was slow and had an error serves tasks before it is replaced', () => {
   const [watch, replace] = [schedule.watch(), vi.fn(() => true)];
   watch.onError(error);
   vi.advanceTimersByTime(20_000);
@@ -93,7 +93,7 @@ test('a slow first load with an error serves before it is replaced', () => {
   expect(replace).toHaveBeenCalledOnce();
 });
 
-test('the lease reports replacements from the second one on, until none has happened for 15 minutes', () => {
+test('the lease reports thread replacements from the second one on, until none has happened for 15 minutes', () => {
   const loads = new LoadTracker();
   let reported: string | undefined;
   loads.reportTo(({ startupError }) => (reported = startupError));

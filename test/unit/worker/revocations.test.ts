@@ -3,7 +3,7 @@ import { Revocations } from '#worker/runtime/intake/revocations.ts';
 
 const HOURS_3 = 3 * 3_600_000;
 
-test('what was revoked is remembered for three hours, from when it was last heard of', () => {
+test('a worker remembers a revoked id for three hours after it was last announced', () => {
   const revocations = new Revocations();
   revocations.add(['a', 'b'], 0);
   revocations.add(['a'], 1_000);
@@ -13,7 +13,7 @@ test('what was revoked is remembered for three hours, from when it was last hear
   expect(revocations.has('a', HOURS_3 + 1_000)).toBe(false);
 });
 
-test('no more than 50,000 are remembered, the last ones', () => {
+test('a worker remembers only the latest 50,000 revoked ids', () => {
   const revocations = new Revocations();
   revocations.add(
     Array.from({ length: 50_010 }, (_each, index) => `t${index}`),

@@ -22,8 +22,8 @@ function consumerThat(taken: Settlement[]) {
   };
 }
 
-describe('what tasks leave behind', () => {
-  test('is settled for all others when the broker refuses a message of one, which is kept as a dead letter', async () => {
+describe("the messages of a worker's other tasks", () => {
+  test('are settled when the broker refuses a message of one task, which is kept as a dead letter', async () => {
     const taken: Settlement[] = [];
     const settler = new Settler({ consumer: consumerThat(taken), log, after: systemClock.after });
     await Promise.all(
@@ -40,7 +40,7 @@ describe('what tasks leave behind', () => {
   test.each([
     { why: 'a full queue', options: { isOfOneQueue: true } },
     { why: 'a missing permission', options: { cause: Object.assign(new Error('NOPERM'), { name: 'ReplyError' }) } },
-  ])('is settled for all others while $why keeps one waiting', async ({ options }) => {
+  ])('are settled while $why blocks one task', async ({ options }) => {
     const taken: Settlement[] = [];
     let isFull = true;
     const settler = new Settler({
@@ -65,7 +65,7 @@ describe('what tasks leave behind', () => {
     expect(taken.at(-1)).toEqual(settlement('waits', 'full'));
   });
 
-  test('is settled for all others while the broker refuses the result of one, which is said once with its key', async () => {
+  test('are settled while the broker refuses the result of one task, which is logged once with its key', async () => {
     const taken: Settlement[] = [];
     const said: object[] = [];
     const waits: (() => void)[] = [];

@@ -57,7 +57,7 @@ async function started(schedule?: WorkerSchedule) {
 }
 
 describe('a worker that starts', () => {
-  test('takes nothing before it hears what is revoked', async () => {
+  test('takes no task before it has learned which ids are revoked', async () => {
     const { worker, consumer, broker } = await started();
     await new Promise((resolve) => setImmediate(resolve));
     expect([consumer.claims, (await broker.waiting(['q'])).get('q')]).toEqual([0, 1]);
@@ -66,20 +66,20 @@ describe('a worker that starts', () => {
     await worker.drain(1_000);
   });
 
-  test('takes tasks although it may not listen', async () => {
+  test('takes tasks although the broker forbids it to subscribe to control commands', async () => {
     const { worker, consumer } = await started();
     consumer.heard.reject(new Error('this user has no permissions to access one of the channels'));
     await expect.poll(() => consumer.claims).toBeGreaterThan(0);
     await worker.drain(1_000);
   });
 
-  test('ends when it is told to before it was heard', async () => {
+  test('drains at once, without taking a task, if it is stopped before its subscription is ready', async () => {
     const { worker, consumer } = await started();
     expect(await worker.drain(1_000)).toBe(true);
     expect(consumer.claims).toBe(0);
   });
 
-  test('begins nothing that reaches it after it was told to end', async () => {
+  test('starts no task that arrives after it was told to stop', async () => {
     const { worker, consumer, broker } = await started();
     const { promise, resolve } = Promise.withResolvers<undefined>();
     consumer.arrival = promise;

@@ -17,7 +17,7 @@ function heldStore() {
   return { begun, writer, endOne: () => ends.shift()?.() };
 }
 
-test('states are stored in order, and one that was not begun gives way to the next', async () => {
+test('task states are stored in order, and a newer state replaces one whose write has not begun', async () => {
   const { begun, writer, endOne } = heldStore();
   const written = ['a', 'b', 'c'].map((text) => writer.write(text));
   expect(begun).toEqual(['a']);
@@ -29,7 +29,7 @@ test('states are stored in order, and one that was not begun gives way to the ne
   await written[2];
 });
 
-test('when it is closed, what is on its way is waited for, and nothing more is stored', async () => {
+test('closing the writer of task states waits for the current write, and stores nothing more', async () => {
   const { begun, writer, endOne } = heldStore();
   void writer.write('a');
   const waiting = writer.write('b');
@@ -43,7 +43,7 @@ test('when it is closed, what is on its way is waited for, and nothing more is s
   expect(begun).toEqual(['a']);
 });
 
-test('a state that is no text, which only JavaScript can give, is stored as text and ends no worker', async () => {
+test('a task state that is not a string is stored as a string, and does not crash the worker', async () => {
   const states: unknown[] = [];
   const host = { updateState: (state: unknown) => Promise.resolve(states.push(state)) } as unknown as CallHost;
   const reports = async (): Promise<void> => {

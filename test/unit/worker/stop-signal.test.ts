@@ -5,8 +5,8 @@ import { describe, expect, test } from 'vitest';
 
 const worker = new URL('../../../worker-image/', import.meta.url);
 
-describe('a signal to stop', () => {
-  test.each(['SIGTERM', 'SIGINT'])('%s is kept for whoever asks later', (signal) => {
+describe('a stop signal to a worker', () => {
+  test.each(['SIGTERM', 'SIGINT'])('is remembered for code that checks later: %s', (signal) => {
     const program = `
       const { stopSignal } = await import('${new URL('stop-signal.ts', worker).href}');
       const alive = setInterval(() => undefined, 1_000);
@@ -19,7 +19,7 @@ describe('a signal to stop', () => {
     expect(said).toBe(`${signal}\n`);
   });
 
-  test('is listened for before anything else of the worker is loaded', () => {
+  test('has a handler before any other module of the worker is loaded', () => {
     const [first] = /^import .*$/m.exec(readFileSync(fileURLToPath(new URL('main.ts', worker)), 'utf8')) ?? [];
     expect(first).toMatch(/^import .* from '\.\/stop-signal\.ts';$/);
   });

@@ -86,7 +86,7 @@ class Pods {
   }
 }
 
-test('tasks that kill their workers fail alone: whoever ran beside them succeeds', async () => {
+test('tasks that kill their workers fail alone, and the tasks that ran beside them succeed', async () => {
   const pods = new Pods(4);
   const good = Array.from({ length: 30 }, (_, index) => `good${index}`);
   const greedy = ['greedy1', 'greedy2', 'greedy3'];
@@ -123,7 +123,7 @@ test('a suspect does not wait for a busy neighbour while another worker has noth
   );
 });
 
-test('a worker tells that it has no room beside a suspect, so that others are made', async () => {
+test('a worker that runs a suspect reports that it has no free slots, so that more pods are started', async () => {
   const pods = new Pods(4);
   const dying = new MemoryConsumer({ broker: pods.broker, results: pods.results, queues: ['q'], podUid: 'dying' });
   for (const id of ['a', 'b']) await pods.send('good', id);

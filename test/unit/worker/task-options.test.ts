@@ -6,7 +6,7 @@ function send(): void {
   // It is never called.
 }
 
-describe('an option that cannot be used is named, with the way out', () => {
+describe('an invalid task option', () => {
   test.each([
     [{ autoretryFor: TypeError }, 'autoretryFor is [Function: TypeError]; give a list'],
     [{ autoretryFor: [undefined] }, 'autoretryFor is [ undefined ]; give a list'],
@@ -24,7 +24,7 @@ describe('an option that cannot be used is named, with the way out', () => {
     [{ ownProcess: true, inline: true }, 'inline and ownProcess are both true; give one of them'],
     [{ ignoreResult: 'yes' }, "ignoreResult is 'yes'; give true or false"],
     [{ priority: 10 }, 'priority is 10; give a whole number from 0 to 9, where 9 is the most urgent'],
-  ])('%o', (options, message) => {
+  ])('is named in an error with the remedy: %o', (options, message) => {
     expect(() => task(options as TaskOptions, send)).toThrow(`options of the task send: ${message}`);
   });
 
@@ -35,26 +35,26 @@ describe('an option that cannot be used is named, with the way out', () => {
     [{ maxRetries: Number.NaN }, 'maxRetries is NaN; give a whole number'],
     [{ max_retries: 3 }, 'there is no option max_retries; write maxRetries'],
     [{ acksLate: true }, 'there is no option acksLate; the options are name, inline'],
-  ])('%o is only warned of, since modules with it have always loaded', (options, message) => {
+  ])('gives only a warning if modules with it have always loaded: %o', (options, message) => {
     const warn = vi.spyOn(console, 'warn').mockImplementation(() => undefined);
     task(options as TaskOptions, send);
     expect(warn.mock.calls).toEqual([[expect.stringContaining(`options of the task send: ${message}`)]]);
     warn.mockRestore();
   });
 
-  test('all of them at once, with the name that the task has', () => {
+  test("is reported together with all other invalid options, and with the task's name", () => {
     const options = { name: 'mail.send', priority: 1.5, retryJitter: null } as unknown as TaskOptions;
     expect(() => task(options, send)).toThrow(
       /^options of the task mail.send: priority is 1.5; .*\. retryJitter is null;/,
     );
   });
 
-  test('and a function without options says where they stand', () => {
+  test('is reported with the right order of arguments if task() gets only a function', () => {
     expect(() => task(send as never, undefined as never)).toThrow('task takes the options first, then the function');
   });
 });
 
-describe('retry', () => {
+describe('the retry call of a task', () => {
   test.each([
     [{ countdown: Infinity }, 'countdown is Infinity; give seconds, at most 864000000. To give up, throw an error'],
     [{ countdown: Number.NaN }, 'countdown is NaN; give seconds'],
@@ -65,13 +65,13 @@ describe('retry', () => {
     expect(() => new Retry(options as object)).toThrow(`retry: ${message}`);
   });
 
-  test('takes a time that is over, and what stands for the default', () => {
+  test('accepts a time in the past, and values that stand for the default', () => {
     for (const options of [undefined, {}, { countdown: -3 }, { countdown: undefined, maxRetries: null }]) {
       expect(() => new Retry(options as object)).not.toThrow();
     }
   });
 
-  test('says which options it does not know', () => {
+  test('names the options that it does not know', () => {
     expect(unknownRetryOptions({ exc: new Error('no'), countdown: 1 } as object)).toBe(
       'retry ignores exc; its options are countdown, error, maxRetries',
     );

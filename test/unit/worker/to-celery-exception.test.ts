@@ -11,10 +11,10 @@ const full = new RangeError('the disk is full');
 const circle = new Error('a');
 circle.cause = new Error('b', { cause: circle });
 
-describe('what a task throws is told as Celery tells exceptions', () => {
+describe('a value that a task throws is converted to a Celery exception', () => {
   test.each<{ why: string; thrown: unknown; type: string; message: string }>([
     { why: 'an error', thrown: new TypeError('no'), type: 'TypeError', message: 'no' },
-    { why: 'one of a class of its own', thrown: new ReadTimeout('late'), type: 'ReadTimeout', message: 'late' },
+    { why: 'an error of a custom class', thrown: new ReadTimeout('late'), type: 'ReadTimeout', message: 'late' },
     { why: 'text', thrown: 'no', type: 'Error', message: 'no' },
     { why: 'nothing', thrown: undefined, type: 'Error', message: 'undefined' },
     {
@@ -30,24 +30,24 @@ describe('what a task throws is told as Celery tells exceptions', () => {
       message: 'not stored (caused by RangeError: the disk is full)',
     },
     {
-      why: 'a cause that the message tells',
+      why: 'a cause that the message already contains',
       thrown: new Error('not stored: the disk is full', { cause: full }),
       type: 'Error',
       message: 'not stored: the disk is full',
     },
     {
-      why: 'what all promises were rejected with',
+      why: 'the errors with which all promises were rejected',
       thrown: new AggregateError([new Error('one is down'), 'two'], 'all were rejected'),
       type: 'AggregateError',
       message: 'all were rejected (caused by one is down)',
     },
-    { why: 'a cause that is its own', thrown: circle, type: 'Error', message: 'a (caused by b)' },
-  ])('$why', ({ thrown, type, message }) => {
+    { why: 'an error that is its own cause', thrown: circle, type: 'Error', message: 'a (caused by b)' },
+  ])('for $why', ({ thrown, type, message }) => {
     const { exception } = toRaisedError(thrown, 'tasks');
     expect([exception.type, JSON.parse(exception.messageText)]).toEqual([type, [message]]);
   });
 
-  test('with the classes that its own is derived from beside it', () => {
+  test('with the names of its base classes', () => {
     const stored = JSON.parse(encodeException(toRaisedError(new ReadTimeout('late'), 'tasks').exception)) as unknown;
     expect(stored).toEqual({
       exc_type: 'ReadTimeout',
@@ -57,7 +57,7 @@ describe('what a task throws is told as Celery tells exceptions', () => {
     });
   });
 
-  test('with the stacks of all causes, the first one first, as in Python', () => {
+  test('with the stacks of all causes, the root cause first, as in Python', () => {
     const { traceback } = toRaisedError(new Error('not stored', { cause: full }), 'tasks');
     expect(traceback).toMatch(
       /^RangeError: the disk is full\n +at .*\n\nThe above exception was the direct cause of the following exception:\n\nError: not stored\n +at /s,

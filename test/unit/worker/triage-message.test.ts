@@ -22,16 +22,16 @@ const counted = (retries: number, deliveries: number): Partial<TaskMessageDraft>
   headers: new Map([['arpeggio_deliveries', `[${retries}, ${deliveries}]` as JsonText]]),
 });
 
-describe('what a worker does with a message that it has taken', () => {
+describe('when a worker has claimed a message', () => {
   test.each([
     { why: 'a known task is run', text: text(), want: { todo: 'Run' } },
     {
-      why: 'an eta that has come is no matter',
+      why: 'a task whose eta has passed is run',
       text: text({ eta: '2025-12-31T23:59:59+00:00' }),
       want: { todo: 'Run' },
     },
     {
-      why: 'one that has not is waited for',
+      why: 'a task with a future eta waits',
       text: text({ eta: '2026-01-01T00:00:02+00:00' }),
       want: { todo: 'Wait', delayMs: 2_000 },
     },
@@ -41,39 +41,43 @@ describe('what a worker does with a message that it has taken', () => {
       want: { todo: 'End', outcome: { kind: 'NotRegistered' } },
     },
     {
-      why: 'what expired is not run',
+      why: 'an expired task is not run',
       text: text({ expires: '2026-01-01T00:00:00+00:00' }),
       want: { todo: 'End', outcome: { kind: 'Revoked' } },
     },
-    { why: 'what expires later is', text: text({ expires: '2026-01-01T00:00:01+00:00' }), want: { todo: 'Run' } },
     {
-      why: 'expired counts before an eta',
+      why: 'a task that expires later is run',
+      text: text({ expires: '2026-01-01T00:00:01+00:00' }),
+      want: { todo: 'Run' },
+    },
+    {
+      why: 'expiry takes precedence over an eta',
       text: text({ eta: '2027-01-01T00:00:00Z', expires: '2025-01-01T00:00:00Z' }),
       want: { todo: 'End' },
     },
-    { why: 'what two workers died with is tried', text: text(counted(0, 2)), want: { todo: 'Run' } },
+    { why: 'a task with which two workers died is run', text: text(counted(0, 2)), want: { todo: 'Run' } },
     {
-      why: 'what three died with is not',
+      why: 'a task with which three workers died is not run',
       text: text(counted(0, 3)),
       want: { todo: 'End', outcome: { kind: 'Poisonous', deaths: 3 } },
     },
     {
-      why: 'what workers took with them that were asked to go is tried again, however often',
+      why: 'a task whose workers were stopped on purpose is run again, however often',
       text: stopped(stopped(stopped(stopped(text())))),
       want: { todo: 'Run', message: { redelivered: true } },
     },
     {
-      why: 'but not what shall fail when it was lost',
+      why: 'a task that must fail when lost is not run again after its worker was stopped',
       text: stopped(text({ headers: new Map([['arpeggio_on_lost', '"Fail"' as JsonText]]) })),
       want: { todo: 'End', outcome: { kind: 'Lost' } },
     },
     {
-      why: 'what its task put back is tried again, though it may not run again once it was lost',
+      why: 'a task that requeued itself is run again, even if it must fail when lost',
       text: markRequeued(text({ headers: new Map([['arpeggio_on_lost', '"Fail"' as JsonText]]) }))!,
       want: { todo: 'Run', message: { redelivered: true } },
     },
     {
-      why: 'what its task put back is no more often lost than before',
+      why: 'a task that requeued itself does not count as lost once more',
       text: markRequeued(markLost(text(counted(0, 1)), { isDeath: true })!)!,
       want: {
         todo: 'Run',
@@ -86,17 +90,21 @@ describe('what a worker does with a message that it has taken', () => {
       },
     },
     {
-      why: 'what shall fail when it was lost is not tried a second time',
+      why: 'a task that must fail when lost is not run a second time',
       text: text({ headers: new Map([...(counted(0, 1).headers ?? []), ['arpeggio_on_lost', '"Fail"' as JsonText]]) }),
       want: { todo: 'End', outcome: { kind: 'Lost' } },
     },
     {
-      why: 'and runs the first time',
+      why: 'a task that must fail when lost is run the first time',
       text: text({ headers: new Map([['arpeggio_on_lost', '"Fail"' as JsonText]]) }),
       want: { todo: 'Run' },
     },
-    { why: 'a retry counts afresh', text: text({ ...counted(0, 3), retries: 1 }), want: { todo: 'Run' } },
-    { why: 'an errback carrier is carried', text: text({ task: 'celery.chord_unlock' }), want: { todo: 'Carry' } },
+    {
+      why: 'a retry resets the count of worker deaths',
+      text: text({ ...counted(0, 3), retries: 1 }),
+      want: { todo: 'Run' },
+    },
+    { why: 'a carrier calls its errback', text: text({ task: 'celery.chord_unlock' }), want: { todo: 'Carry' } },
     {
       why: 'a revoked task is not run, be it due or not',
       text: text({ id: 'revoked', eta: '2027-01-01T00:00:00Z' }),
@@ -109,7 +117,7 @@ describe('what a worker does with a message that it has taken', () => {
       want: { todo: 'End', outcome: { kind: 'Succeeded', resultText: '[[1.0, 2], 3]' } },
     },
     {
-      why: 'or one of them',
+      why: "Celery's accumulate can give just one of its arguments",
       text: text({
         task: 'celery.accumulate',
         argsText: '[[1.0, 2], 3]' as JsonText,
@@ -117,40 +125,60 @@ describe('what a worker does with a message that it has taken', () => {
       }),
       want: { todo: 'End', outcome: { kind: 'Succeeded', resultText: '[1.0, 2]' } },
     },
-    { why: 'what is no message is put aside', text: 'x', want: { todo: 'Bury', error: { code: 'NotJson' } } },
+    { why: 'a malformed message is set aside', text: 'x', want: { todo: 'Bury', error: { code: 'NotJson' } } },
   ])('$why', ({ text, want }) => expect(triageMessage({ text }, around)).toMatchObject(want));
 });
 
-test('a message that was taken back after all is not run', () => {
+test('a task that was withdrawn in the meantime ends as revoked, without running', () => {
   expect(triageMessage({ text: text(), isWithdrawn: true }, around)).toMatchObject({
     todo: 'End',
     outcome: { kind: 'Revoked', reason: 'revoked' },
   });
 });
 
-describe('what a worker does with a task that it does not know', () => {
+describe('when a worker does not know the task of a message', () => {
   const passedOn = (forMs: number): string => markUnknownTask(text({ task: 'new' }), now - forMs);
   const map = text({ task: 'celery.map', kwargsText: '{"task": {"task": "new"}, "it": [1]}' as JsonText });
   test.each([
     {
-      why: 'waits while it is being found out',
+      why: 'it waits while other workers are asked',
       text: text({ task: 'new' }),
       place: undefined,
       want: { todo: 'Wait', delayMs: 250 },
     },
-    { why: 'longer each time', text: passedOn(8_000), place: undefined, want: { todo: 'Wait', delayMs: 1_000 } },
-    { why: 'but never long', text: passedOn(500_000), place: undefined, want: { todo: 'Wait', delayMs: 2_000 } },
-    { why: 'passes it on to others', text: text({ task: 'new' }), place: 'Elsewhere', want: { todo: 'PassOn' } },
-    { why: 'also what a map calls', text: map, place: 'Elsewhere', want: { todo: 'PassOn' } },
     {
-      why: 'ends it where nobody knows it',
+      why: 'it waits longer the longer the message has been forwarded',
+      text: passedOn(8_000),
+      place: undefined,
+      want: { todo: 'Wait', delayMs: 1_000 },
+    },
+    {
+      why: 'it waits at most two seconds',
+      text: passedOn(500_000),
+      place: undefined,
+      want: { todo: 'Wait', delayMs: 2_000 },
+    },
+    {
+      why: 'it forwards the message to workers that know the task',
+      text: text({ task: 'new' }),
+      place: 'Elsewhere',
+      want: { todo: 'PassOn' },
+    },
+    { why: 'it forwards a map of that task too', text: map, place: 'Elsewhere', want: { todo: 'PassOn' } },
+    {
+      why: 'it fails the task if no worker knows it',
       text: passedOn(10),
       place: 'Nowhere',
       want: { todo: 'End', outcome: { kind: 'NotRegistered' } },
     },
-    { why: 'lets a map say so itself', text: map, place: 'Nowhere', want: { todo: 'Run' } },
     {
-      why: 'ends it after ten minutes',
+      why: 'it runs a map of that task, which reports the failure itself',
+      text: map,
+      place: 'Nowhere',
+      want: { todo: 'Run' },
+    },
+    {
+      why: 'it fails the task after ten minutes of forwarding',
       text: passedOn(600_001),
       place: 'Elsewhere',
       want: { todo: 'End', outcome: { kind: 'NotRegistered' } },
@@ -159,7 +187,7 @@ describe('what a worker does with a task that it does not know', () => {
     expect(triageMessage({ text }, { ...around, placeOf: () => place })).toMatchObject(want),
   );
 
-  test('what was passed on is as it was, no redelivery, and keeps the time of the first', () => {
+  test('a forwarded message is not marked as redelivered, and keeps the time of its first forwarding', () => {
     const once = passedOn(5_000);
     expect(markUnknownTask(once, now)).toBe(once);
     const received = triageMessage({ text: once.replace('"new"', '"known"') }, around);

@@ -23,7 +23,7 @@ function openTasks(answer: (requestedAtMs: number) => TaskLocationStatus['known'
   return { clock, tasks: new UnknownTasks({ locateTask: ask, log, nowMs: () => clock.nowMs }) };
 }
 
-test('an answer counts only for messages that were there when the question was heard', async () => {
+test('an answer about an unknown task applies only to messages that arrived before the question was received', async () => {
   let heardAtMs = aheadMs;
   const { clock, tasks } = openTasks(() => ({ availability: 'Elsewhere', atMs: heardAtMs }));
   const [first, second] = [delivery('1'), delivery('2')];
@@ -39,7 +39,7 @@ test('an answer counts only for messages that were there when the question was h
   expect(tasks.availabilityOf(second, 'x')).toBe('Elsewhere');
 });
 
-test('thousands of messages of one task are one question', async () => {
+test('a worker asks other workers only once about thousands of messages of one unknown task', async () => {
   const { clock, tasks } = openTasks((atMs) => ({ availability: 'Elsewhere', atMs }));
   const all = Array.from({ length: 5_000 }, (_, i) => delivery(String(i)));
   for (const each of all) expect(tasks.availabilityOf(each, 'x')).toBeUndefined();
@@ -48,7 +48,7 @@ test('thousands of messages of one task are one question', async () => {
   expect(clock.asked).toBe(1);
 });
 
-test('where nobody answers, nobody knows it', async () => {
+test('a task counts as unknown to all workers if none answers the question about it', async () => {
   const { clock, tasks } = openTasks(() => undefined);
   const message = delivery('1');
   for (; clock.nowMs <= 15_000; clock.nowMs += 250) {
@@ -58,7 +58,7 @@ test('where nobody answers, nobody knows it', async () => {
   expect(tasks.availabilityOf(message, 'x')).toBe('Nowhere');
 });
 
-test('while the broker is away nobody can answer, and when it is back there is as much time as before', async () => {
+test('the wait for answers about an unknown task restarts after an outage of the broker', async () => {
   let isAway = false;
   const { clock, tasks } = openTasks((atMs) => {
     if (isAway) throw new BrokerUnavailable('away');
@@ -75,7 +75,7 @@ test('while the broker is away nobody can answer, and when it is back there is a
   expect(tasks.availabilityOf(message, 'x')).toBe('Elsewhere');
 });
 
-test('where the account may not ask, nobody knows it', async () => {
+test('a task counts as unknown to all workers if the broker account may not ask about it', async () => {
   const { tasks } = openTasks(() => {
     throw new BrokerUnavailable('no', { isForbidden: true });
   });

@@ -15,7 +15,7 @@ test('every task module that cannot be loaded is named, not only the first', asy
   rmSync(folder, { recursive: true });
 });
 
-test('a file in Python is told where it runs', async () => {
+test('a task module in Python is refused with advice on where it can run', async () => {
   await expect(loadTasks('examples/celery-app/tasks.py')).rejects.toThrow(
     'tasks.py is neither TypeScript nor JavaScript; tasks in Python run on Celery workers',
   );

@@ -31,8 +31,8 @@ function readerOf(values: Readonly<Record<string, unknown>>) {
   return { reader, asked };
 }
 
-describe('a list by reference', () => {
-  test('whose items take turns among results and objects has each of them read once', async () => {
+describe('a list that is passed by reference', () => {
+  test('reads each stored result and object only once, even if its items alternate between them', async () => {
     const all = sliceText({ url: 'a', bytes: 9 }, { from: 0, count: 3, of: 3 });
     const { reader, asked } = readerOf({ '1:0': `[0, ${all}]`, '1:1': '[7, 8]', a: [1, 2, 3], b: [4, 5, 6] });
     const given = [kept(0, 0, 2), slice('b', 2, 1), kept(1, 1, 1), kept(0, 2, 2), 9, slice('b', 0, 2), kept(1, 0, 1)];
@@ -40,7 +40,7 @@ describe('a list by reference', () => {
     expect(asked).toEqual(['1:0', '1:1', 'a', 'b']);
   });
 
-  test('that has an item twice has two objects, so that a task may change one', async () => {
+  test('gives two separate objects for a repeated item, so that a task may change one', async () => {
     const { reader } = readerOf({ a: [{}, {}, {}], b: {}, '1:0': '[{}]' });
     const given = [slice('a', 0, 1), stored('b'), kept(0, 0, 1)];
     expect(new Set(await reader.list([...given, ...structuredClone(given)])).size).toBe(6);
@@ -83,11 +83,11 @@ describe('a binary result', () => {
     expect(added).toHaveLength(1);
   });
 
-  test('comes back as what it was', () => {
+  test('is read back with its original types', () => {
     expect(decodeStoredValue(contentOf(value))).toStrictEqual(value);
   });
 
-  test('makes no list of the bytes of a Buffer, which would take many times its memory', () => {
+  test('does not turn a Buffer into a list of bytes, which would take many times its memory', () => {
     const buffer = Object.assign(Buffer.from('abc'), { toJSON: () => expect.unreachable() });
     for (const each of [buffer, [buffer], { within: new Map([['a', buffer]]) }])
       expect(contentOf(each)).not.toHaveLength(0);

@@ -3,7 +3,7 @@ import { TaskCounters } from '#worker/runtime/reporting/task-counters.ts';
 
 const nowMs = Date.UTC(2027, 5);
 
-test('another thread reads how long tasks have kept capacity busy, those that still run included', () => {
+test('another thread can read how long tasks have kept slots busy, including tasks that still run', () => {
   const { work, memory } = new TaskCounters();
   work.began(nowMs);
   work.began(nowMs + 500);
@@ -14,7 +14,7 @@ test('another thread reads how long tasks have kept capacity busy, those that st
   expect(reader.read(nowMs + 9_000)).toEqual({ ended: 2, workedMs: 2_500, running: 0 });
 });
 
-test('a thousand tasks at once are no problem for years', () => {
+test('the busy-time counter stays exact with a thousand concurrent tasks, also years from now', () => {
   const { work } = new TaskCounters();
   const laterMs = Date.UTC(2040, 0);
   for (let i = 0; i < 1_000; i += 1) work.began(laterMs);
