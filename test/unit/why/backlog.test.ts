@@ -244,19 +244,19 @@ const rows: readonly Row[] = [
   { is: 'the pool starts from zero', runs: [usual], pool: { replicas: 1, readyReplicas: 0, slots: { busy: 0, free: 0 } }, status: { workers: 0 }, cause: 'PodsStarting', says: ['is starting'], command: 'get pods' },
 ];
 
-describe.each(rows)('if $is', ({ cause, says, command, alsoPods, ...scene }) => {
+describe.each(rows)('when a queue has a backlog and $is', ({ cause, says, command, alsoPods, ...scene }) => {
   const seen = namespaceOf(scene);
   const [[own], [serving]] = [seen.queues, seen.pools];
   const why = whyQueue(own, seen);
 
-  test('why names the cause with its evidence', () => {
+  test('the why command names the cause with its evidence', () => {
     expect(why.cause).toBe(cause);
     for (const words of says) expect(formatWhyOnOneLine(why)).toContain(words);
     expect(why.command).toEqual(command && expect.stringContaining(command));
     expect(JSON.stringify(own.status)).not.toContain('example.com');
   });
 
-  test('no other view contradicts it, or advises capacity that would not help', () => {
+  test('no other view contradicts the cause, or advises capacity that would not help', () => {
     const run = workflow('Running', '', { steps: [{ id: 1, path: 'spec', queue: 'gpu', state: 'Queued' }] });
     const found = findTroubles(seen);
     const all = [why, whyPool(serving, seen), whyWorkflow(run, seen), ...found.map((each) => each.why)];
@@ -295,7 +295,7 @@ test('a backlog beside idle slots is a finding although another task of the pool
   expect(causes).toEqual(['Undetermined', 'TaskFailing']);
 });
 
-test('a task that polls is no trouble while nothing waits', () => {
+test('a task that polls is not reported as a problem while no other task waits', () => {
   expect(findTroubles(namespaceOf({ runs: [polling], depths: () => [0, 0] }))).toEqual([]);
 });
 
@@ -308,7 +308,7 @@ describe('beside a hung task that holds one key', () => {
       'ml',
     );
 
-  test('a task of that key names it', () => {
+  test('the explanation for a task of that key names the hung task', () => {
     expect(whyOf({ reason: 'MaxInFlight', key: '=acme', ahead: 0, holders: ['id0'] })).toMatchObject({
       cause: 'TaskOverdue',
       command: 'kubectl arpeggio tasks show id0 -n ml',
@@ -316,20 +316,20 @@ describe('beside a hung task that holds one key', () => {
   });
 
   test.each([{ reason: 'MaxInFlight', holders: ['healthy'] }, { reason: 'RateLimit' }, { reason: 'Turn' }] as const)(
-    'a task of another key does not: %j',
+    'the explanation for a task of another key does not name the hung task: %j',
     (facts) => {
       const parked = { ...facts, key: '=globex', ahead: 0 } as Parameters<typeof showParked>[0];
       expect(JSON.stringify(whyOf(parked))).not.toContain('id0');
     },
   );
 
-  test('its Workflow says that it is probably hung', () => {
+  test("the hung task's Workflow reports that the task is probably hung", () => {
     const steps = [{ id: 1, path: 'spec', task: 'render', queue: 'gpu', state: 'Running', taskId: 'id0' }];
     expect(whyWorkflow(workflow('Running', '', { steps }), seen).sentence).toContain('probably hung');
   });
 });
 
-test('new figures reach the status once a minute, and new findings at once', () => {
+test('new backlog figures reach the status once a minute, and new findings at once', () => {
   const stormOf = (count: number): Diagnosis[] => [{ cause: 'RetryStorm', task: 'x'.repeat(999), count }];
   const first = publishDiagnoses(undefined, stormOf(10), 0);
   expect(diagnosesSchema.safeParse(first.diagnoses).success).toBe(true);
@@ -338,7 +338,7 @@ test('new figures reach the status once a minute, and new findings at once', () 
   expect(publishDiagnoses(first, [...stormOf(20), { cause: 'Overload' }], 1).diagnoses).toHaveLength(2);
 });
 
-test('nobody is told to create a TaskQueue that exists', () => {
+test('the why command does not advise creating a TaskQueue that exists', () => {
   const missing = condition(
     'Ready',
     'False',

@@ -106,7 +106,7 @@ describe.each(situations)('a task waits, and $is', ({ status, spec, pools, cause
     }
   });
 
-  test('the queue, the pool and the dashboard agree', () => {
+  test('the explanations of the queue, the pool and the dashboard agree', () => {
     const rows = { queues: around.queues.map(queueRow), pools: around.pools.map(poolRow) };
     const standing = queueHealth(queueRow(own), rows);
     const states = [standing.state, ...pools.slice(0, 1).map((each) => poolHealth(poolRow(each), rows).state)];
@@ -123,7 +123,7 @@ test('a queue whose only pool is broken needs a person before any task waits', (
   expect(queueHealth(rows.queues[0]!, rows)).toMatchObject({ state: 'InTrouble', why: { cause: 'PoolBroken' } });
 });
 
-test('to judge all queues and pools, the dashboard looks at each only a few times', () => {
+test('the dashboard reads each queue and pool only a few times to find the problems of all', () => {
   const looksAmong = (count: number): number => {
     let looks = 0;
     const watched = <Row extends { readonly seen: object }>(row: Row): Row => {
@@ -143,21 +143,21 @@ test('to judge all queues and pools, the dashboard looks at each only a few time
   expect(looksAmong(40)).toBe(4 * looksAmong(10));
 });
 
-test('pools that could not be read are not taken for none', () => {
+test('pools that could not be read are not treated as missing', () => {
   const queues = [queue('gpu', { waiting: 1 })];
   expect(whyWorkflow(task, { queues }).sentence).toBe(
     'train waits: the cause is not known; no information about the WorkerPools is available',
   );
 });
 
-test('a task that has left its queue is not said to wait, whatever is wrong with that queue', () => {
+test('a task that has left its queue is not reported as waiting, whatever is wrong with that queue', () => {
   const queues = [queue('gpu', { waiting: 0, inFlight: 1 }, { paused: true })];
   expect(whyWorkflow(task, { queues, pools: [full] })).toEqual({
     sentence: 'train was sent, and no tasks are waiting in TaskQueue gpu; no worker has reported starting it yet',
   });
 });
 
-test('a map does not run just because a task of another run does', () => {
+test('a map is not reported as running just because a task of another run is', () => {
   const sentenceWith = (waiting: number): string =>
     whyWorkflow(map, { queues: [queue('gpu', { waiting, held: 90, inFlight: 8 })], pools: [full] }).sentence;
   expect(sentenceWith(9)).toMatch(/^train \(0\/99\) waits: /);

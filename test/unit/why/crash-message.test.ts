@@ -21,6 +21,6 @@ test.each([
     want: 'DATABASE_URL: unbound variable',
   },
   { why: 'the sentence of the launcher', output: 'WorkerStalled: it hangs', want: 'WorkerStalled: it hangs' },
-])('the last words of a container: $why', ({ output, want }) => {
+])("the cause of a crash is extracted from a container's last output: $why", ({ output, want }) => {
   expect(crashMessageOf(output)).toBe(want);
 });

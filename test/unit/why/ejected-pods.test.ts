@@ -28,7 +28,7 @@ function report(names: readonly string[], before?: PodEjection[], { showResults 
   return { shown, events: events.map(({ reason, message }) => `${reason}: ${message}`) };
 }
 
-test('doctor and the dashboard name the pod, and the node on which a deleted pod has failed too', () => {
+test('doctor and the dashboard name an ejected pod, and the node on which a deleted pod has failed too', () => {
   const { shown, events } = report(['b'], report(['a']).shown);
   const node = 'pods keep failing on node n1 (b, a): check the node, and drain it if it is faulty';
   expect(findTroubles({ pools: [poolRow(poolWith(shown)).seen] }).map(({ why }) => why.sentence)).toEqual([
@@ -38,12 +38,12 @@ test('doctor and the dashboard name the pod, and the node on which a deleted pod
   expect(events).toContain(`PodsFailOnNode: ${node}`);
 });
 
-test("an error's message is in no Event, and in status only with showResults", () => {
+test('the error message behind an ejection is in no Event, and in the status only with showResults', () => {
   expect(report(['a']).events).toEqual([expect.stringContaining('with Boom, and')]);
   expect(JSON.stringify(report(['a'], [], { showResults: false }).shown)).not.toContain('secret');
 });
 
-test('a new leader repeats no Event, and drops a deleted pod after a day', () => {
+test('a new leader repeats no ejection Event, and forgets a deleted pod after a day', () => {
   const { shown } = report(['a']);
   expect(report(['a'], shown).events).toEqual([]);
   expect(report([], shown).shown).toMatchObject([{ state: 'Deleted' }]);

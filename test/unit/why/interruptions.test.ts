@@ -6,7 +6,7 @@ import { stopDeadlineOf } from '#core/why/runs/interruptions.ts';
 test.for([
   { graceSeconds: 75, deadline: '2027-01-01T09:59:45Z' },
   { graceSeconds: 30, deadline: '2027-01-01T10:00:00Z' },
-])('with a drainTimeout of 60 s and $graceSeconds s of grace, tasks get the earlier end', (row) => {
+])('with a drainTimeout of 60 s and a grace period of $graceSeconds s, tasks get the shorter of the two', (row) => {
   const metadata = { deletionTimestamp: '2027-01-01T10:00:00Z', deletionGracePeriodSeconds: row.graceSeconds };
   const spec = { containers: [{}, { env: [{ name: 'ARPEGGIO_DRAIN_SECONDS', value: '60' }] }] };
   expect(stopDeadlineOf({ metadata, spec })).toBe(row.deadline);

@@ -21,7 +21,7 @@ const [roomy, asleep] = [pool('big', pods(1, 3)), pool('big', { replicas: 0 })];
 const waits = (startable: number, spec: object = mutex) =>
   queue('gpu', { waiting: 50, parked: 50, startable, rateOut: '6/m' }, spec);
 
-describe('the cause in a queue', () => {
+describe('the reported cause of waiting tasks in a keyed queue', () => {
   test.each([
     ['all keys are full, and so is the pool', waits(0), full, 'KeyLimit'],
     [
@@ -36,13 +36,18 @@ describe('the cause in a queue', () => {
       roomy,
       'KeyLimit',
     ],
-    ['all wait for quiet', waits(0, { unique: [{ task: 'index', debounce: '5s' }] }), asleep, 'EqualCall'],
+    [
+      'all tasks wait for a quiet period',
+      waits(0, { unique: [{ task: 'index', debounce: '5s' }] }),
+      asleep,
+      'EqualCall',
+    ],
     ['keys would let some begin', waits(20), full, 'PoolTooSmall'],
     ['keys would let some begin, and no pod is there', waits(20), asleep, 'PodsStarting'],
-    ['keys hold none', waits(50), roomy, 'Backlog'],
+    ['no task waits for its key', waits(50), roomy, 'Backlog'],
     ['the limit of the queue is the tighter', waits(4, { ...mutex, maxInFlight: 3 }), roomy, 'Backlog'],
     ['the queue is paused', waits(0, { ...mutex, paused: true }), roomy, 'QueuePaused'],
-  ])('if %s', (_, seen, serving, cause) => {
+  ])('is correct if %s', (_, seen, serving, cause) => {
     expect(whyQueue(seen, { queues: [seen], pools: [serving] }).cause).toBe(cause);
   });
 
@@ -54,7 +59,7 @@ describe('the cause in a queue', () => {
     expect(whyQueue(strict, { queues: [strict], pools }).cause).toBe('PoolBroken');
   });
 
-  test('with rules by key is a pool whose workers are too old, which holds up no other queue', () => {
+  test('can be a pool whose workers are too old for key rules, which blocks no other queue', () => {
     const conditions = [condition('Ready', 'False', 'WorkersTooOld', 'they are old')];
     const old = pool('big', { ...pods(0, 2), conditions });
     const around = { queues: [waits(0)], pools: [old] };
@@ -68,7 +73,7 @@ describe('the cause in a queue', () => {
     });
   });
 
-  test('that is a key is no trouble of its pool', () => {
+  test('can be the limit of a key, which is not reported as a problem of the pool', () => {
     const around = { queues: [waits(0)], pools: [full] };
     expect(findTroubles(around)).toEqual([]);
     expect(whyPool(full, around).cause).toBe('KeyLimit');
@@ -119,12 +124,12 @@ describe('beside a pool that is too small, a parked task', () => {
       'EqualCall',
       'for the result of task y, into which it was merged as a duplicate',
     ],
-  ])('with %o blames no pod', (facts, cause, words) => {
+  ])('is not blamed on missing pods if it is parked with %o', (facts, cause, words) => {
     const sentence = `index x waits in TaskQueue gpu ${words}`;
     expect(whyWaitingTask(parkedTask(facts), around, 'ml')).toMatchObject({ cause, sentence });
   });
 
-  test('that waits for its turn blames the pool, and an unreadable one gets the way out', () => {
+  test('that waits for its round-robin turn is blamed on the pool, and an unreadable task gets a remedy', () => {
     const why = whyWaitingTask(parkedTask({ key: '?', ahead: 3 }), around, 'ml');
     expect([why.cause, why.sentence]).toEqual([
       'PoolTooSmall',
@@ -159,7 +164,7 @@ describe('beside a pool that is too small, a parked task', () => {
     expect(out.includes(deadlock)).toBe(isNamed);
   });
 
-  test('that is a step blames no pod either', async () => {
+  test('that is a step of a Workflow is not blamed on missing pods', async () => {
     const steps = [{ id: 0, path: 'spec', task: 'index', state: 'Queued' as const, queue: 'gpu', taskId: 'x' }];
     const run = workflow('Running', '', { state: 'Running', steps });
     const found: Record<string, object> = {
@@ -177,7 +182,7 @@ describe('beside a pool that is too small, a parked task', () => {
   });
 });
 
-test('an ended task that was merged names its survivor', () => {
+test('the explanation of an ended duplicate names its primary call', () => {
   const attempt = { task: 'index', taskId: 'x', state: 'Merged', mergedInto: 'y' } as TaskAttemptFields;
   expect(whyAttempt(attempt, 'ml')).toEqual({
     sentence: "index x was merged as a duplicate into y, and received that task's result",
@@ -195,7 +200,7 @@ test.each([
   expect(shownKey(stored)).toEqual(shown);
 });
 
-describe('the busiest keys', () => {
+describe('the busiest keys of a queue', () => {
   const count = (key: string, waiting: number) => ({ key, waiting, running: 0, merged: 0 });
   const backlogOf = (keys: readonly ReturnType<typeof count>[], withNames = true): BacklogFields => ({
     queueName: 'gpu',
@@ -205,7 +210,7 @@ describe('the busiest keys', () => {
     ...busiestKeys({ keys, isWhole: true }, withNames),
   });
 
-  test('are twenty, and always those without a key', () => {
+  test('are limited to twenty, and always include the tasks without a key', () => {
     const keys = [count('', 1), ...Array.from({ length: 30 }, (_, at) => count(`=tenant${at}`, at + 5))];
     const { busiestKeys: shown = [], keys: number } = backlogOf(keys);
     expect([number, shown.length, shown[0]?.key, shown.at(-1)?.line]).toEqual([30, 21, 'tenant29', 'NoKey']);
@@ -224,13 +229,13 @@ describe('the busiest keys', () => {
       { ...backlogOf([]), beyondMaxParked: 7 },
       'has reached maxParked, its limit on tasks in per-key queues in Redis, so 7 tasks wait in RabbitMQ',
     ],
-  ])('show %s', (_, backlog, words) => {
+  ])('come with a warning about %s', (_, backlog, words) => {
     expect(keyRuleWarnings(waits(0), backlog).map(({ sentence }) => sentence)).toEqual([
       expect.stringContaining(words),
     ]);
   });
 
-  test('may have some tasks without a key among them', () => {
+  test('give no warning if only some of the tasks have no key', () => {
     expect(keyRuleWarnings(waits(0), backlogOf([count('', 9), count('=a', 1)]))).toEqual([]);
   });
 });
@@ -246,7 +251,7 @@ test.each([
   { why: 'they are a small share', spec: mutex, missingKey: 49 },
   { why: 'they are few', spec: mutex, missingKey: 19, keyed: 19 },
   { why: 'no key is limited', spec: { perKey: { key: 'args[0]' } }, missingKey: 900 },
-])('messages without the key are a warning, or none, if $why', ({ spec, missingKey, keyed = 1_000, says }) => {
+])('messages without a key give a warning only if they matter: $why', ({ spec, missingKey, keyed = 1_000, says }) => {
   const queues = [queue('gpu', { waiting: 0, missingKey, keyed }, spec)];
   const warning = { level: 'Warning', why: { sentence: expect.stringContaining(says ?? '') as string } };
   expect(findTroubles({ queues, pools: [roomy] })).toMatchObject(says === undefined ? [] : [warning]);

@@ -20,7 +20,7 @@ test.each([
   ['messages are still in Redis', {}, { scheduled: 1, parked: 2 }, ['returning 3 scheduled or keyed messages']],
   ['a worker died with messages', {}, { deadWorkers: 1 }, ['in flight at 1 dead worker']],
   ['key rules may still park messages', {}, { parked: 0 }, ['still returning']],
-])('what keeps a queue from leaving: %s', (_why, spec, counts, parts) => {
+])('the leave command reports what still keeps a queue from leaving Arpeggio: %s', (_why, spec, counts, parts) => {
   const sentences = unfinishedInQueue(leaving(spec, counts)).map(({ sentence }) => sentence);
   expect(sentences).toEqual(parts.map((part) => expect.stringContaining(part) as string));
 });
@@ -29,21 +29,29 @@ test.each([
   [true, [/Secret ml\/arpeggio is deleted.* 4 waiting tasks/]],
   [undefined, [/you may not read the connection Secret ml\/arpeggio; if the chart made it/]],
   [false, []],
-])('the effects of an uninstall are listed, if the connection is of the chart: %s', (isOfChart, ofConnection) => {
-  const schedules = [false, true].map(
-    (suspend) => ({ ...queue('nightly', {}), spec: { suspend } }) as unknown as CronWorkflow,
-  );
-  const effects = uninstallEffects({
-    queues: [leaving({ rateLimit: '1/s', paused: false }, { waiting: 4, dead: 2 })],
-    pools: [pool('shop', {}, { celery: { beat: {} } })],
-    schedules,
-    isOfChart: () => isOfChart,
-  });
-  const others = [/2 dead letters/, /has rateLimit, which/, /CronWorkflow ml\/nightly stops/, /ml\/shop .*celery beat/];
-  expect(effects.map(({ sentence }) => sentence)).toEqual(
-    [...ofConnection, ...others].map((pattern) => expect.stringMatching(pattern) as string),
-  );
-});
+])(
+  'the effects of an uninstall are listed, depending on whether the chart installed the connection: %s',
+  (isOfChart, ofConnection) => {
+    const schedules = [false, true].map(
+      (suspend) => ({ ...queue('nightly', {}), spec: { suspend } }) as unknown as CronWorkflow,
+    );
+    const effects = uninstallEffects({
+      queues: [leaving({ rateLimit: '1/s', paused: false }, { waiting: 4, dead: 2 })],
+      pools: [pool('shop', {}, { celery: { beat: {} } })],
+      schedules,
+      isOfChart: () => isOfChart,
+    });
+    const others = [
+      /2 dead letters/,
+      /has rateLimit, which/,
+      /CronWorkflow ml\/nightly stops/,
+      /ml\/shop .*celery beat/,
+    ];
+    expect(effects.map(({ sentence }) => sentence)).toEqual(
+      [...ofConnection, ...others].map((pattern) => expect.stringMatching(pattern) as string),
+    );
+  },
+);
 
 test('a leaving queue accepts no canvases and parks nothing, but keeps its limits', () => {
   expect(trafficRulesOf({ leaving: true, canvases: {} })).toBeUndefined();
@@ -66,7 +74,7 @@ test('the advice for a leaving queue does not suggest etaWaitsIn, which would ha
 test.each([
   ['the data API is off', false, 'nothing was changed: the data API', 0],
   ['the CRD drops the field', true, 'did not keep spec.leaving', 1],
-])('leave refuses if %s', async (_why, hasDataApi, message, patches) => {
+])('the leave command refuses if %s', async (_why, hasDataApi, message, patches) => {
   const methods: string[] = [];
   const { code, err } = await performed(leave, {
     answer: ({ method, path }) => {
@@ -79,7 +87,7 @@ test.each([
   expect(err).toContain(message);
 });
 
-test('leave goes on when the data API is available again after a missed probe', async () => {
+test('the leave command continues when the data API is available again after a missed probe', async () => {
   const errors = [new KubeError('ServerFailed', 'service unavailable', { status: 503 })];
   const { err } = await performed(leave, {
     answer: ({ path }) => {

@@ -52,7 +52,7 @@ test('a worker that keeps exiting is a finding even if no task waits', () => {
 });
 
 test.each([{ restartCount: 1 }, { ranMinutes: 600 }, { readyMinutes: 11 }])(
-  'a rare restart is not blamed: %j',
+  'a rare restart of a worker is not blamed for waiting tasks: %j',
   (pod) => {
     expect(explain(pod).map(({ cause }) => cause)).toEqual(['PoolTooSmall', 'PoolTooSmall', 'PoolTooSmall']);
   },

@@ -20,7 +20,7 @@ test.each([
   { why: 'the same app, spelt out', other: serving('b', 'shop.celery:app'), warns: false },
   { why: 'another connection', other: serving('b', 'blog', { queues: ['apart'] }), warns: false },
   { why: 'a paused pool', other: serving('b', 'blog', { paused: true }), warns: false },
-])('a second pool with $why: one warning is $warns', ({ other, warns }) => {
+])("a queue's second pool with $why gives a warning: $warns", ({ other, warns }) => {
   const whole = [serving('a', 'shop'), other];
   for (const pools of [whole, whole.map((each) => poolRow(each).seen)]) {
     const found = findTroubles({ queues, pools }).filter(({ why }) => why.cause === 'QueueSharedByApps');
@@ -34,7 +34,7 @@ test.each([
   { app: 'tasks', image: 'mirror:5000/acme/shop:2@sha256:0', warns: false },
   { app: 'tasks', image: 'acme/shop-gpu', warns: false },
   { app: 'shop.tasks', image: 'registry.example/acme/reports:1', warns: false },
-])('a second pool of an app named $app with the image $image: one warning is $warns', ({ app, image, warns }) => {
+])("a queue's second pool with the app $app and the image $image gives a warning: $warns", ({ app, image, warns }) => {
   const whole = [serving('a', app, { image: 'registry.example/acme/shop:1' }), serving('b', app, { image })];
   for (const pools of [whole, whole.map((each) => poolRow(each).seen)]) {
     const found = findTroubles({ queues, pools }).filter(({ why }) => why.cause === 'QueueSharedByApps');

@@ -11,7 +11,7 @@ const podStart = { usual: '12.5s', latest: ['12.5s'] };
 const sleeping = pool('shop', { podStart });
 const awake = pool('warm', { podStart }, { autoscaling: { minReplicas: 1, maxReplicas: 2 } });
 
-test('why names a TTL that is shorter than the start of a pod, for the queue and for its pool', () => {
+test('the why command names a TTL that is shorter than the start of a pod, for the queue and for its pool', () => {
   const context = { queues: [queueWith(2_000)], pools: [sleeping] };
   const says = 'drops a task that waits for 2s (x-message-ttl), but a pod of WorkerPool shop usually takes 12.5s';
   expect(JSON.stringify(whyQueue(queueWith(2_000), context))).toContain(says);
@@ -24,7 +24,7 @@ test.each([
   { when: 'another pool keeps a pod', queues: [queueWith(2_000)], pools: [sleeping, awake] },
   { when: 'no start was measured', queues: [queueWith(2_000)], pools: [pool('shop', {})] },
   { when: 'the broker is Redis', queues: [queueWith(2_000, [ready])], pools: [sleeping] },
-])('a TTL is no trouble if $when', ({ queues, pools }) => {
+])("a queue's message TTL is not reported as a problem if $when", ({ queues, pools }) => {
   expect(findTroubles({ queues, pools })).toEqual([]);
 });
 

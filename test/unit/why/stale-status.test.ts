@@ -12,13 +12,16 @@ test.each([
   { namespaces: 'ml', seconds: -600, says: undefined },
   { namespaces: 'ml', seconds: 46.5, says: 'for namespace ml: the status of queues, pools and runs is 46s old' },
   { namespaces: 'a b c d e', seconds: 7_200, says: 'for namespaces a, b, c and 2 more: the status of' },
-])('heartbeats of $namespaces that are $seconds s old', ({ namespaces, seconds, says }) => {
-  const heartbeats = namespaces.split(' ').map((namespace) => ({ metadata: { namespace }, spec }));
-  const notice = describeMissingOperator(presencesOf(heartbeats, Date.parse(at) + seconds * 1_000));
-  expect(notice).toEqual(says && expect.stringContaining(says));
-});
+])(
+  'a missing operator is reported only for stale heartbeats: those of $namespaces are $seconds s old',
+  ({ namespaces, seconds, says }) => {
+    const heartbeats = namespaces.split(' ').map((namespace) => ({ metadata: { namespace }, spec }));
+    const notice = describeMissingOperator(presencesOf(heartbeats, Date.parse(at) + seconds * 1_000));
+    expect(notice).toEqual(says && expect.stringContaining(says));
+  },
+);
 
-test('a Lease without a time says nothing', () => {
+test('a Lease without a time gives no information about the operator', () => {
   expect(presencesOf([{ metadata: { namespace: 'ml' } }], 0)).toEqual([]);
 });
 

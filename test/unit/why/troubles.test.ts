@@ -36,27 +36,31 @@ const harmless: Readonly<Record<string, string>> = {
 /** For these `why` has words of its own, which say more than the message. */
 const reworded = new Set(['Paused', 'NoWorkerPool', 'TasksLeftBehind', 'TooManyReplicas']);
 
-describe('everything that can be broken is judged', () => {
+describe('the search for broken objects', () => {
   const all = everyReason();
   const isHarmless = ({ kind, type, reason }: (typeof all)[number]): boolean =>
     harmless[`${kind} ${type}`]?.split(' ').includes(reason) === true;
 
-  test.each(resourceKinds)('a %s can be found broken', (kind) => {
+  test.each(resourceKinds)('can find a broken %s', (kind) => {
     expect(all.some(({ seen }) => findTroubles(seen).some((found) => found.kind === kind))).toBe(true);
   });
 
-  test.each(all.filter((each) => !isHarmless(each)))('$kind $type $reason', ({ kind, reason, seen, why }) => {
-    expect(why.command ?? why.others?.[0]?.command).toMatch(/ -n ml\b| -A\b/);
-    if (!reworded.has(reason)) expect(formatWhyOnOneLine(why)).toContain(conditionMessage);
-    // A run that has ended needs nobody to go on. The dashboard adds those of the last day.
-    const hasEnded =
-      kind === 'Workflow' && /^(Failed|Cancelled|DeadlineExceeded|Invalid|SpecChanged|DataLost|Restored)$/.test(reason);
-    const found = findTroubles(seen);
-    expect(found.map((each) => each.kind)).toEqual(hasEnded ? [] : [kind]);
-    for (const each of found) expect(formatWhyOnOneLine(why)).toContain(each.why.sentence);
-  });
+  test.each(all.filter((each) => !isHarmless(each)))(
+    'explains a $kind whose $type condition has the reason $reason, and suggests a command',
+    ({ kind, reason, seen, why }) => {
+      expect(why.command ?? why.others?.[0]?.command).toMatch(/ -n ml\b| -A\b/);
+      if (!reworded.has(reason)) expect(formatWhyOnOneLine(why)).toContain(conditionMessage);
+      // A run that has ended needs nobody to go on. The dashboard adds those of the last day.
+      const hasEnded =
+        kind === 'Workflow' &&
+        /^(Failed|Cancelled|DeadlineExceeded|Invalid|SpecChanged|DataLost|Restored)$/.test(reason);
+      const found = findTroubles(seen);
+      expect(found.map((each) => each.kind)).toEqual(hasEnded ? [] : [kind]);
+      for (const each of found) expect(formatWhyOnOneLine(why)).toContain(each.why.sentence);
+    },
+  );
 
-  test('and nothing else is', () => {
+  test('reports no object whose conditions are harmless', () => {
     expect(all.filter((each) => isHarmless(each) && findTroubles(each.seen).length > 0)).toEqual([]);
   });
 });
@@ -87,8 +91,8 @@ const stuck = schedule('sync', 'Stuck', 'nightly has not ended', {
   behind: { workflow: 'nightly', skipped: 2 },
 });
 
-describe('why names every blocker, each with its command', () => {
-  test('of a run: in each of its queues, the pause and each broken pool', () => {
+describe('the why command names every blocker, each with its command', () => {
+  test('for a run: the pause and each broken pool of each of its queues', () => {
     const queues = [queue('one', { waiting: 1 }, { paused: true }), queue('two', { waiting: 1 })];
     const pools = [broken('a', ['one', 'two'], noNode), broken('b', ['two'], refused)];
     expect(flattenWhy(whyWorkflow(waitingIn('one', 'two'), { queues, pools })).map(({ command }) => command)).toEqual([
@@ -98,7 +102,7 @@ describe('why names every blocker, each with its command', () => {
     ]);
   });
 
-  test('of a pool: its pause, its pods and its beat', () => {
+  test('for a pool: its pause, its pods and its beat', () => {
     const conditions = [refused, noNode, condition('BeatSending', 'False', 'BrokerRefuses', 'away')];
     const entries = ['a', 'b'].map((name) => ({ name, task: 't', schedule: '', sent: 0, missed: 0, error: 'OSError' }));
     const why = whyPool(pool('gpu', { conditions, beat: { entryCount: 2, entries } }, { paused: true }));
@@ -109,7 +113,7 @@ describe('why names every blocker, each with its command', () => {
     ).toBe('PoolPaused PoolBroken PoolBroken BeatNotSending BeatEntryFails BeatEntryFails');
   });
 
-  test('of a beat: the entries whose task keeps failing, also for the Overview and the alerts', () => {
+  test('for a beat: the entries whose task keeps failing, also in the Overview and the alerts', () => {
     const entries = [1, 2].map((runs) => {
       const failing = { runs, taskId: 'id', error: 'KeyError' };
       return { name: `e${runs}`, task: 't', schedule: '', sent: 2, missed: 0, failing };
@@ -128,7 +132,7 @@ describe('why names every blocker, each with its command', () => {
     expect(causes).toMatchObject([{ cause: why.cause }]);
   });
 
-  test('of a schedule: what its run waits for', () => {
+  test('for a schedule: what its run waits for', () => {
     const around = { queues: [queue('one', { waiting: 1 }, { paused: true })], pools: [] };
     expect(whySchedule(stuck, { ...around, runs: [observedRunOf(waitingIn('one'), around)] })).toEqual({
       cause: 'ScheduleStuck',
@@ -137,21 +141,21 @@ describe('why names every blocker, each with its command', () => {
     });
   });
 
-  test('a schedule whose run only needs its approval suggests the signal, not a cancel', () => {
+  test('for a schedule whose run only needs its approval: the signal, not a cancel', () => {
     const waitingFor = [{ signal: 'sign-off', step: 1, path: 'spec.chain[0]', since: at }];
     const run = workflow('WaitingForSignal', '', { state: 'WaitingForSignal', waitingFor });
     const { command } = whySchedule(stuck, { runs: [observedRunOf(run, {})] });
     expect(command).toBe('kubectl arpeggio signal nightly -n ml sign-off');
   });
 
-  test('of a schedule whose runs may overlap: what the oldest waits for', () => {
+  test('for a schedule whose runs may overlap: what the oldest run waits for', () => {
     const around = { queues: [queue('one', { waiting: 1 }, { paused: true })], pools: [] };
     const piling = schedule('s', 'Scheduled', '', { active: [{ workflow: 'nightly' }] });
     const { others } = whySchedule(piling, { ...around, runs: [observedRunOf(waitingIn('one'), around)] });
     expect(others?.[0]?.sentence).toBe('its run nightly is blocked: nap waits: TaskQueue one is paused');
   });
 
-  test('of a schedule: a time that nobody asked to skip, until a later one has its run', () => {
+  test('for a schedule: a time that was skipped unintentionally, until a later time has its run', () => {
     const skips = [{ reason: 'TooLate', count: 1, lastTime: at, skippedAt: at }];
     const causeAfter = (time: string) =>
       whySchedule(schedule('s', 'Scheduled', '', { skips, lastRun: { time, workflow: 'w' } })).cause;
@@ -159,18 +163,18 @@ describe('why names every blocker, each with its command', () => {
   });
 });
 
-describe('one cause is one finding', () => {
+describe('one cause gives only one finding', () => {
   const linesOf = (seen: ObservedNamespace): readonly string[] =>
     findTroubles(seen).map((found) => [found, ...found.sufferers].map(({ kind, name }) => `${kind}/${name}`).join(' '));
 
-  test('a broken pool, with the queue, the run and the schedule behind it', () => {
+  test('for a broken pool and the queue, run and schedule that wait for it', () => {
     const around = { queues: [queue('one', { waiting: 1 })], pools: [broken('a', ['one'], noNode)] };
     expect(linesOf({ ...around, schedules: [stuck], runs: [observedRunOf(waitingIn('one'), around)] })).toEqual([
       'WorkerPool/a TaskQueue/one CronWorkflow/sync Workflow/nightly',
     ]);
   });
 
-  test('a connection, with all that use it', () => {
+  test('for a broken connection and all objects that use it', () => {
     const conditions = [condition('Ready', 'False', 'BrokerUnreachable', 'away')];
     const message = 'connection arpeggio: away';
     const around = {
@@ -181,14 +185,14 @@ describe('one cause is one finding', () => {
     expect(linesOf({ ...around, runs })).toEqual(['TaskQueue/one WorkerPool/a TaskQueue/two Workflow/nightly']);
   });
 
-  test('an invalid template, with its schedules', () => {
+  test('for an invalid template and its schedules', () => {
     const templates = [schedule('report', 'Invalid', 'a mistake')];
     const schedules = [schedule('daily', 'TemplateNotReady', 'spec: WorkflowTemplate report is invalid: x')];
     expect(linesOf({ templates, schedules })).toEqual(['WorkflowTemplate/report CronWorkflow/daily']);
   });
 });
 
-test('a command goes where the call went, without a secret', () => {
+test('a suggested kubectl command has the cluster flags of the original call, without its credentials', () => {
   const options = { namespace: 'ml', token: 'secret', server: 'https://me:secret@k8s', asGroup: ['a', 'b c'] };
   const why = { sentence: '', command: 'kubectl get tq', others: [{ sentence: '', command: 'helm install a b' }] };
   expect(

@@ -10,14 +10,14 @@ const small = pool('gpu', {
   conditions: [ready, condition('ScalingLimited', 'True', 'TooManyReplicas')],
 });
 
-describe('why a Workflow', () => {
-  test('that the operator has not seen does not begin', () => {
+describe('the explanation of a Workflow', () => {
+  test('reports that it has not begun if the operator has not seen it', () => {
     const { status: _, ...unseen } = workflow('', '');
     expect(whyWorkflow(unseen).command).toBe('kubectl arpeggio doctor -n ml');
   });
 
   test.each(['ValueError', 'PoisonMessage'])(
-    'failed with %s: the error, and the command that shows the log',
+    'that failed with %s gives the error, and the command that shows the log',
     (type) => {
       const message = `spec.chain[1]: task train failed with ${type}: no rows`;
       const failures = [{ step: 1, path: 'spec.chain[1]', task: 'train', type }];
@@ -28,14 +28,14 @@ describe('why a Workflow', () => {
     },
   );
 
-  test('waits: what its status says, if the queues cannot be read', () => {
+  test('that waits repeats its status if the queues cannot be read', () => {
     const message = '0 of 2 tasks done; waiting for a worker: TaskQueue gpu is paused. Try: kubectl arpeggio resume';
     expect(whyWorkflow(workflow('Running', message, { pausedQueue: 'gpu' })).sentence).toBe(
       "the run's tasks are waiting: TaskQueue gpu is paused",
     );
   });
 
-  test('waits in a namespace without any pool: the command stays when status names the cause too', () => {
+  test('that waits in a namespace without any pool suggests a command, even if the status names the cause too', () => {
     const queues = [queue('gpu', { waiting: 1, conditions: [condition('Ready', 'True', 'NoWorkerPool')] })];
     const steps = [{ id: 1, path: 'spec', task: 'nap', state: 'Queued', queue: 'gpu' }];
     const message = '0 of 1 tasks done; waiting for a worker: no WorkerPool serves TaskQueue gpu';
@@ -45,7 +45,7 @@ describe('why a Workflow', () => {
     });
   });
 
-  test('goes on in a pod that drains: no advice to delete it', () => {
+  test('that runs in a draining pod does not advise deleting the pod', () => {
     const steps = [{ id: 1, path: 'spec', task: 'nap', state: 'Running', worker: 'cpu-1' }];
     const stoppingPods = new Map([['cpu-1', '2027-01-01T10:00:00Z']]);
     expect(whyWorkflow(workflow('Running', '', { steps }), { stoppingPods })).toEqual({
@@ -54,7 +54,7 @@ describe('why a Workflow', () => {
     });
   });
 
-  test('has no connection: a queue of another connection is not blamed', () => {
+  test('without a connection does not blame a queue of another connection', () => {
     const conditions = [condition('Ready', 'False', 'ConnectionInvalid', 'no key')];
     const queues = ['other', 'own'].map((connection) => queue(connection, { conditions }, { connection }));
     expect(whyWorkflow(workflow('ConnectionNotReady', 'connection own: no key'), { queues })).toMatchObject({
@@ -63,19 +63,19 @@ describe('why a Workflow', () => {
     });
   });
 
-  test("is refused by its queue: the command quotes the task's name for the shell", () => {
+  test("that its queue refuses has a command that quotes the task's name for the shell", () => {
     const message = "spec: TaskQueue gpu takes only the tasks that its spec.tasks lists, and it's$x is none of them";
     expect(whyWorkflow(workflow('NoQueue', message)).command).toContain(`"value":"it'\\''s$x"}]'`);
   });
 
-  test('waits for a time, with the error of the last attempt', () => {
+  test('that waits for a retry gives the time, and the error of the last attempt', () => {
     const steps = [{ id: 1, path: 'spec', task: 'load', state: 'Scheduled', dueAt: at, lastError: 'OSError: away' }];
     expect(whyWorkflow(workflow('Running', '', { nextDueAt: at, steps })).sentence).toBe(
       `load failed with OSError: away and will be retried at ${at}`,
     );
   });
 
-  test('waits for itself: maxParallel of a map', () => {
+  test('names the maxParallel of a map that holds its tasks', () => {
     const steps = [{ id: 1, path: 'spec', task: 'load', state: 'Running', progress: '2/9', heldBack: 5, queue: 'gpu' }];
     const queues = [queue('gpu', { waiting: 0, inFlight: 2 })];
     expect(whyWorkflow(workflow('Running', '', { steps, running: 2 }), { queues, pools: [small] })).toMatchObject({
@@ -85,7 +85,7 @@ describe('why a Workflow', () => {
     });
   });
 
-  test('waits for itself: maxParallel of a map in a sent canvas', () => {
+  test('names the maxParallel of a map in a sent canvas that holds its tasks', () => {
     const spec = { chain: [{ task: 'list' }, { map: { task: 'load', range: 9 } }], celeryCanvas: 'packed' };
     const steps = [
       { id: 2, path: 'spec.chain[1]', task: 'load', state: 'Running', progress: '2/9', heldBack: 5, queue: 'gpu' },
@@ -96,7 +96,7 @@ describe('why a Workflow', () => {
     );
   });
 
-  test('waits for itself: spec.maxParallel', () => {
+  test('names spec.maxParallel if that holds its tasks', () => {
     const steps = [{ id: 1, path: 'spec.group[0]', task: 'load', state: 'Held', queue: 'gpu' }];
     const limited = workflow('Running', '', { steps, held: 3, running: 2 }, { maxParallel: 2 });
     expect(whyWorkflow(limited, { pools: [small] }).sentence).toContain(
@@ -104,7 +104,7 @@ describe('why a Workflow', () => {
     );
   });
 
-  test('goes on: what runs, and where', () => {
+  test('that is running shows which tasks run, and where', () => {
     const steps = [{ id: 1, path: 'spec', task: 'load', state: 'Running', worker: 'cpu-1', progress: '3/9' }];
     expect(whyWorkflow(workflow('Running', '', { steps }))).toEqual({
       sentence: 'load (3/9) is running in pod cpu-1',
@@ -112,12 +112,12 @@ describe('why a Workflow', () => {
     });
   });
 
-  test('has no queue: creates the one that it names', () => {
+  test('without a queue suggests creating the queue that it names', () => {
     const message = 'spec: task load asks for queue "gpu", and there is no TaskQueue of that name';
     expect(whyWorkflow(workflow('NoQueue', message)).command).toContain('"metadata":{"name":"gpu"}');
   });
 
-  test('has no queue: creates none that no pool would serve', () => {
+  test('without a queue does not suggest creating one that no pool would serve', () => {
     const run = workflow('NoQueue', 'spec: task load uses queue "gpu", but there is no TaskQueue of that name');
     const commandWith = (queue: string) =>
       whyWorkflow(run, { pools: [{ metadata: { name: 'a', namespace: 'ml' }, spec: { queues: [queue] } }] }).command;
@@ -125,12 +125,12 @@ describe('why a Workflow', () => {
     expect(commandWith('gpu')).toContain('kubectl apply');
   });
 
-  test('has a state that this version does not know: still its own message', () => {
+  test("in a state that this version does not know still gives the Workflow's own message", () => {
     expect(whyWorkflow(workflow('Dreaming', 'it dreams')).sentence).toBe('it dreams');
   });
 });
 
-describe('why a WorkerPool', () => {
+describe('the explanation of a WorkerPool', () => {
   test('names its paused queue, and no other', () => {
     const beside = (name: string) =>
       whyPool(pool('big', { replicas: 0, conditions: [ready] }), {
@@ -153,7 +153,7 @@ describe('why a WorkerPool', () => {
       '1 of 4 slots busy',
       undefined,
     ],
-  ])('%j', (status, sentence, command) => {
+  ])('gives the cause and a command for the status %j', (status, sentence, command) => {
     const why = whyPool(pool('gpu', status));
     expect(why.sentence).toContain(sentence);
     if (command === undefined) expect(why.command).toBeUndefined();
@@ -161,21 +161,21 @@ describe('why a WorkerPool', () => {
   });
 });
 
-describe('why the tasks of a TaskQueue wait', () => {
-  test('the pool is too small', () => {
+describe('the explanation of a TaskQueue', () => {
+  test('names a pool that is too small', () => {
     expect(whyQueue(queue('gpu', { waiting: 3, conditions: [ready] }), { pools: [small] }).sentence).toBe(
       '3 tasks wait: WorkerPool gpu is too small: it is limited to 2 pods, and the load needs more',
     );
   });
 
-  test('its own limit', () => {
+  test("names the queue's own limit", () => {
     const limited = queue('gpu', { waiting: 1, inFlight: 5, conditions: [ready] }, { maxInFlight: 5 });
     expect(whyQueue(limited).sentence).toBe(
       '1 task waits: TaskQueue gpu is limited to 5 running tasks at a time (maxInFlight)',
     );
   });
 
-  test('the store for its large results does not work', () => {
+  test('names a store for large results that does not work', () => {
     const told = condition('Ready', 'True', 'ValueStoreUnavailable', 'large results go nowhere: make the bucket');
     const broken = queue(
       'gpu',
@@ -189,7 +189,7 @@ describe('why the tasks of a TaskQueue wait', () => {
     });
   });
 
-  test('nothing waits, and there are dead letters to look at', () => {
+  test('points to dead letters when no task waits', () => {
     expect(whyQueue(queue('gpu', { waiting: 0, dead: 2, conditions: [ready] }))).toEqual({
       sentence: 'no tasks are waiting in TaskQueue gpu; 2 dead letters',
       command: 'kubectl arpeggio dead list gpu -n ml',
@@ -197,14 +197,14 @@ describe('why the tasks of a TaskQueue wait', () => {
   });
 });
 
-test('a Workflow that is to run again says so, not how it failed', () => {
+test('a Workflow that is about to run again is explained by its retry, not by its earlier failure', () => {
   const again = workflow('Failed', 'it failed', { state: 'Failed', retried: 0 }, { retryFailed: 1 });
   expect(whyWorkflow(again).sentence).toBe(
     'spec.retryFailed was increased; the run restarts as soon as the operator has enough free memory',
   );
 });
 
-test('a Workflow that goes on names what has failed already', () => {
+test('the explanation of a running Workflow names the tasks that have already failed', () => {
   const steps = [{ id: 1, path: 'spec.group[0]', task: 'load', state: 'Running', worker: 'cpu-1' }];
   const failures = [{ step: 2, path: 'spec.group[1]', task: 'train', type: 'ValueError', message: 'no rows' }];
   expect(whyWorkflow(workflow('Running', '', { steps, failures, failed: 3 }))).toEqual({
@@ -213,7 +213,7 @@ test('a Workflow that goes on names what has failed already', () => {
   });
 });
 
-test('a map of which no task is sent waits for the pods that start', () => {
+test('a map that has sent no task yet is explained as waiting for the pods that are starting', () => {
   const steps = [{ id: 1, path: 'spec.map', task: 'load', state: 'Running', progress: '0/100', queue: 'gpu' }];
   const starting = pool('cpu', { replicas: 3, readyReplicas: 0, conditions: [ready] });
   const idle = workflow('Running', '', { steps, running: 0, held: 100 });
@@ -222,7 +222,7 @@ test('a map of which no task is sent waits for the pods that start', () => {
   );
 });
 
-test('a pool and a Workflow both say for which step a pod was started ahead', () => {
+test('the explanations of a pool and a Workflow both name the step for which a pod was started ahead', () => {
   const guess = { id: 'a', work: 'train of Workflow nightly', source: 'History', expectedAt: at, pods: 1 };
   const guesses = [
     { ...guess, id: 'b', workflow: 'nightly', pods: 0 },
