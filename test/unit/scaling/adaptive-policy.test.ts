@@ -201,7 +201,7 @@ describe('the adaptive policy', () => {
     expect(peak(1_530)).toBe(0);
   });
 
-  test('says that tasks are too rare for the target, and then keeps a pod only as long as a start takes', () => {
+  test('reports that tasks are too rare for the target, and then keeps a pod only as long as a start takes', () => {
     const { sizes, statuses } = live(tasks(5, 0, 5, 2_400), { seconds: 10_000 });
     expect(statuses[9_610]?.obstacle).toContain('starting from zero, and a pod takes 120s to start');
     expect(sizes[9_600 + 125 + 125]).toBe(0);
@@ -217,7 +217,7 @@ describe('the adaptive policy', () => {
     expect(sizes.slice(20_000).reduce((sum, pods) => sum + pods)).toBeLessThan(1.2 * cycles * (120 + 20 + 120));
   });
 
-  test('keeps no pods for bursts that come after longer pauses than any pod is kept for, and says so', () => {
+  test('keeps no pods for bursts that come after longer pauses than any pod is kept for, and reports that', () => {
     const { peak, statuses } = live(
       [0, 1, 2, 3].flatMap((hour) => tasks(100, hour * 3_600, 5)),
       { seconds: 12_000 },
@@ -231,14 +231,14 @@ describe('the adaptive policy', () => {
     expect(pool.waitsMs).toEqual([120_000, 0, 0]);
   });
 
-  test('says that a quota is full, and keeps no larger margin afterwards', () => {
+  test('reports that a quota is full, and keeps no larger margin afterwards', () => {
     const facts = () => ({ blockedBy: 'Quota' as const });
     const { statuses } = live([...first, ...tasks(2_000, 130, 1)], { seconds: 300, facts });
     expect(statuses.at(-1)?.obstacle).toContain('ResourceQuota');
     expect(decodeCheckpoint(statuses.at(-1)?.measurements)?.budget.late).toBe(0);
   });
 
-  test('says that maxReplicas is too low, and keeps no larger margin afterwards', () => {
+  test('reports that maxReplicas is too low, and keeps no larger margin afterwards', () => {
     const { statuses, verdicts } = live(steady(1_000, 1), { seconds: 1_000, spec: { maxReplicas: 3 } });
     expect(verdicts.at(-1)).toMatchObject({ replicas: 3, limit: 'TooManyReplicas' });
     expect(statuses.at(-1)?.obstacle).toBe('the load needs more pods than maxReplicas, which is 3');
@@ -259,14 +259,17 @@ describe('the adaptive policy', () => {
     expect([sizes[3_000], sizes.at(-1)]).toEqual([1, 0]);
   });
 
-  test.each([600, 1_500, 2_411])('makes no jump when another operator takes over after %i s', (restartAt) => {
-    const [same, restarted] = [{}, { restartAt }].map(
-      (more) => live(steady(3_000, 1), { seconds: 3_000, ...more }).sizes,
-    );
-    expect(restarted?.[restartAt]).toBe(same?.[restartAt]);
-    for (let at = restartAt; at < restartAt + 500; at += 1)
-      expect(Math.abs((restarted?.[at] ?? 0) - (same?.[at] ?? 0)), `at ${at} s`).toBeLessThanOrEqual(1);
-  });
+  test.each([600, 1_500, 2_411])(
+    'makes no sudden change in size when another operator takes over after %i s',
+    (restartAt) => {
+      const [same, restarted] = [{}, { restartAt }].map(
+        (more) => live(steady(3_000, 1), { seconds: 3_000, ...more }).sizes,
+      );
+      expect(restarted?.[restartAt]).toBe(same?.[restartAt]);
+      for (let at = restartAt; at < restartAt + 500; at += 1)
+        expect(Math.abs((restarted?.[at] ?? 0) - (same?.[at] ?? 0)), `at ${at} s`).toBeLessThanOrEqual(1);
+    },
+  );
 
   test('starts no pod for an idle pool when another operator takes over', () => {
     const { sizes, peak } = live(steady(600, 1), { seconds: 3_000, restartAt: 2_700 });
@@ -311,7 +314,7 @@ describe('a pool with the adaptive policy whose device another pool waits for', 
   });
 });
 
-test('a decision uses the task time of the report that it is given, so that repeating it changes nothing', () => {
+test('the adaptive policy uses the task time of the report that it is given, so that repeating a decision changes nothing', () => {
   const limits = { kind: 'Auto', minReplicas: 0, maxReplicas: 9, scaleDownDelayMs: 60_000 } as const;
   const demand = { waiting: 3, held: 0, inFlight: 2 };
   const pods = { readyPods: 2, startingForMs: [], startMs: 40_000 };
@@ -326,13 +329,13 @@ test('a decision uses the task time of the report that it is given, so that repe
   expect([taskMsAfter(1, 10_000), taskMsAfter(1, 14_000), taskMsAfter(1, 14_000)]).toEqual([10_000, 14_000, 14_000]);
 });
 
-test('a checkpoint of 0.7.0, which has no longest pause, is restored', () => {
+test('the adaptive policy restores a checkpoint of 0.7.0, which has no longest pause', () => {
   const { measurements = '' } = live(first, { seconds: 200 }).statuses.at(-1) ?? {};
   const { budget } = decodeCheckpoint(measurements.replace(/,"pauseMs":\d+/, '')) ?? {};
   expect(budget).toEqual({ ...decodeCheckpoint(measurements)?.budget, pauseMs: 1_800_000 });
 });
 
-test('a checkpoint fits into status, and a damaged one is ignored', () => {
+test('the checkpoint of the adaptive policy fits into the status, and a damaged one is ignored', () => {
   const trace = [...first, ...Array.from({ length: 30 }, (_, at) => tasks(20 + 10 * at, 200 + 400 * at, 1.5)).flat()];
   const { measurements: checkpoint = '' } =
     live(trace, { seconds: 12_500, spec: { maxReplicas: 1 } }).statuses.at(-1) ?? {};
@@ -342,7 +345,7 @@ test('a checkpoint fits into status, and a damaged one is ignored', () => {
   expect(damaged.map(decodeCheckpoint)).toEqual(damaged.map(() => undefined));
 });
 
-test('late reports of ended tasks, and a purged queue, are no arrivals', () => {
+test('the adaptive policy does not count late reports of ended tasks, or a purged queue, as arrivals', () => {
   let [queue, arrived]: [WaitingTasks, number] = [{ cohorts: [{ atMs: 0, tasks: 1_000 }], total: 1_000 }, 0];
   for (let second = 1; second <= 40; second += 1) {
     const waiting = second > 20 ? 0 : 1_000 - 10 * second;

@@ -25,10 +25,10 @@ function demand(waiting: number, held = 0, inFlight = 0) {
   return { waiting, held, inFlight };
 }
 
-describe('the number of pods', () => {
+describe('the number of pods under the default scaling policy', () => {
   test.each([
     {
-      why: 'is none without work',
+      why: 'is zero without work',
       seen: { demand: demand(0), replicas: 0 },
       want: { replicas: 0, reason: 'NoDemand' },
     },
@@ -38,13 +38,13 @@ describe('the number of pods', () => {
       want: { replicas: 1, reason: 'Demand' },
     },
     {
-      why: 'is one for as many tasks as one pod may look after',
+      why: 'is one for as many tasks as one pod may take',
       seen: { demand: demand(10), replicas: 0 },
       want: { replicas: 1 },
     },
     { why: 'is one more for one task more', seen: { demand: demand(11), replicas: 1 }, want: { replicas: 2 } },
-    { why: 'counts what is held back as work', seen: { demand: demand(0, 35), replicas: 0 }, want: { replicas: 4 } },
-    { why: 'counts what runs as work', seen: { demand: demand(5, 5, 11), replicas: 1 }, want: { replicas: 3 } },
+    { why: 'counts held tasks as work', seen: { demand: demand(0, 35), replicas: 0 }, want: { replicas: 4 } },
+    { why: 'counts running tasks as work', seen: { demand: demand(5, 5, 11), replicas: 1 }, want: { replicas: 3 } },
     {
       why: 'counts a pod as full in which a task has to run alone',
       seen: { demand: demand(7, 0, 1), closedSlots: 1, replicas: 1 },
@@ -62,7 +62,7 @@ describe('the number of pods', () => {
       want: { replicas: 4, reason: 'UnknownDepth', limit: 'UnknownDepth' },
     },
     {
-      why: 'stays at none while depth is unknown',
+      why: 'stays at zero while depth is unknown',
       seen: { replicas: 0 },
       want: { replicas: 0, reason: 'UnknownDepth' },
     },
@@ -103,8 +103,16 @@ describe('the number of pods', () => {
   });
 
   test.each([
-    { why: 'keeps for the delay what somebody else raised', asked: 1, want: { replicas: 4, reason: 'ScaleDownDelay' } },
-    { why: 'goes down at once from what it raised itself', asked: 4, want: { replicas: 0, reason: 'NoDemand' } },
+    {
+      why: 'stays for the delay after somebody else raised it',
+      asked: 1,
+      want: { replicas: 4, reason: 'ScaleDownDelay' },
+    },
+    {
+      why: 'goes down at once from a number that the policy raised itself',
+      asked: 4,
+      want: { replicas: 0, reason: 'NoDemand' },
+    },
     { why: 'goes down at once where somebody else lowered it', asked: 6, want: { replicas: 0 } },
   ])('$why', ({ asked, want }) => {
     const seen = { demand: demand(0), replicas: 4, asked };
@@ -120,7 +128,7 @@ describe('the number of pods', () => {
     expect(later.replicas).toBe(0);
   });
 
-  test('outlasts its work by a second though the spec asks for no delay', () => {
+  test('stays for a second after the work has ended, even if the spec asks for no delay', () => {
     const hasty = { ...spec, scaleDownDelayMs: 0 };
     const idle = { demand: demand(0), replicas: 4 };
     expect(decideReplicas(hasty, idle, wantedUntil(4, now - 999), now)).toMatchObject({
@@ -135,7 +143,7 @@ describe('the number of pods', () => {
     expect(verdict).toMatchObject({ replicas: 2, reason: 'MinReplicas', limit: 'TooFewReplicas' });
   });
 
-  test('is what the spec says when it is fixed, known depth or not', () => {
+  test('equals a fixed number in the spec, whether or not the queue depth is known', () => {
     expect(decideReplicas({ kind: 'Fixed', replicas: 3 }, { replicas: 1 }, undefined, now)).toMatchObject({
       replicas: 3,
       reason: 'Fixed',

@@ -8,8 +8,8 @@ function aLoad(waiting: number, held = 0, inFlight: Record<string, number> = {})
   return { waiting, held, inFlight: new Map(Object.entries(inFlight)) };
 }
 
-describe('the work of queues', () => {
-  test('goes to the only pool whole, however much it is', () => {
+describe('the demand of queues that pools share', () => {
+  test('goes entirely to the only pool, however large it is', () => {
     const shares = divideDemand([aPool('a', 5, 'q')], new Map([['q', aLoad(100, 20)]]));
     expect(shares.get('a')).toEqual({ waiting: 100, held: 20, inFlight: 0 });
   });
@@ -21,14 +21,14 @@ describe('the work of queues', () => {
     expect(shares.get('b')).toEqual({ waiting: 0, held: 8, inFlight: 0 });
   });
 
-  test('that a pool has taken is its own and uses its capacity', () => {
+  test("stays with the pool that has claimed it, and uses that pool's capacity", () => {
     const pools = [aPool('a', 5, 'q'), aPool('b', 5, 'q')];
     const shares = divideDemand(pools, new Map([['q', aLoad(3, 0, { a: 4, b: 1 })]]));
     expect(shares.get('a')).toEqual({ waiting: 1, held: 0, inFlight: 4 });
     expect(shares.get('b')).toEqual({ waiting: 2, held: 0, inFlight: 1 });
   });
 
-  test('that unknown workers have counts once', () => {
+  test('counts the tasks of unknown workers once', () => {
     const pools = [aPool('a', 5, 'q'), aPool('b', 5, 'q')];
     const shares = divideDemand(pools, new Map([['q', aLoad(0, 0, { '': 3 })]]));
     expect(shares.get('a')?.inFlight).toBe(0);
@@ -55,21 +55,21 @@ describe('the work of queues', () => {
     expect(shares.get('b')?.waiting).toBe(3);
   });
 
-  test('goes past a pool whose pods cannot run, which holds on to those it asked for', () => {
+  test('passes over a stuck pool, which keeps the pods that it has requested', () => {
     const stuck = { ...aPool('a', 10, 'q'), stuck: { running: 0, requested: 4 } };
     const shares = divideDemand([stuck, aPool('b', 3, 'q')], new Map([['q', aLoad(5, 1)]]));
     expect(shares.get('b')).toEqual({ waiting: 5, held: 1, inFlight: 0 });
     expect(shares.get('a')).toEqual({ waiting: 4, held: 0, inFlight: 0 });
   });
 
-  test('leaves to such a pool what its running pods can do', () => {
+  test('goes to a stuck pool only as far as its running pods can serve it', () => {
     const stuck = { ...aPool('a', 10, 'q'), stuck: { running: 2, requested: 2 } };
     const shares = divideDemand([stuck, aPool('b', 3, 'q')], new Map([['q', aLoad(5, 0, { a: 1 })]]));
     expect(shares.get('a')).toEqual({ waiting: 1, held: 0, inFlight: 1 });
     expect(shares.get('b')).toEqual({ waiting: 4, held: 0, inFlight: 0 });
   });
 
-  test('that is too much for all goes to the last pool that can run pods, though a stuck one comes after it', () => {
+  test('goes to the last pool that can run pods if it exceeds all capacity, even if a stuck pool comes later', () => {
     const stuck = { ...aPool('b', 10, 'q'), stuck: { running: 1, requested: 1 } };
     const shares = divideDemand([aPool('a', 3, 'q'), stuck], new Map([['q', aLoad(9)]]));
     expect(shares.get('a')?.waiting).toBe(8);
@@ -86,7 +86,7 @@ describe('the work of queues', () => {
     expect([shares.get('a')?.waiting, shares.get('b')?.waiting]).toEqual([1, 9]);
   });
 
-  test('asks for nothing where there is none, of a stuck pool either', () => {
+  test('is zero for every pool if there is no work, even for a stuck pool', () => {
     const stuck = { ...aPool('a', 10, 'q'), stuck: { running: 0, requested: 4 } };
     const shares = divideDemand([stuck, aPool('b', 3, 'q')], new Map([['q', aLoad(0)]]));
     expect(shares.get('a')).toEqual({ waiting: 0, held: 0, inFlight: 0 });

@@ -10,7 +10,7 @@ test.each([
   ['2030-01-01T13:00:00', 1, 'its zone is unknown'],
   ['soonZ', 1, 'unreadable'],
   ['', 1, 'no eta'],
-])('the eta %j counts as %d work: %s', (eta, share) => {
+])('a message with the eta %j counts as %d tasks of demand: %s', (eta, share) => {
   expect(dueFractionOf([eta], nowMs)).toBe(share);
 });
 
@@ -18,7 +18,7 @@ test.each([
   { shares: { a: 0, b: 0 }, left: [1, 0], why: 'one pod sorts all queues' },
   { shares: { a: 0, b: 0.25 }, left: [0, 26], why: 'the pods for work sort as well' },
   { shares: { b: 0 }, left: [104, 1], why: 'a queue without a sample is work' },
-])('of early messages $left count: $why', ({ shares, left }) => {
+])('messages whose eta is still far off are left out of the demand, so that $left remain: $why', ({ shares, left }) => {
   const load = { waiting: 100, held: 0, inFlight: new Map([['pool', 4]]) };
   const loads = withoutEarlyMessages(
     new Map(['a', 'b'].map((queue) => [queue, load])),

@@ -31,7 +31,7 @@ function expected(spec: object, became: Slots, now: number, more: Partial<Foreca
   );
 }
 
-describe('a step after others', () => {
+describe('in the forecast of a run, a later step', () => {
   const spec = { chain: [load, prepare, train] };
   const pastRun = (loaded: number, prepared: number): RunStepTimes =>
     timesOf(spec, { load: [ended(loaded)], prepare: [ended(prepared)], train: [ended(500)] });
@@ -39,7 +39,13 @@ describe('a step after others', () => {
 
   test.each<[string, readonly RunStepTimes[], Slots, number, readonly string[]]>([
     ['is not expected without earlier runs', [], { load: [runs()] }, 5, []],
-    ['is expected when those took their usual time', [usual, slow, usual], { load: [runs()] }, 5, ['1 at 90 History']],
+    [
+      'is expected after the usual time of the steps before it',
+      [usual, slow, usual],
+      { load: [runs()] },
+      5,
+      ['1 at 90 History'],
+    ],
     ['counts from the real end of a step', [usual], { load: [ended(10)], prepare: [runs()] }, 11, ['1 at 70 History']],
     ['goes by slower runs once the usual time is over', [usual, slow], { load: [runs()] }, 40, ['1 at 260 History']],
     ['is late when no run took so long', [usual], { load: [runs()] }, 40, ['1 at 100 History late']],
@@ -76,7 +82,7 @@ describe('a step after others', () => {
       { past: [usual, usual], ...outlook(100_000, true) },
       false,
     ],
-  ])('with cache, if %s', (_name, more, isExpected) => {
+  ])('that has cache is expected only if a cache miss is likely: %s', (_name, more, isExpected) => {
     const cached = { chain: [load, prepare, { ...train, cache }] };
     expect(expected(cached, { load: [runs()] }, 5, { past: [usual], ...more })).toHaveLength(Number(isExpected));
   });
@@ -89,7 +95,7 @@ describe('a step after others', () => {
     expect(expected(cached, { load: [runs()] }, 5, { past: [usual] })).toEqual([]);
   });
 
-  test('is not expected by the time of a task or a map that the cache answered alone', () => {
+  test('is not forecast from the duration of a task or map that was served entirely from the cache', () => {
     const steps = { chain: [{ map: { ...prepare, range: 2 } }, load, train] };
     const hit = (member: number): MemberState => ({ ...ended(1, member), cached: true });
     const timed = (became: Slots) => Object.keys(timesOf(steps, { ...became, train: [ended(500)] }));
@@ -101,18 +107,18 @@ describe('a step after others', () => {
     expect(expected(spec, { load: [runs()] }, 5, { past: [usual], deadlineMs: 80_000 })).toEqual([]);
   });
 
-  test('of a schedule counts from the time of its run', () => {
+  test('of a scheduled run is timed from the start of that run', () => {
     const next = { past: [usual], states: [], beginsAtMs: 100_000 };
     expect(expected(spec, {}, 5, next)).toEqual(['1 at 190 History']);
   });
 
-  test('is not expected by times that somebody else has written', () => {
+  test('is not forecast from step times that somebody else has written', () => {
     const steps = parsePastTimes('{"seconds":1,"ends":{},"steps":{"1":{"took":"x"},"2":null}}')?.steps ?? {};
     expect(expected(spec, { load: [runs()] }, 5, { past: [steps] })).toEqual([]);
   });
 });
 
-describe('with the times of one earlier run', () => {
+describe('in a forecast from the times of one earlier run', () => {
   const all = { load: [ended(30)], prepare: [ended(90)], train: [ended(500)] };
   const when = 'true';
   const batches = { range: 40, batch: 8 };
@@ -120,10 +126,15 @@ describe('with the times of one earlier run', () => {
 
   test.each<[string, object, Slots, readonly string[]]>([
     ['a step with a condition is not expected', { chain: [load, { ...train, when }] }, {}, []],
-    ['nor one within an element with a condition', { chain: [load, { chain: [prepare, train], when }] }, {}, []],
-    ['nor one after a condition that is open', { chain: [load, { ...prepare, when }, train] }, {}, []],
-    ['nor an errback', { ...load, linkError: [train] }, {}, []],
-    ['nor any in a failing run', { group: [prepare, { chain: [load, train] }] }, { prepare: [failed] }, []],
+    [
+      'a step within an element with a condition is not expected',
+      { chain: [load, { chain: [prepare, train], when }] },
+      {},
+      [],
+    ],
+    ['a step after an undecided condition is not expected', { chain: [load, { ...prepare, when }, train] }, {}, []],
+    ['an errback is not expected', { ...load, linkError: [train] }, {}, []],
+    ['no step of a failing run is expected', { group: [prepare, { chain: [load, train] }] }, { prepare: [failed] }, []],
     [
       'a failure that the run survives changes nothing',
       { group: [{ group: [prepare], onFailure: 'Continue' }, { chain: [load, train] }] },
@@ -156,7 +167,12 @@ describe('with the times of one earlier run', () => {
       {},
       ['1 at 90 History'],
     ],
-    ['the members of a group are one piece', { chain: [load, { group: [train, train] }] }, {}, ['2 at 30 History']],
+    [
+      'the members of a group are forecast together',
+      { chain: [load, { group: [train, train] }] },
+      {},
+      ['2 at 30 History'],
+    ],
   ])('%s', (_what, spec, became, work) => {
     const past = [timesOf(spec, JSON.stringify(spec).includes('"map"') ? { load: all.load } : all)];
     expect(expected(spec, { load: [runs()], ...became }, 5, { past })).toEqual(work);
@@ -213,15 +229,15 @@ describe('with the times of one earlier run', () => {
   });
 });
 
-describe('a timer needs no earlier run', () => {
+describe('a forecast needs no earlier run', () => {
   const due = (seconds: number, member = 0): MemberState => ({ state: 'Scheduled', atTicks: seconds * 100, member });
 
-  test('of a countdown or a retry', () => {
+  test('for a task with a countdown or a scheduled retry', () => {
     expect(expected({ ...train, countdown: '1m' }, { train: [due(60)] }, 5)).toEqual(['1 at 60 Timer']);
     expect(expected(train, { train: [{ ...due(25), attempt: 1 }] }, 5)).toEqual(['1 at 25 Timer']);
   });
 
-  test('of the members of a map, by the second', () => {
+  test('for the delayed members of a map, which it groups by second', () => {
     const spec = { map: { task: 'train', over: [1, 2, 3] } };
     const timers = { train: [due(20.5, 0), due(20, 1), due(50, 2)] };
     expect(expected(spec, timers, 5)).toEqual(['2 at 20 Timer', '1 at 50 Timer']);

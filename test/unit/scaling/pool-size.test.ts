@@ -25,30 +25,33 @@ function decide(
 /** A pool that has had one pod and no work since the time 0. */
 const idle = memoryAfterApply(decide({}, [1, 0], 0), 1);
 
-test('the delay runs from work that was seen in a pass whose write failed', () => {
+test('the scale-down delay counts from work that was seen in a reconcile whose write failed', () => {
   const memory = memoryAfterApply(decide(decide(idle, [1, 1], 5_000).memory, [1, 0], 6_000), 1);
   expect(decide(memory, [1, 0], 15_999).replicas).toBe(1);
   expect(decide(memory, [1, 0], 16_000).replicas).toBe(0);
 });
 
-test('a first pass that failed is forgotten, for it may have seen too few pods', () => {
+test("a pool's first reconcile is forgotten if it failed, because it may have seen too few pods", () => {
   expect(decide(decide({}, [0, 0], 0).memory, [5, 0], 100).replicas).toBe(5);
 });
 
-test('a pause that was never applied does not end the delay', () => {
+test('a pause that was never applied does not end the scale-down delay', () => {
   expect(decide(decide(idle, [1, 0], 1_000, { isPaused: true }).memory, [1, 0], 2_000).replicas).toBe(1);
 });
 
 test.for([
   [{}, 15_000],
   [{ idleTimeoutMs: 60_000 }, 65_000],
-] as const)('with %o the last pod stays after a task that came and went between two passes', ([more, untilMs]) => {
-  const after = { spec: { ...spec, ...more }, seen: { replicas: 1, lastTaskAtMs: 5_000 } };
-  const decision = decide(idle, [1, 0], 10_000, after);
-  expect(decision).toMatchObject({ replicas: 1, recheckAtMs: 15_000 });
-  expect(decide(decision.memory, [1, 0], untilMs - 1, after).replicas).toBe(1);
-  expect(decide(decision.memory, [1, 0], untilMs, after).replicas).toBe(0);
-});
+] as const)(
+  'with %o the last pod stays after a task that started and ended between two reconciles',
+  ([more, untilMs]) => {
+    const after = { spec: { ...spec, ...more }, seen: { replicas: 1, lastTaskAtMs: 5_000 } };
+    const decision = decide(idle, [1, 0], 10_000, after);
+    expect(decision).toMatchObject({ replicas: 1, recheckAtMs: 15_000 });
+    expect(decide(decision.memory, [1, 0], untilMs - 1, after).replicas).toBe(1);
+    expect(decide(decision.memory, [1, 0], untilMs, after).replicas).toBe(0);
+  },
+);
 
 const pod = { uid: 'a', template: 't', isReady: true, held: 0, cost: 0, canBeCordoned: true };
 const cordoned = { ...pod, isCordoned: true, cordonMs: 25_000 };
@@ -75,7 +78,7 @@ test.for<[string, number, Partial<SizeFacts>, object]>([
     { isPaused: true, workers: [{ ...cordoned, held: 1 }] },
     { replicas: 1, waitsFor: 'BusyPods', recheckAtMs: 65_000 },
   ],
-])('%s', ([, tasks, facts, expected]) => {
+])('the size of a pool depends on more than its demand: %s', ([, tasks, facts, expected]) => {
   expect(decide(idle, [1, tasks], 60_000, facts)).toMatchObject(expected);
 });
 

@@ -24,7 +24,7 @@ function randomSpec(random: SeededRandom): ScalingSpec {
   };
 }
 
-test('the default policy gives the verdicts of 0.7.0 through edits, pauses, restarts and unknown depths', () => {
+test('the default policy makes the same decisions as 0.7.0 through edits, pauses, restarts and unknown depths', () => {
   const random = new SeededRandom(1, 'verdicts');
   const tasks = () => (random.happens(0.1) ? random.between(1, 30) : 0);
   let [spec, replicas, nowMs] = [randomSpec(random), 0, 0];

@@ -31,16 +31,16 @@ function expectPlan({ pods, target, want }: Case): void {
   expect({ ...others, costs: Object.fromEntries(costs) }).toMatchObject(want);
 }
 
-describe('pods that are to go', () => {
+describe('at scale-in, the surplus pods', () => {
   test.each<Case>([
     {
-      why: 'take nothing more at first, and none goes before that is seen',
+      why: 'are cordoned first, and none is removed before its cordon is seen',
       pods: { a: idle, b: busy, c: idle },
       target: { replicas: 3, wanted: 1 },
       want: { cordoned: ['a', 'c'], replicas: 3, costs: {}, waitsFor: 'Rest' },
     },
     {
-      why: 'go as soon as they hold nothing, cheaper than those that stay',
+      why: 'are removed once they have no tasks, with a lower deletion cost than the others',
       pods: { a: resting, b: busy, c: resting },
       target: { replicas: 3, wanted: 1 },
       want: { cordoned: ['a', 'c'], replicas: 1, costs: { b: 1 } },
@@ -64,13 +64,13 @@ describe('pods that are to go', () => {
       want: { cordoned: ['b'], replicas: 2 },
     },
     {
-      why: 'are others once these are idle',
+      why: 'are exchanged for other pods that have become idle',
       pods: { a: idle, b: finishing },
       target: { replicas: 2, wanted: 1 },
       want: { cordoned: ['a'], replicas: 2 },
     },
     {
-      why: 'all go at once, and nobody need say which are first',
+      why: 'need no deletion order if all pods go at once',
       pods: { a: resting, b: resting },
       target: { replicas: 2, wanted: 0 },
       want: { cordoned: ['a', 'b'], replicas: 0, costs: {} },
@@ -82,13 +82,13 @@ describe('pods that are to go', () => {
       want: { cordoned: ['b'] },
     },
     {
-      why: 'are those that were never made',
+      why: 'are those that were never created',
       pods: { a: busy },
       target: { replicas: 5, wanted: 1 },
       want: { cordoned: [], replicas: 1, costs: {} },
     },
     {
-      why: 'are waited for in vain where workers do not know how to rest',
+      why: 'are waited for in vain if their workers do not support cordoning',
       pods: { a: busy, b: deaf },
       target: { replicas: 2, wanted: 1 },
       want: { replicas: 1, costs: { b: -1 } },
@@ -97,7 +97,7 @@ describe('pods that are to go', () => {
 
   test.each<Case>([
     {
-      why: 'go on resting until they are gone, and no others begin to',
+      why: 'stay cordoned until they are gone, and no others are cordoned',
       pods: { a: { ...resting, cost: -1 }, b: busy, c: idle },
       target: { replicas: 2, wanted: 2 },
       want: { cordoned: ['a'], replicas: 2, costs: {} },
@@ -109,22 +109,22 @@ describe('pods that are to go', () => {
       want: { cordoned: ['a', 'c'], replicas: 2 },
     },
     {
-      why: 'take again when work came back, and cost what others do',
+      why: 'take tasks again when work returns, and get the usual deletion cost',
       pods: { a: { ...resting, cost: -1 }, b: { ...finishing, cost: -1 } },
       target: { replicas: 2, wanted: 3 },
       want: { cordoned: [], replicas: 3, costs: { a: 0, b: 0 } },
     },
-  ])('after they were asked to, $why', expectPlan);
+  ])('whose removal was requested $why', expectPlan);
 
   test.each<Case>([
     {
-      why: 'are asked at once, the least busy first, though they are busy',
+      why: 'are removed at once although they are busy, the least busy first',
       pods: { a: { ...finishing, held: 2 }, b: busy, c: resting },
       target: { replicas: 3, wanted: 1, maxReplicas: 1 },
       want: { cordoned: ['c', 'a'], replicas: 1, costs: { b: 1 } },
     },
     {
-      why: 'are not asked before all of them take nothing more',
+      why: 'are not removed before all of them are cordoned',
       pods: { a: busy, b: idle, c: resting },
       target: { replicas: 3, wanted: 1, maxReplicas: 1 },
       want: { replicas: 3, waitsFor: 'Rest' },
@@ -135,7 +135,7 @@ describe('pods that are to go', () => {
       target: { replicas: 4, wanted: 1, maxReplicas: 2 },
       want: { replicas: 2, waitsFor: 'BusyPods' },
     },
-  ])('above what somebody allows $why', expectPlan);
+  ])('above an upper limit $why', expectPlan);
 
   test.each<Case>([
     {
@@ -162,5 +162,5 @@ describe('pods that are to go', () => {
       target: { replicas: 3, wanted: 1 },
       want: { replicas: 3 },
     },
-  ])('while not all pods are alike $why', expectPlan);
+  ])('during a rollout $why', expectPlan);
 });

@@ -4,12 +4,15 @@ import { startingSoon } from '#core/scaling/starting-soon.ts';
 const load = { waiting: 30, held: 100, inFlight: new Map([['pool', 4]]) };
 
 test.each([
-  ['paused: nothing', { isPaused: true }, 0, [0, 0]],
-  ['as many as there are places', { maxInFlight: 10 }, 0, [6, 0]],
-  ['places for more than wait in the broker', { maxInFlight: 50 }, 0, [30, 16]],
+  ['none while it is paused', { isPaused: true }, 0, [0, 0]],
+  ['as many as maxInFlight allows', { maxInFlight: 10 }, 0, [6, 0]],
+  ['held tasks too if maxInFlight allows more than wait', { maxInFlight: 50 }, 0, [30, 16]],
   ['ten seconds of a rate', { everyMs: 1_000 }, 0, [11, 0]],
   ['a rate whose next task is minutes away', { everyMs: 600_000 }, 300_000, [0, 0]],
   ['no limit that matters', { maxInFlight: 10_000 }, 0, [30, 100]],
-])('%s', (_what, rules, nextInMs, [waiting, held]) => {
-  expect(startingSoon(load, rules, nextInMs)).toEqual({ ...load, waiting, held });
-});
+])(
+  "a queue's limits cap its demand at the tasks that can start soon: %s",
+  (_what, rules, nextInMs, [waiting, held]) => {
+    expect(startingSoon(load, rules, nextInMs)).toEqual({ ...load, waiting, held });
+  },
+);

@@ -3,21 +3,24 @@ import { addWork, meanTaskMs, tasksPerSlotWithin, workSince, type WorkDone } fro
 
 test.each([
   { why: 'a task whose time is unknown needs a slot of its own', waitMs: 30_000, taskMs: undefined, want: 1 },
-  { why: 'so does a task that takes longer than another may wait', waitMs: 30_000, taskMs: 31_000, want: 1 },
+  { why: 'a task that takes longer than the allowed wait needs its own slot', waitMs: 30_000, taskMs: 31_000, want: 1 },
   { why: 'a slot begins one task at once and one when that has ended', waitMs: 30_000, taskMs: 30_000, want: 2 },
   { why: 'short tasks share a slot', waitMs: 30_000, taskMs: 1_000, want: 31 },
   { why: 'without any wait each task needs a slot', waitMs: 0, taskMs: 10, want: 1 },
   { why: 'there is a bound, however short tasks are', waitMs: 3_600_000, taskMs: 0, want: 10_000 },
-])('$why', ({ waitMs, taskMs, want }) => {
-  expect(tasksPerSlotWithin(waitMs, taskMs)).toBe(want);
-});
+])(
+  'the number of tasks for each slot follows from the task time and the allowed wait: $why',
+  ({ waitMs, taskMs, want }) => {
+    expect(tasksPerSlotWithin(waitMs, taskMs)).toBe(want);
+  },
+);
 
 /** How long the last of `tasks` equal tasks waits, when `slots` slots run them one after the other. */
 function longestWait(tasks: number, slots: number, taskMs: number): number {
   return (Math.ceil(tasks / slots) - 1) * taskMs;
 }
 
-test('with so many slots no task waits longer, and with one slot less the last one does', () => {
+test('with the computed number of slots no task waits longer than allowed, and with one slot less the last task does', () => {
   for (const taskMs of [300, 1_000, 7_000]) {
     const slots = Math.ceil(1_000 / tasksPerSlotWithin(10_000, taskMs));
     expect(longestWait(1_000, slots, taskMs)).toBeLessThanOrEqual(10_000);
@@ -33,7 +36,7 @@ describe('the mean time of a task', () => {
     expect(meanTaskMs({ ended: 0, workedMs: 5_000 })).toBeUndefined();
   });
 
-  test('follows the tasks of today', () => {
+  test('follows the most recent tasks', () => {
     let done = addWork(undefined, tasks(100_000, 1_000));
     expect(meanTaskMs(done)).toBe(1_000);
     for (let i = 0; i < 20; i += 1) done = addWork(done, tasks(10, 5_000));
