@@ -30,7 +30,7 @@ function fieldNames(schema: OpenApiSchema | undefined): string[] {
   return Object.keys(schema?.properties ?? {});
 }
 
-describe('the structural checker', () => {
+describe('the checker for structural CRD schemas', () => {
   const text = { type: 'string', maxLength: 9, description: 'd' };
   test.each([
     {
@@ -179,11 +179,11 @@ describe('the Workflow CRD', () => {
       path: 'spec.retry',
       offers: ['maxRetries', 'backoff', 'maxBackoff', 'jitter', 'for', 'when', 'escalateTo', 'onLost'],
     },
-  ])('offers at $path what is read there', ({ path, offers }) => {
+  ])('offers at $path exactly the fields that the operator reads there', ({ path, offers }) => {
     expect(fieldNames(schemaAt('Workflow', path))).toEqual(offers);
   });
 
-  test.each(['chain[]', 'map', 'retry', 'link[]'])('is open below the second level: %s', (field) => {
+  test.each(['chain[]', 'map', 'retry', 'link[]'])('accepts unknown fields below the second level: %s', (field) => {
     const below = schemaAt('Workflow', `spec.chain[].group[].${field}`);
     expect(below).toMatchObject({ type: 'object', 'x-kubernetes-preserve-unknown-fields': true });
     expect(fieldNames(below)).toEqual([]);
@@ -194,7 +194,7 @@ describe('the Workflow CRD', () => {
     expect(schemaAt('Workflow', 'spec.group[].when')).toHaveProperty('minLength', 1);
   });
 
-  test('takes exactly those names of objects that Kubernetes takes', () => {
+  test('accepts exactly those object names that Kubernetes accepts', () => {
     const ours = new RegExp(String(schemaAt('Workflow', 'spec.group[].queue')['pattern']));
     const subdomain = /^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$/;
     const texts = (length: number): string[] =>
@@ -202,7 +202,7 @@ describe('the Workflow CRD', () => {
     expect(texts(6).filter((text) => ours.test(text) !== subdomain.test(text))).toEqual([]);
   });
 
-  test('sets no defaults, for they would change the frozen spec of live runs', () => {
+  test('sets no defaults, because they would change the frozen spec of running Workflows', () => {
     expect(JSON.stringify(schemaAt('Workflow', 'spec'))).not.toContain('"default"');
   });
 
@@ -212,18 +212,18 @@ describe('the Workflow CRD', () => {
     'spec.finally[].expires',
     'spec.chain[].retry.backoff',
     'spec.chain[].eta',
-  ])('says in words what %s has to look like', (path) => {
+  ])('describes in words the format that %s must have', (path) => {
     const text = schemaAt('Workflow', path);
     expect(text).not.toHaveProperty('pattern');
     expect(text['x-kubernetes-validations']?.[0]?.message).toMatch(/^must be a (duration|timestamp).* like /);
   });
 
-  test('leaves shapes within long lists to expressions, which cost nothing', () => {
+  test('checks formats within long lists with patterns, which add no CEL cost', () => {
     for (const path of ['spec.group[].timeLimit', 'spec.chain[].chain[].timeLimit', 'spec.chain[].link[].timeLimit'])
       expect(schemaAt('Workflow', path)).toHaveProperty('pattern');
   });
 
-  test('runs no CEL over the members of groups, which are looked at again with every status', () => {
+  test('runs no CEL over the members of groups, which are validated again with every status write', () => {
     expect(schemaAt('Workflow', 'spec.chain[]')['x-kubernetes-validations']).toBeDefined();
     for (const path of ['spec.group[]', 'spec.chord.header[]']) {
       expect(JSON.stringify(schemaAt('Workflow', path))).not.toContain('x-kubernetes-validations');
@@ -232,7 +232,7 @@ describe('the Workflow CRD', () => {
   });
 });
 
-test.each(resourceKinds)('no field of a %s is what YAML 1.1 takes for true or false', (kind) => {
+test.each(resourceKinds)('no field name of a %s is a word that YAML 1.1 reads as true or false', (kind) => {
   const names = [...JSON.stringify(buildCustomResourceDefinition(kind)).matchAll(/"([^"]+)":\{/g)].map(
     ([, name]) => name,
   );
@@ -240,7 +240,7 @@ test.each(resourceKinds)('no field of a %s is what YAML 1.1 takes for true or fa
   expect(names.filter((name) => /^(y|n|yes|no|on|off|true|false)$/i.test(name ?? ''))).toEqual([]);
 });
 
-test('every reason is a word that a condition takes, with a sentence', () => {
+test('every reason is valid in a Kubernetes condition, and has a description', () => {
   const tables = Object.values(reasons) as Readonly<Record<string, string>>[];
   expect(tables.length).toBeGreaterThanOrEqual(6);
   for (const [reason, meaning] of tables.flatMap((table) => Object.entries(table))) {

@@ -91,7 +91,7 @@ test.each([
   expect(problemsOf(spec)).toContain(says);
 });
 
-test('a member can refer to all that it waits for, also through others, inside them, and written later', () => {
+test('a member can refer to the results of all that it depends on: indirectly, in nested steps, and later in the list', () => {
   const last = {
     dependsOn: ['b'],
     when: 'result > 1 && steps.a.state == "Succeeded"',
@@ -102,13 +102,13 @@ test('a member can refer to all that it waits for, also through others, inside t
   expect(steps[2]).toMatchObject({ input: { from: 'Step', step: 3 }, args: [[{ step: 5 }]] });
 });
 
-test('a path of 10,000 members is planned, and a cycle of as many is named in short', () => {
+test('a dependsOn path of 10,000 members is planned, and a cycle of as many gets a short error', () => {
   const group = Array.from({ length: 10_000 }, (_, at) => step(`n${at}`, `n${at + 1}`));
   expect(planned({ group: [...group, step('n10000')] }).steps).toHaveLength(10_002);
   expect(problemsOf({ group: [...group, step('n10000', 'n0')] })).toContain('n19 → 9981 more → n0;');
 });
 
-test('a result is kept only if a member takes it, and read only if a map splits it', () => {
+test('with dependsOn, a result is kept only if a member takes it, and read only if a map splits it', () => {
   const header = [step('a'), step('b'), step('c'), { ...step('d', 'a'), immutable: true }];
   const maps = [['b'], ['b', 'c']].map((dependsOn) => ({ dependsOn, map: { task: 't' } }));
   const plan = planned({ chord: { header: [...header, ...maps], body: { task: 't', immutable: true } } });

@@ -9,7 +9,7 @@ function problemsOf(value: unknown): string {
   return parsed.ok ? 'none' : summariseProblems(parsed.error);
 }
 
-describe('a task takes', () => {
+describe('a task in a Workflow spec', () => {
   test.each([
     { priority: 0 },
     { priority: 9 },
@@ -36,7 +36,7 @@ describe('a task takes', () => {
         onLost: 'Fail',
       },
     },
-  ])('%j, wherever it stands', (fields) => {
+  ])('accepts %j, wherever the task is', (fields) => {
     const task = { task: 't', ...fields };
     for (const spec of [
       task,
@@ -48,7 +48,7 @@ describe('a task takes', () => {
   });
 });
 
-describe('a task does not take', () => {
+describe('a task in a Workflow spec is refused', () => {
   const noDuration = 'must be a duration like 90s, 1h30m or 7d';
   const noMoment = 'is not a valid date and time: check its month, day, hour and minute';
   test.each([
@@ -105,12 +105,12 @@ describe('a task does not take', () => {
     { fields: { retry: { for: ['Time Out'] } }, says: 'spec.retry.for[0]: is not a valid exception name' },
     { fields: { retry: { escalateTo: 'Large' } }, says: 'spec.retry.escalateTo: is not a valid object name' },
     { fields: { retry: { onLost: 'Ignore' } }, says: 'spec.retry.onLost: must be Retry or Fail' },
-  ])('$fields', ({ fields, says }) => {
+  ])('with $fields', ({ fields, says }) => {
     expect(problemsOf({ task: 't', ...fields })).toContain(says);
     expect(problemsOf({ map: { task: 't', range: 3, ...fields } })).toContain(says.replace('spec', 'spec.map'));
   });
 
-  test('an integer that is written with a point', () => {
+  test('if an integer field is written with a decimal point or an exponent', () => {
     expect(problemsOf(parseJson('{"task":"t","priority":1.0}'))).toBe('spec.priority: must be an integer');
     expect(problemsOf(parseJson('{"task":"t","retry":{"maxRetries":1e1}}'))).toBe(
       'spec.retry.maxRetries: must be an integer',
@@ -118,7 +118,7 @@ describe('a task does not take', () => {
   });
 });
 
-describe('only tasks take the fields of a task', () => {
+describe('an element that is not a task', () => {
   test.each([
     {
       spec: { group: [], countdown: '1s' },
@@ -128,12 +128,12 @@ describe('only tasks take the fields of a task', () => {
       spec: { map: { task: 't', range: 1 }, queue: 'q' },
       says: 'spec.queue: is valid only on a task; this element is a map, so move the field into the map, next to its task',
     },
-  ])('$says', ({ spec, says }) => {
+  ])('is refused if it has a field of a task: $says', ({ spec, says }) => {
     expect(problemsOf(spec)).toBe(says);
   });
 });
 
-describe('an element says of itself', () => {
+describe('the fields that every element has, such as onFailure and when,', () => {
   test.each([
     { spec: { chain: [{ task: 't', onFailure: 'Continue' }] }, says: 'none' },
     { spec: { chain: [{ group: [], onFailure: 'Fail', when: 'true', name: 'a' }] }, says: 'none' },
@@ -154,7 +154,7 @@ describe('an element says of itself', () => {
       says: 'spec.onFailure: is not valid at the top level of spec; wrap the element in a chain with one step, and set this field on that step',
     },
     { spec: { task: 't', when: 'true' }, says: 'spec.when: is not valid at the top level of spec' },
-  ])('$spec: $says', ({ spec, says }) => {
+  ])('are validated in $spec, with the problems: $says', ({ spec, says }) => {
     expect(problemsOf(spec)).toContain(says);
   });
 });
@@ -163,25 +163,25 @@ describe('a map', () => {
   const list = { task: 't' };
   test.each([
     { why: 'over a list', spec: { map: { task: 't', over: [1, 'a', null, { b: [] }] } } },
-    { why: 'over nothing', spec: { map: { task: 't', over: [] } } },
+    { why: 'over an empty list', spec: { map: { task: 't', over: [] } } },
     { why: 'over a range', spec: { map: { task: 't', range: { start: 10, stop: 0, step: -3 } } } },
     { why: 'over a short range', spec: { map: { task: 't', range: 5 } } },
-    { why: 'over the result before', spec: { chain: [list, { map: { task: 't', args: [1], kwargs: { a: 1 } } }] } },
+    { why: 'over the previous result', spec: { chain: [list, { map: { task: 't', args: [1], kwargs: { a: 1 } } }] } },
     { why: 'over the result before its group', spec: { chain: [list, { group: [{ map: { task: 't' } }] }] } },
-    { why: 'of lists as arguments', spec: { map: { task: 't', over: [[1, 2]], unpack: true } } },
+    { why: 'with lists as arguments', spec: { map: { task: 't', over: [[1, 2]], unpack: true } } },
     {
       why: 'in chunks',
       spec: { chain: [list, { map: { task: 't', chunk: 100, unpack: true, queue: 'a', retry: {} } }] },
     },
     {
-      why: 'of a chain',
+      why: 'with a chain for each item',
       spec: { map: { over: [1], each: { chain: [{ task: 't' }, { task: 'u', immutable: true }] } } },
     },
     {
-      why: 'of a chord, with handlers',
+      why: 'with a chord for each item, and handlers',
       spec: { map: { over: [1], each: { chord: { header: [], body: list } } }, link: [list] },
     },
-  ])('goes $why', ({ spec }) => {
+  ])('is valid $why', ({ spec }) => {
     expect(problemsOf(spec)).toBe('none');
   });
 
@@ -245,11 +245,11 @@ describe('a map', () => {
     { map: { task: 't', range: 3, chunks: 2 }, says: 'spec.map.chunks: unknown field; did you mean chunk?' },
     { map: [], says: 'spec.map: must be an object, but is a list' },
     { map: { range: 3, each: [] }, says: 'spec.map.each: must be an object, but is a list' },
-  ])('$map: $says', ({ map, says }) => {
+  ])('written as $map is refused: $says', ({ map, says }) => {
     expect(problemsOf({ map })).toContain(says);
   });
 
-  test('counts for as many members as it certainly has', () => {
+  test('counts against the limit of members with as many as it is certain to have', () => {
     const each = { chain: [{ task: 'a' }, { task: 'b' }] };
     expect(problemsOf({ map: { range: 80_000, each } })).toBe('none');
     expect(problemsOf({ map: { range: 90_000, each } })).toBe(
@@ -261,14 +261,14 @@ describe('a map', () => {
     expect(problemsOf({ group: [{ map }, { map }, { map: { ...map, chunk: 10 } }] })).toBe('none');
   });
 
-  test('stands one level above what it runs', () => {
+  test('counts as one level of nesting above its each', () => {
     const chains = (levels: number): object => (levels === 0 ? { task: 'a' } : { chain: [chains(levels - 1)] });
     expect(problemsOf({ map: { range: 1, each: chains(14) } })).toBe('none');
     expect(problemsOf({ map: { range: 1, each: chains(15) } })).toContain('more than 16 levels deep');
   });
 });
 
-describe('a run', () => {
+describe('the fields of a whole run', () => {
   test.each([
     {
       fields: { deadline: '2h', ttlAfterFinished: '0s', suspend: true, cancel: false, retryFailed: 4094 },
@@ -280,18 +280,18 @@ describe('a run', () => {
     { fields: { suspend: 'yes' }, says: 'spec.suspend: must be true or false' },
     { fields: { retryFailed: 4095 }, says: 'spec.retryFailed: must be at most 4094' },
     { fields: { maxParallel: 0 }, says: 'spec.maxParallel: must be 1 or more' },
-  ])('says $fields: $says', ({ fields, says }) => {
+  ])('are validated in $fields, with the problems: $says', ({ fields, says }) => {
     expect(problemsOf({ task: 't', ...fields })).toContain(says);
   });
 
-  test('is the only one to say so', () => {
+  test('are refused on an element, with the advice to move them to the top of the spec', () => {
     expect(problemsOf({ chain: [{ task: 't', deadline: '1h' }] })).toBe(
       'spec.chain[0].deadline: applies to the whole run; move it to spec.deadline',
     );
   });
 });
 
-describe('bounds', () => {
+describe('the limits of a group or map', () => {
   const map = { task: 't', range: 3 };
 
   test.each([0, 250_000, '0%', '0.001%', '99.5%', '100%'])(
@@ -320,7 +320,7 @@ describe('bounds', () => {
     [{ map: { ...map, batch: 2, chunk: 2 } }, 'spec.map.batch: cannot be combined with chunk'],
     [{ map: { task: 't', over: [[1]], batch: 2, unpack: true } }, 'spec.map.batch: cannot be combined with unpack'],
     [{ map: { each: { task: 't' }, range: 3, batch: 2 } }, 'spec.map.batch: cannot be combined with each'],
-  ])('%j is refused', (spec, words) => {
+  ])('are refused in %j', (spec, words) => {
     expect(problemsOf(spec)).toContain(words);
   });
 
@@ -328,7 +328,7 @@ describe('bounds', () => {
     ['0.7%', 1_000, 7],
     ['2%', 49, 0],
     ['0.001%', 100_000, 1],
-  ])('%s of %d members are %d', (share, members, allowed) => {
+  ])('maxFailures of %s with %d members allows %d failures', (share, members, allowed) => {
     expect(allowedFailures(share, members)).toBe(allowed);
   });
 });

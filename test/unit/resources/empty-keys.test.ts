@@ -4,8 +4,8 @@ import { withoutEmptyKeys } from '#core/resources/validation/empty-keys.ts';
 import { lostNullPattern } from '#core/resources/workflow/lost-nulls.ts';
 import { parseWorkflowSpec } from '#core/resources/validation/parse-workflow-spec.ts';
 
-describe('a key that was left empty is as if it were not there', () => {
-  test('at every depth, but for what tasks are given', () => {
+describe('a null field in a spec', () => {
+  test('is ignored at every depth, except in the arguments of tasks', () => {
     const deep = {
       chain: [{ task: 'b', args: [null, { x: null }], retry: { backoff: null }, when: null }],
       link: null,
@@ -21,7 +21,7 @@ describe('a key that was left empty is as if it were not there', () => {
     });
   });
 
-  test('and what has none comes back as it is, not copied', () => {
+  test('is the only reason to copy the spec: one without any is returned as it is', () => {
     const spec = { chain: [{ task: 'a', kwargs: { x: null } }] };
     expect(withoutEmptyKeys(spec)).toBe(spec);
   });
@@ -35,12 +35,12 @@ describe('a key that was left empty is as if it were not there', () => {
     [{ task: 'a', link: [{ task: 'b', when: null }] }, 'spec.link[0].when'],
     [{ task: null }, 'spec'],
     [{ chain: [null] }, 'spec.chain[0]'],
-  ])('%j is wrong all the same', (spec, path) => {
+  ])('is still refused if its name is unknown: %j', (spec, path) => {
     expect(parseWorkflowSpec(spec)).toMatchObject({ ok: false, error: [{ path }] });
   });
 });
 
-describe('what kubectl apply would leave out of arguments is found in the text of its annotation', () => {
+describe('a null in task arguments, which kubectl apply would drop, is detected in the last-applied annotation', () => {
   const pattern = new RegExp(lostNullPattern);
   const isFound = (spec: unknown): boolean =>
     pattern.test(JSON.stringify({ spec }).replaceAll('\\\\', '').replaceAll('\\"', ''));
@@ -55,11 +55,11 @@ describe('what kubectl apply would leave out of arguments is found in the text o
     { spec: { args: null, kwargs: { a: 1 }, queue: null }, lost: false },
     { spec: { args: ['say ":null', '{'], queue: null }, lost: false },
     { spec: { kwargs: { a: { b: [1] } }, retry: { backoff: null } }, lost: false },
-  ])('$spec: $lost', ({ spec, lost }) => {
+  ])('for $spec: $lost', ({ spec, lost }) => {
     expect(isFound(spec)).toBe(lost);
   });
 
-  test('whatever the arguments are', () => {
+  test('for randomly generated arguments', () => {
     const { json } = fc.letrec((tie) => ({
       json: fc.oneof(
         { maxDepth: 2 },

@@ -4,15 +4,15 @@ import { buildFrozenSpecExpression } from '#core/resources/workflow/frozen-spec.
 import { mutableSpecKeys, runFields } from '#core/resources/workflow/workflow.ts';
 import { buildGeneratedFiles } from '../../../scripts/generated/files.ts';
 
-describe('the expression that freezes a spec', () => {
-  test('lets nothing change but what may', () => {
+describe('the CEL expression that freezes a spec', () => {
+  test('allows changes only to the mutable fields', () => {
     expect(buildFrozenSpecExpression(['suspend', 'cancel'])).toBe(
       "object.spec.all(k, k in ['suspend', 'cancel'] || object.spec[k] == (k in oldObject.spec ? oldObject.spec[k] : null)) && " +
         "oldObject.spec.all(k, k in ['suspend', 'cancel'] || k in object.spec || oldObject.spec[k] == null)",
     );
   });
 
-  test('knows the keys that may change', () => {
+  test('lists the fields that may change', () => {
     expect(mutableSpecKeys).toEqual([
       'suspend',
       'cancel',
@@ -24,7 +24,7 @@ describe('the expression that freezes a spec', () => {
     ]);
   });
 
-  test('stands in the chart as it is', () => {
+  test('is the same in the chart as in the code', () => {
     const chart = buildGeneratedFiles().get('charts/arpeggio/templates/_generated.tpl');
     expect(chart).toContain(buildFrozenSpecExpression());
   });

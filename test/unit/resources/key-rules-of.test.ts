@@ -8,7 +8,7 @@ const storedText = (spec: KeyedSpec) => {
   return rules && encodeKeyRules(rules);
 };
 
-test('rules of 0.4.0 keep their stored text, also with the newer options turned off', () => {
+test('key rules of 0.4.0 keep their stored text, also with the newer options turned off', () => {
   const perKey = { key: 'kwargs.tenant', maxInFlight: 1 };
   const entry = { task: 'a', key: 'args[0]', keep: 'Last', debounce: '1s' } as const;
   const released =
@@ -30,7 +30,7 @@ test.each([
   expect(rules?.unique['a']).toEqual({ key, fallbackKeys });
 });
 
-test('the options reach the rules, and the order and case of ignoreHeaders do not matter', () => {
+test('the options of a keyed queue reach its stored rules, and the order and case of ignoreHeaders do not matter', () => {
   const perKey = { key: 'task', maxInFlight: 1, strictOrder: true };
   const unique = [{ task: 'a', includeScheduled: true, ignoreHeaders: ['X-Sent-*', 'locale', 'Locale'] }];
   expect(keyRulesOf({ perKey, unique })).toMatchObject({

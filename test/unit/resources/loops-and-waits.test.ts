@@ -7,7 +7,7 @@ import { parseWorkflowSpec } from '#core/resources/validation/parse-workflow-spe
 const task = { task: 'a' };
 const repeat = { body: task, maxTimes: 2 };
 
-describe('a spec is refused', () => {
+describe('a spec with an invalid loop or wait', () => {
   test.each([
     { spec: { repeat: { body: task } }, says: 'spec.repeat: has no maxTimes' },
     { spec: { repeat: { maxTimes: 2 } }, says: 'spec.repeat: has no body' },
@@ -49,7 +49,7 @@ describe('a spec is refused', () => {
       spec: { chain: [{ ...task, name: 'a', finally: [{ ...task, args: [{ $result: 'a' }] }] }] },
       says: 'may not have finished',
     },
-  ])('$says', ({ spec, says }) => {
+  ])('is refused with the message $says', ({ spec, says }) => {
     const parsed = parseWorkflowSpec(spec);
     expect(parsed.ok ? '' : parsed.error.map(({ path, message }) => `${path}: ${message}`).join('; ')).toContain(says);
   });

@@ -15,7 +15,7 @@ function nested(levels: number): object {
   return levels === 0 ? { task: 'a' } : { chain: [nested(levels - 1)] };
 }
 
-describe('a spec that can be run', () => {
+describe('a Workflow spec is accepted', () => {
   test.each([
     { why: 'a task alone', spec: '{"task":"add","args":[1,2],"kwargs":{"c":null},"immutable":true,"queue":"gpu"}' },
     {
@@ -34,17 +34,17 @@ describe('a spec that can be run', () => {
       spec: '{"task":"a","args":[1.0,12345678901234567890,1e400,{"x":-0.0}],"kwargs":{"n":2.50}}',
     },
     { why: 'the word $result as a value, which means nothing', spec: '{"task":"a","args":["$result"]}' },
-  ])('$why', ({ spec }) => {
+  ])('with $why', ({ spec }) => {
     const parsed = parseWorkflowSpec(parseJson(spec));
     expect(parsed.ok ? stringifyJson(parsed.value) : problemsOf(parseJson(spec))).toBe(spec);
   });
 
-  test('sixteen levels of elements', () => {
+  test('with sixteen levels of elements', () => {
     expect(problemsOf(nested(15))).toBe('none');
   });
 });
 
-describe('a spec that cannot', () => {
+describe('a Workflow spec is refused', () => {
   const kinds = 'task, chain, group, chord, map, repeat, wait';
   test.each([
     { why: 'no object', spec: [], says: 'spec: must be an object, but is a list' },
@@ -113,12 +113,12 @@ describe('a spec that cannot', () => {
       says: 'spec.link_error: unknown field; did you mean linkError?',
     },
     {
-      why: 'a slip of the pen',
+      why: 'a misspelled field',
       spec: { chain: [{ group: [{ task: 'a', kwarg: {} }] }] },
       says: 'spec.chain[0].group[0].kwarg: unknown field; did you mean kwargs?',
     },
     {
-      why: 'something that is near nothing',
+      why: 'an unknown field that resembles no known one',
       spec: { chord: { header: [], body: { task: 'a' }, timeLimit: '1h' } },
       says: 'spec.chord.timeLimit: unknown field; the known fields are header, body, maxFailures',
     },
@@ -157,17 +157,17 @@ describe('a spec that cannot', () => {
       spec: nested(16),
       says: `spec${'.chain[0]'.repeat(16)}: elements are nested more than 16 levels deep; flatten chains within chains`,
     },
-  ])('$why', ({ spec, says }) => {
+  ])('for this mistake: $why', ({ spec, says }) => {
     expect(problemsOf(spec)).toBe(says);
   });
 
-  test('more members than allowed, counted over the whole tree', () => {
+  test('if it has more members than allowed, counted over the whole tree', () => {
     const group = Array.from({ length: 125_000 }, () => ({ task: 'a' }));
     expect(problemsOf({ chain: [{ group }, { group: group.slice(3) }] })).toBe('none');
     expect(problemsOf({ chain: [{ group }, { group }] })).toContain('more than 250000 members');
   });
 
-  test('says the first three of many problems, counts the rest, and names the command that shows them', () => {
+  test('with its first three problems, a count of the rest, and the command that shows them all', () => {
     const problems = problemsOf({ group: [{}, {}, {}, {}, {}] });
     expect(problems.split('; ')).toHaveLength(8);
     expect(problems).toMatch(/; and 2 more; run arpeggio check FILE to see all problems$/);
@@ -176,8 +176,8 @@ describe('a spec that cannot', () => {
   });
 });
 
-describe('strangers', () => {
-  test('any JSON at all is judged without an exception', () => {
+describe('the parser of Workflow specs', () => {
+  test('validates any JSON without throwing an exception', () => {
     fc.assert(
       fc.property(fc.json(), fc.constantFrom('chain', 'group', 'chord', 'task', 'args', 'link'), (json, key) => {
         const stranger = JSON.parse(json) as unknown;
@@ -188,21 +188,21 @@ describe('strangers', () => {
     );
   });
 
-  test('arguments nested deeper than a stack are taken', () => {
+  test('accepts arguments that are nested deeper than the call stack', () => {
     const depth = 100_000;
     let deep: unknown = 1;
     for (let level = 0; level < depth; level += 1) deep = [deep];
     expect(problemsOf({ task: 'a', args: [deep] })).toBe('none');
   });
 
-  test("an object's own machinery is no known field", () => {
+  test('does not take the built-in properties of objects for known fields', () => {
     expect(problemsOf(JSON.parse('{"task":"a","__proto__":{},"constructor":1}'))).toContain(
       'spec.__proto__: unknown field',
     );
   });
 });
 
-test('ten thousand members are read in no more time than forty passes of JSON over them take', () => {
+test('reads ten thousand members in no more time than forty passes of JSON over them take', () => {
   const spec = {
     group: Array.from({ length: 10_000 }, (_, index) => ({ task: 'noop', args: [index], kwargs: { a: 1 } })),
   };

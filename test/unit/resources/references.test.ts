@@ -13,7 +13,7 @@ const named = (name: string): object => ({ task: 't', name });
 const asks = { task: 't', args: [{ $result: 'a' }] };
 const handler = [asks];
 
-describe('a step may be spoken of by what certainly begins after it has ended', () => {
+describe('a reference to a step is valid if it is evaluated after that step has ended', () => {
   test.each([
     { why: 'later in its chain', spec: { chain: [named('a'), asks] } },
     { why: 'much later, and deeper', spec: { chain: [named('a'), { task: 't' }, { group: [{ chain: [asks] }] }] } },
@@ -25,7 +25,10 @@ describe('a step may be spoken of by what certainly begins after it has ended', 
     },
     { why: 'by its own link', spec: { chain: [{ ...named('a'), link: handler }] } },
     { why: 'by its own linkError', spec: { chain: [{ ...named('a'), linkError: handler }] } },
-    { why: 'by a handler of what it is within', spec: { chain: [{ group: [named('a')], linkError: handler }] } },
+    {
+      why: 'by a handler of an element that contains it',
+      spec: { chain: [{ group: [named('a')], linkError: handler }] },
+    },
     { why: "by the run's handlers", spec: { group: [named('a')], link: handler, linkError: handler } },
     { why: 'by finally', spec: { group: [named('a')], finally: handler } },
     { why: 'when it is a group itself', spec: { chain: [{ name: 'a', group: [] }, asks] } },
@@ -36,12 +39,12 @@ describe('a step may be spoken of by what certainly begins after it has ended', 
     { why: 'by the handler of an each', spec: { map: { range: 3, each: { ...named('a'), link: handler } } } },
     { why: 'in a condition', spec: { chain: [named('a'), { task: 't', when: 'steps.a.state == "Failed"' }] } },
     { why: 'deep in kwargs', spec: { chain: [named('a'), { task: 't', kwargs: { x: [{ y: { $result: 'a' } }] } }] } },
-  ])('$why', ({ spec }) => {
+  ])('as when the step is referred to $why', ({ spec }) => {
     expect(problemsOf(spec)).toBe('none');
   });
 });
 
-describe('but not', () => {
+describe('a reference to a step is refused', () => {
   const wayOut =
     'move this step after it in a chain, into the body of its chord, or into a handler; in a group, wait for it with dependsOn';
   const uncertain = (path: string, at: string): string =>
@@ -53,17 +56,17 @@ describe('but not', () => {
       says: uncertain('spec.chain[0]', 'spec.chain[0].args'),
     },
     {
-      why: 'by what is before it',
+      why: 'by an earlier step',
       spec: { chain: [asks, named('a')] },
       says: uncertain('spec.chain[1]', 'spec.chain[0].args'),
     },
     {
-      why: 'by what is beside it',
+      why: 'by a concurrent step',
       spec: { group: [named('a'), asks] },
       says: uncertain('spec.group[0]', 'spec.group[1].args'),
     },
     {
-      why: 'by what is beside it in a header',
+      why: 'by another member of its header',
       spec: { chord: { header: [named('a'), asks], body: named('b') } },
       says: uncertain('spec.chord.header[0]', 'spec.chord.header[1].args'),
     },
@@ -73,17 +76,17 @@ describe('but not', () => {
       says: uncertain('spec.chord.body', 'spec.chord.header[0].args'),
     },
     {
-      why: 'by what it holds',
+      why: 'by a step that it contains',
       spec: { chain: [{ name: 'a', chain: [{ task: 't' }, asks] }] },
       says: uncertain('spec.chain[0]', 'spec.chain[0].chain[1].args'),
     },
     {
-      why: 'by a handler of what it holds',
+      why: 'by a handler of a step that it contains',
       spec: { chain: [{ name: 'a', group: [{ task: 't', link: handler }] }] },
       says: uncertain('spec.chain[0]', 'spec.chain[0].group[0].link[0].args'),
     },
     {
-      why: 'by a handler of what is beside it',
+      why: 'by a handler of a concurrent step',
       spec: { group: [named('a'), { task: 't', link: handler }] },
       says: uncertain('spec.group[0]', 'spec.group[1].link[0].args'),
     },
@@ -103,53 +106,57 @@ describe('but not', () => {
       says: 'spec.link[0].args: refers to "a", which runs for every item of a map (spec.map.each.chain[0]); from outside the map, give the map a name and refer to that instead',
     },
     {
-      why: 'when nothing has a name',
+      why: 'in a spec without names',
       spec: asks,
       says: 'spec.args: refers to "a", but no element has that name; set name on the element that you want to refer to',
     },
     {
-      why: 'by a slip of the pen',
+      why: 'by a misspelled name',
       spec: { chain: [named('load_data'), { task: 't', when: 'steps.loaddata.state == "x"' }] },
       says: 'spec.chain[1].when: refers to "loaddata", but no element has that name; did you mean load_data?',
     },
     {
-      why: 'when it is another',
+      why: 'by a name that no step has',
       spec: { chain: [named('first'), asks] },
       says: 'spec.chain[1].args: refers to "a", but no element has that name; the known names are first',
     },
-  ])('$why', ({ spec, says }) => {
+  ])('if the step is referred to $why', ({ spec, says }) => {
     expect(problemsOf(spec)).toBe(says);
   });
 });
 
-describe('a name', () => {
+describe('the name of a step', () => {
   test.each([
     {
-      why: 'is unique',
+      why: 'must be unique',
       spec: { chain: [named('a'), { group: [named('a')] }] },
       says: 'spec.chain[1].group[0].name: is "a", which is already the name of spec.chain[0]; names must be unique in a workflow',
     },
     {
-      why: 'can be said in an expression',
+      why: 'must be usable in an expression',
       spec: { chain: [named('a-b')] },
       says: 'spec.chain[0].name: must contain only letters, digits and _, and not start with a digit',
     },
     {
-      why: 'is not long',
+      why: 'must not be too long',
       spec: { chain: [named('a'.repeat(64))] },
       says: 'spec.chain[0].name: is longer than 63 characters',
     },
     {
-      why: 'is none of the root',
+      why: 'is not allowed on the root',
       spec: { ...named('a') },
       says: 'spec.name: is not valid at the top level of spec; wrap the element in a chain with one step, and set this field on that step',
     },
-    { why: 'is none of a handler', spec: { task: 't', link: [named('a')] }, says: 'spec.link[0].name: unknown field' },
+    {
+      why: 'is not allowed on a handler',
+      spec: { task: 't', link: [named('a')] },
+      says: 'spec.link[0].name: unknown field',
+    },
   ])('$why', ({ spec, says }) => {
     expect(problemsOf(spec)).toContain(says);
   });
 
-  test('may be __proto__, and is a name like others', () => {
+  test('may be __proto__, which is treated like any other name', () => {
     expect(problemsOf({ chain: [{ task: 't', args: [{ $result: '__proto__' }] }] })).toContain(
       'no element has that name',
     );
@@ -157,26 +164,30 @@ describe('a name', () => {
   });
 });
 
-describe('{"$result": …} holds', () => {
+describe('a {"$result": …} reference', () => {
   test.each([
     {
-      why: 'the name of a step only',
+      why: 'must contain only the name of a step',
       args: [{ $result: 5 }],
       says: 'spec.chain[1].args: contains an invalid {"$result": …}; its value must be the name of a step, and the object must have no other keys',
     },
-    { why: 'nothing beside it', args: [{ $result: 'a', other: 1 }], says: 'the object must have no other keys' },
+    {
+      why: 'may have no other key beside it',
+      args: [{ $result: 'a', other: 1 }],
+      says: 'the object must have no other keys',
+    },
   ])('$why', ({ args, says }) => {
     expect(problemsOf({ chain: [named('a'), { task: 't', args }] })).toContain(says);
   });
 
-  test('the place of one named argument, not of all', () => {
+  test('may replace one keyword argument, but not all of kwargs', () => {
     const spec = { chain: [named('a'), { task: 't', kwargs: { $result: 'a' } }] };
     expect(problemsOf(spec)).toContain(
       'spec.chain[1].kwargs: cannot itself be {"$result": …}; use {"$result": …} as the value of a keyword argument',
     );
   });
 
-  test('the place of no item', () => {
+  test('may not replace a single item in the list of a map', () => {
     const spec = { chain: [named('a'), { map: { task: 't', over: [{ $result: 'a' }] } }] };
     expect(problemsOf(spec)).toContain(
       'spec.chain[1].map.over: contains {"$result": …} inside the list; use it instead of the whole list',
@@ -203,23 +214,27 @@ describe('{"$result": …} holds', () => {
     { element: mapOver(1), says: 'map.over: must be a list, or {$result: name}' },
     { element: { ...mapOver('m'), name: 'm' }, says: 'may not have finished' },
     { element: { task: 't', link: [mapOver('a')] }, says: 'link[0].map.over: must be a literal list within link' },
-  ])('a field, or the list of a map: $says', ({ element, says }) => {
+  ])('may select a field of a result, or be the list of a map (problems: $says)', ({ element, says }) => {
     expect(problemsOf({ chain: [named('a'), element] })).toContain(says);
   });
 });
 
-describe('when', () => {
+describe('the when condition of a step', () => {
   test.each([
-    { why: 'is CEL', when: 'result >', says: 'spec.chain[1].when: is not a valid CEL expression' },
-    { why: 'is not empty', when: '', says: 'spec.chain[1].when: is empty' },
-    { why: 'is text', when: true, says: 'spec.chain[1].when: must be text' },
-    { why: 'gives true or false', when: '1', says: 'spec.chain[1].when: evaluates to a value of type int' },
-    { why: 'is bounded', when: 'true'.padEnd(2049), says: 'spec.chain[1].when: is longer than 2048 characters' },
+    { why: 'must be valid CEL', when: 'result >', says: 'spec.chain[1].when: is not a valid CEL expression' },
+    { why: 'must not be empty', when: '', says: 'spec.chain[1].when: is empty' },
+    { why: 'must be a string', when: true, says: 'spec.chain[1].when: must be text' },
+    { why: 'must give true or false', when: '1', says: 'spec.chain[1].when: evaluates to a value of type int' },
+    {
+      why: 'must be at most 2,048 characters long',
+      when: 'true'.padEnd(2049),
+      says: 'spec.chain[1].when: is longer than 2048 characters',
+    },
   ])('$why', ({ when, says }) => {
     expect(problemsOf({ chain: [named('a'), { task: 't', when }] })).toContain(says);
   });
 
-  test('asks for no result where none comes in', () => {
+  test('may not use the previous result if the step receives none', () => {
     const first = { task: 't', when: 'result > 1' };
     const says = 'uses result, but this element receives no result from a previous step; use steps.NAME.result instead';
     expect(problemsOf({ chain: [first] })).toBe(`spec.chain[0].when: ${says}`);

@@ -41,7 +41,7 @@ function running(spec: Fields, templates: Templates): WorkflowSpec {
   return parsed.value;
 }
 
-describe('the copy', () => {
+describe('the expanded copy of the templates that steps use', () => {
   const spec = { chain: [step('t', { v: 2 }, { name: 'first' })], link: [{ task: 'done' }] };
   const templates = { t: taking('integer', { task: 'a', args: [use('v'), { b: null }], ttlAfterFinished: '1h' }) };
   const copy = { name: 'first', fromTemplate: 't', chain: [{ task: 'a', args: [2, { b: null }] }] };
@@ -63,12 +63,12 @@ describe('the copy', () => {
     expect(withoutTemplateCopy(stored(step('outer'), { ...templates, outer: spec }))).toEqual(step('outer'));
   });
 
-  test('is recognisable in the graph', () => {
+  test('can be recognized in the graph', () => {
     expect(formatElementRow(graphOf(stored(spec, templates)).children[0]!)).toBe('template t (first)');
   });
 });
 
-describe('names', () => {
+describe('step names in a template', () => {
   const when = `steps.x.state == 'Succeeded' && has(steps.x.result.e) && (steps)["x"].result.e && 'steps.x' != ''`;
   const named = {
     group: [
@@ -91,7 +91,7 @@ describe('names', () => {
     ]);
   });
 
-  test('differ for each use, and at each depth', () => {
+  test('differ for each use of the template, and at each depth', () => {
     const long = { name: 'n'.repeat(63) };
     const outer = { chain: [step('my-t')] };
     const chain = [
@@ -107,7 +107,7 @@ describe('names', () => {
     expect(names?.[5]).toMatch(/^_[0-9a-f]{8}_n+__my_t__x$/);
   });
 
-  test('of signals get their path, and those in until follow their step', () => {
+  test('are prefixed with their path for signals, and are renamed with their step in until', () => {
     const repeat = { body: { name: 'x', wait: 'ok' }, until: 'steps.x.result', maxTimes: 2 };
     const chain = [step('outer'), step('outer', {}, { name: 'second' })];
     const text = stringifyJson(running({ chain }, { outer: { chain: [step('ask-me')] }, 'ask-me': { repeat } }));
@@ -201,7 +201,7 @@ test.each<[string, readonly object[], Templates, string]>([
     { a: manyOf('b'), b: manyOf('c'), c: manyOf('d'), d: manyOf('e'), e: plain },
     'larger than the Kubernetes limit',
   ],
-])('%s is refused', (_, chain, templates, says) => {
+])('a step that uses a template is refused for %s', (_, chain, templates, says) => {
   expect(said(resolveSpec({ chain }, lookupIn(templates)))).toContain(says);
 });
 
@@ -210,7 +210,7 @@ test('a cycle through the template at the root is shown from there', () => {
   expect(said(resolveSpec(step('a'), lookupIn(templates)))).toContain('a → b → a');
 });
 
-test('a field of a run is allowed if the run has the same', () => {
+test('the template of a step may set a field of a run if the run has the same value', () => {
   const spec = { chain: [step('a')], defaultQueue: 'gpu' };
   expect(running(spec, { a: { ...plain, defaultQueue: 'gpu' } }).chain?.[0]?.chain).toEqual([plain]);
 });
@@ -224,7 +224,7 @@ test.each<[string, object, string]>([
   ],
   ['gives a wrong value', { chain: [step('timed', { v: 'soon' })] }, 'must be a duration'],
   ['uses itself', { chain: [step('own')] }, 'own → own'],
-])('a template that %s is checked by itself', (_, own, says) => {
+])('a template that %s is validated on its own, before any run uses it', (_, own, says) => {
   const parsed = parseTemplate(own);
   if (!parsed.ok) throw new Error(said(parsed));
   const lookup = lookupIn({ own, timed: taking('string', { ...plain, countdown: use('v') }) });

@@ -23,7 +23,7 @@ function specOf(...args: Parameters<typeof resolve>): WorkflowSpec {
   return resolved.value;
 }
 
-describe('a value', () => {
+describe('the value of a template parameter', () => {
   test.each([
     ['string', String.raw`"it's \"quoted\"\n$(date) {{x}}"`],
     ['string', '""'],
@@ -53,11 +53,11 @@ describe('a value', () => {
       { v: [{ $result: 'a' }] },
       'v: contains {"$result": …}; a parameter value cannot refer to a step, so rename that key',
     ],
-  ])('for %j is refused: %j', (parameter, values, says) => {
+  ])('declared as %j is refused if it is %j', (parameter, values, says) => {
     expect(said(resolve(passing(parameter), values))).toBe(`spec.template.parameters.${says}`);
   });
 
-  test('wins over the default, even if it is false, and 1.0 is the choice 1', () => {
+  test('overrides the default even if it is false, and 1.0 matches the choice 1', () => {
     expect(specOf(passing({ type: 'boolean', default: true }), { v: false }).args).toEqual([false]);
     expect(specOf(passing({ type: 'boolean', default: true }), {}).args).toEqual([true]);
     expect(said(resolve(passing({ type: 'number', enum: [0.5, 1] }), { v: parseJson('1.0') }))).toBe('');
@@ -70,13 +70,13 @@ describe('a value', () => {
     );
   });
 
-  test('that is long and stands in many places is refused before it is multiplied', () => {
+  test('that is long and used in many places is refused before it is copied', () => {
     const group = Array.from({ length: 5_000 }, () => ({ task: 'a', args: [use('v')] }));
     const spec = { parameters: [{ name: 'v', type: 'string' }], group };
     expect(said(resolve(spec, { v: 'x'.repeat(1_000_000) }))).toContain('Workflow larger than the Kubernetes limit');
   });
 
-  test('that is nested without end is refused', () => {
+  test('that is nested too deeply is refused', () => {
     const deep = Array.from({ length: 100_000 }).reduce<unknown[]>((inner) => [inner], []);
     expect(said(resolve(passing({ type: 'array' }), { v: deep }))).toContain('nested too deeply');
   });
@@ -85,7 +85,7 @@ describe('a value', () => {
 describe('a template', () => {
   const typed = (type: string, body: object) => ({ parameters: [{ name: 'v', type }], ...body });
 
-  test('takes a required parameter in every field that may have one', () => {
+  test('accepts a required parameter in every field that may have one', () => {
     const fields = (...keys: string[]) => Object.fromEntries(keys.map((key) => [key, use(key)]));
     const spec = {
       parameters: [...parameterFields].map(([name, { type }]) => ({ name: name.replace('[]', '_item'), type })),
@@ -109,12 +109,12 @@ describe('a template', () => {
     expect(parsed.ok && parsed.value.uses.size).toBe(parameterFields.size);
   });
 
-  test('takes a share of failures as text', () => {
+  test('accepts a percentage of failures as a string', () => {
     const spec = typed('string', { group: [], maxFailures: use('v') });
     expect(specOf(spec, { v: '2%' }).maxFailures).toBe('2%');
   });
 
-  test('passes a step over by a boolean', () => {
+  test('can skip a step with a boolean parameter', () => {
     const spec = typed('boolean', { chain: [{ task: 'a', when: use('v') }] });
     expect(specOf(spec, { v: false }).chain).toEqual([{ task: 'a', when: 'false' }]);
   });
@@ -138,7 +138,7 @@ describe('a template', () => {
     ],
     [{ task: 'a', cancel: true }, 'spec.cancel: applies to a single run'],
     [{ chain: [{ group: [{ chain: [{ taks: 'a' }] }] }] }, 'spec.chain[0].group[0].chain[0].taks: unknown field'],
-  ])('%j is refused, alone and when it is used', (spec, says) => {
+  ])('written as %j is refused, both on its own and when it is used', (spec, says) => {
     expect(said(parseTemplate(spec))).toContain(says);
     expect(said(resolve(spec, {}))).toContain(says);
   });
@@ -148,18 +148,18 @@ describe('a Workflow made from a template', () => {
   const template = { ...passing({ type: 'integer' }), deadline: '1h', ttlAfterFinished: '1h' };
   const made = specOf(template, { v: 1 }, { deadline: '5m' });
 
-  test('has its own fields and the others of the template, and can be read again from what its author wrote', () => {
+  test('has its own fields and the remaining fields of the template, and can be parsed again from what its author wrote', () => {
     expect(made).toMatchObject({ task: 'a', deadline: '5m', ttlAfterFinished: '1h' });
     expect(made.template?.resolved).toMatchObject({ generation: 7, fields: ['args', 'task', 'ttlAfterFinished'] });
     expect(withoutTemplateCopy(made)).toEqual({ deadline: '5m', template: { name: 't', parameters: { v: 1 } } });
   });
 
-  test('is refused as a copy with other values, whose steps hold the old ones', () => {
+  test('is refused if it is copied with other parameter values, since its steps still have the old ones', () => {
     const copy = { ...made, template: { ...made.template, parameters: { v: 2 } } };
     expect(said(parseWorkflowSpec(copy))).toContain('remove template.resolved and args, task, ttlAfterFinished');
   });
 
-  test('stays valid when the API server spells a number anew', () => {
+  test('stays valid when the API server reformats a number', () => {
     const spec = specOf(passing({ type: 'number' }), { v: parseJson('1.0') });
     expect(said(parseWorkflowSpec(JSON.parse(stringifyJson(spec))))).toBe('');
   });
