@@ -23,7 +23,7 @@ test.each([
     { state: 'Succeeded', startedAt: at(-5), finishedAt: at(2), runSeconds: 1 },
     [0, 1, 2],
   ],
-])('waiting and running are apart for a task: %s', (_what, task, seconds) => {
+])("the dashboard shows a task's waiting time and running time separately: %s", (_what, task, seconds) => {
   const spans = taskDurationsOf({ dueAt: at(0), ...task }, 1_000_000);
   expect([spans?.waitedMs, spans?.ranMs, spans?.totalElapsedMs].map((ms) => ms && ms / 1_000)).toEqual(seconds);
 });
@@ -55,7 +55,7 @@ test.each([
   ],
   [cannot('list resource "nodes"', '', 'at the cluster scope'), ''],
   ['workflows.arpeggio.dev "a" is forbidden: exceeded quota: runs', ''],
-])('a refusal names the role that is needed: %s', (refusal, advice) => {
+])('the message for a forbidden request names the role that is needed: %s', (refusal, advice) => {
   expect(withNeededRole(refusal)).toBe(refusal + advice);
 });
 
@@ -69,7 +69,7 @@ test('an action on many rows goes on after a refusal, and then repeats only what
   expect(ran).toEqual(['a', 'b', 'c', 'b']);
 });
 
-test('docs/watch/access.md says what view sees in the words of the page', () => {
+test('docs/watch/access.md explains the view role in the same words as the dashboard', () => {
   const text = readFileSync(new URL('../../../docs/watch/access.md', import.meta.url), 'utf8');
   expect(text.replaceAll('`', '').replaceAll('\n', ' ')).toContain(viewRoleExplanation);
 });

@@ -19,11 +19,11 @@ test.each([
   ['cd', '--queue=bulk'],
   ['ac', 'a c'],
   ['ad', 'a d'],
-])('the command for the dead letters %s chooses these and no others', (names, words) => {
+])('the suggested command for the selected dead letters %s matches these and no others', (names, words) => {
   const chosen = known.filter(({ metadata }) => names.includes(metadata.name));
   expect(deadLettersCommand('drop', chosen, known)).toBe(`kubectl arpeggio dead drop -n ml ${words}`);
 });
 
-test('dead letters are named if the others are not known', () => {
+test("the suggested command lists dead letters by name if the queue's other dead letters are not known", () => {
   expect(deadLettersCommand('send', known, undefined)).toBe('kubectl arpeggio dead send -n ml a b c d');
 });

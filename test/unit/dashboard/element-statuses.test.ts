@@ -14,7 +14,7 @@ const step = (path: string, state: string, more: Partial<StepStatus> = {}): Step
   ...more,
 });
 
-test('a group counts the tasks within it, and a failed one makes it failed only when all have ended', () => {
+test('a group counts its tasks, and is shown as failed only when all of them have ended', () => {
   const graph = graphOf({ chain: [{ task: 'a' }, { group: [{ task: 'b' }, { task: 'c' }] }, { task: 'd' }] });
   const rows = [
     step('spec.chain[0]', 'Succeeded'),
@@ -29,7 +29,7 @@ test('a group counts the tasks within it, and a failed one makes it failed only 
   expect(elementStatusesOf(graph, { steps, done: 3, total: 4, failed: 1 }).get('spec.chain[1]')?.state).toBe('Failed');
 });
 
-test('a failure within maxFailures does not fail the group, and a map that gave up does not keep it running', () => {
+test('a failure within maxFailures does not fail the group, and an aborted map does not keep the group running', () => {
   const graph = graphOf({ group: [{ chain: [{ task: 'a' }] }, { map: { task: 'b', range: 9 } }], maxFailures: 2 });
   const steps = [step('spec.group[0].chain[0]', 'Failed'), step('spec.group[1]', 'Continued', { progress: '3/9' })];
   const failures = [{ step: 0, path: 'spec', type: 'TooManyFailures' }];
@@ -59,12 +59,12 @@ test.each([
   ['Running', 'PerItem'],
   ['Succeeded', 'PerItem'],
   ['Skipped', 'Skipped'],
-])('a task in the each of a map that is %s stands as %s', (map, task) => {
+])('if a map is %s, a task in its each is shown as %s', (map, task) => {
   const graph = graphOf({ map: { range: 2, each: { chain: [{ task: 'files' }] } } });
   expect(elementStatusesOf(graph, { steps: [step('spec', map)] }).get('spec.map.each.chain[0]')?.state).toBe(task);
 });
 
-test('the header of a chord stands without its body', () => {
+test("the state of a chord's header does not depend on the chord's body", () => {
   const graph = graphOf({ chord: { header: [{ task: 'a' }], body: { task: 'b' } } });
   const steps = [step('spec.chord.header[0]', 'Succeeded'), step('spec.chord.body', 'Failed')];
   const standings = elementStatusesOf(graph, { steps });
@@ -72,7 +72,7 @@ test('the header of a chord stands without its body', () => {
   expect(standings.get('spec')).toMatchObject({ state: 'Failed', counts: { total: 2 } });
 });
 
-test('the number of a step in a cost leads to its element', () => {
+test("a step number in a run's cost identifies the same element in the graph as in the plan", () => {
   const task = (name: string) => ({ task: name });
   const each = { chain: [task('c'), { map: task('d'), link: [task('e')] }] };
   const chord = { header: [{ map: { each } }, { map: { each: task('f') } }], body: task('g') };
@@ -82,7 +82,7 @@ test('the number of a step in a cost leads to its element', () => {
   expect(tasks.map(({ index }) => labels[index]).join('')).toBe('abcdefgh');
 });
 
-test('of ten thousand members that status does not list, the group still knows how many are done', () => {
+test('a group shows how many of its 10,000 members are done, although the status does not list them', () => {
   const group = Array.from({ length: 10_000 }, () => ({ task: 'part' }));
   const graph = graphOf({ chain: [{ task: 'load' }, { group }, { task: 'reduce' }] });
   const status: WorkflowStatus = {
@@ -107,7 +107,7 @@ test('of ten thousand members that status does not list, the group still knows h
   ).toEqual(['spec.chain[1].group[7000]', 'spec.chain[1].group[7001]', 'spec.chain[1].group[0]']);
 });
 
-test('a map counts its members, and callbacks have the state of their own', () => {
+test('a map counts its members, and each callback shows its own state', () => {
   const graph = graphOf({ map: { task: 'page', range: 50 }, finally: [{ task: 'clean' }] });
   const standings = elementStatusesOf(graph, {
     steps: [step('spec', 'Running', { progress: '20/50' })],
@@ -117,7 +117,7 @@ test('a map counts its members, and callbacks have the state of their own', () =
   expect(standings.get('spec.finally[0]')).toEqual({ state: 'Queued' });
 });
 
-test('a callback that never ran is skipped in an ended run, unless status had no room for it', () => {
+test('a callback that never ran is shown as skipped in an ended run, unless the status was too large to list it', () => {
   const graph = graphOf({ task: 'divide', link: [{ task: 'tell' }] });
   const stateIn = (status: WorkflowStatus) => elementStatusesOf(graph, status).get('spec.link[0]')?.state;
   expect(stateIn({ state: 'Pending' })).toBe('Waiting');
@@ -126,7 +126,7 @@ test('a callback that never ran is skipped in an ended run, unless status had no
   expect(stateIn({ state: 'Failed', handlers: Array.from({ length: 100 }, () => other) })).toBe('NotListed');
 });
 
-test('a chain as errback stands as its tasks do, and does not count for the run', () => {
+test('a chain that is an errback gets its state from its tasks, and does not count for the run', () => {
   const graph = graphOf({ group: [{ task: 'a' }], linkError: [{ chain: [{ task: 'undo' }, { task: 'tell' }] }] });
   const handlers = ['Succeeded', 'Running'].map((state, at) => ({
     kind: 'LinkError' as const,

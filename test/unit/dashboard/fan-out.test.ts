@@ -5,13 +5,13 @@ import { Problem } from '../../../dashboard/page/connection/problem.ts';
 const read = (namespace: string): Promise<readonly string[]> =>
   namespace === 'bank' ? Promise.reject(new Problem('Denied', 'no')) : Promise.resolve([`of ${namespace}`]);
 
-test('a namespace that the caller may not read hides nothing of the others', async () => {
+test('a namespace that the user may not read does not hide the results of the other namespaces', async () => {
   expect(await readAcrossNamespaces(['shop', 'bank', 'ml'], read)).toEqual(['of shop', 'of ml']);
   expect(await readAcrossNamespaces([], read)).toEqual([]);
   await expect(readAcrossNamespaces(['bank'], read)).rejects.toMatchObject({ kind: 'Denied' });
 });
 
-test('of a hundred namespaces a few are asked at a time', async () => {
+test('the dashboard queries a hundred namespaces a few at a time', async () => {
   const names = Array.from({ length: 100 }, (_, n) => `team-${n}`);
   let [open, most] = [0, 0];
   const answers = await mapSettled(names, async (name) => {

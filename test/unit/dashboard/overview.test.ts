@@ -6,7 +6,7 @@ import { attentionItemsOf } from '../../../dashboard/page/rows/attention.ts';
 import { recentFailuresOf } from '../../../dashboard/page/tasks/recent-failures.ts';
 import { taskDurationsOf } from '../../../dashboard/page/workflow/tasks/task-durations.ts';
 
-test('the overview counts failed tasks, and names their other attempts apart', () => {
+test('the overview counts failed tasks, and lists their other attempts separately', () => {
   const { failedTasks, groups } = recentFailuresOf([
     { errorType: 'WorkerLost', recentCount: 3, recentFailedTasks: 0 },
     { errorType: 'Timeout', recentCount: 40, recentFailedTasks: 0 },
@@ -29,10 +29,13 @@ test('the overview lists a pool whose worker keeps exiting, although no task wai
 test.each([
   { attempt: { runSeconds: 4 }, ms: 4_000 },
   { attempt: {}, ms: undefined },
-])('a step that an older worker repeated after its end does not take 0 ms: $attempt', ({ attempt, ms }) => {
-  const [dueAt, finishedAt, startedAt] = [0, 5, 58].map((seconds) => new Date(seconds * 1_000).toISOString());
-  const task = { path: 'spec', state: 'Failed', dueAt, startedAt, finishedAt, ...attempt } as WorkflowTaskFields;
-  const graph = { path: 'spec', children: [] } as unknown as GraphElement;
-  const inTree = elementStates({ graph, status: {}, tasks: [task], nowMs: 99_000 }).get('spec');
-  expect([taskDurationsOf(task, 99_000)?.ranMs, inTree?.spentMs]).toEqual([ms, ms]);
-});
+])(
+  'a step that an older worker ran again after its end is not shown with a duration of 0 ms: $attempt',
+  ({ attempt, ms }) => {
+    const [dueAt, finishedAt, startedAt] = [0, 5, 58].map((seconds) => new Date(seconds * 1_000).toISOString());
+    const task = { path: 'spec', state: 'Failed', dueAt, startedAt, finishedAt, ...attempt } as WorkflowTaskFields;
+    const graph = { path: 'spec', children: [] } as unknown as GraphElement;
+    const inTree = elementStates({ graph, status: {}, tasks: [task], nowMs: 99_000 }).get('spec');
+    expect([taskDurationsOf(task, 99_000)?.ranMs, inTree?.spentMs]).toEqual([ms, ms]);
+  },
+);

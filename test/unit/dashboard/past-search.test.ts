@@ -35,11 +35,11 @@ test.each([
   ['workflow=nightly,task=load_data', true],
   ['queue!=gpu', false],
   ['state=', true],
-])('the words "%s" find the run: %s', (words, isFound) => {
+])('a search of past runs for "%s" matches the run: %s', (words, isFound) => {
   expect(answerTo(pastRunSelectorOf(words, '24h'))).toBe(isFound);
 });
 
-test('a time that is typed wins against the one that is chosen', () => {
+test('in a search of past runs, a typed time overrides the selected time range', () => {
   const selectors = [pastRunSelectorOf('since=1h', '24h'), pastRunSelectorOf('', '24h'), pastRunSelectorOf('', '')];
   expect(selectors).toEqual(['since=1h', 'since=24h', '']);
 });

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { Poller } from '../../../dashboard/page/connection/poller.ts';
 
-test('a slow server is asked once at a time, and once more for everybody who asked meanwhile', async () => {
+test('the poller sends a slow server one request at a time, and one more for all refreshes requested meanwhile', async () => {
   const answers: ((value: number) => void)[] = [];
   const heard: number[] = [];
   const reading = new Poller(() => new Promise<number>((resolve) => answers.push(resolve)), {
@@ -17,7 +17,7 @@ test('a slow server is asked once at a time, and once more for everybody who ask
   expect(answers).toHaveLength(2);
 });
 
-test('after it was stopped nobody hears of an answer', async () => {
+test('a stopped poller delivers no more responses', async () => {
   const heard: unknown[] = [];
   const reading = new Poller(() => Promise.reject(new Error('late')), {
     done: (value) => heard.push(value),
@@ -30,7 +30,7 @@ test('after it was stopped nobody hears of an answer', async () => {
   expect(heard).toEqual([]);
 });
 
-test('what took the server three seconds is not renewed for twelve, but read at once if somebody asks', async () => {
+test('after a response that took three seconds the poller waits twelve, unless a refresh is requested', async () => {
   let nowMs = 0;
   let readings = 0;
   const heard: number[] = [];

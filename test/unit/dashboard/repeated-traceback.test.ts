@@ -13,6 +13,9 @@ test('the log omits the traceback that the page shows, and keeps what the task l
   );
 });
 
-test.each([undefined, traceback('KeyError: 1')])('the log stays whole if the page shows %j', (shown) => {
-  expect(withoutRepeatedTraceback(log, shown)).toBe(log);
-});
+test.each([undefined, traceback('KeyError: 1')])(
+  'the log is shown in full if the traceback on the page is %j',
+  (shown) => {
+    expect(withoutRepeatedTraceback(log, shown)).toBe(log);
+  },
+);

@@ -26,7 +26,7 @@ const row = (name: string, fields: Partial<WorkflowRow> = {}): WorkflowRow => ({
 const workflows = (isWhole: boolean, rows: readonly WorkflowRow[], gone: readonly string[] = []) =>
   ({ topic: 'workflows', isWhole, rows, gone }) as const;
 
-test('changes are merged into what is known, and a whole list replaces it', () => {
+test('changed rows are merged into the known rows, and a full list replaces them', () => {
   const store = new RowStore();
   store.apply([workflows(true, [row('a'), row('b')]), workflows(false, [row('c')])]);
   store.apply([workflows(false, [row('b', { state: 'Failed' })], ['a'])]);
@@ -36,7 +36,7 @@ test('changes are merged into what is known, and a whole list replaces it', () =
   expect(store.lists().queues).toBeUndefined();
 });
 
-test('the newest workflow stands first, and a list without changes stays the same object', () => {
+test('the newest Workflow is listed first, and an unchanged list stays the same object', () => {
   const store = new RowStore();
   store.apply([workflows(true, [row('old'), row('new', { createdAt: '2026-12-24T01:00:00Z' })])]);
   const before = store.lists().workflows;
@@ -45,7 +45,7 @@ test('the newest workflow stands first, and a list without changes stays the sam
   expect(store.lists().workflows).toBe(before);
 });
 
-test('a filter looks for every word in what a row says, and not for those with a minus', () => {
+test('a filter matches the rows that contain all its words, and excludes words that have a minus sign', () => {
   const rows = [
     row('train', { labels: ['team=vision'] }),
     row('train-old', { state: 'Failed', why: 'ValueError: no <data>' }),
@@ -62,7 +62,7 @@ test('a filter looks for every word in what a row says, and not for those with a
   expect(failed.counts).toEqual({ waiting: 0, running: 0, failed: 1, succeeded: 1, cancelled: 0 });
 });
 
-test('what needs attention is what waits for a person, and what failed within a day', () => {
+test('an object needs attention if it waits for a person or has failed within the last day', () => {
   const now = Date.parse('2026-12-24T12:00:00Z');
   const known = {
     workflows: [
@@ -81,7 +81,7 @@ test('what needs attention is what waits for a person, and what failed within a 
   expect(attentionItemsOf(known, now).map(({ name }) => name)).toEqual(['stuck', 'failed', 'backlog']);
 });
 
-test('runs that failed alike are one entry, and so are a failing schedule and its runs', () => {
+test('runs with the same failure are one entry of the overview, and so are a failing schedule and its runs', () => {
   const failed = (name: string, why: string, labels: readonly string[] = []) =>
     row(name, { state: 'Failed', why, labels });
   const ofSchedule = ['arpeggio.dev/cron-workflow=sync'];
@@ -100,7 +100,7 @@ test('runs that failed alike are one entry, and so are a failing schedule and it
   ]);
 });
 
-test('a run is not said to wait for a queue that was resumed, although its status still says so', () => {
+test('a run is not shown as waiting for a queue that was resumed, although its status is out of date', () => {
   const message = '0 of 1 tasks done; waiting for a worker: TaskQueue gpu is paused';
   const rows = [workflowRow(workflow('Running', message, { state: 'Running', pausedQueue: 'gpu' }))];
   const namesWith = (paused: boolean) =>
@@ -122,18 +122,21 @@ test.each([
     error: 'TypeError',
     says: ['could not send entry nightly: TypeError'],
   },
-])('a beat with $sending.reason needs attention for $says', ({ sending, paused, error, says }) => {
-  const conditions = [
-    { type: 'Ready', status: 'True' },
-    { type: 'BeatSending', ...sending },
-  ];
-  const pool = {
-    metadata: { namespace: 'ml', name: 'cpu', uid: 'u' },
-    spec: { queues: [], paused, celery: { app: 'shop', beat: {} } },
-    status: { conditions, beat: { entries: [{ name: 'add' }, { name: 'nightly', error }] } },
-  } as unknown as WorkerPool;
-  const known = { workflows: [], queues: [], pools: [poolRow(pool)], workers: [] };
-  expect(attentionItemsOf(known, 0).map(({ why }) => why.sentence)).toEqual(
-    says.map((end) => `the Celery beat of WorkerPool cpu ${end}`),
-  );
-});
+])(
+  'a pool whose beat has the reason $sending.reason is listed with the problems $says',
+  ({ sending, paused, error, says }) => {
+    const conditions = [
+      { type: 'Ready', status: 'True' },
+      { type: 'BeatSending', ...sending },
+    ];
+    const pool = {
+      metadata: { namespace: 'ml', name: 'cpu', uid: 'u' },
+      spec: { queues: [], paused, celery: { app: 'shop', beat: {} } },
+      status: { conditions, beat: { entries: [{ name: 'add' }, { name: 'nightly', error }] } },
+    } as unknown as WorkerPool;
+    const known = { workflows: [], queues: [], pools: [poolRow(pool)], workers: [] };
+    expect(attentionItemsOf(known, 0).map(({ why }) => why.sentence)).toEqual(
+      says.map((end) => `the Celery beat of WorkerPool cpu ${end}`),
+    );
+  },
+);

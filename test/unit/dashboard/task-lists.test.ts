@@ -7,7 +7,7 @@ import { attemptSelectorOf } from '../../../dashboard/page/tasks/task-selector.t
 
 const at = (minute: number): string => new Date(minute * 60_000).toISOString();
 
-test('any name and any typed text make a selector that the data API reads', () => {
+test('any task name and any search text give a selector that the data API can parse', () => {
   const task = 'add(2, b=3) 100% !\\\u00a0é';
   const parsed = parseSelector(attemptSelectorOf({ task, q: ' KeyError(a,b)  x ', namespace: 'shop', queue: '' }));
   const read = parsed.ok ? parsed.value.map(({ key, values }) => [key, ...values.map(decodeURIComponent)]) : parsed;
@@ -18,7 +18,7 @@ test('any name and any typed text make a selector that the data API reads', () =
   ]);
 });
 
-describe('the attempts of several namespaces', () => {
+describe('the merged list of attempts from several namespaces', () => {
   const ended = (namespace: string, minute: number) =>
     ({ metadata: { namespace }, state: 'Succeeded', endTime: at(minute) }) as const;
   const running = (namespace: string, minute: number) =>
@@ -26,11 +26,11 @@ describe('the attempts of several namespaces', () => {
   const items = [running('a', 5), ended('a', 9), ended('a', 7), running('b', 1), ended('b', 8), ended('b', 2)];
   const ordered = [running('b', 1), running('a', 5), ended('a', 9), ended('b', 8), ended('a', 7), ended('b', 2)];
 
-  test('begin with those that have run longest, and go on with those that ended last', () => {
+  test('begins with the attempts that have run longest, followed by those that ended last', () => {
     expect(mergeAttempts(items, [])).toEqual(ordered);
   });
 
-  test('end where one namespace has more, so that the list has no holes', () => {
+  test('ends where one namespace has more pages, so that the list has no gaps', () => {
     expect(mergeAttempts(items, ['a'])).toEqual(ordered.slice(0, -1));
   });
 });
@@ -40,10 +40,13 @@ test.each([
   [3, 1, 'faster'],
   [1, 1.1, 'same'],
   [0.001, 0.004, 'same'],
-])('a task that ran %s s and now runs %s s is %s', (beforeSeconds, afterSeconds, change) => {
-  const times = { beforeSeconds, afterSeconds, runRatio: afterSeconds / beforeSeconds };
-  expect(runTimeChangeOf({ sinceRelease: { ...times, before: '1', after: '2', time: at(0) } })).toBe(change);
-});
+])(
+  'a task that took %s s before a release and takes %s s after it is rated as %s',
+  (beforeSeconds, afterSeconds, change) => {
+    const times = { beforeSeconds, afterSeconds, runRatio: afterSeconds / beforeSeconds };
+    expect(runTimeChangeOf({ sinceRelease: { ...times, before: '1', after: '2', time: at(0) } })).toBe(change);
+  },
+);
 
 test.each([
   ["Declined('order 7 of shop 2')", "Declined('order … of shop …')", true],
@@ -58,11 +61,11 @@ test.each([
   ["KeyError('email')", 'KeyError(…)', false],
   ["KeyError('email')", 'KeyError…', true],
   ["KeyErrors('email')", 'KeyError…', false],
-])('%s belongs to the group %s: %s', (error, pattern, fits) => {
+])('the error %s belongs to the failure group %s: %s', (error, pattern, fits) => {
   expect(matchesErrorPattern(error, pattern)).toBe(fits);
 });
 
-test('a minute without attempts counts 0, but not before the task was first seen', () => {
+test('a minute without attempts is charted as 0, but not before the task was first seen', () => {
   const figures = { ended: 4, succeeded: 4, failed: 0, retried: 0, lost: 0 };
   const releases = [{ ...figures, firstSeenTime: at(2.5), lastSeenTime: at(4) }];
   const series = [2, 4].map((minute) => ({ ...figures, time: at(minute) }));

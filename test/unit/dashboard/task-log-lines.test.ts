@@ -57,7 +57,7 @@ const logs: Readonly<Record<string, readonly string[]>> = {
   ],
 };
 
-test.each(Object.entries(logs))('a task gets only its own lines: %s', (_what, lines) => {
+test.each(Object.entries(logs))("the log of a task has only that task's lines of the pod's log: %s", (_what, lines) => {
   const log = `${lines.map((line) => line.replace(/^\+/, '')).join('\n')}\n`;
   expect(linesOfTask(log, 'me')).toEqual(lines.filter((line) => line.startsWith('+')).map((line) => line.slice(1)));
   expect(linesOfTask(log, 'absent')).toBeUndefined();

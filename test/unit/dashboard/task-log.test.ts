@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { readLogContainingTask } from '../../../dashboard/page/workflow/logs/pod-log.ts';
 
-test('the last lines of a task that killed its worker are in the log of before the restart', async () => {
+test("the last log lines of a task that killed its worker come from the container's log before the restart", async () => {
   const logs = new Map([
     [false, 'starts\ntask-2 begins'],
     [true, 'task-1 begins\ntask-1 uses much memory'],

@@ -9,7 +9,7 @@ import {
 } from '../../../dashboard/page/text/format-time.ts';
 import { formatLogLine } from '../../../dashboard/page/workflow/logs/pod-log.ts';
 
-test('spans and moments are said in words', () => {
+test('durations and times are formatted in words', () => {
   expect([420, 12_345, 192_000, 7_500_000, 273_600_000].map(formatTimeSpan)).toEqual([
     '420 ms',
     '12 s',
@@ -26,13 +26,13 @@ test('spans and moments are said in words', () => {
   ]);
 });
 
-test('a state that is no end and no step is a reason why something waits for a person', () => {
+test('an unknown state, or one such as ConnectionNotReady, is styled as waiting for a person', () => {
   expect(stateStyleOf('Succeeded')).toMatchObject({ tone: 'good', shape: 'check' });
   expect(stateStyleOf('ConnectionNotReady')).toEqual({ tone: 'held', shape: 'alert', word: 'Connection not ready' });
   expect(stateStyleOf('constructor')).toMatchObject({ tone: 'held' });
 });
 
-test('a refusal of the Kubernetes API is shown with its own words, and a page of a proxy is not', () => {
+test('an error of the Kubernetes API is shown with its message, and the error page of a proxy is not shown', () => {
   expect(problemOf(403, '{"kind":"Status","message":"jane may not"}')).toMatchObject({
     kind: 'Denied',
     message: 'jane may not',
@@ -43,7 +43,7 @@ test('a refusal of the Kubernetes API is shown with its own words, and a page of
   });
 });
 
-test('a line of JSON is made readable, and anything else stays', () => {
+test('a log line in JSON is formatted for reading, and any other line is unchanged', () => {
   const line = '{"level":50,"time":"2026-12-24T03:31:02.420Z","taskId":"x","part":17,"msg":"it failed"}';
   expect(formatLogLine(line)).toBe('03:31:02.420  error  it failed  part=17');
   for (const other of ['{"answer":42}', '{broken', 'plain']) expect(formatLogLine(other)).toBe(other);

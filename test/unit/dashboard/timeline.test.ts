@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { timelineOf } from '../../../dashboard/page/workflow/tasks/timeline-model.ts';
 import type { RunTask } from '../../../dashboard/page/workflow/tasks/run-task.ts';
 
-test('the timeline reaches from the first task that was due to the last that ended, or to now', () => {
+test('the timeline runs from the first task that was due to the last task that ended, or to now', () => {
   const task = (name: string, dueAt?: string, finishedAt?: string): RunTask =>
     ({ metadata: { name, uid: name }, step: 0, dueAt, finishedAt }) as RunTask;
   const tasks = [

@@ -15,12 +15,12 @@ describe('the path of a request', () => {
     [`${shop}/workflows/%`, undefined],
     [`${shop}/workflows/a%5Cb`, undefined],
     [`${shop}/workflows/a%00`, undefined],
-  ])('%s becomes %s', (path, plain) => {
+  ])('%s is normalized to %s', (path, plain) => {
     expect(canonicalPath(path)).toBe(plain);
   });
 });
 
-describe('passed on', () => {
+describe('the allowlist of the dashboard server', () => {
   test.each<[request: string, isAllowed: boolean]>([
     [`GET ${data}/workflowtasks/x`, true],
     [`GET ${data}/deadletters?limit=5&continue=x&labelSelector=a`, true],
@@ -42,14 +42,14 @@ describe('passed on', () => {
     ['GET /apis/coordination.k8s.io/v1/namespaces/shop/leases?fieldSelector=a', true],
     ['PATCH /apis/coordination.k8s.io/v1/namespaces/shop/leases/a', false],
     ['GET /version', false],
-  ])('%s: %s', (request, isAllowed) => {
+  ])('allows the request %s: %s', (request, isAllowed) => {
     const [method = '', address = ''] = request.split(' ');
     const { pathname, searchParams } = new URL(address, 'http://dashboard');
     expect(checkAllowlist({ method, path: pathname, query: searchParams }).isAllowed).toBe(isAllowed);
   });
 });
 
-describe('of an object, only its spec is changed', () => {
+describe('a patch through the dashboard server', () => {
   test.each([
     ['{"spec":{"paused":true}}', undefined],
     ['{"metadata":{"uid":"u","resourceVersion":"1"},"spec":{}}', undefined],
@@ -58,13 +58,13 @@ describe('of an object, only its spec is changed', () => {
     ['{"status":{}}', 'status'],
     ['[{"op":"remove","path":"/metadata/labels"}]', 'not a JSON merge patch'],
     ['{', 'not a JSON merge patch'],
-  ])('%s', (body, refused) => {
+  ])('may change only the spec of an object: %s', (body, refused) => {
     const why = patchViolationOf('PATCH', `${shop}/taskqueues/mail`, body);
     if (refused === undefined) expect(why).toBeUndefined();
     else expect(why).toContain(refused);
   });
 
-  test('labels of dead letters are commands, and pass', () => {
+  test('may set the labels of a dead letter, because they are commands', () => {
     expect(
       patchViolationOf('PATCH', `${data}/deadletters/a`, '{"metadata":{"labels":{"send":"again"}}}'),
     ).toBeUndefined();

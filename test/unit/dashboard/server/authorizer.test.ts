@@ -6,7 +6,7 @@ import { sessionOf } from '../../../../dashboard/server/serving/session.ts';
 const caller = { user: 'ann', uid: '', groups: [], extra: {} };
 const all = Array.from({ length: 100 }, (_, n) => `team-${n}`);
 
-test('a caller who sees one of 100 namespaces costs the API server few questions', async () => {
+test('authorizing a user who sees one of 100 namespaces takes few requests to the API server', async () => {
   let nowMs = 0;
   let asked = 0;
   const call = ({ body = '' }: KubeRequest): Promise<string> => {

@@ -36,8 +36,8 @@ async function open(apiServer: RequestListener): Promise<string> {
 
 const log = '/k8s/api/v1/namespaces/shop/pods/cpu-1/log?follow=true';
 
-describe('what is passed on', () => {
-  test('goes with the token of the caller, and with no other header of his', async () => {
+describe('the proxy of the dashboard server', () => {
+  test("forwards the user's token, and none of the user's other headers", async () => {
     let seen: IncomingHttpHeaders = {};
     const url = await open((request, response) => {
       seen = request.headers;
@@ -49,7 +49,7 @@ describe('what is passed on', () => {
     expect(Object.keys(seen).toSorted()).toEqual(['accept', 'authorization', 'connection', 'host', 'user-agent']);
   });
 
-  test('comes back as text if it is a log, piece by piece, whatever the log holds', async () => {
+  test('streams a log back as plain text, whatever the log contains', async () => {
     const more = Promise.withResolvers<undefined>();
     const url = await open((_request, response) => {
       response.writeHead(200, { 'content-type': 'text/html', 'set-cookie': 'a=b' });

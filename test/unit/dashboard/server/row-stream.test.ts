@@ -63,8 +63,8 @@ function open(workflows: Workflows, options: Partial<RowStreamOptions> = {}, all
 
 const uids = ({ rows }: Change<'workflows'>): string[] => rows.map(({ uid }) => uid);
 
-describe('a page hears', () => {
-  test('all rows first, in parts of 2,000', async () => {
+describe('the row stream of the dashboard server', () => {
+  test('sends all rows first, in parts of 2,000', async () => {
     const workflows = new Workflows();
     for (let n = 0; n < 4_500; n += 1) workflows.put(`w${n}`);
     const { events, stop } = open(workflows);
@@ -77,14 +77,14 @@ describe('a page hears', () => {
     stop();
   });
 
-  test('an empty list too, so that it forgets what it held', async () => {
+  test('sends an empty list too, so that the page drops its old rows', async () => {
     const { events, stop } = open(new Workflows());
     await settle();
     expect(events).toEqual([{ topic: 'workflows', isWhole: true, rows: [], gone: [] }]);
     stop();
   });
 
-  test('then the last state of each row that changed within 300 ms', async () => {
+  test('sends only the last state of a row that changed several times within 300 ms', async () => {
     const workflows = new Workflows();
     workflows.put('a');
     workflows.put('b');
@@ -104,7 +104,7 @@ describe('a page hears', () => {
     stop();
   });
 
-  test('nothing of a namespace that its user may not see, and at once of a new one that he may', async () => {
+  test('sends nothing from a namespace that the user may not see, and includes a new permitted namespace at once', async () => {
     const workflows = new Workflows();
     workflows.put('a');
     workflows.put('hidden', 'bank');
@@ -121,8 +121,8 @@ describe('a page hears', () => {
   });
 });
 
-describe('a slow page', () => {
-  test('gets all rows again instead of a queue without end', async () => {
+describe('a page that reads the row stream slowly', () => {
+  test('gets all rows again instead of an unbounded backlog of changes', async () => {
     const workflows = new Workflows();
     workflows.put('a');
     const events: Change<'workflows'>[] = [];
@@ -150,8 +150,8 @@ describe('a slow page', () => {
   });
 });
 
-describe('every minute the token is looked at again', () => {
-  test('and the stream ends when it is no longer good', async () => {
+describe("the row stream checks the user's token every minute", () => {
+  test('and ends when the token is no longer valid', async () => {
     let isGood = true;
     const { clock, ended } = open(new Workflows(), { isTokenStillValid: () => Promise.resolve(isGood) });
     await settle();
@@ -161,7 +161,7 @@ describe('every minute the token is looked at again', () => {
     expect(await ended).toBeUndefined();
   });
 
-  test('also while new namespaces come more often than that', async () => {
+  test('even while new namespaces appear more often than once a minute', async () => {
     let isGood = true;
     const workflows = new Workflows();
     const { clock, ended, stop } = open(workflows, { isTokenStillValid: () => Promise.resolve(isGood) });
@@ -178,7 +178,7 @@ describe('every minute the token is looked at again', () => {
     stop();
   });
 
-  test('but a silent API server ends nothing', async () => {
+  test('and stays open if the API server does not answer', async () => {
     let asked = 0;
     const isTokenStillValid = (): Promise<boolean> => {
       asked += 1;

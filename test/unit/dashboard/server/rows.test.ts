@@ -39,22 +39,22 @@ describe('the row of a Workflow', () => {
     [{ state: 'Running', stuckPool: 'cpu' }, 'waiting'],
     [{ state: 'Running', unservedQueue: 'mail' }, 'waiting'],
     [{ state: 'Failed', stuckPool: 'cpu' }, 'failed'],
-  ] as const)('with %j counts as %s', (status, standing) => {
+  ] as const)('with the status %j is in the category %s', (status, standing) => {
     expect(runCategoryOf(workflowRow({ ...base, status }))).toBe(standing);
   });
 
-  test('is there before the operator has seen it', () => {
+  test('exists before the operator has seen the Workflow', () => {
     const row = workflowRow(base);
     expect(row).toMatchObject({ ...named, state: 'Pending', done: 0, total: 0, labels: [] });
   });
 
-  test('says in one line why it failed, as the task put it', () => {
+  test("gives the task's error in one line as the reason for a failure", () => {
     const conditions = [condition('Succeeded', 'False', 'Failed', 'add failed:\nValueError: <b>no</b>')];
     const row = workflowRow({ ...base, status: { conditions, state: 'Failed', done: 1, total: 2, failed: 1 } });
     expect(row).toMatchObject({ state: 'Failed', why: 'add failed: ValueError: <b>no</b>', done: 1, failed: 1 });
   });
 
-  test('holds nothing that a user gave to a task or got from it', () => {
+  test('contains no arguments or results of tasks', () => {
     const spec = { task: 'add', args: ['SECRET'], kwargs: { key: 'SECRET' } };
     const row = workflowRow({ ...base, spec, status: { state: 'Succeeded', result: 'SECRET' } });
     expect(JSON.stringify(row)).not.toContain('SECRET');
@@ -64,7 +64,7 @@ describe('the row of a Workflow', () => {
 describe('the row of a TaskQueue', () => {
   const base = { apiVersion: 'arpeggio.dev/v1alpha1', kind: 'TaskQueue', metadata, spec: { connection: 'arpeggio' } };
 
-  test('has no number that is not known, and rates in a second', () => {
+  test('omits unknown numbers, and gives rates per second', () => {
     const conditions = [condition('Ready', 'True', 'Ready', 'fine')];
     const status = { conditions, waiting: 3, rateIn: '12/s', rateOut: '30/m' };
     expect(queueRow({ ...base, status } as never)).toEqual({
@@ -78,7 +78,7 @@ describe('the row of a TaskQueue', () => {
     });
   });
 
-  test('says why it cannot be used', () => {
+  test('gives the reason why the queue cannot be used', () => {
     const conditions = [condition('Ready', 'False', 'ConnectionNotFound', 'there is no Secret arpeggio')];
     const row = queueRow({ ...base, status: { conditions } } as never);
     expect(row.isReady).toBe(false);
@@ -87,7 +87,7 @@ describe('the row of a TaskQueue', () => {
 });
 
 describe('the row of a WorkerPool', () => {
-  test('tells the last decision in words', () => {
+  test('describes the last scaling decision in words', () => {
     const spec = { queues: ['mail'], autoscaling: { minReplicas: 1, maxReplicas: 5 } };
     const lastDecision = { replicas: 5, reason: 'MaxReplicas', at: '2026-12-24T00:00:00Z', inputs: {} };
     const row = poolRow({ metadata, spec, status: { readyReplicas: 4, lastDecision } } as never);
@@ -96,7 +96,7 @@ describe('the row of a WorkerPool', () => {
   });
 });
 
-describe('the row of a worker says', () => {
+describe('the row of a worker', () => {
   const ended = { exitCode: 137, reason: 'OOMKilled' };
   test.each<[string, WorkerPod['status'], string | undefined]>([
     ['nothing while all is well', { phase: 'Running', containerStatuses: [{ name: 'worker' }] }, undefined],
@@ -133,7 +133,7 @@ describe('the row of a worker says', () => {
       'its last container ended with exit code 78: StartupFailed: load raised OSError',
     ],
     ['why it was evicted', { phase: 'Failed', reason: 'Evicted', message: 'disk' }, 'Evicted: disk'],
-  ])('%s', (_name, status = {}, why) => {
+  ])('shows %s', (_name, status = {}, why) => {
     expect(workerRow({ metadata, status }).why).toBe(why);
   });
 });

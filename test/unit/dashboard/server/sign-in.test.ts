@@ -23,7 +23,7 @@ function signInAt(good: ReadonlySet<string>) {
 }
 
 describe('signing in', () => {
-  test('Kubernetes is asked once a minute for a good token, and every 5 s for a bad one', async () => {
+  test('the API server reviews a valid token once a minute, and an invalid token every 5 s', async () => {
     const { reasonFor, reviewed, wait } = signInAt(new Set(['a']));
     expect(await Promise.all([reasonFor('a'), reasonFor('a'), reasonFor('b')])).toEqual([
       'owner of a',
@@ -40,7 +40,7 @@ describe('signing in', () => {
   });
 
   test.each([undefined, '', 'Basic YTpi', 'Bearer', 'Bearer ', 'Bearer a b', `Bearer ${'x'.repeat(20_000)}`])(
-    'the header %s is no token, and nobody is asked',
+    'the Authorization header %s is rejected without a request to the API server',
     async (header) => {
       const { signIn, reviewed } = signInAt(new Set());
       await expect(signIn.authenticate(header, '10.0.0.1')).rejects.toMatchObject({ reason: 'Unauthorized' });
@@ -48,7 +48,7 @@ describe('signing in', () => {
     },
   );
 
-  test('who guesses tokens is stopped before Kubernetes is asked, and keeps out nobody who was in', async () => {
+  test('a client that guesses tokens is stopped before the API server is asked, and locks out no signed-in user', async () => {
     const { reasonFor, reviewed, wait } = signInAt(new Set(['a', 'new']));
     await reasonFor('a');
     const answers = await Promise.all(Array.from({ length: 100 }, (_, n) => reasonFor(`guess-${n}`)));
@@ -61,7 +61,7 @@ describe('signing in', () => {
     expect(await reasonFor('a')).toBe('owner of a');
   });
 
-  test('a token that was taken back is found out without waiting for the minute', async () => {
+  test('a revoked token is detected without waiting for the next check after a minute', async () => {
     const good = new Set(['a']);
     const { signIn, reasonFor } = signInAt(good);
     await reasonFor('a');
