@@ -19,7 +19,7 @@ describe('the chart', () => {
     }
   });
 
-  test('bounds values as the operator does where nothing is set, and at the ends of what may be set', () => {
+  test("has the operator's default size limits for results and lists, and the same allowed range", () => {
     const { payloads } = load(read('charts', 'arpeggio', 'values.yaml')) as { payloads: Record<string, number> };
     const { resultBytes, listBytes } = defaultPayloadLimits;
     expect(payloads).toEqual({ maxResultBytes: resultBytes, maxListBytes: listBytes });
@@ -39,7 +39,7 @@ describe('the chart', () => {
     expect(() => parsed('maximum', 1)).toThrow('ARPEGGIO_MAX_LIST_BYTES');
   });
 
-  test('takes only ages of past runs with which the operator starts', () => {
+  test('accepts only those maximum ages of past runs that the operator accepts at its start', () => {
     const schema = JSON.parse(read('charts', 'arpeggio', 'values.schema.json')) as {
       properties: { history: { properties: { maxAge: { pattern: string } } } };
     };
@@ -49,13 +49,13 @@ describe('the chart', () => {
     for (const age of taken) expect(() => parseConfig({ ...environment, ARPEGGIO_HISTORY_MAX_AGE: age })).not.toThrow();
   });
 
-  test('lets the operator hear that it is to go before it listens', () => {
+  test("shares the pod's process namespace, so that SIGTERM stops an operator that has no handler yet", () => {
     expect(read('charts', 'arpeggio', 'templates', 'operator', 'deployment.yaml')).toContain(
       '      shareProcessNamespace: {{ ne (toString .Values.shareProcessNamespace) "false" }}\n',
     );
   });
 
-  test('says nothing to the operator that it does not read', () => {
+  test('sets no environment variable that the operator does not read', () => {
     const names =
       read('charts', 'arpeggio', 'templates', 'operator', 'deployment.yaml').match(/ARPEGGIO_[A-Z_]+/g) ?? [];
     expect(names.length).toBeGreaterThan(8);

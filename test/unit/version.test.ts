@@ -12,7 +12,7 @@ import { releases } from '../released/releases.ts';
 const root = join(import.meta.dirname, '..', '..');
 const read = (path: string): string => readFileSync(join(root, path), 'utf8');
 
-test('the version is later than that of every recorded release', () => {
+test('the package version is later than that of every recorded release', () => {
   const folders = readdirSync(join(root, 'test/released'), { withFileTypes: true }).filter((each) =>
     each.isDirectory(),
   );
@@ -22,7 +22,7 @@ test('the version is later than that of every recorded release', () => {
   );
 });
 
-test('the lock file, the chart and the Python package have the version', () => {
+test('the lock file, the chart and the Python package have the current version', () => {
   expect(JSON.parse(read('package-lock.json'))).toMatchObject({ version, packages: { '': { version } } });
   expect(load(read('charts/arpeggio/Chart.yaml'))).toMatchObject({ version, appVersion: version });
   expect(read('python/pyproject.toml')).toContain(`\nversion = "${version}"\n`);
@@ -32,7 +32,7 @@ test.each(['operator', 'worker-image'])('the image of %s has the version as a la
   expect(read(`${folder}/Dockerfile`)).toContain(`\nLABEL org.opencontainers.image.version="${version}"\n`);
 });
 
-test('every image tag and package file that a user copies from docs and examples has the version', () => {
+test('every image tag and package file that a user copies from docs and examples has the current version', () => {
   const patterns = ['README.md', 'docs/**/*.md', 'examples/**/*.{md,yaml}', '{examples,test/cluster}/**/Dockerfile'];
   const files = globSync([...patterns, '{operator,worker-image}/Dockerfile'], { cwd: root });
   const named = /(?:arpeggio(?:-dev)?\/[a-z-]+:|\barpeggio-)(\d+\.\d+\.\d+)/g;

@@ -75,6 +75,6 @@ test.each([
   ['lookUpQueue', undefined],
   ['replacement', undefined],
   ['decideInPlace', undefined],
-])('the advice for %s is %s', (name, advice) => {
+])('the vocabulary check answers the name %s with the advice %s', (name, advice) => {
   expect(adviceFor(name)).toBe(advice);
 });
