@@ -9,7 +9,7 @@ const pushHuge = `
 redis.call('SETRANGE', 'filler', 7e7, 'x')
 return redis.call('LPUSH', 'flows', '{"body": "' .. redis.call('GET', 'filler') .. '"' .. ARGV[1] .. '}')`;
 
-test('a message that is too long for an answer is known by its id, and can be removed or buried', async () => {
+test('a canvas message that is too large to read is identified by its id, and can be removed or made a dead letter', async () => {
   const client = server.client();
   const options = { client, openSubscriber: () => server.client(), db: 0, prefix: '' };
   const canvases = new RedisCanvases(options);

@@ -4,7 +4,7 @@ import { redisFixture } from '../support/redis/fixture.ts';
 
 const redis = redisFixture();
 
-test('no later command overtakes a script that the server of a new connection does not know', async () => {
+test('no later command overtakes a Lua script that the server of a new connection has not loaded', async () => {
   const push = redisScript("return redis.call('RPUSH', KEYS[1], ARGV[1])");
   for (const list of ['first', 'second']) {
     const client = redis.client();
@@ -14,7 +14,7 @@ test('no later command overtakes a script that the server of a new connection do
   }
 });
 
-test('the source is sent once on a connection, and again when the server has forgotten it', async () => {
+test('the source of a Lua script is sent once per connection, and again when the server has lost it', async () => {
   const [client, one] = [redis.client(), redisScript('return 1')];
   const sent = async () => /cmdstat_eval:calls=(\d+)/.exec(await client.info('commandstats'))?.[1];
   await client.config('RESETSTAT');
@@ -24,7 +24,7 @@ test('the source is sent once on a connection, and again when the server has for
   expect([await one.run(client, [], []), await sent()]).toEqual([1, '2']);
 });
 
-test('a script takes 200,000 arguments, and returns bytes that are no text unchanged', async () => {
+test('a Lua script accepts 200,000 arguments, and returns binary data unchanged', async () => {
   const bytes = Buffer.from([0xff, 0, 0xfe]);
   const args = [...new Array<string>(199_999).fill(''), bytes];
   const last = redisScript('return {#ARGV, ARGV[#ARGV]}');

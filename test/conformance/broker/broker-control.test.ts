@@ -16,7 +16,7 @@ function text(id: string): string {
   return encodeTaskMessage({ id, task: 'demo.add', argsText, kwargsText, queue: 'deep', deliveryTag: `t-${id}` });
 }
 
-test('what lies too deep to be taken back is marked for our workers, and Celery is told', async () => {
+test('a withdrawn message too deep in its list to remove is marked for TypeScript workers and revoked for Celery', async () => {
   const own = client();
   const broker = new RedisBroker({ client: own, prefix: 'team:' });
   const podUid = 'pod';
@@ -48,7 +48,7 @@ test('what lies too deep to be taken back is marked for our workers, and Celery 
   worker.close();
 });
 
-test('a worker whose account may not listen is told so', async () => {
+test('a worker gets an error if its account may not subscribe to remote control commands', async () => {
   const own = client();
   await own.call('ACL', 'SETUSER', 'deaf', 'on', '>secret', '~*', '+@all', 'resetchannels', '&celery-task-meta-*');
   const openDeaf = (): Redis => redis.client({ account: 'deaf:secret' });
@@ -59,7 +59,7 @@ test('a worker whose account may not listen is told so', async () => {
   worker.close();
 });
 
-test('a worker whose connection broke hears again when it is back', async () => {
+test('a worker receives remote control commands again after it reconnects', async () => {
   const own = client();
   const results = { db: 0, prefix: '', expiresSeconds: 60 };
   const options = { client: own, openBlocking: client, db: 0, prefix: '', queues: ['q'], podUid: 'cut', results };

@@ -81,7 +81,7 @@ describe.each([
   { name: 'in memory', open: inMemory },
   { name: 'in Redis', open: () => onRedis('') },
   { name: 'in Redis under a prefix', open: () => onRedis('team:') },
-])('workers of a broker $name', ({ open }) => {
+])('inspecting the workers of a broker $name', ({ open }) => {
   async function asked(answers: readonly ControlHandler[], ids: readonly string[], isOneSilent = false) {
     const { broker, consume } = open();
     const workers = await Promise.all(
@@ -100,7 +100,7 @@ describe.each([
     return census;
   }
 
-  test('say what they run, and nothing more is asked when that is all', async () => {
+  test('finds their running tasks, and asks nothing more once all ids are found', async () => {
     const running = answering({ active: [{ id: 'a' }, { id: 'of another' }] });
     expect(await asked([running, answering({ active: [] })], ['a'])).toEqual({
       holders: new Map([['a', 'pool@0']]),
@@ -108,7 +108,7 @@ describe.each([
     });
   });
 
-  test('say what they keep for later, and how long they live', async () => {
+  test('finds their reserved and scheduled tasks, and their uptime', async () => {
     const keeping = answering({ ...idle, query_task: { a: ['reserved', {}] }, stats: { uptime: 90 } });
     const waiting = answering({ ...idle, scheduled: [{ eta: '', request: { id: 'b' } }] });
     expect(await asked([keeping, waiting], ['a', 'b', 'c'])).toEqual({
@@ -126,7 +126,7 @@ describe.each([
     });
   });
 
-  test('are asked about the ids that nobody runs, with their arguments left out', async () => {
+  test('asks about the ids that no worker runs, without fetching task arguments', async () => {
     const heard: unknown[] = [];
     const noting = (answer: unknown) => (args: unknown) => {
       heard.push(args);
@@ -140,7 +140,7 @@ describe.each([
   test.each([
     { why: 'one of them is silent', silent: undefined },
     { why: 'one of them fails to answer', silent: { error: "TypeError('not serializable')" } },
-  ])('prove nothing while $why', async ({ silent }) => {
+  ])('is inconclusive while $why', async ({ silent }) => {
     const census = await asked(
       [answering({ ...idle, active: [{ id: 'a' }] }), answering({ active: silent })],
       ['a', 'b'],
@@ -150,11 +150,11 @@ describe.each([
     expect(whyNot(census)).toContain('1 of 2 workers did not reply');
   });
 
-  test('prove nothing when there are none: they may have no remote control', async () => {
+  test('is inconclusive if no worker answers, because remote control may be off', async () => {
     expect(whyNot(await asked([], ['a']))).toContain('no worker is currently listening');
   });
 
-  test('need not know the question: a celery beat holds nothing', async () => {
+  test('ignores a celery beat, which knows no inspect commands and holds no tasks', async () => {
     const beat = answering(
       Object.fromEntries(Object.keys(idle).map((method) => [method, { error: `KeyError('${method}')` }])),
     );
@@ -165,7 +165,7 @@ describe.each([
   });
 });
 
-describe('asking in Redis', () => {
+describe('inspecting workers through Redis', () => {
   async function withWorker(ask: (own: Redis) => Promise<void>): Promise<void> {
     const own = client();
     const worker = await onRedis('').consume('pod-x');
@@ -174,7 +174,7 @@ describe('asking in Redis', () => {
     worker.close();
   }
 
-  test('spares the workers of an app that refuses JSON, and reads its revokes from Redis', async () => {
+  test('sends nothing to the workers of an app that refuses JSON, and reads its revokes from Redis', async () => {
     const options = { client: client(), prefix: 'pickle:', db: 0, openSubscriber: () => client() };
     await options.client.zadd('pickle:arp:wire-formats', 0, JSON.stringify({ queues: ['q'], accept: ['pickle'] }));
     await options.client.zadd('pickle:arp:eta:revoked', Date.now(), 'unwanted', 0, 'expired');
@@ -191,7 +191,7 @@ describe('asking in Redis', () => {
     for (const worker of [pod, outside]) worker.close();
   });
 
-  test('leaves nothing behind', async () => {
+  test('leaves no keys behind', async () => {
     await withWorker(async (own) => {
       await new RedisBroker({ client: own, prefix: '', settleMs: 0 }).queryWorkers(new Set(['a']));
       expect(await own.smembers('_kombu.binding.reply.celery.pidbox')).toEqual([]);
@@ -203,26 +203,29 @@ describe('asking in Redis', () => {
   test.each([
     { separator: '\x06\x16', bindings: 1 },
     { separator: ':', bindings: 0 },
-  ])('binds its reply list for released workers only if no app has another separator: $bindings', async (row) => {
-    const [own, prefix] = [client(), `bound${row.bindings}:`];
-    await own.sadd(`${prefix}_kombu.binding.celery.pidbox`, ['', '', 'celery@a.celery.pidbox'].join(row.separator));
-    const worker = await onRedis(prefix).consume('pod-z');
-    await worker.serveRemoteControl('pool@z', async () => [
-      { id: String(await own.scard(`${prefix}_kombu.binding.reply.celery.pidbox`)) },
-    ]);
-    const { holders } = await new RedisBroker({ client: own, prefix }).queryWorkers(new Set([String(row.bindings)]));
-    worker.close();
-    expect(holders.size).toBe(1);
-  });
+  ])(
+    'binds its reply list for workers of older releases only if no app uses another separator: $bindings',
+    async (row) => {
+      const [own, prefix] = [client(), `bound${row.bindings}:`];
+      await own.sadd(`${prefix}_kombu.binding.celery.pidbox`, ['', '', 'celery@a.celery.pidbox'].join(row.separator));
+      const worker = await onRedis(prefix).consume('pod-z');
+      await worker.serveRemoteControl('pool@z', async () => [
+        { id: String(await own.scard(`${prefix}_kombu.binding.reply.celery.pidbox`)) },
+      ]);
+      const { holders } = await new RedisBroker({ client: own, prefix }).queryWorkers(new Set([String(row.bindings)]));
+      worker.close();
+      expect(holders.size).toBe(1);
+    },
+  );
 
-  test('proves nothing just after connecting, when workers may be on their way back', async () => {
+  test('is inconclusive just after connecting, when workers may still be reconnecting', async () => {
     await withWorker(async (own) => {
       const census = await new RedisBroker({ client: own, prefix: '' }).queryWorkers(new Set(['a']));
       expect(whyNot(census)).toContain('less than 35 s');
     });
   });
 
-  test('proves nothing when the connection was made anew meanwhile', async () => {
+  test('is inconclusive if the client reconnected meanwhile', async () => {
     const own = client();
     const worker = await onRedis('').consume('pod-y');
     const stats = (): object => {
@@ -249,7 +252,7 @@ describe('asking in Redis', () => {
   });
 });
 
-describe('a worker that says that it leaves', () => {
+describe('the offline event of a worker', () => {
   /** As Celery 5.7 says it; only what is read of it. */
   function farewell(nodename: string): string {
     const body = JSON.stringify({ hostname: nodename, type: 'worker-offline', pid: 7 });
@@ -263,7 +266,7 @@ describe('a worker that says that it leaves', () => {
   test.each([
     { where: 'without a prefix', prefix: '', channel: '/0.celeryev/worker.offline' },
     { where: 'under a prefix', prefix: 'team:', channel: 'team:/0.celeryev/worker.offline' },
-  ])('is heard $where, also after the connection broke', async ({ prefix, channel }) => {
+  ])('is received $where, also after a reconnect', async ({ prefix, channel }) => {
     const own = client();
     const left: string[] = [];
     const missed = vi.fn();
@@ -284,7 +287,7 @@ describe('a worker that says that it leaves', () => {
     await expect.poll(listeners).toBe(0);
   });
 
-  test('cannot be heard by an account that may not listen, which is told the permission', async () => {
+  test('is not received by an account that may not subscribe, and the error names the permission', async () => {
     await client().call('ACL', 'SETUSER', 'deaf', 'on', '>secret', '~*', '+@all', 'resetchannels');
     const refused = vi.fn();
     const missed = vi.fn();
@@ -297,7 +300,7 @@ describe('a worker that says that it leaves', () => {
   });
 });
 
-test('an operator that listens for revoked canvases is no worker', async () => {
+test('an operator that listens for revoked canvases is not counted as a worker', async () => {
   const canvases = new RedisCanvases({ client: client(), openSubscriber: () => client(), db: 0, prefix: 'listened:' });
   const revoked: string[] = [];
   await canvases.subscribeToRevokes((ids) => revoked.push(...ids));

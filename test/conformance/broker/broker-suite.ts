@@ -79,7 +79,7 @@ export function brokerSuite(
       return { broker, results, heldTags, queue, podUid, ids, consume, worker: await consume(podUid, [queue]) };
     }
 
-    test('hands out what came first, and no more than asked for', async () => {
+    test('delivers the oldest messages first, and no more than requested', async () => {
       const { worker, ids, broker, queue } = await queueOf(5);
       expect((await worker.claim(2)).map(idOf)).toEqual(ids.slice(0, 2));
       await expectWaiting(broker, queue, 3);
@@ -87,7 +87,7 @@ export function brokerSuite(
       expect(await worker.claim(100)).toEqual([]);
     });
 
-    test.runIf(canCompareQueues)('hands out the most urgent first, of all queues', async () => {
+    test.runIf(canCompareQueues)('delivers the highest priority first, across all queues', async () => {
       const { broker, consume } = await open();
       const [one, two] = [fresh('q'), fresh('q')];
       const sent = [
@@ -101,7 +101,7 @@ export function brokerSuite(
       expect((await worker.claim(10)).map(idOf)).toEqual(['high', 'middle', 'low', 'odd']);
     });
 
-    test('takes its queues in turn', async () => {
+    test("delivers from a worker's queues in round-robin order", async () => {
       const { broker, consume } = await open();
       const [one, two] = [fresh('q'), fresh('q')];
       await broker.publish([message(one, 'a1'), message(one, 'a2'), message(two, 'b1'), message(two, 'b2')]);
@@ -111,7 +111,7 @@ export function brokerSuite(
       expect(taken).toEqual(['a1', 'b1', 'a2', 'b2']);
     });
 
-    test('takes from other queues when it is told to, also while it waits, and ends what it has', async () => {
+    test('lets a worker switch queues, even while it waits, and finish the messages that it holds', async () => {
       const { broker, queue: one, ids, worker } = await queueOf(2);
       const two = fresh('q');
       const [first] = await worker.claim(1);
@@ -128,7 +128,7 @@ export function brokerSuite(
       expect((await worker.claim(9)).map(idOf)).toEqual(ids.slice(1));
     });
 
-    test('gives no two workers the same message', async () => {
+    test('never gives two workers the same message', async () => {
       const { queue, ids, consume, worker } = await queueOf(50);
       const other = await consume(fresh('pod-'), [queue]);
       const taken: Delivery[] = [];
@@ -142,7 +142,7 @@ export function brokerSuite(
       expect(new Set(taken.map(({ tag }) => tag)).size).toBe(50);
     });
 
-    test('gives a pod that rests nothing, and others all, until it may take again', async () => {
+    test('delivers nothing to a cordoned pod until it is uncordoned, and keeps serving other pods', async () => {
       const { worker, broker, ids, podUid, queue, consume } = await queueOf(3);
       const [held] = await worker.claim(1);
       await broker.cordon([podUid], 60_000);
@@ -160,7 +160,7 @@ export function brokerSuite(
       expect(restarted.isCordoned).toBe(false);
     });
 
-    test('tells who holds what', async () => {
+    test('reports which worker holds which message', async () => {
       const { worker, heldTags, queue, podUid } = await queueOf(1);
       const [taken] = await worker.claim(1);
       expect((await heldTags()).filter((tag) => parseTag(tag)?.podUid === podUid)).toEqual([taken!.tag]);
@@ -168,7 +168,7 @@ export function brokerSuite(
       expect([`${parts.podUid}.${parts.n}`, parts.queue]).toEqual([worker.incarnation, queue]);
     });
 
-    test('forgets a message once it is settled, and keeps what it left behind', async () => {
+    test('removes a settled message, and keeps its result and its next messages', async () => {
       const { worker, broker, results, queue, podUid } = await queueOf(1);
       const [taken] = await worker.claim(1);
       const text = '{"status": "SUCCESS", "result": 1.0}';
@@ -189,7 +189,7 @@ export function brokerSuite(
       expect(await heldTags()).not.toContain(taken!.tag);
     });
 
-    test('puts what was not begun back in front, in its order and as it was', async () => {
+    test('requeues unstarted messages at the front, unchanged and in order', async () => {
       const { worker, ids } = await queueOf(4);
       const taken = await worker.claim(3);
       await worker.requeue(taken);
@@ -198,7 +198,7 @@ export function brokerSuite(
       expect(again.slice(0, 3).map(({ text }) => text)).toEqual(taken.map(({ text }) => text));
     });
 
-    test("gives a gone incarnation's messages to the next of the same pod, in their order", async () => {
+    test('gives the messages of a dead worker to the next worker of the same pod, in order', async () => {
       const { worker, broker, ids, queue, podUid, consume } = await queueOf(3);
       await worker.claim(2);
       const next = await consume(podUid, [queue]);
@@ -209,14 +209,14 @@ export function brokerSuite(
       expect(again[0]!.text).toContain('"body"');
     });
 
-    test('a living incarnation keeps what it holds', async () => {
+    test('leaves a live worker the messages that it holds', async () => {
       const { worker, broker, podUid } = await queueOf(2);
       await worker.claim(2);
       expect(await broker.requeueFromDeadWorkers(podUid)).toBe(0);
       expect(await broker.requeueFromDeadWorkers('nobody')).toBe(0);
     });
 
-    test('a retired pod holds nothing, and to retire it twice moves nothing twice', async () => {
+    test('requeues all messages of a retired pod, and only once if the pod is retired twice', async () => {
       const { worker, broker, queue, podUid } = await queueOf(2);
       await worker.claim(2);
       expect(await broker.retire(podUid)).toBe(2);
@@ -224,7 +224,7 @@ export function brokerSuite(
       expect((await broker.waiting([queue])).get(queue)).toBe(2);
     });
 
-    test('what a silent worker held goes to others, and when it speaks again it takes what is new', async () => {
+    test('gives the messages of an unresponsive worker to others, and lets it claim new ones when it recovers', async () => {
       const { worker, broker, heldTags, queue, podUid, consume } = await queueOf(3);
       const [first] = await worker.claim(1);
       expect(await broker.requeueFromUnresponsive(podUid)).toBe(1);
@@ -238,7 +238,7 @@ export function brokerSuite(
       expect(await heldTags()).toContain(next!.tag);
     });
 
-    test('of a pod that lives on only the workers up to a number are gone', async () => {
+    test('retires the workers of a live pod only up to the given incarnation', async () => {
       const { worker, broker, queue, podUid, consume } = await queueOf(2);
       await worker.claim(1);
       const next = await consume(podUid, [queue]);
@@ -251,7 +251,7 @@ export function brokerSuite(
       expect(Number((await consume(podUid, [queue])).incarnation.slice(podUid.length + 1))).toBe(5);
     });
 
-    test('of a worker that was asked to go no death is counted', async () => {
+    test('counts no death for the messages of a worker that was asked to stop', async () => {
       const { worker, broker, queue, podUid, consume } = await queueOf(1);
       await worker.claim(1);
       await broker.retire(podUid, 'Stopped');
@@ -259,7 +259,7 @@ export function brokerSuite(
       expect(lossesIn(again!)).toEqual({ wasInterrupted: true, deaths: 0 });
     });
 
-    test('a restored message keeps its priority', async () => {
+    test('keeps the priority of a requeued message', async () => {
       const { broker, consume } = await open();
       const [queue, podUid] = [fresh('q'), fresh('pod-')];
       await broker.publish([message(queue, 'urgent', 0), message(queue, 'later', 6)]);
@@ -270,7 +270,7 @@ export function brokerSuite(
       expect((await worker.claim(1)).map(idOf)).toEqual(['later']);
     });
 
-    test.runIf(canSearch)('finds what waits and what is held, and nothing else', async () => {
+    test.runIf(canSearch)('finds waiting and in-flight messages, and no others', async () => {
       const { worker, broker, queue, ids } = await queueOf(3);
       const [held, done] = await worker.claim(2);
       await worker.settle([{ ...nothing, tag: done!.tag }]);
@@ -278,7 +278,7 @@ export function brokerSuite(
       expect([...found].sort()).toEqual([idOf(held!), ids[2]!]);
     });
 
-    test.runIf(canSearch)('withdraws what waits and leaves what is held', async () => {
+    test.runIf(canSearch)('withdraws waiting messages, and leaves those in flight', async () => {
       const { worker, broker, queue, ids } = await queueOf(4);
       await worker.claim(1);
       expect(await broker.withdraw(queue, new Set([ids[0]!, ids[2]!]))).toEqual(new Set([ids[2]]));
@@ -297,7 +297,7 @@ export function brokerSuite(
       expect((await (await consume(fresh('pod-'), [queue])).claim(9)).map(idOf)).toEqual(ids.slice(0, 1));
     });
 
-    test('tells every worker what shall not run', async () => {
+    test('broadcasts a revoke to every worker', async () => {
       const { broker, consume } = await open();
       const heard: string[][] = [];
       const all = Promise.withResolvers<undefined>();
@@ -317,7 +317,7 @@ export function brokerSuite(
       ]);
     });
 
-    test('what was revoked does not run after its worker has returned it', async () => {
+    test('marks a revoked message as withdrawn after its worker has requeued it', async () => {
       const { worker, broker, queue, podUid, ids, consume } = await queueOf(2);
       await worker.claim(2);
       await broker.revoke(new Set([ids[0]!]));
@@ -338,7 +338,7 @@ export function brokerSuite(
       worker.close();
     });
 
-    test('lets an idle worker go when it shall stop', async () => {
+    test('ends the wait of an idle worker that is asked to stop', async () => {
       const { worker } = await queueOf(0);
       const stop = new AbortController();
       const waiting = worker.awaitWork(stop.signal);

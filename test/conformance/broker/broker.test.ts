@@ -69,7 +69,7 @@ brokerSuite('the broker in Redis, results elsewhere', () => onRedis('', 2, 'else
 brokerSuite('the broker in Redis under a prefix', () => onRedis('team:', 0, 'same server'));
 retrySuite(client);
 
-describe("kombu's books", () => {
+describe("the in-flight record in kombu's format", () => {
   async function worker(queue: string) {
     const own = client();
     const results = { db: 1, prefix: '', expiresSeconds: 60 };
@@ -86,7 +86,7 @@ describe("kombu's books", () => {
     return Number(seconds) * 1_000 + Number(microseconds) / 1_000;
   }
 
-  test('hold a claimed message as kombu reads it back', async () => {
+  test('holds a claimed message in a form that kombu can read', async () => {
     const { own, consumer } = await worker('books1');
     await own.lpush('books1', '{"body": "e30=", "headers": {}}');
     const beforeMs = await nowMs(own);
@@ -98,7 +98,7 @@ describe("kombu's books", () => {
     expect(score).toBeLessThan(afterMs / 1_000 + 1);
   });
 
-  test('hold JSON even where a message is none', async () => {
+  test('holds valid JSON even for a message that is not JSON', async () => {
     const { own, consumer } = await worker('books2');
     await own.lpush('books2', 'no "json"');
     const [taken] = await consumer.claim(1);
@@ -112,14 +112,14 @@ describe("kombu's books", () => {
     });
   });
 
-  test('a key of another type stops nobody', async () => {
+  test('lets a worker claim although one of its lists is a key of another type', async () => {
     const { own, consumer } = await worker('books3');
     await own.set('books3', 'not a list');
     await own.lpush('books3\x06\x163', '{"id": "x"}');
     expect(await consumer.claim(5)).toHaveLength(1);
   });
 
-  test('a lease keeps the score fresh and tells what is no longer held', async () => {
+  test('gets fresh scores when a lease is renewed, which also reports the messages that are no longer held', async () => {
     const { own, consumer } = await worker('books4');
     await own.lpush('books4', '{"id": "x"}', '{"id": "y"}');
     const [first, second] = await consumer.claim(2);
@@ -137,7 +137,7 @@ describe("kombu's books", () => {
     expect(leases).toEqual([{ podUid: 'books-books4', slots: 2, busy: 2, room: 1, ...abilities }]);
   });
 
-  test('a lease raises the counter of its pod when the server lost it, and never lowers it', async () => {
+  test("gets a pod's lost incarnation counter back from a lease, which never lowers the counter", async () => {
     const { own, consumer } = await worker('books8');
     const [podUid = '', number] = consumer.incarnation.split('.');
     const lease = new RedisLease(own, '', consumer.incarnation);
@@ -151,9 +151,9 @@ describe("kombu's books", () => {
   });
 
   test.each([
-    { list: 'books5', how: 'the most urgent list, without a look', looks: 0 },
-    { list: 'books6\x06\x169', how: 'another priority, at the next look', looks: 1 },
-  ])('a plain LPUSH wakes an idle worker: $how', async ({ list, looks }) => {
+    { list: 'books5', how: 'on the list of the highest priority, without a poll', looks: 0 },
+    { list: 'books6\x06\x169', how: 'on another priority, at the next poll', looks: 1 },
+  ])('lets a plain LPUSH wake an idle worker: $how', async ({ list, looks }) => {
     const { own, consumer } = await worker(list.slice(0, 6));
     const gone = AbortSignal.timeout(60_000);
     vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] });
@@ -166,7 +166,7 @@ describe("kombu's books", () => {
     expect(await consumer.claim(1)).toHaveLength(1);
   });
 
-  test('tell how many tasks a worker died with when handing them back broke off in between', async () => {
+  test('keeps the number of tasks that a worker died with, even if requeueing them was interrupted', async () => {
     const { own, consumer } = await worker('books9');
     const text = '{"body": "e30=", "headers": {"id": "left"}, "properties": {}}';
     await own.lpush('books9', text, text);
@@ -184,7 +184,7 @@ describe("kombu's books", () => {
     expect(headers).toEqual([0, 1].map(() => expect.objectContaining({ arpeggio_deaths: [0, 0] }) as object));
   });
 
-  test('count a task as begun whose eta came before the first renewal, though the score of a claim has no fraction', async () => {
+  test('counts a task as started if its eta came before the first lease renewal, although claim scores are whole seconds', async () => {
     const { own, consumer } = await worker('books10');
     await own.lpush('books10', '{"headers": {"id": "due", "eta": "1970-01-01T00:00:12.5Z"}, "properties": {}}');
     const [taken] = await consumer.claim(1);
@@ -193,7 +193,7 @@ describe("kombu's books", () => {
     expect(JSON.parse((await own.lpop('books10'))!)).toMatchObject({ headers: { arpeggio_deaths: [0, 1] } });
   });
 
-  test('a worker that leaves messages behind wakes the next', async () => {
+  test('lets a worker that leaves messages in the queue wake the next worker', async () => {
     const { own, consumer } = await worker('books7');
     await own.lpush('books7', '{"id": "x"}', '{"id": "y"}');
     await consumer.claim(1);
@@ -203,7 +203,7 @@ describe("kombu's books", () => {
   });
 });
 
-describe('suspects that lie before all others in Redis', () => {
+describe('suspects at the front of a Redis list', () => {
   const message = (id: string, bytes = 0): string =>
     `{"body": "${'x'.repeat(bytes)}", "headers": {"id": "${id}"}, "properties": {}}`;
   const idsOf = (deliveries: readonly Delivery[]): readonly (string | undefined)[] =>
@@ -227,7 +227,7 @@ describe('suspects that lie before all others in Redis', () => {
     return { own, first, second, third };
   }
 
-  test('are passed over while the server is full', async () => {
+  test('are skipped by busy workers even while the server is full', async () => {
     const { own, first, second } = await busyWorkers('full', 0);
     await own.config('SET', 'maxmemory', '1');
     onTestFinished(async () => {
@@ -237,7 +237,7 @@ describe('suspects that lie before all others in Redis', () => {
     expect(idsOf(await first.claim(9))).toEqual(['a']);
   });
 
-  test('are not passed over again and again where they are large, which would keep the server from all else', async () => {
+  test('are not skipped repeatedly if they are large, because that would block the server', async () => {
     const { first, second, third } = await busyWorkers('large', 4_000_000);
     expect(await first.claim(1, 1)).toEqual([]);
     let askedMs = 0;
@@ -254,7 +254,7 @@ describe('suspects that lie before all others in Redis', () => {
   });
 });
 
-describe('what a run leaves behind', () => {
+describe('settling a task in Redis', () => {
   const next = { queue: 'left-next', priority: 0, text: 'next' };
   const dead = { queue: 'left', reason: 'r', message: 'm', text: 't' };
 
@@ -270,7 +270,7 @@ describe('what a run leaves behind', () => {
   test.each([
     { why: 'a result', key: 'celery-task-meta-odd', db: 1 },
     { why: 'a dead letter', key: 'arp:dead:left', db: 0 },
-  ])('is written as a whole or not at all: the key of $why is of another type', async ({ key, db }) => {
+  ])('writes everything or nothing when the key of $why has another type', async ({ key, db }) => {
     const { own, consumer } = await consumerWith({ db: 1, prefix: '', expiresSeconds: 60 });
     const at = client(db);
     await Promise.all([client(1).del('celery-task-meta-odd'), own.del('arp:dead:left')]);
@@ -286,7 +286,7 @@ describe('what a run leaves behind', () => {
   test.each([
     ['SUCCESS', 'SUCCESS'],
     ['STARTED', 'FAILURE'],
-  ])('a failure over a compressed %s leaves %s, and its next message is sent once', async (before, after) => {
+  ])('with a failure over a compressed %s leaves %s, and sends the next message once', async (before, after) => {
     const store = new RedisResultStore({ client: client(1), openSubscriber: () => client(1), prefix: '' });
     const { own, consumer } = await consumerWith({ db: 1, prefix: '', expiresSeconds: 60, store });
     const parts = [Buffer.from('\0celery-compressed\0application/x-gzip\0'), deflateSync(`{"status": "${before}"}`)];
@@ -310,7 +310,7 @@ describe('what a run leaves behind', () => {
     expect(held.filter((tag) => tag.startsWith('arp:left.'))).toEqual([]);
   });
 
-  test('is sent once, however often its result is tried again that is stored elsewhere', async () => {
+  test('sends the next message once, however often storing the result on another server is retried', async () => {
     const results = new MemoryResultStore();
     const store = results.store.bind(results);
     results.store = () => Promise.reject(new Error('away'));
@@ -337,24 +337,32 @@ describe('what a run leaves behind', () => {
   test.each([
     { why: 'a result', key: 'celery-task-meta-odd', server: other },
     { why: 'a dead letter', key: 'arp:dead:left', server: redis },
-  ])('elsewhere waits alone, and is sent once: the key of $why is of another type', async ({ key, server }) => {
-    const { own, consumer, store, left, isHeld } = await elsewhere();
-    await server.client().hset(key, 'of', 'another type');
-    const said: unknown[] = [];
-    const silent = { debug: vi.fn(), info: vi.fn(), warn: vi.fn() };
-    const log = { ...silent, error: (fields: object) => said.push(fields) };
-    const settler = new Settler({ consumer, log, after: systemClock.after });
-    const odd = settler.settle(left);
-    const fine = { queue: 'left-next', priority: 0, text: 'next of fine' };
-    await settler.settle({ publications: [fine], results: [{ id: 'f', text: '{}' }], deadLetters: [], tag: undefined });
-    expect(await store.read(['f'])).toEqual(['{}']);
-    await expect.poll(() => said).toEqual([{ keys: ['celery-task-meta-odd', 'arp:dead:left'] }]);
-    expect(await isHeld()).toBe(true);
-    await server.client().del(key);
-    await odd;
-    expect([await isHeld(), await store.read(['odd']), await own.llen('arp:dead:left')]).toEqual([false, ['{}'], 1]);
-    expect((await own.lrange('left-next', 0, -1)).sort()).toEqual(['next', 'next of fine']);
-  });
+  ])(
+    'with results on another server delays only that task, and sends once, when the key of $why has another type',
+    async ({ key, server }) => {
+      const { own, consumer, store, left, isHeld } = await elsewhere();
+      await server.client().hset(key, 'of', 'another type');
+      const said: unknown[] = [];
+      const silent = { debug: vi.fn(), info: vi.fn(), warn: vi.fn() };
+      const log = { ...silent, error: (fields: object) => said.push(fields) };
+      const settler = new Settler({ consumer, log, after: systemClock.after });
+      const odd = settler.settle(left);
+      const fine = { queue: 'left-next', priority: 0, text: 'next of fine' };
+      await settler.settle({
+        publications: [fine],
+        results: [{ id: 'f', text: '{}' }],
+        deadLetters: [],
+        tag: undefined,
+      });
+      expect(await store.read(['f'])).toEqual(['{}']);
+      await expect.poll(() => said).toEqual([{ keys: ['celery-task-meta-odd', 'arp:dead:left'] }]);
+      expect(await isHeld()).toBe(true);
+      await server.client().del(key);
+      await odd;
+      expect([await isHeld(), await store.read(['odd']), await own.llen('arp:dead:left')]).toEqual([false, ['{}'], 1]);
+      expect((await own.lrange('left-next', 0, -1)).sort()).toEqual(['next', 'next of fine']);
+    },
+  );
 
   test.each([
     { why: 'is full', spoil: ['config', 'set', 'maxmemory', '1'], mend: ['config', 'set', 'maxmemory', '0'] },
@@ -364,26 +372,29 @@ describe('what a run leaves behind', () => {
       spoil: ['acl', 'setuser', 'default', '-setex'],
       mend: ['acl', 'setuser', 'default', '+setex'],
     },
-  ])('elsewhere is not refused for good while that server $why', async ({ spoil, mend }) => {
-    const { own, there, consumer, store, left, isHeld } = await elsewhere();
-    // The store's own client leaves a server that refuses it as a replica, and connects again.
-    const administrator = other.client();
-    const administer = ([command = '', ...args]: readonly string[]) => administrator.call(command, args);
-    onTestFinished(async () => {
+  ])(
+    'with results on another server can be retried after a time in which that server $why',
+    async ({ spoil, mend }) => {
+      const { own, there, consumer, store, left, isHeld } = await elsewhere();
+      // The store's own client leaves a server that refuses it as a replica, and connects again.
+      const administrator = other.client();
+      const administer = ([command = '', ...args]: readonly string[]) => administrator.call(command, args);
+      onTestFinished(async () => {
+        await administer(mend);
+      });
+      await administer(spoil);
+      await expect(consumer.settle([left])).rejects.toMatchObject({ name: 'BrokerUnavailable', isRefusal: false });
+      expect([await isHeld(), await own.llen('left-next')]).toEqual([true, 1]);
       await administer(mend);
-    });
-    await administer(spoil);
-    await expect(consumer.settle([left])).rejects.toMatchObject({ name: 'BrokerUnavailable', isRefusal: false });
-    expect([await isHeld(), await own.llen('left-next')]).toEqual([true, 1]);
-    await administer(mend);
-    await expect.poll(() => there.ping()).toBe('PONG');
-    await consumer.settle([left]);
-    expect([await isHeld(), await own.llen('left-next'), await store.read(['odd'])]).toEqual([false, 1, ['{}']]);
-  });
+      await expect.poll(() => there.ping()).toBe('PONG');
+      await consumer.settle([left]);
+      expect([await isHeld(), await own.llen('left-next'), await store.read(['odd'])]).toEqual([false, 1, ['{}']]);
+    },
+  );
 });
 
-describe('a Redis broker that is asked which messages are there', () => {
-  test('calls none of them absent while a list is too deep to be read whole', async () => {
+describe('the Redis broker', () => {
+  test('reports no message as absent while a list is too long to read completely', async () => {
     const own = client();
     const broker = new RedisBroker({ client: own, prefix: 'deep-' });
     expect(await broker.find('q', new Set(['lost']))).toEqual(new Set());
@@ -391,7 +402,7 @@ describe('a Redis broker that is asked which messages are there', () => {
     expect(await broker.find('q', new Set(['lost']))).toEqual(new Set(['lost']));
   });
 
-  test('says that it refused when it will never do it, and that it could not answer otherwise', async () => {
+  test('distinguishes a permanent refusal from a temporary failure to answer', async () => {
     const own = client();
     const broker = new RedisBroker({ client: own, prefix: 'odd-' });
     await own.set('odd-q', 'a string');
@@ -406,7 +417,7 @@ describe('a Redis broker that is asked which messages are there', () => {
     await expect(broker.publish(publications)).rejects.toMatchObject({ name: 'BrokerUnavailable', isRefusal: false });
   });
 
-  test('pushes what it is given into the lists that are named, and rings their bells', async () => {
+  test('pushes messages to the given lists, and to their wake-up lists', async () => {
     const own = client();
     const broker = new RedisBroker({ client: own, prefix: '' });
     await broker.push([1, 2].map((n) => ({ list: 'named', bell: 'arp:bell:named', message: `m${n}` })));

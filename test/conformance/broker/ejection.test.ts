@@ -56,7 +56,7 @@ async function startPair() {
 const takesCalls = (verdict: unknown) => verdict !== 'Wait' && verdict !== 'Skip:score';
 const read = () => readBrokerDepths(client, 'p:', { queues: [], podUids: ['a'] });
 
-test('three failures in a row pause a pod, and three more eject it, with a cordon that scale-in does not see', async () => {
+test('three failures in a row pause a pod, and three more eject it, with a cordon that scale-down ignores', async () => {
   const { broken } = await startPair();
   expect([await broken.fail(), await broken.fail(), await broken.fail()]).toEqual(['Serve', 'Serve', 'Pause']);
   expect((await read()).ejections).toBeUndefined();
@@ -93,7 +93,7 @@ test.each([
   { taskMs: 30_000, isFatal: false, failures: 10 },
   { taskMs: 1_000, isFatal: true, failures: 3 },
   { taskMs: 30_000, isFatal: true, failures: 5 },
-])('a broken pod fails $failures of 1,000 tasks of $taskMs ms (fatal: $isFatal)', async (row) => {
+])('a broken pod fails only $failures of 1,000 tasks of $taskMs ms (fatal: $isFatal)', async (row) => {
   const pair = await startPair();
   await pair.healthy.setBusy();
   let failures = 0;
@@ -111,7 +111,7 @@ test.each([
   expect(failures).toBe(row.failures);
 });
 
-test('only an attempt that began after the ejection readmits the pod, and resets its period', async () => {
+test('only an attempt that began after the ejection readmits the pod, and resets its ejection period', async () => {
   const { broken } = await startPair();
   await broken.failSix();
   nowMs += 15_000;
@@ -133,17 +133,20 @@ test('a pod stays in service unless a pod of its own pool has recently completed
   expect(await broken.fail()).toBe('Wait');
 });
 
-test.each(['fails too', 'drains', 'dies', 'is cordoned'] as const)('a pod returns when its sibling %s', async (how) => {
-  const { broken, healthy } = await startPair();
-  expect(await broken.failSix()).toBe('Wait');
-  await {
-    'fails too': () => healthy.fail(),
-    drains: () => healthy.report({ isStopping: true }),
-    dies: () => client.del('p:arp:w:b.1'),
-    'is cordoned': () => client.set('p:arp:rest:b', '1'),
-  }[how]();
-  expect(await broken.report()).toBe('Serve');
-});
+test.each(['fails too', 'drains', 'dies', 'is cordoned'] as const)(
+  'an ejected pod returns to service when its sibling %s',
+  async (how) => {
+    const { broken, healthy } = await startPair();
+    expect(await broken.failSix()).toBe('Wait');
+    await {
+      'fails too': () => healthy.fail(),
+      drains: () => healthy.report({ isStopping: true }),
+      dies: () => client.del('p:arp:w:b.1'),
+      'is cordoned': () => client.set('p:arp:rest:b', '1'),
+    }[how]();
+    expect(await broken.report()).toBe('Serve');
+  },
+);
 
 /** Returns how long the pod stays out, if each probation fails at once. */
 async function secondsOut(pod: Awaited<ReturnType<typeof startPod>>, eachSecond?: (at: number) => Promise<unknown>) {
@@ -155,7 +158,7 @@ async function secondsOut(pod: Awaited<ReturnType<typeof startPod>>, eachSecond?
   return Infinity;
 }
 
-test('a pod returns within a minute if its busy sibling completes nothing, and stays until it does', async () => {
+test('an ejected pod returns within a minute if its busy sibling completes nothing, and stays in service until it does', async () => {
   const { broken, healthy } = await startPair();
   await healthy.setBusy();
   await broken.failSix();
@@ -178,7 +181,7 @@ test('a pod that has returned in an idle pool is ejected by its next failure', a
 test.each([
   ['its sibling keeps completing the task', (at: number) => at % 50 === 0, []],
   ['one of its calls has succeeded elsewhere', (at: number) => at === 1, ['call']],
-])('a pod stays out while %s', async (_, completesAt, retried) => {
+])('an ejected pod stays out of service while %s', async (_, completesAt, retried) => {
   const { broken, healthy } = await startPair();
   await healthy.setBusy();
   await broken.failSix();
@@ -186,7 +189,7 @@ test.each([
 });
 
 test.each(['has a free slot', 'completes the task', 'could take many skipped calls'] as const)(
-  'a pod skips only the failing task, and returns those calls when its sibling %s',
+  'an ejected pod skips only the failing task, and requeues those calls when its sibling %s',
   async (how) => {
     const { broken, healthy } = await startPair();
     await healthy.setBusy();
@@ -212,7 +215,7 @@ test('a pod that keeps failing a second task takes no tasks at all', async () =>
   expect([await failOther(), await failOther(), await failOther()]).toEqual(['Skip:score', 'Skip:score', 'Wait']);
 });
 
-test('an error that a pause has cured needs a streak four times as long for the next one', async () => {
+test('after a pause has cured an error, the next pause needs four times as many failures in a row', async () => {
   const { broken } = await startPair();
   for (const streak of [3, 12, 48]) {
     expect([await broken.failTimes(streak - 1), await broken.fail()]).toEqual(['Serve', 'Pause']);
@@ -221,7 +224,7 @@ test('an error that a pause has cured needs a streak four times as long for the 
   }
 });
 
-test('the end of an ejection leaves the cordon of a scale-in in place', async () => {
+test('the end of an ejection leaves the cordon of a scale-down in place', async () => {
   const { broken } = await startPair();
   await broken.failSix();
   await client.set('p:arp:rest:a', '1');
@@ -239,7 +242,7 @@ test('at most half of a pool is ejected', async () => {
   expect(verdicts).toEqual(['Wait', 'Wait', 'Serve', 'Serve']);
 });
 
-test('a worker restarts once it has failed again after a success elsewhere, and that call succeeds too', async () => {
+test('a worker restarts if it fails again after a success elsewhere, and the newly failed call also succeeds elsewhere', async () => {
   const { broken, healthy } = await startPair();
   await broken.failSix(['1', '2', '3']);
   // So far, a short outage looks the same.
@@ -273,7 +276,7 @@ test('an outage of all pods leaves them in service, and hardly delays a later ej
 });
 
 test.each([0.3, 0.7])(
-  'a task that fails at random (%d) costs under a fiftieth of a pool, and no restart',
+  'a task that fails at random (rate %d) costs a pool under a fiftieth of its capacity, and no restart',
   async (rate) => {
     const pods = Object.values(await startPair());
     const [verdicts, failed]: [unknown[], string[]] = [[], []];
@@ -291,7 +294,7 @@ test.each([0.3, 0.7])(
   },
 );
 
-test('a fatal error restarts the only pod of a pool each time, and does not keep it out', async () => {
+test('a fatal error restarts the only pod of a pool each time, and does not keep it ejected', async () => {
   let pod = await startPod('a');
   for (let at = 0; at < 3; at += 1) {
     expect(await pod.fail('call', true)).toBe('Restart');

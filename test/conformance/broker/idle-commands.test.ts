@@ -55,7 +55,7 @@ test('the operator reads 20 empty queues and five Celery pods with 14 commands a
 });
 
 test.each([...queueKeys('q7'), 'arp:lines:q7$texts', 'unacked', `unacked:${bookOf('c')}`])(
-  'between two readings it notices a message in %j',
+  'between two full readings, the operator notices a message in %j',
   async (key) => {
     const broker = await operatorBroker();
     await open().lpush(`p:${key}`, 'message');
@@ -63,7 +63,7 @@ test.each([...queueKeys('q7'), 'arp:lines:q7$texts', 'unacked', `unacked:${bookO
   },
 );
 
-test('an idle worker asks neither each list nor each schedule, and still finds any message', async () => {
+test('an idle worker does not poll every list and schedule, and still finds any message', async () => {
   const [client, results] = [open(), { db: 0, prefix: '', expiresSeconds: 60 }];
   const own = queues.slice(0, 4);
   const options = { client, openBlocking: open, db: 0, prefix: '', queues: own, podUid: 'a', results };

@@ -65,7 +65,7 @@ async function lab(count: number) {
   return { client, seen, workers, stop, untilBlocked, watchersKey };
 }
 
-test('a message wakes four watchers and one successor, however many workers are idle', async () => {
+test('a message wakes four watchers and one standby worker, however many workers are idle', async () => {
   const { client, seen, untilBlocked } = await lab(30);
   for (let sent = 1; sent <= 10; sent += 1) {
     await client.lpush('p:q', '{}');
@@ -82,7 +82,7 @@ test('a burst reaches all workers on standby without a poll', async () => {
   expect(await client.llen('p:q')).toBe(1);
 });
 
-test('when all watchers die, a poll finds the next message, and others watch once the set has expired', async () => {
+test('when all watchers die, a poll finds the next message, and other workers take over once the watcher set expires', async () => {
   const { client, seen, workers, stop, untilBlocked, watchersKey } = await lab(7);
   await client.multi().del(watchersKey).sadd(watchersKey, 'a', 'b', 'c', 'd').exec();
   workers.slice(0, 4).forEach(stop);
@@ -106,7 +106,7 @@ test('watchers that stop are replaced without a poll', async () => {
   expect((await client.smembers(watchersKey)).toSorted().join()).toMatch(/pod-4.*pod-5/);
 });
 
-test('a worker that has just got a task leaves its place to a successor, so that tasks spread over all', async () => {
+test('a watcher that gets a task hands its role to a standby worker, so that tasks spread over all workers', async () => {
   const { client, workers, stop, watchersKey } = await lab(2);
   const taker = workers[0]!;
   workers.forEach(stop);
@@ -118,7 +118,7 @@ test('a worker that has just got a task leaves its place to a successor, so that
   expect(await client.smembers(watchersKey)).toEqual(['other']);
 });
 
-test('a worker blocks on a priority from which another worker has taken a message', async () => {
+test('an idle worker blocks on a priority list from which another worker has taken a message', async () => {
   const { client, seen, workers, untilBlocked } = await lab(2);
   await client.lpush(`p:${priorityList}`, '{}');
   expect(await workers[0]!.claim(1)).toHaveLength(1);
@@ -129,7 +129,7 @@ test('a worker blocks on a priority from which another worker has taken a messag
   await until(() => seen.taken === 2);
 });
 
-test('a watcher notices at its next poll that a further list is in use', async () => {
+test('a watcher notices at its next poll that another priority list is in use', async () => {
   const { client, seen, untilBlocked } = await lab(1);
   await client.set(`p:arp:used:${priorityList}`, '');
   vi.advanceTimersByTime(250);
@@ -140,7 +140,7 @@ test('a watcher notices at its next poll that a further list is in use', async (
   expect(seen.claims).toBe(1);
 });
 
-test('all workers watch if their account may not read the set of watchers', async () => {
+test('all idle workers become watchers if their account may not read the set of watchers', async () => {
   const { client, seen } = await lab(6);
   await client.call('ACL', 'SETUSER', 'default', '-smembers', '-srem', '-mget');
   onTestFinished(async () => {

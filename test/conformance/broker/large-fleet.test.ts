@@ -54,12 +54,12 @@ async function observedBroker(between: (words: string) => Promise<unknown> = () 
   return { client, broker, read, most };
 }
 
-describe('the work of one call', () => {
+describe('the work of one Redis call in a large fleet', () => {
   test.each([
     { runtime: 'Celery', pods: 2_000, slots: 2 },
     { runtime: 'Celery', pods: 150, slots: 100 },
     { runtime: 'TypeScript', pods: 2_000, slots: 2 },
-  ] as const)('is bounded in a reading of $pods cordoned $runtime pods with $slots tasks each', async (fleet) => {
+  ] as const)('is bounded when reading $pods cordoned $runtime pods with $slots tasks each', async (fleet) => {
     const podUids = await seedBusyFleet(admin, { ...fleet, bodyBytes: 10 });
     const { broker, read, most } = await observedBroker();
     await broker.records.cordon(podUids, 60_000);
@@ -153,7 +153,7 @@ describe('the work of one call', () => {
   });
 });
 
-describe('a reading in slices', () => {
+describe('reading queue depths in several calls', () => {
   const idlePods = Array.from({ length: 500 }, () => randomUUID());
   const [first = '', last = ''] = [idlePods[0], idlePods.at(-1)];
   const recordOf = (podUid: string): string => `unacked:${unackedSetOf(podUid)}`;
@@ -185,7 +185,7 @@ describe('a reading in slices', () => {
     expect(demandOf(reading)).toBe(1);
   });
 
-  test('counts a message that moves to a pod that was already read, until a later reading', async () => {
+  test('counts a message that moves to an already read pod, until a later reading', async () => {
     await claim(last);
     const reading = await readWhile(first, async () => {
       await claim(first);

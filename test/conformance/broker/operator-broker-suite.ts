@@ -62,7 +62,7 @@ export function operatorBrokerSuite({ secret, client: openClient, prefixKey, tra
   }
 
   describe('waiting messages', () => {
-    test('are counted over all priorities, with those that a worker returned', async () => {
+    test('are counted over all priorities, including those that a worker requeued', async () => {
       const { waiting, client, keys, queue } = await queueOf(['a'], ['b', 9], ['c', 1]);
       await client.rpush(keys.list(queue), amqpMessage(queue, 'returned').text);
       expect(await waiting.count()).toBe(4);
@@ -77,13 +77,13 @@ export function operatorBrokerSuite({ secret, client: openClient, prefixKey, tra
       expect([await waiting.count(), await dead.count(), await other.waiting.count()]).toEqual([0, 1, 1]);
     });
 
-    test('are none in a queue that does not exist', async () => {
+    test('count as zero in a queue that does not exist', async () => {
       const { waiting } = (await open()).broker.contentsOf('nobody-made-it');
       await waiting.purge();
       expect([await waiting.count(), await searchAll(waiting)]).toEqual([0, []]);
     });
 
-    test('can be read exactly if the broker says so, the most urgent first', async () => {
+    test('can be listed only on a broker that supports it, highest priority first', async () => {
       const { broker, waiting } = await queueOf(['a', 0], ['b', 9], ['c', 0], ['d', 9]);
       expect(formatPositions(await searchAll(waiting))).toEqual(
         broker.traits.canListWaiting ? ['1 b', '2 d', '3 a', '4 c'] : [],
@@ -91,7 +91,7 @@ export function operatorBrokerSuite({ secret, client: openClient, prefixKey, tra
       expect(await waiting.count()).toBe(4);
     });
 
-    test.runIf(traits.canListWaiting)('are found by their mark, and removed once', async () => {
+    test.runIf(traits.canListWaiting)('are found by their fingerprint, and removed only once', async () => {
       const { waiting } = await queueOf(['a', 0], ['b', 9], ['c', 0]);
       const { mark } = (await searchAll(waiting))[2]!.entry;
       const drop = () => searchAll(waiting, { matches: (each) => each.mark === mark, withMarks: true, drops: true });
@@ -101,7 +101,7 @@ export function operatorBrokerSuite({ secret, client: openClient, prefixKey, tra
   });
 
   describe('dead letters', () => {
-    test('are counted, found by their mark with the oldest first, and removed once', async () => {
+    test('are counted, found by their fingerprint with the oldest first, and removed only once', async () => {
       const { dead, bury } = await queueOf();
       for (const id of ['a', 'b', 'c']) await bury(id);
       const mark = await markOf(dead, 1);
@@ -111,7 +111,7 @@ export function operatorBrokerSuite({ secret, client: openClient, prefixKey, tra
       expect([await dead.count(), await dead.find(mark)]).toEqual([2, undefined]);
     });
 
-    test('are sent again once, to where Celery workers get them too', async () => {
+    test('are resent only once, to a queue that Celery workers also read', async () => {
       const { broker, queue, waiting, dead, bury } = await queueOf();
       await bury('a');
       const mark = await markOf(dead, 1);
@@ -131,12 +131,12 @@ export function operatorBrokerSuite({ secret, client: openClient, prefixKey, tra
     });
   });
 
-  test('says how it differs, and that it works', async () => {
+  test('reports the traits of the broker, and no failure', async () => {
     const { broker } = await open();
     expect([broker.traits, await broker.findFailure()]).toEqual([traits, undefined]);
   });
 
-  test('has prepare exactly if it does not know a queue that nobody made', async () => {
+  test('offers prepare only on a broker whose queues must be declared', async () => {
     const { broker } = await open();
     const count = async () => (await broker.readDepths({ queues: ['unmade'], podUids: [] })).waiting.get('unmade');
     expect(await count()).toBe(broker.prepare === undefined ? 0 : undefined);
@@ -144,13 +144,13 @@ export function operatorBrokerSuite({ secret, client: openClient, prefixKey, tra
     expect(await count()).toBe(0);
   });
 
-  test.runIf(traits.mayDropWaiting)('tells that a queue which it made drops nothing', async () => {
+  test.runIf(traits.mayDropWaiting)('reports that a queue which it declared drops no messages', async () => {
     const { broker, queue } = await queueOf();
     const read = async () => [...(await broker.readQueueFacts!([queue, 'missing']))];
     await expect.poll(read).toMatchObject([[queue, { loss: undefined }]]);
   });
 
-  test('counts what workers hold by the whole name of the queue', async () => {
+  test('counts in-flight messages by the exact name of their queue', async () => {
     const { broker, client, keys } = await open({ [prefixKey]: 'names:' });
     const queues = ['prod:mails', 'v1.2:3', 'größe 1'];
     for (const queue of queues) await client.hset(keys.unacked, `arp:pod.1:${queue}:7`, '[]');
@@ -162,7 +162,7 @@ export function operatorBrokerSuite({ secret, client: openClient, prefixKey, tra
     expect(servedElsewhere).toEqual(new Set(['größe 1']));
   });
 
-  test('keeps rules and resting pods, and knows leases', async () => {
+  test('stores queue rules and cordons, and finds worker leases', async () => {
     const { broker, client, keys, queue } = await queueOf();
     const read = () => broker.readDepths({ queues: [queue], podUids: ['pod'] });
     await broker.records.setRules(new Map([[queue, { maxInFlight: 2 }]]));
@@ -175,7 +175,7 @@ export function operatorBrokerSuite({ secret, client: openClient, prefixKey, tra
     expect([await broker.records.hasLease('alive.1'), await broker.records.hasLease('alive.2')]).toEqual([true, false]);
   });
 
-  test('keeps why each worker of a pod died, for a while after the pod', async () => {
+  test("keeps the cause of each worker's death for a while after its pod is gone", async () => {
     const { broker, client, keys } = await open();
     const causes = new DeathCauses(client, keys);
     for (const n of [1, 2, 3]) await causes.began(`dying.${n}`, n * 10_000);
@@ -190,7 +190,7 @@ export function operatorBrokerSuite({ secret, client: openClient, prefixKey, tra
     expect(await client.ttl(keys.workerStarts('dying'))).toBeGreaterThan(86_400);
   });
 
-  test('shares the place of its rules only with connections to the same keys of the same Redis', async () => {
+  test('shares its stored rules only between connections with the same Redis and prefix', async () => {
     const { rulesLocation } = await open();
     const others = [await open(), await open({}, 'two'), await open({ [prefixKey]: 'b:' })];
     expect(others.map((each) => each.rulesLocation === rulesLocation)).toEqual([true, false, false]);

@@ -5,7 +5,7 @@ import { operatorBrokerSuite } from './operator-broker-suite.ts';
 const redis = redisFixture();
 const client = () => redis.client();
 
-describe('the operator on Redis', () => {
+describe("the operator's broker client on Redis", () => {
   operatorBrokerSuite({
     secret: () => ({ broker: redis.url(), results: redis.url(), keyPrefix: 'team:' }),
     client,

@@ -36,12 +36,12 @@ async function consumerOf(queue: string): Promise<Consumer> {
   return consumer;
 }
 
-describe('what Celery applications write into lists of their own', () => {
+describe('a message in the custom priority lists of a Celery app', () => {
   test.each([
     { how: 'with another sep', separator: ':', declared: [':'] },
     { how: 'with two', separator: ':', declared: [':', '\x06\x16'] },
     { how: 'with other priority_steps', separator: '\x06\x16', declared: [] },
-  ])('$how is counted, found, withdrawn and taken, the most urgent first', async ({ how, separator, declared }) => {
+  ])('$how is counted, found, withdrawn and claimed, highest priority first', async ({ how, separator, declared }) => {
     const own = client();
     const queue = how.replaceAll(' ', '-');
     for (const each of declared) await declare(own, queue, each);
@@ -65,7 +65,7 @@ describe('what Celery applications write into lists of their own', () => {
   });
 });
 
-describe('what is sent to the Celery workers of a queue', () => {
+describe('a message for the Celery workers of a queue', () => {
   const listsOf = async (
     queue: string,
     priorityLists?: { steps: number[]; separator: string },
@@ -75,7 +75,7 @@ describe('what is sent to the Celery workers of a queue', () => {
     return lists;
   };
 
-  test('goes where they look, by what they declared or what the connection tells', async () => {
+  test('goes to the priority list that the workers declared, or that the connection specifies', async () => {
     const own = client();
     await declare(own, 'one', ':');
     await declare(own, 'both', ':');
@@ -88,7 +88,7 @@ describe('what is sent to the Celery workers of a queue', () => {
     expect((await listsOf('one')).listFor('one', 4)).toBe('one\x06\x163');
   });
 
-  test('is moved there when it was sent before that was known, in its order', async () => {
+  test("is moved, in order, if it was sent before the workers' lists were known", async () => {
     const own = client();
     const old = 'late\x06\x163';
     await own.lpush(old, message('a', 4), message('b', 4));
@@ -106,7 +106,7 @@ test.each([
   { pools: [], left: 0 },
   { pools: [{ metadata: {}, spec: { queues: ['gpu'] } }], left: 1 },
 ])(
-  'the operator moves what nobody takes, unless one of its pools serves the queue: $left stay',
+  'the operator moves messages from a list that no worker reads, unless a pool serves the queue: $left stay',
   async ({ pools, left }) => {
     const own = client();
     const queueName = `stalled${left}`;
@@ -139,7 +139,7 @@ test.each([
   },
 );
 
-test('the newest report of a pool names the lists, unless a key of the connection does', async () => {
+test('the newest report of a pool determines the priority lists, unless the connection specifies them', async () => {
   const options = { client: client(), prefix: 'reported:' };
   const report = (at: number, separator: string, steps: number[]) =>
     options.client.zadd('reported:arp:wire-formats', at, JSON.stringify({ queues: ['q'], separator, steps }));
@@ -158,7 +158,7 @@ test('the newest report of a pool names the lists, unless a key of the connectio
   expect(await options.client.lrange('reported:q:2', 0, -1)).toEqual([message('q/2', 2)]);
 });
 
-test('a report outlasts a loss of data, but not its pool', async () => {
+test("a pool's report of its priority lists survives a data loss, and is removed with the pool", async () => {
   const [options, keys] = [{ client: client(), prefix: 'lasting:' }, new BrokerKeys('lasting:')];
   const lists = new QueueLists(options);
   const report = { queues: ['q', 'foreign'], separator: ':', steps: [0, 3] };

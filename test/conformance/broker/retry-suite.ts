@@ -42,7 +42,7 @@ export function retrySuite(client: () => Redis): void {
   test.each([
     ['REVOKED', 'REVOKED'],
     ['STARTED', 'RETRY'],
-  ])('after %s, a failure that may be repeated leaves %s under the client id', async (before, after) => {
+  ])('after %s, a failure that may be retried leaves %s under the client id', async (before, after) => {
     const [id, stepId] = [`late-${before}`, `step-${before}`];
     const { results, status, consume } = lab(id);
     await results.store([{ id, text: encodeResultMeta(metaOf(id, before)) }]);
@@ -54,8 +54,8 @@ export function retrySuite(client: () => Redis): void {
     expect([await status(), ...(await results.read([stepId]))]).toEqual([after, expect.stringContaining('FAILURE')]);
   });
 
-  describe('RETRY does not replace the result of the next run', () => {
-    test('if another broker carries the message, also when its answer is lost', async () => {
+  describe('a late RETRY state does not replace the result of the retry', () => {
+    test("if another broker carries the retry, even when that broker's reply is lost", async () => {
       const { fail, status, consume } = lab('carried');
       const before: string[] = [];
       const send = async (): Promise<ReadonlySet<object>> => {

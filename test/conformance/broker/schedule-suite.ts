@@ -74,7 +74,7 @@ async function openLab(redis: RedisFixture, url: string) {
 export function scheduleSuite(name: 'Redis' | 'RabbitMQ', redis: RedisFixture, url: () => string): void {
   const lab = () => openLab(redis, url());
 
-  test('a sample of etas leaves every message in its queue, also one whose id has a result', async () => {
+  test('samples etas without removing any message from its queue, even one whose id has a result', async () => {
     const { queue, broker, send, claim } = await lab();
     expect(await broker.schedule.sampleEtas(queue)).toEqual([]);
     await redis
@@ -87,7 +87,7 @@ export function scheduleSuite(name: 'Redis' | 'RabbitMQ', redis: RedisFixture, u
     expect([await claim(), await claim()].map(({ text }) => messageId(text))).toEqual(['early', 'work']);
   });
 
-  test('tells when the messages of the next minutes are due', async () => {
+  test('reports the due times of the messages of the next minutes', async () => {
     const { queue, broker, later } = await lab();
     await later('in an hour');
     await later('in ten minutes', 600_000);
@@ -95,7 +95,7 @@ export function scheduleSuite(name: 'Redis' | 'RabbitMQ', redis: RedisFixture, u
     expect(dueAtMs.map((atMs) => Math.ceil((atMs - nowMs - 10) / 300_000))).toEqual([2]);
   });
 
-  test('tells which of those expire, and how long after their eta', async () => {
+  test('reports which scheduled messages expire, and how long after their eta', async () => {
     const { queue, broker, later, store, claim } = await lab();
     await later('lasting', 300_000);
     const message = textOf(queue, 'expiring').replace('"expires":null', '"expires": "2100-01-01T01:00:10.5+01:00"');
@@ -108,7 +108,7 @@ export function scheduleSuite(name: 'Redis' | 'RabbitMQ', redis: RedisFixture, u
     expect((await broker.schedule.expiring(queue, 400_000)).dueAtMs).toEqual([]);
   });
 
-  test('takes a message from its worker, and gives back only what is due, as it was', async () => {
+  test('takes an early message from its worker, and returns it unchanged only when it is due', async () => {
     const { queue, schedule, claim, later, counts, releaseUntil } = await lab();
     expect([await later('tomorrow'), await later('soon', 1, 3)]).toEqual(['Stored', 'Stored']);
     expect(await counts()).toEqual({ waiting: 0, taken: 0, scheduled: 2 });
@@ -120,7 +120,7 @@ export function scheduleSuite(name: 'Redis' | 'RabbitMQ', redis: RedisFixture, u
     if (name === 'Redis') expect([text, messagePriority(text)]).toEqual([textOf(queue, 'soon', 3), 3]);
   });
 
-  test('keeps a message once that is stored twice, and both of two with one id and different etas', async () => {
+  test('keeps one copy of a message that is stored twice, and both messages with one id and different etas', async () => {
     const { send, claim, store, counts } = await lab();
     await send('same');
     const delivery = await claim();
@@ -132,7 +132,7 @@ export function scheduleSuite(name: 'Redis' | 'RabbitMQ', redis: RedisFixture, u
     expect(await counts()).toMatchObject({ scheduled: 2 });
   });
 
-  test('is searched by find and by withdraw, which leaves nothing behind', async () => {
+  test('lets its messages be found and withdrawn, and keeps nothing of a withdrawn one', async () => {
     const { queue, broker, later, keysLeft } = await lab();
     await later('step');
     const ids = new Set(['step']);
@@ -141,7 +141,7 @@ export function scheduleSuite(name: 'Redis' | 'RabbitMQ', redis: RedisFixture, u
     expect(await keysLeft()).toEqual([]);
   });
 
-  test('gives a revoked message back at once and marked, and takes none that was revoked before', async () => {
+  test('returns a revoked message at once and marked as revoked, and accepts none that is already revoked', async () => {
     const { broker, claim, later, releaseUntil } = await lab();
     await later('ab');
     await later('a');
@@ -152,7 +152,7 @@ export function scheduleSuite(name: 'Redis' | 'RabbitMQ', redis: RedisFixture, u
     expect(await later('early')).toBe('Revoked');
   });
 
-  test('gives everything back when it is turned off, and takes messages again when it is on', async () => {
+  test('returns all messages when it is turned off, and accepts messages again when it is turned on', async () => {
     const { queue, broker, claim, store, later, counts } = await lab();
     await later('one');
     await broker.schedule.setEnabled(queue, false);
@@ -164,7 +164,7 @@ export function scheduleSuite(name: 'Redis' | 'RabbitMQ', redis: RedisFixture, u
     expect(await store(delivery, HOUR)).toBe('Stored');
   });
 
-  test('uses up neither the rate limit nor a place of its queue', async () => {
+  test('does not count its messages against the rate limit or maxInFlight of their queue', async () => {
     const { queue, broker, later, send, claim } = await lab();
     await broker.records.setRules(new Map([[queue, { isPaused: false, maxInFlight: 1, everyMs: HOUR }]]));
     await later('one');
@@ -173,7 +173,7 @@ export function scheduleSuite(name: 'Redis' | 'RabbitMQ', redis: RedisFixture, u
     expect(messageId((await claim()).text)).toBe('now');
   });
 
-  test('is listed in the order of time, and loses what a person deletes or purges', async () => {
+  test('lists its messages by due time, and lets a user delete or purge them', async () => {
     const { queue, broker, schedule, later, keysLeft } = await lab();
     for (const [id, hours] of Object.entries({ c: 3, a: 1, b: 2 })) await later(id, hours * HOUR);
     const { waiting } = broker.contentsOf(queue);

@@ -28,21 +28,24 @@ describe('a due message on its way to RabbitMQ', () => {
     return { delivery: { queue: 'q', tag: id, text: textOf('q', id) }, id, retries: 0, eta, delayMs };
   };
 
-  test.each([false, undefined])('stays, and is found, if its arrival is %s', async (fate) => {
-    const { schedule } = lending(() => Promise.resolve(fate));
-    await schedule.store([early('one')]);
-    await expect(schedule.releaseAll()).rejects.toThrow('did not accept');
-    expect(await schedule.find(['one', 'other'])).toEqual(['one']);
-  });
+  test.each([false, undefined])(
+    'stays in the schedule, and can be found, if the confirmation of its arrival is %s',
+    async (fate) => {
+      const { schedule } = lending(() => Promise.resolve(fate));
+      await schedule.store([early('one')]);
+      await expect(schedule.releaseAll()).rejects.toThrow('did not accept');
+      expect(await schedule.find(['one', 'other'])).toEqual(['one']);
+    },
+  );
 
-  test('stays if a worker with a slower clock stores it again before its sender has confirmed it', async () => {
+  test('stays in the schedule if a worker with a slower clock stores it again before its sender has confirmed it', async () => {
     const { schedule, count } = lending((own) => own.store([early('one', HOUR)]).then(() => true));
     await schedule.store([early('one')]);
     await schedule.releaseAll();
     expect(await count()).toBe(1);
   });
 
-  test('is one of a small batch, however many are due', async () => {
+  test('is sent in a small batch, however many messages are due', async () => {
     const { schedule, batches, count } = lending(() => Promise.resolve(true));
     await schedule.store(Array.from({ length: 450 }, (_each, at) => early(`id${at}`)));
     while ((await schedule.releaseAll()) === 0);

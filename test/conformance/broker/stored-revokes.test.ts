@@ -77,7 +77,7 @@ describe.each(['TypeScript', 'Celery'])('a worker in %s on Redis', (runtime) => 
   test.each<[string, Rules]>([
     ['plain', {}],
     ['keyed', { perKey: { key } }],
-  ])('is told which %s messages were revoked before it started, by id or by stamp', async (_kind, rules) => {
+  ])('learns which %s messages were revoked before it started, by id or by stamp', async (_kind, rules) => {
     const { send, take, revoke, revokeStamps } = await lab(rules);
     await revoke('a1', 'a4');
     await revokeStamps({ campaign: ['spring', 7] });
@@ -89,7 +89,7 @@ describe.each(['TypeScript', 'Celery'])('a worker in %s on Redis', (runtime) => 
     expect(shown(await take())).toBe('a1! a2 a3! a4! a5! a6 a7!');
   });
 
-  test('finds an id that JSON escapes, and that of protocol 1', async () => {
+  test('recognizes a revoked id that JSON escapes, and one in a message of protocol 1', async () => {
     const { send, take, revoke } = await lab();
     await revoke('grün', 'old');
     const ofProtocol1 = JSON.stringify({ body: '', headers: {}, properties: { correlation_id: 'old' } });
@@ -107,7 +107,7 @@ describe.each(['TypeScript', 'Celery'])('a worker in %s on Redis', (runtime) => 
     expect(await tend()).toMatchObject({ parked: 1, startable: 0 });
   });
 
-  test('clears a revoked campaign while its key and its queue wait for their rates', async () => {
+  test('discards hundreds of revoked messages while their key and their queue wait for their rate limits', async () => {
     const { send, tend, take, revoke, client } = await lab({ rateLimit: '1/h', perKey: { key, rateLimit: '1/h' } });
     const ids = Array.from({ length: 450 }, (_each, at) => `a${at}`);
     await send([...ids, 'alive'].map((id) => ofTenant(id)));
@@ -126,7 +126,7 @@ describe.each(['TypeScript', 'Celery'])('a worker in %s on Redis', (runtime) => 
     ['the queue', { rateLimit: '1/h' }],
     ['a key', { perKey: { key, rateLimit: '1/h', maxInFlight: 1 } }],
     ['a queue with keys', { rateLimit: '1/h', perKey: { key } }],
-  ])('spends the rate of %s on no revoked or expired message', async (_what, rules) => {
+  ])('does not spend the rate limit of %s on revoked or expired messages', async (_what, rules) => {
     const { send, take, revoke } = await lab(rules);
     await revoke('a1');
     const nested = { custom: expired, expires: '2100-01-01T00:00:00Z' };
@@ -136,7 +136,7 @@ describe.each(['TypeScript', 'Celery'])('a worker in %s on Redis', (runtime) => 
     expect(await take()).toEqual([]);
   });
 
-  test('discards the first messages of a plain queue that waits for its rate, unless it is paused', async () => {
+  test('discards revoked messages at the front of a rate-limited plain queue, unless the queue is paused', async () => {
     const { send, take, revoke, setRules } = await lab({ rateLimit: '1/h' });
     await send([call('a'), call('b'), call('c', '[]', '{}', expired), call('d')]);
     expect(idsOf(await take())).toBe('a');
@@ -147,7 +147,7 @@ describe.each(['TypeScript', 'Celery'])('a worker in %s on Redis', (runtime) => 
     expect(shown(await take())).toBe('b! c');
   });
 
-  test('runs a merged call in the place of an expired one, without waiting for the rate', async () => {
+  test('runs a merged call instead of an expired one, without waiting for the rate limit', async () => {
     const { send, take } = await lab({ perKey: { key, rateLimit: '1/h' }, unique: [{ task: 'work' }] });
     await send([ofTenant('a1', expired), ofTenant('a2')]);
     expect(idsOf(await take())).toBe('a1 a2');
@@ -190,7 +190,7 @@ describe.each(['TypeScript', 'Celery'])('a worker in %s on Redis', (runtime) => 
     { hours: 167, activity: 'Backlog', taken: 'a!' },
     { hours: 169, activity: 'Backlog', taken: 'a' },
   ] as const)(
-    'gets $taken $hours hours after the revoke in a queue that is $activity',
+    'claims $taken (! means revoked) $hours hours after the revoke, in a queue whose activity is $activity',
     async ({ hours, activity, taken }) => {
       const { send, take, revoke, expire, pass } = await lab();
       await revoke('a');
@@ -227,7 +227,7 @@ const scheduledUnique: Rules = { unique: [{ task: 'work', includeScheduled: true
 const farEta = { eta: '2100-01-01T00:00:00Z' };
 
 describe('a day after a revoke, in a queue that is never idle', () => {
-  test('the id runs again, although another call is parked all the time', async () => {
+  test('the revoked id runs again, although another call is parked all the time', async () => {
     const { send, tend, take, revoke, pass, expire } = await openWithWorker(scheduledUnique);
     await send([call('loop', '[1]', '{}', farEta)]);
     await tend();
@@ -238,7 +238,7 @@ describe('a day after a revoke, in a queue that is never idle', () => {
     expect(await take()).toBe('nightly');
   });
 
-  test('a message that is still parked is discarded, also if it was sorted after the revoke', async () => {
+  test('a revoked message that is still parked is discarded, even if it was parked after the revoke', async () => {
     const { send, tend, take, revoke, pass, expire } = await openWithWorker({ perKey: { key } });
     await send([ofTenant('a1')]);
     await revoke('a1');
@@ -250,7 +250,7 @@ describe('a day after a revoke, in a queue that is never idle', () => {
     expect(await take()).toBe('a1!');
   });
 
-  test('a stamp holds until the messages that were parked have left', async () => {
+  test('a revoked stamp applies until the parked messages have left', async () => {
     const { send, tend, take, revokeStamps, pass, expire } = await openWithWorker({ perKey: { key } });
     await send([ofTenant('a1', stamped('spring'))], 6);
     await tend();
@@ -267,7 +267,7 @@ describe('a day after a revoke, in a queue that is never idle', () => {
     expect(await take()).toBe('a2');
   });
 
-  test('a stamp holds for a message that was in the schedule, and not for a new one with an eta', async () => {
+  test('a revoked stamp applies to a message that was in the schedule, but not to a new one with an eta', async () => {
     const { take, viaSchedule, revokeStamps, pass, expire } = await openWithWorker({});
     await viaSchedule('old', stamped('spring'), async () => {
       await revokeStamps({ campaign: 'spring' });
@@ -279,7 +279,7 @@ describe('a day after a revoke, in a queue that is never idle', () => {
     expect(await take()).toBe('new');
   });
 
-  test.each(['purged', 'revoked again after its discard'])('the id of a message that was %s runs', async (how) => {
+  test.each(['purged', 'revoked again after its discard'])('the id runs again if its message was %s', async (how) => {
     const { send, tend, take, revoke, pass, expire, lines, client } = await openWithWorker({ perKey: { key } });
     await send([ofTenant('a')]);
     await tend();
@@ -311,7 +311,7 @@ test('a full Redis stores every kind of revoke', async () => {
   expect(await take()).toBe('a! many0! b! c!');
 });
 
-test('a revoke that only a worker hears frees the calls that wait with a parked one', async () => {
+test('a revoke that only a worker receives releases the duplicates of a parked call', async () => {
   const { send, tend, take, schedule } = await openWithWorker(scheduledUnique);
   await send([call('a', '[]', '{}', farEta)]);
   await tend();
@@ -321,7 +321,7 @@ test('a revoke that only a worker hears frees the calls that wait with a parked 
 });
 
 describe('revoke_unique', () => {
-  test('ends a waiting group when only the operator hears it', async () => {
+  test('ends a waiting group of equal calls even if only the operator receives it', async () => {
     const { send, tend, revokeUnique, worker } = await openWithWorker(scheduledUnique);
     expect(isRevoke({ ...revokeRequest(['b']), method: revokeUniqueCommand })).toBe(true);
     await send(['a', 'b'].map((id) => call(id, '[]', '{}', farEta)));
@@ -363,7 +363,7 @@ test('a revoke marks no running task, which a Celery worker would terminate, and
   expect(await client.zrange(keys.marked, '0', '-1')).toEqual(['cancelled']);
 });
 
-test('a worker of 0.4.0 is told to discard a parked message that was revoked, past the rate of its key', async () => {
+test("a worker of 0.4.0 is told to discard a parked message that was revoked, regardless of its key's rate limit", async () => {
   const { send, tend, client } = await openLab(() => redis.client(), { perKey: { key, rateLimit: '1/h' } });
   const program = unpackProgram('64288eb2', 'worker');
   const source = readFileSync(program.main, 'utf8');
@@ -384,7 +384,7 @@ describe.each(['TypeScript', 'Celery'])('a worker in %s on RabbitMQ', (runtime) 
   const open = () =>
     runtime === 'Celery' ? rabbitLauncher.open('Current', redis.url(), 'pod') : typeScriptTaker(redis.client(), 'pod');
 
-  test.each([undefined, { everyMs: hour }])('discards what was revoked, with the rules %o', async (rules) => {
+  test.each([undefined, { everyMs: hour }])('discards revoked messages under the queue rules %o', async (rules) => {
     const [worker, { revoke, revokeStamps }] = [await open(), openRevokes()];
     const { broker } = await openLab(() => redis.client(), {});
     await broker.setRules(new Map([[rabbitQueue, rules]]));

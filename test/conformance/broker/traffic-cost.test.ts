@@ -20,7 +20,7 @@ function lab() {
 
 beforeEach(() => redis.client().flushall());
 
-test('a queue with thousands of tasks at workers costs little, and each free place is found', async () => {
+test('claiming from a queue with thousands of tasks in flight is cheap, and finds every free permit', async () => {
   const { client, broker, worker, fill } = lab();
   const lookups = async (): Promise<number> =>
     Number(/cmdstat_hexists:calls=(\d+)/.exec(await client.info('commandstats'))?.[1] ?? 0);
@@ -41,7 +41,7 @@ test('a queue with thousands of tasks at workers costs little, and each free pla
   for (const each of [busy, idle]) each.close();
 });
 
-test('workers seldom look at a queue with a fast rate, and then take what belongs to the time between', async () => {
+test('workers poll a queue with a high rate limit rarely, and then claim all that the elapsed time allows', async () => {
   const { broker, worker, fill } = lab();
   await broker.setRules(new Map([['q', { everyMs: 1 }]]));
   await fill(1_000);
@@ -52,7 +52,7 @@ test('workers seldom look at a queue with a fast rate, and then take what belong
 });
 
 test.each(['before', 'while'])(
-  'a task that ends %s its worker waits for a full queue makes it look again',
+  'a task that ends %s its worker waits for a queue at its limit makes the worker poll again',
   async (when) => {
     const { broker, worker, fill } = lab();
     await broker.setRules(new Map([['q', { maxInFlight: 1 }]]));

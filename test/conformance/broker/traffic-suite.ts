@@ -26,7 +26,7 @@ export function trafficSuite(name: string, open: () => Promise<BrokerUnderTest>)
       return { broker, send, worker, one: fresh('q'), two: fresh('q') };
     }
 
-    test('a paused queue keeps its messages, and others are served', async () => {
+    test('a paused queue keeps its messages, and other queues are served', async () => {
       const { broker, send, worker, one, two } = await lab();
       await broker.setRules(new Map([[one, { isPaused: true }]]));
       await send(one, 3);
@@ -44,7 +44,7 @@ export function trafficSuite(name: string, open: () => Promise<BrokerUnderTest>)
       expect(await idle.claim(9)).toHaveLength(3);
     });
 
-    test('no more tasks than allowed are at workers together, and each end lets one begin', async () => {
+    test('no more than maxInFlight tasks are in flight, and each task that ends lets another start', async () => {
       const { broker, send, worker, one } = await lab();
       await broker.setRules(new Map([[one, { maxInFlight: 3 }]]));
       await send(one, 10);
@@ -60,7 +60,7 @@ export function trafficSuite(name: string, open: () => Promise<BrokerUnderTest>)
       expect(await first.claim(9)).toHaveLength(rest.length);
     });
 
-    test('the places of a worker that is gone are free again', async () => {
+    test('the permits of a dead worker are released', async () => {
       const { broker, send, worker, one } = await lab();
       await broker.setRules(new Map([[one, { maxInFlight: 2 }]]));
       await send(one, 4);
@@ -70,7 +70,7 @@ export function trafficSuite(name: string, open: () => Promise<BrokerUnderTest>)
       expect(await (await worker(one)).claim(9)).toHaveLength(2);
     });
 
-    test('tasks begin no faster than the rate, however many workers there are', async () => {
+    test('tasks start no faster than the rate limit, however many workers there are', async () => {
       const { broker, send, worker, one } = await lab();
       const everyMs = 200;
       await broker.setRules(new Map([[one, { everyMs }]]));
@@ -91,26 +91,30 @@ export function trafficSuite(name: string, open: () => Promise<BrokerUnderTest>)
       expect(aheadMs).toBeLessThan(5);
     });
 
-    test('a worker that waits for a slow rate notices when the limit is lifted', { timeout: 60_000 }, async () => {
-      const { broker, send, worker, one } = await lab();
-      await broker.setRules(new Map([[one, { everyMs: 3_600_000 }]]));
-      await send(one, 3);
-      const only = await worker(one);
-      expect(await only.claim(9)).toHaveLength(1);
-      const patience = AbortSignal.timeout(20_000);
-      const taken = (async () => {
-        let count = 0;
-        while (count < 2 && !patience.aborted) {
-          await only.awaitWork(patience);
-          count += (await only.claim(9)).length;
-        }
-      })();
-      await broker.setRules(new Map([[one, undefined]]));
-      await taken;
-      expect(patience.aborted).toBe(false);
-    });
+    test(
+      'a worker that waits for a low rate limit notices when the limit is removed',
+      { timeout: 60_000 },
+      async () => {
+        const { broker, send, worker, one } = await lab();
+        await broker.setRules(new Map([[one, { everyMs: 3_600_000 }]]));
+        await send(one, 3);
+        const only = await worker(one);
+        expect(await only.claim(9)).toHaveLength(1);
+        const patience = AbortSignal.timeout(20_000);
+        const taken = (async () => {
+          let count = 0;
+          while (count < 2 && !patience.aborted) {
+            await only.awaitWork(patience);
+            count += (await only.claim(9)).length;
+          }
+        })();
+        await broker.setRules(new Map([[one, undefined]]));
+        await taken;
+        expect(patience.aborted).toBe(false);
+      },
+    );
 
-    test('queues get shares by their weights while all have work', async () => {
+    test('queues are served in proportion to their weights while all have work', async () => {
       const { broker, send, worker, one, two } = await lab();
       await broker.setRules(new Map([[one, { weight: 4 }]]));
       await Promise.all([send(one, 300), send(two, 300)]);

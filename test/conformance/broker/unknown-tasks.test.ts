@@ -56,7 +56,7 @@ describe.each([
   ['Redis', onRedis],
   ['memory', inMemory],
 ])('on %s', (_, open) => {
-  test('a worker asks about a task that it does not know, the operator hears it, and answers', async () => {
+  test('a worker asks the operator about a task that it does not know, and gets an answer', async () => {
     const { ask, answer, heard: hear } = await open();
     const first = await ask(asked);
     expect(first.known).toBeUndefined();
@@ -73,11 +73,11 @@ describe.each([
   });
 });
 
-test('questions and answers do not stay in Redis', async () => {
+test('questions about unknown tasks and their answers do not stay in Redis', async () => {
   for (const key of ['p:arp:unknown', 'p:arp:places']) expect(await client.pttl(key)).toBeGreaterThan(0);
 });
 
-test('where no operator is, nobody else can know it', async () => {
+test('without an operator, a task that a worker does not know counts as available nowhere', async () => {
   const { known, requestedAtMs } = await queryTaskLocation(client, 'q:', asked);
   expect(known).toEqual({ availability: 'Nowhere', atMs: requestedAtMs });
   expect(await unknownIn('q:')).toEqual([]);

@@ -45,7 +45,7 @@ async function renewPermit(): Promise<void> {
   await worker.compare();
 }
 
-test('a task begins and ends while Redis refuses writes, and is counted and known as over afterwards', async () => {
+test('a task starts and ends while Redis refuses writes, and is counted and recorded as ended afterwards', async () => {
   await broker.setRules(new Map([[queue, { weight: 3 }]]));
   await client.zadd(keys.revoked, Date.now(), 'another task');
   await renewPermit();
@@ -75,12 +75,12 @@ describe.each<[string, () => Promise<unknown>, string, string?]>([
   ['one of many revokes', () => revoke(...Array.from({ length: 500 }, (_, at) => `id-${at}`), 'two'), 'Withdrawn'],
   ['a revoke of a stamp', () => revoke('\n["campaign","spring"]'), 'Withdrawn', one],
 ])('%s', (_what, store, verdict, text = two) => {
-  test('holds for the first message of a worker', async () => {
+  test('applies to the first message of a worker', async () => {
     await store();
     expect(await worker.take(text)).toBe(verdict);
   });
 
-  test('holds for a busy worker from its next batch on', async () => {
+  test('applies to a busy worker from its next batch on', async () => {
     await renewPermit();
     await store();
     await renewPermit();
@@ -88,21 +88,24 @@ describe.each<[string, () => Promise<unknown>, string, string?]>([
   });
 });
 
-test.each([{ maxInFlight: 1 }, { everyMs: 600_000 }])('a task that began as %o came counts for it', async (rules) => {
-  await renewPermit();
-  await broker.setRules(new Map([[queue, rules]]));
-  await worker.take(one);
-  await worker.compare();
-  expect(await worker.take(two)).toBe('Shut');
-});
+test.each([{ maxInFlight: 1 }, { everyMs: 600_000 }])(
+  'a task that started just as the limit %o was set counts against that limit',
+  async (rules) => {
+    await renewPermit();
+    await broker.setRules(new Map([[queue, rules]]));
+    await worker.take(one);
+    await worker.compare();
+    expect(await worker.take(two)).toBe('Shut');
+  },
+);
 
-test('a copy is checked although the worker has a permit', async () => {
+test('a redelivered message is checked for duplicates even if the worker has a permit', async () => {
   await other.take(one);
   await renewPermit();
   expect(await worker.take(one, 'Again')).toBe('Copy');
 });
 
-test('a message on a dead channel does not begin once a batch has shown that a copy began', async () => {
+test('a message on a closed channel does not start once a batch has shown that its redelivered copy started', async () => {
   await renewPermit();
   await worker.take(two);
   await worker.compare();
@@ -120,7 +123,7 @@ test('a requeued message is not dropped for the end of an earlier, equal call', 
   expect(await other.take(one, 'Again')).toBe('Run');
 });
 
-test('a message that leaves RabbitMQ before its batch is in the book, whole', async () => {
+test('a message that is acknowledged to RabbitMQ before its batch is written is stored whole in the in-flight record', async () => {
   await worker.take(one);
   await worker.release(one);
   expect(await client.hgetall(worker.book)).toEqual({ 'one.0!': expect.stringContaining('"task": "demo"') as string });

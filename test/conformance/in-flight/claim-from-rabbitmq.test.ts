@@ -77,162 +77,168 @@ async function snapshot(): Promise<() => Promise<void>> {
   };
 }
 
-describe.each(runtimes.flatMap((a) => runtimes.map((b) => [a, b] as const)))('%s first, and then %s', (a, b) => {
-  let first: CurrentTaker;
-  let second: CurrentTaker;
+describe.each(runtimes.flatMap((a) => runtimes.map((b) => [a, b] as const)))(
+  'a message from RabbitMQ goes to a %s worker, and then to a %s worker',
+  (a, b) => {
+    let first: CurrentTaker;
+    let second: CurrentTaker;
 
-  beforeEach(async () => {
-    [first, second] = [await open(a), await open(b)];
-  });
+    beforeEach(async () => {
+      [first, second] = [await open(a), await open(b)];
+    });
 
-  test.each([
-    ['a plain task', one],
-    ['a retry with an eta', message('one', { retries: 2, eta: '2020-01-01T00:00:00+00:00', parent_id: "it's" })],
-    ['a dead letter that was sent again', message('one', { [resentHeader]: [1, '2020-01-01T00:00:00.000Z'] })],
-    ['a task with unusual names', message('a.b#"ü"', { task: 'größe', replaced_task_nesting: 1 }, '["€"]')],
-    ['a compressed task', compressed(one)],
-  ])('a copy of %s runs neither beside it nor after it', async (_what, text) => {
-    expect(await first.take(text)).toBe('Run');
-    expect(await second.take(text, 'Again')).toBe(besideHolder[a]);
-    await first.finish(text, 10);
-    expect(await second.take(text, 'Again')).toBe('Ended');
-    expect([await idsOf(first), await idsOf(second)]).toEqual([[], []]);
-  });
+    test.each([
+      ['a plain task', one],
+      ['a retry with an eta', message('one', { retries: 2, eta: '2020-01-01T00:00:00+00:00', parent_id: "it's" })],
+      ['a dead letter that was sent again', message('one', { [resentHeader]: [1, '2020-01-01T00:00:00.000Z'] })],
+      ['a task with unusual names', message('a.b#"ü"', { task: 'größe', replaced_task_nesting: 1 }, '["€"]')],
+      ['a compressed task', compressed(one)],
+    ])('a redelivered copy of %s runs neither during nor after the original', async (_what, text) => {
+      expect(await first.take(text)).toBe('Run');
+      expect(await second.take(text, 'Again')).toBe(besideHolder[a]);
+      await first.finish(text, 10);
+      expect(await second.take(text, 'Again')).toBe('Ended');
+      expect([await idsOf(first), await idsOf(second)]).toEqual([[], []]);
+    });
 
-  test.each([
-    ['its retry', message('one', { retries: 1 })],
-    ['its replacement', message('one', { task: 'other' })],
-    ['a call with other arguments', message('one', {}, '[1]')],
-    ['a call with another eta', message('one', { eta: '2020-01-01T00:00:00+00:00' })],
-    ['its dead letter', message('one', { [resentHeader]: [1, '2020-01-01T00:00:00.000Z'] })],
-  ])('the end of a task does not stop %s, although RabbitMQ has delivered that before', async (_what, text) => {
-    await first.take(one);
-    await first.finish(one, 3_600);
-    expect(await second.take(text, 'Again')).toBe('Run');
-  });
+    test.each([
+      ['its retry', message('one', { retries: 1 })],
+      ['its replacement', message('one', { task: 'other' })],
+      ['a call with other arguments', message('one', {}, '[1]')],
+      ['a call with another eta', message('one', { eta: '2020-01-01T00:00:00+00:00' })],
+      ['its dead letter', message('one', { [resentHeader]: [1, '2020-01-01T00:00:00.000Z'] })],
+    ])(
+      'the end of a task does not block %s, even if RabbitMQ marks that message as redelivered',
+      async (_what, text) => {
+        await first.take(one);
+        await first.finish(one, 3_600);
+        expect(await second.take(text, 'Again')).toBe('Run');
+      },
+    );
 
-  test('a call with other arguments runs beside one with its id', async () => {
-    expect([await first.take(one), await second.take(message('one', {}, '[1]'))]).toEqual(['Run', 'Run']);
-  });
+    test('a call with other arguments runs at the same time as a call with the same id', async () => {
+      expect([await first.take(one), await second.take(message('one', {}, '[1]'))]).toEqual(['Run', 'Run']);
+    });
 
-  test('an equal call runs beside the first only in Celery, as it would without a pool', async () => {
-    await first.take(one);
-    expect(await second.take(one)).toBe(b === 'Celery' ? 'Run' : 'Copy');
-  });
+    test('an equal call runs at the same time as the first only in Celery, as it does natively', async () => {
+      await first.take(one);
+      expect(await second.take(one)).toBe(b === 'Celery' ? 'Run' : 'Copy');
+    });
 
-  test('an equal call runs after the first, also if it has to go back to its queue', async () => {
-    await first.take(one);
-    await first.finish(one, 10);
-    await broker.cordon([second.podUid], 60_000);
-    expect(await second.take(one)).toBe('Shut');
-    await broker.uncordon([second.podUid]);
-    expect(await second.take(one, 'Again')).toBe('Run');
-  });
+    test('an equal call runs after the first, even if it has to be requeued', async () => {
+      await first.take(one);
+      await first.finish(one, 10);
+      await broker.cordon([second.podUid], 60_000);
+      expect(await second.take(one)).toBe('Shut');
+      await broker.uncordon([second.podUid]);
+      expect(await second.take(one, 'Again')).toBe('Run');
+    });
 
-  test('a message that its copy has overtaken does not run, but a new call with its id does', async () => {
-    await first.take(one, 'Again');
-    expect(await second.take(one, 'Overtaken')).toBe(b === 'Celery' ? 'Ended' : 'Copy');
-    await first.finish(one, 10);
-    expect([await second.take(one, 'Overtaken'), await second.take(one)]).toEqual(['Ended', 'Run']);
-  });
+    test('a message does not run once its redelivered copy has, but a new call with its id does', async () => {
+      await first.take(one, 'Again');
+      expect(await second.take(one, 'Overtaken')).toBe(b === 'Celery' ? 'Ended' : 'Copy');
+      await first.finish(one, 10);
+      expect([await second.take(one, 'Overtaken'), await second.take(one)]).toEqual(['Ended', 'Run']);
+    });
 
-  test('a returned message that its copy has overtaken does not run, also when that end is forgotten', async () => {
-    await first.take(one, 'Again');
-    await first.finish(one, 10);
-    await client.del('arp:done', ...(await client.keys('arp:call:*')));
-    expect(await second.take(one, 'AgainOvertaken')).toBe('Ended');
-  });
+    test('a requeued message does not run once its redelivered copy has, even after the record of that end expires', async () => {
+      await first.take(one, 'Again');
+      await first.finish(one, 10);
+      await client.del('arp:done', ...(await client.keys('arp:call:*')));
+      expect(await second.take(one, 'AgainOvertaken')).toBe('Ended');
+    });
 
-  test('no task begins while Redis is too full for its result', async () => {
-    const ended = message('ended');
-    await first.take(ended);
-    await first.finish(ended, 10);
-    await client.config('SET', 'maxmemory', '1');
-    const answers = await Promise.allSettled([second.take(one), second.take(ended)]);
-    await client.config('SET', 'maxmemory', '0');
-    const refused = { reason: { message: expect.stringContaining('maxmemory') as string } };
-    expect(answers).toMatchObject([refused, refused]);
-  });
+    test('no task starts while Redis is too full for its result', async () => {
+      const ended = message('ended');
+      await first.take(ended);
+      await first.finish(ended, 10);
+      await client.config('SET', 'maxmemory', '1');
+      const answers = await Promise.allSettled([second.take(one), second.take(ended)]);
+      await client.config('SET', 'maxmemory', '0');
+      const refused = { reason: { message: expect.stringContaining('maxmemory') as string } };
+      expect(answers).toMatchObject([refused, refused]);
+    });
 
-  test('a message that was passed on runs', async () => {
-    await first.take(one);
-    await first.finish(one, 0);
-    expect(await second.take(one, 'Again')).toBe('Run');
-  });
+    test('a message that the first worker passed on runs on the second', async () => {
+      await first.take(one);
+      await first.finish(one, 0);
+      expect(await second.take(one, 'Again')).toBe('Run');
+    });
 
-  test('the message of a gone worker runs, and its late end does not take it from the next', async () => {
-    await first.take(one);
-    await broker.retire(first.podUid, 'Stopped');
-    expect(await second.take(one, 'Again')).toBe('Run');
-    await first.finish(one, 10);
-    expect(await (await open(a)).take(one, 'Again')).toBe(besideHolder[b]);
-  });
+    test('the message of a worker presumed dead runs again, and a late end on that worker does not take it from the second', async () => {
+      await first.take(one);
+      await broker.retire(first.podUid, 'Stopped');
+      expect(await second.take(one, 'Again')).toBe('Run');
+      await first.finish(one, 10);
+      expect(await (await open(a)).take(one, 'Again')).toBe(besideHolder[b]);
+    });
 
-  test('a result stops the copy after a death, unless both are Celery, which has more to do after a result', async () => {
-    await first.take(one);
-    await succeed('one');
-    await broker.retire(first.podUid, 'Stopped');
-    expect(await second.take(one, 'Again')).toBe(a === 'Celery' && b === 'Celery' ? 'Run' : 'Ended');
-  });
+    test('after a worker dies, a stored result stops the redelivered copy, unless both workers are Celery, which has work left after a result', async () => {
+      await first.take(one);
+      await succeed('one');
+      await broker.retire(first.podUid, 'Stopped');
+      expect(await second.take(one, 'Again')).toBe(a === 'Celery' && b === 'Celery' ? 'Run' : 'Ended');
+    });
 
-  test('a copy is dropped once only the book has the message', async () => {
-    await first.take(one);
-    await first.release(one);
-    expect(await second.take(one, 'Again')).toBe('Copy');
-  });
+    test('a redelivered copy is dropped once only the in-flight record has the message', async () => {
+      await first.take(one);
+      await first.release(one);
+      expect(await second.take(one, 'Again')).toBe('Copy');
+    });
 
-  test('only the first sending of a beat runs, however often it comes', async () => {
-    const [early, late] = ['early', 'late'].map((each) => message('one', { [beatSendingHeader]: each }));
-    await first.take(early!);
-    await first.finish(early!, 0);
-    expect([await second.take(late!), await second.take(early!, 'Again')]).toEqual(['Ended', 'Run']);
-  });
+    test('only the first sending of a periodic task runs, however often it is delivered', async () => {
+      const [early, late] = ['early', 'late'].map((each) => message('one', { [beatSendingHeader]: each }));
+      await first.take(early!);
+      await first.finish(early!, 0);
+      expect([await second.take(late!), await second.take(early!, 'Again')]).toEqual(['Ended', 'Run']);
+    });
 
-  test('they share the places of a queue, and a copy takes none', async () => {
-    await broker.setRules(new Map([[queue, { maxInFlight: 1 }]]));
-    await first.take(one);
-    await first.release(one);
-    expect([await second.take(message('two')), await second.take(one, 'Again')]).toEqual(['Shut', 'Copy']);
-    await first.finish(one, 10);
-    expect(await second.take(message('two'))).toBe('Run');
-  });
+    test('both workers share the maxInFlight of a queue, and a redelivered copy takes no permit', async () => {
+      await broker.setRules(new Map([[queue, { maxInFlight: 1 }]]));
+      await first.take(one);
+      await first.release(one);
+      expect([await second.take(message('two')), await second.take(one, 'Again')]).toEqual(['Shut', 'Copy']);
+      await first.finish(one, 10);
+      expect(await second.take(message('two'))).toBe('Run');
+    });
 
-  test('they share the rate of a queue, and a copy uses none of it', async () => {
-    await first.take(one);
-    await first.finish(one, 10);
-    await broker.setRules(new Map([[queue, { everyMs: 600_000 }]]));
-    expect(await second.take(one, 'Again')).toBe('Ended');
-    expect([await second.take(message('two')), await first.take(message('three'))]).toEqual(['Run', 'Shut']);
-  });
+    test('both workers share the rate limit of a queue, and a redelivered copy uses none of it', async () => {
+      await first.take(one);
+      await first.finish(one, 10);
+      await broker.setRules(new Map([[queue, { everyMs: 600_000 }]]));
+      expect(await second.take(one, 'Again')).toBe('Ended');
+      expect([await second.take(message('two')), await first.take(message('three'))]).toEqual(['Run', 'Shut']);
+    });
 
-  test('a running task that Redis has lost is recorded again, with its place', async () => {
-    await broker.setRules(new Map([[queue, { maxInFlight: 1 }]]));
-    const failOver = await snapshot();
-    await first.take(one);
-    await failOver();
-    await first.compare();
-    expect([await second.take(one, 'Again'), await second.take(message('two'))]).toEqual([besideHolder[a], 'Shut']);
-  });
-});
+    test('a running task that Redis has lost is recorded again, with its permit', async () => {
+      await broker.setRules(new Map([[queue, { maxInFlight: 1 }]]));
+      const failOver = await snapshot();
+      await first.take(one);
+      await failOver();
+      await first.compare();
+      expect([await second.take(one, 'Again'), await second.take(message('two'))]).toEqual([besideHolder[a], 'Shut']);
+    });
+  },
+);
 
-describe.each(runtimes)('a worker of %s', (runtime) => {
+describe.each(runtimes)('a %s worker on RabbitMQ', (runtime) => {
   let worker: CurrentTaker;
 
   beforeEach(async () => {
     worker = await open(runtime);
   });
 
-  test('takes nothing of a paused queue', async () => {
+  test('claims nothing from a paused queue', async () => {
     await broker.setRules(new Map([[queue, { isPaused: true }]]));
     expect([await worker.take(one), await idsOf(worker)]).toEqual(['Shut', []]);
   });
 
-  test('hears that a task was cancelled', async () => {
+  test('learns that a task was cancelled', async () => {
     await client.zadd(keys.marked, 1, 'one');
     expect([await worker.take(one), await worker.take(message('two'))]).toEqual(['Withdrawn', 'Run']);
   });
 
-  test('records that a Celery worker has died with a message, once', async () => {
+  test('counts once that a Celery worker died with a message', async () => {
     const dead = await open('Celery');
     await dead.take(one);
     await broker.retire(dead.podUid, 'Died');
@@ -241,7 +247,7 @@ describe.each(runtimes)('a worker of %s', (runtime) => {
     expect(await client.keys(keys.lost('*'))).toEqual([]);
   });
 
-  test('notes an end for long if a copy waits for it, which a busy worker may look at late', async () => {
+  test("keeps the record of a task's end for longer if a redelivered copy waits at a worker that may be busy", async () => {
     const holder = await open('Celery');
     await holder.take(one);
     await worker.take(one, 'Again');
@@ -249,14 +255,14 @@ describe.each(runtimes)('a worker of %s', (runtime) => {
     expect(await client.ttl((await client.keys(keys.call('*')))[0]!)).toBeGreaterThan(600);
   });
 
-  test('does not record again what the operator has returned', async () => {
+  test('does not record a message again that the operator has requeued', async () => {
     await worker.take(one);
     await broker.requeueFromUnresponsive(worker.podUid);
     await worker.compare();
     expect(await idsOf(worker)).toEqual([]);
   });
 
-  test('loses no message that only the book had, if Redis loses its data and the worker dies later', async () => {
+  test('loses no message that only the in-flight record had, if Redis loses its data and the worker dies later', async () => {
     await worker.take(one);
     await worker.release(one);
     await client.flushall();
@@ -266,7 +272,7 @@ describe.each(runtimes)('a worker of %s', (runtime) => {
     expect(await client.llen(runtime === 'Celery' ? keys.toRepublish : queue)).toBe(1);
   });
 
-  test('needs no more commands for a plain task than the released worker did', async () => {
+  test('needs no more Redis commands for a plain task than a worker of an older release', async () => {
     const run = async (text: string): Promise<void> => {
       await worker.take(text);
       await worker.finish(text, 10);
@@ -282,15 +288,15 @@ describe.each(runtimes)('a worker of %s', (runtime) => {
   });
 
   describe.each([
-    ['a released worker, and then a new one', true],
-    ['a new worker, and then a released one', false],
+    ['that gets a message after a worker of an older release', true],
+    ['that gets a message before a worker of an older release', false],
   ])('%s', (_order, isReleasedFirst) => {
     async function both(): Promise<readonly [Taker, Taker]> {
       const released = await openReleased(runtime);
       return isReleasedFirst ? [released, worker] : [worker, released];
     }
 
-    test('a copy runs neither beside its task nor after it', async () => {
+    test('a redelivered copy runs neither during nor after the original', async () => {
       const [first, second] = await both();
       await first.take(one);
       expect(await second.take(one, 'Again')).toBe(besideHolder[runtime]);
@@ -298,7 +304,7 @@ describe.each(runtimes)('a worker of %s', (runtime) => {
       expect(await second.take(one, 'Again')).toBe('Ended');
     });
 
-    test('a message that was passed on runs', async () => {
+    test('a message that the first worker passed on runs on the second', async () => {
       const [first, second] = await both();
       await first.take(one);
       await first.finish(one, 0);
@@ -315,7 +321,7 @@ describe('a Celery worker', () => {
   test.each([
     ['runs a task again', {}, marked],
     ['does not repeat a task without a result', { ignore_result: true }, []],
-  ])('frees the place and %s if Redis has lost its end', async (_what, headers, sent) => {
+  ])("releases the permit and %s if Redis has lost the task's end", async (_what, headers, sent) => {
     const [worker, text] = [await open('Celery'), message('one', headers)];
     await broker.setRules(new Map([[queue, { maxInFlight: 1 }]]));
     await worker.take(text);
@@ -327,7 +333,7 @@ describe('a Celery worker', () => {
     expect(await worker.take(message('two'))).toBe('Run');
   });
 
-  test('keeps a message for the book alone although Redis has lost that', async () => {
+  test('records a message again that only the in-flight record had, after Redis has lost the entry', async () => {
     const worker = await open('Celery');
     await worker.take(one);
     const failOver = await snapshot();
@@ -337,7 +343,7 @@ describe('a Celery worker', () => {
     expect([await client.hkeys(worker.book), await sentAgain()]).toEqual([['one.0!'], []]);
   });
 
-  test('sends a message again that only the book had, if its task is passed on', async () => {
+  test('republishes a message that only the in-flight record had, if its task is passed on', async () => {
     const worker = await open('Celery');
     await worker.take(one);
     await worker.release(one);
@@ -345,7 +351,7 @@ describe('a Celery worker', () => {
     expect([await idsOf(worker), await sentAgain()]).toMatchObject([[], marked]);
   });
 
-  test('notes an end later that Redis refused, and does not repeat the task', async () => {
+  test("records a task's end later if Redis refused it, and does not repeat the task", async () => {
     const worker = await open('Celery');
     await worker.take(one);
     await client.config('SET', 'min-replicas-to-write', '1');
@@ -355,7 +361,7 @@ describe('a Celery worker', () => {
     expect([await idsOf(worker), await sentAgain(), await worker.take(one, 'Again')]).toEqual([[], [], 'Ended']);
   });
 
-  test('lets no copy wait for a message whose request failed half-way', async () => {
+  test('does not make a redelivered copy wait for a message whose claim failed halfway', async () => {
     const [worker, other] = [await open('Celery'), await open('Celery')];
     await client.set(keys.marked, 'no sorted set');
     await expect(worker.take(one)).rejects.toThrow('WRONGTYPE');

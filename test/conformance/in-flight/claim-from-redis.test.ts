@@ -69,7 +69,7 @@ describe('a Celery worker that acknowledges within its next request', () => {
     return { client, worker, tags };
   }
 
-  test('frees the place of the ended task for the message that it takes', async () => {
+  test('reuses the permit of the ended task for the message that it claims', async () => {
     await brokerOf().setRules(new Map([['ü', { maxInFlight: 1 }]]));
     const { client, worker, tags } = await lab();
     await client.lpush('ü', message('next'));
@@ -90,7 +90,7 @@ describe('a Celery worker that acknowledges within its next request', () => {
   });
 });
 
-describe.each(runtimes)('a worker in %s that takes messages from Redis', (runtime) => {
+describe.each(runtimes)('a %s worker that claims messages from Redis', (runtime) => {
   const other = runtime === 'Celery' ? 'TypeScript' : 'Celery';
   const unanswered = runtime === 'Celery' ? /closed|reset/i : 'the broker did not respond';
 
@@ -102,7 +102,7 @@ describe.each(runtimes)('a worker in %s that takes messages from Redis', (runtim
     return { client, link, send, broker: brokerOf(), worker: await openTaker(runtime, 'pod', queues, link.port) };
   }
 
-  test('gets the most urgent of all its queues first, in their order, and no more than it asks for', async () => {
+  test('gets the highest priority of all its queues first, in order, and no more than it requests', async () => {
     const { client, send, worker } = await lab(['q', 'r']);
     await client.lpush('q\x06\x169', message('last', 9));
     await client.lpush('r\x06\x163', message('middle', 3));
@@ -113,7 +113,7 @@ describe.each(runtimes)('a worker in %s that takes messages from Redis', (runtim
     expect(await client.hgetall('arp:traffic:taken')).toEqual({ q: '4', r: '1' });
   });
 
-  test('has each message in its book as kombu reads it, until it has ended', async () => {
+  test("keeps each message in its in-flight record, in kombu's format, until the task ends", async () => {
     const { client, worker } = await lab();
     await client.lpush('q', message('a'), 'no "json"');
     const [first, second] = await worker.claim(2);
@@ -126,7 +126,7 @@ describe.each(runtimes)('a worker in %s that takes messages from Redis', (runtim
     expect(await client.zrange(worker.book.replace('unacked', 'unacked_index'), '0', '-1')).toEqual([second!.tag]);
   });
 
-  test('hands messages back unchanged, to the front of the list of their priority', async () => {
+  test('requeues messages unchanged, at the front of their priority list', async () => {
     const { client, send, worker } = await lab();
     const odd = ['no "json"', 'ü\n'];
     await client.lpush('q', ...odd);
@@ -139,7 +139,7 @@ describe.each(runtimes)('a worker in %s that takes messages from Redis', (runtim
     expect(await client.hlen(worker.book)).toBe(0);
   });
 
-  test('leaves them in their order when its pod is gone, also more than ten', async () => {
+  test('has its messages requeued in order when its pod is gone, even more than ten', async () => {
     const { client, send, broker, worker } = await lab();
     const ids = Array.from({ length: 12 }, (_each, at) => `n${at}`);
     await send(...ids);
@@ -148,7 +148,7 @@ describe.each(runtimes)('a worker in %s that takes messages from Redis', (runtim
     expect((await client.lrange('q', 0, -1)).map(messageId).toReversed()).toEqual(ids);
   });
 
-  test('gets nothing from the moment when its pod rests', async () => {
+  test('gets no message once its pod is cordoned', async () => {
     const { send, broker, worker } = await lab();
     await send('a');
     await broker.cordon(['pod'], 60_000);
@@ -157,14 +157,14 @@ describe.each(runtimes)('a worker in %s that takes messages from Redis', (runtim
     expect([idsOf(await worker.claim(9)), worker.isCordoned]).toEqual([['a'], false]);
   });
 
-  test('hears with a message that its task was cancelled', async () => {
+  test('learns on claiming a message that its task was cancelled', async () => {
     const { client, send, worker } = await lab();
     await send('a', 'b');
     await client.zadd('arp:marked', 1, 'b');
     expect((await worker.claim(9)).map(({ isWithdrawn }) => isWithdrawn)).toEqual([undefined, true]);
   });
 
-  test(`keeps the limits of a queue together with a worker in ${other}`, async () => {
+  test(`obeys the limits of a queue together with a worker in ${other}`, async () => {
     const { send, broker, worker } = await lab();
     const neighbour = await openTaker(other, 'other', ['q']);
     await send('a', 'b', 'c', 'd', 'e');
@@ -179,7 +179,7 @@ describe.each(runtimes)('a worker in %s that takes messages from Redis', (runtim
     expect(idsOf([...(await worker.claim(9)), ...(await neighbour.claim(9))])).toEqual(['d']);
   });
 
-  test('is stopped neither by a key of another type, nor by two queues that share a list, nor by a full server', async () => {
+  test('is not stopped by a key of another type, two queues that share a list, or a full server', async () => {
     const { client, worker } = await lab(['q', 'q\x06\x163']);
     await client.set('q', 'no list');
     await client.lpush('q\x06\x163', message('a'), message('b'));
@@ -191,7 +191,7 @@ describe.each(runtimes)('a worker in %s that takes messages from Redis', (runtim
     expect(await client.hlen(worker.book)).toBe(2);
   });
 
-  test('gets again, in order, what an answer had that was lost', async () => {
+  test('gets the messages of a lost reply again, in order', async () => {
     const { client, link, worker } = await lab();
     const texts = [message('first'), 'no "json"', message('last')];
     await client.lpush('q', ...texts);
@@ -205,7 +205,7 @@ describe.each(runtimes)('a worker in %s that takes messages from Redis', (runtim
     expect(await client.hlen(worker.book)).toBe(3);
   });
 
-  test('takes nothing with a request that reaches Redis after it was given up', async () => {
+  test('claims nothing with a request that reaches Redis after the worker gave up on it', async () => {
     const { client, link, send, worker } = await lab();
     const request = link.hold('request', (data) => data.includes('"atWork"'));
     const lost = worker.claim(2);
@@ -219,7 +219,7 @@ describe.each(runtimes)('a worker in %s that takes messages from Redis', (runtim
     expect(idsOf(await worker.claim(9))).toEqual(['second']);
   });
 
-  test('frees, on a new connection, the place of a task whose end the server has forgotten', async () => {
+  test('releases, after a reconnect, the permit of a task whose end the server has lost', async () => {
     const { client, send, broker, worker } = await lab();
     await broker.setRules(new Map([['q', { maxInFlight: 2 }]]));
     await send('ended', 'running', 'next');
@@ -236,7 +236,7 @@ describe.each(runtimes)('a worker in %s that takes messages from Redis', (runtim
     expect(idsOf(await worker.claim(9))).toEqual(['next']);
   });
 
-  test('hands back later what it could not while the server took no writes', async () => {
+  test('requeues messages later if the server refused writes at first', async () => {
     const { client, send, worker } = await lab();
     await send('first', 'second');
     const taken = await worker.claim(2);

@@ -46,62 +46,68 @@ const besideHolder = { TypeScript: 'Copy', Celery: 'Held' } as const;
 const entriesOf = async ({ book }: CurrentTaker) =>
   (await client.hvals(book)).map((each) => JSON.parse(each) as [{ headers: Record<string, unknown> }, '', string]);
 
-describe.each(runtimes.flatMap((a) => runtimes.map((b) => [a, b] as const)))('%s first, and then %s', (a, b) => {
-  let first: CurrentTaker;
-  let second: CurrentTaker;
+describe.each(runtimes.flatMap((a) => runtimes.map((b) => [a, b] as const)))(
+  'a task that is routed to two queues goes to a %s worker, and then to a %s worker',
+  (a, b) => {
+    let first: CurrentTaker;
+    let second: CurrentTaker;
 
-  beforeEach(async () => {
-    [first, second] = [await open(a), await open(b)];
-  });
+    beforeEach(async () => {
+      [first, second] = [await open(a), await open(b)];
+    });
 
-  test.each(['First', 'Again'] as const)('both queues run the task at the same time: delivery %s', async (arrival) => {
-    expect([await first.take(order), await second.take(order, arrival, 'audit')]).toEqual(['Run', 'Run']);
-  });
+    test.each(['First', 'Again'] as const)(
+      'both queues run the task at the same time: delivery %s',
+      async (arrival) => {
+        expect([await first.take(order), await second.take(order, arrival, 'audit')]).toEqual(['Run', 'Run']);
+      },
+    );
 
-  test.each([
-    ['requeued', order],
-    ['republished straight to its queue', sentThrough('', order)],
-  ])('a message that was %s runs after the other queue has stored the result', async (_how, text) => {
-    await first.take(order);
-    await client.set('celery-task-meta-order', '{"status": "SUCCESS", "result": 1}');
-    await first.finish(order, 3_600);
-    expect(await second.take(text, 'Again', 'audit')).toBe('Run');
-  });
+    test.each([
+      ['requeued', order],
+      ['republished straight to its queue', sentThrough('', order)],
+    ])('a message that was %s runs after the other queue has stored the result', async (_how, text) => {
+      await first.take(order);
+      await client.set('celery-task-meta-order', '{"status": "SUCCESS", "result": 1}');
+      await first.finish(order, 3_600);
+      expect(await second.take(text, 'Again', 'audit')).toBe('Run');
+    });
 
-  test.each([queue, 'audit'])('a redelivery is recognized in each queue when %s ends first', async (early) => {
-    const third = await open(a);
-    await first.take(order);
-    await second.take(order, 'First', 'audit');
-    const redeliver = async () => [await third.take(order, 'Again'), await third.take(order, 'Again', 'audit')];
-    const finish = (from: string) => (from === queue ? first : second).finish(order, 10, from);
-    expect(await redeliver()).toEqual([besideHolder[a], besideHolder[b]]);
-    await finish(early);
-    expect(await redeliver()).toEqual(early === queue ? ['Ended', besideHolder[b]] : [besideHolder[a], 'Ended']);
-    await finish(early === queue ? 'audit' : queue);
-    expect(await redeliver()).toEqual(['Ended', 'Ended']);
-  });
+    test.each([queue, 'audit'])('a redelivery is recognized in each queue when %s ends first', async (early) => {
+      const third = await open(a);
+      await first.take(order);
+      await second.take(order, 'First', 'audit');
+      const redeliver = async () => [await third.take(order, 'Again'), await third.take(order, 'Again', 'audit')];
+      const finish = (from: string) => (from === queue ? first : second).finish(order, 10, from);
+      expect(await redeliver()).toEqual([besideHolder[a], besideHolder[b]]);
+      await finish(early);
+      expect(await redeliver()).toEqual(early === queue ? ['Ended', besideHolder[b]] : [besideHolder[a], 'Ended']);
+      await finish(early === queue ? 'audit' : queue);
+      expect(await redeliver()).toEqual(['Ended', 'Ended']);
+    });
 
-  test('the end in the second queue is recorded after that in the first has expired', async () => {
-    await first.take(order);
-    await second.take(order, 'First', 'audit');
-    await first.finish(order, 10);
-    await client.del((await client.keys(keys.call('*'))).filter((key) => !key.endsWith('@audit')));
-    await second.finish(order, 10, 'audit');
-    const [key, ...others] = await client.keys(keys.call('*'));
-    expect([await client.get(key!), others]).toEqual([expect.stringMatching(/^Over 10\n/), []]);
-    expect([await first.take(order, 'Again', 'audit'), await first.take(order, 'Again')]).toEqual(['Ended', 'Run']);
-  });
+    test('the end in the second queue is recorded after that in the first has expired', async () => {
+      await first.take(order);
+      await second.take(order, 'First', 'audit');
+      await first.finish(order, 10);
+      await client.del((await client.keys(keys.call('*'))).filter((key) => !key.endsWith('@audit')));
+      await second.finish(order, 10, 'audit');
+      const [key, ...others] = await client.keys(keys.call('*'));
+      expect([await client.get(key!), others]).toEqual([expect.stringMatching(/^Over 10\n/), []]);
+      expect([await first.take(order, 'Again', 'audit'), await first.take(order, 'Again')]).toEqual(['Ended', 'Run']);
+    });
 
-  test('a message that its worker has given up runs, although the task has ended in the other queue', async () => {
-    await first.take(order);
-    await second.take(order, 'First', 'audit');
-    await second.finish(order, 0, 'audit');
-    await first.finish(order, 10);
-    expect(await first.take(order, 'Again', 'audit')).toBe('Run');
-  });
-});
+    test('a message that its worker has given up runs, although the task has ended in the other queue', async () => {
+      await first.take(order);
+      await second.take(order, 'First', 'audit');
+      await second.finish(order, 0, 'audit');
+      await first.finish(order, 10);
+      expect(await first.take(order, 'Again', 'audit')).toBe('Run');
+    });
+  },
+);
 
-describe.each(runtimes)('a worker of %s', (runtime) => {
+describe.each(runtimes)('a %s worker, with a task that is routed to two queues,', (runtime) => {
   test('holds the messages of both queues at once', async () => {
     const worker = await open(runtime);
     expect([await worker.take(order), await worker.take(order, 'First', 'audit')]).toEqual(['Run', 'Run']);
@@ -111,16 +117,19 @@ describe.each(runtimes)('a worker of %s', (runtime) => {
     expect(await entriesOf(worker)).toEqual([]);
   });
 
-  test.each([[[queue]], [[queue, 'audit']]])('counts a death only against what the worker held: %s', async (held) => {
-    const [dead, worker] = [await open('Celery'), await open(runtime)];
-    for (const from of held) await dead.take(order, 'First', from);
-    await broker.retire(dead.podUid, 'Died');
-    for (const from of ['audit', queue]) expect(await worker.take(order, 'Again', from)).toBe('Run');
-    const marked = (await entriesOf(worker)).filter(([{ headers }]) => 'arpeggio_lost_from' in headers);
-    expect(marked.map((entry) => entry[2]).sort()).toEqual(held.toSorted());
-    if (held.length === 1) expect(marked[0]![0].headers[deathsHeader]).toEqual([0, 1]);
-    expect(await client.keys(keys.lost('*'))).toEqual([]);
-  });
+  test.each([[[queue]], [[queue, 'audit']]])(
+    'counts a death only against the messages that the dead worker held: %s',
+    async (held) => {
+      const [dead, worker] = [await open('Celery'), await open(runtime)];
+      for (const from of held) await dead.take(order, 'First', from);
+      await broker.retire(dead.podUid, 'Died');
+      for (const from of ['audit', queue]) expect(await worker.take(order, 'Again', from)).toBe('Run');
+      const marked = (await entriesOf(worker)).filter(([{ headers }]) => 'arpeggio_lost_from' in headers);
+      expect(marked.map((entry) => entry[2]).sort()).toEqual(held.toSorted());
+      if (held.length === 1) expect(marked[0]![0].headers[deathsHeader]).toEqual([0, 1]);
+      expect(await client.keys(keys.lost('*'))).toEqual([]);
+    },
+  );
 
   test('recognizes the redelivery of a task that a worker of 0.8.0 runs, and runs the other queue', async () => {
     const [older, worker] = [await open('WithoutQueueMarks'), await open(runtime)];
@@ -139,10 +148,10 @@ describe.each(runtimes)('a worker of %s', (runtime) => {
   });
 });
 
-describe('a TypeScript worker dies', () => {
+describe('when a TypeScript worker dies', () => {
   const storeResult = () => client.set('celery-task-meta-order', '{"status": "SUCCESS", "result": 1}');
 
-  test('after it has stored the result: only the other queue runs the task', async () => {
+  test('after storing the result, only the other queue runs the task', async () => {
     const [dead, worker] = [await open('TypeScript'), await open('TypeScript')];
     await dead.take(order);
     await Promise.all([storeResult(), client.del(dead.book)]);
@@ -153,7 +162,7 @@ describe('a TypeScript worker dies', () => {
     ['from Redis', order, 'AgainFromRedis'],
     ['republished', sentThrough('', order), 'Again'],
   ] as const)(
-    "in the task: the requeued copy runs despite the other queue's result, %s",
+    "during the task, the requeued copy runs despite the other queue's result: %s",
     async (_how, text, arrival) => {
       const [dead, worker] = [await open('TypeScript'), await open('TypeScript')];
       await dead.take(order);
@@ -163,7 +172,7 @@ describe('a TypeScript worker dies', () => {
   );
 });
 
-test('a busy Celery worker, which records in batches, keeps the two queues apart', async () => {
+test('a busy Celery worker, which records in batches, tracks the copies of a task in two queues separately', async () => {
   const [busy, other] = [await open('Busy'), await open('Celery')];
   await busy.take(message('earlier'));
   await busy.finish(message('earlier'), 10);

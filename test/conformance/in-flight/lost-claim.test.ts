@@ -38,7 +38,7 @@ afterAll(async () => {
   await redis.stop();
 });
 
-test('what the server has forgotten that it was done goes back once the connection is made anew', async () => {
+test('a message whose acknowledgement Redis has lost is requeued after the worker reconnects', async () => {
   const [own, direct] = [client((proxy.address() as AddressInfo).port), client(Number(new URL(redis.url).port))];
   await direct.flushall();
   const results = { db: 0, prefix: '', expiresSeconds: 60 };
@@ -70,7 +70,7 @@ test('what the server has forgotten that it was done goes back once the connecti
   direct.disconnect();
 });
 
-test('a message stays in the books while the key of its queue holds something that is no list', async () => {
+test('a message stays in the in-flight record while the key of its queue is not a list', async () => {
   const direct = client(Number(new URL(redis.url).port));
   await direct.flushall();
   const results = { db: 0, prefix: '', expiresSeconds: 60 };

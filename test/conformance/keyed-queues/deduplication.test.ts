@@ -36,13 +36,16 @@ const withHeaders = (id: string, headers: object): string => call(id, '[1]', '{}
 const inMs = (ms: number): string => new Date(Date.now() + ms).toISOString();
 const HOUR_MS = 3_600_000;
 
-describe('application headers', () => {
-  test.each([{}, { key: 'args[0]' }])('tenants run one at a time and share only their own outcome: %j', async (key) => {
-    const { send, drain, client } = await lab({ unique: [{ task: 'work', ...key }] });
-    await send(['n1', 's1', 'n2', 'w1', 's2'].map((id) => withHeaders(id, { _schema_name: id[0] })));
-    expect(await drain()).toEqual(['n1', 'n2=n1 s1', 's2=s1 w1']);
-    expect(await client.keys('arp:lines:*')).toEqual(['arp:lines:jobs$state']);
-  });
+describe('deduplication of calls with application headers', () => {
+  test.each([{}, { key: 'args[0]' }])(
+    'runs the calls of different tenants one at a time, and shares outcomes only within a tenant: %j',
+    async (key) => {
+      const { send, drain, client } = await lab({ unique: [{ task: 'work', ...key }] });
+      await send(['n1', 's1', 'n2', 'w1', 's2'].map((id) => withHeaders(id, { _schema_name: id[0] })));
+      expect(await drain()).toEqual(['n1', 'n2=n1 s1', 's2=s1 w1']);
+      expect(await client.keys('arp:lines:*')).toEqual(['arp:lines:jobs$state']);
+    },
+  );
 
   test.each([
     [{ tenant: 'a' }, {}],
@@ -51,13 +54,13 @@ describe('application headers', () => {
     [{ headers: { tenant: 'a' } }, { headers: { tenant: 'b' } }],
     [{ tenant: [] }, { tenant: {} }],
     [{ 'task id': 1 }, { 'task id': 2 }],
-  ])('%j and %j keep calls separate', async (one, two) => {
+  ])('keeps calls with %j and %j separate', async (one, two) => {
     const { send, drain } = await lab({ unique: [{ task: 'work' }] });
     await send([withHeaders('one', one), withHeaders('two', two)]);
     expect(await drain()).toEqual(['one', 'two']);
   });
 
-  test('tenant ids beyond the precision of a double keep calls separate', async () => {
+  test('keeps calls separate whose tenant ids differ beyond the precision of a double', async () => {
     const { send, drain } = await lab({ unique: [{ task: 'work' }] });
     await send(['2', '3'].map((id) => withHeaders(id, { org: 0 }).replace('"org":0', `"org":900719925474099${id}`)));
     expect(await drain()).toEqual(['2', '3']);
@@ -68,13 +71,13 @@ describe('application headers', () => {
     [[], { headers: { 'sentry-trace': 'x' }, stamps: {}, tenant: null }],
     [['Sent-At', 'log_*'], { sent_at: 1, log_user: 'x' }],
     [['*'], { tenant: 'x', stamps: { tenant: 'x' } }],
-  ])('with ignoreHeaders %j, %j does not count', async (ignoreHeaders, headers) => {
+  ])('with ignoreHeaders %j ignores %j', async (ignoreHeaders, headers) => {
     const { send, drain } = await lab({ unique: [{ task: 'work', ...(ignoreHeaders[0] ? { ignoreHeaders } : {}) }] });
     await send([withHeaders('one', {}), withHeaders('two', headers)]);
     expect(await drain()).toEqual(['one', 'two=one']);
   });
 
-  test('a retry stays the survivor although a header has changed', async () => {
+  test('keeps a retry as the primary call although a header has changed', async () => {
     const { send, claim, release, drain } = await lab({ unique: [{ task: 'work' }] });
     await send([withHeaders('one', { sent: 1 }), withHeaders('two', { sent: 1 }), withHeaders('other', { sent: 2 })]);
     const first = await claim();
@@ -83,7 +86,7 @@ describe('application headers', () => {
     expect(await drain()).toEqual(['one', 'two=one other']);
   });
 
-  test('a call with the id of a replaced survivor is a new call', async () => {
+  test('treats a call with the id of a replaced primary call as a new call', async () => {
     const { send, claim, release, client } = await lab({ unique: [{ task: 'work' }] });
     await send([withHeaders('export', { tenant: 'north' })]);
     const first = await claim();
@@ -94,19 +97,22 @@ describe('application headers', () => {
   });
 
   const ordered = { perKey: { key: 'task', maxInFlight: 1, strictOrder: true } };
-  test.each([{}, ordered])('a header that always differs is named until a call is merged, beside %j', async (rules) => {
-    const { send, tend } = await lab({ ...rules, unique: [{ task: 'work' }] });
-    await send([1, 2, 3, 4].map((sent) => withHeaders(`m${sent}`, { app: 'shop', sent })));
-    expect((await tend()).separatedByHeader).toEqual({ work: { header: 'sent', calls: 3 } });
-    await send([withHeaders('again', { app: 'shop', sent: 2 })]);
-    expect((await tend()).separatedByHeader).toBeUndefined();
-  });
+  test.each([{}, ordered])(
+    'reports a header that always differs until a call is merged, with the rules %j',
+    async (rules) => {
+      const { send, tend } = await lab({ ...rules, unique: [{ task: 'work' }] });
+      await send([1, 2, 3, 4].map((sent) => withHeaders(`m${sent}`, { app: 'shop', sent })));
+      expect((await tend()).separatedByHeader).toEqual({ work: { header: 'sent', calls: 3 } });
+      await send([withHeaders('again', { app: 'shop', sent: 2 })]);
+      expect((await tend()).separatedByHeader).toBeUndefined();
+    },
+  );
 });
 
-describe('includeScheduled', () => {
+describe('deduplication with includeScheduled', () => {
   const rule = { task: 'work', includeScheduled: true };
 
-  test('calls with a countdown run once, not before the first eta, and all end then', async () => {
+  test('runs calls with a countdown once, not before the first eta, and ends them all then', async () => {
     const { send, tend, claim, finish } = await lab({ unique: [rule] });
     const eta = inMs(500);
     await send([withHeaders('one', { eta }), withHeaders('two', { eta: inMs(HOUR_MS) }), withHeaders('three', {})]);
@@ -122,7 +128,7 @@ describe('includeScheduled', () => {
     ]);
   });
 
-  test('with Last, an older call with a longer countdown does not run after a newer one', async () => {
+  test('with keep Last does not run an older call with a longer countdown after a newer one', async () => {
     const { send, drain, client } = await lab({ unique: [{ ...rule, keep: 'Last' }] });
     await send([withHeaders('older', { eta: inMs(HOUR_MS) }), withHeaders('newer', {})]);
     expect(await drain()).toEqual(['newer', 'older=newer']);
@@ -132,7 +138,7 @@ describe('includeScheduled', () => {
   test.each([
     ['its own eta', {}, { eta: inMs(HOUR_MS) }, []],
     ['no eta of the withdrawn call', { eta: inMs(HOUR_MS) }, {}, ['two']],
-  ])('the call that follows a withdrawn one waits for %s', async (_name, one, two, runs) => {
+  ])('makes the call that follows a withdrawn one wait for %s', async (_name, one, two, runs) => {
     const { send, tend, lines, drain } = await lab({ unique: [rule] });
     await send([withHeaders('one', one), withHeaders('two', two)]);
     await tend();
@@ -140,7 +146,7 @@ describe('includeScheduled', () => {
     expect(await drain()).toEqual(runs);
   });
 
-  test('a task that reschedules itself and is started again stays one loop', async () => {
+  test('keeps a task that reschedules itself to one series of calls when it is started again', async () => {
     const { send, claim, finish, tend, drain } = await lab({ unique: [rule] });
     await send([withHeaders('start1', {})]);
     const first = await claim();
@@ -151,7 +157,7 @@ describe('includeScheduled', () => {
     expect([await drain(), await tend()]).toMatchObject([[], { parked: 3, merged: 2, startable: 0 }]);
   });
 
-  test('a call that was revoked before it was sorted makes no equal call wait for its eta', async () => {
+  test('makes no call wait for the eta of an equal call that was revoked before it was parked', async () => {
     const { send, claim, client } = await lab({ unique: [rule] });
     await client.zadd(new BrokerKeys('').revoked, Date.now(), 'revoked');
     await send([withHeaders('revoked', { eta: inMs(HOUR_MS) }), withHeaders('next', {})]);
@@ -162,7 +168,7 @@ describe('includeScheduled', () => {
     ]);
   });
 
-  test('without it, a call with a countdown goes to the schedule', async () => {
+  test('turned off sends a call with a countdown to the schedule', async () => {
     const { send, tend, drain } = await lab({ unique: [{ task: 'work' }] });
     await send([withHeaders('one', { eta: inMs(HOUR_MS) }), withHeaders('two', {})]);
     expect([await drain(), await tend()]).toMatchObject([['two'], { parked: 0, merged: 0 }]);
@@ -180,16 +186,16 @@ describe.each([
   [tag('decimal', '7'), '7'],
   ['9007199254740993', '"9007199254740993"'],
   ['7', '"7"'],
-])('%s and %s', (one, two) => {
+])('calls with the keys %s and %s', (one, two) => {
   const calls = (...values: string[]): string[] => values.map((value, at) => call(`m${at}`, `[${value}]`));
 
-  test('share a mutex, in their order', async () => {
+  test('run one at a time, in order', async () => {
     const { send, drain } = await lab({ perKey: { key: 'args[0]', maxInFlight: 1 } });
     await send(calls(one, two, two, one));
     expect(await drain()).toEqual(['m0', 'm1', 'm2', 'm3']);
   });
 
-  test('share a permit that is held, and a rate', async () => {
+  test('share the concurrency limit and the rate limit of one key', async () => {
     const { send, claim, finish, setRules } = await lab({ perKey: { key: 'args[0]', maxInFlight: 1 } });
     const [first, second, third] = calls(two, one, two);
     await send([first!]);
@@ -205,7 +211,7 @@ describe.each([
     expect([idsOf(next), idsOf(await claim())]).toEqual(['m1', '']);
   });
 
-  test.each([{}, { perKey: { key: 'args[0]' } }])('are one key of unique, beside %j', async (perKey) => {
+  test.each([{}, { perKey: { key: 'args[0]' } }])('have the same key for unique, with the rules %j', async (perKey) => {
     const { send, drain } = await lab({ ...perKey, unique: [{ task: 'work', key: 'args[0]' }] });
     for (const values of [calls(one, two), calls(two, one)]) {
       await send(values);
@@ -213,25 +219,25 @@ describe.each([
     }
   });
 
-  test('are different arguments for a rule without key', async () => {
+  test('count as different calls for a unique rule without a key', async () => {
     const { send, drain } = await lab({ unique: [{ task: 'work' }] });
     await send(calls(one, two));
     expect(await drain()).toEqual(['m0 m1']);
   });
 });
 
-describe('alternative paths', () => {
+describe('alternative paths in a key expression', () => {
   const key = 'kwargs.tenant | args[0]';
   const calls = [call('named', '[]', '{"tenant": "acme"}'), call('positional', '["acme"]'), call('neither')];
 
-  test('give one key of perKey, and a message with none is counted', async () => {
+  test('give the same key for perKey, and a message that matches no path is counted', async () => {
     const { send, tend, drain } = await lab({ perKey: { key, maxInFlight: 1 } });
     await send(calls);
     expect(await tend()).toMatchObject({ keyed: 3, missingKey: 1 });
     expect(await drain()).toEqual(['named neither', 'positional']);
   });
 
-  test('give one key of unique', async () => {
+  test('give the same key for unique', async () => {
     const { send, tend, drain } = await lab({ unique: [{ task: 'work', key }] });
     await send(calls);
     expect(await tend()).toMatchObject({ keyed: 3, missingKey: 1 });

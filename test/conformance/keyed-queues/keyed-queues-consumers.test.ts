@@ -38,7 +38,7 @@ async function next(taker: Taker, most = 9): Promise<readonly Delivery[]> {
   return taken;
 }
 
-describe.each(['TypeScript', 'Celery'])('the lines, for a worker in %s', (runtime) => {
+describe.each(['TypeScript', 'Celery'])('per-key queues with a %s worker', (runtime) => {
   async function lab(rules: Rules) {
     const opened = await openLab(() => redis.client(), rules);
     async function taker(podUid = 'pod', queues = ['jobs'], port = portOf()): Promise<Taker> {
@@ -68,7 +68,7 @@ describe.each(['TypeScript', 'Celery'])('the lines, for a worker in %s', (runtim
     return { ...opened, taker };
   }
 
-  test('the most urgent come first, within a key, between keys and between queues', async () => {
+  test('the highest priority comes first, within a key, between keys and between queues', async () => {
     const { send, taker, broker } = await lab({ perKey: { key } });
     await send(tenants('a9 b9'), 9);
     await send(tenants('a0 a1'));
@@ -78,7 +78,7 @@ describe.each(['TypeScript', 'Celery'])('the lines, for a worker in %s', (runtim
     expect(taken.map(({ queue }) => queue)).toEqual(['jobs', 'jobs', 'plain', 'jobs']);
   });
 
-  test('suspects of a death run alone, and before the next of their keys', async () => {
+  test('suspects run alone, and before the next messages of their keys', async () => {
     const { send, taker, broker } = await lab(mutex);
     await send(tenants('a1 b1 a2 b2'));
     await (await taker('dies')).claim(9);
@@ -92,7 +92,7 @@ describe.each(['TypeScript', 'Celery'])('the lines, for a worker in %s', (runtim
     expect(idsOf(await other.claim(9))).toBe('a2 b2');
   });
 
-  test('while one worker makes room for a suspect without a key, the others go on', async () => {
+  test('while one worker stops claiming to run a suspect without a key, the other workers continue', async () => {
     const { send, taker, broker } = await lab({ unique });
     const [a, b, c, d, e] = ['a', 'b', 'c', 'd', 'e'].map((id) => call(id, `["${id}"]`));
     await send([a!, b!]);
@@ -105,7 +105,7 @@ describe.each(['TypeScript', 'Celery'])('the lines, for a worker in %s', (runtim
     expect(idsOf(await one.claim(9))).toBe('a');
   });
 
-  test('a message that has waited is marked when its task was cancelled', async () => {
+  test('a parked message is delivered as withdrawn if its task was cancelled', async () => {
     const { send, taker, tend, client } = await lab({ perKey: { key } });
     await send(tenants('a1 a2'));
     await tend();
@@ -113,7 +113,7 @@ describe.each(['TypeScript', 'Celery'])('the lines, for a worker in %s', (runtim
     expect((await (await taker()).claim(9)).map(({ isWithdrawn }) => isWithdrawn)).toEqual([undefined, true]);
   });
 
-  test('more returned messages than one call sorts all come before the next of their keys', async () => {
+  test('requeued messages all come before the next messages of their keys, even more than one script call can park', async () => {
     const { send, taker, tend, broker } = await lab(mutex);
     const wave = (n: number): string[] => Array.from({ length: 450 }, (_each, at) => `${n}-${at}`);
     await send([1, 2].flatMap((n) => wave(n).map((id, at) => call(id, '[]', `{"tenant": ${at}}`))));
@@ -125,7 +125,7 @@ describe.each(['TypeScript', 'Celery'])('the lines, for a worker in %s', (runtim
     expect(idsOf(taken).split(' ').toSorted()).toEqual(wave(1).toSorted());
   });
 
-  test('a survivor whose answer was lost comes again, in its place and with its merged calls', async () => {
+  test('a primary call whose claim reply was lost is delivered again, in its position and with its duplicates', async () => {
     const { send, taker, lines } = await lab({ ...mutex, unique });
     const link = await openLossyLink(portOf());
     onTestFinished(() => link.close());
@@ -142,7 +142,7 @@ describe.each(['TypeScript', 'Celery'])('the lines, for a worker in %s', (runtim
     expect([idsOf(merged), headerOf(merged[0], mergedHeader)]).toEqual(['a2', 'done']);
   });
 
-  test('a full server is still drained, also beside an empty queue whose limits change', async () => {
+  test('workers still empty the queue on a full server, even beside an empty queue whose limits change', async () => {
     const { send, taker, lines, client, broker } = await lab({ ...mutex, unique });
     const idle = (maxInFlight: number) => ({ byKey: { key: ['task'], maxInFlight, unique: {}, parkedBytes: 1 } });
     await broker.setRules(new Map([['idle', idle(1)]]));
@@ -172,7 +172,7 @@ describe.each(['TypeScript', 'Celery'])('the lines, for a worker in %s', (runtim
     expect(served.join(' ')).toBe('a1 b1 a2 a1');
   });
 
-  test('a requeued message keeps its urgency, whichever list it comes back through', async () => {
+  test('a requeued message keeps its priority, whichever list it comes back through', async () => {
     const { send, taker } = await lab({ perKey: { key } });
     await send(tenants('a1 a2'), 6);
     const worker = await taker();
@@ -193,7 +193,7 @@ describe.each(['TypeScript', 'Celery'])('the lines, for a worker in %s', (runtim
     expect(idsOf(await worker.claim(9))).toBe(order);
   });
 
-  test('headers that make no sense lose no message, and repeat none', async () => {
+  test('malformed headers neither lose nor repeat a message', async () => {
     const { send, taker, tend } = await lab({ unique: [{ task: 'work', key: 'args[0]' }] });
     const odd = [{ id: '' }, { retries: 'nan' }, { retries: 1.5 }, { retries: {} }, { [mergedHeader]: null }];
     const etas = [`${'9'.repeat(400)}-01-01T00:00:00Z`, `2020-01-01T00:00:${'9'.repeat(400)}Z`, 'soon', 7];

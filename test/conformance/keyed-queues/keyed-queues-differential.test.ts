@@ -221,7 +221,7 @@ class Sequence {
   }
 }
 
-test(`the lines in memory answer as the scripts do in ${sequences} drawn sequences, and no message is lost, doubled or left`, async () => {
+test(`per-key queues in memory behave like the Redis scripts in ${sequences} random sequences, and no message is lost, duplicated or left behind`, async () => {
   const client = redis.client();
   for (let seed = 1; seed <= sequences; seed += 1) {
     await client.flushall();

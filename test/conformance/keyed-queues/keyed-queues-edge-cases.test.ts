@@ -23,18 +23,18 @@ async function running(rules: Rules, sent: readonly string[]) {
   return { ...lab, one, taken, survivor: { id: idsOf(taken), header: headerOf(taken[0], uniqueHeader) } };
 }
 
-describe('no older call runs after the newest', () => {
+describe('no older duplicate runs after the newest call', () => {
   test.each([
     [last, 'v1 v2', 'why'],
     [first, 'v2', ''],
-  ])('with %j, an outcome that cannot be shared lets %s go on', async (rule, next, outcome) => {
+  ])('with %j, where an outcome that cannot be shared releases %s', async (rule, next, outcome) => {
     const { lines, one, survivor } = await running({ unique: [rule] }, ['v1', 'v2', 'v3']);
     await lines.endPrimary({ ...survivor, outcome: () => 'why', isUnshared: true });
     const taken = await one.claim(9);
     expect([idsOf(taken), headerOf(taken[0], mergedHeader)]).toEqual([next, outcome]);
   });
 
-  test.each(['runs', 'is parked again'])('when the rules are edited while it %s', async (where) => {
+  test.each(['runs', 'is parked again'])('when the rules are edited while the primary call %s', async (where) => {
     const { lines, one, survivor, taken, setRules, tend } = await running({ unique: [last] }, ['v1', 'v2', 'v3']);
     if (where !== 'runs') await one.requeue(taken);
     await tend();
@@ -61,10 +61,10 @@ test('all parked messages of one id are found and withdrawn', async () => {
   expect(await tend()).toMatchObject({ parked: 1 });
 });
 
-describe('a start of the rate of a key', () => {
+describe('the rate limit token of a key', () => {
   const hourly = { perKey: { key: 'task', rateLimit: '1/h' } };
 
-  test('is given back when a worker hands the message back, and only that once', async () => {
+  test('is refunded when a worker requeues the message unstarted, and only that once', async () => {
     const { one, taken, broker, worker } = await running(hourly, ['m1', 'm2']);
     await requeue(taken, { consumer: one, lease: { released: () => undefined } } as unknown as WorkerPorts);
     expect(idsOf(await one.claim(9))).toBe('m1');
@@ -85,8 +85,8 @@ describe('a start of the rate of a key', () => {
   });
 });
 
-describe('one call does a bounded amount of work', () => {
-  test('after merged calls were withdrawn whose survivor had ended', async () => {
+describe('one script call does a bounded amount of work', () => {
+  test('after duplicates were withdrawn whose primary call had ended', async () => {
     const { lines, one, survivor, tend } = await running({ unique: [first] }, [...ids(1_500), 'stays']);
     await lines.endPrimary({ ...survivor, outcome: () => 'done' });
     await lines.withdraw('jobs', ids(1_500));
@@ -95,7 +95,7 @@ describe('one call does a bounded amount of work', () => {
     expect(idsOf(await one.claim(9))).toBe('stays');
   });
 
-  test('when the rule goes after that, and no outcome or key of Redis is lost or left', async () => {
+  test('when the unique rule is removed after many duplicates were withdrawn, and loses no outcome and leaves no Redis key', async () => {
     const { lines, one, survivor, tend, setRules, client } = await running({ unique: [first] }, ids(3_000));
     await lines.endPrimary({ ...survivor, outcome: () => 'done' });
     await lines.withdraw('jobs', ids(3_000).toSpliced(1_500, 1));

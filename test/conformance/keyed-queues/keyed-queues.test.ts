@@ -10,14 +10,14 @@ const lab = (rules: Rules) => openLab(() => redis.client(), rules);
 const tenants = (ids: string): readonly string[] => ids.split(' ').map((id) => ofTenant(id));
 const key = 'kwargs.tenant';
 
-describe('keys', () => {
-  test('take turns without a limit, and keep their order', async () => {
+describe('a queue with perKey', () => {
+  test('serves keys round-robin without a limit, and keeps the order within each key', async () => {
     const { send, worker } = await lab({ perKey: { key } });
     await send(tenants('a1 a2 a3 a4 b1 b2 c1'));
     expect(idsOf(await (await worker()).claim(9))).toBe('a1 b1 c1 a2 b2 a3 a4');
   });
 
-  test('a quiet key gets the next slot, although a loud one has waited longer', async () => {
+  test('gives the next slot to a key with few messages, although a busy key has waited longer', async () => {
     const { send, worker, tend } = await lab({ perKey: { key } });
     await send(Array.from({ length: 1_000 }, (_each, at) => ofTenant(`a${at}`)));
     expect(await tend()).toMatchObject({ parked: 1_000, unsorted: 0, startable: 1_000 });
@@ -27,7 +27,7 @@ describe('keys', () => {
     expect(idsOf(await one.claim(2))).toBe('q1 a1');
   });
 
-  test('a stream of new keys starves no old one while more urgent tasks come in between', async () => {
+  test('starves no old key under a stream of new keys mixed with tasks of higher priority', async () => {
     const { send, worker } = await lab({ perKey: { key } });
     const [one, served] = [await worker(), [] as string[]];
     await send(tenants('a1 a2'), 3);
@@ -40,7 +40,7 @@ describe('keys', () => {
     expect(served.join(' ')).toBe('a1 b1 a2 c1 d1 e1');
   });
 
-  test('a stream of new keys starves no old one', async () => {
+  test('starves no old key under a stream of new keys', async () => {
     const { send, worker } = await lab({ perKey: { key } });
     const [one, served] = [await worker(), [] as string[]];
     await send(tenants('a1 a2 a3'));
@@ -51,7 +51,7 @@ describe('keys', () => {
     expect(served).toContain('a2');
   });
 
-  test('the mutex passes to the message of a dead worker, before the next of its key', async () => {
+  test('runs the message of a dead worker before the next message of its key', async () => {
     const { send, worker, tend, broker } = await lab({ perKey: { key, maxInFlight: 1 } });
     await send(tenants('a1 a2 b1'));
     expect(await tend()).toMatchObject({ parked: 3, startable: 2 });
@@ -66,7 +66,7 @@ describe('keys', () => {
     expect(idsOf(await other.claim(9))).toBe('a2');
   });
 
-  test('the limits of the queue and of a key hold together', async () => {
+  test('enforces the limits of the queue and of a key together', async () => {
     const { send, worker, setRules } = await lab({ maxInFlight: 2, perKey: { key, rateLimit: '1/h' } });
     await send(tenants('a1 a2 b1 c1'));
     const one = await worker();
@@ -80,7 +80,7 @@ describe('keys', () => {
     expect(idsOf(await one.claim(9))).toBe('a2');
   });
 
-  test('messages without a key have no limit, and unreadable ones share one', async () => {
+  test('does not limit messages without a key, and gives unreadable messages one shared limit', async () => {
     const { send, worker } = await lab({ perKey: { key, maxInFlight: 1 } });
     const packed = { compression: 'application/x-gzip' };
     await send([call('n1'), call('n2'), ofTenant('u1', packed), ofTenant('v1', packed), 'no message']);
@@ -92,7 +92,7 @@ describe('keys', () => {
     ['{"id": [-9007199254740993]}', '{"id": [-9007199254740992]}', 'one two'],
     ['[]', '{}', 'one two'],
     ['7', '"7"', 'one'],
-  ])('%s and %s, in an argument or a header, let %s pass a mutex', async (one, two, runs) => {
+  ])('with a limit of one and the keys %s and %s, in an argument or a header, starts %s', async (one, two, runs) => {
     for (const path of [key, 'headers.tenant']) {
       await redis.client().flushall();
       const { send, worker } = await lab({ perKey: { key: path, maxInFlight: 1 } });
@@ -103,14 +103,14 @@ describe('keys', () => {
     }
   });
 
-  test('one call sorts few long messages, also behind short ones', async () => {
+  test('parks only a few large messages in one script call, even behind small ones', async () => {
     const { send, lines } = await lab({ perKey: { key } });
     const long = ['b1', 'b2', 'b3'].map((id) => call(id, `["${'x'.repeat(300_000)}"]`));
     await send([...tenants('a1 a2'), ...long]);
     expect(await lines.maintain('jobs', 0)).toMatchObject({ parked: 3, unsorted: 2 });
   });
 
-  test('an early message goes to the schedule without a worker', async () => {
+  test('moves a message with a future eta to the schedule without a worker', async () => {
     const { send, tend, client } = await lab({ perKey: { key } });
     await send([
       ofTenant('a1', { eta: '2400-03-01T02:30:00.5+02:30' }),
@@ -121,7 +121,7 @@ describe('keys', () => {
     expect(Math.abs(Number(dueAt) - Date.parse('2400-03-01T00:00:00.5Z'))).toBeLessThanOrEqual(1);
   });
 
-  test('without the rule all return in their order, and no key of Redis is left', async () => {
+  test('requeues all parked messages in order when the rule is removed, and leaves no Redis key', async () => {
     const { send, tend, client, setRules, worker } = await lab({ perKey: { key }, unique: [{ task: 'work' }] });
     await send(tenants('c1 a1 a2 b1 a3'));
     await (await worker()).claim(1);
@@ -132,20 +132,20 @@ describe('keys', () => {
   });
 });
 
-describe('unique', () => {
+describe('a queue with unique', () => {
   test.each([
     [['["é", 1.0]', '{"a": 1, "b": [2]}'], ['["\\u00e9",1]', '{"b":[2],"a":1}'], 'one'],
     [['[9007199254740993]'], ['[9007199254740992]'], 'one two'],
     [['[9007199254740993, "\\"[]"]'], ['[9007199254740993,"\\"[]"]'], 'one'],
     [['[1, []]'], ['[1, {}]'], 'one two'],
     [['[1]'], ['["1"]'], 'one two'],
-  ])('%s beside %s runs %s', async (one, two, runs) => {
+  ])('given the calls %s and %s runs %s', async (one, two, runs) => {
     const { send, worker } = await lab({ unique: [{ task: 'work' }] });
     await send([call('one', one[0], one[1]), call('two', two[0], two[1])]);
     expect(idsOf(await (await worker()).claim(9))).toBe(runs);
   });
 
-  test('merged calls get the outcome of a survivor that has retried, past the limits', async () => {
+  test('gives duplicates the outcome of a primary call that has retried, regardless of the limits', async () => {
     const { send, worker, lines, tend } = await lab({ maxInFlight: 1, unique: [{ task: 'work' }] });
     const one = await worker();
     await send([call('one'), call('two')]);
@@ -164,7 +164,7 @@ describe('unique', () => {
   test.each([
     ['arrives', 'one'],
     ['was cancelled', 'two'],
-  ])('a retry that has just left the schedule is waited for: if it %s, %s runs', async (fate, runs) => {
+  ])('waits for a retry that has just left the schedule: if the retry %s, %s runs', async (fate, runs) => {
     const { send, worker, tend, client } = await lab({ unique: [{ task: 'work' }] });
     const [one, timers] = [await worker(), 'arp:lines:jobs$timers'];
     const lookNow = async (): Promise<unknown> => {
@@ -185,7 +185,7 @@ describe('unique', () => {
     expect(idsOf(await one.claim(9))).toBe(runs);
   });
 
-  test('a survivor without equal calls leaves nothing behind, also if it reports after its tag has gone', async () => {
+  test('keeps nothing of a primary call without duplicates, even if it reports after its acknowledgement', async () => {
     const { send, worker, lines, tend, client } = await lab({ unique: [{ task: 'work' }] });
     const one = await worker();
     await send([call('one')]);
@@ -198,7 +198,7 @@ describe('unique', () => {
     expect(await tend()).toMatchObject({ startable: 1, merged: 0 });
   });
 
-  test('Last runs the newest after the one that runs, and the one before it if that is revoked', async () => {
+  test('with keep Last runs the newest call after the running one, or the second newest if the newest is revoked', async () => {
     const { send, worker, lines } = await lab({ unique: [{ task: 'work', key: 'args[0]', keep: 'Last' }] });
     const one = await worker();
     await send([call('v1', '[7, 1]')]);
@@ -212,7 +212,7 @@ describe('unique', () => {
     expect(idsOf(await one.claim(9))).toBe('v3');
   });
 
-  test('with Last, a survivor that comes back after its report does not replace a newer call', async () => {
+  test('with keep Last does not let a primary call that is requeued after its report replace a newer call', async () => {
     const { send, worker, lines } = await lab({ unique: [{ task: 'work', key: 'args[0]', keep: 'Last' }] });
     const one = await worker();
     await send([call('v1', '[7, 1]')]);
@@ -225,7 +225,7 @@ describe('unique', () => {
   });
 
   test.each(['before', 'after'])(
-    'a survivor that reports when its message is back already does not run beside a call from %s that',
+    'does not rerun a primary call that reports after it was requeued, beside a call sent %s that',
     async (when) => {
       const { send, worker, lines, broker, tend } = await lab({ unique: [{ task: 'work', keep: 'Last' }] });
       await send([call('v1')]);
@@ -241,7 +241,7 @@ describe('unique', () => {
     },
   );
 
-  test('a merged call that is withdrawn after its survivor has ended leaves no key of Redis', async () => {
+  test('leaves no Redis key for a duplicate that is withdrawn after its primary call has ended', async () => {
     const { send, worker, lines, setRules, tend, client } = await lab({ unique: [{ task: 'work' }] });
     await send([call('one'), call('two')]);
     const [first] = await (await worker()).claim(9);
@@ -252,7 +252,7 @@ describe('unique', () => {
     expect(await client.keys('arp:line*')).toEqual([]);
   });
 
-  test('a task that sends itself again runs again afterwards', async () => {
+  test('runs a task again that sends itself while it runs', async () => {
     const { send, worker, lines } = await lab({ unique: [{ task: 'work' }] });
     const one = await worker();
     await send([call('first')]);
@@ -264,7 +264,7 @@ describe('unique', () => {
     expect([messageId(next?.text ?? ''), headerOf(next, mergedHeader)]).toEqual(['next', '']);
   });
 
-  test('a call waits for quiet, but not beyond maxDelay, and a withdrawn survivor has an heir', async () => {
+  test('debounces a call no longer than maxDelay, and promotes a duplicate when the primary call is withdrawn', async () => {
     const { send, tend, lines, setRules, worker } = await lab({ unique: [{ task: 'work', debounce: '1h' }] });
     await send([call('one'), call('two'), call('three')]);
     expect(await tend()).toMatchObject({ parked: 3, startable: 0, merged: 2 });
@@ -276,7 +276,7 @@ describe('unique', () => {
   });
 });
 
-describe('what a key is', () => {
+describe('the key of a message', () => {
   const long = 'é'.repeat(300);
   const protocol1 = (id: string, tenant: string): string => {
     const body = Buffer.from(JSON.stringify({ id, task: 'work', args: [], kwargs: { tenant } })).toString('base64');
@@ -296,23 +296,23 @@ describe('what a key is', () => {
     ['a header', 'headers.org', [1, 1, 2].map((org, at) => call(`m${at}`, '[]', '{}', { org, compression: 'x' }))],
     ['the task', 'task', ['x', 'x', 'y'].map((task, at) => call(`m${at}`, '[]', '{}', { task }))],
     ['in protocol 1', key, ['x', 'x', 'y'].map((tenant, at) => protocol1(`m${at}`, tenant))],
-  ])('%s: of three messages the first two share it', async (_name, path, texts) => {
+  ])('is the same for the first two of three messages: %s', async (_name, path, texts) => {
     const { send, worker } = await lab({ perKey: { key: path, maxInFlight: 1 } });
     await send(texts);
     expect((await (await worker()).claim(9)).map(({ text }) => text)).toEqual([texts[0], texts[2]]);
   });
 
-  test('equal calls of different keys do not merge', async () => {
+  test('keeps equal calls with different keys from merging', async () => {
     const { send, worker } = await lab({ perKey: { key }, unique: [{ task: 'work', key: 'headers.retries' }] });
     await send(tenants('a1 b1 a2 b2'));
     expect(idsOf(await (await worker()).claim(9))).toBe('a1 b1');
   });
 });
 
-describe('over time', () => {
+describe('a keyed queue over time', () => {
   const unique = [{ task: 'work' }];
 
-  test('messages that wait follow another key, and merged ones run when unique goes', async () => {
+  test('regroups waiting messages when the key changes, and runs duplicates when unique is removed', async () => {
     const { send, worker, tend, setRules } = await lab({ perKey: { key: 'task', maxInFlight: 1 }, unique });
     await send(tenants('a1 a2 a3 b1'));
     expect(await tend()).toMatchObject({ parked: 4, merged: 2, startable: 1 });
@@ -321,7 +321,7 @@ describe('over time', () => {
     expect(idsOf(await (await worker()).claim(9))).toBe('a1 b1 a2');
   });
 
-  test('a survivor that ends without a word has an heir', async () => {
+  test('promotes a duplicate when the primary call ends without reporting an outcome', async () => {
     const { send, worker } = await lab({ unique });
     const one = await worker();
     await send([call('one'), call('two'), call('three')]);
@@ -329,7 +329,7 @@ describe('over time', () => {
     await expect.poll(async () => idsOf(await one.claim(9)), { timeout: 30_000, interval: 250 }).toBe('two');
   });
 
-  test('calls with one id each get their end', async () => {
+  test('gives an outcome to each of several calls with the same id', async () => {
     const { send, worker, lines, tend } = await lab({ unique });
     const one = await worker();
     await send([call('same'), call('same'), call('same', '[1]')]);
@@ -341,7 +341,7 @@ describe('over time', () => {
     expect((await one.claim(9)).map((each) => headerOf(each, mergedHeader))).toEqual(['done', 'done']);
   });
 
-  test('one answer has few copies of a long result', async () => {
+  test('puts only a few copies of a large result into one reply', async () => {
     const { send, worker, lines } = await lab({ unique });
     const one = await worker();
     await send(['one', 'two', 'three', 'four'].map((id) => call(id)));
@@ -350,7 +350,7 @@ describe('over time', () => {
     expect([idsOf(await one.claim(9)), idsOf(await one.claim(9))]).toEqual(['two three', 'four']);
   });
 
-  test('a worker that waits takes a message whose key has got a place, although no list has a message', async () => {
+  test('wakes a waiting worker when a key gets a free permit, although no list has a message', async () => {
     const { send, worker } = await lab({ perKey: { key, maxInFlight: 1 } });
     const [one, other] = [await worker('one'), await worker('other')];
     await send(tenants('a1 a2'));
@@ -367,7 +367,7 @@ describe('over time', () => {
     expect(await taken).toBe('a2');
   });
 
-  test('nothing stays of 10,000 keys that have passed', async () => {
+  test('keeps nothing of 10,000 keys whose tasks have ended', async () => {
     const perKey = { key: 'args[0]', maxInFlight: 1, rateLimit: '100/s' };
     const { send, worker, lines, tend, client } = await lab({ perKey, unique });
     const one = await worker();

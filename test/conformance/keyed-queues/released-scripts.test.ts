@@ -48,7 +48,7 @@ describe.each([
   ['released', 'current'],
   ['current', 'released'],
 ] as const)('when a %s worker has a task, a %s worker', (one, other) => {
-  test.each([uuid, uuidAsText, '[7]'])('keeps the mutex of %s', async (args) => {
+  test.each([uuid, uuidAsText, '[7]'])('obeys the limit of one task for the key %s', async (args) => {
     const { queue, take, finishAll } = await lab(mutex);
     await queue.send(call('first', args));
     expect(await take(one)).toBe('first');
@@ -68,7 +68,7 @@ describe.each([
     expect(await take(other)).toBe('second=first');
   });
 
-  test('starts no equal call of the same tenant beside it', async () => {
+  test('starts no equal call of the same tenant at the same time', async () => {
     const { queue, take } = await lab({ unique: [{ task: 'work' }] });
     await queue.send(call('first', '[]', '{}', { tenant: 'north' }));
     expect(await take(one)).toBe('first');
@@ -77,7 +77,7 @@ describe.each([
   });
 });
 
-test('a permit that a released worker holds for a UUID also counts for its text', async () => {
+test('a permit that a worker of an older release holds for a UUID also counts for the UUID as text', async () => {
   const { queue, take, finishAll } = await lab(mutex);
   await queue.send(call('first', uuid));
   expect(await take('released')).toBe('first');
@@ -87,7 +87,7 @@ test('a permit that a released worker holds for a UUID also counts for its text'
   expect(await take('released')).toBe('second');
 });
 
-test('released workers run the calls of three tenants that the operator has sorted, one at a time', async () => {
+test('workers of an older release run the calls of three tenants that the operator has parked, one at a time', async () => {
   const { queue, take, finishAll } = await lab({ unique: [{ task: 'work' }] });
   for (const tenant of ['north', 'south', 'west']) await queue.send(call(tenant, '[]', '{}', { tenant }));
   for (const tenant of ['north', 'south', 'west', '']) {
@@ -102,7 +102,7 @@ test.each<Rules>([
   { perKey: { ...mutex.perKey, key: 'kwargs.tenant | args[0]' } },
   { perKey: { ...mutex.perKey, strictOrder: true } },
   { unique: [{ task: 'work', includeScheduled: true }] },
-])('a released worker neither takes nor sorts under %j', async (rules) => {
+])('a worker of an older release neither claims nor parks messages under the rules %j', async (rules) => {
   const { queue, take } = await lab(rules);
   await queue.send(call('first', '[7]'));
   await queue.tend();

@@ -38,13 +38,13 @@ async function running(merged: readonly string[]) {
   return { ...lab, survivor, pass, replace, claim: () => worker.claim(9) };
 }
 
-describe('a replacement', () => {
+describe('a primary call that has replaced itself', () => {
   const almost = REPLACEMENT_LEASE_MS - 600_000;
 
   test.each([
     [false, 'm0'],
     [true, ''],
-  ])('holds equal calls back for its lease; after a poll with activity %s, %j runs', async (isActive, next) => {
+  ])('holds back equal calls during its lease: after a poll with activity %s, %j runs', async (isActive, next) => {
     const { lines, survivor, pass, replace, claim } = await running(calls(2));
     await replace();
     await pass(almost);
@@ -54,7 +54,7 @@ describe('a replacement', () => {
     expect(idsOf(await claim())).toBe(next);
   });
 
-  test('of which a member was revoked has a short lease', async () => {
+  test('gets a short lease once a member of the replacement is revoked', async () => {
     const { lines, survivor, pass, replace, claim } = await running(calls(1));
     await replace();
     await lines.endPrimary({ ...survivor, outcome: undefined, isMember: true });
@@ -63,7 +63,7 @@ describe('a replacement', () => {
     expect(idsOf(await claim())).toBe('m0');
   });
 
-  test('that was revoked for all callers is reported as revoked after a discarded task has ended its group', async () => {
+  test('and was revoked for all callers is reported as revoked after a discarded task has ended its group', async () => {
     const { lines, survivor, replace, client } = await running([]);
     await replace();
     await lines.revokeUnique('one');
@@ -76,8 +76,8 @@ describe('a replacement', () => {
   });
 });
 
-describe('a poll', () => {
-  test('lists 200 merged calls at most, always the newest, and in turn all others', async () => {
+describe('the poll of a running primary call', () => {
+  test('lists at most 200 duplicates, always the newest, and the others in rotation', async () => {
     const { lines, survivor, pass } = await running(calls(500));
     const seen = new Set<string>();
     for (let polls = 0; polls < 3; polls += 1) {

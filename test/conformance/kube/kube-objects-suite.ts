@@ -49,7 +49,7 @@ export function kubeObjectsSuite(name: string, open: () => Promise<KubeWorld>): 
       return parseObject(resource, await world.client.call({ method: 'PATCH', path, body, contentType, ...more }));
     };
 
-    test('creates an object, and says what it made of it', async () => {
+    test('are returned as stored when they are created', async () => {
       const status = { state: 'Running' };
       const given = { ...aWorkflow(world.namespace, { name: 'w', labels: { team: 'a' } }), status };
       const created = await createObject<WorkflowLike>(world.client, resource, given);
@@ -61,7 +61,7 @@ export function kubeObjectsSuite(name: string, open: () => Promise<KubeWorld>): 
       expect(await read('none')).toBeUndefined();
     });
 
-    test('completes a name that is only begun', async () => {
+    test('get a full name from generateName', async () => {
       const made = [await create({ generateName: 'gen-' }), await create({ generateName: 'gen-' })];
       const names = made.map(({ metadata }) => metadata.name);
       for (const each of names) expect(each).toMatch(/^gen-[a-z0-9]{5}$/);
@@ -69,22 +69,22 @@ export function kubeObjectsSuite(name: string, open: () => Promise<KubeWorld>): 
     });
 
     test.each([
-      { why: 'it exists', metadata: { name: 'w' }, code: 'AlreadyExists', retryable: false },
-      { why: 'its name is none', metadata: { name: 'Not Valid' }, code: 'Invalid', retryable: false },
+      { why: 'the name is taken', metadata: { name: 'w' }, code: 'AlreadyExists', retryable: false },
+      { why: 'the name is invalid', metadata: { name: 'Not Valid' }, code: 'Invalid', retryable: false },
       { why: 'it has no name', metadata: {}, code: 'Invalid', retryable: false },
       { why: 'it has a version already', metadata: { name: 'v', resourceVersion: '5' }, code: 'ServerFailed' },
-    ])('refuses to create an object when $why', async ({ metadata, why: _why, ...failure }) => {
+    ])('are not created when $why', async ({ metadata, why: _why, ...failure }) => {
       await create({ name: 'w' });
       expect(await failureOf(create(metadata))).toMatchObject(failure);
     });
 
-    test('refuses an object of another namespace than the one asked for', async () => {
+    test('are refused if their namespace differs from that of the request', async () => {
       const path = collectionPath(resource, world.namespace);
       const body = JSON.stringify(aWorkflow('elsewhere', { name: 'w' }));
       expect(await failureOf(world.client.call({ method: 'POST', path, body }))).toMatchObject({ code: 'Invalid' });
     });
 
-    test('raises the version with every change and the generation with every wish', async () => {
+    test('get a new resourceVersion with every change, and a new generation with every change of the spec', async () => {
       const created = await create({ name: 'w' });
       const marked = await edit('w', { metadata: { labels: { a: 'b' } } });
       const stopped = await edit('w', { spec: { suspend: true } });
@@ -96,7 +96,7 @@ export function kubeObjectsSuite(name: string, open: () => Promise<KubeWorld>): 
       expect(shown).toMatchObject({ metadata: { labels: { a: 'b' } }, spec: { task: 'add', suspend: true } });
     });
 
-    test('takes a change that changes nothing for none', async () => {
+    test('keep their version after a write that changes nothing', async () => {
       // Until it has a status, the first change of any kind stores the default one.
       const created = await create({ name: 'w', labels: { a: 'b' } });
       const { metadata } = await patchStatus<WorkflowLike>(world.client, resource, created, { state: 'Running' });
@@ -104,7 +104,7 @@ export function kubeObjectsSuite(name: string, open: () => Promise<KubeWorld>): 
       expect(again.metadata).toEqual(metadata);
     });
 
-    test('keeps status and the rest apart', async () => {
+    test('have their status written separately from their other fields', async () => {
       await create({ name: 'w' });
       expect(await edit('w', { status: { state: 'Odd' } })).not.toHaveProperty('status');
       const path = objectPath(resource, { namespace: world.namespace, name: 'w' }, 'status');
@@ -115,7 +115,7 @@ export function kubeObjectsSuite(name: string, open: () => Promise<KubeWorld>): 
       expect(shown.metadata).not.toHaveProperty('labels');
     });
 
-    test('writes a status over what it was computed from, and nothing newer', async () => {
+    test('accept a status only for the version that it was computed from', async () => {
       const created = await create({ name: 'w' });
       const write = (over: WorkflowLike, patch: object): Promise<WorkflowLike> =>
         patchStatus<WorkflowLike>(world.client, resource, over, patch);
@@ -137,7 +137,7 @@ export function kubeObjectsSuite(name: string, open: () => Promise<KubeWorld>): 
       { op: 'add', path: '/status/step/x', value: 'b' },
       { op: 'test', path: '/status/state', value: 'Failed' },
       { op: 'replace', path: '/metadata/uid', value: 'ffffffff-0000-4000-8000-000000000000' },
-    ])('refuses a whole patch of which one part does not fit: $op $path', async (part) => {
+    ])('refuse a whole JSON patch if one operation fails: $op $path', async (part) => {
       const first = await patchStatus(world.client, resource, await create({ name: 'w' }), { state: 'Running' });
       const isUid = part.path === '/metadata/uid';
       const path = objectPath(resource, { namespace: world.namespace, name: 'w' }, isUid ? undefined : 'status');
@@ -147,7 +147,7 @@ export function kubeObjectsSuite(name: string, open: () => Promise<KubeWorld>): 
       expect(await read('w')).toEqual(first);
     });
 
-    test('puts a member in the place of one that is not there', async () => {
+    test('accept a JSON patch that replaces a missing field', async () => {
       const first = await patchStatus(world.client, resource, await create({ name: 'w' }), { state: 'Running' });
       const path = objectPath(resource, { namespace: world.namespace, name: first.metadata.name }, 'status');
       const patch = [{ op: 'replace', path: '/status/step', value: 'b' }];
@@ -155,7 +155,7 @@ export function kubeObjectsSuite(name: string, open: () => Promise<KubeWorld>): 
       expect(shown.status).toEqual({ state: 'Running', step: 'b' });
     });
 
-    test('deletes the object that is meant, and says whether there was one', async () => {
+    test('are deleted only if the given UID and version match, and the reply shows whether they existed', async () => {
       const { metadata } = await create({ name: 'w' });
       const { uid = '', resourceVersion = '' } = metadata;
       const remove = (meant?: { uid: string; resourceVersion?: string }): Promise<boolean> =>
@@ -170,20 +170,20 @@ export function kubeObjectsSuite(name: string, open: () => Promise<KubeWorld>): 
 
     test.each([
       { what: 'a task is renamed', patch: { task: 'sub' }, code: 'Forbidden' },
-      { what: 'arguments come', patch: { args: [1] }, code: 'Forbidden' },
+      { what: 'arguments are added', patch: { args: [1] }, code: 'Forbidden' },
       { what: 'the cancel is taken back', patch: { cancel: null }, code: 'Invalid' },
       { what: 'the number of retries falls', patch: { retryFailed: 1 }, code: 'Invalid' },
       { what: 'it is suspended', patch: { suspend: true }, code: undefined },
       { what: 'it gets a deadline', patch: { deadline: '1h' }, code: undefined },
       { what: 'a raised number of retries takes the cancel back', patch: { cancel: null, retryFailed: 3 } },
-    ])('lets a Workflow be as it was written when $what', async ({ patch, code }) => {
+    ])("accept only the permitted edits of a Workflow's spec: $what", async ({ patch, code }) => {
       await create({ name: 'w' }, { task: 'add', cancel: true, retryFailed: 2 });
       const failure = await failureOf(edit('w', { spec: patch }));
       if (code === undefined) expect(failure).toBeUndefined();
       else expect(failure).toMatchObject({ code, retryable: false });
     });
 
-    test('refuses what is too large for good, so that nobody tries again', async () => {
+    test('are refused with a permanent error if they are too large', async () => {
       const created = await create({ name: 'w' }, { task: 'add', args: ['x'.repeat(1_300_000)] });
       const tooLarge = { code: 'Invalid', retryable: false };
       const status = patchStatus(world.client, resource, created, { result: 'x'.repeat(400_000) });
@@ -195,7 +195,7 @@ export function kubeObjectsSuite(name: string, open: () => Promise<KubeWorld>): 
       expect(await read('v')).toBeUndefined();
     });
 
-    test('lists by namespace and by labels, in the order of names', async () => {
+    test('are listed by namespace and by labels, sorted by name', async () => {
       for (const [called, team] of [
         ['b', 'one'],
         ['c', 'two'],
@@ -217,7 +217,7 @@ export function kubeObjectsSuite(name: string, open: () => Promise<KubeWorld>): 
       expect(all.objects.length).toBeGreaterThanOrEqual(3);
     });
 
-    test('gives all pages of a list as of the moment of the first', async () => {
+    test('are listed in pages that all show the moment of the first page', async () => {
       for (const called of ['a', 'b', 'c']) await create({ name: called });
       const page = async (query: KubeRequest['query']) => {
         const path = collectionPath(resource, world.namespace);

@@ -39,7 +39,7 @@ export function kubeRecordsSuite(name: string, open: () => Promise<KubeWorld>): 
     const held = (): Promise<LeaseLike | undefined> =>
       readObject<LeaseLike>(world.client, resources.leases, leaseName());
 
-    test('gives a Lease to one of many who ask at once', async () => {
+    test('only one of many simultaneous candidates gets a Lease', async () => {
       const all = Array.from({ length: 5 }, (_, i) => lease(`pod-${i}_x`));
       const won = await Promise.all(all.map((each) => each.tryAcquire()));
       expect(won.filter(Boolean)).toHaveLength(1);
@@ -48,7 +48,7 @@ export function kubeRecordsSuite(name: string, open: () => Promise<KubeWorld>): 
       expect((await held())?.metadata).not.toHaveProperty('generation');
     });
 
-    test('lets the holder renew its Lease until it gives it up, and counts who had it', async () => {
+    test('the holder renews its Lease until it releases it, and the transitions are counted', async () => {
       const [first, second] = [lease('a_1'), lease('b_1')];
       expect([await first.tryAcquire(), await second.tryAcquire()]).toEqual([true, false]);
       expect([await first.renew(), await first.renew()]).toEqual([true, true]);
@@ -57,7 +57,7 @@ export function kubeRecordsSuite(name: string, open: () => Promise<KubeWorld>): 
       expect((await held())?.spec).toMatchObject({ holderIdentity: 'b_1', leaseTransitions: 1 });
     });
 
-    test('leaves the Lease with its holder when someone merely labels it', async () => {
+    test('a Lease stays with its holder when someone only labels it', async () => {
       const holder = lease('a_1');
       await holder.tryAcquire();
       const path = objectPath(resources.leases, leaseName());
@@ -67,7 +67,7 @@ export function kubeRecordsSuite(name: string, open: () => Promise<KubeWorld>): 
       expect((await held())?.metadata.labels).toEqual({ a: 'b' });
     });
 
-    test('takes the Lease from its holder when it is deleted, and never brings that one back', async () => {
+    test('a deleted Lease is lost to its holder, and is never restored', async () => {
       const [holder, other] = [lease('a_1'), lease('b_1')];
       await holder.tryAcquire();
       await deleteObject(world.client, resources.leases, leaseName());
@@ -95,7 +95,7 @@ export function kubeRecordsSuite(name: string, open: () => Promise<KubeWorld>): 
         .objects;
     };
 
-    test('applies what is stated, takes back what no longer is, and leaves the rest', async () => {
+    test('an apply sets the given fields, removes those no longer given, and keeps the rest', async () => {
       const name = { namespace: world.namespace, name: 'applied' };
       const apply = (data: object, labels?: object): Promise<ConfigMap> =>
         applyObject<ConfigMap>(world.client, configMaps, {
@@ -117,7 +117,7 @@ export function kubeRecordsSuite(name: string, open: () => Promise<KubeWorld>): 
       expect((await apply({ ours: '3' })).data).toEqual({ ours: '3' });
     });
 
-    test('takes the events that we write', async () => {
+    test('the events that the operator writes are accepted', async () => {
       const [event] = await record([{}]);
       expect(event).toMatchObject({
         note: 'it failed',
@@ -133,13 +133,13 @@ export function kubeRecordsSuite(name: string, open: () => Promise<KubeWorld>): 
       { script: 'Latin', text: 'é'.repeat(2_000) },
       { script: 'Han', text: '工'.repeat(2_000) },
       { script: 'emoji', text: `a${'🎻'.repeat(1_000)}` },
-    ])('takes an event whose text is too long, shortened: $script', async ({ text }) => {
+    ])('an event whose text is too long is shortened and accepted: $script', async ({ text }) => {
       const [event] = await record([{ message: text }]);
       expect(event?.note?.length).toBeGreaterThan(200);
       expect(text.startsWith(event?.note ?? '-')).toBe(true);
     });
 
-    test('writes what repeats once', async () => {
+    test('a repeated event is written only once', async () => {
       const events = await record([{}, {}, { reason: 'DataLost' }, {}]);
       expect(events.map(({ reason }) => reason).toSorted()).toEqual(['DataLost', 'Failed']);
     });

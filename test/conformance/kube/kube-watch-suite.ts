@@ -69,7 +69,7 @@ export function kubeWatchSuite(name: string, open: () => Promise<KubeWorld>): vo
       return seen;
     };
 
-    test('tells what happened since a version and then what happens, each once and in its order', async () => {
+    test('deliver the changes since a version and then new changes, each once and in order', async () => {
       const version = await versionNow();
       const first = await create('a');
       const seen = watch(version);
@@ -85,7 +85,7 @@ export function kubeWatchSuite(name: string, open: () => Promise<KubeWorld>): vo
       expect(versions.every((each, i) => i === 0 || each > versions[i - 1]!)).toBe(true);
     });
 
-    test('goes on where another one ended, without what that one told', async () => {
+    test('resume where an earlier watch ended, without repeating its events', async () => {
       const version = await versionNow();
       await create('a');
       await create('b');
@@ -103,7 +103,7 @@ export function kubeWatchSuite(name: string, open: () => Promise<KubeWorld>): vo
       expect(told(last)).toEqual(['Reported c']);
     });
 
-    test('tells of what begins and ends to bear the labels that it asks for', async () => {
+    test('report objects that start or stop matching their label selector', async () => {
       const version = await versionNow();
       const seen = watch(version, { labelSelector: 'team=one' });
       await create('a', { labels: { team: 'one' } });
@@ -117,7 +117,7 @@ export function kubeWatchSuite(name: string, open: () => Promise<KubeWorld>): vo
       expect(told(seen)).toEqual(['Reported a', 'Reported b', 'Deleted a', 'Deleted b']);
     });
 
-    test('knows nothing of other namespaces', async () => {
+    test('report nothing from other namespaces', async () => {
       const version = await versionNow();
       const seen = watch(version);
       const other = await open();
@@ -128,13 +128,13 @@ export function kubeWatchSuite(name: string, open: () => Promise<KubeWorld>): vo
       await other.close();
     });
 
-    test('ends by itself when its time is over, without an error', async () => {
+    test('end without an error when their timeout expires', async () => {
       const seen = watch(await versionNow(), { timeoutSeconds: 1 });
       await world.until('it ended', 10_000, () => seen.end !== undefined);
       expect(seen.end).toEqual({ error: undefined });
     });
 
-    test('says that the past is forgotten, and that this heals by a list', async () => {
+    test('report an expired resourceVersion as an error that a new list resolves', async () => {
       const version = await versionNow();
       await create('a');
       world.network.forgetPast();
@@ -148,7 +148,7 @@ export function kubeWatchSuite(name: string, open: () => Promise<KubeWorld>): vo
       expect(told(anew)).toEqual(['Reported b']);
     });
 
-    test('fails when it is cut, and may be opened again', async () => {
+    test('fail when their connection is cut, and can be reopened', async () => {
       const seen = watch(await versionNow());
       await create('a');
       await world.until('the watch is open', 10_000, () => seen.events.length === 1);
@@ -161,7 +161,7 @@ export function kubeWatchSuite(name: string, open: () => Promise<KubeWorld>): vo
       expect(told(next)).toEqual(['Deleted a']);
     });
 
-    test('bears a bookmark every minute, from which the next can begin', async () => {
+    test('deliver a bookmark every minute, from which the next watch can start', async () => {
       const seen = watch(await versionNow());
       await create('a');
       // A watch gets no bookmark for a version that the server had when it began, and it may have begun after `a`.

@@ -69,7 +69,7 @@ export function reflectorSuite(name: string, open: () => Promise<KubeWorld>): vo
       world.network.failing(false);
     };
 
-    test('knows what was there before, what comes after, and what goes', async () => {
+    test('caches existing objects, and follows creations and deletions', async () => {
       expect(get('first')?.metadata).not.toHaveProperty('managedFields');
       await create('second');
       await untilKnown('second', 1_000);
@@ -79,7 +79,7 @@ export function reflectorSuite(name: string, open: () => Promise<KubeWorld>): vo
       expect(world.network.lists()).toBe(1);
     });
 
-    test('misses nothing that happens while its connection is cut, and needs no new list', async () => {
+    test('misses no change while its connection is cut, and needs no new list', async () => {
       world.network.mute();
       await create('unseen');
       await remove('first');
@@ -89,7 +89,7 @@ export function reflectorSuite(name: string, open: () => Promise<KubeWorld>): vo
       expect(world.network.lists()).toBe(1);
     });
 
-    test('expects what was created unheard, until it knows better', async () => {
+    test('expects an object that was created but not yet watched, until a watch or a list settles it', async () => {
       const expected = (): readonly string[] => reflector.expected.list().map(({ metadata }) => metadata.name);
       const gone: string[] = [];
       reflector.expected.subscribe(({ metadata }) => gone.push(metadata.name));
@@ -110,7 +110,7 @@ export function reflectorSuite(name: string, open: () => Promise<KubeWorld>): vo
       expect(gone).toEqual(['reported-and-gone', 'goes']);
     });
 
-    test('goes on after the server asked to be left alone, and not before', async () => {
+    test('resumes only after the delay that the server asked for', async () => {
       world.network.throttleNextWatch(2);
       const trimmedUntilMs = world.timers.nowMs();
       world.network.cut();
@@ -120,7 +120,7 @@ export function reflectorSuite(name: string, open: () => Promise<KubeWorld>): vo
       expect(world.network.lists()).toBe(1);
     });
 
-    test('lists anew when the past is forgotten, and notices what was deleted meanwhile', async () => {
+    test('lists again when its resourceVersion has expired, and notices objects that were deleted meanwhile', async () => {
       world.network.mute();
       await create('new');
       await remove('first');
@@ -132,7 +132,7 @@ export function reflectorSuite(name: string, open: () => Promise<KubeWorld>): vo
       expect(world.network.lists()).toBe(2);
     });
 
-    test('notices a dead network by its silence', async () => {
+    test('detects a dead network when its watch stays silent', async () => {
       await world.until('the watch is open', 5_000, () => world.network.watches() > 0);
       let heardAtMs = Infinity;
       reflector.subscribe(({ key }) => {
@@ -148,7 +148,7 @@ export function reflectorSuite(name: string, open: () => Promise<KubeWorld>): vo
       expect(world.timers.nowMs() - heardAtMs).toBeGreaterThan(inactivityMs - 50);
     });
 
-    test('tells a deletion and a new object apart although they bear one name', async () => {
+    test('distinguishes a deleted object from a new one with the same name', async () => {
       world.network.failing(true);
       world.network.cut();
       const before = get('first')?.metadata.uid;
@@ -180,7 +180,7 @@ export function reflectorSuite(name: string, open: () => Promise<KubeWorld>): vo
       await world.settled(following);
     });
 
-    test('asks the server itself where a copy that lags is not enough', async () => {
+    test('reads from the API server when a stale cache is not good enough', async () => {
       world.network.mute();
       await remove('first');
       await create('fresh');
@@ -188,7 +188,7 @@ export function reflectorSuite(name: string, open: () => Promise<KubeWorld>): vo
       expect(afresh.map(({ metadata }) => metadata.name)).toEqual(['fresh']);
     });
 
-    test('never lets an older report replace what we wrote ourselves', async () => {
+    test('never lets an older watch event replace an object that the operator wrote', async () => {
       const known = get('first')!;
       const written = await patchStatus<WorkflowLike>(world.client, resource, known, { state: 'Running' });
       reflector.adopt(written);

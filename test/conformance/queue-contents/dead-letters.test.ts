@@ -31,20 +31,20 @@ async function left(): Promise<string[]> {
   return texts.reverse().map((text) => (JSON.parse(text) as { message: string }).message);
 }
 
-describe('old dead letters', () => {
+describe('trimming dead letters', () => {
   test.each([
-    { why: 'the newest are kept', hours: [4, 3, 2, 1], most: 2, sinceHours: undefined, kept: ['2', '1'] },
-    { why: 'those older than their time go', hours: [4, 3, 2, 1], most: 9, sinceHours: 2.5, kept: ['2', '1'] },
-    { why: 'all may go', hours: [4, 3], most: 9, sinceHours: 1, kept: [] },
+    { why: 'keeps the newest ones', hours: [4, 3, 2, 1], most: 2, sinceHours: undefined, kept: ['2', '1'] },
+    { why: 'drops those beyond the maximum age', hours: [4, 3, 2, 1], most: 9, sinceHours: 2.5, kept: ['2', '1'] },
+    { why: 'may drop all of them', hours: [4, 3], most: 9, sinceHours: 1, kept: [] },
     {
-      why: 'one without a time goes with the next',
+      why: 'drops one without a timestamp together with the next',
       hours: [undefined, 3, undefined, 1],
       most: 9,
       sinceHours: 2,
       kept: ['undefined', '1'],
     },
     {
-      why: 'without a time none goes for its age',
+      why: 'drops none by age without a maximum age',
       hours: [9_999, 1],
       most: 9,
       sinceHours: undefined,
@@ -57,13 +57,13 @@ describe('old dead letters', () => {
     expect(await left()).toEqual(kept);
   });
 
-  test('are dropped at once, however many are old', async () => {
+  test('drops all expired ones at once, however many there are', async () => {
     await bury(...new Array<number>(1_700).fill(3), 1);
     expect(await pruneDeadLetters(redis.client(), list, { maxCount: 10_000, sinceMs: nowMs - 2 * hourMs })).toBe(1_700);
     expect(await left()).toEqual(['1']);
   });
 
-  test('are dropped by the operator, as their TaskQueue asks for', async () => {
+  test('is done by the operator, as the TaskQueue specifies', async () => {
     await bury(3, 2, 1);
     const ref = { namespace: 'shop', name: 'arpeggio' };
     const broker = operatorBrokerOnRedis({
@@ -82,7 +82,7 @@ describe('old dead letters', () => {
   });
 });
 
-test.each([mergedHeader, uniqueHeader])('a letter with the header %s is sent again as a new call', async (name) => {
+test.each([mergedHeader, uniqueHeader])('a dead letter with the header %s is resent as a new call', async (name) => {
   const client = redis.client();
   const letter = JSON.stringify({ reason: 'Failed', text: JSON.stringify({ headers: { id: 'a', [name]: 'x' } }) });
   const mark = createHash('sha1').update(`${letter.length}:${letter}`).digest('hex').slice(0, markLength);

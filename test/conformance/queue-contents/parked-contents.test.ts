@@ -25,8 +25,8 @@ const idOf = ({ entry }: FoundMessage): string => messageId(entry.tail ?? entry.
 const factsOf = (found: readonly FoundMessage[]) => Object.fromEntries(found.map((each) => [idOf(each), each.parked]));
 const dropping = (ids: string) => ({ matches: ({ id }: { id: string }) => ids.split(' ').includes(id), drops: true });
 
-describe('a search', () => {
-  test('has the parked messages, the most urgent first, then the unsorted and the scheduled ones', async () => {
+describe('a search of a keyed queue', () => {
+  test('returns the parked messages by priority, then those not yet parked, then the scheduled ones', async () => {
     const { send, tend, waiting } = await lab({ perKey: { key } });
     await send(tenants('c1'), 6);
     await send([...tenants('a1 b1'), ofTenant('e1', { eta: '2999-01-01T00:00:00+00:00' })]);
@@ -40,7 +40,7 @@ describe('a search', () => {
     expect(await waiting.count()).toBe(5);
   });
 
-  test('goes on from page to page, while workers take messages', async () => {
+  test('continues from page to page while workers claim messages', async () => {
     const { send, tend, waiting, worker } = await lab({ perKey: { key } });
     await send(many(1_200, 'a'));
     await tend();
@@ -60,7 +60,7 @@ describe('a search', () => {
   test.each([
     ['are sorted', { perKey: { key } }, false],
     ['return to their list', {}, true],
-  ])('misses none that %s meanwhile', async (_, later, areSorted) => {
+  ])('misses no messages that %s meanwhile', async (_, later, areSorted) => {
     const { send, tend, waiting, lines, setRules } = await lab({ perKey: { key } });
     await send(many(700, 'c'), 6);
     await tend();
@@ -71,7 +71,7 @@ describe('a search', () => {
     expect(new Set(found.map(idOf)).size).toBe(2_200);
   });
 
-  test('says which limit of its key holds a message, and how many are before it', async () => {
+  test('reports which limit of its key holds a message back, and how many messages are ahead of it', async () => {
     const { send, waiting, worker, setRules, tend } = await lab({ perKey: { key, maxInFlight: 1, rateLimit: '1/h' } });
     await send([...tenants('a1 a2 a3 b1 b2'), pickled('p1'), pickled('p2')]);
     const one = await worker();
@@ -97,7 +97,7 @@ describe('a search', () => {
     expect(factsOf(await searchAll(waiting))['a3']).toEqual({ reason: 'Turn', key: '=a', ahead: 1, running: 1 });
   });
 
-  test('says for which equal task a message waits', async () => {
+  test('reports which equal call a message waits for', async () => {
     const unique = [{ task: 'work', keep: 'Last' as const }, { task: 'slow', debounce: '1h' }, { task: 'first' }];
     const { send, waiting, worker, tend, lines } = await lab({ unique });
     const of = (task: string, ids: string): string[] => ids.split(' ').map((id) => call(id, '[]', '{}', { task }));
@@ -117,7 +117,7 @@ describe('a search', () => {
   });
 
   test.each([{ perKey: { key } }, { unique: [{ task: 'work' }] }])(
-    'says which are set aside, with %j',
+    'reports which messages are set aside, with the rules %j',
     async (rules) => {
       const { send, waiting, tend, lines } = await lab(rules);
       await send(tenants('a1 b1'));
@@ -128,7 +128,7 @@ describe('a search', () => {
   );
 });
 
-describe('a drop', () => {
+describe('dropping parked messages', () => {
   test.each([
     ['First', 'a1', 'a2'],
     ['First', 'a1 a2', 'a3'],
@@ -137,7 +137,7 @@ describe('a drop', () => {
     ['Last', 'a3 a2', 'a1'],
     ['First', 'a1 a2 a3', ''],
     ['Last', 'a1 a2 a3', ''],
-  ] as const)('with keep %s, of %s, lets "%s" run', async (keep, ids, runs) => {
+  ] as const)('with keep %s and the ids %s lets "%s" run', async (keep, ids, runs) => {
     const { send, tend, waiting, worker, client } = await lab({ unique: [{ task: 'work', keep }] });
     await send(tenants('a1 a2 a3'));
     await tend();
@@ -148,7 +148,7 @@ describe('a drop', () => {
     if (runs === '') expect(await client.keys('arp:lines:*')).toEqual(['arp:lines:jobs$state']);
   });
 
-  test('takes many pages, and leaves the others in their order', async () => {
+  test('works over many pages, and leaves the other messages in order', async () => {
     const { send, tend, waiting, worker } = await lab({ perKey: { key } });
     await send([...tenants('b1'), ...many(600, 'a'), ...tenants('b2')]);
     await tend();
@@ -173,8 +173,8 @@ test('a purge removes parked and merged messages, also from a full Redis, and a 
   expect(idsOf(await one.claim(9))).toBe('b-new');
 });
 
-describe('the counts', () => {
-  test('are there as long as a queue has rules by key or parked messages', async () => {
+describe('the message counts of a keyed queue', () => {
+  test('exist as long as the queue has per-key rules or parked messages', async () => {
     const { send, tend, parked, setRules } = await lab({ perKey: { key }, maxParked: '1Ki' });
     expect(await parked.count()).toEqual({ parked: 0, merged: 0, isFull: false });
     await send(many(20, 'a'));
@@ -186,7 +186,7 @@ describe('the counts', () => {
     expect(await parked.count()).toBeUndefined();
   });
 
-  test('of each key have what waits, in its line or outside, and what runs', async () => {
+  test('show the waiting, running and merged calls of each key', async () => {
     const rules = { perKey: { key, maxInFlight: 1 }, unique: [{ task: 'slow', debounce: '1h' }] };
     const { send, worker, parked, tend } = await lab(rules);
     await send([...tenants('a1 a2 a3 b1'), ...['a4', 'c1', 'c2', 'c3'].map((id) => ofTenant(id, { task: 'slow' }))]);
@@ -198,7 +198,7 @@ describe('the counts', () => {
     expect([isWhole, ...rows.sort()]).toEqual([true, ': 2 0 0', '=a: 3 1 0', '=b: 0 1 0', '=c: 3 0 2', '?: 1 0 0']);
   });
 
-  test('of many keys come in portions, and the first has the loud key', async () => {
+  test('come in pages when there are many keys, with the busiest key on the first page', async () => {
     const { send, tend, client } = await lab({ perKey: { key: 'args[0]' } });
     await send(Array.from({ length: 2_300 }, (_, at) => call(`id${at}`, at < 2_000 ? `[${at}]` : '["loud"]')));
     await tend();
@@ -209,7 +209,7 @@ describe('the counts', () => {
   });
 });
 
-describe('a cycle', () => {
+describe('a deadlock between a running task and its parked descendant', () => {
   test.each([
     { rule: 'PerKey', rules: { perKey: { key, maxInFlight: 1, strictOrder: true } } },
     { rule: 'Unique', rules: { unique: [{ task: 'work' }] } },
@@ -250,7 +250,7 @@ describe('a cycle', () => {
   });
 
   test.each([{ parent_id: 'one' }, { root_id: 'one' }])(
-    'is an equal call with %j, until its ancestor ends',
+    'is reported for an equal call with %j, until its ancestor ends',
     async (headers) => {
       const { send, tend, worker, parked } = await lab({ unique: [{ task: 'work' }] });
       await send([call('one')]);

@@ -37,8 +37,8 @@ function lab() {
   return { client, prefix, list: `${prefix}q`, schedule, later, idsLeft, ...contentsOnRedis({ client, prefix }, 'q') };
 }
 
-describe('a search', () => {
-  test('gives the place and the names ahead, over priorities and from one page to the next', async () => {
+describe('a search of waiting messages', () => {
+  test('returns the position of a message and the task names ahead of it, across priorities and pages', async () => {
     const { client, list, waiting, later } = lab();
     await client.lpush(list, ...many(2_500, 'nap'));
     await client.lpush(`${list}\x06\x163`, ...many(1_200, 'echo'), textOf('urgent'), textOf('behind'));
@@ -67,7 +67,7 @@ describe('a search', () => {
     { while: 'workers take nearly a page', taken: 990 },
     { while: 'workers take more than it has read', taken: 1_100 },
     { while: 'workers return messages', taken: -40 },
-  ])('misses nothing that waits all the time, while $while between its steps', async ({ taken }) => {
+  ])('misses no message that keeps waiting, while $while between its pages', async ({ taken }) => {
     const { client, list, waiting, idsLeft } = lab();
     await client.lpush(list, ...many(9_000, 'nap'));
     const found = await searchAll(waiting, undefined, async (step) => {
@@ -82,7 +82,7 @@ describe('a search', () => {
     expect(found.at(-1)?.position).toBe(await client.llen(list));
   });
 
-  test('finds its place again far away, and begins anew if somebody has removed it', async () => {
+  test('finds its position again after a large shift, and restarts if the message there was removed', async () => {
     const { client, list, waiting } = lab();
     await client.lpush(list, ...many(9_000, 'nap'));
     const search = waiting.search({ matches: ({ id }) => ['nap5999', 'nap6000', 'nap6001'].includes(id) });
@@ -150,7 +150,7 @@ describe('a search', () => {
     expect(formatPositions(found)).toEqual(['1 early', '1 late']);
   });
 
-  test('reads the name and the id of any client', async () => {
+  test('reads the task name and id from the messages of any client', async () => {
     const { client, list, waiting } = lab();
     const headers = new Map([[referenceArgumentsHeader, '["mark","merge"]' as JsonText]]);
     await client.lpush(
@@ -168,8 +168,8 @@ describe('a search', () => {
   });
 });
 
-describe('a drop', () => {
-  test('takes exactly what matches while workers go on, and keeps it until it is forgotten', async () => {
+describe('dropping waiting messages', () => {
+  test('removes exactly the matching messages while workers continue, and keeps them until the drop is forgotten', async () => {
     const { client, prefix, list, waiting, later, idsLeft } = lab();
     const ids = Array.from({ length: 6_000 }, (_, at) => `${at % 3 === 0 || at > 4_000 ? 'drop' : 'keep'}${at}`);
     await client.lpush(list, ...ids.map((id) => textOf(id)));

@@ -37,13 +37,16 @@ async function idsIn(list: string): Promise<string[]> {
 test.each([
   { what: 'small canvases', count: 1_200, value: 1, calls: 3 },
   { what: 'large canvases', count: 4, value: 'x'.repeat(300_000), calls: 2 },
-])('$what of one moment share calls of a bounded size, and keep their order', async ({ count, value, calls }) => {
-  const results = await Promise.all(numbers(count).map(() => canvasOf(value).delay()));
-  expect(await idsIn('workflows')).toEqual(results.map(({ id }) => id));
-  expect((await callsOf('eval')) + (await callsOf('evalsha'))).toBe(calls);
-});
+])(
+  '$what that are sent at the same time share Redis calls of a bounded size, and keep their order',
+  async ({ count, value, calls }) => {
+    const results = await Promise.all(numbers(count).map(() => canvasOf(value).delay()));
+    expect(await idsIn('workflows')).toEqual(results.map(({ id }) => id));
+    expect((await callsOf('eval')) + (await callsOf('evalsha'))).toBe(calls);
+  },
+);
 
-test('a canvas is refused from the moment at which its queue takes none, and sent from the next at which it does', async () => {
+test('a client refuses a canvas as soon as its queue stops accepting canvases, and sends again as soon as it accepts them', async () => {
   await canvasOf(1).delay();
   await admin.hset('arp:traffic', 'workflows', encodeTrafficRules({ maxInFlight: 1, weight: 2 }));
   await expect(canvasOf(2).delay()).rejects.toThrow('no TaskQueue accepts canvases');
@@ -54,14 +57,14 @@ test('a canvas is refused from the moment at which its queue takes none, and sen
   expect(await admin.llen('workflows')).toBe(2);
 });
 
-test('a queue that is leaving refuses canvases and names the way back, while single tasks are still sent', async () => {
+test('a canvas queue that is being left refuses canvases and explains how to undo that, while plain tasks are still sent', async () => {
   await admin.hset('arp:traffic:direct:workflows', 'leaving', 1);
   await expect(canvasOf(1).delay()).rejects.toThrow('kubectl arpeggio leave --undo opens it again');
   await app.task('a', { queue: 'free' }).delay();
   expect([await admin.llen('workflows'), await admin.llen('free')]).toEqual([0, 1]);
 });
 
-test('a refusal concerns no other call of the same moment', async () => {
+test('a refused call does not affect other calls that are sent at the same time', async () => {
   await admin.del('arp:traffic');
   await admin.set('taken', 'by a text');
   const tasks = ['taken', 'free', 'workflows'].map((queue) => app.task('a', { queue }).delay());
@@ -70,13 +73,13 @@ test('a refusal concerns no other call of the same moment', async () => {
   expect([await admin.llen('free'), await admin.llen('workflows')]).toEqual([1, 1]);
 });
 
-test('results that are there are read together, without a subscription', async () => {
+test('results that are already stored are read in one call, without a subscription', async () => {
   await admin.mset(numbers(40).flatMap((at) => [keyOf(at), success(at)]));
   expect(await Promise.all(numbers(40).map((at) => app.result(String(at)).get()))).toEqual(numbers(40));
   expect([await callsOf('mget'), await callsOf('subscribe')]).toEqual([1, 0]);
 });
 
-test('waits of one moment share a subscription, which ends with them', async () => {
+test('simultaneous waits for results share one subscription, which ends with them', async () => {
   const channels = () => admin.pubsub('CHANNELS');
   const waits = [...numbers(40), 0].map((at) => app.result(String(at)).get());
   await expect.poll(channels).toHaveLength(40);
@@ -86,7 +89,7 @@ test('waits of one moment share a subscription, which ends with them', async () 
   await expect.poll(channels).toEqual([]);
 });
 
-test('a look is not overtaken by a later forget, and calls are not lost to a later close', async () => {
+test('a read of a result is not overtaken by a later forget, and a later close loses no calls', async () => {
   await admin.mset(keyOf('a'), success(1), keyOf('b'), success(2));
   const [a, b] = [app.result('a'), app.result('b')];
   expect(await Promise.all([a.state, a.forget(), a.state])).toEqual(['SUCCESS', undefined, 'PENDING']);
@@ -96,7 +99,7 @@ test('a look is not overtaken by a later forget, and calls are not lost to a lat
   expect(await idsIn('workflows')).toEqual([id]);
 });
 
-test('a canvas names the task that sends it, also among those of others that leave together', async () => {
+test('a canvas names the task that sends it, even in a batch with the canvases of other tasks', async () => {
   const sendIn = (id: string) =>
     runWithOrigin({ context: () => ({ request: { id } }) as TaskContext, takeError: () => undefined }, async () => {
       await Promise.resolve();

@@ -14,7 +14,7 @@ async function measuredSeconds(): Promise<number> {
   return Math.round(clock.offsetMs() / 1_000);
 }
 
-test.each([-90, 0, 90])('a worker measures an offset of %d s, also from a full Redis', async (seconds) => {
+test.each([-90, 0, 90])('a worker measures a clock offset of %d s, even from a full Redis', async (seconds) => {
   const client = redis.client();
   await client.config('SET', 'maxmemory', 1);
   await storeRedisOffset(client, '', seconds * 1_000).finally(() => client.config('SET', 'maxmemory', 0));
@@ -30,7 +30,7 @@ test('a worker ignores an offset that was stored before the clock of Redis was s
 test.each([
   { offset: -90, eta: 60, claimed: 'a1' },
   { offset: 90, eta: -30, claimed: '' },
-])('a keyed queue converts an eta by the offset of Redis, $offset s', async ({ offset, eta, claimed }) => {
+])('a keyed queue corrects an eta by the clock offset of Redis, $offset s', async ({ offset, eta, claimed }) => {
   const { send, worker, client } = await openLab(() => redis.client(), { perKey: { key: 'kwargs.tenant' } });
   await storeRedisOffset(client, '', offset * 1_000);
   await send([ofTenant('a1', { eta: isoOf(Date.now() + eta * 1_000) })]);

@@ -47,9 +47,9 @@ function connecting(port: number, answers: readonly (readonly string[])[], guard
   return { connect, address, asked };
 }
 
-describe("a name in a connection's Secret", () => {
+describe("a host name in a connection's Secret", () => {
   test.each([['127.0.0.1'], ['::1'], ['::ffff:127.0.0.1'], ['0.0.0.0'], ['::1', '127.0.0.1']])(
-    'that leads to %s is refused, and nobody comes',
+    'that resolves to %s is refused without connecting',
     async (...found) => {
       const { port, came } = await counting();
       const { connect, address } = connecting(port, [found]);
@@ -64,7 +64,7 @@ describe("a name in a connection's Secret", () => {
     },
   );
 
-  test('is judged by the address that is connected to, at each connection', async () => {
+  test('is checked by its resolved address on every connect', async () => {
     const port = Number(new URL(redis.url()).port);
     // For the test one address of loopback is another machine.
     const isRefused = (address: string): boolean => address !== '127.0.0.1';
@@ -76,7 +76,7 @@ describe("a name in a connection's Secret", () => {
     expect(asked).toEqual(['redis.example.com', 'redis.example.com']);
   });
 
-  test('that an administrator wrote himself may be his own machine', async () => {
+  test('may resolve to the local machine if an administrator configured it', async () => {
     const url = redis.url().replace('127.0.0.1', 'localhost');
     const parsed = parseConnection({ broker: url, results: url }, { allowedHosts: ['localhost'] });
     if (!parsed.ok) throw new Error(parsed.error.message);

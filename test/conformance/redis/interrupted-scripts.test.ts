@@ -65,7 +65,7 @@ test.each<[string, Rules]>([
   ['a queue with perKey', { perKey }],
   ['a queue with unique', { unique: [{ task: 'work' }] }],
   ['a queue with strictOrder', { perKey: { ...perKey, strictOrder: true } }],
-])('%s delivers every message, wherever a script is refused', async (_, rules) => {
+])('%s delivers every message, at whichever command Redis aborts a script', async (_, rules) => {
   await atEachWrite(async (run) => {
     const { client, send, worker, lines } = await openLab(connect, rules);
     const [consumer, delivered] = [await worker(), new Set<string>()];
@@ -88,7 +88,7 @@ test.each<[string, Rules]>([
   });
 });
 
-test('a delayed message returns to its queue, wherever a script is refused', async () => {
+test('a delayed message returns to its queue, at whichever command Redis aborts a script', async () => {
   await atEachWrite(async (run) => {
     const { client, send, worker } = await openLab(connect, {});
     const schedule = new RedisSchedule({ client, prefix: '', lists: new QueueLists({ client, prefix: '' }) });
@@ -105,17 +105,20 @@ test('a delayed message returns to its queue, wherever a script is refused', asy
 test.each([
   ['other', [moveMessagesLua, 1, 'jobs', 'other', 'a', 'other', 'b']],
   ['arp:unparked:jobs', [unparkLua, 0, JSON.stringify({ prefix: '', queue: 'jobs', endings: [''], holder: 'h' })]],
-])('a move to the list %s keeps each message once, wherever it is refused', async (target, args) => {
-  const client = connect();
-  await atEachWrite(async (run) => {
-    await client.lpush('jobs', 'a', 'b');
-    await run(() => client.call('eval', args));
-    const lists = await Promise.all(['jobs', target].map((list) => client.lrange(list, 0, -1)));
-    expect(lists.flat().toSorted()).toEqual(['a', 'b']);
-  });
-});
+])(
+  'a move to the list %s keeps each message once, at whichever command Redis aborts the script',
+  async (target, args) => {
+    const client = connect();
+    await atEachWrite(async (run) => {
+      await client.lpush('jobs', 'a', 'b');
+      await run(() => client.call('eval', args));
+      const lists = await Promise.all(['jobs', target].map((list) => client.lrange(list, 0, -1)));
+      expect(lists.flat().toSorted()).toEqual(['a', 'b']);
+    });
+  },
+);
 
-test('a run sends its next step and retains the last result, wherever its script is refused', async () => {
+test('a run sends its next step and retains the last result, at whichever command Redis aborts its script', async () => {
   const client = connect();
   const store = new RedisRunStore({ client, prefix: '' });
   await atEachWrite(async (run) => {

@@ -12,7 +12,7 @@ const redis = redisFixture();
 const day = 86_400;
 const ref = { namespace: 'ml', name: 'arpeggio' };
 
-test('what a deleted queue leaves ends after 90 days, unless its TaskQueue comes back', async () => {
+test('the Redis keys of a deleted queue expire after 90 days, unless its TaskQueue is recreated', async () => {
   const client = redis.client();
   const side = { client, prefix: 'p:' };
   const renew = (...queues: string[]) => renewKeys({ broker: side, results: side, scope: 's', queues, podUids: ['u'] });
@@ -40,7 +40,7 @@ test('what a deleted queue leaves ends after 90 days, unless its TaskQueue comes
   expect(await client.smembers('p:arp:eta:off')).toEqual(['back']);
 });
 
-test('a server that evicts keys gets no expiry, and loses those that it had', async () => {
+test('on a Redis that evicts keys, no expiry is set and existing ones are removed', async () => {
   const client = redis.client();
   const side = { client, prefix: 'e:' };
   const renew = () => renewKeys({ broker: side, results: side, scope: 's', queues: [], podUids: ['u'] });

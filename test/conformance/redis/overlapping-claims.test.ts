@@ -86,7 +86,7 @@ describe('a queue under a longer prefix', () => {
     expect(await team('later', 'shop-', withDatabase(redis.url, 3)).use('eu-mail')).toBe('Ready');
   });
 
-  test('is refused for the claim of another installation, until that is abandoned', async () => {
+  test('is refused if another installation has the key claim, until that claim is abandoned', async () => {
     await callRedis(redis.url, 'SET', 'shop-eu-arp:claim', 'elsewhere');
     const later = team('later', 'shop-');
     expect(await later.use('eu-mail')).toBe('ConnectionTaken');
@@ -94,7 +94,7 @@ describe('a queue under a longer prefix', () => {
     expect(await later.use('eu-mail')).toBe('Ready');
   });
 
-  test('keeps out a newcomer whose account is limited to that prefix', async () => {
+  test('blocks a new connection whose account is limited to that prefix', async () => {
     await callRedis(redis.url, 'ACL', 'SETUSER', 'eu', 'on', '>pw', '~shop-eu-*', '+@all');
     await team('first', 'shop-').use('eu-mail');
     expect(await team('later', 'shop-eu-', withAccount(redis.url, 'eu:pw')).use('mail')).toBe('connection refused');
@@ -136,7 +136,7 @@ test('two namespaces may each have their own Sentinels under the same short name
   }
 }, 60_000);
 
-test('an owner keeps its claim when Redis restarts empty, under each name of the server', async () => {
+test('a namespace keeps its key claim when Redis restarts empty, under each name of the server', async () => {
   const [owner, alias] = [team('first', 'shop-'), team('alias', 'shop-', redis.url.replace('127.0.0.1', 'localhost'))];
   await owner.use('mail');
   expect(await alias.use('mail')).toBe('connection refused');

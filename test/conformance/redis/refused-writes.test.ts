@@ -83,22 +83,25 @@ const refusals: readonly {
   },
 ];
 
-describe('a connection whose Redis answers and takes no writes', () => {
-  test.each(refusals)('says so when it $why, and is itself again when it takes them', async ({ says, begin, end }) => {
-    const { server, admin } = await startServer();
-    const { keeper, states, untilWell, refused } = keep(server.url);
-    await untilWell();
-    const [, folder = ''] = await admin.config('GET', 'dir');
-    await begin(admin, folder);
-    await refused();
-    expect(failureOf(keeper.state)?.message).toMatch(says);
-    await end(admin);
-    await untilWell();
-    // What needs no writes went on all the while.
-    expect(states.map(({ state }) => state)).toEqual(['Ready', 'Ready', 'Ready']);
-  });
+describe('a connection whose Redis answers but refuses writes', () => {
+  test.each(refusals)(
+    'reports the refusal when Redis $why, and recovers when Redis accepts writes again',
+    async ({ says, begin, end }) => {
+      const { server, admin } = await startServer();
+      const { keeper, states, untilWell, refused } = keep(server.url);
+      await untilWell();
+      const [, folder = ''] = await admin.config('GET', 'dir');
+      await begin(admin, folder);
+      await refused();
+      expect(failureOf(keeper.state)?.message).toMatch(says);
+      await end(admin);
+      await untilWell();
+      // What needs no writes went on all the while.
+      expect(states.map(({ state }) => state)).toEqual(['Ready', 'Ready', 'Ready']);
+    },
+  );
 
-  test('says so from the beginning', async () => {
+  test('reports the refusal from its first check on', async () => {
     const { server, admin } = await startServer();
     await admin.replicaof('127.0.0.1', 1);
     const { untilWell, refused } = keep(server.url);
@@ -107,7 +110,7 @@ describe('a connection whose Redis answers and takes no writes', () => {
     await untilWell();
   });
 
-  test('tells the broker from the Redis of the runs', async () => {
+  test('reports whether the broker or the Redis of the runs refuses', async () => {
     const [queues, runs] = [await startServer(), await startServer()];
     const { keeper, untilWell, refused } = keep(queues.server.url, runs.server.url);
     await untilWell();
@@ -125,7 +128,7 @@ describe('a connection whose Redis answers and takes no writes', () => {
     });
   });
 
-  test('follows its name to the server that takes them now', async () => {
+  test('follows its host name to the server that now accepts writes', async () => {
     const [old, next] = [await startServer(), await startServer()];
     const address = await openTcpSwitch(old.server.port);
     closing.push(address.close);

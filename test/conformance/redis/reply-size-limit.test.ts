@@ -44,7 +44,7 @@ async function endless(): Promise<{ readonly port: number; readonly sent: () => 
 
 const at = (port: number) => ({ tls: false, host: '127.0.0.1', port, db: 0 });
 
-test('an answer without end breaks the connection, and is not gathered', async () => {
+test('an endless Redis reply breaks the connection, and is not buffered', async () => {
   const { port, sent } = await endless();
   const client = await connectRedis({
     address: at(port),
@@ -57,7 +57,7 @@ test('an answer without end breaks the connection, and is not gathered', async (
   expect(client.status).toBe('end');
 });
 
-test('many answers, each within the bound, are as many as one likes', async () => {
+test('any number of Redis replies is accepted if each is within the size limit', async () => {
   const port = Number(new URL(redis.url()).port);
   const client = await connectRedis({
     address: at(port),
@@ -74,7 +74,7 @@ test('many answers, each within the bound, are as many as one likes', async () =
   await expect(client.get('k')).rejects.toThrow();
 });
 
-test('short answers, one after the other, do not add up', async () => {
+test('consecutive short replies do not add up towards the size limit', async () => {
   const port = Number(new URL(redis.url()).port);
   const client = await connectRedis({
     address: at(port),
@@ -86,7 +86,7 @@ test('short answers, one after the other, do not add up', async () => {
   for (let i = 0; i < 200; i += 1) expect(await client.get('k')).toHaveLength(1024);
 });
 
-test('a queue with more than one answer may hold is no reason to break the connection', async () => {
+test('a queue that holds more than one reply may contain does not break the connection', async () => {
   const port = Number(new URL(redis.url()).port);
   const bounds = { commandTimeoutMs: 60_000, maxReplyBytes: limits.replyBytes };
   const client = await connectRedis({ address: at(port), name: 't', ...bounds });
@@ -101,7 +101,7 @@ test('a queue with more than one answer may hold is no reason to break the conne
   await speaker.del('large');
 });
 
-test('however large the messages are that workers have, each answer about them is short enough', async () => {
+test('replies about in-flight messages stay within the size limit, however large the messages are', async () => {
   const port = Number(new URL(redis.url()).port);
   const bounds = { commandTimeoutMs: 60_000, maxReplyBytes: 2 * limits.fetchedBytes };
   const client = await connectRedis({ address: at(port), name: 't', ...bounds });
@@ -117,7 +117,7 @@ test('however large the messages are that workers have, each answer about them i
   await redis.client().del('held');
 });
 
-test('however much workers have to tell, each answer about it is short enough', async () => {
+test('replies to an inspection of workers stay within the size limit, however much the workers report', async () => {
   const port = Number(new URL(redis.url()).port);
   const bounds = { commandTimeoutMs: 60_000, maxReplyBytes: 2 * limits.fetchedBytes };
   const client = await connectRedis({ address: at(port), name: 't', ...bounds });
@@ -136,7 +136,7 @@ test('however much workers have to tell, each answer about it is short enough', 
   for (const each of controls) each.close();
 });
 
-test('however large the messages are that lie where no Celery worker looks, they are moved', async () => {
+test('messages in a list that no Celery worker reads are moved, however large they are', async () => {
   const port = Number(new URL(redis.url()).port);
   const bounds = { commandTimeoutMs: 60_000, maxReplyBytes: 2 * limits.fetchedBytes };
   const client = await connectRedis({ address: at(port), name: 't', ...bounds });
@@ -152,7 +152,7 @@ test('however large the messages are that lie where no Celery worker looks, they
   await redis.client().del('moved:3');
 });
 
-test('who listens is cut off by a message that is too long, and hears again what is not', async () => {
+test('a subscriber is disconnected by an oversized message, and then receives smaller messages again', async () => {
   const port = Number(new URL(redis.url()).port);
   const listener = openRedis({ address: at(port), name: 't', maxReplyBytes: 4 * mib });
   const heard: number[] = [];

@@ -55,7 +55,7 @@ async function openSilent(): Promise<number> {
 }
 
 describe('a connection through Sentinels', () => {
-  test('is ready, also if the first Sentinels are silent and the next is gone', async () => {
+  test('becomes ready even if the first Sentinels are silent and the next is down', async () => {
     expect(await toldOf({})).toBe('Ready');
     const [last] = watched.sentinelPorts;
     const silent = await Promise.all(Array.from({ length: 8 }, openSilent));
@@ -92,11 +92,11 @@ describe('a connection through Sentinels', () => {
       change: () => ({ allowedHosts: ['*', ...watched.sentinelPorts.map((port) => `127.0.0.1:${port}`)] }),
       says: `HostNotAllowed broker: the Sentinels report 127.0.0.1 as master ${masterName}, which this operator is not allowed to connect to`,
     },
-  ])('that gives $what is told what to write', async ({ change, says }) => {
+  ])('that specifies $what gets an error that explains the fix', async ({ change, says }) => {
     expect(await toldOf(change())).toContain(says);
   });
 
-  test('that names the Redis itself is told that it is no Sentinel', async () => {
+  test('that names the Redis server itself gets an error that this is not a Sentinel', async () => {
     const url = `sentinel://127.0.0.1:${await watched.master()}`;
     expect(await toldOf({ url })).toContain(
       'is not a Sentinel: write redis:// for a Redis, or use the port of its Sentinel',
@@ -104,7 +104,7 @@ describe('a connection through Sentinels', () => {
   });
 });
 
-test('a client leaves a server that takes no more writes with its first refusal', async () => {
+test('a client leaves a server at its first refused write', async () => {
   const client = openClient(1);
   await client.set('key', 1);
   const server = `redis://127.0.0.1:${await watched.master()}`;
@@ -115,7 +115,7 @@ test('a client leaves a server that takes no more writes with its first refusal'
   await expect.poll(() => client.incr('key').catch(() => undefined)).toBe(2);
 });
 
-test('a client follows each fail-over, sends no command twice, and what it was answered is what is stored', async () => {
+test('a client follows each failover, sends no command twice, and gets replies that match the stored data', async () => {
   const client = openClient(2);
   /** Each name whose command was answered, at the place that the answer gave. */
   const answered: string[] = [];
@@ -155,7 +155,7 @@ test('a client follows each fail-over, sends no command twice, and what it was a
   await expectStored();
 });
 
-test('a client that only listens leaves a master that hangs, once another client has left it', async () => {
+test('a client that only subscribes leaves a hanging master once another client has left it', async () => {
   const listener = openClient(3);
   const heard: string[] = [];
   listener.on('message', (_channel: string, text: string) => heard.push(text));

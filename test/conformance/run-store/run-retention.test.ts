@@ -36,7 +36,7 @@ async function runWith({ client, store }: ReturnType<typeof storesOf>, stored: r
   return { run, steps, again, results: ids.map((id) => `celery-task-meta-${id}`) };
 }
 
-test('a run gets its texts back when it begins again, and only equal results have stood for them', async () => {
+test('a compacted run gets its retained results back when it restarts, and only equal results had replaced them', async () => {
   const stores = storesOf('again');
   const { client, store, retention } = stores;
   const other = text.replace('ü', 'ö') as JsonText;
@@ -50,7 +50,7 @@ test('a run gets its texts back when it begins again, and only equal results hav
   expect(await client.ttl(results.at(-1)!)).toBeLessThanOrEqual(60);
 });
 
-test('a run that has succeeded keeps no texts, and its tombstone only for redeliveries', async () => {
+test('a succeeded run retains no results, and keeps its tombstone only for redeliveries', async () => {
   const stores = storesOf('succeeded');
   const { client, store, retention } = stores;
   const { run } = await runWith(stores);
@@ -75,7 +75,7 @@ test('a canvas that has failed keeps its own copies for a retry, and no duplicat
   expect((await store.read(run))?.kept.get(1)).toBe(text);
 });
 
-test('looking runs up finds their entries of the index, and none for an unknown run', async () => {
+test('looking up runs finds their index entries, and none for an unknown run', async () => {
   const stores = storesOf('looked-up');
   const [{ run: live }, { run: ended }] = [await runWith(stores), await runWith(stores)];
   await stores.store.end(ended);
@@ -84,7 +84,7 @@ test('looking runs up finds their entries of the index, and none for an unknown 
   expect(Object.fromEntries(found)).toEqual({ [live.uid]: '', [ended.uid]: String(failed.rev) });
 });
 
-test('a run that is live, or newer than its status, is left as it is', async () => {
+test('a run that is live, or newer than its status, is not compacted', async () => {
   const stores = storesOf('live');
   const { store, retention } = stores;
   const { run } = await runWith(stores);
@@ -95,7 +95,7 @@ test('a run that is live, or newer than its status, is left as it is', async () 
   expect((await store.read(run))?.kept.get(1)).toBe(text);
 });
 
-test('the results of a deleted run expire when they would have, and its reservation with them', async () => {
+test('the results of a deleted run keep their original expiry, and the reservation of its id expires with them', async () => {
   const stores = storesOf('deleted');
   const { client, store, retention } = stores;
   const { run, results } = await runWith(stores);
@@ -109,7 +109,7 @@ test('the results of a deleted run expire when they would have, and its reservat
   }
 });
 
-test('a run stays while the API server has its Workflow or it has no object, whatever the watch says', async () => {
+test('a run is kept while the API server has its Workflow, or if it is a CanvasRun, whatever the watch reports', async () => {
   const stores = storesOf('lagging');
   const runs = [(await runWith(stores)).run, (await runWith(stores)).run, (await runWith(stores)).run];
   for (const run of runs) await stores.store.end(run);
@@ -137,17 +137,20 @@ test('a run stays while the API server has its Workflow or it has no object, wha
 test.for([
   { clientState: 'PROGRESS', keepsOutcome: 1 },
   { clientState: 'SUCCESS', keepsOutcome: 0 },
-])('the outcome of a deleted canvas stays while its client reads no end: $clientState', async (given) => {
-  const { client, store, retention } = storesOf('untold');
-  const { run, fence } = await beginRun(store);
-  await store.advance(run, request(fence, 0, { records: [{ at: 1, slot: slot('Succeeded', { given: true }) }] }));
-  await store.end(run);
-  const outcome = `celery-task-meta-${rootIdOf({ ...run, round: 0, roundsAt: [] })}`;
-  await client.set(outcome, '{"status": "SUCCESS"}', 'EX', 60);
-  await client.set('celery-task-meta-of-client', `{"status": "${given.clientState}"}`);
-  await retention.delete(run.uid, 'of-client');
-  expect(await client.exists(outcome)).toBe(given.keepsOutcome);
-});
+])(
+  "the outcome of a deleted canvas is kept only while the client's result is not final: $clientState",
+  async (given) => {
+    const { client, store, retention } = storesOf('untold');
+    const { run, fence } = await beginRun(store);
+    await store.advance(run, request(fence, 0, { records: [{ at: 1, slot: slot('Succeeded', { given: true }) }] }));
+    await store.end(run);
+    const outcome = `celery-task-meta-${rootIdOf({ ...run, round: 0, roundsAt: [] })}`;
+    await client.set(outcome, '{"status": "SUCCESS"}', 'EX', 60);
+    await client.set('celery-task-meta-of-client', `{"status": "${given.clientState}"}`);
+    await retention.delete(run.uid, 'of-client');
+    expect(await client.exists(outcome)).toBe(given.keepsOutcome);
+  },
+);
 
 test('the large values of a canvas that was deleted before its end stay as long as its results', async () => {
   const { client, store, retention } = storesOf('cut-short');

@@ -28,7 +28,7 @@ async function fullRun(store: RunStore): Promise<{ run: RunKey; fence: number; k
 }
 
 function restoreSuite(open: () => Promise<OpenRunStore>): void {
-  test('a run whose head is gone is written back whole, and goes on from there', async () => {
+  test('restores a run whose head is lost, and continues from there', async () => {
     const { store, lose } = await open();
     const { run, fence, known } = await fullRun(store);
     await lose(run);
@@ -37,7 +37,7 @@ function restoreSuite(open: () => Promise<OpenRunStore>): void {
     expect(await store.advance(run, request(fence, 3))).toEqual({ ok: true, rev: 4 });
   });
 
-  test('over an older head nothing of the older one is left', async () => {
+  test('leaves nothing of an older stored run when it restores over it', async () => {
     const { store, lose, held } = await open();
     const { run, fence, known } = await fullRun(store);
     await lose(run);
@@ -51,18 +51,21 @@ function restoreSuite(open: () => Promise<OpenRunStore>): void {
     expect([await held(run, 'q'), await held(run, 'old')]).toEqual([4, 0]);
   });
 
-  test.each([0, 1])('over a head that is newer by %i nothing is written, and what stands is given', async (newer) => {
-    const { store } = await open();
-    const { run, fence, known } = await fullRun(store);
-    if (newer === 1) await store.advance(run, request(fence, 3, { records: [succeeded(2, '"newer"')] }));
-    const before = (await store.read(run))!;
-    const answer = await store.restore(run, { ...known, kept: new Map(), fence });
-    expect(answer).toMatchObject({ ok: false, refusal: 'StaleRev', stored: { head: { rev: 3 + newer } } });
-    expect('stored' in answer && answer.stored.kept).toEqual(before.kept);
-    expect(await store.read(run)).toEqual(before);
-  });
+  test.each([0, 1])(
+    'does not restore over a head that is newer by %i revisions, and returns the stored run',
+    async (newer) => {
+      const { store } = await open();
+      const { run, fence, known } = await fullRun(store);
+      if (newer === 1) await store.advance(run, request(fence, 3, { records: [succeeded(2, '"newer"')] }));
+      const before = (await store.read(run))!;
+      const answer = await store.restore(run, { ...known, kept: new Map(), fence });
+      expect(answer).toMatchObject({ ok: false, refusal: 'StaleRev', stored: { head: { rev: 3 + newer } } });
+      expect('stored' in answer && answer.stored.kept).toEqual(before.kept);
+      expect(await store.read(run)).toEqual(before);
+    },
+  );
 
-  test('a holder of an older fence restores nothing and is told the fence', async () => {
+  test('refuses a restore with an older fence, and returns the current fence', async () => {
     const { store, lose } = await open();
     const { run, fence, known } = await fullRun(store);
     const newer = await store.takeShard(shard);
@@ -72,7 +75,7 @@ function restoreSuite(open: () => Promise<OpenRunStore>): void {
     expect(await store.read(run)).toBeUndefined();
   });
 
-  test('restored into a wiped server it stands in registry and ledger again, and its fence stands', async () => {
+  test('restores the registry entry, the backlog counts and the fence of a run on a wiped server', async () => {
     const { store, wipe, held } = await open();
     const { run, fence, known } = await fullRun(store);
     await wipe();
@@ -82,7 +85,7 @@ function restoreSuite(open: () => Promise<OpenRunStore>): void {
     expect(await store.takeShard(shard)).toBe(fence + 1);
   });
 
-  test('its 48 bits taken by another run meanwhile, nothing is restored', async () => {
+  test('does not restore a run whose 48-bit id another run has taken meanwhile', async () => {
     const { store, wipe } = await open();
     const { run, fence, known } = await fullRun(store);
     await wipe();
@@ -93,7 +96,7 @@ function restoreSuite(open: () => Promise<OpenRunStore>): void {
     expect(await store.registered(shard)).toEqual([twin.run]);
   });
 
-  test('100,000 kept texts go back in one call', async () => {
+  test('restores 100,000 retained results in one call', async () => {
     const { store } = await open();
     const { run, fence } = await beginRun(store);
     const huge = { base: 3, count: 100_000, width: 1 };
@@ -116,7 +119,7 @@ function restoreSuite(open: () => Promise<OpenRunStore>): void {
 }
 
 function slotsSuite(open: () => Promise<OpenRunStore>): void {
-  test('a run whose slots alone are gone is lost as a whole, and is written back whole', async () => {
+  test('treats a run that has lost only its state slots as lost, and restores it completely', async () => {
     const { store, loseSlots } = await open();
     const { run, fence, known } = await fullRun(store);
     await loseSlots(run);
@@ -130,7 +133,7 @@ function slotsSuite(open: () => Promise<OpenRunStore>): void {
     expect(await store.revisions([run])).toEqual([3]);
   });
 
-  test('a run that nobody knows to have begun begins anew where its slots are gone, and nothing of it is left', async () => {
+  test('starts a run from scratch if its state slots are lost and it is not known to have begun', async () => {
     const { store, loseSlots } = await open();
     const { run, fence } = await fullRun(store);
     await loseSlots(run);
@@ -140,7 +143,7 @@ function slotsSuite(open: () => Promise<OpenRunStore>): void {
     expect([kept.size, maps.size, outbox.length, slots.length]).toEqual([0, 0, 0, 0]);
   });
 
-  test('a run of which nothing was sent is whole', async () => {
+  test('does not treat a run that has sent nothing as lost', async () => {
     const { store } = await open();
     const { run, fence } = await beginRun(store);
     expect(await store.revisions([run])).toEqual([0]);
@@ -157,7 +160,7 @@ function slotsSuite(open: () => Promise<OpenRunStore>): void {
 }
 
 function fenceSuite(open: () => Promise<OpenRunStore>): void {
-  test('after a wipe the older of two holders is refused as soon as the newer has written', async () => {
+  test('refuses the older of two fences after a wipe, as soon as the newer one has written', async () => {
     const { store, wipe } = await open();
     const { run, fence: older, known } = await fullRun(store);
     const newer = await store.takeShard(shard);
@@ -168,7 +171,7 @@ function fenceSuite(open: () => Promise<OpenRunStore>): void {
     expect(await store.begin({ uid: newUid(), planVersion: 1, digest: '', fence: older })).toEqual(refused);
   });
 
-  test.each(['begin', 'advance'] as const)('%s with a fence that the server has lost lets it stand', async (how) => {
+  test.each(['begin', 'advance'] as const)('restores a lost fence when %s is called with it', async (how) => {
     const { store, wipe } = await open();
     await wipe();
     const first = await store.takeShard(shard);
@@ -181,7 +184,7 @@ function fenceSuite(open: () => Promise<OpenRunStore>): void {
     });
   });
 
-  test('a refused call lets no fence stand', async () => {
+  test('does not store the fence of a refused call', async () => {
     const { store } = await open();
     const { run, fence } = await beginRun(store);
     expect(await store.advance(run, request(fence + 5, 7))).toMatchObject({ ok: false, refusal: 'StaleRev' });
@@ -190,7 +193,7 @@ function fenceSuite(open: () => Promise<OpenRunStore>): void {
 }
 
 function readSuite(open: () => Promise<OpenRunStore>): void {
-  test('revisions are told in the order asked for, of lost runs none', async () => {
+  test('returns revisions in the requested order, and none for lost runs', async () => {
     const { store, lose } = await open();
     const { run: first, fence } = await beginRun(store);
     const keys = [first];
@@ -203,7 +206,7 @@ function readSuite(open: () => Promise<OpenRunStore>): void {
     expect(await store.revisions(many)).toEqual(many.map((_, i) => [0, undefined, 1, 0][i % 4]));
   });
 
-  test('a run is read as it stood at one moment, while another writes', async () => {
+  test('reads a consistent snapshot of a run while another client writes', async () => {
     const writer = await open();
     const { run, fence } = await beginRun(writer.store);
     const readers = [writer.store, writer.another];

@@ -57,8 +57,8 @@ async function untilAnswered(client: Redis): Promise<void> {
 
 const soon = { timeout: 60_000 };
 
-describe('who watches the server of a run store is told', () => {
-  test('when it comes back with nothing', async () => {
+describe("a watcher of the run store's server is notified", () => {
+  test('when the server restarts empty', async () => {
     const server = await startServer();
     const { store, onChanged, run, fence } = await watched(server.url);
     const known = (await store.read(run))!;
@@ -69,7 +69,7 @@ describe('who watches the server of a run store is told', () => {
     expect(await store.read(run)).toEqual(known);
   });
 
-  test('when it comes back with all it had', async () => {
+  test('when the server restarts with all its data', async () => {
     const server = await startServer({ appendOnly: true });
     const { store, onChanged, run } = await watched(server.url);
     const known = await store.read(run);
@@ -80,7 +80,7 @@ describe('who watches the server of a run store is told', () => {
     await vi.waitFor(() => expect(onChanged).toHaveBeenCalledTimes(2), soon);
   });
 
-  test('when a replica that lags behind takes its place', async () => {
+  test('when a lagging replica replaces the server', async () => {
     const [primary, replica] = [await startServer(), await startServer()];
     const address = await openTcpSwitch(primary.port);
     closing.push(() => address.close());
@@ -98,7 +98,7 @@ describe('who watches the server of a run store is told', () => {
     expect(await store.read(run)).toEqual(known);
   });
 
-  test('when it was made to copy another under a connection that stays', async () => {
+  test('when the server becomes a replica of another while the connection stays open', async () => {
     const [server, other] = [await startServer(), await startServer()];
     const { client, store, onChanged, run } = await watched(server.url, 20);
     const broken = vi.fn();
@@ -110,7 +110,7 @@ describe('who watches the server of a run store is told', () => {
     expect(broken).not.toHaveBeenCalled();
   });
 
-  test('when it was not there as the watch began: it may have been another', async () => {
+  test('when the server was down as the watch began, because it may have been replaced', async () => {
     const server = await startServer();
     await server.kill();
     const client = openClient(server.url);
@@ -123,7 +123,7 @@ describe('who watches the server of a run store is told', () => {
   });
 });
 
-describe('who watches the server of a run store is told nothing', () => {
+describe("a watcher of the run store's server is not notified", () => {
   test('when only the connection broke', async () => {
     const server = await startServer();
     const { client, onChanged } = await watched(server.url, 10);
@@ -137,7 +137,7 @@ describe('who watches the server of a run store is told nothing', () => {
     expect(onChanged).not.toHaveBeenCalled();
   });
 
-  test('after it has stopped', async () => {
+  test('after the watcher has stopped', async () => {
     const server = await startServer();
     const { client, store } = await watched(server.url);
     const [first, second] = [vi.fn(), vi.fn()];
@@ -151,7 +151,7 @@ describe('who watches the server of a run store is told nothing', () => {
   });
 });
 
-test('who stops watching a server while it is being looked at is told nothing', async () => {
+test('a watcher that stops during a check of the server is not notified', async () => {
   const server = await startServer();
   await server.kill();
   const client = openClient(server.url);
@@ -171,7 +171,7 @@ test('who stops watching a server while it is being looked at is told nothing', 
   expect(onChanged).not.toHaveBeenCalled();
 });
 
-test('a store in memory tells what it is made to tell, and holds again what it held', async () => {
+test('the run store in memory notifies its watchers on request, and restores a snapshot', async () => {
   const store = new MemoryRunStore({ push: () => undefined, nowMs: () => 0 });
   const onChanged = vi.fn();
   const stop = store.watchServer(onChanged);
@@ -209,7 +209,7 @@ test.each([
       return 'stored' in answer ? answer.stored : undefined;
     },
   },
-])('of a run in memory, what was $given stays as it was', async ({ take }) => {
+])('later writes to a run in memory do not change what was $given', async ({ take }) => {
   const store = new MemoryRunStore({ push: () => undefined, nowMs: () => 0 });
   const { run } = await beginRun(store);
   const write = async (fence: number, rev: number, at: number) =>
@@ -225,7 +225,7 @@ test.each([
   expect((await store.read(run))?.kept.size).toBe(4);
 });
 
-test('messages that go first are taken before those that wait, in their own order', async () => {
+test('messages that are published to the front are claimed before waiting ones, in their own order', async () => {
   const client = openClient((await startServer()).url);
   const store = new RedisRunStore({ client, prefix: '' });
   const { run, fence } = await beginRun(store);

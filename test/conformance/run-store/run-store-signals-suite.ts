@@ -16,7 +16,7 @@ export function runStoreSignalsSuite(open: () => Promise<OpenRunStore>): void {
     return { store, run, fence };
   }
 
-  test('stores the first signal, tells of it once, and refuses a decision that did not know of it', async () => {
+  test('stores the first signal, announces it once, and refuses a decision that was made without it', async () => {
     const { store, run, fence } = await waiting();
     expect([await store.storeSignal(run, write), await store.storeSignal(run, write)]).toEqual([true, false]);
     expect(await store.takeSignalled()).toContain(run.uid);
@@ -50,7 +50,7 @@ export function runStoreSignalsSuite(open: () => Promise<OpenRunStore>): void {
     expect(await store.storeSignal(run, { ...write, guard })).toBe(false);
   });
 
-  test('writes signals back with their run, and deletes the stale ones with a new round', async () => {
+  test('restores signals with their run, and deletes the stale ones in a new round', async () => {
     const { store, run, fence } = await waiting();
     for (const key of ['2', '5.0']) await store.storeSignal(run, { ...write, key });
     const known = (await store.read(run))!;
@@ -60,7 +60,7 @@ export function runStoreSignalsSuite(open: () => Promise<OpenRunStore>): void {
     expect((await store.read(run))?.signals).toEqual(new Map([['5.0', signal]]));
   });
 
-  test('deletes what a record discards, also what the same call retains', async () => {
+  test('deletes the results that a record discards, even those that the same call retains', async () => {
     const { store, run, fence } = await waiting();
     await store.storeSignal(run, write);
     const expansions = [{ step: 3, base: 6, count: 3, width: 2 }];

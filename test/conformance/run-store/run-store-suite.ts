@@ -32,7 +32,7 @@ export function runStoreSuite(open: () => Promise<OpenRunStore>): void {
 }
 
 function beginSuite(open: () => Promise<OpenRunStore>): void {
-  test('a new run begins at revision 0 with nothing in it', async () => {
+  test('begins a new run empty, at revision 0', async () => {
     const { store } = await open();
     const uid = newUid();
     const fence = await store.takeShard(shard);
@@ -56,7 +56,7 @@ function beginSuite(open: () => Promise<OpenRunStore>): void {
     expect([slots.length, kept.size, maps.size, backlogCounts.size, waiting]).toEqual([0, 0, 0, 0, []]);
   });
 
-  test('begun again it is found as it stands, whatever is said of its plan', async () => {
+  test('returns the stored run when it is begun again, whatever plan is given', async () => {
     const { store } = await open();
     const { run, fence } = await beginRun(store);
     await store.advance(run, request(fence, 0, { records: [succeeded(1, '1.0')], publishes: [outbox(2, 'entry')] }));
@@ -69,7 +69,7 @@ function beginSuite(open: () => Promise<OpenRunStore>): void {
     expect(again.stored.outbox).toEqual(['entry']);
   });
 
-  test('the permit of its limit is kept in its head', async () => {
+  test("keeps the permit of a run's limit in its head", async () => {
     const { store } = await open();
     const { run: plain, fence } = await beginRun(store);
     const [uid, permit] = [newUid(), 'release limit:ml/release/a ü'];
@@ -79,7 +79,7 @@ function beginSuite(open: () => Promise<OpenRunStore>): void {
     expect(await store.permits([plain.uid, uid, newUid()])).toEqual([undefined, permit, undefined]);
   });
 
-  test('a run that must exist and is not there is not made anew', async () => {
+  test('does not recreate a missing run that must already exist', async () => {
     const { store } = await open();
     const uid = newUid();
     const fence = await store.takeShard(shard);
@@ -88,7 +88,7 @@ function beginSuite(open: () => Promise<OpenRunStore>): void {
     expect((await store.registered(shard)).filter((run) => run.uid === uid)).toEqual([]);
   });
 
-  test('two live runs of the same 48 bits get different ones of the same shard', async () => {
+  test('gives two live runs with the same 48-bit id different ids in the same shard', async () => {
     const { store } = await open();
     const first = await beginRun(store);
     const twins = ['1', '2', '3'].map((end) => `${first.run.uid.slice(0, -1)}${end}`.replace('-4000-', `-400${end}-`));
@@ -102,7 +102,7 @@ function beginSuite(open: () => Promise<OpenRunStore>): void {
     await expect(store.begin(fifth)).rejects.toMatchObject({ name: 'RunStoreUnavailable' });
   });
 
-  test('a holder of an older fence begins nothing and is told the fence', async () => {
+  test('refuses to begin a run with an older fence, and returns the current fence', async () => {
     const { store } = await open();
     const old = await store.takeShard(shard);
     const fence = await store.takeShard(shard);
@@ -114,21 +114,21 @@ function beginSuite(open: () => Promise<OpenRunStore>): void {
     expect(await store.read({ uid, run48: run48Of(uid) })).toBeUndefined();
   });
 
-  test('a shard reports its fence, and who took it last', async () => {
+  test('reports the fence of a shard, and which operator took it last', async () => {
     const { store } = await open();
     await store.takeShard(1, 'first term');
     const fence = await store.takeShard(1, 'second term');
     expect((await store.fences(2))[1]).toEqual({ fence, taken: { fence, holder: 'second term' } });
   });
 
-  test('fences of different shards know nothing of each other', async () => {
+  test('keeps the fences of different shards independent', async () => {
     const { store } = await open();
     const before = await store.takeShard(0);
     await store.takeShard(1);
     expect(await store.takeShard(0)).toBe(before + 1);
   });
 
-  test('the registry names every run of a shard, and no others', async () => {
+  test('lists exactly the runs of a shard in its registry', async () => {
     const { store } = await open();
     const { run } = await beginRun(store);
     expect(await store.registered(shard)).toContainEqual(run);
@@ -137,7 +137,7 @@ function beginSuite(open: () => Promise<OpenRunStore>): void {
 }
 
 function advanceSuite(open: () => Promise<OpenRunStore>): void {
-  test('slots come back as they were written, in any order and with zeros between', async () => {
+  test('returns state slots as they were written, in any order and with zeros in the gaps', async () => {
     const { store } = await open();
     const { run, fence } = await beginRun(store);
     const first = slot('Lost', { lost: 15, carried: true, attempt: 0xfffe, atTicks: 0xfffffff0 });
@@ -162,14 +162,14 @@ function advanceSuite(open: () => Promise<OpenRunStore>): void {
     '{"a" :  [ 1e400 , "\u2028"] }',
     `"${'ä'.repeat(100_000)}"`,
     '""',
-  ])('a kept text comes back byte for byte: %.24s', async (text) => {
+  ])('returns a retained result byte for byte: %.24s', async (text) => {
     const { store } = await open();
     const { run, fence } = await beginRun(store);
     await store.advance(run, request(fence, 0, { records: [succeeded(3, text)] }));
     expect((await store.read(run))!.kept.get(3)).toBe(text);
   });
 
-  test('an outcome stands as first recorded, with its text', async () => {
+  test('keeps the first recorded outcome of a step, with its result', async () => {
     const { store } = await open();
     const { run, fence } = await beginRun(store);
     await store.advance(run, request(fence, 0, { records: [succeeded(1, '"first"')] }));
@@ -183,7 +183,7 @@ function advanceSuite(open: () => Promise<OpenRunStore>): void {
     ]);
   });
 
-  test('of two outcomes of one step in one call the first stands', async () => {
+  test('keeps the first of two outcomes of one step in one call', async () => {
     const { store } = await open();
     const { run, fence } = await beginRun(store);
     const records = [{ at: 1, slot: slot('Running') }, succeeded(1, '"first"'), succeeded(1, '"second"')];
@@ -193,7 +193,7 @@ function advanceSuite(open: () => Promise<OpenRunStore>): void {
     expect(readSlot(stored.slots, 1).state).toBe('Succeeded');
   });
 
-  test('messages are taken in the order in which they were given, from each list', async () => {
+  test('publishes messages to each list in the given order', async () => {
     const { store, pushed } = await open();
     const { run, fence } = await beginRun(store);
     const [a, b] = [`a-${run.run48}`, `b-${run.run48}`];
@@ -206,7 +206,7 @@ function advanceSuite(open: () => Promise<OpenRunStore>): void {
     expect([0, 1, 2, 3, 4].map((step) => readSlot(slots, step).state)).toEqual(Array(5).fill('Published'));
   });
 
-  test('what goes to another broker waits in the outbox until it is marked as published', async () => {
+  test('keeps a message for another broker in the outbox until it is marked as published', async () => {
     const { store } = await open();
     const { run, fence } = await beginRun(store);
     await store.advance(run, request(fence, 0, { publishes: [outbox(0, 'é1'), outbox(1, 'e2'), outbox(2, 'e3')] }));
@@ -216,7 +216,7 @@ function advanceSuite(open: () => Promise<OpenRunStore>): void {
     expect((await store.read(run))!.outbox).toEqual(['e3']);
   });
 
-  test('the ledger says how many are held, and forgets a queue of which none is', async () => {
+  test('keeps a backlog count for each queue, and removes a count of zero', async () => {
     const { store, held } = await open();
     const { run, fence } = await beginRun(store);
     const other = await beginRun(store, newUid(), fence);
@@ -241,7 +241,7 @@ function advanceSuite(open: () => Promise<OpenRunStore>): void {
     expect([await held(other.run, 'q'), await held(other.run, 'other')]).toEqual([9, 9]);
   });
 
-  test.each(['Cancelled', 'DeadlineExceeded'] as const)('a cancel is recorded once and stays: %s', async (cancel) => {
+  test.each(['Cancelled', 'DeadlineExceeded'] as const)('records a cancel once, and keeps it: %s', async (cancel) => {
     const { store } = await open();
     const { run, fence } = await beginRun(store);
     await store.advance(run, request(fence, 0, { cancel }));
@@ -253,7 +253,7 @@ function advanceSuite(open: () => Promise<OpenRunStore>): void {
     expect((await store.read(run))!.head).toMatchObject({ cancelled: cancel, rev: 4 });
   });
 
-  test('calls that do not wait for each other count on: each predicts the revision of the one before', async () => {
+  test('accepts pipelined calls, each of which predicts the revision of the one before', async () => {
     const { store } = await open();
     const { run, fence } = await beginRun(store);
     const calls = [0, 1, 2, 3].map((rev) =>
@@ -262,7 +262,7 @@ function advanceSuite(open: () => Promise<OpenRunStore>): void {
     expect(await Promise.all(calls)).toEqual([1, 2, 3, 4].map((rev) => ({ ok: true, rev })));
   });
 
-  test('500 messages go in one call, 501 in none', async () => {
+  test('accepts 500 messages in one call, and refuses 501', async () => {
     const { store, pushed } = await open();
     const { run, fence } = await beginRun(store);
     const list = `many-${run.run48}`;
@@ -298,7 +298,7 @@ function refusalSuite(open: () => Promise<OpenRunStore>): void {
     return { ...opened, run, fence, list, isUntouched };
   }
 
-  test('a missing head refuses, and nothing is written', async () => {
+  test('refuses a write to a run without a head, and changes nothing', async () => {
     const { store, run, fence, list, lose, isUntouched } = await prepared(open);
     await lose(run);
     expect(await store.advance(run, full(fence, 1, list))).toEqual({ ok: false, refusal: 'HeadMissing' });
@@ -306,7 +306,7 @@ function refusalSuite(open: () => Promise<OpenRunStore>): void {
     await isUntouched();
   });
 
-  test('a lower fence refuses, names the one that stands, and nothing is written', async () => {
+  test('refuses a write with a lower fence, returns the current fence, and changes nothing', async () => {
     const { store, run, fence, list, isUntouched } = await prepared(open);
     const before = await store.read(run);
     await store.takeShard(shard);
@@ -317,7 +317,7 @@ function refusalSuite(open: () => Promise<OpenRunStore>): void {
     expect(await store.advance(run, full(fence + 1, 1, list))).toEqual({ ok: true, rev: 2 });
   });
 
-  test.each([0, 2])('a revision that is not the one that stands refuses with what stands: %i', async (rev) => {
+  test.each([0, 2])('refuses a write at the wrong revision %i, and returns the stored run', async (rev) => {
     const { store, run, fence, list, isUntouched } = await prepared(open);
     const before = (await store.read(run))!;
     const answer = await store.advance(run, full(fence, rev, list));
@@ -329,7 +329,7 @@ function refusalSuite(open: () => Promise<OpenRunStore>): void {
     await isUntouched();
   });
 
-  test('once a cancel is recorded only clean-up is published, all or nothing', async () => {
+  test('publishes only clean-up tasks after a cancel, and refuses a mixed call entirely', async () => {
     const { store, run, fence, list, pushed, isUntouched } = await prepared(open);
     await store.advance(run, request(fence, 1, { cancel: 'Cancelled' }));
     const cleanUp = { ...push(4, 'clean', list), isCleanUp: true };
@@ -347,7 +347,7 @@ function refusalSuite(open: () => Promise<OpenRunStore>): void {
     expect(await pushed(list)).toEqual(['clean']);
   });
 
-  test('of two who decide on the same revision one is refused', async () => {
+  test('refuses one of two writes that are based on the same revision', async () => {
     const { store, run, fence, list, pushed } = await prepared(open);
     const both = ['mine', 'yours'].map((message) =>
       store.advance(run, request(fence, 1, { publishes: [push(2, message, list)] })),
@@ -358,7 +358,7 @@ function refusalSuite(open: () => Promise<OpenRunStore>): void {
 }
 
 function endSuite(open: () => Promise<OpenRunStore>): void {
-  test('an ended run leaves registry and ledger; what it was can still be read; repeats are harmless', async () => {
+  test('removes an ended run from the registry and the backlog counts, keeps it readable, and tolerates a repeated end', async () => {
     const { store, held } = await open();
     const { run, fence } = await beginRun(store);
     const backlogCounts = ['q', 'other'].map((queue) => ({ queue, held: 1 }));
@@ -370,7 +370,7 @@ function endSuite(open: () => Promise<OpenRunStore>): void {
     expect((await store.read(run))!.kept.get(0)).toBe('1');
   });
 
-  test('its 48 bits are not for the next, who would find its results; begun again it stands in the registry', async () => {
+  test('does not reuse the 48-bit id of an ended run, and registers that run again when it restarts', async () => {
     const { store } = await open();
     const { run, fence } = await beginRun(store);
     await store.end(run);

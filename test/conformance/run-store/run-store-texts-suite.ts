@@ -7,7 +7,7 @@ const expansions = [{ step: 3, base: 8, count: 10, width: 3 }];
 
 /** What every run store promises of texts that its callers do not hold. */
 export function runStoreTextsSuite(open: () => Promise<OpenRunStore>): void {
-  test('gives the texts of single slots, of members of maps too, and none where there is none', async () => {
+  test('returns the retained results of single slots, including map members, and nothing for an empty slot', async () => {
     const { store } = await open();
     const { run, fence } = await beginRun(store);
     await store.advance(run, request(fence, 0, { expansions, records: [succeeded(1, '"ü"'), succeeded(37, '[2.0]')] }));
@@ -18,7 +18,7 @@ export function runStoreTextsSuite(open: () => Promise<OpenRunStore>): void {
     expect(await store.texts(run, maps, many)).toEqual(many.map((at) => (at === 1 ? '"ü"' : '[2.0]')));
   });
 
-  test('written back, a text of which only the length is known stays as it stands, and no other does', async () => {
+  test('keeps a stored result in a restore only if the restore gives its length in place of its text', async () => {
     const { store } = await open();
     const { run, fence } = await beginRun(store);
     const records = [succeeded(1, '"stays"'), succeeded(0, '"goes"'), succeeded(37, '"stays too"')];
@@ -45,7 +45,7 @@ const long = `"${'x'.repeat(900_000)}"`;
 
 /** What a store promises that does not send all of a run that keeps much. */
 export function lengthsSuite(open: () => Promise<OpenRunStore>): void {
-  test('a run that keeps much is given with the lengths of what is long, and with all of its failures', async () => {
+  test('returns only the lengths of long results when a run retains much data, but all failures in full', async () => {
     const { store } = await open();
     const { run, fence } = await beginRun(store);
     const failure = json(`{"exc":${JSON.stringify('e'.repeat(30_000))},"traceback":null}`);

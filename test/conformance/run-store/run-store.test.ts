@@ -55,8 +55,8 @@ function inDatabase({ broker, queue }: Destination) {
   return { db: Number(broker), list: queue, bell: `arp:bell:${queue}` };
 }
 
-describe('what the run store leaves in Redis', () => {
-  test('stands under the keys that live runs have', async () => {
+describe('the data of the run store in Redis', () => {
+  test('is stored under the keys that existing runs already use', async () => {
     const own = client();
     const store = new RedisRunStore({ client: own, prefix: 'keys-' });
     const { run, fence } = await beginRun(store);
@@ -94,7 +94,7 @@ describe('what the run store leaves in Redis', () => {
     expect(await own.exists('keys-arp:q:171:gpu')).toBe(0);
   });
 
-  test('has no end while the run lives and seven days after it', async () => {
+  test('has no expiry while the run is live, and expires seven days after its end', async () => {
     const own = client();
     const store = new RedisRunStore({ client: own, prefix: '' });
     const { run, fence } = await beginRun(store);
@@ -114,7 +114,7 @@ describe('what the run store leaves in Redis', () => {
     { digest: 'd1', adopted: 1 },
     { digest: 'of another spec', adopted: 0 },
   ])(
-    'keeps signals for a run that has not begun, which adopts $adopted with the digest $digest',
+    'includes signals for a run that has not begun, which adopts $adopted with the digest $digest',
     async ({ digest, adopted }) => {
       const [own, prefix] = [client(), `early-${adopted}-`];
       const store = new RedisRunStore({ client: own, prefix });
@@ -140,7 +140,7 @@ describe('what the run store leaves in Redis', () => {
     },
   );
 
-  test('has no end any more when a run that had ended begins a new round', async () => {
+  test('loses its expiry when an ended run begins a new round', async () => {
     const own = client();
     const store = new RedisRunStore({ client: own, prefix: '' });
     const { run, fence } = await beginRun(store);
@@ -153,7 +153,7 @@ describe('what the run store leaves in Redis', () => {
     expect(await Promise.all(names.map((name) => own.ttl(name)))).toEqual([-1, -1, -1, -1]);
   });
 
-  test('rings the doorbell with the message, once a list, and keeps it short', async () => {
+  test('includes one wake-up entry for each list that gets messages, in a wake-up list that stays short', async () => {
     const own = client();
     const store = new RedisRunStore({ client: own, prefix: '' });
     const { run, fence } = await beginRun(store);
@@ -167,7 +167,7 @@ describe('what the run store leaves in Redis', () => {
     expect(await own.llen(`arp:bell:${list}`)).toBe(64);
   });
 
-  test('reaches lists of other databases of the server and stays in its own', async () => {
+  test('stays in its own database while messages go to lists in other databases of the server', async () => {
     const home = client(3);
     const store = new RedisRunStore({ client: home, prefix: '', addressOf: inDatabase });
     const { run, fence } = await beginRun(store);
@@ -188,7 +188,7 @@ describe('what the run store leaves in Redis', () => {
     expect(await client(5).keys('arp:r:*')).toEqual([]);
   });
 
-  test('pushes to the database of the broker if all its lists are there', async () => {
+  test("has its messages in the broker's database if all their lists are there", async () => {
     const home = client(3);
     const store = new RedisRunStore({ client: home, prefix: '', addressOf: inDatabase });
     const { run, fence } = await beginRun(store);
@@ -198,10 +198,10 @@ describe('what the run store leaves in Redis', () => {
   });
 
   test.each([
-    { why: 'the list is something else', db: 0, blocked: 'list' },
-    { why: 'the doorbell is something else', db: 0, blocked: 'bell' },
+    { why: 'the list is a key of another type', db: 0, blocked: 'list' },
+    { why: 'the wake-up list is a key of another type', db: 0, blocked: 'bell' },
     { why: 'there is no such database', db: 999, blocked: 'none' },
-  ])('is what it was when a message cannot be pushed: $why', async ({ db, blocked }) => {
+  ])('is unchanged when a message cannot be pushed: $why', async ({ db, blocked }) => {
     const own = client();
     const store = new RedisRunStore({ client: own, prefix: '', addressOf: inDatabase });
     const { run, fence } = await beginRun(store);
@@ -216,7 +216,7 @@ describe('what the run store leaves in Redis', () => {
     expect(await own.exists(`good-${list}`)).toBe(0);
   });
 
-  test('is still there after a restart of a server that writes it down, and the scripts load themselves again', async () => {
+  test('survives a restart of a persistent server, and the scripts are loaded again', async () => {
     const own = client();
     const store = new RedisRunStore({ client: own, prefix: '' });
     const { run, fence } = await beginRun(store);
@@ -239,7 +239,7 @@ describe('what the run store leaves in Redis', () => {
     expect(await store.takeShard(shard)).toBe(fence + 1);
   });
 
-  test('a server that forgot the scripts gets them again, in the order of the calls', async () => {
+  test('is written in the order of the calls when the server has lost the scripts', async () => {
     const own = client();
     const store = new RedisRunStore({ client: own, prefix: '' });
     const { run, fence } = await beginRun(store, newUid());

@@ -64,7 +64,7 @@ export function recordSuite(open: () => RecordPlace): void {
     };
   }
 
-  test('a record is read by its name or its 48 bits, and its message only on request', async () => {
+  test('a record is read by its name or its 48-bit id, and its message only on request', async () => {
     const { store, records } = await withRecords(recordOf('a'), recordOf('b'));
     const [whole] = await records.read(['a'], 'WithMessage');
     expect(whole).toEqual({
@@ -88,7 +88,7 @@ export function recordSuite(open: () => RecordPlace): void {
     expect([await records.sizes(), (await store.poll()).hasRecords]).toEqual([{ Live: 0, Succeeded: 0 }, false]);
   });
 
-  test('a name and 48 bits belong to one run, and a repeated add changes nothing', async () => {
+  test('a name and a 48-bit id belong to one run, and adding it again changes nothing', async () => {
     const { records, write, claim, poll } = await withRecords(recordOf('a'));
     await claim('a', 1);
     expect(await write({ is: 'Add', run: runOf('a') }, { is: 'Add', run: runOf('b') })).toEqual({ refused: [0] });
@@ -109,7 +109,7 @@ export function recordSuite(open: () => RecordPlace): void {
     expect(await addAsClient(recordOf('b'))).toBe('Refused');
   });
 
-  test('an add deletes the ended results of reused ids, and sets the size of its first chord', async () => {
+  test("adding a record deletes the final results of reused ids, and sets the size of the run's first chord", async () => {
     const { records, chords, setResult, hasResult } = await withRecords();
     const reusedIds = ['SUCCESS', 'FAILURE', 'REVOKED', 'PROGRESS'];
     for (const id of reusedIds) await setResult(id, resultOf(id));
@@ -127,7 +127,7 @@ export function recordSuite(open: () => RecordPlace): void {
     expect(await poll()).toMatchObject({ records: [], counts: { done: 1 } });
   });
 
-  test('a run asks for attention once: at its end, at a failure, and when two executions disagree', async () => {
+  test('a run notifies the operator once: at its end, at a failure, and when two executions disagree', async () => {
     const { claim, polled, records } = await withRecords(...['a', 'b', 'c', 'd'].map((name) => recordOf(name)));
     for (const name of ['a', 'c', 'd']) await claim(name, 1);
     expect([await claim('a', 2), await claim('b', 1, 'Failed')]).toEqual(['Granted', 'Granted']);
@@ -137,7 +137,7 @@ export function recordSuite(open: () => RecordPlace): void {
     expect((await records.read(['b']))[0]?.claims.get(1)?.outcome).toBe('Failed');
   });
 
-  test('a freeze refuses all later claims, keeps its first pin, and keeps the run from finishing', async () => {
+  test('freezing a record for a takeover refuses later claims, keeps the first pin, and keeps the run from finishing', async () => {
     const { claim, records, finish } = await withRecords(recordOf('a'));
     await claim('a', 1);
     const frozen = await records.freeze('a', 'first');
@@ -147,7 +147,7 @@ export function recordSuite(open: () => RecordPlace): void {
     expect(await finish('a')).toEqual([]);
   });
 
-  test('a frozen record grants a claimed failure again until its result is stored, for the sake of its errbacks', async () => {
+  test('a frozen record grants the claim of a failure again until its result is stored, so that its errbacks are sent', async () => {
     const { claim, records, setResult } = await withRecords(recordOf('a'));
     await claim('a', 1, 'Failed');
     await records.freeze('a', '');
@@ -156,7 +156,7 @@ export function recordSuite(open: () => RecordPlace): void {
     expect([...verdicts, await claim('a', 1, 'Failed')]).toEqual(['Granted', 'TakenOver', 'TakenOver', 'TakenOver']);
   });
 
-  test('an adopted run replaces its record, and refuses claims even when it is gone', async () => {
+  test('a run that the operator takes over replaces its record, and claims are refused even after the run is gone', async () => {
     const { claim, store, records, write, beginRun } = await withRecords(recordOf('a'));
     const adopt = { is: 'Adopt', run: runOf('a'), offloadedCanvas: 'hidden' } as const;
     expect(await write({ is: 'Adopt', run: runOf('a', uidOf('x')) }, adopt, adopt)).toEqual({ refused: [0, 2] });
@@ -168,7 +168,7 @@ export function recordSuite(open: () => RecordPlace): void {
     expect(verdicts).toEqual(['TakenOver', 'TakenOver', 'Unrecorded']);
   });
 
-  test('a cancel stops the workers at once, and a finished run takes only a request for its Workflow', async () => {
+  test('a cancel stops the workers at once, and a finished run accepts only a request for promotion', async () => {
     const { claim, store, records, finish } = await withRecords(recordOf('a'), recordOf('b'));
     await finish('b');
     const asked = [await records.request('b', 'Cancel'), await records.request('b', 'Workflow')];
@@ -182,7 +182,7 @@ export function recordSuite(open: () => RecordPlace): void {
     expect((await records.read(['a', 'b'])).map((each) => each?.isCancelled)).toEqual([true, false]);
   });
 
-  test('a run finishes once, loses its surplus results, and stays within the bound', async () => {
+  test('a run finishes once, its surplus results are deleted, and the store stays within its bound', async () => {
     const place = await withRecords(recordOf('a', { isOwed: true }), recordOf('b'), recordOf('c', { isOwed: true }));
     const { store, records, finish, poll } = place;
     await place.setResult('surplus', resultOf('SUCCESS'));
@@ -195,7 +195,7 @@ export function recordSuite(open: () => RecordPlace): void {
     expect(await records.add(recordOf('a'))).toBe('Taken');
   });
 
-  test('a full store drops a finished run at once, unless it is owed, and still stops its steps', async () => {
+  test('a full store drops a finished run at once, unless it awaits promotion, and still refuses its steps', async () => {
     const { records, finish, claim, setFull } = await withRecords(recordOf('a', { isOwed: true }), recordOf('b'));
     await setFull?.(true);
     await Promise.all([finish('a'), finish('b')]).finally(() => setFull?.(false));
@@ -203,7 +203,7 @@ export function recordSuite(open: () => RecordPlace): void {
     expect([kept, await claim('b', 1)]).toEqual([setFull === undefined ? ['a', 'b'] : ['a'], 'Duplicate']);
   });
 
-  test('the backlog gives the first runs of each queue, however long another queue is', async () => {
+  test('the backlog lists the first runs of each queue, however long another queue is', async () => {
     const waiting = (name: string, queue: string, dueAtMs: number) =>
       recordOf(name, { backlog: { name, queue, dueAtMs } });
     const many = Array.from({ length: HEADS_BATCH_SIZE + 1 }, (_, at) => waiting(`n${at}`, 'long', 100 - at));

@@ -4,5 +4,7 @@ import { endStepsSuite } from './end-steps-suite.ts';
 
 const redis = redisFixture();
 
-describe('with broker and results in one database', () => endStepsSuite(redis, 0));
-describe('with broker and results in two databases', () => endStepsSuite(redis, 1));
+describe('ending a step of a worker-driven run, with broker and results in one database', () =>
+  endStepsSuite(redis, 0));
+describe('ending a step of a worker-driven run, with broker and results in two databases', () =>
+  endStepsSuite(redis, 1));

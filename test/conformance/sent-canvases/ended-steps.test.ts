@@ -47,15 +47,18 @@ const rows: readonly Row[] = [
   { name: 'a chord member without a record', record: {}, status: 'SUCCESS', isChordMember: true, hasEnded: false },
 ];
 
-test.each(rows)('$name is dropped: $hasEnded', async ({ engine = [], record, status, isChordMember, hasEnded }) => {
-  const { client, prefix } = resultsOf(server.connection());
-  const uid = randomUUID();
-  const [run48, runs] = [run48Of(uid), new RedisRunStore({ client, prefix })];
-  const stepId = encodeTaskId({ run48, round: 0, step: 1, member: 0, attempt: 0, kind: 'Message' });
-  for (const change of engine)
-    await (change === 'end' ? runs.end({ uid, run48 }) : runs.begin({ uid, planVersion: 1, digest: '', fence: 0 }));
-  for (const field of Object.entries(record ?? {})) await client.hset(new RunKeys(prefix).record(run48), ...field);
-  if (status !== undefined) await server.resultKeys().set(`celery-task-meta-${stepId}`, JSON.stringify({ status }));
-  const step = { stepId, workerDrivenIndex: record && 1, isChordMember: isChordMember === true };
-  expect(await new RedisStepClaims(client, prefix).hasEnded(step)).toBe(hasEnded);
-});
+test.each(rows)(
+  'a redelivered message of $name is dropped: $hasEnded',
+  async ({ engine = [], record, status, isChordMember, hasEnded }) => {
+    const { client, prefix } = resultsOf(server.connection());
+    const uid = randomUUID();
+    const [run48, runs] = [run48Of(uid), new RedisRunStore({ client, prefix })];
+    const stepId = encodeTaskId({ run48, round: 0, step: 1, member: 0, attempt: 0, kind: 'Message' });
+    for (const change of engine)
+      await (change === 'end' ? runs.end({ uid, run48 }) : runs.begin({ uid, planVersion: 1, digest: '', fence: 0 }));
+    for (const field of Object.entries(record ?? {})) await client.hset(new RunKeys(prefix).record(run48), ...field);
+    if (status !== undefined) await server.resultKeys().set(`celery-task-meta-${stepId}`, JSON.stringify({ status }));
+    const step = { stepId, workerDrivenIndex: record && 1, isChordMember: isChordMember === true };
+    expect(await new RedisStepClaims(client, prefix).hasEnded(step)).toBe(hasEnded);
+  },
+);

@@ -39,7 +39,7 @@ async function found(store: CacheStore, keys: string, maxAgeMs = hour): Promise<
 describe.each([
   { name: 'memory', open: (bounds: CacheLimits): CacheStore => new MemoryCacheStore({ nowMs: Date.now, bounds }) },
   { name: 'Redis', open: onRedis },
-])('the cache in $name', ({ open }) => {
+])('the task cache in $name', ({ open }) => {
   const bounded = (bounds: Partial<CacheLimits> = {}): CacheStore => open({ ...defaultCacheLimits, ...bounds });
 
   test('returns the latest entry of a key, whole, and none of another namespace', async () => {
@@ -52,23 +52,20 @@ describe.each([
     expect(await found(bounded(), 'a')).toBe('');
   });
 
-  test('returns no entry that has expired, or is older than the question allows', async () => {
+  test('returns no entry that has expired, or is older than the lookup allows', async () => {
     const store = bounded();
     await store.put([entry('a', { ttlMs: 1 }), entry('b')]);
     await expect.poll(() => found(store, 'ab')).toBe('b');
     expect(await found(store, 'b', 1)).toBe('');
   });
 
-  test.each([{ maxEntries: 3 }, { maxBytes: 39 }])(
-    'drops the entries that were used longest ago: %o',
-    async (bounds) => {
-      const store = bounded(bounds);
-      await store.put([entry('a'), entry('b'), entry('c')]);
-      await found(store, 'a');
-      expect(await store.put([entry('d'), entry('d')])).toEqual({ refused: 0, evicted: 1 });
-      expect(await found(store, 'abcd')).toBe('acd');
-    },
-  );
+  test.each([{ maxEntries: 3 }, { maxBytes: 39 }])('evicts the least recently used entries: %o', async (bounds) => {
+    const store = bounded(bounds);
+    await store.put([entry('a'), entry('b'), entry('c')]);
+    await found(store, 'a');
+    expect(await store.put([entry('d'), entry('d')])).toEqual({ refused: 0, evicted: 1 });
+    expect(await found(store, 'abcd')).toBe('acd');
+  });
 
   test('drops expired entries before others', async () => {
     const store = bounded({ maxEntries: 2 });
@@ -104,7 +101,7 @@ describe.each([
     expect(await found(store, 'abcdef')).toBe('def');
   });
 
-  test('tells of an entry, or of the newest one of a task, and does not count that as a use', async () => {
+  test('can peek at an entry, or at the newest entry of a task, without counting that as a use', async () => {
     const store = bounded({ maxEntries: 2 });
     const { origin } = entry('a');
     await store.put([entry('a'), entry('b', { origin: { images: ['app:1'], ...origin } })]);
@@ -115,14 +112,14 @@ describe.each([
     expect(await found(store, 'abc')).toBe('bc');
   });
 
-  test('ends an answer that has become long', async () => {
+  test('cuts off a reply that exceeds the size limit', async () => {
     const store = bounded();
     await store.put(['a', 'b', 'c'].map((key) => entry(key, { bytes: maxCacheReplyBytes })));
     expect(await found(store, 'abc')).toBe('ab');
   });
 });
 
-test('a large value is needed by its entry, and then by the runs that found it', async () => {
+test('a cached large value is kept for its entry, and then for the runs that used it', async () => {
   const [store, values] = [onRedis(), new CachedValues(redis.client(), 'p:')];
   await store.put([large('e', 5), large('f', 5)]);
   await found(store, 'e');
@@ -136,7 +133,7 @@ test('a large value is needed by its entry, and then by the runs that found it',
   expect(await redis.client().keys('*cache-e')).toEqual([]);
 });
 
-test('the value of a batch is needed until the last of its items has gone', async () => {
+test('the cached large value of a batch is kept until the last of its items is gone', async () => {
   const [store, values] = [onRedis(), new CachedValues(redis.client(), 'p:')];
   await store.put(sharing('789', 5).map((each) => (each.key === '9' ? { ...each, ttlMs: 1 } : each)));
   await expect.poll(() => found(store, '9')).toBe('');
@@ -146,7 +143,7 @@ test('the value of a batch is needed until the last of its items has gone', asyn
   expect([...(await values.withoutEntry(['cache-batch-789'])).keys()]).toEqual(['cache-batch-789']);
 });
 
-test('entries of 0.3.0 leave it unknown whether a task has one, and go with their values', async () => {
+test('cache entries of 0.3.0 make a lookup by task unknown, and are deleted with their large values', async () => {
   const [store, client] = [onRedis(), redis.client()];
   const keys = cacheKeys('p:', `n${namespaces}`);
   await store.put([large('0', 5)]);
@@ -157,7 +154,7 @@ test('entries of 0.3.0 leave it unknown whether a task has one, and go with thei
   expect([await found(store, '0a'), await client.hget(keys.sums, 'large')]).toEqual(['a', '0']);
 });
 
-test('runs that need no values any more are no users of a value that keeps its entry', async () => {
+test('finished runs are removed from the users of a large value that still has its cache entry', async () => {
   const [store, values] = [onRedis(), new CachedValues(redis.client(), 'p:')];
   await store.put([large('1', 5), large('2', 5)]);
   const questions = ['1', '2'].map((key) => ({ key, maxAgeMs: hour }));
@@ -169,7 +166,7 @@ test('runs that need no values any more are no users of a value that keeps its e
   expect(Object.fromEntries(await values.withoutEntry(['cache-1', 'cache-2']))).toEqual({ 'cache-2': ['live'] });
 });
 
-test('the keys of a namespace go with its last entry', async () => {
+test('the cache keys of a namespace are deleted with its last entry', async () => {
   await onRedis().put([entry('a', { ttlMs: 1 })]);
   const client = redis.client();
   await expect.poll(() => client.keys(`p:arp:cache:n${namespaces}:*`)).toEqual([]);

@@ -51,8 +51,8 @@ const namesOn = async (store: CanvasRunStore, shelf: CanvasRunList): Promise<str
 describe.each([
   ['in memory', (): CanvasRunStore => new MemoryCanvasRunStore()],
   ['in Redis', () => inRedis()],
-])('runs without an object %s', (_, open) => {
-  test('a run is read as it was changed, and lists leave its canvas out', async () => {
+])('the store of CanvasRuns %s', (_, open) => {
+  test('returns a run with its latest changes, and lists runs without their canvas', async () => {
     const store = open();
     const changed = { ...runOf('a', 'Running'), spec: { ttlAfterFinished: '1h', cancel: true } };
     await write(store, 1, { is: 'Add', run: runOf('a'), offloadedCanvas: 'large' }, { is: 'Change', run: changed });
@@ -70,14 +70,14 @@ describe.each([
     expect(await store.offloadedUids()).toEqual([]);
   });
 
-  test('a change that builds on an older revision changes nothing', async () => {
+  test('ignores a change that is based on an older revision', async () => {
     const store = open();
     await write(store, 1, add('a'));
     expect(await store.write({ from: '', to: 'other', nowMs: 2, writes: [add('b')] })).toBe('Outdated');
     expect(await store.uids()).toEqual(['uid-a']);
   });
 
-  test('a name is refused for a day, also when its run is gone', async () => {
+  test('refuses a used name for a day, even after its run is gone', async () => {
     const store = open();
     expect(await write(store, 1, add('a'), ...ended('b', 'Succeeded'), add('a'))).toEqual({ refused: [3] });
     await store.trim({ ...roomy, succeeded: 0 });
@@ -85,7 +85,7 @@ describe.each([
     expect(await write(store, recentNameTtlMs + 2, add('b'), add('a'))).toEqual({ refused: [1] });
   });
 
-  test('pages neither skip nor repeat runs of the same moment', async () => {
+  test('neither skips nor repeats runs with the same timestamp across pages', async () => {
     const store = open();
     await write(store, 1, add('z'));
     await write(store, 2, add('a'), add('c'), add('b'));
@@ -93,7 +93,7 @@ describe.each([
     expect(page.map(({ run }) => run.metadata.name)).toEqual(['a', 'z']);
   });
 
-  test('ended runs are bounded by number, age and size, and live ones stay', async () => {
+  test('bounds ended runs by number, age and size, and keeps live ones', async () => {
     const store = open();
     await write(store, 1, add('live'), ...ended('s1', 'Succeeded'), ...ended('f1', 'Failed'));
     await write(store, 2, ...ended('s2', 'Succeeded'), ...ended('f2', 'Cancelled'), ...ended('f3', 'Failed', 5));
@@ -104,7 +104,7 @@ describe.each([
     expect(await store.counts()).toEqual({ Live: 2, Succeeded: 0, Failed: 0 });
   });
 
-  test('a canvas that is kept offloadedCanvas counts among the bytes until its run goes', async () => {
+  test('counts an offloaded canvas towards the size limit until its run is removed', async () => {
     const store = open();
     const withCanvas = (name: string): CanvasRunWrite => ({
       is: 'Add',
@@ -117,7 +117,7 @@ describe.each([
     expect(await namesOn(store, 'Succeeded')).toEqual(['c']);
   });
 
-  test('requests wait in their order until they are answered', async () => {
+  test('keeps requests in order until they are answered', async () => {
     const store = open();
     await write(store, 1, add('a'));
     const asked = [
@@ -132,7 +132,7 @@ describe.each([
   });
 });
 
-test('the keys of a dropped run expire soon, and those of the store only while no run is live', async () => {
+test('the keys of a dropped CanvasRun expire soon, and those of the store only while no run is live', async () => {
   const [client, store] = [redis.client(), inRedis('shop')];
   await client.set('app*:arp:r:uid-a:s', '');
   await write(store, 1, ...ended('a', 'Succeeded'), ...ended('b', 'Failed'));
@@ -144,7 +144,7 @@ test('the keys of a dropped run expire soon, and those of the store only while n
   expect(await client.ttl('app*:arp:objectless:shop:main:heads')).toBe(-1);
 });
 
-test('a full Redis drops the runs that have succeeded, unless they are owed a Workflow', async () => {
+test('a full Redis drops the CanvasRuns that have succeeded, unless they await promotion', async () => {
   const [client, store, run] = [redis.client(), inRedis(), runOf('owed', 'Succeeded')];
   const owed = { ...run, objectless: { ...run.objectless, isOwed: true } };
   await write(store, 1, add('owed'), { is: 'End', run: owed, expiresAtMs: 1e6 }, ...ended('failed', 'Failed'));

@@ -24,14 +24,14 @@ async function until(isTrue: () => boolean): Promise<void> {
 /** What every result store promises. */
 export function resultStoreSuite(name: string, open: () => Promise<ResultStore>): void {
   describe(name, () => {
-    test('gives back the text that was stored, numbers as written', async () => {
+    test('returns the stored text, with numbers exactly as written', async () => {
       const store = await open();
       const id = newId();
       expect(await store.store([{ id, text: meta('SUCCESS', '1.0') }])).toEqual([true]);
       expect(await store.read([newId(), id])).toEqual([undefined, meta('SUCCESS', '1.0')]);
     });
 
-    test('a SUCCESS that is forgotten makes room for another result', async () => {
+    test('accepts another result after a SUCCESS is forgotten', async () => {
       const store = await open();
       const [id, other] = [newId(), newId()];
       await store.store([id, other].map((each) => ({ id: each, text: meta('SUCCESS', '1') })));
@@ -40,7 +40,7 @@ export function resultStoreSuite(name: string, open: () => Promise<ResultStore>)
       expect(await store.store([{ id, text: meta('FAILURE', '2') }])).toEqual([true]);
     });
 
-    test('can forget only the results that have ended', async () => {
+    test('can restrict a forget to results in a final state', async () => {
       const store = await open();
       const texts = [...['SUCCESS', 'FAILURE', 'REVOKED', 'PROGRESS'].map((status) => meta(status, '1')), 'unreadable'];
       const writes = texts.map((text) => ({ id: newId(), text }));
@@ -50,7 +50,7 @@ export function resultStoreSuite(name: string, open: () => Promise<ResultStore>)
       expect((await store.read(ids)).filter((text) => text !== undefined)).toEqual([meta('PROGRESS', '1')]);
     });
 
-    test.each(['FAILURE', 'RETRY', 'STARTED', 'REVOKED'])('a SUCCESS stands against a later %s', async (later) => {
+    test.each(['FAILURE', 'RETRY', 'STARTED', 'REVOKED'])('keeps a SUCCESS when %s is written later', async (later) => {
       const store = await open();
       const id = newId();
       await store.store([{ id, text: meta('SUCCESS', '1') }]);
@@ -58,7 +58,7 @@ export function resultStoreSuite(name: string, open: () => Promise<ResultStore>)
       expect(await store.read([id])).toEqual([meta('SUCCESS', '1')]);
     });
 
-    test('a write that keeps an end replaces only what is none', async () => {
+    test('can restrict a write to results that are not in a final state', async () => {
       const store = await open();
       const earlier = ['FAILURE', 'REVOKED', 'RETRY', 'FAILURE'].map((state) => ({
         id: newId(),
@@ -81,7 +81,7 @@ export function resultStoreSuite(name: string, open: () => Promise<ResultStore>)
       ]);
     });
 
-    test('a write replaces the ends that have a lower number than it keeps', async () => {
+    test('replaces a final state only if its sequence number is below the one that the write keeps', async () => {
       const store = await open();
       const numbered = [9, 10, 11].map((number) => withEndNumber(meta('FAILURE', '1'), number));
       const lookAlike = meta('FAILURE', '{"a": 1, "arpeggio_end": 10}');
@@ -91,7 +91,7 @@ export function resultStoreSuite(name: string, open: () => Promise<ResultStore>)
       expect(await store.store(later)).toEqual([true, true, true, false, false]);
     });
 
-    test.each(['FAILURE', 'RETRY', 'STARTED', 'PROGRESS'])('%s gives way to what comes', async (earlier) => {
+    test.each(['FAILURE', 'RETRY', 'STARTED', 'PROGRESS'])('lets a later write replace %s', async (earlier) => {
       const store = await open();
       const id = newId();
       await store.store([{ id, text: meta(earlier, '"SUCCESS"') }]);
@@ -110,7 +110,7 @@ export function resultStoreSuite(name: string, open: () => Promise<ResultStore>)
       expect(statusOf(glance!.head)).toBe('FAILURE');
     });
 
-    test('shows the end of a large result, and of no other', async () => {
+    test('returns the last bytes of a large result only', async () => {
       const store = await open();
       const [small, large] = [newId(), newId()];
       const text = meta('SUCCESS', JSON.stringify('x'.repeat(minBytesForTail)));
@@ -134,7 +134,7 @@ export function resultStoreSuite(name: string, open: () => Promise<ResultStore>)
       expect((await store.preview(ids)).every((glance) => statusOf(glance?.head ?? '') === 'SUCCESS')).toBe(true);
     });
 
-    test("lets the engine's ids be heard with what was stored, and no others", async () => {
+    test("notifies subscribers of stored results with the engine's ids, and of no others", async () => {
       const store = await open();
       const heard: [string, string][] = [];
       let ready = false;
@@ -152,7 +152,7 @@ export function resultStoreSuite(name: string, open: () => Promise<ResultStore>)
       hearing.close();
     });
 
-    test('what stood against a SUCCESS is not announced', async () => {
+    test('does not announce a write that was refused because of a SUCCESS', async () => {
       const store = await open();
       const [id, marker] = [newId(), newId()];
       await store.store([{ id, text: meta('SUCCESS', '1') }]);

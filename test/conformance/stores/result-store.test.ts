@@ -25,8 +25,8 @@ resultStoreSuite('the result store in Redis under a prefix', () =>
   Promise.resolve(new RedisResultStore({ client: client(), openSubscriber: client, prefix: 'team' })),
 );
 
-describe("Celery's keys", () => {
-  test('hold the result for a day, under the prefix as Celery joins it', async () => {
+describe("results under Celery's Redis keys", () => {
+  test('are kept for a day, under the prefix as Celery joins it', async () => {
     const own = client();
     await new RedisResultStore({ client: own, openSubscriber: client, prefix: 'other' }).store([
       { id: 'abc', text: '{"status": "SUCCESS", "result": 1}' },
@@ -36,7 +36,7 @@ describe("Celery's keys", () => {
     expect(left).toBeLessThanOrEqual(86_400);
   });
 
-  test('hold each result for as long as its write says', async () => {
+  test('expire after the time that their write specifies', async () => {
     const [own, text] = [client(), '{"status": "FAILURE"}'];
     const writes = [0, 600].map((expiresSeconds) => ({ id: `for-${expiresSeconds}`, text, expiresSeconds }));
     await new RedisResultStore({ client: own, openSubscriber: client, prefix: '' }).store(writes);
@@ -44,7 +44,7 @@ describe("Celery's keys", () => {
     expect(await own.ttl('celery-task-meta-for-600')).toSatisfy((left: number) => left > 500 && left <= 600);
   });
 
-  test('a SUCCESS of a writer with another order of fields is final too', async () => {
+  test('are final if they are a SUCCESS with another order of fields', async () => {
     const own = client();
     await own.set('celery-task-meta-odd', '{"result": 1, "status": "SUCCESS"}');
     const store = new RedisResultStore({ client: own, openSubscriber: client, prefix: '' });
@@ -54,7 +54,7 @@ describe("Celery's keys", () => {
   test.each([
     { release: '5.4', key: 'ns:_celery-task-meta-' },
     { release: '5.2', key: 'celery-task-meta-' },
-  ])('of Celery $release under a prefix are read, too, and heard once one was found', async ({ key }) => {
+  ])('are read as Celery $release prefixes them, and subscribed to once one is found', async ({ key }) => {
     const own = client();
     const store = new RedisResultStore({ client: own, openSubscriber: client, prefix: 'ns:' });
     const heard: string[] = [];
@@ -71,7 +71,7 @@ describe("Celery's keys", () => {
     hearing.close();
   });
 
-  test('of older releases are no matter for an account that may not see them', async () => {
+  test('cause no error if the account may not read the keys of older Celery releases', async () => {
     await client().call(
       'ACL',
       'SETUSER',
@@ -99,14 +99,14 @@ describe("Celery's keys", () => {
   test.each([
     { how: 'pickled', bytes: Buffer.from('\x86\xa6status\xa7SUCCESS\xa6result\x03', 'latin1') },
     { how: 'in YAML', bytes: Buffer.from('children: []\nresult: 3\nstatus: SUCCESS\ntask_id: t\n') },
-  ])('a SUCCESS $how is final too', async ({ how, bytes }) => {
+  ])('are final if they are a SUCCESS $how', async ({ how, bytes }) => {
     const own = client();
     await own.set(`celery-task-meta-${how}`, bytes);
     const store = new RedisResultStore({ client: own, openSubscriber: client, prefix: '' });
     expect(await store.store([{ id: how, text: '{"status": "FAILURE"}' }])).toEqual([false]);
   });
 
-  test('a broken subscription is told, and results are heard again', async () => {
+  test('are received again after a broken subscription, which is reported', async () => {
     const own = client();
     const store = new RedisResultStore({ client: own, openSubscriber: client, prefix: '' });
     const heard: string[] = [];

@@ -50,7 +50,7 @@ export function runHistorySuite(
   add: (namespaceUid: string, run: Ended) => Promise<unknown>,
   open: (namespaceUid: string) => HistoryStore,
 ): void {
-  test('has the latest run first, page by page, and each once', async () => {
+  test('lists the latest run first, page by page, and each run once', async () => {
     const runs = ['a', 'b', 'c', 'd', 'e'].map((uid, at) => ({ uid, endedAtMs: 30 * day + Math.floor(at / 2) }));
     for (const run of runs) await add('shop', run);
     const inOrder = runs.toSorted(latestFirst).map(({ uid }) => uid);

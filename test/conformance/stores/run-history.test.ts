@@ -22,10 +22,10 @@ const place = (namespaceUid: string): HistoryLocation => ({ client: redis.client
 const addToRedis = (namespaceUid: string, run: Ended, maxRuns = 2_000) =>
   addToPlace(place(namespaceUid), run, { maxRuns });
 
-describe('the history in Redis', () => {
+describe('the run history in Redis', () => {
   runHistorySuite(addToRedis, (uid) => redisHistoryStore(place(uid)));
 
-  test('keeps the latest runs, no more and no longer than asked for', async () => {
+  test('keeps the latest runs within the configured count and age', async () => {
     await addToRedis('bounds', { uid: 'old', endedAtMs: day });
     for (const [at, uid] of ['a', 'b', 'c', 'd'].entries())
       await addToRedis('bounds', { uid, endedAtMs: 40 * day + at }, 3);
@@ -35,13 +35,13 @@ describe('the history in Redis', () => {
     expect(Math.min(...lives)).toBeGreaterThan(0);
   });
 
-  test('has the times of the last runs with the same steps, of each run once', async () => {
+  test('returns the durations of the latest runs with the same steps, once for each run', async () => {
     for (const seconds of [5, 6]) await addToRedis('times', { uid: 'a', endedAtMs: 40 * day, seconds });
     await addToRedis('times', { uid: 'b', endedAtMs: 41 * day, seconds: 9 });
     expect((await readPastTimes(place('times'), 's')).map(({ seconds }) => seconds)).toEqual([9, 6]);
   });
 
-  test('has of several runs in one call what it would have of one after the other', async () => {
+  test('stores several runs in one call as it would one after the other', async () => {
     const runs = Array.from({ length: 250 }, (_, at) => ({
       uid: `run-${1_000 + (at === 249 ? 247 : at)}`,
       endedAtMs: (at === 0 ? 1 : 40) * day + at,
@@ -60,7 +60,7 @@ describe('the history in Redis', () => {
     expect(together).toEqual(await kept('singly'));
   });
 
-  test.each([false, true])("adds the images of a run's cost unless it omits values: %s", async (omitsValues) => {
+  test.each([false, true])("stores the images in a run's cost unless values are omitted: %s", async (omitsValues) => {
     const images = [{ pool: 'gpu', image: 'train:2', release: 'r', steps: [0] }];
     const store = {
       runs: (ids: readonly string[]) =>
@@ -132,7 +132,7 @@ describe('runs that wait in Redis for PostgreSQL', () => {
   });
 });
 
-describe('the count of lost runs', () => {
+describe('the count of runs that were lost before they reached PostgreSQL', () => {
   /** Three runs wait for a PostgreSQL that is down. `pass` copies through a connection of the given name. */
   async function backlogIn(namespaceUid: string) {
     const [nowMs, done] = [() => 41 * day, () => Promise.resolve()];
@@ -169,7 +169,7 @@ describe('the count of lost runs', () => {
     expect([await pass('second', 'main'), await pass('second', 'main')]).toEqual([2, 2]);
   });
 
-  test('has a displaced run once, and none that was copied through another connection', async () => {
+  test('includes a displaced run once, and no run that was copied through another connection', async () => {
     const { add, pass, state } = await backlogIn('shared');
     await pass('first', 'main', 'other');
     await add('d');

@@ -30,14 +30,14 @@ async function read(store: TrendStore, uid: string, after = 500): Promise<Record
 }
 
 describe('the stored trends', () => {
-  test('have a point for each minute that was seen, also if nothing changed, and none for the others', async () => {
+  test('have a point for each observed minute, even if nothing changed, and none for other minutes', async () => {
     const store = new TrendStore(newPlace());
     for (const after of [-2, -1, 0, 1, 5, 6]) await add(store, after, { mail: [after > 0 ? 0 : 3, undefined, 0.5] });
     const [busy, idle] = [3, 0].map((waiting) => [waiting, undefined, 0.5]);
     expect(await read(store, 'mail')).toEqual({ '-2': busy, '-1': busy, 0: busy, 1: idle, 5: idle, 6: idle });
   });
 
-  test('know nothing of an object while it is absent or its numbers are unknown', async () => {
+  test('have no points for an object while it is absent or its numbers are unknown', async () => {
     const store = new TrendStore(newPlace());
     const minutes = { 0: undefined, 1: [1], 2: undefined, 3: [1], 4: [undefined], 5: [1], 8: undefined, 9: undefined };
     for (const [after, mail] of Object.entries(minutes)) await add(store, Number(after), mail ? { mail } : {});
@@ -53,7 +53,7 @@ describe('the stored trends', () => {
     expect(await read(store, 'mail')).toEqual({ 1: [7] });
   });
 
-  test('keep the first of two operators that write the same minute, and stay right afterwards', async () => {
+  test('keep the first write when two operators write the same minute, and stay correct afterwards', async () => {
     const place = newPlace();
     const [former, leader] = [new TrendStore(place), new TrendStore(place)];
     await add(former, 0, { mail: [1] });
@@ -62,7 +62,7 @@ describe('the stored trends', () => {
     expect(await read(leader, 'mail')).toEqual({ 0: [1], 1: [2] });
   });
 
-  test('reach back one day, and expire then', async () => {
+  test('cover one day, and then expire', async () => {
     const place = newPlace();
     const store = new TrendStore(place);
     for (const after of [0, 1]) await add(store, after, { mail: [1] });
@@ -84,7 +84,7 @@ describe('the stored trends', () => {
   });
 });
 
-test('the operator keeps the peak of a minute, and nothing while the connection does not work', async () => {
+test("the operator stores each minute's peak as a trend point, and nothing while the connection is down", async () => {
   const [place, clock] = [newPlace(), new ManualClock()];
   const metadataOf = (name: string) => ({ name, uid: name, namespace: 'shop', creationTimestamp: '' });
   const idle = { waiting: 0, held: 0, inFlight: 0, rateIn: '0/m', rateOut: '0/m' };
