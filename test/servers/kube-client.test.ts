@@ -37,14 +37,14 @@ async function failureOf(call: Promise<unknown>): Promise<unknown> {
   );
 }
 
-describe('the client', () => {
+describe('the Kubernetes client', () => {
   test('makes many calls over few connections', async () => {
     const name = { namespace: 'default', name: 'kube-root-ca.crt' };
     await Promise.all(Array.from({ length: 300 }, () => readObject(client, configMaps, name)));
     expect(api.connections()).toBeLessThanOrEqual(32);
   });
 
-  test('looks again at who it is when it is refused, once', async () => {
+  test('reloads its credentials and retries once when a request is unauthorized', async () => {
     let refusals = 1;
     api.fail(() => (refusals-- > 0 ? unauthorized : undefined));
     expect(await readObject(client, configMaps, { namespace: 'default', name: 'none' })).toBeUndefined();
@@ -54,7 +54,7 @@ describe('the client', () => {
     expect([isKubeError(error, 'Unauthorized'), api.requests.length]).toEqual([true, 2]);
   });
 
-  test('tells by a code that the server is away, and that it may be tried again', async () => {
+  test('reports an unreachable server with a retryable error code', async () => {
     api.cut();
     api.fail(() => ({ status: 503, body: '' }));
     const error = await failureOf(createObject(client, configMaps, aConfigMap('x')));

@@ -108,7 +108,7 @@ async function contend(leaseName: string, pod: string = randomUUID()): Promise<C
 
 const leading = (...contenders: readonly Contender[]): readonly boolean[] => contenders.map((each) => each.isLeading());
 
-describe('the lease', () => {
+describe("the leader's Lease", () => {
   test('has one holder, and is handed over at once when that one stops', async () => {
     const [first, second] = [await contend('clean'), await contend('clean')];
     await time.pass(10_000);
@@ -118,7 +118,7 @@ describe('the lease', () => {
     expect(leading(first, second)).toEqual([false, true]);
   });
 
-  test('passes to another when its holder is cut off, which ends by itself a little later', async () => {
+  test('passes to another operator when its holder is cut off, and the old term ends shortly afterwards', async () => {
     const [first, second] = [await contend('cut-off'), await contend('cut-off')];
     first.api.fail(() => unavailable);
     await time.pass(durationSeconds * 1_000 - renewIntervalMs);
@@ -132,7 +132,7 @@ describe('the lease', () => {
     expect(leading(first, second)).toEqual([false, true]);
   });
 
-  test('ends the term of one that was cut off as soon as it hears of its successor', async () => {
+  test('ends the term of a leader that was cut off as soon as it learns of its successor', async () => {
     const [first, second] = [await contend('back'), await contend('back')];
     first.api.fail(() => unavailable);
     await time.pass(durationSeconds * 1_000 + 2 * lookMs);
@@ -142,7 +142,7 @@ describe('the lease', () => {
     expect(leading(first, second)).toEqual([false, true]);
   });
 
-  test('stays with its holder while the API server answers nobody for some seconds', async () => {
+  test('stays with its holder while the API server is unresponsive for some seconds', async () => {
     const both = [await contend('away'), await contend('away')] as const;
     for (const { api } of both) api.fail(() => unavailable);
     const seen = new Set<string>();
@@ -163,7 +163,7 @@ describe('the lease', () => {
     expect([only.isLeading(), terms]).toEqual([true, 1]);
   });
 
-  test('is taken at once by a new process in the same pod, for the old one is dead', async () => {
+  test('is taken at once by a new process in the same pod, because the old process is dead', async () => {
     const first = await contend('restart', 'pod-a');
     first.api.fail(() => unavailable);
     const second = await contend('restart', 'pod-a');

@@ -45,7 +45,7 @@ function asNewerRabbit(sent: Buffer): Buffer {
   );
 }
 
-test('a RabbitMQ that has a timeout only for quorum queues makes queues of both types', async () => {
+test('queues of both types are declared on a RabbitMQ that supports a consumer timeout only for quorum queues', async () => {
   const port = await portOf(
     createServer((client) => {
       const server = connect(rabbit.address.port, rabbit.address.host).on('error', () => client.destroy());
@@ -67,7 +67,7 @@ test('a RabbitMQ that has a timeout only for quorum queues makes queues of both 
   expect(made).toMatchObject([{ type: 'classic' }, { type: 'classic' }, { arguments: { 'x-delivery-limit': 99 } }]);
 });
 
-test('where quorum is the default type, a classic queue is classic', async () => {
+test('a classic queue is declared as classic where quorum is the default type', async () => {
   await rabbit.manage('PUT', '/vhosts/VHOST', { default_queue_type: 'quorum' });
   const transport = openAmqp({ address: rabbit.address, name: 'test' });
   const wishes = [{ queue: 'a' }, { queue: 'b', type: 'classic' }, { queue: 'c', maxPriority: 5 }] as const;
@@ -77,7 +77,7 @@ test('where quorum is the default type, a classic queue is classic', async () =>
   expect(made).toMatchObject([{ type: 'quorum' }, { type: 'classic' }, { type: 'classic' }]);
 });
 
-test("the authority of a connection's other server leaves the public ones trusted", async () => {
+test('public certificate authorities stay trusted when a connection has a private one for its other server', async () => {
   const [publicOne, privateOne, before] = [makeCertificate(), makeCertificate(), getCACertificates()];
   setDefaultCACertificates([readFileSync(publicOne.ca)]);
   onTestFinished(() => setDefaultCACertificates(before));
@@ -90,7 +90,7 @@ test("the authority of a connection's other server leaves the public ones truste
   }
 });
 
-test('PostgreSQL with a private authority is trusted by its file, and by no other', async () => {
+test("PostgreSQL with a private certificate authority is trusted only with that authority's file", async () => {
   const [certificate, other] = [makeCertificate('DNS:an-instance'), makeCertificate()];
   const server = await startPostgres(certificate);
   onTestFinished(() => server.stop());
@@ -106,7 +106,7 @@ test('PostgreSQL with a private authority is trusted by its file, and by no othe
   expect(await outcomeOf('verify-full', '/no/such/ca.crt')).toMatch(/unable to verify/);
 });
 
-test('the history follows an authority and an account that its Secret gets later', async () => {
+test('the run history picks up a certificate authority and an account that are added to its Secret later', async () => {
   const certificate = makeCertificate('DNS:an-instance');
   const server = await startPostgres(certificate);
   onTestFinished(() => server.stop());

@@ -50,15 +50,15 @@ function open(port: number) {
   return client;
 }
 
-describe('a blocked event loop is not mistaken for a silent', () => {
-  test('Redis', async ({ expect }) => {
+describe('a blocked event loop is not mistaken for a silent server', () => {
+  test('on a Redis connection', async ({ expect }) => {
     const client = await connect(redisPort(), 2_000);
     const reply = client.ping();
     blockEventLoop(2_500);
     expect(await reply).toBe('PONG');
   });
 
-  test('RabbitMQ', async ({ expect }) => {
+  test('on a RabbitMQ connection', async ({ expect }) => {
     const transport = closing(openAmqp({ address: rabbit.address, name: 'test', confirmWithinMs: 3_000 }));
     await transport.prepare({ queue: 'blocked' });
     await transport.publish([amqpMessage('blocked', 'a')]);

@@ -6,7 +6,7 @@ import { operatorBrokerSuite } from '../conformance/broker/operator-broker-suite
 const redis = redisFixture();
 const client = () => redis.client();
 
-describe('the operator on RabbitMQ', () => {
+describe("the operator's broker client on RabbitMQ", () => {
   const rabbit = rabbitFixture();
   operatorBrokerSuite({
     secret: () => ({ broker: rabbit.url, results: redis.url(), management: rabbit.managementUrl }),

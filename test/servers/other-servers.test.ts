@@ -47,7 +47,7 @@ describe.each(otherServers)('on %s', (name) => {
       (error: unknown) => error,
     );
 
-  test('a script that meets a key of another type, or may not do something, is told from a server that is away', async () => {
+  test('a script error for a wrong key type or a missing permission is distinguished from an unreachable server', async () => {
     const own = client();
     await own.set('text', '1');
     expect(isWrongType(await refused(own, "return redis.call('LLEN', 'text')"))).toBe(true);
@@ -62,7 +62,7 @@ describe.each(otherServers)('on %s', (name) => {
     });
   });
 
-  test('a script that finds no memory is told as that', async () => {
+  test('a script that runs out of memory is reported as out of memory', async () => {
     const own = client();
     await own.config('SET', 'maxmemory', '1');
     const error = await refused(own, "return redis.call('SET', 'x', '1')");
@@ -71,7 +71,7 @@ describe.each(otherServers)('on %s', (name) => {
     expect(describeRedisFailure(address, error)).toMatchObject({ reason: 'WritesRefused' });
   });
 
-  test('a full server takes results until its reserve is used up, and bounded writes always', async () => {
+  test('a full server accepts results until its reserve is used up, and always accepts bounded writes', async () => {
     const own = client();
     await own.setrange('ballast', 20_000_000, 'x');
     const limit = Number(/used_memory:(\d+)/.exec(await own.info('memory'))?.[1]) - 500_000;

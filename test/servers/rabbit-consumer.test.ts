@@ -89,7 +89,7 @@ async function place(): Promise<Place> {
 }
 
 describe('a worker on RabbitMQ', () => {
-  test('takes no more than it has room for, and leaves nothing behind', async () => {
+  test('claims no more messages than it has free slots, and leaves nothing behind', async () => {
     const { queue, client, transport, open, left } = await place();
     const worker = await open('pod-a');
     await transport.publish([message(queue, 'a1'), message(queue, 'a2'), message(queue, 'a3')]);
@@ -104,7 +104,7 @@ describe('a worker on RabbitMQ', () => {
     await expect.poll(() => client.hlen(`${prefix}arp:attempts`)).toBe(0);
   });
 
-  test('that is killed loses nothing: what it had runs once more, although both brokers return it', async () => {
+  test('loses nothing when it is killed: its task runs once more, although both RabbitMQ and Redis requeue it', async () => {
     const { queue, transport, broker, open, left } = await place();
     const worker = await open('pod-b');
     await transport.publish([message(queue, 'b1')]);
@@ -122,7 +122,7 @@ describe('a worker on RabbitMQ', () => {
     expect(await other.claim(1)).toEqual([]);
   });
 
-  test('does not run a copy while the first runs, nor after it has ended', async () => {
+  test('does not run a redelivered copy while the original runs, nor after it has ended', async () => {
     const { queue, transport, open, left } = await place();
     const worker = await open('pod-d');
     await transport.publish([message(queue, 'd1')]);
@@ -138,7 +138,7 @@ describe('a worker on RabbitMQ', () => {
     await expect.poll(left).toBe(0);
   });
 
-  test('that puts a message back gets it again, and so does a retry with the same id', async () => {
+  test('receives a message again that it requeued, and also a retry with the same id', async () => {
     const { queue, transport, open } = await place();
     const [worker, other] = [await open('pod-e'), await open('pod-f')];
     await transport.publish([message(queue, 'e1')]);
@@ -208,7 +208,7 @@ describe('a worker on RabbitMQ', () => {
     expect(await other.claim(1)).toEqual([]);
   });
 
-  test('does not record a message again that it has put back', async () => {
+  test('does not record a message again that it has requeued', async () => {
     const { queue, client, transport, open } = await place();
     const [worker, other] = [await open('pod-l'), await open('pod-m')];
     await transport.publish([message(queue, 'l1')]);
@@ -224,7 +224,7 @@ describe('a worker on RabbitMQ', () => {
     expect(idsOf(await other.claim(1))).toEqual(['l1']);
   });
 
-  test('loses no message, and runs none twice, if Redis fails after it was taken', async () => {
+  test('loses no message, and runs none twice, if Redis fails after the message was claimed', async () => {
     const { queue, client, transport, open } = await place();
     const [worker, other] = [await open('pod-n'), await open('pod-o')];
     const claimInVain = async (): Promise<void> => {
@@ -289,7 +289,7 @@ describe('a worker on RabbitMQ', () => {
     expect(idsOf(await (await open('pod-y')).claim(2))).toEqual(['x2']);
   });
 
-  test('keeps the copy of what a Celery worker has, or leaves it to others, and runs it if that worker dies', async () => {
+  test('holds or passes on the copy of a message that a Celery worker has, and runs it if that worker dies', async () => {
     const { queue, transport, broker, open, left } = await place();
     const launcher = await startLauncher();
     ends.push(() => launcher.stop());
@@ -329,7 +329,7 @@ describe('a worker on RabbitMQ', () => {
     expect(idsOf(await (await audit.open('pod-audit')).claim(1))).toEqual(['order']);
   });
 
-  test('makes the queue of a next step that nobody has declared, as Celery does', async () => {
+  test('declares the missing queue of a next step, as Celery does', async () => {
     const { queue, transport, open } = await place();
     const worker = await open('pod-g');
     await transport.publish([message(queue, 'g1')]);
@@ -338,7 +338,7 @@ describe('a worker on RabbitMQ', () => {
     expect(await transport.waiting([`${queue}-new`])).toEqual(new Map([[`${queue}-new`, 1]]));
   });
 
-  test('records nothing if its pod is made to rest while it takes a message', async () => {
+  test('records nothing if its pod is cordoned while it claims a message', async () => {
     const { queue, client, transport, open, left } = await place();
     const worker = await open('pod-rest');
     await transport.publish([message(queue, 'rest1')]);
@@ -360,7 +360,7 @@ describe('a worker on RabbitMQ', () => {
     await worker.settle(taken.map((each) => ended(each)));
   });
 
-  test('is woken by a message, and by one that was returned', async () => {
+  test('is woken by a new message, and by a requeued one', async () => {
     const { queue, transport, open } = await place();
     const [worker, other] = [await open('pod-h'), await open('pod-i')];
     const { signal } = new AbortController();

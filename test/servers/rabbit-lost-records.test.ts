@@ -69,8 +69,8 @@ async function open(
   return consumer;
 }
 
-describe('Redis loses its data while it alone has a message of RabbitMQ', () => {
-  test('the worker records it again, and if it dies then, another one gets it', async () => {
+describe('when Redis loses the only copy of a message from RabbitMQ', () => {
+  test('the worker records the message again, and another worker gets it if the first then dies', async () => {
     const { worker, delivery, client } = await holderOf('again');
     const { tag } = delivery;
     await client.flushall();
@@ -99,7 +99,7 @@ describe('Redis loses its data while it alone has a message of RabbitMQ', () => 
   });
 });
 
-test('a task whose end a fail-over has lost runs again after the new connection, and leaves the book', async () => {
+test('a task whose end was lost in a failover runs again after the reconnect, and leaves the in-flight record', async () => {
   await redis.client().flushall();
   const { worker, delivery, client } = await holderOf('fail-over');
   const replica = redis.client().multi().flushall();

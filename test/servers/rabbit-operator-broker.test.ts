@@ -29,14 +29,14 @@ async function open() {
   return { broker, client, transport, waiting: async () => (await transport.waiting([queue])).get(queue) };
 }
 
-test('what gone Celery workers left is sent once, however many pods are looked after at the same time', async () => {
+test('the messages of dead Celery workers are republished once, however many pods are handled at the same time', async () => {
   const { broker, client, waiting } = await open();
   await client.rpush(keys.toRepublish, message(queue, 'a').text);
   await Promise.all(['pod-a', 'pod-b', 'pod-c'].map((podUid) => broker.retire(podUid, 'Stopped')));
   expect(await waiting()).toBe(1);
 });
 
-test('what a Celery worker left is sent although no pod is gone', async () => {
+test('a message that a Celery worker left for requeueing is republished although no pod is gone', async () => {
   const { broker, client, waiting } = await open();
   await client.rpush(keys.toRepublish, message(queue, 'a').text);
   await broker.readDepths({ queues: [queue], podUids: [] });
@@ -44,7 +44,7 @@ test('what a Celery worker left is sent although no pod is gone', async () => {
   await expect.poll(() => client.llen(keys.toRepublish)).toBe(0);
 });
 
-test('returned messages of every priority go where Celery workers get them', async () => {
+test('requeued messages of every priority go where Celery workers get them', async () => {
   const { broker, client, waiting } = await open();
   await client.lpush(keys.list(queue), message(queue, 'a').text);
   await client.lpush(`${keys.list(queue)}\x06\x166`, message(queue, 'b', 6).text);
@@ -65,7 +65,7 @@ test('a message that a busy worker has not recorded yet does not count as lost, 
   await feed.close();
 });
 
-test('a lost message is missed only a minute after the last other one has left its queue', async ({
+test('a message counts as lost only a minute after the last other message has left its queue', async ({
   onTestFinished,
 }) => {
   const { broker, transport } = await open();
@@ -83,7 +83,7 @@ test('a lost message is missed only a minute after the last other one has left i
   expect([await isFoundAfter(130), await isFoundAfter(189), await isFoundAfter(190)]).toEqual([true, true, false]);
 });
 
-test('a deleted queue is made again as its TaskQueue wishes', async () => {
+test('a deleted queue is declared again as its TaskQueue specifies', async () => {
   const { broker, transport } = await open();
   const wish = { queue: 'wished', type: 'quorum' } as const;
   await broker.prepare(wish);
@@ -94,7 +94,7 @@ test('a deleted queue is made again as its TaskQueue wishes', async () => {
   expect(await rabbit.manage('GET', '/queues/VHOST/wished')).toMatchObject({ type: 'quorum' });
 });
 
-test('a waiting message counts as taken back once no worker can begin it, and one that a worker has does not', async () => {
+test('a waiting message counts as withdrawn once no worker can start it, and one in flight does not', async () => {
   const { broker, client, transport } = await open();
   await transport.publish([message(queue, 'waits')]);
   await client.hset(keys.unacked, 'tag', `[${message(queue, 'runs').text}, "", "${queue}"]`);

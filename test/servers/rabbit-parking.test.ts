@@ -105,8 +105,8 @@ async function claimAll(worker: RabbitConsumer, count: number): Promise<readonly
 const finish = (worker: RabbitConsumer, taken: readonly Delivery[]): Promise<void> =>
   worker.settle(taken.map(({ tag }) => ({ ...nothing, tag })));
 
-describe.concurrent.each(['classic', 'quorum'] as const)('a %s queue with rules by key', (type) => {
-  test('is parked by the operator in its order, and a quiet key need not wait', async () => {
+describe.concurrent.each(['classic', 'quorum'] as const)('a keyed %s queue on RabbitMQ', (type) => {
+  test('has its messages parked in order by the operator, and a key with few messages need not wait', async () => {
     const { queue, send, tendUntil, read, worker } = await lab({}, { type });
     await send(`${numbered(400)} b1`);
     await tendUntil({ parked: 401, unsorted: 0 });
@@ -115,7 +115,7 @@ describe.concurrent.each(['classic', 'quorum'] as const)('a %s queue with rules 
     expect(idsOf(await claimAll(await worker(), 401))).toBe(numbered(400).replace('a0', 'a0 b1'));
   });
 
-  test('is parked by one of its workers while the operator is away', async () => {
+  test('has its messages parked by one of its workers while the operator is down', async () => {
     const { send, worker } = await lab({}, { type });
     const [one, other] = [await worker('one'), await worker('other')];
     await Promise.all([one.claim(1), other.claim(1)]);
@@ -123,7 +123,7 @@ describe.concurrent.each(['classic', 'quorum'] as const)('a %s queue with rules 
     expect(idsOf(await claimAll(one, 200))).toBe(numbered(200));
   });
 
-  test('drops the copies of messages that are parked, running or over, but no new call with an old id', async () => {
+  test('drops the copies of messages that are parked, running or ended, but no new call with an old id', async () => {
     const { send, tendUntil, parkUnacknowledged, worker, client, keys, queue } = await lab({}, { type });
     await send('a1 a2 a3');
     // The worker must not get the copies before it has taken the messages.
@@ -159,7 +159,7 @@ describe.concurrent.each(['classic', 'quorum'] as const)('a %s queue with rules 
     expect(idsOf(taken)).toBe(numbered(40));
   });
 
-  test('gets its messages back in their order when the rules go, and later those that a worker returns', async () => {
+  test('gets its messages back in order when the rules are removed, and later those that a worker requeues', async () => {
     const { queue, broker, transport, send, tendUntil, setRule, read, worker } = await lab({}, { type });
     await send(`b1 ${numbered(600)}`);
     await tendUntil({ parked: 601 });
@@ -181,8 +181,8 @@ describe.concurrent.each(['classic', 'quorum'] as const)('a %s queue with rules 
   });
 });
 
-describe.concurrent('parking', () => {
-  test('two processes that return the messages of one queue at once send each only once', async () => {
+describe.concurrent('parking RabbitMQ messages in Redis', () => {
+  test('sends each message only once when two processes return the messages of one queue at the same time', async () => {
     const { queue, broker, books, client, prefix, transport, send, tendUntil, setRule, read } = await lab();
     const other = operatorBrokerOnRabbit({ transport: connect(), redisBroker: books, client, prefix, settleMs: 0 });
     ends.push(() => other.close());
@@ -200,7 +200,7 @@ describe.concurrent('parking', () => {
     ['count if the queue has them', { maxPriority: 5 }, 'a3 a4 a2 a1', false],
     ['count if its TaskQueue has them too', { maxPriority: 5 }, 'a3 a4 a2 a1', true],
     ['do not count otherwise', {}, 'a1 a2 a3 a4', true],
-  ])('priorities %s', async (_name, wish, order, isWished) => {
+  ])('has priorities that %s', async (_name, wish, order, isWished) => {
     const { queue, broker, send, tendUntil, worker } = await lab({}, wish);
     if (isWished) await broker.prepare({ queue, ...wish });
     for (const [at, priority] of [0, 2, 5, 9].entries()) {
@@ -210,7 +210,7 @@ describe.concurrent('parking', () => {
     expect(idsOf(await claimAll(await worker(), 4))).toBe(order);
   });
 
-  test('keeps one of the sendings of a beat, and one of the copies of an early message', async () => {
+  test('keeps only one sending of a periodic task, and one copy of a message with a future eta', async () => {
     const { queue, broker, publish, textOf, tendUntil, parkUnacknowledged } = await lab();
     await publish([textOf('a1', { eta: '2100-01-01T00:00:00+00:00' })]);
     await parkUnacknowledged(1);
@@ -257,7 +257,7 @@ describe.concurrent('parking', () => {
     expect(idsOf(await claimAll(one, 1))).toBe('b1');
   });
 
-  test('begins for a worker that waits for messages when the rules come', async () => {
+  test('begins for an idle worker when per-key rules are added', async () => {
     const { send, setRule, worker } = await lab({ maxInFlight: 1 });
     await setRule(false);
     const one = await worker();
@@ -269,7 +269,7 @@ describe.concurrent('parking', () => {
     expect(idsOf(await claimAll(one, 2))).toMatch(/^a\d b1$/);
   });
 
-  test('keeps the death that a message of RabbitMQ cannot tell', async () => {
+  test('keeps the count of worker deaths, which a RabbitMQ redelivery does not carry', async () => {
     const { client, keys, publish, textOf, tendUntil, worker } = await lab();
     await client.rpush(keys.lost('a1.0'), `{"${deathsHeader}":[0,2]}`);
     await publish([markRequeued(textOf('a1')) ?? '']);
@@ -277,7 +277,7 @@ describe.concurrent('parking', () => {
     expect((await claimAll(await worker(), 1))[0]?.text).toContain(`"${deathsHeader}":[0,2]`);
   });
 
-  test('a message that its task puts back stays in Redis', async () => {
+  test('keeps a message in Redis that its task requeues', async () => {
     const { queue, send, tendUntil, worker } = await lab();
     await send('a1');
     await tendUntil({ parked: 1 });
@@ -288,7 +288,7 @@ describe.concurrent('parking', () => {
   });
 
   // No parker runs here, since it would take the message from the list.
-  test('a message that a dead Celery worker had stays in Redis', async () => {
+  test('keeps the message of a dead Celery worker in Redis', async () => {
     const { queue, broker, client, keys, textOf } = await lab();
     const text = textOf('a1');
     const [name, itsTag] = ['here:space:pool:gone.1', `arp:gone.1:${queue}:0`];
@@ -299,7 +299,7 @@ describe.concurrent('parking', () => {
     expect(idsOf((await client.lrange(keys.list(queue), 0, -1)).map((each) => ({ text: each })))).toBe('a1');
   });
 
-  test('a running task goes on when Redis has lost its record, but not when it was returned', async () => {
+  test('lets a running task continue when Redis has lost its record, but not when it was requeued', async () => {
     const { broker, client, keys, send, tendUntil, worker } = await lab();
     await send('a1');
     await tendUntil({ parked: 1 });
@@ -311,7 +311,7 @@ describe.concurrent('parking', () => {
     expect(await one.findLost(tags)).toEqual(tags);
   });
 
-  test('merged messages return to RabbitMQ as they were sent, however long their outcome', async () => {
+  test('returns merged messages to RabbitMQ as they were sent, however large their outcome', async () => {
     const { queue, broker, transport, send, tendUntil, setRule, worker } = await lab({ unique: { demo: {} } });
     await send('a1 a2');
     await tendUntil({ parked: 2, merged: 1 });
@@ -329,7 +329,7 @@ describe.concurrent('parking', () => {
     expect([idsOf(got), got[0]?.text.includes(mergedHeader)]).toEqual(['a2', false]);
   });
 
-  test('asks for a worker if the account of the operator may not read', async () => {
+  test("asks for a worker if the operator's account may not read the queue", async () => {
     const user = `${rabbit.address.vhost}-blind`;
     await rabbit.manage('PUT', `/users/${user}`, { password: user, tags: '' });
     ends.push(() => rabbit.manage('DELETE', `/users/${user}`));

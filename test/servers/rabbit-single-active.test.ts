@@ -99,7 +99,7 @@ describe.each([
   { type: 'classic', byApp: false },
   { type: 'quorum', byApp: false },
   { type: 'quorum', byApp: true },
-] as const)('a $type queue, made by the app: $byApp', ({ type, byApp }) => {
+] as const)('a $type queue with a single active consumer (declared by the app: $byApp)', ({ type, byApp }) => {
   test('gives its messages in order to one worker, and to the next when that one has gone', async () => {
     const { worker, send } = await lab(type, byApp);
     const [first, second] = [await worker('first'), await worker('second')];
@@ -114,7 +114,7 @@ describe.each([
     expect(idsOf(await take(second, 2))).toBe('e f');
   });
 
-  test('is parked by the operator, and one worker gets the parked messages', async () => {
+  test('has its messages parked by the operator, and only one worker gets them', async () => {
     const { worker, send, setRules, broker, queue } = await lab(type, byApp);
     await setRules();
     await send('a b c d e f');
@@ -129,7 +129,7 @@ describe.each([
     if (!byApp) expect(await second.claim(4)).toEqual([]);
   });
 
-  test('is parked by a worker while no operator runs', async () => {
+  test('has its messages parked by a worker while no operator runs', async () => {
     const { worker, send, setRules } = await lab(type, byApp);
     await setRules();
     await send('a b c');
@@ -154,7 +154,7 @@ test('a worker gets nothing from a classic queue while a consumer of the app is 
   ).toEqual(['a', 'b']);
 });
 
-test('the lock of a worker that does not renew it holds as long as its lease', async () => {
+test("a single-active-consumer lock that is not renewed lasts as long as its worker's lease", async () => {
   const { worker, send, queue, client, keys } = await lab('classic');
   await client.set(keys.activeWorker(queue), 'blocked.1', 'EX', 600);
   await client.hset(keys.lease('blocked.1'), 'pod', 'blocked');
@@ -172,7 +172,7 @@ async function expectRenewal(client: ReturnType<typeof redis.client>, lock: stri
   expect(await client.get(lock)).toBe(holder.incarnation);
 }
 
-test('a worker keeps its lock although it may not read another queue', async () => {
+test('a worker keeps its single-active-consumer lock although it may not read another queue', async () => {
   const { worker, send, queue, wished, client, keys } = await lab('classic');
   const user = `${rabbit.address.vhost}-narrow`;
   await rabbit.manage('PUT', `/users/${user}`, { password: user, tags: '' });
@@ -186,7 +186,7 @@ test('a worker keeps its lock although it may not read another queue', async () 
   expect(idsOf(await take(only, 1))).toBe('a');
 });
 
-test('a worker that cannot connect leaves its lock to another', async () => {
+test('a worker that cannot connect leaves its single-active-consumer lock to another worker', async () => {
   const { worker, send } = await lab('classic');
   const lockedOut = await worker('locked-out', undefined, {
     ...rabbit.address,
@@ -198,7 +198,7 @@ test('a worker that cannot connect leaves its lock to another', async () => {
 });
 
 test.each(['drains', 'is cordoned', 'no longer serves the queue'])(
-  'a worker that %s keeps its lock only while it has a message of that queue',
+  'a worker that %s keeps its single-active-consumer lock only while it has a message of that queue',
   async (how) => {
     const { worker, send, queue, wished, broker, client, keys } = await lab('classic');
     const plain = `${queue}-plain`;
@@ -217,18 +217,21 @@ test.each(['drains', 'is cordoned', 'no longer serves the queue'])(
   },
 );
 
-test.each(['classic', 'quorum'] as const)('all workers serve a %s queue once its argument is removed', async (type) => {
-  const { worker, send, queue, wished, transport } = await lab(type);
-  const [first, second] = [await worker('first'), await worker('second')];
-  for (const each of [first, second]) expect(await each.claim(1)).toEqual([]);
-  await rabbit.manage('DELETE', `/queues/VHOST/${queue}`);
-  await wished.declare({ queue, type });
-  await send('a b');
-  expect([...(await take(first, 1)), ...(await take(second, 1))]).toHaveLength(2);
-  await expect.poll(() => transport.singleActiveQueues.has(queue), { timeout: 60_000 }).toBe(false);
-});
+test.each(['classic', 'quorum'] as const)(
+  'all workers serve a %s queue once its single-active-consumer argument is removed',
+  async (type) => {
+    const { worker, send, queue, wished, transport } = await lab(type);
+    const [first, second] = [await worker('first'), await worker('second')];
+    for (const each of [first, second]) expect(await each.claim(1)).toEqual([]);
+    await rabbit.manage('DELETE', `/queues/VHOST/${queue}`);
+    await wished.declare({ queue, type });
+    await send('a b');
+    expect([...(await take(first, 1)), ...(await take(second, 1))]).toHaveLength(2);
+    await expect.poll(() => transport.singleActiveQueues.has(queue), { timeout: 60_000 }).toBe(false);
+  },
+);
 
-test('a queue stays single active while RabbitMQ says so or does not answer, and is probed twice a minute', async () => {
+test('a queue counts as single-active while RabbitMQ confirms that or does not answer, and is probed twice a minute', async () => {
   const refusesGet = vi.fn<() => Promise<boolean>>();
   refusesGet.mockResolvedValueOnce(true).mockRejectedValueOnce(new Error('away')).mockResolvedValue(false);
   const queues = new SingleActiveQueues(refusesGet);

@@ -53,7 +53,7 @@ function settlementOf(delivery: Delivery | undefined, publications: readonly Pub
   return { publications, results: [result], deadLetters: [], tag: delivery?.tag };
 }
 
-test('a task whose next step does not fit into a full queue waits by itself, and the queue is known to be full', async () => {
+test('a task whose next step does not fit into a full queue waits without blocking others, and the queue is reported as full', async () => {
   await declare('next', full);
   await declare('busy');
   const { transport, worker, queues } = await openWorker('busy');
@@ -74,7 +74,7 @@ test('a task whose next step does not fit into a full queue waits by itself, and
   expect(await redis.client().exists('celery-task-meta-a')).toBe(1);
 }, 30_000);
 
-test('workers of a full queue do not wait for room that only they can make', async () => {
+test('workers of a full queue do not wait for space that only they can free', async () => {
   await declare('own', full);
   const { transport, worker } = await openWorker('own');
   await transport.publish([message('own', 'd')]);
@@ -94,7 +94,7 @@ test('workers of a full queue do not wait for room that only they can make', asy
   expect(next.map((each) => messageId(each.text))).toEqual([messageId(text), 'f']);
 });
 
-test('a worker makes a deleted queue again as its TaskQueue wishes, without an operator', async () => {
+test('a worker declares a deleted queue again as its TaskQueue specifies, without an operator', async () => {
   const { worker, queues } = await openWorker('served');
   await queues.declare({ queue: 'wished', type: 'classic', maxPriority: 7 });
   await queues.declare({ queue: 'served', type: 'quorum' });

@@ -16,7 +16,7 @@ beforeAll(async () => {
 });
 afterAll(() => transport.close());
 
-test('does not disturb the count of others that is asked for at the same time', async () => {
+test('a missing queue does not disturb the counts of other queues that are requested at the same time', async () => {
   const queues = ['missing', 'q', 'missing too', 'q'];
   const counts = await Promise.all(queues.map((queue) => transport.waiting([queue])));
   expect(counts.map((count) => [...count.keys()])).toEqual([[], ['q'], [], ['q']]);
@@ -29,7 +29,7 @@ const sourcesOf = async (queue: string) =>
     .map(({ source, routing_key: key }) => `${source} ${key}`)
     .sort();
 
-test('gets its bindings back from whoever creates it again, also those for delayed tasks', async () => {
+test('a missing queue gets its bindings back when it is declared again, including those for delayed tasks', async () => {
   const queues = new DeclaredQueues({ transport, client: redis.client(), prefix: 'bound:' });
   const bindings = [{ exchange: 'work', key: 'image.*', declare: topic }];
   await queues.declare({ queue: 'images', type: 'quorum', bindings });
@@ -39,7 +39,7 @@ test('gets its bindings back from whoever creates it again, also those for delay
   expect(await sourcesOf('images')).toEqual([...delayed, 'work image.*']);
 });
 
-test('is bound to an exchange as it exists, and a refused binding does not stop the others', async () => {
+test('a missing queue is bound to an existing exchange as it is, and a refused binding does not stop the others', async () => {
   await rabbit.manage('PUT', '/exchanges/VHOST/older', { type: 'direct', durable: false });
   const bindings = [
     { exchange: 'undeclared', key: 'a' },
@@ -49,7 +49,7 @@ test('is bound to an exchange as it exists, and a refused binding does not stop 
   expect(await sourcesOf('q')).toEqual(['older b']);
 });
 
-test('does not keep back what gone workers left for others', async () => {
+test('a missing queue does not block the messages that dead workers left for other queues', async () => {
   const keys = new BrokerKeys('books:');
   const client = redis.client();
   const lost = Array.from({ length: 100 }, (_each, index) => message('missing', `${index}`));

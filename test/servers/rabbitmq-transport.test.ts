@@ -19,7 +19,7 @@ const types = ['classic', 'quorum'] as const;
 const never = new AbortController().signal;
 const idsOf = (deliveries: readonly AmqpDelivery[]) => deliveries.map(({ text }) => messageId(text));
 
-describe.each(rabbitReleases)('RabbitMQ %s', (release) => {
+describe.each(rabbitReleases)('the transport on RabbitMQ %s', (release) => {
   const rabbit = rabbitFixture(release);
   const ends: (() => unknown)[] = [];
   afterAll(() => Promise.all(ends.map((end) => end())));
@@ -50,7 +50,7 @@ describe.each(rabbitReleases)('RabbitMQ %s', (release) => {
   const countOf = async (queue: string) => (await open().waiting([queue])).get(queue);
 
   describe.each(types)('with a %s queue', (type) => {
-    test('gives what was sent, in order and no more than asked for', async () => {
+    test('delivers messages in order, and no more than requested', async () => {
       const queue = await queueWith(['a', 'b', 'c'], { type });
       const feed = open().feed([queue]);
       expect(idsOf(await feed.take(2))).toEqual(['a', 'b']);
@@ -58,7 +58,7 @@ describe.each(rabbitReleases)('RabbitMQ %s', (release) => {
       await feed.close();
     });
 
-    test('gives many at once, each to one worker, and no more than asked for', async () => {
+    test('delivers many messages at once, each to one worker, and no more than requested', async () => {
       const ids = Array.from({ length: 100 }, (_each, index) => `${index}`);
       const queue = await queueWith(ids, { type });
       const feeds = [open().feed([queue]), open().feed([queue])];
@@ -76,13 +76,13 @@ describe.each(rabbitReleases)('RabbitMQ %s', (release) => {
       await expect.poll(() => countOf(queue)).toBe(100);
     });
 
-    test('drops what waits, and says how much that was', async () => {
+    test('purges waiting messages, and returns their number', async () => {
       const queue = await queueWith(['a', 'b', 'c'], { type });
       expect([await open().purge(queue), await open().purge('missing')]).toEqual([3, 0]);
       expect(await countOf(queue)).toBe(0);
     });
 
-    test('hears every release, even if all is closed at once', async () => {
+    test('delivers every acknowledgement to the server, even if it is closed immediately afterwards', async () => {
       const queue = await queueWith(['a', 'b', 'c'], { type });
       const transport = open();
       const feed = transport.feed([queue]);
@@ -114,7 +114,7 @@ describe.each(rabbitReleases)('RabbitMQ %s', (release) => {
       await expect.poll(() => countOf(queue)).toBe(1);
     });
 
-    test('keeps a message that workers hand back again and again', async () => {
+    test('keeps a message that workers requeue repeatedly', async () => {
       const queue = await queueWith(['a'], { type });
       const feed = open().feed([queue]);
       for (let times = 0; times < 25; times += 1) {
@@ -130,7 +130,7 @@ describe.each(rabbitReleases)('RabbitMQ %s', (release) => {
       await expect.poll(() => countOf(queue)).toBe(1);
     });
 
-    test('refuses what a full queue does not take', async () => {
+    test('reports a message that a full queue refuses', async () => {
       const queue = `full-${type}`;
       const args = { 'x-queue-type': type, 'x-max-length': 1, 'x-overflow': 'reject-publish' };
       await rabbit.manage('PUT', `/queues/VHOST/${queue}`, { durable: true, arguments: args });
@@ -144,7 +144,7 @@ describe.each(rabbitReleases)('RabbitMQ %s', (release) => {
     });
   });
 
-  test('says of each message what became of it', async () => {
+  test('reports the outcome of publishing for each message', async () => {
     const queue = await queueWith([]);
     const errors: string[] = [];
     const transport = open({ onError: (said) => errors.push(said) });
@@ -177,7 +177,7 @@ describe.each(rabbitReleases)('RabbitMQ %s', (release) => {
     await feed.close();
   });
 
-  test('takes its queues in turn, and returns what woke it beyond its room', async () => {
+  test('serves its queues round-robin, and requeues the messages that woke a worker beyond its free slots', async () => {
     const queues = [await queueWith([]), await queueWith([])];
     const feed = open().feed(queues);
     const waiting = feed.awaitWork(never);
@@ -193,7 +193,7 @@ describe.each(rabbitReleases)('RabbitMQ %s', (release) => {
     await feed.close();
   });
 
-  test('gives a worker with room one message after the other, and a burst no further than its room', async () => {
+  test('delivers messages one by one to a worker with free slots, and no more of a burst than fit', async () => {
     const queue = await queueWith([]);
     const [feed, sender, { signal }] = [open().feed([queue]), open(), new AbortController()];
     const next = async (most: number, ids: readonly string[]) => {
@@ -247,7 +247,7 @@ describe.each(rabbitReleases)('RabbitMQ %s', (release) => {
     await feed.close();
   });
 
-  test('serves a queue that is made after its workers, or again', async () => {
+  test('serves a queue that is declared after its workers started, or declared again', async () => {
     const [queue, other] = ['late', await queueWith(['a'])];
     const feed = open().feed([queue, other]);
     const held = await feed.take(9);
@@ -266,7 +266,7 @@ describe.each(rabbitReleases)('RabbitMQ %s', (release) => {
     expect(await countOf(other)).toBe(0);
   });
 
-  test('opens a channel again after each break', async () => {
+  test('reopens a channel each time that it breaks', async () => {
     const { transport, cut } = await openCuttable();
     const queue = await queueWith(['a']);
     let heard = Promise.withResolvers<string>();
@@ -283,7 +283,7 @@ describe.each(rabbitReleases)('RabbitMQ %s', (release) => {
     await kept.close();
   });
 
-  test('keeps a message that is handed back more often than a low delivery limit allows', async () => {
+  test('keeps a message that is requeued more often than a low delivery limit allows', async () => {
     const queue = await queueWith(['a'], { type: 'quorum', arguments: { 'x-delivery-limit': 1 } });
     const feed = open().feed([queue]);
     const seen: AmqpDelivery[] = [];
@@ -296,7 +296,7 @@ describe.each(rabbitReleases)('RabbitMQ %s', (release) => {
     expect(new Set(seen.map(({ text }) => text)).size).toBe(1);
   });
 
-  test('makes a classic queue that a declaration without a type fits, and names an argument that differs', async () => {
+  test('declares a classic queue that matches a declaration without a type, and names an argument that differs', async () => {
     const wish = { arguments: { 'x-dead-letter-exchange': 'failed' } };
     const queue = await queueWith([], { type: 'classic', ...wish });
     expect(await rabbit.manage('GET', `/queues/VHOST/${queue}`)).toMatchObject({
@@ -308,7 +308,7 @@ describe.each(rabbitReleases)('RabbitMQ %s', (release) => {
     );
   });
 
-  test.runIf(release !== '3.10')('makes a classic queue where the default type is quorum', async () => {
+  test.runIf(release !== '3.10')('declares a classic queue where the default type is quorum', async () => {
     const vhost = `${rabbit.address.vhost}-quorum`;
     await rabbit.manage('PUT', `/vhosts/${vhost}`, { default_queue_type: 'quorum' });
     await rabbit.manage('PUT', `/permissions/${vhost}/${rabbit.address.username}`, {
@@ -325,7 +325,7 @@ describe.each(rabbitReleases)('RabbitMQ %s', (release) => {
     expect(made).toMatchObject([{ type: 'classic' }, { type: 'classic' }]);
   });
 
-  test('prepares a queue once, and leaves alone what exists', async () => {
+  test('declares a queue once, and leaves an existing queue unchanged', async () => {
     const queue = await queueWith([], { maxPriority: 5 });
     await open().prepare({ queue, type: 'quorum' });
     expect(await rabbit.manage('GET', `/queues/VHOST/${queue}`)).toMatchObject({
@@ -345,7 +345,7 @@ describe.each(rabbitReleases)('RabbitMQ %s', (release) => {
       true,
       /^the host name 127.0.0.1 resolves to 127.0.0.1, which the operator is not allowed to connect to/,
     ],
-  ])('says what is wrong with the %s', async (field, value, said) => {
+  ])('explains a connection failure that is due to a wrong %s', async (field, value, said) => {
     const errors: string[] = [];
     const address = { ...rabbit.address, username: 'guest', password: 'guest', [field]: value };
     const transport = open({ address, onError: (error) => errors.push(error) });
@@ -353,7 +353,7 @@ describe.each(rabbitReleases)('RabbitMQ %s', (release) => {
     expect(errors[0]).toMatch(said);
   });
 
-  test('trusts an authority of its own, and says so if there is none', async () => {
+  test('trusts a private certificate authority, and explains the error if none is given', async () => {
     const { cert, key } = ownCertificate();
     const server = createServer({ cert, key }, (socket) => {
       const onward = connect(rabbit.address.port, '127.0.0.1');

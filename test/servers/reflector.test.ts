@@ -87,7 +87,7 @@ describe('a reflector', () => {
       answer: { status: 200, body: '{"type":"ERROR","object":{"kind":"Status","code":410,"reason":"Expired"}}\n' },
     },
     { why: 'or a line cannot be read', answer: { status: 200, body: '{"type":"ADDED","object":{"metadata":{"na\n' } },
-  ])('lists anew when the past is forgotten, $why', async ({ answer }) => {
+  ])('lists again when its resourceVersion has expired, reported $why', async ({ answer }) => {
     api.clearRequests();
     let isFirst = true;
     api.fail((url) => {

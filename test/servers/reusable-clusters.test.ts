@@ -8,7 +8,7 @@ afterAll(() => stock.close());
 const role = '/apis/rbac.authorization.k8s.io/v1/clusterroles/view';
 const policies = '/apis/admissionregistration.k8s.io/v1/validatingadmissionpolicybindings';
 
-test('a cluster that was given back is used again, and nothing of its last user is left', async () => {
+test('a released test cluster is reused, and nothing of its previous test is left', async () => {
   const first = await stock.take();
   const { api } = first.cluster;
   const namesAt = async (path: string): Promise<string[]> => {

@@ -38,7 +38,7 @@ async function addToPostgres(namespaceUid: string, run: Ended): Promise<void> {
   ]);
 }
 
-describe('the history in PostgreSQL', () => {
+describe('the run history in PostgreSQL', () => {
   runHistorySuite(addToPostgres, (uid) => postgres.of(uid));
 
   test('finds the runs of one Workflow among all others', async () => {
@@ -90,7 +90,7 @@ describe('the history in PostgreSQL', () => {
     expect([await postgres.dropBefore(day, 2), await postgres.dropBefore(day, 2)]).toEqual([1, 0]);
   });
 
-  test('tells which runs PostgreSQL does not have, also one that ended again while it was copied', async () => {
+  test('reports which runs PostgreSQL does not have, including one that ended again while it was copied', async () => {
     const copied = place('copied');
     await addToPlace(copied, { uid: 'a', endedAtMs: 40 * day }, { archive: 'Up' });
     const { names } = await readCopyBacklog(copied);

@@ -76,9 +76,9 @@ async function hiding(fields: RegExp, port: number): Promise<string> {
 /** They name their mode differently. */
 const servers = ['Redis 6.2', 'Valkey 9.1'] as const;
 
-describe('a connection that names', () => {
+describe('a connection to an unusual server', () => {
   // Database 0 is asked for nothing, any other with a command that these servers do not know.
-  test.each(servers)('a Sentinel of %s is told how to name it', async (server) => {
+  test.each(servers)('explains how to configure a Sentinel of %s that is named as a plain server', async (server) => {
     const watched = await serve(server, '');
     const port = await serve(server, `sentinel monitor mymaster 127.0.0.1 ${watched} 1`, '--sentinel');
     for (const db of [0, 1])
@@ -87,13 +87,13 @@ describe('a connection that names', () => {
       );
   });
 
-  test.each(servers)('%s in cluster mode is told to use another', async (server) => {
+  test.each(servers)('refuses %s in cluster mode, and advises another server', async (server) => {
     const port = await serve(server, 'cluster-enabled yes');
     for (const db of [0, 1])
       expect(await toldOf(`redis://127.0.0.1:${port}/${db}`)).toContain('use a server without cluster mode');
   });
 
-  test('shards behind one address is refused, although they do not say what they are', async () => {
+  test('refuses shards behind one address, although they do not identify themselves', async () => {
     const port = await serve('Valkey 9.1', 'cluster-enabled yes');
     const node = new Redis(port, '127.0.0.1');
     closing.push(() => node.disconnect());
@@ -104,7 +104,7 @@ describe('a connection that names', () => {
     );
   });
 
-  test('servers without a run_id tells them apart', async () => {
+  test('distinguishes servers that have no run_id', async () => {
     const start = async (): Promise<string> => hiding(/run_id/g, await serve('Valkey 9.1', ''));
     const [one, other] = [await start(), await start()];
     const isOneServer = async (broker: string, results: string): Promise<boolean | undefined> => {
@@ -147,7 +147,7 @@ describe('a connection that names', () => {
       },
       says: /^UnsupportedServer .* --default_lua_flags=allow-undeclared-keys, or use Redis or Valkey$/,
     },
-  ])('$what is told what to write', async ({ answer, says }) => {
+  ])('explains what to change for $what', async ({ answer, says }) => {
     expect(await toldOf(`redis://127.0.0.1:${await front(answer)}/0`)).toMatch(says);
   });
 });

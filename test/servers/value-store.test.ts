@@ -40,8 +40,8 @@ const stores: readonly (readonly [string, () => ValueStore])[] = [
   ['on a volume', () => new VolumeValueStore({ address: volume, mountPath })],
 ];
 
-describe.each(stores)('a value store %s', (_kind, open) => {
-  test('returns what was stored, byte for byte, and nothing for what was not', async () => {
+describe.each(stores)('a store for large values %s', (_kind, open) => {
+  test('returns a stored value byte for byte, and nothing for a missing one', async () => {
     const store = open();
     const content = Buffer.from(`{"größe": "${'x'.repeat(6 * 1024 ** 2)}"}`);
     const place = placeOf('run-1', content);
@@ -66,7 +66,7 @@ describe.each(stores)('a value store %s', (_kind, open) => {
   });
 });
 
-test('a store whose account was changed is asked with the new one', async () => {
+test('a value store uses the new credentials after its account is changed', async () => {
   let account = { accessKey: 'nobody', secretKey: 'wrong' };
   const store = new S3ValueStore({ address: addressOf(account), accountNow: () => account });
   const content = Buffer.from('1');
@@ -75,13 +75,13 @@ test('a store whose account was changed is asked with the new one', async () => 
   await store.put(placeOf('run-5', content), content);
 });
 
-test('a run whose name is a path is stored nowhere', async () => {
+test('no value is stored for a run whose name is a path', async () => {
   const [, ...others] = stores.map(([, open]) => open());
   for (const store of others)
     await expect(store.put({ run: '../other', digest: 'a' }, Buffer.from('1'))).rejects.toThrow(/has no valid run id/);
 });
 
-test('a value on a volume has its name only when it is whole, and every user can delete it', async () => {
+test('a value on a volume gets its file name only when it is complete, and every user can delete it', async () => {
   const store = new VolumeValueStore({ address: volume, mountPath });
   const content = Buffer.from('"a"');
   await Promise.all([1, 2, 3].map(() => store.put(placeOf('run-4', content), content)));
@@ -90,14 +90,14 @@ test('a value on a volume has its name only when it is whole, and every user can
   expect(statSync(folder).mode & 0o777).toBe(0o777);
 });
 
-test('a volume that is not mounted is neither written, nor taken for one without the value', async () => {
+test('a volume that is not mounted is not written to, and is not mistaken for one that lacks the value', async () => {
   const store = new VolumeValueStore({ address: volume, mountPath: join(mountPath, 'nowhere') });
   const place = placeOf('run', Buffer.from('1'));
   for (const call of [() => store.put(place, Buffer.from('1')), () => store.get(place), () => store.removeRun('run')])
     await expect(call()).rejects.toThrow(/PersistentVolumeClaim values is not mounted: .*nowhere/);
 });
 
-test('a refusal names the key of the connection that is wrong, and no secret', async () => {
+test('a refusal by the store names the wrong key of the connection, and reveals no secret', async () => {
   const place = placeOf('run', Buffer.from('1'));
   const cases: readonly (readonly [Partial<ObjectStoreAddress>, RegExp])[] = [
     [{ bucket: 'no-such-bucket' }, /NoSuchBucket: create the bucket/],
@@ -114,7 +114,7 @@ test('a refusal names the key of the connection that is wrong, and no secret', a
   }
 });
 
-test('the operator connects to no special address that its administrator did not name', async () => {
+test('the operator connects to no special-purpose address that its administrator did not allow', async () => {
   const guarded = new S3ValueStore({ address: addressOf({ isGuarded: true }) });
   await expect(guarded.removeRun('run')).rejects.toThrow(/connections\.allowedHosts/);
 });
