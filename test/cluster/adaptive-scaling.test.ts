@@ -138,7 +138,7 @@ test.concurrent.for(['TypeScript', 'Celery'] as const)(
   },
 );
 
-test('the model of the replay agrees with real pods within 15 %', async () => {
+test('the scaling model that replays traces agrees with real pods within 15 %', async () => {
   // On many traces this short, a report that comes a second later decides on a pod, and the model differs from itself
   // by more than 15 %. On this one, it differs by about 7 % at most when pod starts of 37 to 50 s are off by 1.5 s.
   // A change of the policy can move those thresholds, and may need another seed.

@@ -18,7 +18,7 @@ type Pod = {
   status: { phase?: string; conditions?: { type: string; reason?: string }[] };
 };
 
-describe('a cluster at the api level', () => {
+describe('a test cluster with a real API server and simulated nodes', () => {
   let cluster: ApiCluster;
 
   beforeAll(async () => {
@@ -38,7 +38,7 @@ describe('a cluster at the api level', () => {
   }
   const container = { name: 'main', image: 'example.org/nothing:1' };
 
-  test('gives nodes and Services, which the API server calls, addresses that do not leave the machine', async () => {
+  test('gives nodes and Services addresses that do not lead outside the machine', async () => {
     const service = { metadata: { name: 'called' }, spec: { ports: [{ port: 443 }] } };
     expect(await cluster.api.expect('POST', '/api/v1/namespaces/default/services', service)).toMatchObject({
       spec: { clusterIP: expect.stringMatching(/^127\./) as string },
@@ -69,14 +69,14 @@ describe('a cluster at the api level', () => {
     expect((await read('trainer')).spec.nodeName).toBe('gpu-2');
   });
 
-  test('says of a pod that fits nowhere that it cannot be scheduled', async () => {
+  test('marks a pod that fits no node as unschedulable', async () => {
     await run('giant', { containers: [{ ...container, resources: { limits: { 'nvidia.com/gpu': '64' } } }] });
     await until('the scheduler has judged', 120_000, async () => {
       return (await read('giant')).status.conditions?.some(({ reason }) => reason === 'Unschedulable') === true;
     });
   });
 
-  test('holds a pod whose label says so in an image pull that fails', async () => {
+  test('simulates a failing image pull for a pod that is labelled for it', async () => {
     await run('unpullable', { containers: [container] }, { 'test.arpeggio.dev/image-pull': 'fails' });
     await until('the pull backs off', 120_000, async () =>
       JSON.stringify((await read('unpullable')).status).includes('ImagePullBackOff'),
@@ -84,7 +84,7 @@ describe('a cluster at the api level', () => {
     expect((await read('unpullable')).status.phase).toBe('Pending');
   });
 
-  test('lets a deleted pod go', async () => {
+  test('removes a deleted pod', async () => {
     await run('passing', { containers: [container] });
     await until('the pod runs', 120_000, async () => (await read('passing')).status.phase === 'Running');
     await cluster.api.expect('DELETE', '/api/v1/namespaces/default/pods/passing');
@@ -93,7 +93,7 @@ describe('a cluster at the api level', () => {
     });
   });
 
-  test('keeps a deleted pod terminating if its label says that its shutdown hangs', async () => {
+  test('keeps a deleted pod terminating if it is labelled as hanging in its shutdown', async () => {
     const pods = '/api/v1/namespaces/default/pods';
     await run('hanging', { containers: [container] }, { 'test.arpeggio.dev/shutdown': 'hangs' });
     await run('stopping', { containers: [container] });
@@ -107,7 +107,7 @@ describe('a cluster at the api level', () => {
     expect(await read('hanging')).toMatchObject({ metadata: { deletionGracePeriodSeconds: 30 } });
   });
 
-  test('allows a ServiceAccount what its role says, and nothing else', async () => {
+  test('allows a ServiceAccount only what its role grants', async () => {
     const { api } = cluster;
     const role = { kind: 'Role', apiGroup: 'rbac.authorization.k8s.io', name: 'reader' };
     await api.expect('POST', '/api/v1/namespaces/default/serviceaccounts', { metadata: { name: 'visitor' } });
@@ -143,7 +143,7 @@ describe('a cluster at the api level', () => {
     expect((JSON.parse(version) as { serverVersion: { gitVersion: string } }).serverVersion.gitVersion).toBe('v1.36.3');
   });
 
-  test('dies with the process that started it, however that dies', async () => {
+  test('stops when the process that started it ends in any way', async () => {
     const directory = mkdtempSync(join(tmpdir(), 'arpeggio-api-'));
     const program = `
       import { startApiCluster } from ${JSON.stringify(join(import.meta.dirname, '../../tools/cluster/api-level.ts'))};
@@ -160,7 +160,7 @@ describe('a cluster at the api level', () => {
     rmSync(directory, { recursive: true });
   });
 
-  test('stands beside another, and neither sees the other', async () => {
+  test('is isolated from a second cluster on the same machine', async () => {
     const other = await startApiCluster({ nodes: [{ name: 'only' }] });
     try {
       await other.api.expect('POST', '/api/v1/namespaces', { metadata: { name: 'elsewhere' } });

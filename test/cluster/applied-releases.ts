@@ -36,49 +36,55 @@ export function testAppliedReleases(lab: EffectsLab): void {
     await lab.clear();
   });
 
-  test.for(runtimes)('each run on $name pods uses its own release, and says which', async (row, { expect }) => {
-    const { name, mountPath, image, runtime } = row;
-    const train = { task: 'train', queue: name };
-    const applyRelease = (release: string, spec: object): Promise<string> => {
-      const pool = {
-        queues: [name],
-        runtime,
-        image,
-        replicas: 1,
-        concurrency: 1,
-        drainTimeout: '5s',
-        ...(runtime === 'Celery' && { celery: { app: 'shop', pool: 'solo' } }),
-        env: Object.entries({ PYTHONPATH: mountPath, RELEASE: release }).map(([name, value]) => ({ name, value })),
-        volumes: [{ name: 'tasks', mountPath, configMap: { name } }],
+  test.for(runtimes)(
+    'each run on $name pods uses the release that it was applied with, and reports that release',
+    async (row, { expect }) => {
+      const { name, mountPath, image, runtime } = row;
+      const train = { task: 'train', queue: name };
+      const applyRelease = (release: string, spec: object): Promise<string> => {
+        const pool = {
+          queues: [name],
+          runtime,
+          image,
+          replicas: 1,
+          concurrency: 1,
+          drainTimeout: '5s',
+          ...(runtime === 'Celery' && { celery: { app: 'shop', pool: 'solo' } }),
+          env: Object.entries({ PYTHONPATH: mountPath, RELEASE: release }).map(([name, value]) => ({ name, value })),
+          volumes: [{ name: 'tasks', mountPath, configMap: { name } }],
+        };
+        const objects = [
+          { kind: 'WorkerPool', metadata: { name }, spec: pool },
+          { kind: 'Workflow', metadata: { name: `${name}-${release}` }, spec },
+        ];
+        const text = objects.map((each) => JSON.stringify({ apiVersion: 'arpeggio.dev/v1alpha1', ...each })).join('\n');
+        return lab.stage.kubectl.run(['apply', '-n', lab.namespace, '-f', '-'], text);
       };
-      const objects = [
-        { kind: 'WorkerPool', metadata: { name }, spec: pool },
-        { kind: 'Workflow', metadata: { name: `${name}-${release}` }, spec },
-      ];
-      const text = objects.map((each) => JSON.stringify({ apiVersion: 'arpeggio.dev/v1alpha1', ...each })).join('\n');
-      return lab.stage.kubectl.run(['apply', '-n', lab.namespace, '-f', '-'], text);
-    };
-    await lab.apply(queueOf(name));
-    await applyRelease('1', train);
-    expect(await lab.untilOver(`${name}-1`)).toMatchObject({ result: '1' });
-    await lab.applyCanvas(`${name}-across`, { chain: [train, { wait: 'go' }, train] });
-    await expect.poll(() => lab.statusOf(`${name}-across`), patiently).toMatchObject({ state: 'WaitingForSignal' });
+      await lab.apply(queueOf(name));
+      await applyRelease('1', train);
+      expect(await lab.untilOver(`${name}-1`)).toMatchObject({ result: '1' });
+      await lab.applyCanvas(`${name}-across`, { chain: [train, { wait: 'go' }, train] });
+      await expect.poll(() => lab.statusOf(`${name}-across`), patiently).toMatchObject({ state: 'WaitingForSignal' });
 
-    for (const release of ['2', '3']) {
-      await applyRelease(release, { chain: [train, { map: { ...train, over: [1, 2] } }, train] });
-      expect(await lab.untilOver(`${name}-${release}`)).toMatchObject({ result: release, releases: [{ pool: name }] });
-    }
-    const rowsWithImage = async () =>
-      (await plugin.run('get', `${name}-3`)).split('\n').filter((line) => line.includes(image));
-    await expect.poll(rowsWithImage, { ...patiently, interval: 2_000 }).toHaveLength(3);
-    expect(await plugin.run('get', `${name}-3`)).not.toContain('Warning');
+      for (const release of ['2', '3']) {
+        await applyRelease(release, { chain: [train, { map: { ...train, over: [1, 2] } }, train] });
+        expect(await lab.untilOver(`${name}-${release}`)).toMatchObject({
+          result: release,
+          releases: [{ pool: name }],
+        });
+      }
+      const rowsWithImage = async () =>
+        (await plugin.run('get', `${name}-3`)).split('\n').filter((line) => line.includes(image));
+      await expect.poll(rowsWithImage, { ...patiently, interval: 2_000 }).toHaveLength(3);
+      expect(await plugin.run('get', `${name}-3`)).not.toContain('Warning');
 
-    await plugin.run('signal', `${name}-across`, 'go', 'true');
-    await expect.poll(async () => (await lab.statusOf(`${name}-across`)).images, patiently).toHaveLength(2);
-    expect(await plugin.run('get', `${name}-across`)).toContain(
-      `Warning: steps ran on 2 releases of WorkerPool ${name}`,
-    );
-  });
+      await plugin.run('signal', `${name}-across`, 'go', 'true');
+      await expect.poll(async () => (await lab.statusOf(`${name}-across`)).images, patiently).toHaveLength(2);
+      expect(await plugin.run('get', `${name}-across`)).toContain(
+        `Warning: steps ran on 2 releases of WorkerPool ${name}`,
+      );
+    },
+  );
 
   test('the dashboard shows the image of a step, and marks a run on two releases', async ({ expect }) => {
     const page = await plugin.openDashboard(`#/workflows/${lab.namespace}/celery-across?step=spec.chain[0]`);

@@ -37,7 +37,7 @@ export function testBrokenReleases(lab: EffectsLab): void {
     { name: 'celery', releaseOf: celeryRelease, broken: 'broken' },
     { name: 'typescript', releaseOf: typescriptRelease, broken: 'broken' },
     { name: 'slow-typescript', releaseOf: typescriptRelease, broken: 'late' },
-  ])('a $name release that cannot be imported leaves the only pod of a pool at work', async (row, { expect }) => {
+  ])('a $name release that cannot be imported leaves the only pod of a pool running', async (row, { expect }) => {
     const { name, releaseOf, broken } = row;
     const greet = { task: 'greet', queue: name };
     await lab.apply(queueOf(name), poolOf(name, name, { replicas: 1, ...releaseOf('good') }));
@@ -80,7 +80,9 @@ export function testBrokenReleases(lab: EffectsLab): void {
     await expect.poll(ready, patiently).toMatchObject({ reason: 'Ready' });
   });
 
-  test('a pool at zero finds a release that cannot be imported, and remembers it without pods', async ({ expect }) => {
+  test('a pool at zero detects a release that cannot be imported, and still reports it without pods', async ({
+    expect,
+  }) => {
     const autoscaling = { maxReplicas: 1, scaleDownDelay: '1s' };
     const release = (app: string, verifyTemplate: boolean) =>
       poolOf('nightly', 'nightly', { autoscaling, verifyTemplate, ...celeryRelease(app) });

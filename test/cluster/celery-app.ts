@@ -60,7 +60,7 @@ export function testCeleryApp(lab: EffectsLab): void {
 
   beforeAll(() => applyCeleryApp(lab.stage.kubectl));
 
-  test('its Workflows run on pools that had no pod', async () => {
+  test("the app's Workflows run on pools that start from zero pods", async () => {
     const { kubectl } = lab.stage;
     await applyCeleryWorkflows(kubectl);
     const seen = await watchWorkflows(kubectl, lab.namespace, { withinMs: 480_000, tell: () => undefined });
@@ -71,19 +71,19 @@ export function testCeleryApp(lab: EffectsLab): void {
     expect(new Set([...seen.pods.values()].map(({ pool }) => pool))).toEqual(new Set(['cpu', 'gpu', 'io']));
   });
 
-  test('doctor finds nothing Bad', () => expectNoBadFinding(lab.stage.cluster, lab.namespace));
+  test('doctor reports no finding of the level Bad', () => expectNoBadFinding(lab.stage.cluster, lab.namespace));
 
-  test('its native canvases run on the same pools', async () => {
+  test("the app's native canvases run on the same pools as its Workflows", async () => {
     expect((await runNativeCanvases(lab.stage.kubectl)).split('\n')).toContain("model: {'r2': 0.993, 'houses': 36}");
   });
 
-  test('the canvas of its site runs through Arpeggio', async () => {
+  test("a canvas that the app's website sends runs through Arpeggio", async () => {
     const { workflow, ...shown } = await runCanvasOfSite(lab.stage.kubectl);
     expect(workflow).toMatch(/^canvas-/);
     expect(shown).toMatchObject({ state: 'SUCCESS', result: { r2: 0.993, houses: 36 } });
   });
 
-  test('a slow canvas becomes a Workflow, and the site shows its progress', async () => {
+  test("a slow canvas becomes a Workflow, and the app's website shows its progress", async () => {
     const { name, shown } = JSON.parse(await python(SHOW_SLOW_CANVAS)) as { name: string; shown: object[] };
     expect(shown).toContainEqual({ state: 'PROGRESS', ready: false, done: 0, total: 2 });
     expect(shown.at(-1)).toMatchObject({ state: 'SUCCESS', result: 201 });
@@ -176,7 +176,7 @@ export function testCeleryAppWithoutOperator(lab: EffectsLab): void {
       JSON.stringify({ spec: { autoscaling: { minReplicas } } }),
     );
 
-  test('a chain and a chord finish, and the dashboard shows them when it returns', async ({
+  test('a chain and a chord finish, and the dashboard shows them when the operator returns', async ({
     expect,
     onTestFinished,
   }) => {
@@ -215,7 +215,7 @@ export function testCeleryAppWithoutOperator(lab: EffectsLab): void {
 
 /** Pods stay for half a minute after their last task, which other tests can use. */
 export function testCeleryAppAtRest(lab: EffectsLab): void {
-  test('without work, every pool of the Celery app goes back to no pod', async ({ expect }) => {
+  test('without work, every pool of the Celery app scales back to zero', async ({ expect }) => {
     const look = () => observe(lab.stage.kubectl, lab.namespace, emptyObservation);
     await expect.poll(look, { ...patiently, interval: 1_000 }).toSatisfy(isAllAtZero);
   });

@@ -28,7 +28,7 @@ export function testCeleryPoolFields(lab: EffectsLab): void {
   beforeAll(() => createDeviceTasks(lab));
   afterAll(() => lab.clear());
 
-  test('a Celery pool gives each process one GPU, replaces it after a task, and takes tasks in advance', async () => {
+  test('a Celery pool gives each process one GPU, replaces the process after a task, and prefetches tasks', async () => {
     const spec = { concurrency: 2, prefetch: 3, accelerator: { count: 2, perTask: 1 } };
     const livenessProbe = { exec: { command: ['mkdir', '-p', '/tmp/probed'] }, timeoutSeconds: 60 };
     await lab.apply(queueOf('devices'), celeryPoolOf('devices', { maxTasksPerChild: 1 }, { ...spec, livenessProbe }));
@@ -40,7 +40,7 @@ export function testCeleryPoolFields(lab: EffectsLab): void {
     for (const { devices } of seen) expect(devices).toMatch(/^[01]$/);
   });
 
-  test('every page of the dashboard shows that run, its queue or its pool', async () => {
+  test('every page of the dashboard shows the run, the queue or the pool of a Celery task on GPUs', async () => {
     const { stage, namespace } = lab;
     const { steps = [] } = await lab.statusOf('devices');
     const taskId = steps.find(({ task }) => task === 'prefetched')?.taskId ?? '';
@@ -53,13 +53,13 @@ export function testCeleryPoolFields(lab: EffectsLab): void {
     }
   });
 
-  test("the kubelet has run that pool's own liveness probe", async ({ expect }) => {
+  test('the kubelet runs the liveness probe that a Celery pool specifies', async ({ expect }) => {
     await expect
       .poll(() => lab.kubectl('exec', 'deployment/devices', '--', 'ls', '/tmp'), patiently)
       .toContain('probed');
   });
 
-  test('a Celery pool keeps the pause and the limits of its queue, and replaces a process that is too large', async ({
+  test('a Celery pool obeys the pause and the limits of its queue, and replaces a process that uses too much memory', async ({
     expect,
   }) => {
     type Stay = { readonly pid: number; readonly began: number; readonly ended: number };
@@ -88,7 +88,7 @@ export function testCeleryPoolFields(lab: EffectsLab): void {
 
 /** With version 1 of cgroups the kernel kills the task's process, and with version 2 the whole container. */
 function testCeleryMemory(lab: EffectsLab): void {
-  test('a Celery task that is killed for memory ends with that cause and the limit', async () => {
+  test('a Celery task that is killed for lack of memory reports that cause and the memory limit', async () => {
     const resources = { requests: { memory: '64Mi' }, limits: { memory: '320Mi' } };
     await lab.apply(queueOf('hog'), celeryPoolOf('hog', {}, { concurrency: 1, resources }));
     const { failures } = await lab.run('hog', { task: 'hog', queue: 'hog', retry: { maxRetries: 0, onLost: 'Fail' } });

@@ -22,7 +22,7 @@ async function redisUrlOf({ stage, namespace }: EffectsLab): Promise<string> {
 /** The pools run one after the other: a new worker could learn the revokes from a running one. */
 export function testDeduplication(lab: EffectsLab): void {
   test.for(['Celery', 'TypeScript'] as const)(
-    'each way to call a unique %s task gets one right outcome for each way to end, in a pool that starts from zero',
+    'every way to call a unique %s task gets exactly one correct outcome, however the task ends, in a pool that starts from zero',
     async (runtime, { expect }) => {
       const [queue, url, prefix] = [runtime.toLowerCase(), await redisUrlOf(lab), `${lab.namespace}:`];
       if (runtime === 'Celery') await lab.kubectl('create', 'configmap', 'table', `--from-file=${tableTasks}`);

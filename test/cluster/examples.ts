@@ -20,7 +20,7 @@ export function testExamples(examples: EffectsLab): void {
     });
   });
 
-  test('every example does what it promises, from pools that had no pod', () => {
+  test('every example gives its documented result, on pools that start from zero pods', () => {
     const verdicts = checkExpectations(exampleExpectations(['gpu']), seen);
     const broken = verdicts.filter(({ kept }) => !kept);
     expect(
@@ -38,9 +38,10 @@ export function testExamples(examples: EffectsLab): void {
     for (const { taskId } of tasks) expect((await examples.resultOf(taskId))?.status).toBe('SUCCESS');
   });
 
-  test('doctor finds nothing Bad', () => expectNoBadFinding(examples.stage.cluster, examples.namespace));
+  test('doctor reports no finding of the level Bad', () =>
+    expectNoBadFinding(examples.stage.cluster, examples.namespace));
 
-  test('the errback was told who failed and why', async () => {
+  test('the errback receives the failed task and its error', async () => {
     const { failures = [], handlers = [] } = seen.workflows.get('risky-division') ?? {};
     const failed = failures[0]?.taskId;
     const told = await examples.resultOf(handlers.find(({ task }) => task === 'on_fail')?.taskId);
@@ -48,7 +49,7 @@ export function testExamples(examples: EffectsLab): void {
     expect(told?.result).toBe(`divide ${failed ?? 'unknown'} failed with ZeroDivisionError: division by zero`);
   });
 
-  test('the clean-up was told that all went well, and found what the tasks had left', async () => {
+  test('the clean-up task receives the state Succeeded, and removes the files that the tasks left', async () => {
     const { handlers = [] } = seen.workflows.get('image-thumbnail') ?? {};
     const told = await examples.resultOf(handlers.find(({ task }) => task === 'clean_up')?.taskId);
     expect(told?.result).toEqual({ removed: 2, after: 'Succeeded' });

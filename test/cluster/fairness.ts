@@ -3,7 +3,7 @@ import { patiently, poolOf, queueOf, type EffectsLab } from './effects-lab.ts';
 
 /** Who is served first. These tests count tasks, not seconds, so they say the same on a slow machine. */
 export function testFairness(lab: EffectsLab): void {
-  test('two teams on one queue get equal shares, though one has four Workflows and the other one', async ({
+  test('two teams on one queue get equal shares, although one has four Workflows and the other has one', async ({
     expect,
   }) => {
     const run = 'teams';

@@ -8,7 +8,7 @@ const AT_ONCE = ['--grace-period=0', '--force'];
 
 /** Kills the leader of this namespace, which its other namespaces notice too. */
 export function testKilledOperator(lab: EffectsLab): void {
-  test('the next one goes on, every task has run exactly once, and a limit holds for two pools all the time', async ({
+  test('the next operator continues the run, every task runs exactly once, and maxInFlight holds across two pools throughout', async ({
     expect,
   }) => {
     const run = 'operator-dies';
@@ -57,7 +57,7 @@ export function testKilledOperator(lab: EffectsLab): void {
 }
 
 export function testInterruptedWorkers(lab: EffectsLab): void {
-  test('a worker is killed: the task it held runs again, all others exactly once', async ({ expect }) => {
+  test('when a worker is killed, its task runs again and all other tasks run exactly once', async ({ expect }) => {
     const run = 'worker-dies';
     const mark = (step: string): object => ({ task: 'mark', kwargs: { run, step } });
     await lab.applyPool('workers', 'default', 2);
@@ -83,7 +83,7 @@ export function testInterruptedWorkers(lab: EffectsLab): void {
     expect((await lab.marksOf(run)).toSorted()).toEqual(['a', 'b', 'c', 'd', 'e']);
   });
 
-  test('a busy pod that is rolled out finishes its task; one that is drained hands it back after drainTimeout', async ({
+  test('a busy pod finishes its task in a rollout, and requeues it after drainTimeout when it is drained', async ({
     expect,
   }) => {
     const leaving = async () => (await lab.podsOf('rolled')).filter(({ metadata }) => metadata.deletionTimestamp);
@@ -114,7 +114,9 @@ export function testInterruptedWorkers(lab: EffectsLab): void {
 
 /** Freezes the node `cpu`. It must be cordoned, so that the pods of others are elsewhere. */
 export function testLostNode(lab: EffectsLab): void {
-  test('what its worker held runs again elsewhere, and the Workflow says who has it until then', async ({ expect }) => {
+  test('a task on a lost node runs again elsewhere, and until then the Workflow shows which worker has it', async ({
+    expect,
+  }) => {
     const run = 'node-vanishes';
     const admit = (node: string) => lab.kubectl('label', 'node', node, 'movers=welcome');
     await admit('cpu');
@@ -143,7 +145,7 @@ export function testLostNode(lab: EffectsLab): void {
 }
 
 export function testDeletedNamespace(lab: EffectsLab): void {
-  test('a namespace is deleted: its task ends within seconds, and one that is made anew works', async ({ expect }) => {
+  test('deleting a namespace ends its task within seconds, and a recreated namespace works', async ({ expect }) => {
     const run = 'namespace-goes';
     const { api } = lab.stage;
     const path = `/api/v1/namespaces/${lab.namespace}`;

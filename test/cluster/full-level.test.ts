@@ -60,13 +60,13 @@ const SERVER = `
   require('http').createServer((q, r) => { console.log(q.url); r.end('do re mi'); }).listen(8080, () => console.log('listening'));
   process.on('SIGTERM', () => process.exit(0));`;
 
-describe('a cluster of two real nodes', () => {
+describe('a test cluster of two real nodes', () => {
   beforeAll(open);
   afterAll(async () => {
     await stopFullLevel(folder);
   });
 
-  test('has two nodes that are Ready, one with GPUs of a product', () => {
+  test('has two Ready nodes, one of them with GPUs and a product label', () => {
     type Node = { metadata: { labels: Record<string, string> }; status: { allocatable: Record<string, string> } };
     run('wait', 'node', '--all', '--for=condition=Ready', '--timeout=240s');
     const { items } = JSON.parse(run('get', 'nodes', '-o', 'json')) as { items: Node[] };
@@ -81,7 +81,7 @@ describe('a cluster of two real nodes', () => {
     ]);
   });
 
-  test('runs a pod where the resource is that it asks for, and shows its log', async () => {
+  test('runs a pod on the node that has the requested resource, and shows its log', async () => {
     const resources = { limits: { 'nvidia.com/gpu': '1' } };
     apply(pod('trainer', { containers: [container("console.log('trained by', process.getuid())", { resources })] }));
     await until('it succeeds', 240_000, () => Promise.resolve(phaseOf('trainer') === 'Succeeded'));
@@ -89,7 +89,7 @@ describe('a cluster of two real nodes', () => {
     expect(run('logs', 'trainer')).toBe('trained by 65532\n');
   });
 
-  test('probes, serves a Service by its name from node to node, and runs commands in a pod', async () => {
+  test('runs probes, routes a Service by name between nodes, and runs commands in a pod', async () => {
     const readinessProbe = { httpGet: { path: '/ready', port: 8080 }, periodSeconds: 1 };
     apply(pod('server', { ...on('cpu'), containers: [container(SERVER, { readinessProbe })] }), {
       apiVersion: 'v1',
@@ -108,7 +108,7 @@ describe('a cluster of two real nodes', () => {
     expect(await (await fetch(`http://${address}/from-the-machine`)).text()).toBe('do re mi');
   });
 
-  test('lets a pod speak to the API server by its name', async () => {
+  test('lets a pod reach the API server by its DNS name', async () => {
     const ask = `
       const account = '/var/run/secrets/kubernetes.io/serviceaccount/';
       const ca = require('fs').readFileSync(account + 'ca.crt');
@@ -122,7 +122,7 @@ describe('a cluster of two real nodes', () => {
     expect(run('logs', 'asker')).toBe('200\n');
   });
 
-  test('tells a deleted pod by SIGTERM and waits for its goodbye', async () => {
+  test('sends SIGTERM to a deleted pod and waits for it to exit', async () => {
     const program = `
       setInterval(() => {}, 1000);
       process.on('SIGTERM', () => fetch('http://music.default.svc/goodbye').then(() => process.exit(0)));
@@ -169,7 +169,7 @@ describe('a cluster of two real nodes', () => {
     run('delete', 'statefulset', 'keeper');
   });
 
-  test('evicts from a drained node, and the pod comes up on the other', async () => {
+  test('evicts a pod from a drained node, and starts its replacement on the other node', async () => {
     const spec = { containers: [container(SERVER)], affinity: { nodeAffinity: preferring('cpu') } };
     apply({
       apiVersion: 'apps/v1',
@@ -186,7 +186,7 @@ describe('a cluster of two real nodes', () => {
     run('delete', 'deployment', 'mover');
   });
 
-  test('is an existing cluster like any other to one who names its kubeconfig', async () => {
+  test('can be used as an existing cluster through its kubeconfig', async () => {
     const before = { ...process.env };
     const note = join(folder, 'handed-over');
     process.env['KUBECONFIG'] = cluster.kubeconfigPath;
@@ -201,7 +201,7 @@ describe('a cluster of two real nodes', () => {
     }
   });
 
-  test('is left alone by a second up', async () => {
+  test('is not changed by a second "up"', async () => {
     // Containers' helpers come and go at any time, and begin as copies of their parents: of each name the first counts.
     const parts = (): Map<string, string> => {
       const found = clusterProcesses(folder).filter(({ name }) =>
@@ -220,7 +220,7 @@ describe('a cluster of two real nodes', () => {
     expect(run('get', 'namespace', 'kube-system', '-o', 'jsonpath={.metadata.uid}')).toBe(uid);
   });
 
-  test('is left alone when a cluster that had its place before a reboot is taken down', async () => {
+  test('keeps running when an old cluster that had its slot before a reboot is taken down', async () => {
     const forgotten = mkdtempSync('/tmp/arpeggio-full-');
     writeState(forgotten, { level: 'full', slot: slotNow().number });
     await stopFullLevel(forgotten);
@@ -229,7 +229,7 @@ describe('a cluster of two real nodes', () => {
     expect(phaseOf('server')).toBe('Running');
   });
 
-  test('comes up again after everything was killed', async () => {
+  test('starts again after all its processes were killed', async () => {
     const killed = clusterProcesses(folder);
     expect(killed.some(({ name }) => name.endsWith('-shim'))).toBe(true);
     for (const { pid } of killed) kill(pid);
@@ -239,7 +239,7 @@ describe('a cluster of two real nodes', () => {
     await until('a pod runs', 240_000, () => Promise.resolve(phaseOf('again') === 'Succeeded'));
   });
 
-  test('comes up after an up that was killed half way, also if a kubelet ends while it starts', async () => {
+  test('starts after an "up" that was killed halfway, even if a kubelet exits during the start', async () => {
     await stopFullLevel(folder);
     const half = spawn(process.execPath, [join(REPOSITORY, 'tools/cluster/main.ts'), 'up'], {
       env: { ...process.env, ARPEGGIO_CLUSTER_DIR: folder },
@@ -262,7 +262,7 @@ describe('a cluster of two real nodes', () => {
     run('wait', 'node', '--all', '--for=condition=Ready', '--timeout=240s');
   });
 
-  test('goes without a trace, but for the dead end of its addresses', async () => {
+  test('leaves nothing behind when it is taken down, except the unreachable route for its addresses', async () => {
     const slot = slotNow();
     apply(pod('stubborn', { containers: [container("process.on('SIGTERM', () => {}); setInterval(() => {}, 1000)")] }));
     await until('it runs', 240_000, () => Promise.resolve(phaseOf('stubborn') === 'Running'));

@@ -124,8 +124,8 @@ const pools = [
 const forBoth = (run: (name: string, runtime: string) => Promise<unknown>) =>
   Promise.all(pools.map(([name, runtime]) => run(name, runtime)));
 
-describe('with whole GPUs', () => {
-  test("tasks get a driver in GKE's folder, the page's command confirms the pool, and its use is shown", async () => {
+describe('a pool with whole GPUs', () => {
+  test("gives tasks the driver in GKE's folder, passes the manual's check command, and shows its GPU use", async () => {
     await offer(1);
     const page = readFileSync(join(REPOSITORY, 'docs/operate/gpus-and-nodes.md'), 'utf8');
     const confirm = /^kubectl (wait .*)$/m.exec(page)?.[1] ?? '';
@@ -145,7 +145,7 @@ describe('with whole GPUs', () => {
     });
   });
 
-  test('a release without the driver counts as failed, and takes no task', async () => {
+  test('counts a release without the driver as failed, and gives it no task', async () => {
     await forBoth(async (name, runtime) => {
       await applyPool(name, runtime, 'none', { autoscaling: { maxReplicas: 1 }, verifyTemplate: true });
       const template = { state: 'Failed', failure: { reason: 'GpuUnusable' } };
@@ -155,7 +155,7 @@ describe('with whole GPUs', () => {
     });
   });
 
-  test("in the GPU Operator's layout, a pod that loses its GPU finishes its task, and the pool adds a pod", async () => {
+  test("adds a pod when one loses its GPU in the GPU Operator's layout, and lets that one finish its task", async () => {
     for (const [name, runtime] of pools) {
       await offer(1);
       await applyPool(name, runtime, 'the GPU Operator', { concurrency: 2, autoscaling: { maxReplicas: 2 } });
@@ -180,7 +180,7 @@ describe('with whole GPUs', () => {
   });
 });
 
-test('with time slicing, the GPUs pass the check and their use is unknown', async () => {
+test('time-sliced GPUs pass the GPU check, and their use is shown as unknown', async () => {
   await offer(4);
   await forBoth(async (name, runtime) => {
     await applyPool(name, runtime, 'the GPU Operator');

@@ -56,7 +56,7 @@ export function testInit(lab: EffectsLab): void {
     expect(conditions).toContainEqual(expect.objectContaining({ type: 'SettingsSafe', reason: 'AllSafe' }));
   });
 
-  test('init: an entrypoint that ignores its arguments is skipped, and the file says so', async () => {
+  test('init skips an entrypoint that ignores its arguments, and notes that in the generated file', async () => {
     const { stdout, stderr } = await init(IMAGE, '--app=shop', '--env=SHOP_SECRET=s', '--env=SHOP_IGNORES_ARGUMENTS=1');
     expect(stdout, stderr).toContain('ENTRYPOINT did not start Python');
     expect(stdout).toContain('keep: [ResultBackend]');
@@ -67,7 +67,7 @@ export function testInit(lab: EffectsLab): void {
     { words: [WORKER_IMAGE, '--app=shop', '--no-entrypoint'], says: /cannot start python or .*python3 .*--python/ },
     { words: [IMAGE, '--app=shop', '--no-entrypoint'], says: /cannot be imported: KeyError: 'SHOP_SECRET'.*--env/ },
     { words: [IMAGE, '--app=shop', '--env-from=secret/none'], says: /secret "none" not found/ },
-  ])('init: says $says, and leaves no pod', async ({ words, says }) => {
+  ])('init reports the error $says, and leaves no pod behind', async ({ words, says }) => {
     const { code, stdout, stderr } = await init(...words);
     expect({ code, stdout }).toEqual({ code: 2, stdout: '' });
     expect(stderr).toMatch(says);

@@ -13,7 +13,7 @@ import { patiently, type EffectsLab } from './effects-lab.ts';
 const page = readFileSync(join(REPOSITORY, 'docs/start/installing.md'), 'utf8');
 
 export function testInstalling(lab: EffectsLab): void {
-  test('npm run deploy ends with a running operator without a registry, and again with one of other images from a registry', () => {
+  test('npm run deploy starts the operator without a registry, and then replaces it with other images from a registry', () => {
     const { local, pushed } = lab.stage.installation;
     expect(local.said).toMatch(/^Images: .* for (amd|arm)64\n +loaded into the kind cluster kind.*\n.* is new/m);
     const loaded: unknown = expect.stringMatching(/^localhost\/arpeggio\/operator:.+-[\da-f]{12}$/);
@@ -68,7 +68,7 @@ print(app.send_task("tasks.add", (20, 22)).get(timeout=240))`;
   });
 
   // So `init --apply` runs a second time.
-  test('docs/start/installing.md: every command works as it is written, and doctor finds nothing', async ({
+  test('docs/start/installing.md: every command works as it is written, and doctor finds no problem', async ({
     expect,
   }) => {
     const isDeploy = (command: string): boolean => command.startsWith('npm run deploy');
@@ -115,7 +115,7 @@ export function testFailingPods(lab: EffectsLab): void {
   const listens = 'net.createServer().listen(8080)';
 
   test.each(['Deployment', 'StatefulSet'])(
-    'npm run deploy says that a %s cannot pull, and goes on once that is mended',
+    'npm run deploy reports that a %s cannot pull its image, and continues once that is fixed',
     async (kind) => {
       const [name, absent] = [kind.toLowerCase(), `${lab.stage.site.registry}/absent:1`];
       await expect(waitFor(kind, name, running(listens, absent))).rejects.toThrow(
@@ -126,7 +126,7 @@ export function testFailingPods(lab: EffectsLab): void {
     },
   );
 
-  test('npm run deploy says at once that no node fits, and shows the log of a pod that ends', async () => {
+  test('npm run deploy reports at once that no node fits, and shows the log of a pod that exits', async () => {
     const said: string[] = [];
     const pod = { ...running('console.log("last" + " words"); process.exit(3)'), nodeSelector: { crashes: 'here' } };
     const labelled: Promise<unknown>[] = [];

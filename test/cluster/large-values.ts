@@ -12,7 +12,9 @@ const MIB = 1024 ** 2;
 
 /** Results that are too large for Redis, between pods of both runtimes on both nodes. Each store has a namespace. */
 export function testLargeValues(onVolume: EffectsLab, inBucket: EffectsLab): void {
-  test('they lie on a volume that pods of both runtimes mount, and go with their Workflow', async ({ expect }) => {
+  test('large values are stored on a volume that pods of both runtimes mount, and are deleted with their Workflow', async ({
+    expect,
+  }) => {
     const lab = onVolume;
     const spec = { accessModes: ['ReadWriteMany'], resources: { requests: { storage: '1Gi' } } };
     const claims = `/api/v1/namespaces/${lab.namespace}/persistentvolumeclaims`;
@@ -27,7 +29,7 @@ export function testLargeValues(onVolume: EffectsLab, inBucket: EffectsLab): voi
     await lab.clear();
   });
 
-  test("they lie in a server of S3's protocol and go with their Workflow; another queue refuses them", async ({
+  test('large values are stored in an S3-compatible server and deleted with their Workflow, and another queue refuses them', async ({
     expect,
     onTestFinished,
   }) => {

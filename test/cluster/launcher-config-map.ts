@@ -18,7 +18,7 @@ async function podSizes(lab: EffectsLab, pool: string): Promise<number[]> {
 
 /** Needs the tasks of `createDeviceTasks`. */
 export function testLauncherConfigMap(lab: EffectsLab): void {
-  test('a Celery pod has less than 20 KB, and is replaced although its ConfigMap was deleted', async () => {
+  test('the manifest of a Celery pod is under 20 KB, and the pod is replaced even after its ConfigMap was deleted', async () => {
     const task = { task: 'look', args: [0], queue: 'small' };
     await lab.apply(queueOf('small'), celeryPoolOf('small', {}, { concurrency: 1 }));
     expect(await lab.run('small', task)).toMatchObject({ state: 'Succeeded' });

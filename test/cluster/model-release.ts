@@ -12,7 +12,7 @@ const example = join(REPOSITORY, 'examples/model-release');
 
 /** Kills the leader of this namespace twice, which its other namespaces notice too. */
 export function testModelRelease(lab: EffectsLab): void {
-  test('the release pipeline runs from zero pods, with the operator killed in its loop and in its wait', async ({
+  test('the model-release example runs from zero pods, although the operator is killed during its loop and its wait', async ({
     expect,
   }) => {
     const { cluster, kubectl } = lab.stage;

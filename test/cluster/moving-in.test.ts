@@ -162,7 +162,7 @@ test('a Deployment with an HPA moves to a pool and back by the printed steps, an
   expect(begun.toSorted((one, other) => one - other)).toEqual([...Array(sent).keys()]);
 });
 
-test('init reads the command that a script hides, and can-stop fails until the pool serves each queue', async () => {
+test('init finds the worker command inside a script, and can-stop fails until the pool serves each queue', async () => {
   const script = 'export SHOP_REDIS=${SHOP_REDIS%0}2; .venv/bin/python -m celery -A shop worker -Q mail -c 3';
   const env = [
     { name: 'SHOP_REDIS', value: `redis://:${PASSWORD}@redis.default.svc:6379/0` },
@@ -275,7 +275,7 @@ test("a pool with the name of another Deployment does not count that Deployment'
   await expect.poll(status, slowly).toMatch(/^0 .*DeploymentNotOurs/);
 });
 
-test('a TypeScript pool meets the policies, and its worker stops as process 1', async () => {
+test('a TypeScript pool meets the pod policies, and its worker stops when it runs as process 1', async () => {
   const apiVersion = 'arpeggio.dev/v1alpha1';
   const spec = {
     queues: ['node'],

@@ -14,7 +14,7 @@ async function onLoneMachine(story: string): Promise<unknown> {
   );
 }
 
-test('no address of a cluster that is down leads outside, and the next cluster has the same addresses', async () => {
+test('no address of a stopped test cluster is routed outside the machine, and the next cluster reuses the addresses', async () => {
   expect(await onLoneMachine('down')).toEqual({
     before: 'outside',
     whileUp: 'ECONNREFUSED',
@@ -24,18 +24,18 @@ test('no address of a cluster that is down leads outside, and the next cluster h
   });
 });
 
-test('nor if its route and its cable go without a teardown, from a pod or from the machine', async () => {
+test('no address of a crashed test cluster is routed outside the machine, from a pod or from the host', async () => {
   expect(await onLoneMachine('crash')).toEqual({ fromPod: 'EHOSTUNREACH', fromMachine: 'EHOSTUNREACH' });
 });
 
-test('nor if it was started without a dead end', async () => {
+test('no address of a stopped test cluster is routed outside the machine, even if it started without an unreachable route', async () => {
   expect(await onLoneMachine('older')).toEqual({ after: 'EHOSTUNREACH' });
 });
 
-test("a network of the user's that takes the addresses later is reached, and the next cluster keeps away", async () => {
+test("a user's network that later takes a test cluster's addresses is reachable, and the next cluster avoids them", async () => {
   expect(await onLoneMachine('own')).toEqual({ answer: 'outside', next: 1 });
 });
 
-test('a cluster does not start where a routing rule would lead its addresses outside', async () => {
+test('a test cluster does not start if a routing rule would send its addresses outside the machine', async () => {
   expect(await onLoneMachine('vpn')).toEqual({ said: expect.stringContaining("see 'ip rule'") as string });
 });

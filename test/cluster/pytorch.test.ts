@@ -40,7 +40,7 @@ afterAll(async () => {
   rmSync(checkpoints, { recursive: true });
 });
 
-test('arpeggio run trains and classifies, by the command of the start page', async () => {
+test('arpeggio run trains and classifies with the command from the PyTorch start page', async () => {
   const page = readFileSync(join(REPOSITORY, 'docs/start/pytorch.md'), 'utf8');
   const words = /^arpeggio (run .*)$/m.exec(page)?.[1]?.split(' ') ?? [];
   const env = { MODEL: pytorch.model, CHECKPOINTS: checkpoints, OMP_NUM_THREADS: '1', PYTHONDONTWRITEBYTECODE: '1' };
@@ -128,7 +128,7 @@ async function expectRightEnd(name: string): Promise<{ attempt: number; resumedA
   return { attempt: trainingOf(status)?.attempt ?? 0, resumedAt };
 }
 
-describe('on real pods', () => {
+describe('the PyTorch example on real pods', () => {
   const [one, two] = [1, 2].map((count) => ({ autoscaling: { minReplicas: count, maxReplicas: count } }));
 
   beforeAll(async () => {
@@ -214,7 +214,7 @@ describe('on real pods', () => {
     expect(await statusOf('workerpools/tickets')).toMatchObject({ ejections: [{ pod: broken, node: 'gpu' }] });
   });
 
-  test('a release whose model cannot load costs one pod, the pool names the error, and the run succeeds', async () => {
+  test('a release whose model cannot load fails in only one pod, the pool names the error, and the run succeeds', async () => {
     const before = await untilReady(2);
     await applyPool({ ...two, env: [...(pool.spec.env ?? []), { name: 'MODEL', value: '/models/missing' }] });
     const failure = { reason: 'StartupFailed', message: expect.stringContaining('/models/missing') as string };

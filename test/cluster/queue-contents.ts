@@ -8,7 +8,7 @@ export function testQueueContents(lab: EffectsLab): void {
   const list = async (kind: string, queue: string): Promise<Listed['items']> =>
     (JSON.parse(await lab.kubectl('get', kind, '-l', `queue=${queue}`, '-o', 'json')) as Listed).items;
 
-  test('a task that kills its workers is a dead letter; sent again with kubectl, it runs under its old id', async ({
+  test('a task that kills its workers becomes a dead letter, and runs under its old id when kubectl resends it', async ({
     expect,
   }) => {
     const run = 'sent-again';
@@ -47,7 +47,7 @@ export function testQueueContents(lab: EffectsLab): void {
 
 /** The operator applies the limits for dead letters only now and then, so this mostly waits. */
 export function testKeptDeadLetters(lab: EffectsLab): void {
-  test('a message that nobody can read is a dead letter; the queue keeps its newest, which kubectl shows and drops', async ({
+  test('unreadable messages become dead letters, the queue keeps the newest, and kubectl shows and drops them', async ({
     expect,
   }) => {
     const untilDead = (dead: number) =>

@@ -3,7 +3,9 @@ import { patiently, poolOf, queueOf, type EffectsLab } from './effects-lab.ts';
 
 /** The fields of a TaskQueue, each by its effect in real pods. */
 export function testQueueFields(lab: EffectsLab): void {
-  test('a paused queue starts no pod and is named; afterwards its tasks begin one by one', async ({ expect }) => {
+  test('a paused queue starts no pod and is named as the cause, and its tasks start one by one when it resumes', async ({
+    expect,
+  }) => {
     const run = 'one-by-one';
     await lab.apply(
       queueOf('narrow', { paused: true, maxInFlight: 1, rateLimit: '2/s' }),
@@ -22,7 +24,7 @@ export function testQueueFields(lab: EffectsLab): void {
     expect(new Set(marks.map((mark) => mark.split(' ')[2])).size).toBe(1);
   });
 
-  test('a queue takes only its tasks, tries them again by its own policy, and lets them begin at its rate', async ({
+  test('a queue accepts only its own tasks, retries them by its policy, and starts them at its rate limit', async ({
     expect,
   }) => {
     await lab.apply(
@@ -48,7 +50,7 @@ export function testQueueFields(lab: EffectsLab): void {
     expect(await lab.marksOf('not-taken')).toEqual([]);
   });
 
-  test('the heavier queue of a pool gets most turns, and an emptied one has nothing left to run', async ({
+  test('a pool takes most tasks from the queue with the higher weight, and none from a purged queue', async ({
     expect,
   }) => {
     const run = 'weighed';

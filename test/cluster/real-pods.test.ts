@@ -75,14 +75,14 @@ function tidyLabOf(namespace: string): EffectsLab {
  */
 function lane(name: string, declare: () => void): void {
   describe.concurrent(name, () => {
-    describe('in turn', { concurrent: false }, declare);
+    describe('in sequence', { concurrent: false }, declare);
   });
 }
 
 /** It brings its own Redis. */
 const celeryApp = new EffectsLab(() => stage, CELERY_NAMESPACE);
 
-if (isFullRun) describe('on a cluster that has nothing of ours', () => fromRelease(() => site));
+if (isFullRun) describe('on a cluster without Arpeggio', () => fromRelease(() => site));
 
 // To notice a lost node takes two minutes. All tests that need only one node run on the other meanwhile.
 withArpeggio('on one node, while the other is lost', () => {
@@ -99,7 +99,7 @@ withArpeggio('on one node, while the other is lost', () => {
     testInterruptedWorkers(lab);
     testQueueContents(lab);
   });
-  lane('Celery pools, and a namespace that goes', () => {
+  lane('Celery pools, and a deleted namespace', () => {
     const lab = labOf('default');
     testCeleryPoolFields(lab);
     testLauncherConfigMap(lab);
@@ -138,4 +138,4 @@ withArpeggio('while the operator is scaled to zero', () => {
 withArpeggio('when the operator is killed', () => testKilledOperator(tidyLabOf('new-leader')));
 if (isFullRun) withArpeggio('when the operator is killed twice', () => testModelRelease(tidyLabOf('model-release')));
 
-withArpeggio('in the end', () => testCeleryAppAtRest(celeryApp));
+withArpeggio('after all other tests', () => testCeleryAppAtRest(celeryApp));

@@ -70,7 +70,7 @@ export function testReleaseFiles(site: () => { readonly registry: string; readon
     expect(publisher.onGitHub).toMatchObject(page);
   });
 
-  test("both images and the chart are in the owner's registry, signed, and no other host was asked", async () => {
+  test("both images and the chart are signed and in the owner's registry, and no other host was contacted", async () => {
     const names = ['operator', 'worker', 'charts/arpeggio'].map((name) => `${site().registry}/ann/${name}:${version}`);
     const found = await Promise.all(names.map(async (name) => `${name}@${(await pushedDigest(name)) ?? ''}`));
     expect(found.slice(0, 2)).toEqual(pinned());
@@ -94,22 +94,28 @@ export function testReleaseFiles(site: () => { readonly registry: string; readon
     expect(read('install.yaml') + (await asPublisher('tar -xzOf *.tgz', cwd))).not.toContain('arpeggio-dev/');
   });
 
-  test.each(ARCHITECTURES)("the images and krew's archive for %s have a Node for that processor", async (arch) => {
-    const cwd = scratch();
-    const [operator, worker] = await Promise.all(pinned().map((name) => pullBase(name, arch, {})));
-    // Node is the first thing that both add to the base.
-    const at = (await pullBase(site().baseImage, arch, {})).layers.length;
-    expect(operator?.config.rootfs.diff_ids[at]).toBe(worker?.config.rootfs.diff_ids[at]);
-    expect(machineOf(operator?.layers[at]?.content)).toBe(MACHINES[arch]);
-    const { platforms } = (load(read('arpeggio.yaml')) as { spec: { platforms: KrewPlatform[] } }).spec;
-    const { uri = '', sha256, bin } = platforms.find(({ selector }) => selector.matchLabels.arch === arch) ?? {};
-    const name = uri.replace(`https://github.localhost/Ann/tasks/releases/download/v${version}/`, '');
-    const archive = readFileSync(join(dist, name));
-    expect([createHash('sha256').update(archive).digest('hex'), machineOf(archive)]).toEqual([sha256, MACHINES[arch]]);
-    expect(await typed(`tar -tzf ${dist}/${name}`, { cwd })).toBe(`${bin ?? ''}\nLICENSE\nlicenses.txt\n`);
-  });
+  test.each(ARCHITECTURES)(
+    'the images and the krew archive for %s contain a Node.js binary for that architecture',
+    async (arch) => {
+      const cwd = scratch();
+      const [operator, worker] = await Promise.all(pinned().map((name) => pullBase(name, arch, {})));
+      // Node is the first thing that both add to the base.
+      const at = (await pullBase(site().baseImage, arch, {})).layers.length;
+      expect(operator?.config.rootfs.diff_ids[at]).toBe(worker?.config.rootfs.diff_ids[at]);
+      expect(machineOf(operator?.layers[at]?.content)).toBe(MACHINES[arch]);
+      const { platforms } = (load(read('arpeggio.yaml')) as { spec: { platforms: KrewPlatform[] } }).spec;
+      const { uri = '', sha256, bin } = platforms.find(({ selector }) => selector.matchLabels.arch === arch) ?? {};
+      const name = uri.replace(`https://github.localhost/Ann/tasks/releases/download/v${version}/`, '');
+      const archive = readFileSync(join(dist, name));
+      expect([createHash('sha256').update(archive).digest('hex'), machineOf(archive)]).toEqual([
+        sha256,
+        MACHINES[arch],
+      ]);
+      expect(await typed(`tar -tzf ${dist}/${name}`, { cwd })).toBe(`${bin ?? ''}\nLICENSE\nlicenses.txt\n`);
+    },
+  );
 
-  test('the bill of materials lists what each file has inside, and nothing that only develops', () => {
+  test('the bill of materials lists the contents of each file, and no development dependency', () => {
     const { components, dependencies } = JSON.parse(read(`arpeggio-${version}.cdx.json`)) as Bill;
     const refs = components.map((component) => component['bom-ref']);
     expect(refs).toEqual(expect.arrayContaining(dependencies.flatMap(({ dependsOn }) => dependsOn)));
@@ -145,7 +151,7 @@ export function testReleaseFiles(site: () => { readonly registry: string; readon
     ]);
   });
 
-  test('the wheels of the commands have a Node for their processor, which the bill of materials names', async () => {
+  test('the CLI wheels contain a Node.js binary for their architecture, which the bill of materials lists', async () => {
     const { dependencies } = JSON.parse(read(`arpeggio-${version}.cdx.json`)) as Bill;
     const nodeIn = async (platform: string): Promise<readonly unknown[]> => {
       const name = `arpeggio_cli-${version}-py3-none-${platform}.whl`;

@@ -190,7 +190,7 @@ test("a copy of another team's Secret stays refused when that team's Redis resta
   await runChain('beside-copy');
 });
 
-test('100 ended Workflows of 900 KB restart no pod, also when the operator starts anew', async () => {
+test('100 ended Workflows of 900 KB crash no pod, even when the operator restarts', async () => {
   const restarts = () => kubectl(`-n ${system} get pods -o jsonpath={..restartCount}`);
   for (let batch = 0; batch < 10; batch += 1) {
     const names = Array.from({ length: 10 }, (_, index) => `import-${batch}-${index}`);
@@ -220,7 +220,7 @@ test('twelve connections in a dead DNS zone report a DNS failure, and delay no o
     await expect.poll(() => readiness(namespace), patiently).toMatch(/^False BrokerUnreachable .*DNS fails/);
 });
 
-test('a second release leaves the APIService to the first, and says so', async () => {
+test('a second Helm release leaves the APIService to the first, and reports that', async () => {
   const { uid } = (await read(apiService)).metadata;
   const values = 'crds.install=false,watchNamespaces={staging},replicas=1,dataApi.replicas=1,dashboard.enabled=false';
   const warning = 'another release serves the data API';

@@ -55,17 +55,20 @@ export function testWaits(lab: EffectsLab): void {
     );
   }
 
-  test.for(all)('why names the cause: $name', async ({ name, ask = name, says }, { expect }) => {
-    const sentence = async (): Promise<string | undefined> => {
-      if (!says.test(latest.get(ask)?.sentence ?? '')) await askAll();
-      return latest.get(ask)?.sentence;
-    };
-    await expect.poll(sentence, { ...patiently, interval: 3_000 }).toMatch(says);
-    const answer = latest.get(ask);
-    const others = troubles.filter((trouble) => trouble.name !== name);
-    for (const other of others) expect(JSON.stringify(answer)).not.toContain(other.name);
-    commands.set(name, answer?.command);
-  });
+  test.for(all)(
+    'kubectl arpeggio why names the cause of a wait: $name',
+    async ({ name, ask = name, says }, { expect }) => {
+      const sentence = async (): Promise<string | undefined> => {
+        if (!says.test(latest.get(ask)?.sentence ?? '')) await askAll();
+        return latest.get(ask)?.sentence;
+      };
+      await expect.poll(sentence, { ...patiently, interval: 3_000 }).toMatch(says);
+      const answer = latest.get(ask);
+      const others = troubles.filter((trouble) => trouble.name !== name);
+      for (const other of others) expect(JSON.stringify(answer)).not.toContain(other.name);
+      commands.set(name, answer?.command);
+    },
+  );
 
   test('the status of a Workflow and of its queue name the same cause', async ({ expect }) => {
     const cause = 'WorkerPool no-image cannot run its pods: the image';
@@ -78,7 +81,7 @@ export function testWaits(lab: EffectsLab): void {
     await expect.poll(said, patiently).toMatchObject([saying('Running'), saying('WorkerPoolStuck')]);
   });
 
-  describe('the suggested commands', () => {
+  describe('the commands that kubectl arpeggio why suggests', () => {
     test('run as they are printed, in the context that was given', async ({ expect }) => {
       for (const { name } of all.filter(({ command }) => command !== 'None')) {
         const command = commands.get(name) ?? '';
