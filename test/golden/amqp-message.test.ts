@@ -46,9 +46,9 @@ function onTheWire({ properties, body }: Captured): AmqpMessage {
 const routeOf = ({ delivery_info: { exchange, routing_key: routingKey } }: Captured) => ({ exchange, routingKey });
 
 describe('a message that Celery sent to RabbitMQ', () => {
-  test('all recordings are here', () => expect(messages.length).toBe(9));
+  test('is recorded for every case', () => expect(messages.length).toBe(9));
 
-  test.each(messages)('$name has the text that it would have on Redis, and goes back as it came', ({ captured }) => {
+  test.each(messages)('$name converts to the text that it would have on Redis, and back without change', ({ captured }) => {
     const sent = onTheWire(captured);
     const text = textFromAmqp(sent, routeOf(captured));
     const decoded = decodeTaskMessage(text);
@@ -69,23 +69,23 @@ describe('a message that Celery sent to RabbitMQ', () => {
   });
 });
 
-describe('a message with unusual headers', () => {
+describe('an AMQP message with unusual headers', () => {
   const sent = onTheWire(messages[0]!.captured);
   const route = { exchange: '', routingKey: 'celery' };
 
-  test('has its id before all that a user could have called id', () => {
+  test('has its task id before any user field that is named id', () => {
     const text = textFromAmqp({ ...sent, headers: { a: { id: 'x' }, ...sent.headers } }, route);
     expect(/"id":"([^"]*)"/.exec(text)?.[1]).toBe(sent.headers['id']);
   });
 
-  test('keeps the digits of its numbers, and the words that Python writes', () => {
+  test("keeps the digits of its numbers, and accepts Python's NaN", () => {
     const text = textFromAmqp(sent, route);
     const digits = text.replace('"lang"', '"n":12345678901234567890,"f":1.0,"lang"');
     expect(textFromAmqp(amqpFromText(digits)!, route)).toContain('"n":12345678901234567890,"f":1.0');
     expect(amqpFromText(text.replace('"lang"', '"n":NaN,"lang"'))!.headers['n']).toBeNaN();
   });
 
-  test('says that it was returned after a loss where Celery says it on Redis', () => {
+  test('is marked as redelivered in the field that Celery uses on Redis', () => {
     const text = textFromAmqp({ ...sent, headers: { ...sent.headers, redelivered: true } }, route);
     const decoded = decodeTaskMessage(text);
     expect(decoded.ok && decoded.value.redelivered).toBe(true);
@@ -96,7 +96,7 @@ describe('a message with unusual headers', () => {
     expect(Buffer.from(amqpFromText(text)!.body, 'base64').toString()).toBe('[[], {}, null] ü');
   });
 
-  test.each(['', '[]', '{"body": 1, "headers": {}}', '{"body": "", "headers": []}'])('%j is no message', (text) => {
+  test.each(['', '[]', '{"body": 1, "headers": {}}', '{"body": "", "headers": []}'])('is not created from the invalid text %j', (text) => {
     expect(amqpFromText(text)).toBeUndefined();
   });
 });

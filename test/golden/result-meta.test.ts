@@ -19,7 +19,7 @@ function pythonText(value: unknown): string {
 }
 
 describe('a result that Celery stored', () => {
-  test('all recordings are here', () => expect(results.length).toBeGreaterThanOrEqual(50));
+  test('is recorded for every case', () => expect(results.length).toBeGreaterThanOrEqual(50));
 
   test.each(results)('$name is read and written again byte for byte', ({ key, meta }) => {
     const stored = pythonText(meta);
@@ -36,7 +36,7 @@ describe('a result that Celery stored', () => {
   });
 });
 
-describe('an exception that our worker stores', () => {
+describe('an exception that the TypeScript worker stores', () => {
   test.each([
     { name: 'run-unregistered', ours: celeryException('NotRegistered', 'no.such.task') },
     { name: 'run-expired', ours: celeryException('TaskRevokedError', 'expired') },
@@ -48,7 +48,7 @@ describe('an exception that our worker stores', () => {
       name: 'run-unencodable',
       ours: celeryException('EncodeError', "TypeError('Object of type set is not JSON serializable')"),
     },
-  ])('equals that of $name', ({ name, ours }) => {
+  ])('equals the one that Celery stored in $name', ({ name, ours }) => {
     const stored = capture(name).results!.at(-1)!.meta['result'];
     expect(encodeException(ours)).toBe(JSON.stringify(stored));
   });

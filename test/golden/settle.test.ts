@@ -43,7 +43,7 @@ interface Case {
   readonly stores: readonly number[];
 }
 
-describe('our worker leaves behind what Celery left behind', () => {
+describe('the TypeScript worker stores and publishes the same as Celery did', () => {
   test.each<Case>([
     { name: 'run-plain', of: 0, outcome: done('3'), publishes: [], stores: [0] },
     { name: 'run-fail', of: 0, outcome: boom, publishes: [], stores: [0] },
@@ -81,7 +81,7 @@ describe('our worker leaves behind what Celery left behind', () => {
       publishes: [1],
       stores: [0],
     },
-  ])('$name, message $of', ({ name, of, outcome, publishes, stores }) => {
+  ])('in the recording $name, message $of', ({ name, of, outcome, publishes, stores }) => {
     const message = messageOf(name, of);
     const recorded = capture(name);
     let last = 0;

@@ -31,9 +31,9 @@ const messages = readable.flatMap(({ name, messages }) =>
 );
 
 describe('a message that Celery wrote', () => {
-  test('all recordings are here', () => expect(messages.length).toBe(82));
+  test('is recorded for every case', () => expect(messages.length).toBe(82));
 
-  test.each(messages)('$name is read and written again as it was', ({ message }) => {
+  test.each(messages)('$name is read and written again unchanged', ({ message }) => {
     expect(comparable(rewritten(message))).toBe(comparable(message));
   });
 
@@ -43,7 +43,7 @@ describe('a message that Celery wrote', () => {
   });
 });
 
-describe('a message that we write from nothing but its call', () => {
+describe('a message that Arpeggio builds from a call', () => {
   const base = { queue: 'celery', replyTo: 'd55553fd-3cca-3394-9b62-4d92707a9ac6' };
   const none = text({});
 
@@ -76,7 +76,7 @@ describe('a message that we write from nothing but its call', () => {
         },
       },
     },
-  ])('$name', ({ name, draft }) => {
+  ])("equals Celery's recorded message $name", ({ name, draft }) => {
     const [recorded] = capture(name).messages;
     const { id } = recorded!.message.headers;
     const deliveryTag = String(recorded!.message.properties['delivery_tag']);
@@ -85,13 +85,13 @@ describe('a message that we write from nothing but its call', () => {
   });
 });
 
-describe('a map that we call', () => {
+describe('the message that Arpeggio builds for a map', () => {
   test.each([
     { name: 'publish-map', index: 0, task: 'demo.ident', items: [1, 2, 3], unpack: false },
     { name: 'publish-starmap', index: 0, task: 'demo.add', items: [[1, 2], [3, 4]], unpack: true },
     { name: 'publish-chunks', index: 0, task: 'demo.add', items: [[0, 0], [1, 1]], unpack: true },
     { name: 'publish-chunks', index: 1, task: 'demo.add', items: [[2, 2], [3, 3]], unpack: true },
-  ])('is the message of $name, $index', ({ name, index, task, items, unpack }) => {
+  ])("equals Celery's recorded message $name, number $index", ({ name, index, task, items, unpack }) => {
     const { message } = capture(name).messages[index]!;
     const { id, group, group_index: groupIndex } = message.headers;
     const { reply_to: replyTo, delivery_tag: deliveryTag } = message.properties;
@@ -109,7 +109,7 @@ describe('a map that we call', () => {
   });
 });
 
-describe('the errback carrier', () => {
+describe('the message that carries an errback', () => {
   const [recorded] = capture('errback-carrier').messages;
   const carrier = {
     groupId: 'grp-1',
@@ -123,14 +123,14 @@ describe('the errback carrier', () => {
     errbacks: [signature('demo.eb_new')],
   };
 
-  test('is the message to which an unmodified worker answered by calling the errback', () => {
+  test('equals the recorded message that made an unmodified Celery worker call the errback', () => {
     const call = encodeCarrier(carrier);
     const [args, kwargs] = recorded!.message.body;
     const known = JSON.parse(`[${call.argsText},${call.kwargsText}]`) as [[string, object], object];
     expect(JSON.stringify(known)).toBe(JSON.stringify([args, kwargs]));
   });
 
-  test('is read by our worker', () => {
+  test('is read by the TypeScript worker', () => {
     const decoded = decodeCarrier(text(recorded!.message.body[0]));
     expect(decoded).toEqual({ ok: true, value: carrier });
   });

@@ -22,7 +22,7 @@ function ourTimes(timing: Timing, after: number, most: number): readonly number[
   return timesIn(timetable.value, { afterMs: after * 1_000, throughMs: Infinity, maxCount: most }).map((ms) => ms / 1_000);
 }
 
-describe('the times of a cron line', () => {
+describe('the times of a cron expression', () => {
   const chance = new SeededRandom(1, 'lines');
   const field = (least: number, most: number): string => {
     const from = chance.between(least, most - 1);
@@ -73,7 +73,7 @@ describe('the times of a cron line', () => {
     await compare('cronsim', comparable, 20);
   });
 
-  test('are those of cronsim for lines of any shape', async () => {
+  test('are those of cronsim for expressions of any form', async () => {
     const cases = Array.from({ length: 200 }, anyLine).map((line) => {
       // Debian's cron asks for both if one of the two begins with a star.
       const days = /^\S+ \S+ (\*|\S+ \S+ \*)/.test(line) ? 'Both' : 'Either';
@@ -82,7 +82,7 @@ describe('the times of a cron line', () => {
     await compare('cronsim', cases, 10);
   });
 
-  test('are those of croniter, with either meaning of days', async () => {
+  test('are those of croniter, whether day of month and day of week are joined by AND or by OR', async () => {
     const cases = Array.from({ length: 200 }, () => ({
        line: anyLine(), zone: 'UTC', after: anyMoment(),
       days: chance.pick(['Both', 'Either'] as const),
@@ -92,7 +92,7 @@ describe('the times of a cron line', () => {
   });
 });
 
-test.for(['5.7.0', '5.2.7'] as const)('each crontab of Celery %s becomes a line with its values and times', async (release, context) => {
+test.for(['5.7.0', '5.2.7'] as const)('each crontab of Celery %s becomes a cron expression with the same values and times', async (release, context) => {
   skipWithoutPythonFor(release, context);
   const { conf, expected } = printedBy(await celeryPython({ release }), 'celery_crontabs.py') as {
     readonly conf: unknown;
