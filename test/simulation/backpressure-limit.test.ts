@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { KnownSlots } from '../../tools/simulation/oracle/pools/known-slots.ts';
 import { maxWaiting } from '../../tools/simulation/oracle/runs/backpressure-limit.ts';
 
-describe('the slots that an operator may know of', () => {
+describe('the worker slots that the simulated operator may have observed', () => {
   const known = new KnownSlots();
   known.recordReady(1_000, 6);
   known.recordReported(1_200, 18);
@@ -11,15 +11,15 @@ describe('the slots that an operator may know of', () => {
   known.recordReady(1_800, 0);
 
   test.each([
-    { sinceMs: 900, range: { min: 0, max: 18 }, why: 'all that was told since' },
-    { sinceMs: 1_100, range: { min: 0, max: 18 }, why: 'what was told before and held then' },
-    { sinceMs: 1_750, range: { min: 0, max: 12 }, why: 'not what had been replaced by then' },
+    { sinceMs: 900, range: { min: 0, max: 18 }, why: 'every count reported since then is included' },
+    { sinceMs: 1_100, range: { min: 0, max: 18 }, why: 'an earlier count that was still valid is included' },
+    { sinceMs: 1_750, range: { min: 0, max: 12 }, why: 'a count that had been replaced is excluded' },
     { sinceMs: 1_900, range: { min: 0, max: 0 }, why: 'none once the last pod was gone by then' },
   ])('are $range since $sinceMs ms: $why', ({ sinceMs, range }) => {
     expect(known.since(sinceMs)).toEqual(range);
   });
 
-  test('are never none while some were ready all the time', () => {
+  test('are never zero while some workers were ready all the time', () => {
     const steady = new KnownSlots();
     steady.recordReady(1_000, 3);
     expect(steady.since(2_000)).toEqual({ min: 3, max: 3 });
@@ -28,12 +28,15 @@ describe('the slots that an operator may know of', () => {
 
 test.each([
   { min: 0, max: 0, recentClaims: 0, may: 64 + 3, why: 'no worker is known' },
-  { min: 18, max: 18, recentClaims: 0, may: 2 * 18 + 16 + 9 + 18, why: '18 slots are, and may all be free' },
+  { min: 18, max: 18, recentClaims: 0, may: 2 * 18 + 16 + 9 + 18, why: '18 slots are known, and may all be free' },
   { min: 0, max: 18, recentClaims: 0, may: 2 * 18 + 16 + 9 + 18, why: '18 slots have just come or gone' },
-  { min: 0, max: 2, recentClaims: 0, handedBack: 5, may: 64 + 3 + 5, why: 'slots went and handed five back' },
-  { min: 0, max: 2, recentClaims: 0, may: 64 + 3, why: 'few are, and a moment ago none was' },
-  { min: 2, max: 2, recentClaims: 0, may: 2 * 2 + 16 + 1 + 3, why: 'few are, for long' },
-  { min: 2, max: 2, recentClaims: 50, may: 50 + 1 + 3, why: 'they are so fast' },
-])('$may messages of three runs may wait where $why', ({ min, max, recentClaims, handedBack = 0, may }) => {
-  expect(maxWaiting({ slots: { min, max }, recentClaims, handedBack, runs: 3 })).toBe(may);
-});
+  { min: 0, max: 2, recentClaims: 0, handedBack: 5, may: 64 + 3 + 5, why: 'stopping workers requeued five messages' },
+  { min: 0, max: 2, recentClaims: 0, may: 64 + 3, why: 'few slots are known, and a moment ago none was' },
+  { min: 2, max: 2, recentClaims: 0, may: 2 * 2 + 16 + 1 + 3, why: 'few slots have been known for a long time' },
+  { min: 2, max: 2, recentClaims: 50, may: 50 + 1 + 3, why: 'workers have recently claimed many messages' },
+])(
+  'backpressure allows $may waiting messages of three runs where $why',
+  ({ min, max, recentClaims, handedBack = 0, may }) => {
+    expect(maxWaiting({ slots: { min, max }, recentClaims, handedBack, runs: 3 })).toBe(may);
+  },
+);

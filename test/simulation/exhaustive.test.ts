@@ -61,7 +61,7 @@ const cases = scenarios.flatMap((scenario) => places.map((place) => ({ ...scenar
 /** In random worlds a crash comes with other faults. By itself it gives no reason for these. */
 const needsMoreThanCrash = ['WithdrawnTooLate', 'WritesAfterFault', 'UnevenAfterFault'] as const;
 
-describe('every crash point', () => {
+describe('every invariant holds at every crash point', () => {
   test.each(cases)('$name (outbox: $isElsewhere)', async ({ canvas, isElsewhere }) => {
     const options = smallWorld(canvas, { isElsewhere });
     const effects = await countOperatorCalls(1, options);
@@ -79,7 +79,7 @@ describe('every crash point', () => {
   });
 });
 
-describe.runIf(isFullRun)('every order with at most two preemptions', () => {
+describe.runIf(isFullRun)('every invariant holds in every interleaving with at most two preemptions', () => {
   // The cluster suite shares the cores. A world that hangs fails long before this timeout (`world-threads.ts`).
   test.each(scenarios)('$name', { timeout: 900_000 }, async ({ canvas }) => {
     const { orders, violations } = await tryAllInterleavings(canvas);

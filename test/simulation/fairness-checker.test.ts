@@ -32,9 +32,12 @@ function sendHundred(failure: string, afterMs: number): void {
 test.each([
   { why: 'reach workers', failure: 'ValueError', afterMs: 1 },
   { why: 'hold places in the queue until they expire', failure: 'Expired', afterMs: 100 },
-])('a run whose tasks $why may not get far ahead of one that waits', ({ failure, afterMs }) => {
-  expect(() => sendHundred(failure, afterMs)).toThrow('sending is 73 messages ahead of waiting');
-});
+])(
+  'the fairness checker objects when a run whose tasks $why gets far ahead of a waiting run',
+  ({ failure, afterMs }) => {
+    expect(() => sendHundred(failure, afterMs)).toThrow('sending is 73 messages ahead of waiting');
+  },
+);
 
 test('messages that expire as soon as they are sent take no turn from another run', () => {
   expect(() => sendHundred('Expired', 1)).not.toThrow();

@@ -19,12 +19,12 @@ function after(struck: readonly Fault[], nowSeconds: number): Aftermath {
 test.for([
   ['RedisOutage', 45],
   ['ApiOutage', 90],
-] as const)('%s from 10 s to 30 s is an excuse up to %i s', ([kind, lastSeconds]) => {
+] as const)('the checker tolerates delays after a %s from 10 s to 30 s until %i s', ([kind, lastSeconds]) => {
   const lasts = (seconds: number): boolean => after([[kind, 10, 20]], seconds).isActive(operatorAffectingFaults);
   expect([9, 10, lastSeconds, lastSeconds + 0.001].map(lasts)).toEqual([false, true, true, false]);
 });
 
-test('the failure of a worker is no excuse for being late', () => {
+test('the checker tolerates no delay for the failure of a worker', () => {
   expect(after([['WorkerSlow', 10, 20]], 15).isActive(operatorAffectingFaults)).toBe(false);
 });
 
@@ -34,7 +34,7 @@ const twoAndOne: readonly Fault[] = [
   ['Slow', 100, 0],
 ];
 
-test('an excuse goes on through a fault that strikes before its end, and not through a later one', () => {
+test('a fault within a recovery period extends that period, and a later fault does not', () => {
   expect([5_000, 12_000].map((fromMs) => after(twoAndOne, 200).overAtMs(anyFault, fromMs))).toEqual([5_000, 40_000]);
 });
 
@@ -42,7 +42,10 @@ test.for([
   [41, 8],
   [43, 41],
   [110, 98],
-] as const)('at %i s, news that take 2 s must have arrived if they are from before %i s', ([nowSeconds, seconds]) => {
-  const struck = twoAndOne.filter(([, fromSeconds]) => fromSeconds <= nowSeconds);
-  expect(after(struck, nowSeconds).deliveredUpToMs(anyFault, 2_000)).toBe(seconds * 1_000);
-});
+] as const)(
+  'at %i s, the checker expects notifications that take 2 s to have arrived if they were sent before %i s',
+  ([nowSeconds, seconds]) => {
+    const struck = twoAndOne.filter(([, fromSeconds]) => fromSeconds <= nowSeconds);
+    expect(after(struck, nowSeconds).deliveredUpToMs(anyFault, 2_000)).toBe(seconds * 1_000);
+  },
+);

@@ -6,11 +6,11 @@ import { findUndercheckedInvariants } from '../../tools/simulation/runner/strict
 
 const why = (): string => 'it is late';
 
-test('a broken promise is a violation unless an allowance applies', () => {
+test('a broken invariant is a violation unless an allowance applies', () => {
   expect(() => new Findings().assert('P32', false, why, { QueueFull: false })).toThrow('P32: it is late');
 });
 
-test('an allowance is counted only when it is needed, and a check under it does not count as one', () => {
+test('an allowance is counted only when it is needed, and an invariant under an allowance does not count as checked', () => {
   const findings = new Findings();
   findings.assert('P32', true, why, { QueueFull: true });
   findings.assert('P32', false, why, { Suspended: false, MaxParallel: true, QueueFull: true });
@@ -20,7 +20,7 @@ test('an allowance is counted only when it is needed, and a check under it does 
   expect([...findings.checked]).toEqual(['P32']);
 });
 
-test('no allowance excuses a judge that falls over', () => {
+test('no allowance excuses a checker that throws an error', () => {
   const judge = (): void => {
     throw new TypeError('no such step');
   };

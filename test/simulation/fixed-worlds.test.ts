@@ -14,15 +14,18 @@ const worlds = [
   ['CacheAfterFault', smallWorld(sequentialCalls, faulty({ Slow: 0.2, AnswerLost: 0.1 }, 60_000))],
 ] as const;
 
-test.for(worlds)('%s, which no fixed world needs, is needed', async ([allowance, options]) => {
-  let isUsed = false;
-  for (let seed = 1; seed <= 60 && !isUsed; seed += 1) {
-    const { violation, findings } = await runSeed(seed, options);
-    expect(violation, `seed ${seed}`).toBeUndefined();
-    isUsed = findings.uses.has(allowance);
-  }
-  expect(isUsed).toBe(true);
-});
+test.for(worlds)(
+  'the allowance %s, which no fixed world uses, is needed in some other world',
+  async ([allowance, options]) => {
+    let isUsed = false;
+    for (let seed = 1; seed <= 60 && !isUsed; seed += 1) {
+      const { violation, findings } = await runSeed(seed, options);
+      expect(violation, `seed ${seed}`).toBeUndefined();
+      isUsed = findings.uses.has(allowance);
+    }
+    expect(isUsed).toBe(true);
+  },
+);
 
 test('idleTimeout runs from a task that came and went while the pool waited for a write of its status', async () => {
   const { violation, struck } = await runSeed(282, {

@@ -37,8 +37,8 @@ const rows: readonly (readonly [name: string, setting: TakeoverSetting, ...fault
   ['a chain whose task asks for a retry', { shape: 'retry', sender: 'SendTask', hasClientTaskIds: true }, 'None'],
 ];
 
-describe('a worker-driven run keeps every promise', () => {
-  test.for(rows)('wherever the engine takes it over: %s', async ([, setting, ...faults]) => {
+describe('a worker-driven run keeps every invariant', () => {
+  test.for(rows)('at whichever point the engine takes it over: %s', async ([, setting, ...faults]) => {
     const { points, ...unforced } = await runTakeover(setting);
     expect(unforced).toMatchObject({ violation: undefined, wasTakenOver: setting.fails === true, struck: [] });
     const state = setting.fails ? 'Failed' : 'Succeeded';
@@ -66,7 +66,7 @@ describe('a worker-driven run keeps every promise', () => {
     });
   });
 
-  test.for(['chain', 'chord'] as const)('and a %s ends while no operator runs', async (shape) => {
+  test.for(['chain', 'chord'] as const)('and finishes as a %s while no operator runs', async (shape) => {
     const { violation, struck, tookMs } = await runTakeover(
       { shape, sender: 'Client' },
       { fault: 'NoOperator', at: 0 },

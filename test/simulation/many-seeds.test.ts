@@ -14,7 +14,7 @@ function isNear(worlds: number, recorded: number): boolean {
 }
 
 describe('the engine, in simulated worlds', () => {
-  test('keeps every promise in the first 300 fixed ones, and goes the same way twice', async () => {
+  test('keeps every invariant in the first 300 fixed worlds, and is deterministic', async () => {
     const { seeds, failures } = await runSeeds({ ...fixedSeeds, count: 300, twice: 30 });
     expect(failures).toEqual([]);
     expect(seeds).toBe(300);
@@ -22,7 +22,7 @@ describe('the engine, in simulated worlds', () => {
 
   // A world that hangs fails this test long before its timeout (`world-threads.ts`).
   test.runIf(isFullRun)(
-    `keeps every promise in ${count} fixed ones, before judges as strict as recorded, goes the same way twice, and what is to be tried occurs`,
+    `keeps every invariant in ${count} fixed worlds, is deterministic, and reaches the recorded coverage of checks, faults and events`,
     { timeout: 3_600_000 },
     async () => {
       const tally = await runSeeds({ ...fixedSeeds, twice: 200 });
@@ -48,13 +48,13 @@ describe('the engine, in simulated worlds', () => {
     },
   );
 
-  test('keeps every promise in worlds whose canvases are no trees', async () => {
+  test('keeps every invariant in worlds whose canvases are not trees', async () => {
     const { seeds, failures } = await runSeeds({ from: 1, count: 80, graphs: true });
     expect(failures).toEqual([]);
     expect(seeds).toBe(80);
   });
 
-  test('keeps every promise in worlds whose tasks are cached', async () => {
+  test('keeps every invariant in worlds whose tasks are cached', async () => {
     const { seeds, failures, excused } = await runSeeds({ from: 55, count: 40, cached: true });
     expect(failures).toEqual([]);
     expect(seeds).toBe(40);
@@ -62,7 +62,7 @@ describe('the engine, in simulated worlds', () => {
     expect(excused['BatchesNoted']).toBeGreaterThan(0);
   });
 
-  test('are held to trying everything: a world without faults or events is told of', () => {
+  test('has a coverage check that reports the faults and events that never occurred', () => {
     expect(findUncovered({}, {})).toContain('RedisWiped');
     expect(findUncovered({}, {})).toContain('Published × Running');
     expect(findUncovered({ RedisWiped: 1 }, { 'Published × Running': 3 })).not.toContain('RedisWiped');

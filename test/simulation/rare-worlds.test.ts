@@ -32,7 +32,12 @@ const worlds: readonly (readonly [shows: string, seed: number, faults: RegExp, k
   ],
   ['the only operator leads again if it restarts just when a new leader is looked for', 144_480_048, /OperatorCrash/],
   ['idleTimeout runs from a task that was seen only while writes failed', 741_142_283, /ApiThrottles.*ApiConflict/],
-  ['a run may be told each time that its pool is stuck anew', 234_577, /TaskGreedy/, { needs: 'StuckAgain' }],
+  [
+    'a run may get a new warning each time that its pool is stuck again',
+    234_577,
+    /TaskGreedy/,
+    { needs: 'StuckAgain' },
+  ],
   [
     'a wiped Redis may accept the fence of an old leader',
     7_027_220,
@@ -45,7 +50,7 @@ const worlds: readonly (readonly [shows: string, seed: number, faults: RegExp, k
     /ValuesLost/,
     { needs: 'HandlerStands' },
   ],
-  ['pods that go may hand messages back to a full queue', 423_552_416, /./, { needs: 'HandedBack' }],
+  ['stopping pods may requeue messages to a full queue', 423_552_416, /./, { needs: 'HandedBack' }],
   ['tasks that expire at once take no turn from another run', 7_111_399, /^\[\]$/],
   [
     'a death counts if the end of its task was not acknowledged',
@@ -59,7 +64,12 @@ const worlds: readonly (readonly [shows: string, seed: number, faults: RegExp, k
     /ApiThrottles/,
     { pools: true, variant: 14, needs: 'BusyPodAfterFault' },
   ],
-  ['a pool may get a pod to answer who knows a task', 881_093_793, /./, { pools: true, needs: 'PodForUnknownTask' }],
+  [
+    'a pool may start a pod to find out whether its workers know a task',
+    881_093_793,
+    /./,
+    { pools: true, needs: 'PodForUnknownTask' },
+  ],
   [
     'an errback that answers after its run was lost and begun anew has succeeded',
     850,
@@ -79,7 +89,7 @@ const worlds: readonly (readonly [shows: string, seed: number, faults: RegExp, k
     { canvases: true, variant: 9 },
   ],
   [
-    'a canvas that had ended may be told as lost after a wipe',
+    'a canvas that had ended may be reported as lost after Redis is wiped',
     2_240,
     /RedisWiped/,
     { canvases: true, needs: 'LostAfterEnd' },
@@ -123,6 +133,9 @@ const formerFailures: readonly (readonly [seed: number, kind?: WorldKind])[] = [
   [881_098_507, { pools: true }],
 ];
 
-test.for(formerFailures)('seed %i keeps every promise', async ([seed, kind = {}]) => {
-  expect((await runSeed(seed, optionsOf(kind))).violation).toBeUndefined();
-});
+test.for(formerFailures)(
+  'the world of seed %i, which once failed, keeps every invariant',
+  async ([seed, kind = {}]) => {
+    expect((await runSeed(seed, optionsOf(kind))).violation).toBeUndefined();
+  },
+);

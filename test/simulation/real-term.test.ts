@@ -48,7 +48,7 @@ function worldWith(change: Partial<SwarmConfig>) {
 test.for([
   ['without a pool', {}],
   ['with a pool', { pool }],
-] as const)('a simulated leader %s has every controller, and keeps the history', async ([, change]) => {
+] as const)('a simulated leader %s runs every controller, and records the run history', async ([, change]) => {
   const { world } = worldWith(change);
   await world.run();
   expect(world.operators.flatMap(({ term }) => term?.loops.size ?? [])).toEqual([controllerSetups.length]);
@@ -56,7 +56,7 @@ test.for([
   expect(pastRuns).toMatchObject([{ summary: { uid: world.cases[0]?.uid, state: 'Succeeded' } }]);
 });
 
-test('every job works in a simulated leader, except those for servers that no world has', async () => {
+test('every background job runs in a simulated leader, except those for servers that are not simulated', async () => {
   const idle = new Set(Object.keys(jobs));
   const noting = <W extends ConnectionWork>(name: string, work: W | undefined): W | undefined =>
     work && {

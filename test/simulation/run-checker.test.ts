@@ -57,19 +57,19 @@ function endedRun({ cancelled, losses, kept }: { cancelled: Cancelled; losses: n
   return { workflow, run: { uid: '', run48: '' }, stored, losses, ...calm };
 }
 
-describe('the result of a run that succeeded', () => {
-  test('may be gone when Redis forgot it and the run was cancelled', () => {
+describe("the checker's rule for the result of a succeeded run", () => {
+  test('lets the result be missing when Redis lost it and the run was cancelled', () => {
     expect(checkRun(endedRun({ cancelled: 'Cancelled', losses: 1 }))).toBe('Succeeded');
   });
 
   test.each([
     { why: 'Redis forgot nothing', cancelled: 'Cancelled', losses: 0 },
     { why: 'its task could run again', cancelled: '', losses: 1 },
-  ] as const)('may not be gone when $why', ({ cancelled, losses }) => {
+  ] as const)('does not let the result be missing when $why', ({ cancelled, losses }) => {
     expect(() => checkRun(endedRun({ cancelled, losses }))).toThrow(ResultLost);
   });
 
-  test('is what its task returned, also after a loss and a cancel', () => {
+  test('requires the value that the task returned, even after a data loss and a cancel', () => {
     expect(checkRun(endedRun({ cancelled: 'Cancelled', losses: 1, kept: '1' }))).toBe('Succeeded');
     expect(() => checkRun(endedRun({ cancelled: 'Cancelled', losses: 1, kept: '2' }))).toThrow('P4');
   });

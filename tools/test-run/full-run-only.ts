@@ -157,7 +157,7 @@ export const FULL_RUN_PARTS: Readonly<Record<string, string>> = {
     'each runtime on its second broker, further pool types, and sent canvases and fatal errors in TypeScript',
   'test/cluster/real-pods.test.ts': 'a published release, and further features on real pods',
   'test/cluster/launcher-config-map.ts': 'the upgrade of a busy Celery pool on real pods',
-  'test/simulation/exhaustive.test.ts': 'every order with at most two preemptions',
+  'test/simulation/exhaustive.test.ts': 'every interleaving with at most two preemptions',
   'test/integration/celery-pools/task-layers.test.ts': 'every pool type on both brokers, and spawned processes',
   'test/integration/celery-pools/celery-successor-claims.test.ts':
     'other releases of Celery and Redis, and a lost reply',

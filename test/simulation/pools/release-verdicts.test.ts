@@ -12,11 +12,15 @@ function run(count: number, options: Omit<ReleaseWorldOptions, 'seed'>) {
   }));
 }
 
-test('with random failures and outages, at most 1 healthy release in 100 is undone, and none stays so', slowly, () => {
-  const results = run(worlds, { outages: 'Random' });
-  expect(results.filter(({ wasUndone }) => wasUndone).length).toBeLessThanOrEqual(worlds / 100);
-  expect(results.filter(({ staysUndone }) => staysUndone)).toEqual([]);
-});
+test(
+  'with random failures and outages, at most 1 healthy release in 100 is undone, and none stays undone',
+  slowly,
+  () => {
+    const results = run(worlds, { outages: 'Random' });
+    expect(results.filter(({ wasUndone }) => wasUndone).length).toBeLessThanOrEqual(worlds / 100);
+    expect(results.filter(({ staysUndone }) => staysUndone)).toEqual([]);
+  },
+);
 
 test('no healthy release stays undone after an outage that begins as its first pod starts', slowly, () => {
   const results = run(worlds / 4, { outages: 'AtRelease' });

@@ -14,18 +14,33 @@ const idle: RankedPod = {
 
 /** `controller_utils.go` of Kubernetes, `ActivePodsWithRanks.Less`. */
 test.each<{ why: string; first: Partial<RankedPod>; then?: Partial<RankedPod> }>([
-  { why: 'a pod without a node goes first', first: { isScheduled: false }, then: { isRunning: false } },
-  { why: 'then one that does not run', first: { isRunning: false }, then: { isReady: false } },
-  { why: 'then one that is not ready, whatever it costs', first: { isReady: false, deletionCost: 9 } },
-  { why: 'then the cheapest', first: { deletionCost: -1 }, then: { readyForMs: 1 } },
-  { why: 'then one that became ready much later', first: { readyForMs: 1_000 }, then: { restarts: 5 } },
+  { why: 'scale-down removes a pod without a node first', first: { isScheduled: false }, then: { isRunning: false } },
   {
-    why: 'among those of about one readiness the one that restarted',
+    why: 'scale-down removes a pod that is not running before one that is not ready',
+    first: { isRunning: false },
+    then: { isReady: false },
+  },
+  {
+    why: 'scale-down removes a pod that is not ready before a ready one, whatever its deletion cost',
+    first: { isReady: false, deletionCost: 9 },
+  },
+  {
+    why: 'among ready pods, scale-down removes the one with the lowest deletion cost',
+    first: { deletionCost: -1 },
+    then: { readyForMs: 1 },
+  },
+  {
+    why: 'at equal cost, scale-down removes a pod that became ready much later',
+    first: { readyForMs: 1_000 },
+    then: { restarts: 5 },
+  },
+  {
+    why: 'among pods that became ready at about the same time, scale-down removes one that restarted',
     first: { restarts: 1 },
     then: { readyForMs: 50_000 },
   },
-  { why: 'then a much younger one', first: { ageMs: 1_000 } },
-  { why: 'and chance, by UID, decides the rest', first: { uid: 'a' }, then: { ageMs: 50_000 } },
+  { why: 'among otherwise equal pods, scale-down removes a much younger one', first: { ageMs: 1_000 } },
+  { why: 'scale-down breaks the remaining ties by UID', first: { uid: 'a' }, then: { ageMs: 50_000 } },
 ])('$why', ({ first, then = {} }) => {
   const [one, other] = [
     { ...idle, ...first },
