@@ -42,7 +42,7 @@ function cyclesIn(imports: ReadonlyMap<string, readonly string[]>): string[] {
 const present = readdirSync(root).filter((name) => layers.includes(name));
 const sources = present.flatMap(sourcesBelow);
 
-describe('the layers', () => {
+describe('the import rules between layers', () => {
   let result: ICruiseResult;
   beforeAll(async () => {
     const { forbidden, options } = createRequire(import.meta.url)('../.dependency-cruiser.cjs') as {
@@ -54,14 +54,14 @@ describe('the layers', () => {
     result = cruised.output as ICruiseResult;
   });
 
-  test('every source file is looked at: no violation among nothing proves nothing', () => {
+  test('are checked for every source file', () => {
     const seen = new Set(result.modules.map(({ source }) => source));
     expect(sources.length).toBeGreaterThan(10);
     expect(sources.filter((path) => !seen.has(path))).toEqual([]);
     expect(result.summary.totalDependenciesCruised ?? 0).toBeGreaterThan(sources.length / 2);
   });
 
-  test('every import leads somewhere: one that does not resolve would hide what it breaks', () => {
+  test('are checked on imports that all resolve, so that no violation is hidden', () => {
     const lost = result.modules
       // The image pipeline has its own dependencies, and its own `tsc` resolves its imports.
       .filter(({ source }) => sources.includes(source) && !source.startsWith('examples/image-pipeline/'))
@@ -71,19 +71,19 @@ describe('the layers', () => {
     expect(lost).toEqual([]);
   });
 
-  test('no import points up or across', () => {
+  test('are kept: no file imports from a higher or a sibling layer', () => {
     const violations = result.summary.violations.map(({ rule, from, to }) => `${rule.name}: ${from} → ${to}`);
     expect(violations).toEqual([]);
   });
 
-  test('no imports form a cycle', () => {
+  test('are kept: no imports form a cycle', () => {
     const imports = new Map(
       result.modules.map(({ source, dependencies }) => [source, dependencies.map(({ resolved }) => resolved)]),
     );
     expect(cyclesIn(imports)).toEqual([]);
   });
 
-  test('of the programs only the local mode takes the shells of others, and it does', () => {
+  test('let only cli/local and cli/testing import the engine or the worker runtime from another program', () => {
     const programs = /^(core|io|operator|worker-image|cli|examples)\//;
     const takers = result.modules.filter(({ source, dependencies }) =>
       dependencies.some(
@@ -99,7 +99,7 @@ describe('the layers', () => {
     ]);
   });
 
-  test('a file that breaks a rule is seen', async () => {
+  test('report a file that breaks a rule', async () => {
     const forbidden = [
       { name: 'probe', severity: 'error' as const, from: { path: '^scripts/bundle[.]ts$' }, to: { path: '^scripts/' } },
     ];
@@ -113,16 +113,16 @@ describe('the layers', () => {
   });
 });
 
-test('a cycle of imports is seen, and two ways to one file are none', () => {
+test('report an import cycle, but not two import paths to the same file', () => {
   const imports = { a: ['b', 'c'], b: ['c', 'd'], c: [], d: ['e'], e: ['b'], f: ['f'] };
   expect(cyclesIn(new Map(Object.entries(imports)))).toEqual(['b → d → e → b', 'f → f']);
 });
 
-describe('the core reaches for nothing outside', () => {
+describe('the code in core/', () => {
   // Lint says the same with types in hand; this holds where a comment has switched a lint rule off.
   const impure =
     /\b(?:Date\.now|new Date\b|process\.|setTimeout|setInterval|setImmediate|Math\.random|crypto\.|fetch\(|console\.|performance\.)/;
-  test('no clock, chance, environment or output', () => {
+  test('uses no clock, randomness, environment or output', () => {
     const guilty = sources
       .filter((path) => path.startsWith('core/'))
       .flatMap((path) =>
@@ -142,7 +142,7 @@ describe("the dashboard's page", () => {
   // The names of tasks, errors and results are strangers' text. React writes it as text.
   const readsHtml =
     /\b(?:innerHTML|outerHTML|insertAdjacentHTML|createContextualFragment|parseFromString|setHTMLUnsafe|srcdoc|srcDoc|dangerouslySetInnerHTML)\b/;
-  test('reads no text as HTML', () => {
+  test('never inserts text as HTML', () => {
     const folder = join(root, 'dashboard', 'page');
     const files = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((path) => /\.tsx?$/.test(path));
     expect(files.length).toBeGreaterThan(10);
