@@ -21,14 +21,14 @@ def test_the_pipeline_makes_a_good_model(arpeggio):
     assert run.calls_of('train_model')[0].kwargs == {'epochs': 300}
 
 
-def test_two_damaged_batches_of_a_city_stop_it(arpeggio):
+def test_two_damaged_batches_of_a_city_fail_the_pipeline(arpeggio):
     run = arpeggio.run('workflow.yaml', app, tasks=damaged(0, 2))
     assert run.state == 'Failed'
     assert run.failures[0].type == 'TooManyFailures'
     assert run.calls_of('train_model') == []
 
 
-def test_a_training_of_two_hours_is_waited_for(arpeggio):
+def test_the_pipeline_waits_for_a_two_hour_training(arpeggio):
     run = arpeggio.start('workflow.yaml', app, durations={'train_model': '2h'})
     run.clock.advance('1h59m')
     assert run.state_of('spec.chain[3].group[0]') == 'Active'

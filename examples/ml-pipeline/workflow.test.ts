@@ -13,14 +13,14 @@ function withDamaged(...damaged: number[]) {
   return { ...tasks, extract_features };
 }
 
-test('the pipeline makes a good model of its eight files', async () => {
+test('the pipeline trains a good model from its eight files', async () => {
   const run = await runWorkflow(pipeline, { tasks });
   expect(run.state).toBe('Succeeded');
   expect(run.result).toMatchObject({ rows: 47, beatsBaseline: true });
   expect(run.callsOf('extract_features')).toHaveLength(4);
 });
 
-test('one damaged batch is left out', async () => {
+test('the pipeline leaves out a single damaged batch', async () => {
   const run = await runWorkflow(pipeline, { tasks: withDamaged(0) });
   expect(run).toMatchObject({ state: 'Succeeded', result: { rows: 35 } });
 });
@@ -32,7 +32,7 @@ test('two damaged batches of a city fail the pipeline, and nothing is trained', 
   expect(run.callsOf('train_model')).toEqual([]);
 });
 
-test('a training that takes two hours is waited for, and the test is not', async () => {
+test('the pipeline waits for a two-hour training, without making the test wait', async () => {
   const train_model: typeof tasks.train_model = async (dataset, options) => {
     await sleep('2h');
     return tasks.train_model(dataset, options);

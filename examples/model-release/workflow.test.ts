@@ -14,7 +14,7 @@ test('a rejected model is not released', async () => {
   expect([run.state, run.callsOf('release_model')]).toEqual(['Succeeded', []]);
 });
 
-test('two days without an answer are no approval', async () => {
+test('a model is not released if nobody approves it within two days', async () => {
   const run = await runWorkflow(pipeline, { tasks });
   expect(run.failures.map(({ type }) => type)).toEqual(['WaitLimitExceeded']);
   expect(run.callsOf('release_model')).toEqual([]);
