@@ -65,7 +65,7 @@ def queues_that_get_a_call(app):
         ({'task_queues': QUEUES, 'decorator': {'exchange': 'plain', 'routing_key': 'card'}}, 'mail'),
     ],
 )
-def test_the_queue_is_the_one_that_gets_a_call(settings, queue):
+def test_the_reported_queue_is_the_one_to_which_celery_sends_a_call(settings, queue):
     app = app_with(**settings)
     route = AppRoutes(app).tasks['shop.work']
     assert (route.get('queue'), route.get('doubt')) == (queue, None)
@@ -82,7 +82,7 @@ def test_the_queue_is_the_one_that_gets_a_call(settings, queue):
         ({'task_queues': [*QUEUES, Broadcast('all')], 'decorator': {'queue': 'all'}}, 'is broadcast'),
     ],
 )
-def test_a_route_that_no_single_queue_describes_is_in_doubt(settings, says):
+def test_a_route_without_a_single_queue_is_reported_as_uncertain(settings, says):
     assert says in AppRoutes(app_with(**settings)).tasks['shop.work']['doubt']
 
 
@@ -142,6 +142,6 @@ DEAD = Exchange('dead')
         ({}, [Queue('dead', DEAD, 'dead')], set()),
     ],
 )
-def test_a_queue_that_only_receives_dead_letters_is_told_from_those_with_tasks(arguments, others, found):
+def test_a_dead_letter_queue_is_distinguished_from_queues_with_tasks(arguments, others, found):
     app = app_with(task_queues=[Queue('celery', queue_arguments=arguments), *others])
     assert AppRoutes(app).dead_letter_queues() == found

@@ -132,7 +132,7 @@ def test_the_app_can_ask_for_errbacks_on_the_tasks_of_a_header(app):
     assert outline(sent(app)) == '(a~e | [b~e, c~e] d~e)'
 
 
-def test_arguments_and_options_of_the_call_reach_the_first_step_and_its_id_the_last(app):
+def test_the_first_step_gets_the_arguments_and_options_of_a_call_and_the_last_gets_its_id(app):
     a, b, *_ = signatures(app)
     canvas = a.clone((2,)) | b
     before = json.dumps(canvas)
@@ -158,7 +158,7 @@ def test_a_frozen_canvas_keeps_its_ids(app):
     assert canvas().as_tuple() == frozen
 
 
-def test_receivers_are_called_before_and_after_one_task_and_then_for_the_next(app):
+def test_publish_signals_fire_before_and_after_each_task_in_turn(app):
     a, b, c, *_ = signatures(app)
     heard = []
     arpeggio_celery.install(app, queue=app.canvases, trust_hooks=True)
@@ -237,7 +237,7 @@ def test_what_cannot_go_through_arpeggio_runs_natively_and_is_logged_once(app, c
 
 
 @pytest.mark.parametrize('when', [{'countdown': 491 * 86_400}, {'eta': datetime(2999, 1, 1)}])
-def test_a_reminder_waits_with_celery_only_if_no_run_lasts_so_long(app, caplog, when):
+def test_a_delayed_canvas_runs_natively_only_if_it_is_due_later_than_a_run_can_last(app, caplog, when):
     a, b, *_ = signatures(app)
     (a | b).apply_async(**when)
     (b | a.clone().set(**when)).apply_async()
@@ -341,7 +341,7 @@ def test_a_hook_that_sends_by_a_producer_of_its_own_sends_once(app):
     assert natively_sent(app) == ['own']
 
 
-def test_an_effect_that_is_not_seen_loses_no_canvas_that_falls_back_for_a_later_step(app, folder):
+def test_a_trusted_hook_with_side_effects_loses_no_canvas_that_falls_back_to_celery(app, folder):
     arpeggio_celery.install(app, queue=app.canvases, trust_hooks=True)
     (task(app, 'x', base=FileLock, folder=folder).s() | task(app, 'reads', base=ReadsResult).s())()
     assert natively_sent(app) == ['x']
@@ -440,7 +440,7 @@ def test_the_rest_of_a_native_canvas_stays_with_celery_whoever_sends_it(app, sou
     assert natively_sent(app) == first
 
 
-def test_a_callback_of_a_native_call_still_goes_through_arpeggio_by_itself(app):
+def test_a_callback_of_a_native_call_goes_through_arpeggio_when_it_is_called_directly(app):
     a, b, c, *_ = signatures(app)
     callback = b | c
     a.apply_async(link=callback, arpeggio=False)
@@ -449,7 +449,7 @@ def test_a_callback_of_a_native_call_still_goes_through_arpeggio_by_itself(app):
     assert outline(sent(app)) == '(b | c)'
 
 
-def test_plain_calls_other_apps_and_canvases_that_opt_out_stay_with_celery_without_a_word(app, caplog):
+def test_plain_calls_other_apps_and_canvases_that_opt_out_run_natively_without_a_log_line(app, caplog):
     a, b, c, d, e, _ = signatures(app)
     other = Celery('other', broker='memory://', backend='cache+memory://', set_as_current=False)
     other.conf.task_default_queue = app.conf.task_default_queue
@@ -467,7 +467,7 @@ def test_an_eager_app_runs_its_canvases_in_the_process(app):
     assert natively_sent(app) == []
 
 
-def test_settings_of_the_run_go_beside_the_canvas(app):
+def test_run_settings_are_sent_beside_the_canvas(app):
     a, b, *_ = signatures(app)
     result = (a | b).set(arpeggio={'deadline': 60})()
     [message] = taken(app, app.canvases)
@@ -502,7 +502,7 @@ def test_a_canvas_that_is_longer_than_the_operator_reads_is_not_sent(app):
     assert natively_sent(app) == []
 
 
-def test_a_result_whose_notice_was_missed_is_read_again(app, monkeypatch):
+def test_a_result_whose_notification_was_missed_is_read_again(app, monkeypatch):
     a, b, *_ = signatures(app)
     result = (a | b)()
     wait = app.backend.wait_for_pending

@@ -12,7 +12,7 @@ CASES = json.loads((Path(__file__).parents[2] / 'test/unit/connection/aws-cases.
 
 
 @pytest.mark.parametrize(('region', 'domain'), CASES['domains'].items())
-def test_s3_and_sts_are_below_the_domain_of_their_region(tmp_path, region, domain):
+def test_s3_and_sts_endpoints_use_the_domain_of_their_region(tmp_path, region, domain):
     store = ObjectStore(urlsplit(f's3://bucket?region={region}'), None)
     assert store._server.geturl() == f'https://s3.{region}.{domain}'
     token = tmp_path / 'token'

@@ -14,7 +14,7 @@ def attempt(task_id, state='Begun', **more):
     return made
 
 
-def test_an_end_stands_in_one_batch_and_in_no_later_roll_call():
+def test_an_ended_attempt_is_reported_in_one_batch_and_never_as_running():
     batches, ended, running = Batches(Pod({})), attempt('a', 'Returned'), attempt('b')
     [first] = batches.make([ended], [ended, running], LATER_MS)
     [second] = batches.make([ended], [], LATER_MS)
@@ -38,7 +38,7 @@ def test_a_storm_of_one_error_leaves_capacity_for_the_traceback_of_another():
     assert 'rare' in batch['tracebacks']
 
 
-def test_memory_is_read_for_batches_only_and_not_for_each_of_a_quick_series():
+def test_memory_use_is_read_only_for_batches_and_not_for_each_batch_of_a_quick_series():
     cgroup = Mock(**{'memory.return_value': {'usedBytes': 1, 'limitBytes': 2}})
     batches = Batches(Pod({}), cgroup)
     assert batches.make([], [], LATER_MS - 1000) == []

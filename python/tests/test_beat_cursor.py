@@ -30,7 +30,7 @@ def at(hours):
         pytest.param(-5, 3, -5.0001, 3, -5, id='the database rounds'),
     ],
 )
-def test_the_cursor_follows_only_an_edit(cursor_at, cursor_runs, row_at, row_runs, expected):
+def test_the_beat_cursor_follows_only_an_edited_database_row(cursor_at, cursor_runs, row_at, row_runs, expected):
     sent_at = at(cursor_at) if cursor_runs else None
     cursor = Cursor(at(cursor_at), 0, cursor_runs, 'report', 'every 1d', sent_at=sent_at, row='1', given_at=at(-99))
     entry = SimpleNamespace(task='report', schedule=schedule(86_400), total_run_count=row_runs)

@@ -68,7 +68,7 @@ def app_with(function, **options):
         *((base, 'wrappedCoroutineTasks') for base in (Runs, RunsIfNeeded)),
     ],
 )
-def test_init_tells_coroutine_tasks_from_those_that_their_class_runs(base, field):
+def test_init_distinguishes_coroutine_tasks_from_those_that_their_task_class_runs(base, field):
     app, task = app_with(running_loop, base=base, autoretry_for=(OSError,))
     reported = describe(app)
     assert (reported[field], reported['coroutineTasks'] + reported['wrappedCoroutineTasks']) == (['work'], ['work'])
@@ -81,7 +81,7 @@ def test_a_decorator_of_the_app_may_run_the_coroutine():
     assert describe(app)['wrappedCoroutineTasks'] == ['work']
 
 
-def test_other_tasks_are_not_wrapped():
+def test_tasks_that_are_not_coroutines_are_not_wrapped():
     app, task = app_with(functools.wraps(os.getpid)(lambda: 1))
     before = dict(vars(task)), dict(vars(type(task)))
     enable_coroutines(app, 'prefork')
@@ -267,7 +267,7 @@ def test_many_children_may_apply_their_own_task_at_once():
     assert task.apply([100], task_id='caller').result == list(map(str, range(100)))
 
 
-def test_a_child_survives_ignore_but_cannot_hold_up_the_next_task_with_apply():
+def test_a_child_coroutine_survives_ignore_but_cannot_block_the_next_task_with_apply():
     left = []
 
     async def survive(resumed):

@@ -14,7 +14,7 @@ from arpeggio_launcher.eta_schedule.early_messages import Early, EarlyMessages
         pytest.param(redis.ResponseError('OOM'), ['store', 'keep'], id='a refusal: only the worker has it'),
     ],
 )
-def test_a_message_that_became_due_after_a_failed_store_is_in_one_place(error, happens):
+def test_a_message_that_becomes_due_after_a_failed_store_is_neither_lost_nor_duplicated(error, happens):
     events, timers = [], []
 
     def store(_entry, _seconds):

@@ -28,7 +28,7 @@ def cleaning_up(folder):
 
 
 @pytest.mark.parametrize('hook', [swallowing, cleaning_up])
-def test_a_hook_that_goes_on_after_its_stop_has_no_effect_either(hook, tmp_path):
+def test_a_hook_that_continues_after_it_was_interrupted_still_has_no_side_effect(hook, tmp_path):
     before, tracer = os.listdir(tmp_path), sys.gettrace()
     with pytest.raises(UnsupportedCanvas, match='stat'):
         watch(lambda: hook(tmp_path))

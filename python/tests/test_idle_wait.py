@@ -12,7 +12,7 @@ def watched_after(*replies):
     return watch.watch.call_args[0][0], [key for key in sorted(wait.keys_to_poll(['a'])) if 'used' in key]
 
 
-def test_a_worker_blocks_on_the_default_priority_and_polls_the_marks_of_the_others():
+def test_a_worker_blocks_on_the_default_priority_and_polls_whether_others_are_in_use():
     assert watched_after({'isIdle': True}) == (['p:a:3'], ['p:arp:used:a', 'p:arp:used:a:6'])
 
 

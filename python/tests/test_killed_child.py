@@ -51,7 +51,7 @@ def test_a_process_that_the_kernel_killed_ran_out_of_memory(
     assert container.death('signal 9 (SIGKILL)', before) == f'out of memory ({says}), signal 9 (SIGKILL)'
 
 
-def test_a_kill_explains_one_death_and_none_of_a_task_that_began_later() -> None:
+def test_an_oom_kill_explains_only_one_death_and_none_of_a_task_that_began_later() -> None:
     container = Container(VERSION_2, 'max')
     before = container.kills.so_far()
     assert container.death('signal 9 (SIGKILL)', before) == 'signal 9 (SIGKILL)'

@@ -37,7 +37,7 @@ def resolve(volume, given, run):
     return ValueReader('m', Sources(volume, lambda *_: [], run)).whole(given)
 
 
-def test_only_references_with_the_mark_of_the_message_become_values(volume):
+def test_only_references_with_the_marker_of_their_message_are_resolved(volume):
     given = [[reference()], {'data': reference(mark='made by a user')}]
     assert resolve(volume, given, 'run-1') == [[{'rows': [1, 2]}], given[1]]
 
@@ -74,13 +74,13 @@ def test_an_unreachable_store_is_retried_more_often_than_one_that_refuses(pauses
         (429, b'', OSError, 'responded with HTTP status 429: the store is overloaded'),
     ],
 )
-def test_an_answer_of_the_object_store_comes_with_a_way_out(status, content, kind, text):
+def test_an_error_of_the_object_store_is_reported_with_a_remedy(status, content, kind, text):
     failure = failure_of('store', status, content)
     assert type(failure) is kind
     assert text in str(failure)
 
 
-def test_the_time_spent_waiting_for_a_silent_store_counts_towards_the_five_minutes(pauses, monkeypatch):
+def test_waiting_for_a_silent_store_counts_towards_the_five_minute_retry_limit(pauses, monkeypatch):
     timeouts = []
     monkeypatch.setattr('time.monotonic', lambda: sum(pauses) + sum(timeouts))
 

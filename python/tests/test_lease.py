@@ -29,7 +29,7 @@ def test_a_pod_is_busy_until_a_terminated_task_has_cleaned_up(acknowledged, earl
     assert reported() == (0, [], 0)
 
 
-def test_a_worker_lacks_rabbitmq_while_its_connection_is_silent_or_closed():
+def test_a_worker_reports_rabbitmq_as_unreachable_while_its_connection_is_silent_or_closed():
     reachability, connection = Reachability(), Mock(connected=True, bytes_recv=7, arpeggio_silent_after=7)
     reachability.rabbit_consumer = Mock(connection=Mock(_connection=connection))
     assert reachability.lacks_broker()

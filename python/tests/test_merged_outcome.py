@@ -39,12 +39,12 @@ def sent(value, task, status='SUCCESS', **options):
     ('settings', 'value'),
     [({}, {'long': 2**70, 'text': 'é"'}), ({}, b'\xff'), (PICKLES, (1, {2})), (PICKLES_ONLY_RESULTS, [1])],
 )
-def test_a_value_arrives(settings, value):
+def test_a_merged_call_gets_the_value_of_its_primary_call(settings, value):
     task = task_with(**settings)
     assert outcome_in(sent(value, task), task) == Outcome('one', 'SUCCESS', value)
 
 
-def test_a_value_that_the_merged_calls_would_not_get_as_it_is_is_not_shared():
+def test_a_value_that_merged_calls_cannot_receive_unchanged_is_not_shared():
     for value in ((1, 2), {1}):
         with pytest.raises(NotShared, match='accept_content'):
             sent(value, task_with(**PICKLES_ONLY_RESULTS))
@@ -52,14 +52,14 @@ def test_a_value_that_the_merged_calls_would_not_get_as_it_is_is_not_shared():
         sent('x' * MAX_MERGED_RESULT_BYTES, task_with())
 
 
-def test_bytes_of_a_step_with_binary_reach_such_a_step_as_they_are_and_a_plain_call_as_it_can_store_them():
+def test_a_binary_result_reaches_a_binary_step_unchanged_and_a_plain_call_as_bytes():
     task = task_with()
     text = sent([bytearray(b'\xff')], task, is_binary_step=True)
     values = [outcome_in(text, task, is_binary_step).result for is_binary_step in (True, False)]
     assert [(value, type(value)) for (value,) in values] == [(b'\xff', bytearray), (b'\xff', bytes)]
 
 
-def test_a_value_that_no_format_holds_has_a_placeholder():
+def test_a_value_that_cannot_be_serialized_is_replaced_by_a_placeholder():
     task = task_with()
     assert isinstance(outcome_in(sent(object(), task), task).result, Unencodable)
 

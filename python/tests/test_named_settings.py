@@ -54,7 +54,7 @@ def start(app, pod):
     return notices_of(app, pod, settings.differing, settings.own_acks_late)
 
 
-def test_the_table_calls_replaced_what_some_pool_replaces_and_nothing_else(pod_with):
+def test_the_table_of_replaced_settings_lists_exactly_those_that_pools_replace(pod_with):
     sentinel = 'sentinel://me@a.invalid'
     of_redis = {'masterName': 'main', 'prioritySeparator': ':', 'prioritySteps': '0,9'}
     names = {'broker_transport'}  # It depends on the app's value.
@@ -102,7 +102,7 @@ def test_the_table_calls_replaced_what_some_pool_replaces_and_nothing_else(pod_w
         ({'task_reject_on_worker_lost': True, 'task_acks_late': True}, None, {}),
     ],
 )
-def test_a_pool_names_what_is_replaced_unknown_or_dormant(pod_with, settings, namespace, named):
+def test_a_pool_reports_settings_that_are_replaced_unknown_or_dormant(pod_with, settings, namespace, named):
     assert start(app_with(settings, namespace), pod_with(broker=REDIS, results=REDIS)) == named
 
 
@@ -115,7 +115,7 @@ def test_a_pool_names_what_is_replaced_unknown_or_dormant(pod_with, settings, na
         ({'reject_on_worker_lost': True}, {'acks': 'Early'}, {}),
     ],
 )
-def test_attributes_of_a_task_count_as_settings_do(pod_with, of_task, options, named):
+def test_task_attributes_are_reported_like_settings(pod_with, of_task, options, named):
     assert start(app_with({}, **of_task), pod_with(options, broker=REDIS, results=REDIS)) == named
 
 
@@ -147,7 +147,7 @@ def test_a_newer_celery_is_named_with_the_new_settings_that_the_app_uses(pod_wit
     assert named == {'CeleryUntested': ['5.10.0'], UNKNOWN: ['tracing_on']}
 
 
-def test_no_value_is_reported(pod_with, capsys):
+def test_the_values_of_settings_are_never_reported(pod_with, capsys):
     secret = {
         **dict.fromkeys(['broker_password', 'redis_password', 'broker_secret'], 'hunter2'),
         'broker_url': 'amqp://me:hunter2@rabbit.invalid:port',
@@ -160,7 +160,7 @@ def test_no_value_is_reported(pod_with, capsys):
     assert 'hunter2' not in json.dumps([named, described, logged])
 
 
-def test_init_names_what_its_pool_will_not_take_over():
+def test_init_reports_the_settings_that_its_pool_will_not_adopt():
     own = {'broker_url': 'amqp://rabbit.invalid', 'worker_pool': 'threads', 'worker_concurrency': 8}
     assert describe(app_with(own))['settings'] == {}
     more = {'broker_connection_max_retries': 10, 'task_ack_late': True, 'task_reject_on_worker_lost': True}
@@ -181,7 +181,7 @@ def test_init_names_what_its_pool_will_not_take_over():
         ({}, {'Strategy': 'shop.batches:strategy'}, {'OwnStrategy': ['pay']}),
     ],
 )
-def test_init_names_what_its_pool_will_call_unsafe(settings, of_task, named):
+def test_init_reports_the_settings_that_its_pool_will_flag_as_unsafe(settings, of_task, named):
     assert describe(app_with(settings, **of_task))['settings'] == named
 
 
@@ -212,13 +212,13 @@ def test_an_app_keeps_its_own_heartbeat_on_rabbitmq(pod_with, settings, namespac
     assert app.conf.broker_heartbeat == seconds
 
 
-def test_a_transport_that_the_app_has_derived_stays(pod_with):
+def test_a_transport_subclass_of_the_app_is_kept(pod_with):
     app = app_with({'broker_transport': OwnTransport})
     assert start(app, pod_with(broker=REDIS, results=REDIS)) == {}
     assert app.conf.broker_transport is OwnTransport
 
 
-def test_a_pool_is_known_in_every_spelling():
+def test_a_celery_pool_type_is_recognized_in_every_spelling():
     spellings = ['threads', thread.TaskPool, 'celery.concurrency.thread:TaskPool', 'celery.concurrency.thread.TaskPool']
     assert {type_of(each) for each in spellings} == {'threads'}
     assert [type_of(each) for each in ('processes', None, 'shop.pools:Solo')] == ['prefork', 'prefork', None]

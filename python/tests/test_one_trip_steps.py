@@ -59,7 +59,7 @@ def test_the_launcher_decides_as_the_typescript_worker_does(can_end, case):
     ],
     ids=str,
 )
-def test_a_step_that_needs_more_than_the_script_is_claimed_first(can_end, given):
+def test_a_step_that_one_script_call_cannot_end_is_claimed_separately(can_end, given):
     assert not can_end(**given)
 
 

@@ -21,21 +21,21 @@ def test_a_volume_is_advised_only_where_it_hides_no_code(tmp_path, beside, may_b
     assert 'runAsUser' not in message
 
 
-def test_a_folder_of_the_system_is_not_opened():
+def test_the_advice_does_not_make_a_system_folder_writable():
     assert permission_advice_for(refusal_of('/etc/no-shop')).endswith(
         'create /etc/no-shop in the Dockerfile and end the Dockerfile with '
         '"RUN chgrp -R 0 /etc/no-shop && chmod -R g=u /etc/no-shop"'
     )
 
 
-def test_another_owner_than_root_is_named(tmp_path, monkeypatch):
+def test_the_advice_names_a_folder_owner_other_than_root(tmp_path, monkeypatch):
     if os.getuid() == 0:
         os.chown(tmp_path, 1234, -1)
     monkeypatch.setattr(os, 'getuid', lambda: 99_999)
     assert f'set spec.runAsUser to {tmp_path.stat().st_uid}, or ' in permission_advice_for(refusal_of(tmp_path / 'a'))
 
 
-def test_the_refusal_is_found_behind_the_error_of_logging(tmp_path):
+def test_a_permission_error_is_found_behind_a_logging_error(tmp_path):
     def open_log():
         raise refusal_of(tmp_path / 'shop.log')
 

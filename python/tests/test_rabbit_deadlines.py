@@ -50,7 +50,7 @@ def test_a_wait_on_a_silent_connection_ends_and_breaks_the_connection(link):
     assert server.recv(1) == b''
 
 
-def test_the_timeout_of_the_caller_wins(link):
+def test_the_timeout_of_the_caller_replaces_the_deadline(link):
     with pytest.raises(socket.timeout):
         wait(link[0], timeout=0.01)
 

@@ -33,7 +33,7 @@ def test_the_reason_is_reported_whatever_characters_an_error_has(termination_log
     assert termination_log.read_text(encoding='utf-8') == 'AppNotImportable: no file größe-?.py'
 
 
-def test_a_crash_after_the_start_leaves_the_file_empty_and_a_reason_stays(termination_log):
+def test_clearing_the_online_mark_empties_the_termination_log_but_keeps_a_reported_reason(termination_log):
     mark_online()
     clear_online_mark()
     assert termination_log.read_text() == ''

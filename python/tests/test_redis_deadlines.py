@@ -95,7 +95,7 @@ def test_a_paused_server_is_waited_for(server, monkeypatch):
     assert client.set('key', '')
 
 
-def test_a_command_fails_at_last_if_new_connections_are_silent_too(server, monkeypatch):
+def test_a_command_eventually_fails_if_new_connections_are_silent_too(server, monkeypatch):
     monkeypatch.setattr(watched_socket, 'MAX_SECONDS', 2 * DEADLINE)
     monkeypatch.setattr('arpeggio_celery.redis_deadlines.PROBE_TIMEOUTS', {'socket_timeout': 0.05})
     client = server.client()
@@ -127,7 +127,7 @@ def test_a_large_value_may_take_longer_than_the_deadline(server):
 
 
 @pytest.mark.parametrize(('settings', 'deadline'), [({}, DEADLINE), ({'redis_socket_timeout': 120}, 120)])
-def test_the_default_timeout_of_celery_is_not_one_of_the_app(server, settings, deadline):
+def test_the_default_timeout_of_celery_does_not_count_as_set_by_the_app(server, settings, deadline):
     app = Celery(set_as_current=False, backend=f'redis://127.0.0.1:{server.port}')
     app.conf.update(settings)
     pool = app.backend.client.connection_pool

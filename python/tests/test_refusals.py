@@ -40,7 +40,7 @@ def parsed(reply):
         'CLUSTERDOWN The cluster is down',
     ],
 )
-def test_a_reply_that_means_later_is_temporary(reply):
+def test_a_redis_error_that_asks_to_retry_later_is_a_temporary_refusal(reply):
     assert is_temporary_refusal(parsed(reply))
     assert is_refusal(parsed(reply))
 
@@ -59,7 +59,7 @@ def test_a_reply_that_means_later_is_temporary(reply):
         ('ERR max request size exceeded. Limit: 1048576 bytes', False),
     ],
 )
-def test_other_replies_are_awaited_unless_they_have_their_own_handling(reply, is_awaited):
+def test_other_redis_errors_are_lasting_refusals_unless_they_have_their_own_handling(reply, is_awaited):
     assert (is_temporary_refusal(parsed(reply)), is_refusal(parsed(reply))) == (False, is_awaited)
 
 
@@ -87,7 +87,7 @@ def test_only_the_commands_of_a_chord_are_repeated_on_the_client_of_the_backend(
     ('reply', 'has_returned', 'waits'),
     [(NO_REPLICAS, False, True), ('WRONGTYPE Operation', False, False), ('WRONGTYPE Operation', True, True)],
 )
-def test_a_running_task_that_reads_a_state_gets_a_lasting_refusal(monkeypatch, reply, has_returned, waits):
+def test_a_lasting_refusal_is_raised_in_a_running_task_that_reads_a_state(monkeypatch, reply, has_returned, waits):
     task = SimpleNamespace(request={'arpeggio_has_returned': has_returned})
     monkeypatch.setattr(refused_results, 'current_task', task, raising=False)
     get, backend = MagicMock(side_effect=[parsed(reply), 'state']), SimpleNamespace(task_keyprefix=b'meta-')

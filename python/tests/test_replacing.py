@@ -33,7 +33,7 @@ def test_a_deferred_wrapper_surrounds_the_others_and_one_that_is_not_needed_is_l
     assert string.capwords('you') == '(You!)'
 
 
-def test_a_value_is_made_from_the_one_before_and_what_is_only_relied_on_stays():
+def test_change_derives_a_value_from_the_old_one_and_rely_on_leaves_it_unchanged():
     target = f'{__name__}:Changed.prefix'
     replace_all([change(target, lambda own: 'ml:' + own)])
     replace_all([rely_on(target)])

@@ -20,7 +20,7 @@ OWN = 'amqp://rabbit.invalid/shop'
         ('amqp://rabbit.invalid/other', True, {}, False),
     ],
 )
-def test_only_a_call_to_the_own_broker_that_may_retry_waits_for_it(url, app_retries, options, is_patient):
+def test_only_a_retryable_publish_waits_for_the_broker_of_the_pool(url, app_retries, options, is_patient):
     app = Celery(set_as_current=False)
     app.conf.task_publish_retry = app_retries
     sending = RetryingPublisher(None, OWN, None)

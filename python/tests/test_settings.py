@@ -41,7 +41,7 @@ def test_tls_always_checks_the_certificate(pod_with):
         ('amqps://r.invalid/a?ssl_cert_reqs=required&heartbeat=9', 'amqps://r.invalid/a?heartbeat=9'),
     ],
 )
-def test_celery_gets_one_spelling_of_a_url(pod_with, given, plain):
+def test_celery_gets_a_normalized_url(pod_with, given, plain):
     servers = Servers(pod_with(broker=given, results=REDIS), {})
     assert (servers.broker_url, servers.is_rabbitmq) == (plain, plain.startswith('amqp'))
 
@@ -52,7 +52,7 @@ def test_the_in_flight_record_of_a_rabbitmq_is_named_after_its_virtual_host(pod_
     assert servers.broker_prefix == f'ml:arp:amqp:{vhost}:'
 
 
-def test_our_settings_win_and_the_app_keeps_its_other_transport_options(pod_with, monkeypatch):
+def test_the_settings_of_the_pool_win_and_the_app_keeps_its_other_transport_options(pod_with, monkeypatch):
     monkeypatch.setattr(os, 'environ', {})
     pod = pod_with(broker=REDIS, results=REDIS, keyPrefix='ml:')
     settings, conf = AppSettings(pod, Servers(pod, {}), 'books'), Celery(set_as_current=False).conf
@@ -69,7 +69,7 @@ def test_our_settings_win_and_the_app_keeps_its_other_transport_options(pod_with
     assert settings.overruled_in(conf) == ['task_acks_late', 'broker_transport_options']
 
 
-def test_our_options_precede_the_settings_of_the_command_line(pod_with):
+def test_the_options_of_the_launcher_precede_the_settings_of_the_command_line(pod_with):
     words = command_of(pod_with({'prefetch': 3}), ['-A', 'shop', 'worker', '--', 'task.x=1'])
     assert ' '.join(words) == (
         'celery -A shop worker -Q celery -n celery@none --prefetch-multiplier 3 --without-gossip -- task.x=1'

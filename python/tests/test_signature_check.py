@@ -41,7 +41,7 @@ def test_every_wrapped_function_declares_its_parameters():
     assert [each for each in declarations if '(' not in each or '{' in each] == []
 
 
-def test_the_files_of_a_worker_name_each_function_once():
+def test_the_patches_of_a_worker_target_each_function_only_once():
     counts = Counter(each.target for each in declared_patches(with_beat=False))
     assert len(counts) > 100
     assert [target for target, count in counts.items() if count > 1] == []

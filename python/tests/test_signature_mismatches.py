@@ -233,7 +233,7 @@ def test_an_errback_gets_the_failure_or_its_id_by_the_rule_of_celery(name, args,
     assert (mismatch_of(name, args, front='Failure') or {}).get('inFront') == in_front
 
 
-def test_an_open_call_may_lack_arguments_but_not_have_too_many():
+def test_a_partly_known_call_may_lack_arguments_but_not_have_too_many():
     assert mismatch_of('by_name', 0, isOpen=True) is None
     assert mismatch_of('by_name', 2, isOpen=True)['problem'] == 'too many positional arguments'
 

@@ -132,7 +132,7 @@ def test_a_stalled_worker_reconnects_first_and_restarts_only_without_a_task(monk
     assert worker.actions == actions
 
 
-def test_a_connection_that_opens_after_an_outage_gets_its_own_time(monkeypatch):
+def test_the_stall_timer_restarts_for_a_connection_that_opens_after_an_outage(monkeypatch):
     worker = Worker(monkeypatch)
     has_outage(worker)
     watch = stall_watch.StallWatch(worker)

@@ -5,7 +5,7 @@ from celery import Celery, Task
 from arpeggio_launcher.stop_notice import FILE_VARIABLE, StopNotice
 
 
-def test_a_retry_keeps_the_publishing_option_of_the_same_name(monkeypatch, tmp_path):
+def test_task_retry_passes_on_the_publishing_option_named_retry(monkeypatch, tmp_path):
     monkeypatch.setenv(FILE_VARIABLE, str(tmp_path / 'stop'))
     monkeypatch.setattr('celery.app.task.Context.arpeggio_stop_deadline', None, raising=False)
     app = Celery(set_as_current=False)

@@ -14,6 +14,6 @@ from arpeggio_launcher.dead_letters.faults import fault_in
         pytest.param({'task': 'add', 'id': 'a'}, [{}, {}, None], id='an empty object as arguments'),
     ],
 )
-def test_an_odd_message_that_celery_runs_is_no_dead_letter(headers, body):
+def test_an_unusual_message_that_celery_can_run_does_not_become_a_dead_letter(headers, body):
     message = Message(json.dumps(body), content_type='application/json', content_encoding='utf-8', headers=headers)
     assert fault_in(message) is None

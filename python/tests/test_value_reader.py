@@ -40,7 +40,7 @@ def kept(member, start, count):
     return {**MARK, 'arpeggio.dev/kept': [1, member, 1, 0, 0], 'flat': True, 'from': start, 'count': count}
 
 
-def test_items_that_take_turns_among_results_and_objects_have_each_read_once():
+def test_each_result_and_object_is_read_once_although_their_items_are_interleaved():
     whole = '{\t"arpeggio.dev/value":"a","bytes":9,"from":0,"count":3,"of":3}'
     values = Values({'1:0': f'[0, {whole}]', '1:1': '[7, 8]', 'a': [1, 2, 3], 'b': [4, 5, 6]})
     given = [kept(0, 0, 2), part('b', 2, 1), kept(1, 1, 1), kept(0, 2, 2), 9, part('b', 0, 2), kept(1, 0, 1)]
@@ -48,7 +48,7 @@ def test_items_that_take_turns_among_results_and_objects_have_each_read_once():
     assert sorted(values.asked) == ['1:0', '1:1', 'a', 'b']
 
 
-def test_an_item_that_is_there_twice_is_two_objects():
+def test_an_item_that_is_referenced_twice_becomes_two_separate_objects():
     values = Values({'a': [{}, {}, {}], 'b': {}, '1:0': '[{}]'})
     items = ValueReader('m', values).whole([part('a', 0, 1), stored('b'), kept(0, 0, 1)] * 2)
     assert len(set(map(id, items))) == 6

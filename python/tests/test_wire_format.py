@@ -41,7 +41,7 @@ def test_workers_may_drive_a_step_whose_priority_is_an_enum():
 
 
 @pytest.mark.parametrize(('status', 'key'), [('SUCCESS', ''), ('FAILURE', ''), ('STARTED', 'celery-task-meta-id')])
-def test_a_claim_tells_its_script_of_a_compressed_end(status, key, monkeypatch):
+def test_a_claim_tells_its_script_that_a_compressed_result_is_final(status, key, monkeypatch):
     app = Celery(set_as_current=False, backend='redis://localhost', result_compression='gzip')
     monkeypatch.setattr(claims, 'current_app', app)
     stored = app.backend.encode({'status': status})
