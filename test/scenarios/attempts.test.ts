@@ -25,8 +25,8 @@ function queuesAsked(world: RunWorld): string[] {
   return asked;
 }
 
-describe('attempts that fail, are lost and wait too long, all in one task', () => {
-  test('count each by its own bound, and only what failed goes to the other queue', async () => {
+describe('the attempts of a task that fails, is lost or waits too long', () => {
+  test('count against a separate limit for each cause, and only a failure escalates to the other queue', async () => {
     const world = new RunWorld();
     const asked = queuesAsked(world);
     const retry = { maxRetries: 2, backoff: '1s', jitter: false, escalateTo: 'large' };
@@ -47,7 +47,7 @@ describe('attempts that fail, are lost and wait too long, all in one task', () =
     expect(status.failures).toMatchObject([{ type: 'KeyError', taskId: last.id }]);
   });
 
-  test('follow the policy of their queue if they have none', async () => {
+  test('follow the retry policy of the queue if the step has none', async () => {
     const world = new RunWorld();
     const { router } = world;
     const retry = { maxRetries: 1, backoffMs: 1_000, maxBackoffMs: 1_000, jitter: false, onLost: 'Retry' } as const;
@@ -61,7 +61,7 @@ describe('attempts that fail, are lost and wait too long, all in one task', () =
     expect((await seen(world, driver)).names.toSorted()).toEqual(['a', 'a', 'b']);
   });
 
-  test('have an id each', async () => {
+  test('each have their own task id', async () => {
     const retry = { maxRetries: 2, backoff: '1s', jitter: false };
     const { world } = await begun({ task: 'a', retry });
     const ids = new Set<string>();
@@ -74,7 +74,7 @@ describe('attempts that fail, are lost and wait too long, all in one task', () =
     expect(ids.size).toBe(3);
   });
 
-  test('onLost: Fail is for the lost alone', async () => {
+  test('are retried after a failure but not after a loss, with onLost: Fail', async () => {
     const retry = { maxRetries: 1, backoff: '1s', jitter: false, onLost: 'Fail' };
     const { world, driver } = await begun({ task: 'a', retry });
     await world.fail(world.take());
@@ -85,7 +85,7 @@ describe('attempts that fail, are lost and wait too long, all in one task', () =
     expect(status.failures).toMatchObject([{ type: 'WorkerLost' }]);
   });
 
-  test('what was continued after all of them leaves null', async () => {
+  test('give null once they are used up, with onFailure: Continue', async () => {
     const retry = { maxRetries: 1, backoff: '1s', jitter: false };
     const { world, driver } = await begun({ group: [{ task: 'boom', retry, onFailure: 'Continue' }] });
     await world.workAll();
@@ -96,8 +96,8 @@ describe('attempts that fail, are lost and wait too long, all in one task', () =
   });
 });
 
-describe('a task that will be tried again', () => {
-  test('says when, and how its last attempt ended, and the run what it waits for', async () => {
+describe('the status of a task that waits to be sent', () => {
+  test('shows when a retry is due, how the last attempt ended, and what the run waits for', async () => {
     const { world, driver } = await begun({ task: 'a', retry: { backoff: '60s', jitter: false } });
     await world.fail(world.take());
     const dueAt = new Date(world.clock.nowMs() + 60_000).toISOString();
@@ -115,14 +115,14 @@ describe('a task that will be tried again', () => {
     expect(again).not.toHaveProperty('lastError');
   });
 
-  test('of a countdown tells when alone', async () => {
+  test('shows the due time and no error during a countdown', async () => {
     const { world, driver } = await begun({ task: 'a', countdown: '10s' });
     const [row] = (await seen(world, driver)).status.steps ?? [];
     expect(row).toMatchObject({ dueAt: new Date(world.clock.nowMs() + 10_000).toISOString() });
     expect(row).not.toHaveProperty('lastError');
   });
 
-  test('the end names the handler that it waits for', async () => {
+  test('names the handler for which the end of the run waits', async () => {
     const spec = { task: 'a', link: [{ task: 'told' }, { task: 'noted' }], finally: [{ task: 'clean' }] };
     const { world, driver } = await begun(spec);
     await world.succeed(world.take(), 1);
@@ -134,8 +134,8 @@ describe('a task that will be tried again', () => {
   });
 });
 
-describe('a success that comes after all', () => {
-  test('is believed, and the newer attempt is taken back from its queue', async () => {
+describe('a late success of an earlier attempt', () => {
+  test('is accepted, and the newer attempt is withdrawn from its queue', async () => {
     const { world, driver } = await begun({ chain: [{ task: 'a' }, { task: 'b' }] });
     const first = world.take();
     await lose(world, first);
@@ -146,7 +146,7 @@ describe('a success that comes after all', () => {
     expect((await seen(world, driver)).error).toBeUndefined();
   });
 
-  test('is believed, and a newer attempt that runs is asked to stop', async () => {
+  test('is accepted, and a newer attempt that is running is asked to stop', async () => {
     const { world } = await begun({ chain: [{ task: 'a' }, { task: 'b' }] });
     const first = world.take();
     await lose(world, first);
@@ -157,7 +157,7 @@ describe('a success that comes after all', () => {
     expect(world.take()).toMatchObject({ task: 'b', args: [7] });
   });
 
-  test('while the next attempt waits for its backoff, ends that wait', async () => {
+  test('ends the backoff of the next attempt', async () => {
     const retry = { backoff: '60s', jitter: false };
     const { world, driver } = await begun({ task: 'a', retry });
     const first = world.take();
@@ -169,10 +169,10 @@ describe('a success that comes after all', () => {
   });
 });
 
-describe('what is too large', () => {
+describe('size limits', () => {
   const megabyte = 'x'.repeat(1024 * 1024 - 2);
 
-  test('a result of 1 MiB goes on, a byte more fails with what to do', async () => {
+  test('a result of 1 MiB is passed on, and one byte more fails the step with advice', async () => {
     const { world, driver } = await begun({
       chain: [{ task: 'a' }, { task: 'b', onFailure: 'Continue' }, { task: 'c' }],
     });
@@ -187,18 +187,18 @@ describe('what is too large', () => {
   const header = { group: Array.from({ length: 17 }, () => ({ task: 'a' })), name: 'all' };
 
   test.each([
-    { why: 'what comes in', chain: [header, { task: 'b' }], path: 'spec.chain[1]' },
+    { why: 'the input of a step', chain: [header, { task: 'b' }], path: 'spec.chain[1]' },
     {
       why: 'a named result',
       chain: [header, { task: 'b', immutable: true, args: [[{ $result: 'all' }]] }],
       path: 'spec.chain[1]',
     },
     {
-      why: 'a named result by key',
+      why: 'a named result in a keyword argument',
       chain: [header, { task: 'b', immutable: true, kwargs: { k: { $result: 'all' } } }],
       path: 'spec.chain[1]',
     },
-  ])('a list of more than 16 MiB is not sent: $why', async ({ chain, path }) => {
+  ])('a list of more than 16 MiB is not sent as $why', async ({ chain, path }) => {
     const { world, driver } = await begun({ chain });
     // The last result is the one too many, so no member is left to stop.
     for (let i = 0; i < 17; i += 1) await world.succeed(world.take(), i === 0 ? 0 : megabyte);
@@ -207,7 +207,7 @@ describe('what is too large', () => {
     expect(status.failures).toMatchObject([{ type: 'ResultTooLarge', path }]);
   });
 
-  describe('by what the administrator says', () => {
+  describe('that the administrator has set', () => {
     const payloadLimits = { resultBytes: 2_048, listBytes: 4_096 };
     const atMost = 'x'.repeat(2_046);
     const two = { group: [{ task: 'a' }, { task: 'b' }] };
@@ -217,7 +217,7 @@ describe('what is too large', () => {
       return { world, driver: await world.begin(await world.engine({ payloadLimits }), spec) };
     }
 
-    test('a result goes on or fails, and so does the list that comes in', async () => {
+    test('decide whether a result or an input list is passed on or fails', async () => {
       const { world, driver } = await begunWith({ group: [{ chain: [two, { task: 'c' }] }, { task: 'd' }] });
       const [a, b, d] = [world.take(), world.take(), world.take()];
       for (const taken of [a, b]) await world.succeed(taken, atMost);
@@ -230,7 +230,7 @@ describe('what is too large', () => {
       ]);
     });
 
-    test('the final result is told or not', async () => {
+    test('replace a final result that exceeds them with ResultTooLarge', async () => {
       const { world, driver } = await begunWith(two);
       for (let i = 0; i < 2; i += 1) await world.succeed(world.take(), atMost);
       const { root, stored } = await seen(world, driver);
@@ -239,7 +239,7 @@ describe('what is too large', () => {
     });
   });
 
-  test('as the final result it is not stored; whoever waits for it is told', async () => {
+  test('a final result of more than 16 MiB is not stored, and the waiting client gets ResultTooLarge', async () => {
     const { world, driver } = await begun({ chain: [header] });
     for (let i = 0; i < 17; i += 1) await world.succeed(world.take(), megabyte);
     const { root, stored, error } = await seen(world, driver);
@@ -252,14 +252,14 @@ test.each([
   { result: 'x'.repeat(4_094), shown: true, why: 'of 4,096 bytes' },
   { result: '本'.repeat(1_364), shown: true, why: 'of 4,094 bytes and fewer characters' },
   { result: '本'.repeat(1_365), shown: false, why: 'of 4,097 bytes and fewer characters' },
-])('a final result $why is shown: $shown', async ({ result, shown }) => {
+])('whether status shows a final result $why is $shown', async ({ result, shown }) => {
   const { world, driver } = await begun({ task: 'a' });
   await world.succeed(world.take(), result);
   expect((await seen(world, driver)).status.result).toBe(shown ? result : undefined);
 });
 
 describe('a waitLimit', () => {
-  test('outlasts a broker that does not answer when it is over', async () => {
+  test('still fails the step if the broker is unreachable when the limit passes', async () => {
     const world = new RunWorld();
     const { broker } = world.ports();
     let isAway = true;
@@ -276,7 +276,7 @@ describe('a waitLimit', () => {
   });
 });
 
-test('has all of its timeLimit whenever a worker begins it anew', async () => {
+test('a task gets its full timeLimit again each time that a worker starts it', async () => {
   const { world, driver } = await begun({ task: 'a', timeLimit: '60s' });
   const { id } = world.take();
   for (let run = 0; run < 2; run += 1) {

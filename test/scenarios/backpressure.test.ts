@@ -18,8 +18,8 @@ function runAt(place: number): string {
   return message.headers.root_id.slice(0, 8);
 }
 
-describe('the window before a queue', () => {
-  test('lets out what its workers will soon take, and as much again as ends', async () => {
+describe('backpressure on a queue', () => {
+  test('sends as many tasks as workers will soon take, and one more for each task that ends', async () => {
     const engine = await world.engine();
     await world.begin(engine, wide);
     expect(world.waiting).toHaveLength(46);
@@ -32,7 +32,7 @@ describe('the window before a queue', () => {
     expect(world.calls).toHaveLength(1_000);
   });
 
-  test('has a place for a run that has one task, whatever waits before it', async () => {
+  test('lets a run of one task through, however many tasks of other runs are held', async () => {
     const engine = await world.engine();
     await world.begin(engine, wide, large);
     await world.begin(engine, { task: 'add' }, small);
@@ -40,7 +40,7 @@ describe('the window before a queue', () => {
     expect(world.waiting).toHaveLength(47);
   });
 
-  test('gives it to the most urgent', async () => {
+  test('gives free capacity to the most urgent run', async () => {
     const engine = await world.engine();
     await world.begin(engine, { map: { task: 'add', range: 1_000, priority: 3 } }, large);
     await world.begin(
@@ -58,7 +58,7 @@ describe('the window before a queue', () => {
     expect(latest.filter((run) => run === small.slice(0, 8))).toHaveLength(1);
   });
 
-  test('counts what a run had in flight when another operator takes it over', async () => {
+  test('counts the messages that a run had in flight when another operator takes the run over', async () => {
     await world.begin(await world.engine(), wide, large);
     const second = await world.engine();
     // Not all that was here has been begun: what is held is not known.
@@ -68,7 +68,7 @@ describe('the window before a queue', () => {
     expect(world.waiting).toHaveLength(46);
   });
 
-  test('knows what is held when the runs that nobody asks for are ended', async () => {
+  test('holds no tasks of an orphaned run once that run has been ended', async () => {
     await world.begin(await world.engine(), wide, large);
     const second = await world.engine();
     const [key] = await second.registered();
@@ -76,7 +76,7 @@ describe('the window before a queue', () => {
     expect(second.heldBack()).toEqual(new Map());
   });
 
-  test('is not filled again by a run that is deleted while it was about to look again', async () => {
+  test('sends no more tasks of a run that is deleted just before its next pass', async () => {
     const engine = await world.engine();
     const driver = await world.begin(engine, wide, large);
     driver.schedule();
@@ -86,7 +86,7 @@ describe('the window before a queue', () => {
     expect(engine.heldBack()).toEqual(new Map());
   });
 
-  test('is left to the other runs by one that is deleted', async () => {
+  test('gives the capacity of a deleted run to the other runs', async () => {
     const engine = await world.engine();
     const driver = await world.begin(engine, wide, large);
     await world.begin(engine, wide, small);
@@ -97,7 +97,7 @@ describe('the window before a queue', () => {
     expect(new Set(world.waiting.map((_, at) => runAt(at)))).toEqual(new Set([small.slice(0, 8)]));
   });
 
-  test('grows by what workers took, and not by what a cancel takes back', async () => {
+  test('raises its limit for messages that workers took, but not for those that a cancel withdraws', async () => {
     const engine = await world.engine();
     const cancelled = await world.begin(engine, wide, large);
     await world.begin(engine, wide, small);
@@ -107,7 +107,7 @@ describe('the window before a queue', () => {
     expect(new Set(world.waiting.map((_, at) => runAt(at)))).toEqual(new Set([small.slice(0, 8)]));
   });
 
-  test('does not grow by what is taken back because it waited too long', async () => {
+  test('does not raise its limit for messages that are withdrawn because they waited too long', async () => {
     const engine = await world.engine();
     await world.begin(engine, { map: { task: 'add', range: 1_000, waitLimit: '1s' } }, large);
     await world.begin(engine, wide, small);
@@ -116,7 +116,7 @@ describe('the window before a queue', () => {
     expect(world.waiting).toHaveLength(46);
   });
 
-  test('counts tasks that go the same way together, and lets out also those that were only counted', async () => {
+  test('counts held tasks with the same route together, and sends them all once there is capacity', async () => {
     const engine = await world.engine();
     await world.begin(engine, { group: Array.from({ length: 1_500 }, () => ({ task: 'add' })) });
     expect(engine.heldBack()).toEqual(new Map([['q', 1_454]]));

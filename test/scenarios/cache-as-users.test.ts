@@ -22,7 +22,7 @@ function withOneCache(tasks: Readonly<Record<string, unknown>>) {
   };
 }
 
-test('after the last step was mended, only that step runs, and handlers run every time', async () => {
+test('after the last step is fixed, only that step runs again, and handlers run every time', async () => {
   let isBroken = true;
   const report = (): number => {
     if (isBroken) throw new Error('broken');
@@ -45,21 +45,25 @@ test('after the last step was mended, only that step runs, and handlers run ever
 });
 
 test.each([
-  ['the order of keys', { kwargs: { b: [{ y: 2, x: 1 }], a: 'ü' } }, ''],
-  ['queue, limits and ttl', { queue: 'other', timeLimit: '1m', cache: { ttl: '48h', version: '' } }, ''],
+  ['another order of keys', { kwargs: { b: [{ y: 2, x: 1 }], a: 'ü' } }, ''],
+  [
+    'another queue, other limits and another ttl',
+    { queue: 'other', timeLimit: '1m', cache: { ttl: '48h', version: '' } },
+    '',
+  ],
   ['another value', { kwargs: { a: 'u', b: [{ x: 1, y: 2 }] } }, 'f'],
   ['another version', { cache: { ttl: '24h', version: '2' } }, 'f'],
   ['another task', { task: 'g' }, 'g'],
   ['a further argument', { args: [null] }, 'f'],
   ['no cache', { cache: undefined }, 'f'],
-])('what makes two calls differ: %s', async (_, changed, runs) => {
+])('the cache runs a call again only if it is a different call, given %s', async (_, changed, runs) => {
   const ran = withOneCache({ f: () => 1, g: () => 1 });
   const call = { task: 'f', kwargs: { a: 'ü', b: [{ x: 1, y: 2 }] }, cache: day };
   await ran(call);
   expect(await ran(JSON.parse(JSON.stringify({ ...call, ...changed })) as object)).toBe(runs);
 });
 
-test('an item of a map and a written argument make the same call, and chunks are kept by item', async () => {
+test('an item of a map shares its cache entry with a task that has the same argument, and chunks are cached by item', async () => {
   const ran = withOneCache({ f: (x: number) => x });
   expect(await ran({ map: { task: 'f', over: [1, 2, 1], cache: day } })).toBe('f f');
   expect(await ran({ task: 'f', args: [2], cache: day })).toBe('');
@@ -68,7 +72,7 @@ test('an item of a map and a written argument make the same call, and chunks are
   expect(await ran({ map: { task: 'f', over: [4, 3, 1], chunk: 3, cache: day } })).toBe('');
 });
 
-test('a batch whose results do not fit its items is not kept', async () => {
+test('a batch whose results do not match its items is not cached', async () => {
   let isBroken = true;
   const ran = withOneCache({ f: (items: readonly number[]) => (isBroken && items[0] === 2 ? [] : items) });
   const spec = { map: { task: 'f', range: 6, batch: 2, maxParallel: 1, maxFailures: '100%', cache: day } };
@@ -78,7 +82,7 @@ test('a batch whose results do not fit its items is not kept', async () => {
   expect(await ran(spec)).toBe('');
 });
 
-describe('chunks and batches', () => {
+describe('cached chunks and batches', () => {
   const tenfold = (items: readonly number[]): number[] => items.map((item) => item * 10);
   const picky = (items: readonly number[]): number[] => {
     if (items.includes(13)) throw new Error('unlucky');
@@ -98,8 +102,8 @@ describe('chunks and batches', () => {
   }
 
   test.each<[string, number[], object, string]>([
-    ['one more in front', [0, 1, 2, 3, 4, 5, 6, 7], {}, '0'],
-    ['new ones all over', [20, 1, 21, 2, 3, 22, 4, 23, 7], {}, '20,21,22 23'],
+    ['one new item at the front', [0, 1, 2, 3, 4, 5, 6, 7], {}, '0'],
+    ['new items throughout', [20, 1, 21, 2, 3, 22, 4, 23, 7], {}, '20,21,22 23'],
     ['another order and size', [7, 5, 3, 1], { batch: 2 }, ''],
     ['an item that is there several times', [20, 1, 20, 21, 20], {}, '20,21'],
     ['one at a time', [20, 1, 21, 2, 22, 23], { maxParallel: 1 }, '20,21,22 23'],
@@ -107,7 +111,7 @@ describe('chunks and batches', () => {
     ['other arguments', [1, 2], { args: ['small'] }, '1,2'],
     ['another version', [1, 2], { cache: { ...day, version: '2' } }, '1,2'],
     ['no items', [], {}, ''],
-  ])('compute only what is new, and keep the order: %s', async (_, over, more, computed) => {
+  ])('compute only the new items, and keep the order: %s', async (_, over, more, computed) => {
     const { run, batches } = await after(embed([1, 2, 3, 4, 5, 6, 7]), embed(over, more));
     expect(batches.join(' ')).toBe(computed);
     expect(run.result).toEqual(tenfold(over));
@@ -129,7 +133,7 @@ describe('chunks and batches', () => {
     expect(run.result).toEqual([10, null, 20, null, 30]);
   });
 
-  test('take hits out in each map within a map', async () => {
+  test('leave out the cached items in each inner map', async () => {
     const nested = {
       map: {
         over: [
@@ -144,12 +148,12 @@ describe('chunks and batches', () => {
     expect(run.result).toEqual([tenfold([20, 1, 21]), tenfold([2, 22, 3])]);
   });
 
-  test('run whole with noCache', async () => {
+  test('compute all items with noCache', async () => {
     const { batches } = await after(embed([1, 2, 3]), { ...embed([0, 1, 2, 3]), noCache: true });
     expect(batches).toEqual([[0, 1, 2], [3]]);
   });
 
-  test('of more items than one turn looks up compute the new ones in one batch', async () => {
+  test('compute the new items in one batch, even if looking up all items takes several passes', async () => {
     const old = Array.from({ length: 4_500 }, (_, at) => 100 + at);
     const over = old.flatMap((item) => (item % 45 === 0 ? [-item, item] : [item]));
     const { run, batches } = await after(embed(old, { batch: 300 }), embed(over, { batch: 100 }));
@@ -158,7 +162,7 @@ describe('chunks and batches', () => {
   });
 });
 
-test('the items of a map within a map are kept one by one', async () => {
+test('the items of a map within a map are cached one by one', async () => {
   const ran = withOneCache({ f: (item: number) => item });
   const nested = (over: number[][]): object => ({ map: { over, each: { map: { task: 'f', cache: day } } } });
   expect(
@@ -172,7 +176,7 @@ test('the items of a map within a map are kept one by one', async () => {
   expect(await ran(nested([[3], [4, 1, 2]]))).toBe('f');
 });
 
-test('large values are kept, and count by their content as arguments', async () => {
+test('large values are cached, and as arguments they are compared by their content', async () => {
   const ran = withOneCache({
     make: () => 'x'.repeat(2_000),
     again: () => 'x'.repeat(2_000),
@@ -187,7 +191,7 @@ test('large values are kept, and count by their content as arguments', async () 
   expect(await ran(chain({ task: 'make', cache: day }, { when: 'size(result) == 2000' }))).toBe('make long');
 });
 
-test('a canvas of the client shares the cache with written Workflows', async () => {
+test('a sent canvas shares the cache with applied Workflows', async () => {
   const ran = withOneCache({ add: (x: number, y: number) => x + y });
   const add = new Client().task<(x: number, y: number) => number>('add', { cache: { ttl: 3_600, version: '3' } });
   expect(await ran({ task: 'add', args: [1, 2], cache: { ttl: '1h', version: '3' } })).toBe('add');
@@ -207,6 +211,6 @@ test.each([
   [{ task: 'f', link: [{ task: 'f', cache: day }] }, 'spec.link[0].cache: is not supported within link'],
   [{ task: 'f', linkError: [{ map: { task: 'f', range: 1, cache: day } }] }, 'map.cache: is not supported within link'],
   [{ task: 'f', finally: [{ task: 'f', cache: day }] }, 'spec.finally[0].cache: is not supported within link'],
-])('%j is refused', async (spec, message) => {
+])('the cache setting in %j is refused', async (spec, message) => {
   await expect(runWorkflow(spec, { tasks: { f: () => 1 } })).rejects.toThrow(message);
 });

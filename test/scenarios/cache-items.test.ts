@@ -70,7 +70,7 @@ describe('a cached map with batches', () => {
     expect(shown(driver).result).toEqual([200, 10, 210, 20]);
   });
 
-  test('computes a batch of hits after all if their entries go before it is due', async () => {
+  test('computes a batch of cached items if their entries disappear before the batch is due', async () => {
     const { world, engine } = await withThreeItems();
     const driver = await world.start(engine, 'b', embed([20, 1, 2], { countdown: '2h' }));
     await world.clock.pause(2 * 3_600_000 + 1_000);
@@ -78,7 +78,7 @@ describe('a cached map with batches', () => {
     expect(shown(driver).result).toEqual([200, 10, 20]);
   });
 
-  test('takes the entries that 0.3.0 made of whole batches', async () => {
+  test('uses the entries that 0.3.0 stored for whole batches', async () => {
     const { world, engine } = await withThreeItems();
     const older = [[4, 5], [8]].map((items) => ({
       key: cacheKeyOf({ task: 'embed', args: [JSON.stringify(items) as JsonText], kwargs: '{}' as JsonText }, ''),
@@ -96,7 +96,7 @@ describe('a cached map with batches', () => {
   });
 
   test.each([{ maxEntries: 6 }, { maxBytes: 4_000 }])(
-    'keeps whole batches if its items exceed %o, and leaves room for other entries',
+    'caches whole batches if its items exceed %o, and leaves capacity for other entries',
     async (bound) => {
       const [world, bounds] = [new CacheWorld(), { ...defaultCacheLimits, ...bound }];
       const store = new MemoryCacheStore({ nowMs: () => world.clock.nowMs(), bounds });
@@ -159,7 +159,7 @@ describe('cached batches whose list does not fit into a message', () => {
     expect(world.got.at(-1)?.[0]).toEqual(old.toReversed().map(part));
   });
 
-  test('are kept by item also if each gets such a list by name', async () => {
+  test('are also cached by item if each batch gets such a list as a named result', async () => {
     const world = new JoiningWorld();
     const engine = await world.engine();
     for (const [nth, over] of [
@@ -181,7 +181,7 @@ describe('cached batches whose list does not fit into a message', () => {
   });
 });
 
-describe('the image of an entry', () => {
+describe('the image that computed a cache entry', () => {
   /** A world whose pools ask for `wanted`, and whose tasks run on `running`. */
   async function withImages() {
     const images = { wanted: ['app:1'], running: ['app:1'] };
@@ -198,23 +198,26 @@ describe('the image of an entry', () => {
     ['another one', ['app:1'], 1, '1 from the cache, 1 produced by another image (app:1)'],
     ['one of two', ['app:1', 'app:2'], 1, '1 from the cache, 1 produced by another image (app:1 or app:2)'],
     ['an unknown one', [], 1, '1 from the cache, 1 produced by an unknown image'],
-  ])('shows in status, and with sameImage decides: %s', async (_, running, cachedByOtherImage, words) => {
-    const { world, engine, images } = await withImages();
-    images.running = running;
-    await world.start(engine, 'a', embed([1, 2]));
-    await work(world);
-    images.wanted = images.running = ['app:2'];
-    const status = shown(await world.start(engine, 'b', embed([1, 2, 3])));
-    expect(await work(world)).toBe('3');
-    expect([status.cachedByOtherImage, status.conditions?.[0]?.message.split('; ').at(-1)]).toEqual([
-      cachedByOtherImage,
-      words,
-    ]);
-    const strict = embed([1, 3, 2], { cache: { ...cache, sameImage: true } });
-    await world.start(engine, 'c', strict);
-    expect(await work(world)).toBe(cachedByOtherImage === undefined ? '' : '1,2');
-    expect(shown(await world.start(engine, 'd', strict))).toMatchObject({ state: 'Succeeded', cached: 2 });
-  });
+  ])(
+    'is shown in status, and with sameImage decides whether the entry is a hit: %s',
+    async (_, running, cachedByOtherImage, words) => {
+      const { world, engine, images } = await withImages();
+      images.running = running;
+      await world.start(engine, 'a', embed([1, 2]));
+      await work(world);
+      images.wanted = images.running = ['app:2'];
+      const status = shown(await world.start(engine, 'b', embed([1, 2, 3])));
+      expect(await work(world)).toBe('3');
+      expect([status.cachedByOtherImage, status.conditions?.[0]?.message.split('; ').at(-1)]).toEqual([
+        cachedByOtherImage,
+        words,
+      ]);
+      const strict = embed([1, 3, 2], { cache: { ...cache, sameImage: true } });
+      await world.start(engine, 'c', strict);
+      expect(await work(world)).toBe(cachedByOtherImage === undefined ? '' : '1,2');
+      expect(shown(await world.start(engine, 'd', strict))).toMatchObject({ state: 'Succeeded', cached: 2 });
+    },
+  );
 
   test('stays in status under the next operator', async () => {
     const { world, engine, images, ofEngine } = await withImages();
@@ -229,7 +232,7 @@ describe('the image of an entry', () => {
     expect(shown(driver, before).steps?.[0]).toMatchObject({ cachedByOtherImage: 1, otherImage: 'app:1' });
   });
 
-  test('and its age tell beforehand which steps will miss', async () => {
+  test("predicts, with the entry's age, which steps will miss the cache", async () => {
     const { world, engine, images, ofEngine } = await withImages();
     await world.start(engine, 'a', { task: 'train', args: [1], cache });
     await world.workAll();

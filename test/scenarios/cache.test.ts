@@ -9,8 +9,8 @@ import { opened, shown, type CacheWorld } from './cache-world.ts';
 const cache = { ttl: '1h' };
 const train = { task: 'train', args: [1], cache };
 
-describe('a hit', () => {
-  test('is never sent and never demand, and status says where it comes from', async () => {
+describe('a cache hit', () => {
+  test('is never sent and never counts as demand, and status shows where its result comes from', async () => {
     const { world, engine } = await opened();
     const spec = { chain: [{ map: { task: 'embed', range: 1_200, cache } }, { task: 'sum', cache }] };
     await world.start(engine, 'a', spec);
@@ -58,7 +58,7 @@ describe('a hit', () => {
     expect(await world.results.read([resultTaskId])).toEqual([expect.stringContaining('"result": "model"')]);
   });
 
-  test('does not move the end of its entry, and needs an entry that is younger than its own ttl', async () => {
+  test("does not extend the life of its entry, and needs an entry that is younger than the step's ttl", async () => {
     const { world, engine } = await opened();
     await world.start(engine, 'a', train);
     await world.workAll();
@@ -83,8 +83,8 @@ describe('a hit', () => {
   });
 });
 
-describe('equal calls at the same time', () => {
-  test('run once, within a run and across runs, and why names the run that is waited for', async () => {
+describe('equal cached calls at the same time', () => {
+  test('run once, within a run and across runs, and `why` names the run that the others wait for', async () => {
     const { world, engine } = await opened();
     const first = await world.start(engine, 'a', { group: [train, train] });
     const second = await world.start(engine, 'b', train);
@@ -105,7 +105,7 @@ describe('equal calls at the same time', () => {
     ['fails', (world) => world.fail(world.take())],
     ['is cancelled', (_, __, first) => first.configure({ ...first.run.settings, cancel: true })],
     ['is deleted', (_, engine, first) => engine.withdraw(first)],
-  ])('one of them goes on when the first %s', async (_, end) => {
+  ])('continue with one of the waiting calls when the first %s', async (_, end) => {
     const { world, engine } = await opened();
     const first = await world.start(engine, 'a', { ...train, retry: { backoff: '5m' } });
     const others = [await world.start(engine, 'b', train), await world.start(engine, 'c', train)];
@@ -117,7 +117,7 @@ describe('equal calls at the same time', () => {
     expect(world.waiting).toEqual([]);
   });
 
-  test('run once although another operator takes over, begins the waiting run first, and has no result in memory', async () => {
+  test('run once even if a new operator resumes the waiting run first and has no result in memory', async () => {
     const { world, engine } = await opened();
     const spec = { chain: [{ task: 'load' }, train] };
     await world.start(engine, 'a', spec);
@@ -135,7 +135,7 @@ describe('equal calls at the same time', () => {
     expect(world.calls).toEqual(['load', 'train']);
   });
 
-  test('one goes on although the run of the first is never taken over', async () => {
+  test('continue with a waiting call if no operator ever resumes the run of the first', async () => {
     const { world, engine } = await opened();
     await world.start(engine, 'a', train);
     world.take();
@@ -146,7 +146,7 @@ describe('equal calls at the same time', () => {
     expect(world.waiting).toHaveLength(1);
   });
 
-  test('a wait stays in status until the next operator knows better', async () => {
+  test('stay listed as waiting in status until the next operator has checked them again', async () => {
     const { world, engine } = await opened();
     const spec = { map: { task: 'train', over: [1], cache } };
     await world.start(engine, 'a', spec);
@@ -166,7 +166,7 @@ describe('equal calls at the same time', () => {
     ]);
   });
 
-  test('a run with noCache waits for nobody, and its result replaces the entry', async () => {
+  test('do not wait in a run with noCache, whose result replaces the entry', async () => {
     const { world, engine } = await opened();
     await world.start(engine, 'a', train);
     await world.start(engine, 'b', train, { noCache: true });

@@ -18,14 +18,18 @@ const boom = { task: 'boom' };
 
 describe('a map', () => {
   test.each([
-    { why: 'over a list', map: { task: 'add', over: [1, 2, 3] }, want: [1, 2, 3] },
-    { why: 'puts its own arguments behind the item', map: { task: 'add', args: [10], over: [1, 2] }, want: [11, 12] },
-    { why: 'over a range', map: { task: 'add', range: { start: 1, stop: 8, step: 3 } }, want: [1, 4, 7] },
-    { why: 'over a bare count', map: { task: 'add', range: 3 }, want: [0, 1, 2] },
-    { why: 'over nothing', map: { task: 'add', over: [] }, want: [] },
-    { why: 'unpacked', map: { task: 'add', over: [[1, 2], [], [3]], unpack: true }, want: [3, 0, 3] },
+    { why: 'runs over a list', map: { task: 'add', over: [1, 2, 3] }, want: [1, 2, 3] },
+    { why: 'passes its own arguments after the item', map: { task: 'add', args: [10], over: [1, 2] }, want: [11, 12] },
+    { why: 'runs over a range', map: { task: 'add', range: { start: 1, stop: 8, step: 3 } }, want: [1, 4, 7] },
+    { why: 'runs over a plain count', map: { task: 'add', range: 3 }, want: [0, 1, 2] },
+    { why: 'runs over an empty list', map: { task: 'add', over: [] }, want: [] },
     {
-      why: 'of a chain for each',
+      why: 'unpacks each item into arguments',
+      map: { task: 'add', over: [[1, 2], [], [3]], unpack: true },
+      want: [3, 0, 3],
+    },
+    {
+      why: 'runs a chain for each item',
       map: {
         each: {
           chain: [
@@ -38,7 +42,7 @@ describe('a map', () => {
       want: [102, 103],
     },
     {
-      why: 'of a group for each',
+      why: 'runs a group for each item',
       map: { each: { group: [{ task: 'add' }, { task: 'add', args: [1] }] }, over: [1, 2] },
       want: [
         [1, 2],
@@ -51,7 +55,7 @@ describe('a map', () => {
     expect(stored?.result).toEqual(want);
   });
 
-  test('over the list that a task returned, then a task that gets the list', async () => {
+  test('runs over the list that a task returned, and passes its results to the next task as a list', async () => {
     const world = new RunWorld();
     const driver = await world.begin(await world.engine(), {
       chain: [{ task: 'list' }, { map: { task: 'add', args: [1] } }, { task: 'add' }],
@@ -63,7 +67,7 @@ describe('a map', () => {
     expect(world.called.at(-1)).toEqual(['add', [[2, 3, 4]]]);
   });
 
-  test('over what is no list fails and says so', async () => {
+  test('fails with an explanation if its input is not a list', async () => {
     const world = new RunWorld();
     const driver = await world.begin(await world.engine(), { chain: [{ task: 'x' }, { map: { task: 'add' } }] });
     await world.succeed(world.take(), 5);
@@ -95,7 +99,7 @@ describe('a map', () => {
 });
 
 describe('onFailure: Continue', () => {
-  test('leaves null in a list, calls the errback, and goes on', async () => {
+  test('gives null in a list of results, calls the errback, and lets the run continue', async () => {
     const group = [
       { task: 'add', args: [1] },
       { ...boom, onFailure: 'Continue', linkError: [{ task: 'told' }] },
@@ -106,7 +110,7 @@ describe('onFailure: Continue', () => {
     expect(calls.map(([task]) => task)).toContain('told');
   });
 
-  test('of a composite makes its value null', async () => {
+  test("on a composite element makes the element's result null", async () => {
     const group = [boom, { task: 'add', args: [1] }];
     const { root, calls } = await ran({
       chain: [{ chain: [{ group }, { task: 'never' }], onFailure: 'Continue' }, { task: 'add' }],
@@ -117,18 +121,18 @@ describe('onFailure: Continue', () => {
   });
 });
 
-describe('when and names', () => {
+describe('conditions and named results', () => {
   test.each([
-    { why: 'holds', first: 5, want: ['big', [5]] },
-    { why: 'does not hold: the value that came in goes on', first: 1, want: ['add', [1]] },
-  ])('a condition that $why', async ({ first, want }) => {
+    { why: 'is true', first: 5, want: ['big', [5]] },
+    { why: "is false, which passes the step's input on", first: 1, want: ['add', [1]] },
+  ])('the next step gets the right input after a condition that $why', async ({ first, want }) => {
     const big = { task: 'big', when: 'result > 3' };
     const { calls, root } = await ran({ chain: [{ task: 'add', args: [first] }, big, { task: 'add' }] });
     expect(root).toBe('Succeeded');
     expect(calls[1]).toEqual(want);
   });
 
-  test('what is passed over is null in a list', async () => {
+  test('a step whose condition is false gives null in a list of results', async () => {
     const group = [{ task: 'add', when: 'result > 3' }, { task: 'add' }];
     const { calls } = await ran({ chain: [{ task: 'add', args: [1] }, { group }, { task: 'add' }] });
     expect(calls.at(-1)).toEqual(['add', [[null, 1]]]);
@@ -145,7 +149,7 @@ describe('when and names', () => {
     expect((await ran(spec)).calls.map(([task]) => task)).toEqual(['add', 'boom', 'yes']);
   });
 
-  test('a condition that cannot be judged fails its step', async () => {
+  test('a condition that cannot be evaluated fails its step', async () => {
     const { root, stored } = await ran({
       chain: [
         { task: 'add', args: [1] },
@@ -156,7 +160,7 @@ describe('when and names', () => {
     expect(JSON.stringify(stored)).toContain('ConditionFailed');
   });
 
-  test('named results stand in arguments, wherever they are', async () => {
+  test('named results are substituted anywhere in the arguments', async () => {
     const { calls } = await ran({
       chain: [
         { task: 'add', args: [2], name: 'two' },
@@ -173,8 +177,8 @@ describe('when and names', () => {
   });
 });
 
-describe('time', () => {
-  test('a countdown is waited for by the operator, exactly, also across a restart', async () => {
+describe('delays, retries and limits', () => {
+  test('the operator waits for exactly the countdown, also across a restart', async () => {
     const world = new RunWorld();
     const first = await world.engine();
     await world.begin(first, { task: 'add', args: [1], countdown: '60s' });
@@ -188,13 +192,13 @@ describe('time', () => {
     expect(world.waiting).toHaveLength(1);
   });
 
-  test('an eta in the past does not wait', async () => {
+  test('a step with an eta in the past is sent at once', async () => {
     const world = new RunWorld();
     await world.begin(await world.engine(), { task: 'add', eta: '2020-01-01T00:00:00Z' });
     expect(world.waiting).toHaveLength(1);
   });
 
-  test('a failed task is tried again after its backoff, as often as it may', async () => {
+  test('a failed task is retried after its backoff, up to maxRetries times', async () => {
     const world = new RunWorld();
     const retry = { maxRetries: 2, backoff: '10s', jitter: false };
     const driver = await world.begin(await world.engine(), { ...boom, retry });
@@ -209,14 +213,14 @@ describe('time', () => {
     expect(driver.run.view.evaluation).toMatchObject({ stage: 'Ended', states: ['Failed'] });
   });
 
-  test('only after the exceptions that it is for', async () => {
+  test('a task is retried only for the exceptions that retry.for names', async () => {
     const world = new RunWorld();
     const driver = await world.begin(await world.engine(), { ...boom, retry: { for: ['TimeoutError'] } });
     await world.fail(world.take(), 'ValueError');
     expect(driver.run.view.evaluation.states[0]).toBe('Failed');
   });
 
-  test('a deadline ends the run, and finally is told', async () => {
+  test('a deadline ends the run, and finally gets that outcome', async () => {
     const world = new RunWorld();
     world.settings = { ...world.settings, deadlineMs: 60_000 };
     const spec = { chain: [{ task: 'add' }, { task: 'add' }], finally: [{ task: 'clean' }] };
@@ -239,7 +243,7 @@ describe('time', () => {
     expect(driver.run.view.state.cancelled).toBe('DeadlineExceeded');
   });
 
-  test('a waitLimit takes the message back and fails the step; one that was claimed goes on', async () => {
+  test('a waitLimit withdraws the message and fails the step, unless a worker has claimed the message', async () => {
     const world = new RunWorld();
     const group = [
       { task: 'add', args: [1], waitLimit: '10s' },
@@ -256,7 +260,7 @@ describe('time', () => {
 describe('a cancel', () => {
   const spec = { chain: [{ group: [{ task: 'a' }, { task: 'b' }] }, { task: 'c' }], finally: [{ task: 'clean' }] };
 
-  test('takes back what waits, asks what runs, and says what would not stop', async () => {
+  test('withdraws queued tasks, asks running tasks to stop, and reports those that do not stop', async () => {
     const world = new RunWorld();
     const driver = await world.begin(await world.engine(), spec);
     const running = world.take();
@@ -270,7 +274,7 @@ describe('a cancel', () => {
     expect(driver.run.view.evaluation.states[0]).toBe('Cancelled');
   });
 
-  test('of what stops in time ends at once', async () => {
+  test('ends the run at once if its tasks stop in time', async () => {
     const world = new RunWorld();
     const driver = await world.begin(await world.engine(), spec);
     const running = world.take();
@@ -282,7 +286,7 @@ describe('a cancel', () => {
 });
 
 describe('suspend and maxParallel', () => {
-  test('nothing is sent while suspended, and all of it afterwards', async () => {
+  test('a suspended run sends nothing, and sends all due tasks when it is resumed', async () => {
     const world = new RunWorld();
     world.settings = { ...world.settings, suspended: true };
     const driver = await world.begin(await world.engine(), { group: [{ task: 'a' }, { task: 'b' }] });
@@ -292,7 +296,7 @@ describe('suspend and maxParallel', () => {
     expect(world.waiting).toHaveLength(2);
   });
 
-  test('a cancel counts for more: what is there for the end is run', async () => {
+  test('a cancel overrides a suspension, so finally still runs', async () => {
     const world = new RunWorld();
     world.settings = { ...world.settings, suspended: true };
     const driver = await world.begin(await world.engine(), { task: 'a', finally: [{ task: 'clean' }] });
@@ -301,7 +305,7 @@ describe('suspend and maxParallel', () => {
     expect(world.take().task).toBe('clean');
   });
 
-  test('no more than maxParallel are in flight', async () => {
+  test('no more than maxParallel tasks are in flight', async () => {
     const world = new RunWorld();
     world.settings = { ...world.settings, maxParallel: 2 };
     await world.begin(await world.engine(), { map: { task: 'add', range: 5 } });
@@ -311,8 +315,8 @@ describe('suspend and maxParallel', () => {
   });
 });
 
-describe('the window', () => {
-  test('keeps few messages in the queue, the rest in the ledger, and refills as tasks end', async () => {
+describe('backpressure', () => {
+  test('keeps few messages in the queue, holds the rest in the operator, and sends more as tasks end', async () => {
     const world = new RunWorld();
     world.slots = 2;
     const driver = await world.begin(await world.engine(), { map: { task: 'add', range: 100 } });
@@ -324,7 +328,7 @@ describe('the window', () => {
     expect(world.store.held(uid, run48, 'q')).toBe(0);
   });
 
-  test('lets a small run in beside a wide one, and the urgent before both', async () => {
+  test('sends the tasks of a narrow run beside those of a wide one, and urgent tasks before both', async () => {
     const world = new RunWorld();
     world.slots = 2;
     const engine = await world.engine();
@@ -347,11 +351,11 @@ describe('the window', () => {
   });
 });
 
-describe('what nobody took in time', () => {
+describe('a task that no worker runs in time', () => {
   test.each([
     { why: 'waitLimit', given: { waitLimit: '10s' }, want: 'WaitLimitExceeded' },
     { why: 'expires', given: { expires: '10s' }, want: 'Expired' },
-  ])('counts from when it was due, also what the operator still holds back: $why', async ({ given, want }) => {
+  ])('is timed from when it was due, even while the operator holds it: $why', async ({ given, want }) => {
     const world = new RunWorld();
     world.slots = 2;
     const driver = await world.begin(await world.engine(), { map: { task: 'add', range: 100, ...given } });
@@ -364,7 +368,7 @@ describe('what nobody took in time', () => {
 
   const spec = { chain: [{ task: 'add', expires: '10s' }, { task: 'never' }] };
 
-  test('failed as expired, when the operator took it back', async () => {
+  test('fails as expired if the operator withdraws it', async () => {
     const world = new RunWorld();
     const expired: string[] = [];
     const driver = await world.begin(await world.engine({ onExpired: ({ queue }) => expired.push(queue) }), spec);
@@ -378,7 +382,7 @@ describe('what nobody took in time', () => {
   test.each([
     { why: 'waited too long', given: { waitLimit: '10s' }, want: 'WaitLimitExceeded' },
     { why: 'expired', given: { expires: '10s' }, want: 'Expired' },
-  ])('a run of one task that $why has an outcome for whoever waits for it', async ({ given, want }) => {
+  ])("stores a failure for the waiting client if it is the run's only task and $why", async ({ given, want }) => {
     const world = new RunWorld();
     const driver = await world.begin(await world.engine(), { task: 'add', ...given });
     await world.clock.advance(10_000);
@@ -386,14 +390,14 @@ describe('what nobody took in time', () => {
     expect(JSON.parse(text ?? '{}')).toMatchObject({ status: 'FAILURE', result: { exc_type: want } });
   });
 
-  test('and when a worker found it expired', async () => {
+  test('also fails as expired if a worker finds it expired', async () => {
     const world = new RunWorld();
     const driver = await world.begin(await world.engine(), spec);
     await world.revoke(world.take(), 'expired');
     expect(summarise(driver.run.identity, driver.run.view, new Map()).failures).toMatchObject([{ type: 'Expired' }]);
   });
 
-  test('what somebody revoked is told as why the run ended', async () => {
+  test('is reported as the reason why the run ended if somebody revoked it', async () => {
     const world = new RunWorld();
     const driver = await world.begin(await world.engine(), spec);
     await world.revoke(world.take(), 'revoked');

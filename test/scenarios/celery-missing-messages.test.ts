@@ -89,8 +89,8 @@ function failureOf(driver: RunDriver): { readonly type: string; readonly message
   return readError(decodeFailure(driver.run.view.state.kept.get(0)).exc);
 }
 
-describe('a task of a Celery queue that is in no list and in no books', () => {
-  test('is not judged while its worker runs it, and is asked about ever more seldom', async () => {
+describe('a Celery task that is neither in its queue nor in the in-flight record', () => {
+  test('does not count as lost while its worker runs it, and is queried at growing intervals', async () => {
     const world = new CeleryWorld();
     const driver = await world.begun();
     const taken = world.takeEarly();
@@ -102,7 +102,7 @@ describe('a task of a Celery queue that is in no list and in no books', () => {
     expect(stateOf(driver)).toBe('Succeeded');
   });
 
-  test('is asked about only when it was silent for a while', async () => {
+  test('is queried only after a period without events', async () => {
     const world = new CeleryWorld();
     await world.begun({ chain: [{ task: 'add', args: [1] }, { task: 'add' }, { task: 'add' }] });
     for (let step = 0; step < 3; step += 1) {
@@ -139,7 +139,7 @@ describe('a task of a Celery queue that is in no list and in no books', () => {
     expect(world.take().id).not.toBe(lost.id);
   });
 
-  test('runs again when nobody knows who had it and workers come and go, and is given up after three times', async () => {
+  test('runs again if its worker is unknown and workers come and go, and is given up after three losses', async () => {
     const world = new CeleryWorld();
     const driver = await world.begun();
     for (let attempt = 0; attempt <= 3; attempt += 1) {
@@ -151,7 +151,7 @@ describe('a task of a Celery queue that is in no list and in no books', () => {
     expect(failureOf(driver).type).toBe('WorkerLost');
   });
 
-  test('runs again once when nobody knows who had it, and then has no result while all workers live', async () => {
+  test('runs again once if its worker is unknown, and then fails with NoResult if all workers are alive', async () => {
     const world = new CeleryWorld();
     world.census = ageing(world);
     const driver = await world.begun();
@@ -164,7 +164,7 @@ describe('a task of a Celery queue that is in no list and in no books', () => {
     expect(failureOf(driver).message).toContain('the worker finished with the task');
   });
 
-  test('fails with NoResult when the worker that ran it lives and is done with it', async () => {
+  test('fails with NoResult when its worker is alive and has finished with it', async () => {
     const world = new CeleryWorld();
     const driver = await world.begun();
     const taken = world.takeEarly();
@@ -197,7 +197,7 @@ describe('a task of a Celery queue that is in no list and in no books', () => {
     expect(world.take().id).not.toBe(taken.id);
   });
 
-  test('runs again where it is an errback in its carrier', async () => {
+  test('runs again if it is an errback in a carrier message', async () => {
     const world = new CeleryWorld();
     const driver = await world.begun({ task: 'boom', linkError: [{ task: 'told' }] });
     await world.fail(world.take());
@@ -210,7 +210,7 @@ describe('a task of a Celery queue that is in no list and in no books', () => {
     expect(driver.run.view.evaluation.stage).toBe('Finalizing');
   });
 
-  test('is held while not every worker answers, which is said once', async () => {
+  test('is not resent while some worker does not answer, which is reported once', async () => {
     const world = new CeleryWorld();
     const driver = await world.begun();
     world.silence = '1 of 2 workers did not reply';
@@ -226,7 +226,7 @@ describe('a task of a Celery queue that is in no list and in no books', () => {
     expect(world.waiting).toHaveLength(1);
   });
 
-  test('is held while a worker leaves that may run it, for ten minutes at most', async () => {
+  test('is not resent while a worker that may be running it shuts down, for at most ten minutes', async () => {
     const world = new CeleryWorld();
     await world.begun();
     const taken = world.takeEarly();
@@ -240,7 +240,7 @@ describe('a task of a Celery queue that is in no list and in no books', () => {
     expect(world.waiting).toHaveLength(1);
   });
 
-  test('is held for ten minutes at most, however often another worker leaves', async () => {
+  test('is resent after at most ten minutes, however often other workers shut down', async () => {
     const world = new CeleryWorld();
     await world.begun();
     world.drop(world.takeEarly());
@@ -251,7 +251,7 @@ describe('a task of a Celery queue that is in no list and in no books', () => {
     expect(world.waiting).toHaveLength(1);
   });
 
-  test('is held when who left may not have been heard, because the operator was restarted, for ten minutes at most', async () => {
+  test("is not resent for up to ten minutes if a restarted operator may have missed a worker's shutdown", async () => {
     const world = new CeleryWorld();
     const before = await world.listening();
     await world.begin(before, { task: 'add' });
@@ -268,7 +268,7 @@ describe('a task of a Celery queue that is in no list and in no books', () => {
     expect(world.waiting).toHaveLength(1);
   });
 
-  test('is held when its worker may have left in the moment in which the operator was restarted', async () => {
+  test("is not resent at once if its worker may have begun to shut down during the operator's restart", async () => {
     const world = new CeleryWorld();
     const before = await world.listening();
     await world.begin(before, { task: 'add' });
@@ -281,7 +281,7 @@ describe('a task of a Celery queue that is in no list and in no books', () => {
     expect(world.waiting).toEqual([]);
   });
 
-  test('runs again at once when its worker was killed that was seen to run it since the operator was restarted', async () => {
+  test('runs again at once if the restarted operator saw it running on a worker that was then killed', async () => {
     const world = new CeleryWorld();
     const before = await world.listening();
     await world.begin(before, { task: 'add' });
@@ -295,7 +295,7 @@ describe('a task of a Celery queue that is in no list and in no books', () => {
     expect(world.waiting).toHaveLength(1);
   });
 
-  test('runs again at once when it was seen to wait since the operator was restarted', async () => {
+  test('runs again at once if the restarted operator saw it waiting in its queue', async () => {
     const world = new CeleryWorld();
     const before = await world.listening();
     await world.begin(before, { task: 'add' });
@@ -308,7 +308,7 @@ describe('a task of a Celery queue that is in no list and in no books', () => {
     expect(world.waiting).toHaveLength(1);
   });
 
-  test('that answers while it is judged is believed', async () => {
+  test('keeps a result that arrives while the operator decides whether it is lost', async () => {
     const world = new CeleryWorld();
     const driver = await world.begun();
     const taken = world.takeEarly();
@@ -323,7 +323,7 @@ describe('a task of a Celery queue that is in no list and in no books', () => {
     expect(stateOf(driver)).toBe('Succeeded');
   });
 
-  test('is not looked for where its broker is not the one of its home', async () => {
+  test("is not queried if its broker is not that of the run's home connection", async () => {
     const world = new CeleryWorld();
     const { router } = world;
     world.router = (task, queue) => ({ ...router(task, queue), queriesWorkers: false });

@@ -55,8 +55,8 @@ async function begun(spec: object, idOf?: (name: string) => string) {
 
 const headersOf = ({ raw }: Taken) => (JSON.parse(raw) as { headers: Record<string, unknown> }).headers;
 
-describe('an id that the client gave', () => {
-  test('is on the message and in status, and names the root and the parent', async () => {
+describe('a task id that the client chose', () => {
+  test('is used in the message and in status, also as the root id and the parent id', async () => {
     const { site, driver } = await begun({ chain: [task('a'), { group: [task('b'), task('c')] }, task('d')] });
     const lineage: unknown[] = [];
     for (const pick of [0, 1, 0, 0]) {
@@ -87,7 +87,7 @@ describe('an id that the client gave', () => {
     expect(headersOf(site.take())['parent_id']).toBe('a');
   });
 
-  test('gets the outcome of a further round', async () => {
+  test('gets the outcome of a later round', async () => {
     const { site, driver } = await begun({ chain: [task('a'), task('b')] });
     await site.fail(site.take());
     expect(await site.ends('a', 'b')).toEqual(['FAILURE ValueError', 'FAILURE ValueError']);
@@ -97,7 +97,7 @@ describe('an id that the client gave', () => {
     expect(await site.ends('a', 'b')).toEqual([1, 2]);
   });
 
-  test('is found by the next operator, and its message is not taken for lost', async () => {
+  test('is found by the next operator, which does not treat its message as lost', async () => {
     const { site, engine, plan } = await begun({ group: [task('a'), task('b')] });
     const [one, other] = [site.take(), site.take()];
     engine.close();
@@ -108,7 +108,7 @@ describe('an id that the client gave', () => {
     expect([driver.isConcluded, site.waiting]).toEqual([true, []]);
   });
 
-  test('does not give a canvas that is sent again the results of the first time', async () => {
+  test('does not return the earlier results when the same canvas is sent again', async () => {
     const { site, engine, plan } = await begun({ chain: [task('a'), task('b')] });
     await site.workAll();
     await site.send(engine, plan, 'c');
@@ -119,7 +119,7 @@ describe('an id that the client gave', () => {
     expect(site.take()).toMatchObject({ id: 'b', args: [40, 1] });
   });
 
-  test('belongs to one of two runs at a time, and each goes on with its own results', async () => {
+  test('belongs to only one of two runs at a time, and each run continues with its own results', async () => {
     const { site, engine, plan } = await begun({ chain: [task('a'), task('b')] });
     await site.send(engine, plan, 'c');
     const [first, second] = [site.take(), site.take()];
@@ -131,7 +131,7 @@ describe('an id that the client gave', () => {
     expect(await site.ends('a')).toEqual([10]);
   });
 
-  test('may stand twice in a canvas, and both tasks run', async () => {
+  test('may appear twice in a canvas, and both tasks run', async () => {
     const spec = { chain: [{ group: [task('a'), task('b', { args: [2] })] }, task('c')] };
     const { site, driver } = await begun(spec, (name) => (name === 'c' ? 'c' : 'same'));
     await site.workAll();
@@ -139,7 +139,7 @@ describe('an id that the client gave', () => {
   });
 });
 
-describe('every id comes to an end', () => {
+describe('every client id gets a final state', () => {
   const [failed, chordError] = ['FAILURE ValueError', 'FAILURE ChordError'];
   const revoked = 'REVOKED TaskRevokedError';
   test.each<[string, object, Record<string, unknown>]>([
@@ -160,8 +160,8 @@ describe('every id comes to an end', () => {
     ],
     ['what follows a failed body', { chain: [{ group: [task('a'), task('b')] }, boom('c'), task('d')] }, { d: failed }],
     ['a callback that is not called', { ...boom('a'), link: [{ task: 'b' }] }, { b: revoked }],
-    ['a step that is passed over', { chain: [task('a'), task('b', { when: 'false' })] }, { b: 1 }],
-  ])('%s', async (_, spec, ends) => {
+    ['a step whose condition is false', { chain: [task('a'), task('b', { when: 'false' })] }, { b: 1 }],
+  ])('also for tasks that never run: %s', async (_, spec, ends) => {
     const { site } = await begun(spec);
     await site.workAll();
     expect(await site.ends(...Object.keys(ends))).toEqual(Object.values(ends));
@@ -219,7 +219,7 @@ describe('every id comes to an end', () => {
   });
 });
 
-describe('a revoke of a given id', () => {
+describe('a revoke of a client id', () => {
   const revoked = 'REVOKED TaskRevokedError';
 
   test.each(['a', 'b'])('stops %s in a chain of two whose queue no worker serves yet', async (id) => {
@@ -238,7 +238,7 @@ describe('a revoke of a given id', () => {
     expect(site.revoked.has(second.id)).toBe(terminates);
   });
 
-  test('by the engine itself leaves later attempts alone', async () => {
+  test('does not affect later attempts if the engine itself sent it', async () => {
     const { site, driver } = await begun({ chain: [task('a', again), task('b')] });
     const first = site.take();
     const [encodedId] = headersOf(first)['arpeggio_step_id'] as [string];
@@ -249,7 +249,7 @@ describe('a revoke of a given id', () => {
     expect([await site.ends('a', 'b'), driver.isConcluded]).toEqual([[1, 2], true]);
   });
 
-  test('by the engine itself leaves a canvas alone that is sent again', async () => {
+  test('does not affect a resent canvas if the engine itself sent it', async () => {
     const { site, engine, plan, driver } = await begun(task('a'));
     const [encodedId] = headersOf(site.take())['arpeggio_step_id'] as [string];
     site.heard.add(['a', encodedId], { atMs: site.clock.nowMs(), terminates: true });
@@ -272,7 +272,7 @@ describe('a revoke of a given id', () => {
     expect(await site.ends('a', 'b')).toEqual([end, end]);
   });
 
-  test('does not hold for a further round', async () => {
+  test('does not apply to a later round', async () => {
     const { site, driver } = await begun({ chain: [task('a'), task('b')] });
     await site.clientRevokes('a');
     driver.configure({ ...site.settings, retryFailed: 1 });
@@ -282,7 +282,7 @@ describe('a revoke of a given id', () => {
   });
 });
 
-describe('a waiting task for which a worker stores REVOKED without having it', () => {
+describe('a queued task for which a worker stores REVOKED without holding it', () => {
   const revoked = 'REVOKED TaskRevokedError';
   /** Celery's workers do this for every id that they are told to revoke, whichever queues they serve. */
   const storeRevoked = (site: Site, id: string) => site.revoke({ id, task: 'add', args: [], raw: '' }, 'revoked');
@@ -301,15 +301,18 @@ describe('a waiting task for which a worker stores REVOKED without having it', (
     return { site, driver, searched, answer: () => resolve(undefined) };
   }
 
-  test.each(['before', 'after'])('leaves its queue if the operator hears the revoke %s that', async (when) => {
-    const { site, driver } = await begun({ chain: [task('a'), task('b')] });
-    if (when === 'before') site.heard.add(['a'], { atMs: site.clock.nowMs(), terminates: false });
-    await storeRevoked(site, 'a');
-    await (when === 'after' ? site.clientRevokes('a') : site.clock.advance(100));
-    expect([site.waiting, await site.ends('a', 'b'), driver.isConcluded]).toEqual([[], [revoked, revoked], true]);
-  });
+  test.each(['before', 'after'])(
+    'is removed from its queue if the operator receives the revoke %s that result',
+    async (when) => {
+      const { site, driver } = await begun({ chain: [task('a'), task('b')] });
+      if (when === 'before') site.heard.add(['a'], { atMs: site.clock.nowMs(), terminates: false });
+      await storeRevoked(site, 'a');
+      await (when === 'after' ? site.clientRevokes('a') : site.clock.advance(100));
+      expect([site.waiting, await site.ends('a', 'b'), driver.isConcluded]).toEqual([[], [revoked, revoked], true]);
+    },
+  );
 
-  test('leaves its queue if no operator ran at that time', async () => {
+  test('is removed from its queue even if no operator was running at the time', async () => {
     const { site, engine, plan } = await begun(task('a'));
     engine.close();
     await storeRevoked(site, 'a');
@@ -318,7 +321,7 @@ describe('a waiting task for which a worker stores REVOKED without having it', (
     expect([site.waiting, driver.isConcluded]).toEqual([[], true]);
   });
 
-  test('leaves its queue in a written Workflow too, and other tasks stay', async () => {
+  test('is also removed from its queue in an applied Workflow, while other tasks stay', async () => {
     const site = new Site();
     await site.begin(await site.engine(), { group: [task('a'), task('b')] });
     const [a, b] = [site.take(), site.take()];
@@ -327,7 +330,7 @@ describe('a waiting task for which a worker stores REVOKED without having it', (
     expect(site.waiting).toEqual([b.raw]);
   });
 
-  test('shares a search of the queue with others', async () => {
+  test('shares one search of the queue with other such tasks', async () => {
     const ids = ['a', 'b', 'c', 'd'];
     const { site, driver, searched, answer } = await withSlowBroker({ group: ids.map((id) => task(id)) });
     for (const id of [...ids, ...ids]) await storeRevoked(site, id);
@@ -336,7 +339,7 @@ describe('a waiting task for which a worker stores REVOKED without having it', (
     expect([site.waiting, searched.length, driver.isConcluded]).toEqual([[], 2, true]);
   });
 
-  test('is searched for once, however many workers store that', async () => {
+  test('is searched for once, however many workers store REVOKED', async () => {
     const { site, driver, searched, answer } = await withSlowBroker(task('a'));
     for (const id of ['a', 'a']) await storeRevoked(site, id);
     answer();
@@ -344,7 +347,7 @@ describe('a waiting task for which a worker stores REVOKED without having it', (
     expect([site.waiting, searched.length, driver.isConcluded]).toEqual([[], 1, true]);
   });
 
-  test('ends also if the broker refuses to give it back', async () => {
+  test('ends even if the broker refuses to withdraw it', async () => {
     const site = new Site();
     const broker = { ...site.ports().broker, withdraw: () => Promise.reject(new Error('down')) };
     const driver = await site.send(await site.engine({ broker }), planWithIds(task('a')));
@@ -352,7 +355,7 @@ describe('a waiting task for which a worker stores REVOKED without having it', (
     expect(driver.isConcluded).toBe(true);
   });
 
-  test('differs from one that has just begun, which goes on with its chain', async () => {
+  test('is not confused with a task that has just started, whose chain continues', async () => {
     const { site } = await begun({ chain: [task('a'), task('b')] });
     const taken = site.take();
     await storeRevoked(site, 'a');
@@ -363,16 +366,19 @@ describe('a waiting task for which a worker stores REVOKED without having it', (
     expect(await site.ends('a', 'b')).toEqual([1, 2]);
   });
 
-  test('differs from one that a worker has taken and dropped, which ends a little later', async () => {
+  test('is not confused with a task that a worker has claimed and dropped, which ends a little later', async () => {
     const { site, driver } = await begun({ chain: [task('a'), task('b')] });
     await site.revoke(site.take(), 'revoked');
     await site.clock.advance(4_000);
     expect([await site.ends('a', 'b'), driver.isConcluded]).toEqual([[revoked, revoked], true]);
   });
 
-  test.each(['expired', 'terminated'])('differs from one that was %s, which needs no search', async (why) => {
-    const { site, driver, searched } = await withSlowBroker(task('a'));
-    await site.revoke(site.take(), why);
-    expect([searched, driver.isConcluded]).toEqual([[], true]);
-  });
+  test.each(['expired', 'terminated'])(
+    'is not confused with a task that was %s, which needs no search',
+    async (why) => {
+      const { site, driver, searched } = await withSlowBroker(task('a'));
+      await site.revoke(site.take(), why);
+      expect([searched, driver.isConcluded]).toEqual([[], true]);
+    },
+  );
 });

@@ -34,7 +34,7 @@ describe('a canvas of the TypeScript client', () => {
     expect(run.callsOf('cleanUp').map(({ args }) => args)).toMatchObject([[{ state }, { folder: null }]]);
   });
 
-  test('shows both as a Workflow has them', () => {
+  test('shows retry and finally in the same form as a Workflow', () => {
     expect(canvas.toWorkflow(options).spec).toMatchObject({
       chain: [{ retry: { maxRetries: 2, backoff: '30s', jitter: false } }, { task: 'flaky' }],
       finally: [{ task: 'cleanUp' }],
@@ -42,7 +42,7 @@ describe('a canvas of the TypeScript client', () => {
     expect(canvas.toYaml(options)).toMatch(/retry:[^]*finally:/);
   });
 
-  test('does not run with another finally than the one that its spec shows', async () => {
+  test('does not run with a finally that differs from the one in its spec', async () => {
     const workflow = canvas.toWorkflow(options);
     const edited = { ...workflow, spec: { ...workflow.spec, finally: [{ task: 'flaky' }] } };
     await expect(runWorkflow(edited, { tasks: tasksFailing(0) })).rejects.toThrow(
@@ -86,7 +86,7 @@ test.each([
   expect(run.result).toEqual([2, 3]);
 });
 
-test('a group without members is sent for the sake of its finally', async () => {
+test('a group without members is still sent if it has a finally', async () => {
   const sent: unknown[] = [];
   const send: Sender = ({ what }) => (sent.push(what), Promise.resolve(app.result('id')));
   const last = new Canvas({ node: contentsOf(cleanUp.s(1), 'task').node, senders: new Set([send]) });

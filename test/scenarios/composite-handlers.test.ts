@@ -13,7 +13,7 @@ async function configure(world: RunWorld, driver: RunDriver, settings: Partial<R
 }
 
 describe('a chain as handler', () => {
-  test('passes the result on, ends before finally, and does not count as tasks of the run', async () => {
+  test("passes results between its steps, ends before finally, and is not counted among the run's tasks", async () => {
     const link = [{ chain: [1, 2].map((n) => ({ task: 'add', args: [n] })) }];
     const { calls, stored, status } = await ran({ task: 'add', args: [5], link, finally: [alone('last')] });
     expect(calls).toEqual([
@@ -30,7 +30,7 @@ describe('a chain as handler', () => {
     ]);
   });
 
-  test('stops at its own failure, which status names and the outcome does not show', async () => {
+  test("stops at its own failure, which status reports and which does not change the run's outcome", async () => {
     const link = [{ chain: [alone('boom'), alone('never')], linkError: [{ task: 'told' }] }];
     const { root, names, calls, status } = await ran({ task: 'a', link });
     expect([root, names, status.failed, status.failedHandler]).toEqual(['Succeeded', ['a', 'boom', 'told'], 0, 'boom']);
@@ -50,7 +50,7 @@ describe('a chain as handler', () => {
     });
   });
 
-  test('runs whole again in a further round', async () => {
+  test('runs again from its start in a later round', async () => {
     const world = new RunWorld();
     const inner = { ...alone('tell'), link: [alone('linked')] };
     const linkError = [{ chain: [{ task: 'told' }, { map: { task: 'undo', range: 1 } }, inner] }];

@@ -17,8 +17,8 @@ function holdNextWrite({ store }: RunWorld) {
   return { arrive: () => resolve(undefined), break: () => reject(new Error('Connection is closed.')) };
 }
 
-describe('a run whose connection is given up while it decides leaves all room to the others:', () => {
-  test('what it had heard', async () => {
+describe('a run whose connection is closed in the middle of a pass', () => {
+  test('releases the memory budget of the results that it had received', async () => {
     const world = new RunWorld();
     const memory = new RunsMemory({ seen: 1_000 });
     for (let time = 0; time < 3; time += 1) {
@@ -35,7 +35,7 @@ describe('a run whose connection is given up while it decides leaves all room to
     expect(memory.seen.limitPerEngine).toBe(1_000);
   });
 
-  test('what it was about to fetch', async () => {
+  test('releases the memory budget of the results that it was about to fetch', async () => {
     const world = new RunWorld();
     const memory = new RunsMemory({ held: { run: 0, namespace: 0, all: 0 } });
     const engine = await world.engine({ memory });

@@ -34,13 +34,13 @@ function report({ results }: RunWorld, { id }: Taken, attempt: AttemptState) {
   return results.store([{ id: latestAttemptEventIdOf(id)!, text: JSON.stringify(event) }]);
 }
 
-test('the permit is free at once if no task has started', async () => {
+test('a deleted run releases its permit at once if no task has started', async () => {
   const { engine, driver } = await holding();
   await engine.withdraw(driver);
   expect(await usage(engine)).toEqual(free);
 });
 
-test('a run without a limit stores no permit, and does not wait for its tasks', async () => {
+test('a deleted run without a limit stores no permit, and does not wait for its tasks', async () => {
   const { world, engine, driver } = await holding({});
   world.take();
   await engine.withdraw(driver);
@@ -48,7 +48,7 @@ test('a run without a limit stores no permit, and does not wait for its tasks', 
   expect((await world.store.read(driver.run.key))?.head).not.toHaveProperty('permit');
 });
 
-test('the permit is held until the running task has ended, and nothing else is sent', async () => {
+test('a deleted run holds its permit until the running task has ended, and sends nothing else', async () => {
   const { world, engine, driver } = await holding();
   const task = world.take();
   await engine.withdraw(driver);
@@ -86,7 +86,7 @@ test('a task that does not stop is revoked again, and holds the permit for 30 s'
   expect(await usage(engine)).toEqual(free);
 });
 
-test('a REVOKED does not count while a worker reports that it runs the task', async () => {
+test('a stored REVOKED does not release the permit while a worker reports that it runs the task', async () => {
   const { world, engine, driver } = await holding();
   const task = world.take();
   await report(world, task, 'Begun');
@@ -124,7 +124,7 @@ describe.each(['cancelled', 'deleted'])('a %s run', (how) => {
   });
 });
 
-test('the next operator knows the holder, and starts its grace period again', async () => {
+test('the next operator knows which deleted run holds a permit, and restarts its grace period', async () => {
   const { world, engine, driver } = await holding();
   world.take();
   await engine.withdraw(driver);

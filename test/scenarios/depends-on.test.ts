@@ -25,7 +25,7 @@ test('a member is sent as soon as its own parents have ended, with their results
   ]);
 });
 
-test('a parent that is passed over gives its input to a single heir, and null to a list', async () => {
+test('a parent whose condition is false gives its input to a member with one parent, and null to a list', async () => {
   const { calls, stored } = await ran(
     afterSeven({ ...step('a', 1), when: 'false' }, step('b', 2), step('one', 0, 'a'), step('both', 0, 'a', 'b')),
   );
@@ -33,12 +33,12 @@ test('a parent that is passed over gives its input to a single heir, and null to
   expect(stored?.result).toEqual([null, 9, 7, 9]);
 });
 
-test('a parent that may fail gives null', async () => {
+test('a failed parent with onFailure: Continue gives null to the members that depend on it', async () => {
   const { calls, root } = await ran({ group: [{ ...step('boom', 1), onFailure: 'Continue' }, step('b', 2, 'boom')] });
   expect([root, calls.at(-1)]).toEqual(['Succeeded', ['b', [null, 2]]]);
 });
 
-test('a failed parent skips all that wait for it, others go on, and retryFailed runs only what is missing', async () => {
+test('a failed parent skips only the members that depend on it, and retryFailed runs only what is missing', async () => {
   const world = new RunWorld();
   const skipped = { ...step('c', 3, 'a', 'b'), linkError: [{ task: 'told' }] };
   const group = [step('a', 1), step('b', 2), skipped, step('d', 4, 'c'), step('e', 5, 'b')];

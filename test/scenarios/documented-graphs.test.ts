@@ -23,13 +23,17 @@ const rules = [
 const seeds = seedsOf(process.env['ARPEGGIO_GRAPH_SEEDS'] ?? usualSeeds);
 const timeout = 180_000 + 1000 * seeds.length;
 
-test('random graphs make the calls, and end in the states, that the manual says', { timeout }, async () => {
-  const occurred = new Set<string>();
-  for (const seed of seeds) {
-    const comparison = await compare(randomSubmissions(seed));
-    expect(comparison.differences.slice(0, 12), `ARPEGGIO_GRAPH_SEEDS=${seed}`).toEqual([]);
-    for (const rule of comparison.occurred) occurred.add(rule);
-  }
-  const wanted = seeds.length < seedsOf(usualSeeds).length ? [] : [...pairs, ...rules];
-  expect(wanted.filter((rule) => !occurred.has(rule))).toEqual([]);
-});
+test(
+  'random dependency graphs make the calls and end in the states that the manual describes',
+  { timeout },
+  async () => {
+    const occurred = new Set<string>();
+    for (const seed of seeds) {
+      const comparison = await compare(randomSubmissions(seed));
+      expect(comparison.differences.slice(0, 12), `ARPEGGIO_GRAPH_SEEDS=${seed}`).toEqual([]);
+      for (const rule of comparison.occurred) occurred.add(rule);
+    }
+    const wanted = seeds.length < seedsOf(usualSeeds).length ? [] : [...pairs, ...rules];
+    expect(wanted.filter((rule) => !occurred.has(rule))).toEqual([]);
+  },
+);

@@ -57,7 +57,7 @@ describe.each([
     expect(await toldTypes(true)).toEqual('told' in row ? [row.told] : []);
   });
 
-  test('is called otherwise', async () => expect(await toldTypes(false)).toHaveLength(1));
+  test('is always called if the package did not send it', async () => expect(await toldTypes(false)).toHaveLength(1));
 });
 
 test.each([

@@ -41,14 +41,14 @@ async function retriesDue(): Promise<{ readonly engine: RunEngine; readonly driv
 }
 
 describe('members of a map that retry on another queue', () => {
-  test('make room in the one that they leave', async () => {
+  test('free their capacity in the queue that they leave', async () => {
     world.slots = 10;
     await world.begin(await world.engine(), wide);
     for (let at = 0; at < 5; at += 1) await world.fail(world.take());
     expect(world.waiting).toHaveLength(46);
   });
 
-  test('keep no others from theirs while that queue is not there', async () => {
+  test('do not hold up the other members while that queue does not exist', async () => {
     isLargeMissing = true;
     const { engine, driver } = await retriesDue();
     expect(world.waiting).toHaveLength(46);
@@ -63,7 +63,7 @@ describe('members of a map that retry on another queue', () => {
     expect(driver.isConcluded).toBe(true);
   });
 
-  test('nor while it has no room; each queue is told what waits for it', async () => {
+  test('do not hold up the other members while that queue is full, and count towards its backlog', async () => {
     const { engine, driver } = await retriesDue();
     expect(world.waiting).toHaveLength(92);
     expect(engine.heldBack()).toEqual(

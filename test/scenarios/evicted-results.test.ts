@@ -38,10 +38,10 @@ async function begun(spec: object, held: number, ports: Partial<RunPorts> = {}) 
 
 const stateOf = ({ run }: RunDriver): string => run.view.evaluation.states[0] ?? '';
 
-describe('a run whose results are more than its operator holds', () => {
+describe("a run whose results exceed the operator's memory budget", () => {
   const large = 'x'.repeat(100 * kib);
 
-  test('fails where a list of them is too long, and none of them is fetched for it', async () => {
+  test('fails if a list of its results is too long, without fetching any of them', async () => {
     // With the condition nobody knows that the list is needed, so the map does not stop early.
     const spec = { chain: [{ map: { task: 'big', range: 200 } }, { task: 'count', when: 'true' }] };
     const { world, memory, fetched, driver } = await begun(spec, 1024 * kib);
@@ -58,7 +58,7 @@ describe('a run whose results are more than its operator holds', () => {
     expect(fetched).toEqual([]);
   });
 
-  test('fetches them when their turn has come, and the result of it all is shown', async () => {
+  test('fetches its results when a step needs them, and shows the final result', async () => {
     const spec = { chain: [{ group: Array.from({ length: 20 }, () => ({ task: 'big' })) }, { task: 'count' }] };
     const { world, memory, fetched, driver } = await begun(spec, 256 * kib);
     for (let i = 0; i < 20; i += 1) await world.succeed(world.take(), `${i} ${large}`);
@@ -71,7 +71,7 @@ describe('a run whose results are more than its operator holds', () => {
     expect((await seen(world, driver)).status).toMatchObject({ state: 'Succeeded', result: 20 });
   });
 
-  test('is taken up with no more than it may hold', async () => {
+  test('is resumed without exceeding the budget', async () => {
     const spec = { chain: [{ group: Array.from({ length: 20 }, () => ({ task: 'big' })) }, { task: 'count' }] };
     const before = await begun(spec, Infinity);
     const { world } = before;
@@ -87,7 +87,7 @@ describe('a run whose results are more than its operator holds', () => {
     ]);
   });
 
-  test('makes one again that the store has lost meanwhile', async () => {
+  test('recomputes a result that the store has lost meanwhile', async () => {
     const spec = { chain: [{ group: [{ task: 'a' }, { task: 'b' }] }, { task: 'sum' }] };
     const { world, driver } = await begun(spec, 0);
     await world.succeed(world.take(), 1);
@@ -100,7 +100,7 @@ describe('a run whose results are more than its operator holds', () => {
     expect(driver.losses).toMatchObject({ runAgain: 1 });
   });
 
-  test('counts the items of many lists with a part of them at a time', async () => {
+  test('counts the items of many lists by loading a few lists at a time', async () => {
     const spec = { chain: [{ map: { task: 'lists', range: 80, chunk: 2 } }, { map: { task: 'each' } }] };
     const { world, memory, fetched } = await begun(spec, 1024 * kib);
     let most = 0;
@@ -117,7 +117,7 @@ describe('a run whose results are more than its operator holds', () => {
     expect(most).toBeLessThan(25 * 1024 * kib);
   });
 
-  test('keeps of very many failures only what they were, and shows the first', async () => {
+  test('keeps only a summary of each of very many failures, and shows the first ones', async () => {
     const spec = { group: [{ map: { task: 'boom', range: 300 } }] };
     const { world, memory, driver } = await begun(spec, Infinity);
     while (world.waiting.length > 0) await world.fail(world.take(), 'E'.repeat(10_000));
@@ -126,12 +126,12 @@ describe('a run whose results are more than its operator holds', () => {
   });
 });
 
-describe('what runs send that is large', () => {
+describe('a large payload of a run', () => {
   const spec = { chain: [{ group: Array.from({ length: 3 }, () => ({ task: 'big' })) }, { task: 'count' }] };
   const other = uid.replace('aaaaaaaa', 'bbbbbbbb');
   const most = 'x'.repeat(900 * kib);
 
-  test('waits while others of the namespace are at as much, and goes on when they are done', async () => {
+  test('waits while other runs of the namespace use up the memory budget, and is sent when they are done', async () => {
     const world = new RunWorld();
     const memory = new RunsMemory({ work: { namespace: 1, all: 1 } });
     const engine = await world.engine({ memory });
@@ -153,7 +153,7 @@ describe('what runs send that is large', () => {
     expect([stateOf(first), stateOf(second)]).toEqual(['Active', 'Active']);
   });
 
-  test('is the outcome of each run once, of however many that end together', async () => {
+  test("is stored once as the run's outcome, however many runs end together", async () => {
     const world = new RunWorld();
     const memory = new RunsMemory({ work: { namespace: 1, all: 1 } });
     const engine = await world.engine({ memory });

@@ -7,18 +7,24 @@ const boom = { task: 'boom' };
 const add = { task: 'add', args: [1] };
 const goesOn = { onFailure: 'Continue' } as const;
 
-describe('a failure that does not count leaves null', () => {
+describe('onFailure: Continue gives null for the failure', () => {
   test.each([
     {
-      why: 'of a chord whose header failed, also where its body’s would not count either',
+      why: 'of a chord whose header failed, even if its body may also fail',
       element: { chord: { header: [boom], body: { task: 'never', ...goesOn } } },
     },
     { why: 'of a chord with an empty body', element: { chord: { header: [boom], body: { group: [] } } } },
-    { why: 'of a condition that cannot be judged, on a task', element: { task: 'never', when: 'result.a.b > 1' } },
-    { why: 'the same on a group', element: { group: [{ task: 'never' }], when: 'result.a.b > 1' } },
-    { why: 'the same within it', element: { group: [{ chain: [], when: 'result.a.b > 1' }] } },
+    { why: 'of a task whose condition cannot be evaluated', element: { task: 'never', when: 'result.a.b > 1' } },
+    {
+      why: 'of a group whose condition cannot be evaluated',
+      element: { group: [{ task: 'never' }], when: 'result.a.b > 1' },
+    },
+    {
+      why: 'of a condition within a group that cannot be evaluated',
+      element: { group: [{ chain: [], when: 'result.a.b > 1' }] },
+    },
     { why: 'of a map that gets no list', element: { map: { task: 'never' } } },
-    { why: 'the same within it', element: { chain: [{ map: { task: 'never' } }] } },
+    { why: 'of a nested map that gets no list', element: { chain: [{ map: { task: 'never' } }] } },
     { why: 'of a map of which one member failed', element: { map: { task: 'boom', over: [1] } } },
   ])('$why', async ({ element }) => {
     const told = { linkError: [{ task: 'told' }], link: [{ task: 'linked' }] };
@@ -33,46 +39,46 @@ describe('a failure that does not count leaves null', () => {
   });
 });
 
-describe('status says of a run', () => {
+describe('the status message names the failure', () => {
   test.each([
     {
-      why: 'whose map got no list, that',
+      why: 'of a map that got no list',
       spec: { chain: [add, { map: { task: 'add' } }] },
       says: 'spec.chain[1] failed with NotAList: ',
       failed: 1,
     },
     {
-      why: 'whose group’s condition cannot be judged, that',
+      why: 'of a group whose condition cannot be evaluated',
       spec: { chain: [add, { group: [add], when: 'result.x' }] },
       says: 'spec.chain[1] failed with ConditionFailed: ',
       failed: 1,
     },
     {
-      why: 'the failure that counted, not one before it that did not',
+      why: 'that ended the run, not an earlier one that was tolerated',
       spec: { chain: [{ ...boom, ...goesOn }, boom] },
       says: 'spec.chain[1]: task boom failed with ValueError: no; 2 tasks failed in all',
       failed: 2,
     },
     {
-      why: 'of a map, and its place once',
+      why: 'of a map, with its path only once',
       spec: { chain: [add, { map: { task: 'add' } }] },
       says: 'spec.chain[1] failed with NotAList: the input of the map is not a list',
       failed: 1,
     },
     {
-      why: 'that was passed over as such',
+      why: 'or counts the steps whose condition was false',
       spec: { chain: [add, { ...add, when: 'false' }, add] },
       says: '2 of 3 tasks succeeded, 1 passed over',
       failed: 0,
     },
     {
-      why: 'that went on, how many failed',
+      why: 'with the number of failed tasks, if the run continued',
       spec: { chain: [{ ...boom, ...goesOn }, add] },
       says: '1 of 2 tasks succeeded',
       failed: 1,
     },
     {
-      why: 'a condition within a map, and of which item',
+      why: 'of a condition within a map, with its item',
       spec: { map: { over: [[1], 2], each: { chain: [{ chain: [add], when: 'result[0] > 0' }] } } },
       says: 'spec.map.each.chain[0] for item 1 failed with ConditionFailed: ',
       failed: 1,
@@ -85,7 +91,7 @@ describe('status says of a run', () => {
 });
 
 describe('an errback', () => {
-  test('of a chain is told what failed it, not what was continued before', async () => {
+  test('of a chain gets the error that failed the chain, not an earlier one with onFailure: Continue', async () => {
     const chain = [
       { task: 'boom', args: ['first'], ...goesOn },
       { task: 'boom', args: ['second'] },
@@ -113,7 +119,7 @@ describe('an errback', () => {
     ]);
   });
 
-  test('of a map that was cancelled before it knew its members', async () => {
+  test('is called for a map that was cancelled before its members were known', async () => {
     const world = new RunWorld();
     const spec = { chain: [{ task: 'list' }, { map: { task: 'never' }, linkError: [{ task: 'told' }] }] };
     const driver = await world.begin(await world.engine(), spec);
@@ -127,11 +133,11 @@ describe('an errback', () => {
   });
 });
 
-describe('an element that failed itself', () => {
+describe('an element that fails without a failed task', () => {
   test.each([
     { why: 'a map without a list', element: { map: { task: 'add' } } },
-    { why: 'a group whose condition cannot be judged', element: { group: [{ task: 'add' }], when: 'result.x' } },
-  ])('is told to finally by its own id: $why', async ({ element }) => {
+    { why: 'a group whose condition cannot be evaluated', element: { group: [{ task: 'add' }], when: 'result.x' } },
+  ])('is reported to finally under its own id: $why', async ({ element }) => {
     const { calls } = await ran({ chain: [{ task: 'add', args: [1] }, element], finally: [{ task: 'clean' }] });
     const [, [outcome]] = calls.at(-1) as [string, [{ failed: string[] }]];
     expect(outcome.failed.map((id) => decodeTaskId(id))).toMatchObject([{ step: 2, member: 0, round: 0 }]);

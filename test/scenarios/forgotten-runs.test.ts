@@ -45,7 +45,7 @@ describe('a run that has ended', () => {
     return uid;
   }
 
-  test('leaves the registry again within five minutes when a former leader wakes and begins it once more', async () => {
+  test('is unregistered within five minutes if a former leader wakes up and registers it again', async () => {
     const world = new RunWorld();
     const uid = await endedWorkflow();
     const former = await world.engine();

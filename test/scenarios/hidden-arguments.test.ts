@@ -38,7 +38,7 @@ describe.each<[string, object]>([
   ['the option of a group', group([sig('a', [secret]), sig('b', [secret])], { argsrepr: '(***)' })],
   ['a callback', sig('a', [], { options: { link: [logIn()] } })],
   ['an errback', sig('a', [], { options: { link_error: [logIn()] } })],
-  ['a body that its errback is told about', chord([sig('a'), sig('b')], logIn({ link_error: [sig('told')] }))],
+  ['a body that is passed to its errback', chord([sig('a'), sig('b')], logIn({ link_error: [sig('told')] }))],
   ['a wide group of equal calls', group(times(30, () => logIn()))],
   ['a wide group of different calls', group(times(30, (at) => unlock(`${secret}${at}`)))],
   ['one member of a wide group', group(times(30, (at) => (at === 7 ? unlock(secret) : unlock(`${at}`, {}))))],
@@ -51,7 +51,7 @@ describe.each<[string, object]>([
     'chunks',
     sig('celery.chunks', [], { kwargs: { task: sig('a'), it: [[secret]], n: 1 }, options: { kwargsrepr: '' } }),
   ],
-])('what a client hides by %s', (_, canvas) => {
+])('a value that a client hides, in a call with %s', (_, canvas) => {
   test('is not in the Workflow, which has the same steps and no warning', () => {
     const { workflow, offloadedCanvas, warnings: notes } = read(canvas);
     expect(visibleIn(workflow)).not.toContain(secret);
@@ -62,7 +62,7 @@ describe.each<[string, object]>([
   });
 });
 
-test('a task gets its arguments and the given text, and all else is shown', async () => {
+test("a task gets its real arguments and the client's repr, and arguments that are not hidden are shown", async () => {
   const { workflow, offloadedCanvas } = read(chain([logIn({ task_id: 'first' }), sig('next', ['plain'])]));
   expect(workflow.spec).toMatchObject({
     chain: [{ args: ['ann'], kwargs: { '(not shown)': true } }, { args: ['plain'] }],
@@ -94,7 +94,7 @@ test.each([
   ]);
 });
 
-test('each member of a wide group gets its own text', async () => {
+test('each member of a wide group gets its own repr of its arguments', async () => {
   const { workflow, offloadedCanvas } = read(group(times(25, (at) => unlock(secret, { argsrepr: `(${at})` }))));
   const messages = await rawMessagesOf(planOfSent(workflow, offloadedCanvas));
   expect(messages.map((raw) => JSON.parse(raw) as unknown)).toMatchObject(
@@ -102,7 +102,7 @@ test('each member of a wide group gets its own text', async () => {
   );
 });
 
-test('a Workflow never runs with the marks in place of its arguments', () => {
+test('a Workflow never runs with placeholders instead of its hidden arguments', () => {
   const { workflow } = read(logIn());
   for (const offloadedCanvas of [undefined, read(logIn({}, 'other')).offloadedCanvas])
     expect(planWorkflow(workflow, offloadedCanvas)).toHaveProperty(
@@ -111,7 +111,7 @@ test('a Workflow never runs with the marks in place of its arguments', () => {
     );
 });
 
-test('a call that hides arguments leaves no key in the cache by which to check a guess, and says so', () => {
+test('a call with hidden arguments stores no cache key against which a guess could be checked, and reports that', () => {
   const cached = { arpeggio_cache: { ttl: 60 } };
   const hiding = [logIn(cached), unlock(secret, { ...cached, headers: { argsrepr: '' } })];
   const { workflow, offloadedCanvas, warnings: notes } = read(chain([...hiding, unlock('1234', cached)]));
@@ -120,6 +120,6 @@ test('a call that hides arguments leaves no key in the cache by which to check a
   expect(notes).toEqual([expect.stringMatching(/^canvas.tasks\[0] runs without caching.*remove kwargsrepr/)]);
 });
 
-test('a viewer who guesses the password cannot tell by the reference', () => {
+test('a viewer cannot confirm a guessed password from the reference to the hidden arguments', () => {
   expect(read(logIn()).workflow.spec).not.toEqual(read(logIn()).workflow.spec);
 });

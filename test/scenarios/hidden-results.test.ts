@@ -22,7 +22,7 @@ function shown(driver: RunDriver, showResult: boolean): WorkflowStatus {
   return statusOf(reportOf(driver), { generation: 1, nowMs: 0, timeText: String, showResult });
 }
 
-test('where results are not shown, neither are the words of errors nor what tasks report; what went wrong is', async () => {
+test('with results hidden, status omits error messages and what tasks report, but shows the kind of failure', async () => {
   const world = new RunWorld();
   const again = { task: 'again', retry: { backoff: '5m', jitter: false } };
   const spec = { group: [again, { task: 'reports' }, { task: 'fails', linkError: [{ task: 'told' }] }] };
@@ -42,7 +42,7 @@ test('where results are not shown, neither are the words of errors nor what task
   expect(discreet.handlers).toMatchObject([{ task: 'told', type: 'ValueError', message: 'ValueError' }]);
 });
 
-test('what the engine itself says of a failure is told in any case, for it holds no value', async () => {
+test("the engine's own failure messages are always shown, because they contain no values", async () => {
   const world = new RunWorld();
   const driver = await world.begin(await world.engine(), { chain: [{ task: 'a' }, { map: { task: 'b' } }] });
   await world.succeed(world.take(), secret);
@@ -54,7 +54,7 @@ test('what the engine itself says of a failure is told in any case, for it holds
   expect(conditions?.[0]?.message).toContain('make the previous step return a list');
 });
 
-test('a retry.when that cannot be judged says so without the words that it was asked about', async () => {
+test("a retry.when that cannot be evaluated is reported without the text of the task's error", async () => {
   const world = new RunWorld();
   const driver = await world.begin(await world.engine(), { task: 'a', retry: { when: 'int(error.message) > 500' } });
   await store(world, world.take(), 'FAILURE', { exc_type: 'E', exc_message: [secret], exc_module: 'm' });
@@ -64,7 +64,7 @@ test('a retry.when that cannot be judged says so without the words that it was a
   expect(JSON.stringify(discreet)).not.toContain(secret);
 });
 
-test("a task's error steers no terminal that shows the status", async () => {
+test("a task's error cannot send control codes to a terminal that shows the status", async () => {
   const world = new RunWorld();
   const driver = await world.begin(await world.engine(), { task: 'a\x1bc' });
   const message = 'no\x1b]8;;http://evil\x07link\x1b]8;;\x07\rSucceeded\u202e';

@@ -17,21 +17,21 @@ spec: `;
 const megabytes = (count: number): string => 'x'.repeat(count * 1024 ** 2);
 const long = (text: string): number => text.length;
 
-test('a result above the limits of Redis comes to the next task as it was returned', async () => {
+test('a result above the size limits for Redis reaches the next task unchanged', async () => {
   const spec = { chain: [{ task: 'make' }, { task: 'long' }] };
   const run = await runWorkflow(queue + JSON.stringify(spec), { tasks: { make: () => megabytes(3), long } });
   expect(run.failures).toEqual([]);
   expect(run.result).toBe(3 * 1024 ** 2);
 });
 
-test('a queue that lets results travel up to a size above the limit of one result has that limit', async () => {
+test("a result of 2 MiB reaches the next task if the queue's threshold for large values is higher still", async () => {
   const spec = { chain: [{ task: 'make' }, { task: 'long' }] };
   const wide = queue.replace('1Ki', '64Mi') + JSON.stringify(spec);
   const run = await runWorkflow(wide, { tasks: { make: () => megabytes(2), long } });
   expect(run.result).toBe(2 * 1024 ** 2);
 });
 
-test('large values stand in lists and in named arguments, beside small ones', async () => {
+test('large values can be mixed with small ones in lists and in named arguments', async () => {
   const spec = {
     chain: [
       {
@@ -53,7 +53,7 @@ test('large values stand in lists and in named arguments, beside small ones', as
   expect(run.result).toEqual([2, 0, 1, 2].map((count) => count * 1024 ** 2));
 });
 
-test('the fields of a large value come to a task, and each has its own entry in the cache', async () => {
+test('fields of a large value reach a task, and each field has its own cache entry', async () => {
   const of = (field: string) => ({
     task: 'long',
     immutable: true,
@@ -68,7 +68,7 @@ test('the fields of a large value come to a task, and each has its own entry in 
   expect(run.failures).toMatchObject([{ type: 'NoSuchField', message: 'the stored result has no field columns' }]);
 });
 
-test('text that looks like a reference stays text, wherever it comes from', async () => {
+test('text that looks like a reference to a large value stays text, wherever it comes from', async () => {
   const alike = { 'arpeggio.dev/value': `memory://values/${'0'.repeat(36)}/${'0'.repeat(64)}`, bytes: 5 };
   const spec = {
     chain: [
@@ -89,7 +89,7 @@ test('text that looks like a reference stays text, wherever it comes from', asyn
   expect(run.result).toEqual([1024 ** 2, alike, alike, { 'arpeggio.dev/mark': 'tag-1', ...alike }]);
 });
 
-test('a condition looks at a result, and a map goes over it, that the queue would send to the store', async () => {
+test('a condition and a map can read a result that the queue would otherwise store as a large value', async () => {
   const spec = {
     chain: [{ task: 'list' }, { map: { each: { task: 'long' } } }, { task: 'sum', when: 'size(result) == 3' }],
   };
@@ -104,7 +104,7 @@ test('a condition looks at a result, and a map goes over it, that the queue woul
   expect(run.result).toBe(104_857 + 209_715 + 1);
 });
 
-test('a map goes over large results of several tasks', async () => {
+test('a map runs over the large results of several tasks', async () => {
   const spec = {
     chain: [
       {
@@ -121,7 +121,7 @@ test('a map goes over large results of several tasks', async () => {
   expect(run.result).toEqual([2 * 1024 ** 2, 3 * 1024 ** 2]);
 });
 
-test('an errback is told where a large argument is, and a final result is whole', async () => {
+test('an errback gets the location of a large argument, and a final result is returned in full', async () => {
   const spec = {
     chain: [{ task: 'make' }, { task: 'fail', onFailure: 'Continue', linkError: [{ task: 'tell' }] }, { task: 'make' }],
   };
@@ -137,7 +137,7 @@ test('an errback is told where a large argument is, and a final result is whole'
   expect(run.result).toBe(megabytes(2));
 });
 
-test('a task gets a large value again when it asks for another run, and in a new round', async () => {
+test('a task gets its large argument again when it retries itself, and in a new round', async () => {
   let isBroken = true;
   const spec = { chain: [{ task: 'make' }, { task: 'again' }, { task: 'add', args: [1] }] };
   const run = await runWorkflow(queue + JSON.stringify(spec), {
@@ -171,14 +171,17 @@ describe('a list of more than 16 MiB needs no setting', () => {
   };
   const upTo200 = Array.from({ length: 200 }, (_, at) => at);
 
-  test.each([{ task: 'part' }, { task: 'part', chunk: 30 }, { task: 'parts', batch: 30 }])('after %o', async (map) => {
-    const run = await runWorkflow(workflow({ chain: [{ map: { ...map, range: 200 } }, { task: 'numbers' }] }), {
-      tasks,
-    });
-    expect([run.failures, run.result]).toEqual([[], upTo200]);
-  });
+  test.each([{ task: 'part' }, { task: 'part', chunk: 30 }, { task: 'parts', batch: 30 }])(
+    'when it comes from a map with %o',
+    async (map) => {
+      const run = await runWorkflow(workflow({ chain: [{ map: { ...map, range: 200 } }, { task: 'numbers' }] }), {
+        tasks,
+      });
+      expect([run.failures, run.result]).toEqual([[], upTo200]);
+    },
+  );
 
-  test('as the final result', async () => {
+  test('when it is the final result', async () => {
     const run = await runWorkflow(workflow({ map: { task: 'parts', batch: 30, range: 200 } }), { tasks });
     expect((run.result as string[]).map(Number)).toEqual(upTo200);
   });

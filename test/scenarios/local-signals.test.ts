@@ -7,8 +7,8 @@ const tasks = { echo: (value: unknown) => value };
 const signOff = { wait: 'sign-off', type: 'boolean', groups: ['release-managers'] };
 const approval = { chain: [{ ...signOff, waitLimit: '48h' }, { task: 'echo' }] };
 
-describe('a test', () => {
-  test('signals when it chooses, and sees a refusal as an error', async () => {
+describe('a test with arpeggio/testing', () => {
+  test('can send a signal at any time, and gets an error if the signal is refused', async () => {
     const run = await startWorkflow(approval, { tasks });
     await run.clock.advance('47h');
     await expect(run.signal('sign-off', 'yes')).rejects.toThrow('must be true or false');
@@ -18,14 +18,14 @@ describe('a test', () => {
     expect(run).toMatchObject({ state: 'Succeeded', result: false });
   });
 
-  test('answers every item and pass with the option signals', async () => {
+  test('can answer the wait of every item and pass with the option signals', async () => {
     const spec = { map: { range: 40, each: { repeat: { body: signOff, maxTimes: 2 } } } };
     const run = await runWorkflow(spec, { tasks, signals: { 'sign-off': true } });
     expect(run.result).toEqual(Array(40).fill(true));
     await expect(runWorkflow(spec, { tasks, signals: { 'sign-of': true } })).rejects.toThrow('sign-off');
   });
 
-  test('names a wait within a template by its step', async () => {
+  test("addresses a wait within a template by the name of the template's step", async () => {
     const manifest = (kind: string, spec: object) =>
       JSON.stringify({ apiVersion: 'arpeggio.dev/v1alpha1', kind, metadata: { name: kind.toLowerCase() }, spec });
     const chain = [{ name: 'eu', template: { name: 'workflowtemplate' } }];
@@ -34,7 +34,7 @@ describe('a test', () => {
     expect(run.result).toBe(true);
   });
 
-  test('without the signal reaches the time limit, or learns that the run cannot finish', async () => {
+  test('that sends no signal reaches the time limit, or learns that the run cannot finish', async () => {
     const run = await runWorkflow(approval, { tasks });
     expect([run.failures[0]?.type, run.clock.elapsedMs / 3_600_000]).toEqual(['WaitLimitExceeded', expect.closeTo(48)]);
     await expect(runWorkflow(signOff, { tasks })).rejects.toThrow(/cannot finish.*sign-off/);

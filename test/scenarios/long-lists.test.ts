@@ -35,7 +35,7 @@ describe('with a value store, a task gets a list that is too long for a message'
     ['after batches that are each too long', { chain: [batches(30, { batch: 15 }), reduce] }, [parts(30), {}]],
     ['as the body of a chord', { chord: { header: written(30), body: reduce } }, [parts(30), {}]],
     [
-      'by name, twice',
+      'as a named result, twice',
       {
         chain: [
           { ...map(7), name: 'all' },
@@ -67,14 +67,14 @@ describe('with a value store, a task gets a list that is too long for a message'
     expect([root, world.got]).toEqual(['Succeeded', [got]]);
   });
 
-  test('and the run keeps little more of it than a message carries', async () => {
+  test('while the run stores little more of the list than fits into a message', async () => {
     const { world, driver } = await ran({ chain: [batches(400), reduce] });
     const kept = [...((await world.store.read(driver.run.key))?.kept.values() ?? [])];
     expect(kept.filter((text) => String(text).includes('....'))).toHaveLength(3);
     expect([world.objects.size, world.got]).toEqual([97, [[parts(400), {}]]]);
   });
 
-  test('of many results that are too small to be stored, from an operator that never reads them', async () => {
+  test('even if each result is too small for the store, and the operator never reads the results', async () => {
     const spec = { chain: [map(2_500, { task: 'same' }), reduce] };
     const world = new JoiningWorld();
     const engine = await world.engine();
@@ -93,7 +93,7 @@ describe('with a value store, a task gets a list that is too long for a message'
     expect([world.objects.size, world.got]).toEqual([0, [[upTo(2_500), {}]]]);
   });
 
-  test('under a name that older workers do not know, and their refusal says what to do', async () => {
+  test('under a task name that older workers do not know, whose refusal says what to do', async () => {
     const { world, driver } = await begun({ chain: [map(12), reduce] });
     await world.work(12);
     const { id, raw } = world.take();
@@ -105,8 +105,8 @@ describe('with a value store, a task gets a list that is too long for a message'
   });
 
   test.each([
-    ['the operator still has them', false, 31],
-    ['nobody has them', true, 61],
+    ['the operator still has them in memory', false, 31],
+    ['the operator no longer has them', true, 61],
   ])('after Redis lost the results while it waited, and %s', async (_what, isRestarted, calls) => {
     const spec = { chain: [map(30), reduce] };
     const { world, engine, driver } = await begun(spec);
@@ -133,7 +133,7 @@ describe('with a value store, a task gets a list that is too long for a message'
     expect(world.got).toEqual([[parts(30), {}]]);
   });
 
-  test('and the cache knows it by its items, wherever they lie', async () => {
+  test('and the cache identifies the list by its items, wherever they are stored', async () => {
     const world = new JoiningWorld();
     const engine = await world.engine({ memory: new RunsMemory({ held: { run: 0, namespace: 0, all: 0 } }) });
     for (const [nth, start] of [0, 1, 0].entries()) {
@@ -150,7 +150,7 @@ describe('with a value store, a task gets a list that is too long for a message'
     expect(world.got.map(([list]) => list)).toEqual([parts(20), parts(21).slice(1)]);
   });
 
-  test('of cached and new items, in their order', async () => {
+  test('with cached and new items in their original order', async () => {
     const over = (items: number[]) => ({
       chain: [{ map: { task: 'parts', over: items, batch: 4, cache: { ttl: '1h' } } }, reduce],
     });
@@ -172,7 +172,7 @@ describe('with a value store', () => {
     expect([memory.held.length, shed.mock.calls.length]).toEqual([0, 2]);
   });
 
-  test('a list that fits travels as it is, also if one result is most of it', async () => {
+  test('a list that fits into a message is sent inline, even if one result makes up most of it', async () => {
     const uneven = { group: [{ task: 'parts', args: [upTo(4)] }, ...written(5)] };
     const { world } = await begun({ chain: [uneven, reduce] });
     await world.work(6);
@@ -206,7 +206,7 @@ describe('without a value store, a list that is too long', () => {
       10,
       'spec.chain[0]',
     ],
-  ])('stops %s at the first result too many, and says what helps', async (_what, spec, calls, path) => {
+  ])('stops %s at the first result that exceeds the limit, and suggests a remedy', async (_what, spec, calls, path) => {
     const { world, driver } = await begun(spec, noStore);
     await world.work(calls - 1);
     expect(driver.run.view.evaluation.isStopping).toBeUndefined();
@@ -222,7 +222,7 @@ describe('without a value store, a list that is too long', () => {
     );
   });
 
-  test('is counted on by another operator', async () => {
+  test('is still measured correctly after another operator resumes the run', async () => {
     const spec = { chain: [map(500), reduce] };
     const { world, engine } = await begun(spec, noStore);
     await world.work(9);
@@ -233,7 +233,7 @@ describe('without a value store, a list that is too long', () => {
     expect((await seen(world, driver)).root).toBe('Failed');
   });
 
-  test('goes on with retryFailed once there is a store, and no result is made twice', async () => {
+  test('is delivered after retryFailed once there is a store, and no result is computed twice', async () => {
     const spec = { chain: [map(30), reduce] };
     const { world, engine } = await begun(spec, noStore);
     await world.work(10);
@@ -247,7 +247,7 @@ describe('without a value store, a list that is too long', () => {
   });
 
   test.each<[why: string, spec: object]>([
-    ['nothing takes it', map(20)],
+    ['no step takes it', map(20)],
     ['the next step is immutable', { chain: [map(20), alone(reduce)] }],
     ['the next step may be passed over', { chain: [map(20), { ...reduce, when: 'false' }] }],
     ['the next step may fail', { chain: [map(20), { ...reduce, onFailure: 'Continue' }] }],

@@ -27,14 +27,14 @@ test.each([
     work: ['1 train at 600'],
   },
   { why: 'no task with a condition', body: { chain: [{ ...train, when: 'true' }] }, work: [] },
-])('during the pause of a repeat, $why is expected', async ({ body, work }) => {
+])('during the pause of a repeat, the forecast expects $why', async ({ body, work }) => {
   const run = await ComposedRun.begin(paused(body));
   expect(expected(run)).toEqual([]);
   await run.world.workAll();
   expect(expected(run)).toEqual(work);
 });
 
-test('each pause is expected once, and nothing after the last pass', async () => {
+test('the forecast expects work once for each pause, and none after the last pass', async () => {
   const run = await ComposedRun.begin(paused(train));
   const found = [];
   for (let pass = 0; pass < 3; pass += 1) {
@@ -45,7 +45,7 @@ test('each pause is expected once, and nothing after the last pass', async () =>
   expect(found).toEqual([['1 train at 600'], ['1 train at 1200'], []]);
 });
 
-test('the next attempt of an element is expected after its backoff, unless the run is cancelled', async () => {
+test('the forecast expects the next attempt of an element after its backoff, unless the run is cancelled', async () => {
   const run = await ComposedRun.begin({
     chain: [train, check],
     retry: { backoff: '5m', maxBackoff: '1h', jitter: false },
@@ -57,7 +57,7 @@ test('the next attempt of an element is expected after its backoff, unless the r
   expect(expected(run)).toEqual([]);
 });
 
-test('the step after a loop is expected when the loop ended in earlier runs', async () => {
+test('the forecast expects the step after a loop at the time when the loop ended in earlier runs', async () => {
   const run = await ComposedRun.begin({ chain: [{ repeat: { body: train, maxTimes: 3 } }, check] });
   await run.succeed(1);
   expect(expected(run, [{ 1: { took: 90 } }])).toEqual(['1 check at 90']);

@@ -32,25 +32,25 @@ describe('repeat', () => {
   });
 
   test.each([
-    { why: 'without until it runs maxTimes times', repeat: {}, end: { root: 'Succeeded', stored: { result: 3 } } },
+    { why: 'a loop without until runs maxTimes times', repeat: {}, end: { root: 'Succeeded', stored: { result: 3 } } },
     { why: 'until may become true in the last pass', repeat: { until: 'result == 3' }, end: { root: 'Succeeded' } },
     {
-      why: 'it fails if until stays false',
+      why: 'a loop fails if until stays false',
       repeat: { until: 'false' },
       end: { root: 'Failed', status: { failures: [{ type: 'TooManyRepeats', path: 'spec' }] } },
     },
     {
-      why: 'it fails if until cannot be evaluated',
+      why: 'a loop fails if until cannot be evaluated',
       repeat: { until: 'result.loss < 1' },
       end: { names: ['add'], status: { failures: [{ type: 'ConditionFailed' }] } },
     },
     {
-      why: 'a failure ends it',
+      why: 'a failed pass ends the loop',
       repeat: { body: { task: 'boom' } },
       end: { names: ['boom'], status: { failures: [{ type: 'ValueError', pass: 1 }] } },
     },
     {
-      why: 'a body that is passed over passes its input on',
+      why: 'a body whose condition is false passes its input on',
       repeat: { body: { ...plusOne, when: 'false' } },
       end: { names: [], root: 'Succeeded' },
     },
@@ -85,7 +85,7 @@ describe('repeat', () => {
     expect(await run.seen()).toMatchObject({ stored: { result: [2, 3, 4] }, status: { progress: '4/4' } });
   });
 
-  test('it pauses between passes, and a cancel during the pause ends it at once', async () => {
+  test('a loop pauses between passes, and a cancel during the pause ends it at once', async () => {
     const run = await ComposedRun.begin({ repeat: { body: plusOne, maxTimes: 3, pause: '10s' } });
     await run.succeed(1);
     await run.world.clock.advance(9_990);
@@ -104,7 +104,7 @@ describe('repeat', () => {
     expect(run.world.take().args).toEqual([2, 1]);
   });
 
-  test('what is stored and shown does not grow with the passes, and each pass has its own task id', async () => {
+  test('the stored state and the status do not grow with the passes, and each pass has its own task id', async () => {
     const run = await ComposedRun.begin({ repeat: { body: { chain: [plusOne, plusOne] }, maxTimes: 300 } });
     const ids = new Set<string>();
     const sizes = async (passes: number) => {
@@ -184,7 +184,7 @@ describe('repeat', () => {
 });
 
 describe('retry on an element', () => {
-  test('it starts again with its first input, after the backoff', async () => {
+  test('the element starts again with its original input after the backoff', async () => {
     const run = await ComposedRun.begin({
       chain: [{ task: 'first' }, { chain: [{ task: 'a' }, { task: 'b' }], retry: { backoff: '5s', jitter: false } }],
     });
@@ -244,7 +244,7 @@ describe('retry on an element', () => {
     expect((await run.seen()).stored?.result).toEqual([1, 2]);
   });
 
-  test('its last failure is the one that onFailure and maxFailures see', async () => {
+  test("only the element's last failure counts for onFailure and maxFailures", async () => {
     const failing = { chain: [{ task: 'boom' }], retry: { ...noWait, maxRetries: 1 } };
     const { stored, names } = await ran({
       group: [failing, { ...failing, onFailure: 'Continue' }, plusOne],
@@ -265,7 +265,7 @@ describe('retry on an element', () => {
 describe('finally on an element', () => {
   const clean = { finally: [{ task: 'clean' }] };
 
-  test('it runs once for each attempt, before the next attempt and before what follows', async () => {
+  test('runs once for each attempt, before the next attempt and before the next step', async () => {
     const run = await ComposedRun.begin({
       group: [
         { name: 'one', chain: [{ task: 'a' }], retry: noWait, ...clean },
@@ -281,7 +281,7 @@ describe('finally on an element', () => {
     expect(await run.seen()).toMatchObject({ root: 'Succeeded', status: { failedHandler: 'clean' } });
   });
 
-  test('it runs after the errbacks within its element have ended', async () => {
+  test('runs after the errbacks within its element have ended', async () => {
     const run = await ComposedRun.begin({
       chain: [{ chain: [{ task: 'a', linkError: [{ task: 'alert' }] }], ...clean }],
     });
@@ -291,7 +291,7 @@ describe('finally on an element', () => {
     expect(run.world.take().task).toBe('clean');
   });
 
-  test('members that depend on an element wait for its finally', async () => {
+  test('holds back the members that depend on its element until it has ended', async () => {
     const run = await ComposedRun.begin({
       group: [
         { name: 'one', task: 'a', ...clean },
@@ -302,7 +302,7 @@ describe('finally on an element', () => {
     expect(run.world.waiting).toHaveLength(1);
   });
 
-  test('after a cancel it runs for the elements that had begun, and again after retryFailed', async () => {
+  test('runs after a cancel for the elements that had begun, and again after retryFailed', async () => {
     const run = await ComposedRun.begin({
       map: { range: 3, maxParallel: 1, each: { chain: [{ task: 'a' }], ...clean } },
     });
@@ -322,7 +322,7 @@ describe('finally on an element', () => {
     expect(run.world.calls.slice(2)).toEqual(['a', 'clean', 'a', 'clean', 'a', 'clean']);
   });
 
-  test('it does not run for an element that was passed over or skipped', async () => {
+  test('does not run for an element that was skipped or whose condition was false', async () => {
     const { names } = await ran({
       chain: [{ task: 'a', when: 'false', ...clean }, { task: 'boom' }, { task: 'b', ...clean }],
     });

@@ -41,8 +41,8 @@ async function reread(driver: RunDriver): Promise<void> {
 
 const ids = (world: RunWorld): readonly string[] => [...world.taken];
 
-describe('results that vanish alone, while the head stands and the operator lives', () => {
-  test('are put back by the operator that still has them, and nothing runs again', async () => {
+describe("results that Redis loses while the run's state and the operator survive", () => {
+  test('are restored by an operator that still has them in memory, and no task runs again', async () => {
     const { world, driver } = await begun({ chain: [{ group: [{ task: 'a' }, { task: 'b' }] }, { task: 'sum' }] });
     await world.succeed(world.take(), 1);
     world.store.loseResults(uid);
@@ -54,7 +54,7 @@ describe('results that vanish alone, while the head stands and the operator live
     expect(driver.run.identity.round).toBe(0);
   });
 
-  test('are made again where a retry needs what came in, in the round that goes on', async () => {
+  test('are recomputed in the current round if a retry needs them as its input', async () => {
     const spec = { chain: [{ task: 'a' }, { task: 'b' }, { task: 'c', retry: { backoff: '1s', jitter: false } }] };
     const before = await begun(spec);
     const { world } = before;
@@ -76,7 +76,7 @@ describe('results that vanish alone, while the head stands and the operator live
     expect(driver.run.identity.round).toBe(0);
   });
 
-  test('are made again for a list, a condition and the final result of a further round', async () => {
+  test('are recomputed for a list, a condition and the final result of a later round', async () => {
     const spec = {
       chain: [
         { group: [{ task: 'a' }, { task: 'b' }], name: 'both' },
@@ -97,7 +97,7 @@ describe('results that vanish alone, while the head stands and the operator live
     expect([root, stored?.result]).toEqual(['Succeeded', 3]);
   });
 
-  test('of what a map goes over, are made again in a further round, for its members may be others', async () => {
+  test('are recomputed in a new round if a map runs over them, because its items may change', async () => {
     const spec = { chain: [{ task: 'list' }, { map: { task: 'x', retry: { backoff: '1s', jitter: false } } }] };
     const before = await begun(spec);
     const { world } = before;
@@ -117,7 +117,7 @@ describe('results that vanish alone, while the head stands and the operator live
     expect((await seen(world, driver)).stored?.result).toEqual([70, 80]);
   });
 
-  test('at the very end are made again for who waits for the final result', async () => {
+  test('are recomputed at the end of the run for a client that waits for the final result', async () => {
     const spec = { group: [{ task: 'a' }, { task: 'b' }] };
     const world = new RunWorld();
     const { results } = world;
@@ -137,7 +137,7 @@ describe('results that vanish alone, while the head stands and the operator live
     expect(await seen(world, driver)).toMatchObject({ stage: 'Ended', stored: { result: [1, 2] } });
   });
 
-  test('again and again end in a failure that says so', async () => {
+  test('fail the run with an explanation if they are lost again and again', async () => {
     const spec = { chain: [{ task: 'a' }, { task: 'b', retry: { maxRetries: 9, backoff: '1s', jitter: false } }] };
     let left = await begun(spec);
     const { world } = left;
@@ -155,13 +155,17 @@ describe('results that vanish alone, while the head stands and the operator live
   });
 
   test.each([
-    { why: 'that', a: { task: 'a', retry: { onLost: 'Fail' } }, says: /spec\.chain\[0\].*onLost is Fail/ },
     {
-      why: 'what it had made of others',
+      why: 'the result of a task',
+      a: { task: 'a', retry: { onLost: 'Fail' } },
+      says: /spec\.chain\[0\].*onLost is Fail/,
+    },
+    {
+      why: 'the result of a group with such a task',
       a: { group: [{ task: 'a', retry: { onLost: 'Fail' } }] },
       says: /onLost is Fail/,
     },
-  ])('of a task that must not run twice are not made again: $why is said', async ({ a, says }) => {
+  ])('are not recomputed if onLost is Fail, and the failure names that setting: $why', async ({ a, says }) => {
     const spec = { chain: [a, { task: 'b', retry: { backoff: '1s', jitter: false } }] };
     const before = await begun(spec);
     const { world } = before;
@@ -180,7 +184,7 @@ describe('results that vanish alone, while the head stands and the operator live
     expect((await seen(world, driver)).names).toEqual(['a', 'b']);
   });
 
-  test('that tasks which must not run twice went over are not made again, for they would be others', async () => {
+  test('are not recomputed if a map of tasks that must not run twice ran over them', async () => {
     const retry = { onLost: 'Fail', backoff: '1s', jitter: false };
     const spec = { chain: [{ group: [{ task: 'one' }, { task: 'two' }] }, { map: { task: 'x', retry } }] };
     const before = await begun(spec);
@@ -195,7 +199,7 @@ describe('results that vanish alone, while the head stands and the operator live
     expect(status.failures).toMatchObject([{ type: 'ResultLost', task: 'x', item: 1 }]);
   });
 
-  test('in a run that was cancelled are not made again, and what needed them fails', async () => {
+  test('are not recomputed in a cancelled run, and the steps that need them fail', async () => {
     const spec = { chain: [{ task: 'a', link: [{ task: 'told', countdown: '60s' }] }, { task: 'b' }] };
     const before = await begun(spec);
     const { world } = before;
@@ -211,7 +215,7 @@ describe('results that vanish alone, while the head stands and the operator live
   });
 });
 
-test('a run whose last write nobody answered is remembered by the engine that closes', async () => {
+test('a closing engine hands over a run whose last write was not acknowledged', async () => {
   const { world, engine } = await begun({ task: 'a' });
   world.store.advance = () => Promise.reject(new Error('away'));
   await world.succeed(world.take(), 1);

@@ -23,7 +23,7 @@ const [one, boom] = [{ task: 'add', args: [1] }, { task: 'boom' }];
 describe('within maxFailures', () => {
   test.each([
     ['a group', { group: [one, boom, { chain: [boom, one] }], maxFailures: 2 }, [1, null, null]],
-    ['a share', { group: [one, boom], maxFailures: '50%' }, [1, null]],
+    ['a percentage', { group: [one, boom], maxFailures: '50%' }, [1, null]],
     ['a header', { chord: { header: [one, boom], body: one, maxFailures: 1 } }, 2],
     ['a map', { map: { task: 'boom', range: 2, maxFailures: '100%' } }, [null, null]],
     ['no members', { map: { task: 'boom', range: 0, maxFailures: '0%' } }, []],
@@ -46,7 +46,7 @@ describe('within maxFailures', () => {
     ]);
   });
 
-  test('a member counts only after its retries', async () => {
+  test('a member counts as failed only after its last retry', async () => {
     const { world, driver } = await begun({ map: { task: 'a', range: 1, retry: { maxRetries: 1 }, maxFailures: 0 } });
     await world.fail(world.take());
     await world.clock.advance(1_000);
@@ -54,7 +54,7 @@ describe('within maxFailures', () => {
     expect((await seen(world, driver)).stored?.result).toEqual([7]);
   });
 
-  test('retryFailed leaves the nulls that a body has got', async () => {
+  test("retryFailed keeps the nulls that a chord's body has already received", async () => {
     const { world, driver } = await begun({ chord: { header: [boom, one], body: { task: 'body' }, maxFailures: 1 } });
     await world.fail(world.take());
     await world.succeed(world.take(), 1);
@@ -68,7 +68,7 @@ describe('within maxFailures', () => {
 describe('beyond maxFailures', () => {
   const handlers = { linkError: [{ task: 'told' }], finally: [{ task: 'clean' }] };
 
-  test('what waits is taken back, what runs is stopped, and then the handlers hear why', async () => {
+  test('queued members are withdrawn, running ones are stopped, and then the handlers get the reason', async () => {
     const { world, driver } = await begun({ map: { task: 'a', range: 10, maxFailures: '19%' }, ...handlers });
     const [first, second, third] = [world.take(), world.take(), world.take()];
     await world.fail(first);
@@ -91,7 +91,7 @@ describe('beyond maxFailures', () => {
     ]);
   });
 
-  test('a doomed map of 100,000 sends few tasks, and no errback for those that were never sent', async () => {
+  test('a failing map of 100,000 items sends few tasks, and calls no errback for those that were never sent', async () => {
     const each = { task: 'boom', linkError: [{ task: 'told' }] };
     const { world, driver } = await begun({ map: { each, range: 100_000, maxFailures: 3 } }, 4);
     // A wide run pauses between its turns.
@@ -106,7 +106,7 @@ describe('beyond maxFailures', () => {
     expect(names.filter((name) => name === 'boom')).toHaveLength(4);
   });
 
-  test('only that element stops: the rest of the run goes on, with null if it may fail', async () => {
+  test('only that element aborts: the rest of the run continues, with null if the element may fail', async () => {
     const doomed = { map: { task: 'boom', range: 3, maxFailures: 0 }, onFailure: 'Continue' };
     const { stored, names } = await ran({ group: [doomed, one] });
     expect([stored?.result, names]).toEqual([
@@ -137,7 +137,7 @@ describe('beyond maxFailures', () => {
     expect((await seen(world, driver)).status).toMatchObject({ state: 'Failed', notStopped: [{ taskId: deaf.id }] });
   });
 
-  test('retryFailed runs all but what succeeded, and counts anew', async () => {
+  test('retryFailed runs all members that did not succeed, and resets the count of failures', async () => {
     const { world, driver } = await begun({ map: { task: 'a', range: 4, maxFailures: 1 } });
     await world.succeed(world.take(), 'kept');
     await world.fail(world.take());
@@ -148,7 +148,7 @@ describe('beyond maxFailures', () => {
     expect((await seen(world, driver)).stored?.result).toEqual(['kept', null, 2, 3]);
   });
 
-  test('a member that got the null of its parent stands, and retryFailed leaves that parent alone', async () => {
+  test('a member that got null from its failed parent keeps its result, and retryFailed does not rerun that parent', async () => {
     const child = { chain: [{ task: 'child' }], dependsOn: ['parent'], linkError: [{ task: 'told' }] };
     const late = [
       { task: 'late', name: 'late' },
@@ -169,14 +169,14 @@ describe('beyond maxFailures', () => {
     ]);
   });
 
-  test('a group within a handler stops as well', async () => {
+  test('a group within a handler aborts too', async () => {
     const { root, stage, names } = await ran({ ...one, link: [{ group: [boom, { task: 'never' }], maxFailures: 0 }] });
     expect([root, stage, names]).toEqual(['Succeeded', 'Ended', ['add', 'boom']]);
   });
 });
 
 describe('maxParallel of a map', () => {
-  test('lets so many members be under way, in order, and the others are no demand', async () => {
+  test('limits the members in progress and starts them in order, and the others do not count as demand', async () => {
     const each = { chain: [{ task: 'a' }, { task: 'b' }] };
     const { world, driver } = await begun({ group: [{ map: { each, range: 1_000, maxParallel: 2 } }, { task: 'c' }] });
     const [first, second] = [world.take(), world.take()];
@@ -190,7 +190,7 @@ describe('maxParallel of a map', () => {
     expect(takeAll(world)).toMatchObject([{ task: 'a', args: [2] }]);
   });
 
-  test('does not count the wait for a place towards waitLimit', async () => {
+  test('does not count the wait for a permit towards waitLimit', async () => {
     const { world, driver } = await begun({ map: { task: 'a', range: 2, maxParallel: 1, waitLimit: '1s' } });
     const first = world.take();
     await world.clock.advance(3_000);
@@ -200,7 +200,7 @@ describe('maxParallel of a map', () => {
   });
 });
 
-describe('batch', () => {
+describe('a map with batch', () => {
   test('calls the task with lists, and joins the results in order for the next map', async () => {
     const batched = { map: { task: 'a', args: ['x'], range: 5, batch: 2, maxFailures: 1 } };
     const { world, driver } = await begun({ chain: [batched, { map: { task: 'b', batch: 9 } }] });
@@ -228,7 +228,7 @@ describe('batch', () => {
     expect((await seen(world, driver)).message).toContain(`for items 0 to 1 failed with BatchMismatch: ${words};`);
   });
 
-  test('may return as much as its items would one by one', async () => {
+  test('may return as much data in one batch as its items could one by one', async () => {
     const { world, driver } = await begun({ map: { task: 'a', range: 4, batch: 2 } });
     const text = (kib: number): string => 'x'.repeat(kib * 1024);
     await world.succeed(world.take(), [text(900), text(900)]);
@@ -236,7 +236,7 @@ describe('batch', () => {
     expect((await seen(world, driver)).status.failures).toMatchObject([{ item: 2, type: 'ResultTooLarge' }]);
   });
 
-  test('is checked by the next operator, which has to fetch the list for that', async () => {
+  test('has its results checked by the next operator, which fetches the list to do so', async () => {
     const spec = { chain: [{ task: 'list' }, { map: { task: 'a', batch: 3, maxFailures: 1 } }] };
     const { world, engine } = await begun(spec);
     await world.succeed(world.take(), [1, 2]);

@@ -9,7 +9,7 @@ test.each([
   { holder: 'nobody runs it', note: undefined, ends: 'Retrying' },
   { holder: 'its worker says that it rests', note: 'Retrying', ends: 'Retrying' },
   { holder: 'a worker runs it again', note: 'Begun', ends: 'Running' },
-])('a task that was heard to start, and whose RETRY went unheard, is $ends if $holder', async ({ note, ends }) => {
+])('a started task whose RETRY event the operator missed is $ends if $holder', async ({ note, ends }) => {
   const world = new RunWorld();
   const before = await world.engine();
   await world.begin(before, { task: 'add' });

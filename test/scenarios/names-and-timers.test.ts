@@ -4,8 +4,8 @@ import { RunWorld } from './run-world.ts';
 
 const named = (name: string) => ({ $result: name });
 
-describe('a name', () => {
-  test('within the each of a map is that of the same item; of the map itself, the list', async () => {
+describe('the name of a step', () => {
+  test("refers to the same item's step within a map's each, and to the list of results if it names the map", async () => {
     const each = {
       chain: [
         { task: 'add', name: 'mine' },
@@ -31,21 +31,21 @@ describe('a name', () => {
 
   test.each([
     {
-      why: 'failed and was continued is null',
+      why: 'a task that failed with onFailure: Continue has the result null',
       element: { task: 'boom', onFailure: 'Continue', name: 'it' },
       when: 'steps.it.result == null',
     },
     {
-      why: 'is a group that was is null',
+      why: 'a group that failed with onFailure: Continue has the result null',
       element: { group: [{ task: 'boom' }], onFailure: 'Continue', name: 'it' },
       when: 'steps.it.result == null',
     },
     {
-      why: 'failed within what was continued is missing',
+      why: 'a task that failed within such an element has no result',
       element: { chain: [{ task: 'boom', name: 'it' }], onFailure: 'Continue' },
       when: '!has(steps.it.result)',
     },
-  ])('of what $why in conditions, where its state is Failed, and null in arguments', async ({ element, when }) => {
+  ])('has the state Failed in conditions and gives null in arguments: $why', async ({ element, when }) => {
     const told = { task: 'told', when: `steps.it.state == 'Failed' && ${when}` };
     const { calls } = await ran({
       chain: [{ task: 'add' }, element, { ...told, immutable: true, args: [[named('it')]] }],
@@ -53,7 +53,7 @@ describe('a name', () => {
     expect(calls.at(-1)).toEqual(['told', [[null]]]);
   });
 
-  test('of what was passed over is what came in; of what was skipped, null for handlers', async () => {
+  test("gives the step's input if its condition was false, and null to handlers if it was skipped", async () => {
     const { calls } = await ran({
       chain: [
         { task: 'add', args: [5] },
@@ -87,7 +87,7 @@ describe('a countdown counts from when the step is due', () => {
       why: 'on a callback within each',
       spec: { map: { over: [1], each: { task: 'a', link: [{ task: 'b', countdown: '60s' }] } } },
     },
-  ])('$why, to 100 ms, and over a restart', async ({ spec }) => {
+  ])('to within 100 ms and across a restart: $why', async ({ spec }) => {
     const world = new RunWorld();
     const first = await world.engine();
     await world.begin(first, spec);
@@ -104,7 +104,7 @@ describe('a countdown counts from when the step is due', () => {
     expect((await seen(world, driver)).stage).toBe('Ended');
   });
 
-  test('and for a bare map, of every member', async () => {
+  test('for every member of a map of a single task', async () => {
     const world = new RunWorld();
     await world.begin(await world.engine(), { map: { task: 'a', range: 2_500, countdown: '60s' } });
     await world.clock.advance(59_900);

@@ -35,7 +35,7 @@ async function steer(world: RunWorld, driver: RunDriver, settings: object): Prom
 }
 
 describe('a map within a map', () => {
-  test('begins for each item by itself, with ids that do not depend on which came first', async () => {
+  test('starts independently for each item, with task ids that do not depend on the order of starting', async () => {
     const { world, driver } = await listed();
     const tasks = Array.from({ length: 5 }, () => world.take());
     const members = Object.fromEntries(tasks.map(({ id, args }) => [String(args), decodeTaskId(id)?.member]));
@@ -103,7 +103,7 @@ describe('a map within a map', () => {
       },
       want: [[1, null], null, [3]],
     },
-  ])('$why', async ({ spec, want }) => {
+  ])('runs $why', async ({ spec, want }) => {
     expect((await ran(spec)).stored?.result).toEqual(want);
   });
 
@@ -142,7 +142,7 @@ describe('a map within a map', () => {
     expect([(await seen(world, driver)).root, world.waiting]).toEqual(['Cancelled', []]);
   });
 
-  test('makes a lost list again for that item alone', async () => {
+  test('recomputes a lost list only for the item that needs it', async () => {
     const world = new RunWorld();
     const spec = customers(['a', 'b'], { countdown: '1s' });
     const engine = await world.engine();
@@ -199,7 +199,7 @@ describe('a map within a map fails with TooManyMembers', () => {
     return (status.failures ?? []).map(({ type, item, message }) => [type, item, message]);
   }
 
-  test('when the run would have more than 250,000', async () => {
+  test('when the run would have more than 250,000 members', async () => {
     // The root, three elements for each customer, and the files.
     expect(await failures(4, 100_000, 100_000, 49_987, 1)).toEqual([
       [
@@ -210,14 +210,14 @@ describe('a map within a map fails with TooManyMembers', () => {
     ]);
   });
 
-  test('when task ids have no numbers for them', async () => {
+  test('when its members cannot be numbered within a task id', async () => {
     expect(await failures(2_048, 8_192, 8_193)).toEqual([
       ['TooManyMembers', 1, expect.stringContaining('multiplied by those of the enclosing maps exceeds 16777216')],
     ]);
   });
 });
 
-describe('the passes that loops reserve are no members', () => {
+describe('the limit on the members of a run', () => {
   async function polled(jobs: number, maxTimes: number) {
     const world = new RunWorld();
     const each = { repeat: { body: { task: 'poll' }, until: 'true', maxTimes } };
@@ -228,17 +228,17 @@ describe('the passes that loops reserve are no members', () => {
     return (await seen(world, driver)).status;
   }
 
-  test('so 400 jobs with maxTimes: 360 succeed', async () => {
+  test('ignores the passes that loops reserve, so 400 items with maxTimes: 360 succeed', async () => {
     expect(await polled(400, 360)).toMatchObject({ state: 'Succeeded', done: 401 });
   });
 
-  test('and a loop that exceeds the limit on steps names its maxTimes', async () => {
+  test("is separate from the limit on steps, whose error names the loop's maxTimes", async () => {
     expect((await polled(100, 10_000)).failures?.[0]?.message).toContain(
       'exceeds 2000000; lower spec.chain[1].map.each.repeat.maxTimes',
     );
   });
 
-  test('and neither are the maps of earlier passes', async () => {
+  test("ignores the maps of a loop's earlier passes", async () => {
     const world = new RunWorld();
     world.slots = 1;
     const map = { task: 'boom', range: 90_000, maxParallel: 1, maxFailures: 0 };
@@ -249,7 +249,7 @@ describe('the passes that loops reserve are no members', () => {
 });
 
 describe('a checkpoint', () => {
-  test('of inner maps brings back which of their tasks had ended', async () => {
+  test('restores which tasks of inner maps had ended', async () => {
     const world = new RunWorld();
     const inner = { map: { task: 'convert', range: 2 } };
     const spec = { chain: [{ map: { range: 2, each: inner } }, { task: 'last', immutable: true }] };
@@ -274,7 +274,7 @@ describe('a checkpoint', () => {
     begunAtMs: 0,
   } as const;
 
-  test('has room for 10,000 inner maps', () => {
+  test('can hold 10,000 inner maps', () => {
     const inner = Array.from(
       { length: 10_000 },
       (_, nth) => [3 + 2 * (nth ^ 5), { base: 20_003 + nth * 20, count: 20, width: 1 }] as const,
@@ -284,7 +284,7 @@ describe('a checkpoint', () => {
     expect(decodeCheckpoint(text ?? '', 'u')?.maps).toEqual(maps);
   });
 
-  test('that an operator without inner maps wrote is read, and written again as it was', () => {
+  test('from a release without inner maps is read, and written back unchanged', () => {
     const stored = 'AoHet94KAwAAAgAAAAIDBQIBAQcDAQoKAgABwAAACgoBAACPdoF-';
     const { maps, slots } = decodeCheckpoint(stored, 'u')!;
     expect([...maps]).toEqual([

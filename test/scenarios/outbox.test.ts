@@ -26,12 +26,12 @@ function flaky(world: ApartWorld) {
   return lost;
 }
 
-describe('while a broker apart from the results takes nothing, a run', () => {
+describe('while its broker, on another server than the results, accepts no messages, a run', () => {
   const bounds = [
     { what: 'waitLimit', spec: { task: 'a', waitLimit: '5s' }, type: 'WaitLimitExceeded', withinMs: 6_000 },
     { what: 'expires', spec: { task: 'a', expires: '5s' }, type: 'Expired', withinMs: 6_000 },
   ];
-  test.each(bounds)('ends by the $what of what was not sent', async ({ spec, type, withinMs }) => {
+  test.each(bounds)('ends when the $what of an unsent task passes', async ({ spec, type, withinMs }) => {
     const world = new ApartWorld();
     const { driver } = await world.begun(spec);
     await world.clock.advance(withinMs);
@@ -41,22 +41,25 @@ describe('while a broker apart from the results takes nothing, a run', () => {
     expect(world.waiting).toEqual([]);
   });
 
-  test.each(['Refuses', 'Hangs'] as const)('is cancelled at once, and nothing of it is sent later: %s', async (how) => {
-    const world = new ApartWorld();
-    world.broker = how;
-    const { driver } = await world.begun(three);
-    await world.configure(driver, { cancel: true });
-    // What a hanging broker was asked for nobody can tell before the call broke.
-    for (const { reject } of world.hanging) reject(new Error('Command timed out'));
-    await world.clock.advance(6_000);
-    const { root, status } = await seen(world, driver);
-    expect([root, driver.isConcluded, status.notStopped]).toEqual(['Cancelled', true, undefined]);
-    world.broker = 'Takes';
-    await world.clock.advance(minute);
-    expect(world.waiting).toEqual([]);
-  });
+  test.each(['Refuses', 'Hangs'] as const)(
+    'is cancelled at once, and none of its messages is sent later: %s',
+    async (how) => {
+      const world = new ApartWorld();
+      world.broker = how;
+      const { driver } = await world.begun(three);
+      await world.configure(driver, { cancel: true });
+      // What a hanging broker was asked for nobody can tell before the call broke.
+      for (const { reject } of world.hanging) reject(new Error('Command timed out'));
+      await world.clock.advance(6_000);
+      const { root, status } = await seen(world, driver);
+      expect([root, driver.isConcluded, status.notStopped]).toEqual(['Cancelled', true, undefined]);
+      world.broker = 'Takes';
+      await world.clock.advance(minute);
+      expect(world.waiting).toEqual([]);
+    },
+  );
 
-  test('reaches its deadline, and handlers end by their bound', async () => {
+  test('reaches its deadline, and its handlers end at their own limit', async () => {
     const world = new ApartWorld();
     world.settings = { ...world.settings, deadlineMs: 5_000 };
     const { driver } = await world.begun({ ...three, finally: [{ task: 'clean' }] });
@@ -69,7 +72,7 @@ describe('while a broker apart from the results takes nothing, a run', () => {
     expect(world.waiting).toEqual([]);
   });
 
-  test('goes on with what its workers answer, says why it sends nothing, and sends all in order later', async () => {
+  test('still processes results, reports why it sends nothing, and later sends all messages in order', async () => {
     const world = new ApartWorld();
     world.broker = 'Takes';
     world.slots = 1;
@@ -86,7 +89,7 @@ describe('while a broker apart from the results takes nothing, a run', () => {
     expect(world.calls).toEqual(['a', 'a', 'b', 'c', 'end']);
   });
 
-  test('that is suspended meanwhile sends nothing when the broker is back, before it is resumed', async () => {
+  test('that is suspended meanwhile sends nothing until it is resumed, even if the broker is back', async () => {
     const world = new ApartWorld();
     const { driver } = await world.begun({ task: 'a' });
     await world.configure(driver, { suspended: true });
@@ -99,8 +102,8 @@ describe('while a broker apart from the results takes nothing, a run', () => {
   });
 });
 
-describe('a message of which nobody knows whether its broker has it', () => {
-  test('is taken back from there, once what it was for was cancelled and the broker answers', async () => {
+describe('a message that may or may not have reached its broker', () => {
+  test('is withdrawn once its step is cancelled and the broker answers again', async () => {
     const world = new ApartWorld();
     world.broker = 'Hangs';
     const { driver } = await world.begun({ task: 'a' });
@@ -115,7 +118,7 @@ describe('a message of which nobody knows whether its broker has it', () => {
     expect(driver.run.outbox.isEmpty).toBe(true);
   });
 
-  test('that did leave is withdrawn from its queue by a cancel', async () => {
+  test('is withdrawn from its queue by a cancel if it did arrive', async () => {
     const world = new ApartWorld();
     world.broker = 'Hangs';
     const { driver } = await world.begun({ task: 'a' });
@@ -155,7 +158,7 @@ describe('a message of which nobody knows whether its broker has it', () => {
     expect({ waiting: world.waiting.length, revoked: world.revoked.size }).toEqual(row.left);
   });
 
-  test('is marked when another operator sends it again, so that workers look whether its task has ended', async () => {
+  test('is marked when another operator resends it, so that workers check whether its task has ended', async () => {
     const world = new ApartWorld();
     world.broker = 'Hangs';
     const first = await world.begun({ task: 'a' });
@@ -167,7 +170,7 @@ describe('a message of which nobody knows whether its broker has it', () => {
     expect(world.waiting.map((text) => /"redelivered":\s*true/.test(text))).toEqual([false, true]);
   });
 
-  test('is not sent again by who takes over, when a worker told of it', async () => {
+  test('is not resent by the next operator if a worker has reported its task', async () => {
     const world = new ApartWorld();
     world.broker = 'Takes';
     const { store } = world;
@@ -191,7 +194,7 @@ describe('a message of which nobody knows whether its broker has it', () => {
   });
 });
 
-test('a forgotten run that left nothing in its outbox ends whether its broker answers or not', async () => {
+test('a deleted run with an empty outbox ends whether or not its broker answers', async () => {
   const world = new ApartWorld();
   world.broker = 'Takes';
   const { broker } = flaky(world);
@@ -202,8 +205,8 @@ test('a forgotten run that left nothing in its outbox ends whether its broker an
   expect([await next.registered(), next.heldBack()]).toEqual([[], new Map()]);
 });
 
-describe('of two operators', () => {
-  test('the one that leads no more sends nothing of what the other ended', async () => {
+describe('after a change of leader', () => {
+  test('the former leader sends no messages of a run that its successor has ended', async () => {
     const world = new ApartWorld();
     const old = await world.begun(three);
     const { driver } = await world.begun(three);
@@ -228,7 +231,7 @@ describe('of two operators', () => {
   });
 });
 
-test('what was sent while its run was being read is not sent again for the older answer', async () => {
+test('a message that was sent while its run was being read is not resent because of the stale read', async () => {
   const world = new ApartWorld();
   world.broker = 'Hangs';
   const { driver } = await world.begun({ task: 'a' });
@@ -251,7 +254,7 @@ test('what was sent while its run was being read is not sent again for the older
   expect(world.waiting).toHaveLength(1);
 });
 
-test('what is overdue while it leaves is taken back as soon as it has left', async () => {
+test('a message that becomes overdue while it is being sent is withdrawn as soon as it has been sent', async () => {
   const world = new ApartWorld();
   world.broker = 'Hangs';
   const { driver } = await world.begun({ task: 'a', waitLimit: '5s' });
@@ -265,7 +268,7 @@ test('what is overdue while it leaves is taken back as soon as it has left', asy
   expect(world.waiting).toEqual([]);
 });
 
-test('what an ended run still asks its broker for leaves the places of its next round alone', async () => {
+test('a pending withdrawal of an ended round does not change the backpressure count of the next round', async () => {
   const world = new ApartWorld();
   world.slots = 1;
   world.broker = 'Hangs';

@@ -17,7 +17,7 @@ function countObservations({ run }: RunDriver): () => number {
 }
 
 test.each([{ waitLimit: '2s' }, { expires: '2s' }])(
-  'each member of a wide map that exceeds %o is given up once, however many turns that takes',
+  'each member of a wide map that exceeds %o is given up once, however many passes that takes',
   async (limit) => {
     const world = new RunWorld();
     world.slots = undefined;
@@ -32,7 +32,7 @@ test.each([{ waitLimit: '2s' }, { expires: '2s' }])(
   },
 );
 
-test('each message of a cancelled wide map is taken back once, and no worker is asked to stop it', async () => {
+test('each message of a cancelled wide map is withdrawn once, and no worker is asked to stop it', async () => {
   const world = new RunWorld();
   world.slots = 2_000;
   const driver = await world.begin(await world.engine(), { map: { task: 'add', range: members } });

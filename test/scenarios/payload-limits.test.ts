@@ -20,8 +20,8 @@ function watched(world: RunWorld): { readonly sent: number[]; readonly kept: num
   return calls;
 }
 
-describe('one call of the deciding script', () => {
-  test('carries some 8 MiB of messages at most, and the rest follows in others', async () => {
+describe('one call of the script that advances a run', () => {
+  test('carries at most about 8 MiB of messages, and further calls carry the rest', async () => {
     const world = new RunWorld();
     const calls = watched(world);
     const both = { group: [{ task: 'a' }, { task: 'a' }] };
@@ -38,7 +38,7 @@ describe('one call of the deciding script', () => {
     expect((await seen(world, driver)).status).toMatchObject({ running: 20, held: 0 });
   });
 
-  test('takes in some 8 MiB of results at most', async () => {
+  test('records at most about 8 MiB of results', async () => {
     const world = new RunWorld();
     const calls = watched(world);
     const engine = await world.engine();
@@ -51,8 +51,8 @@ describe('one call of the deciding script', () => {
   });
 });
 
-describe('a run that the operator fails on', () => {
-  test('says so, is tried again ever more seldom, and keeps no other from going on', async () => {
+describe('a run that causes an error in the operator', () => {
+  test('reports the error, is retried at growing intervals, and does not block other runs', async () => {
     const world = new RunWorld();
     const said: object[] = [];
     const engine = await world.engine({

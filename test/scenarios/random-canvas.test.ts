@@ -57,7 +57,7 @@ async function ran(spec: Written, random: RandomCanvas, holds: 'All' | 'Nothing'
 
 describe('a random canvas', () => {
   test.each(Array.from({ length: canvases / 20 }, (_, seed) => ({ seed })))(
-    'calls what the documentation says, each as often, and gives its value (seed $seed)',
+    'makes exactly the calls that the manual describes, and returns the expected result (seed $seed)',
     async ({ seed }) => {
       for (let i = 0; i < 20; i += 1) {
         const random = new RandomCanvas(seed * 1_000 + i);

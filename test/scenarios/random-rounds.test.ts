@@ -82,7 +82,7 @@ function without(some: readonly string[], all: readonly string[]): readonly stri
 
 describe('a random canvas that is cancelled and run again', () => {
   test.each(Array.from({ length: 12 }, (_, seed) => ({ seed })))(
-    'ends as it would have, and what had succeeded was not called twice (seed $seed)',
+    'ends as it would have without the cancel, and calls no succeeded task twice (seed $seed)',
     async ({ seed }) => {
       for (let i = 0; i < 20; i += 1) {
         const random = new RandomCanvas(500_000 + seed * 1_000 + i);

@@ -44,8 +44,8 @@ function holdBack(world: RunWorld, uid?: string): () => void {
 
 const sum = (numbers: readonly number[]): number => numbers.reduce((all, each) => all + each, 0);
 
-describe('results that nobody decides on yet', () => {
-  test('stay in the store beyond a bound, and are fetched when there is room', async () => {
+describe('results that the engine has not processed yet', () => {
+  test('stay in the store once the memory budget is used up, and are fetched when memory is free', async () => {
     const world = new RunWorld();
     const first = await world.engine();
     await world.begin(first, wide);
@@ -63,7 +63,7 @@ describe('results that nobody decides on yet', () => {
     expect(read.length).toBeLessThan(members + 10);
   });
 
-  test('are not taken from hints either; a sweep finds them', async () => {
+  test('are not taken from notifications beyond the budget either, and a later poll finds them', async () => {
     const world = new RunWorld();
     const { results, read } = watched(world);
     const driver = await world.begin(await world.engine({ results, unprocessedResultBytes }), wide);
@@ -76,7 +76,7 @@ describe('results that nobody decides on yet', () => {
     expect(read.length).toBeGreaterThan(20);
   });
 
-  test('of a run that stands still make room for those of others', async () => {
+  test('are evicted for those of other runs if their own run is stalled', async () => {
     const world = new RunWorld();
     const { results } = watched(world);
     const engine = await world.engine({ results, unprocessedResultBytes });
@@ -96,7 +96,7 @@ describe('results that nobody decides on yet', () => {
     expect(stage(stuck)).toBe('Ended');
   });
 
-  test('of a run that was stopped take up nothing', async () => {
+  test('use no memory once their run has been stopped', async () => {
     const world = new RunWorld();
     const engine = await world.engine({ unprocessedResultBytes });
     const stopped = await world.begin(engine, wide);
@@ -109,7 +109,7 @@ describe('results that nobody decides on yet', () => {
     expect(stage(driver)).toBe('Ended');
   });
 
-  test('of a run that has ended take up nothing', async () => {
+  test('use no memory once their run has ended', async () => {
     const world = new RunWorld();
     const engine = await world.engine({ unprocessedResultBytes });
     const over = await world.begin(engine, wide);
@@ -128,8 +128,8 @@ describe('results that nobody decides on yet', () => {
 
 const megabyte = 'x'.repeat(1024 * 1024 - 2);
 
-describe('a result beyond what a run keeps', () => {
-  test('is judged by its length and never fetched', async () => {
+describe('a result above the size limit of a run', () => {
+  test('is refused by its stored length, and never fetched', async () => {
     const world = new RunWorld();
     const first = await world.engine();
     await world.begin(first, { chain: [{ task: 'a', onFailure: 'Continue' }, { task: 'b' }] });
@@ -147,7 +147,7 @@ describe('a result beyond what a run keeps', () => {
     expect(world.take()).toMatchObject({ task: 'b', args: [null] });
   });
 
-  test('is fetched where its length does not tell, as with many children', async () => {
+  test('is fetched if its stored length is inconclusive, as with many children', async () => {
     const world = new RunWorld();
     const first = await world.engine();
     await world.begin(first, { task: 'a' });
@@ -163,7 +163,7 @@ describe('a result beyond what a run keeps', () => {
     expect([stage(driver), driver.run.view.evaluation.states[0], read[0]]).toEqual(['Ended', 'Succeeded', text.length]);
   });
 
-  test('with more beside it than anybody reads is too large as a whole, heard or found', async () => {
+  test('is not fetched and fails as too large even if only its metadata is huge', async () => {
     const world = new RunWorld();
     const { results, read } = watched(world);
     const driver = await world.begin(await world.engine({ results, unprocessedResultBytes }), { task: 'a' });
@@ -178,9 +178,9 @@ describe('a result beyond what a run keeps', () => {
 });
 
 test.each([
-  { what: 'is a warning', isClosed: false, warned: ['could not poll for task results; trying again'] },
-  { what: 'is no warning if the engine was closed meanwhile', isClosed: true, warned: [] },
-])('a sweep that fails $what', async ({ isClosed, warned }) => {
+  { what: 'is logged as a warning', isClosed: false, warned: ['could not poll for task results; trying again'] },
+  { what: 'is not logged as a warning if the engine was closed meanwhile', isClosed: true, warned: [] },
+])('a failed poll for results $what', async ({ isClosed, warned }) => {
   const world = new RunWorld();
   const { results } = watched(world);
   const warnings: string[] = [];

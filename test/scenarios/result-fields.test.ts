@@ -19,12 +19,12 @@ const tasks = {
 const ran = (...chain: object[]) => runWorkflow({ chain }, { tasks });
 
 describe('a field of a named result', () => {
-  test('stands in arguments, at any depth', async () => {
+  test('is substituted in arguments at any depth', async () => {
     const run = await ran(data, told(of('data.rows'), { at: [of('data.the-source.url')] }, of('data.the-source.none')));
     expect(run.result).toEqual([[1, 2, 3], { at: ['u'] }, null]);
   });
 
-  test('is that of the same item within a map', async () => {
+  test("refers to the same item's result within a map", async () => {
     const each = { chain: [{ task: 'same', name: 'mine' }, told(of('mine.id'))] };
     const run = await ran({ map: { each, over: [{ id: 1 }, { other: 0, id: 22 }] } });
     expect(run.result).toEqual([[1], [22]]);
@@ -44,7 +44,7 @@ describe('a field of a named result', () => {
     { element: data, name: 'data.rows.0', says: 'data.rows is a list, and only an object has fields' },
     { element: { group: [{ task: 'load' }], name: 'all' }, name: 'all.rows', says: 'the result of all is a list' },
     { element: { task: 'same', args: [null], name: 'it' }, name: 'it.rows', says: 'the result of it is null' },
-  ])('that is not there fails the step that asks: $says', async ({ element, name, says }) => {
+  ])('fails the step that uses it if it does not exist: $says', async ({ element, name, says }) => {
     const run = await ran(element, told(of(name)));
     expect(run.failures).toMatchObject([{ path: 'spec.chain[1]', type: 'NoSuchField' }]);
     expect(run.message).toContain(`{$result: ${name}} cannot be resolved: ${says}`);
@@ -74,7 +74,7 @@ describe('a map over a named result', () => {
       result: [[2], [4, 6]],
     },
     {
-      why: 'its input, if it is passed over',
+      why: 'its own input as its result if its condition is false',
       chain: [data, told('input'), { ...doubled('data.rows'), when: 'result[0] != "input"' }],
       result: ['input'],
     },

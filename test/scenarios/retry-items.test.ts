@@ -34,7 +34,7 @@ const checked = { map: { task: 'check', maxFailures: 2 } };
 const note = { task: 'note', immutable: true };
 
 describe('retryItems', () => {
-  test('runs only the failed items, then the steps after the map, as often as some fail', async () => {
+  test('reruns only the failed items and then the steps after the map, each time that items fail', async () => {
     const { run, bad } = await ran({ chain: [{ task: 'list' }, checked, { task: 'same' }], finally: [note] }, 2, 4);
     expect(run.result).toEqual([1, null, 3, null, 5]);
     expect(await again(run, 'retryFailed')).toEqual([]);
@@ -47,7 +47,7 @@ describe('retryItems', () => {
     expect(await again(run)).toEqual([]);
   });
 
-  test('joins the new results with those that lie in the value store', async () => {
+  test('joins the new results with those in the value store', async () => {
     let isBad = true;
     const make = (items: number[]) => {
       if (isBad && items.includes(2)) throw new RangeError('bad');
@@ -81,7 +81,7 @@ describe('retryItems', () => {
       result: five,
     },
     {
-      why: 'of the steps of an item, the one that failed and those after it',
+      why: 'only the failed step of an item and the steps after it',
       spec: over({ each: { chain: [{ task: 'same' }, { task: 'check', onFailure: 'Continue' }, { task: 'same' }] } }),
       calls: ['check 3', 'same 3'],
       result: five,
@@ -116,13 +116,13 @@ describe('retryItems', () => {
       result: five,
     },
     {
-      why: 'a step whose condition holds now',
+      why: 'a step whose condition is now true',
       spec: { chain: [tolerant, { task: 'same', when: 'result.all(each, each != null)' }] },
       calls: ['check 3', 'same [1,2,3,4,5]'],
       result: five,
     },
     {
-      why: 'what a map skipped when it gave up and was allowed to',
+      why: 'the items that a map skipped when it aborted and was allowed to fail',
       spec: { chain: [{ ...over({ task: 'check', maxFailures: 0, maxParallel: 1 }), onFailure: 'Continue' }] },
       calls: ['check 3', 'check 4', 'check 5'],
       result: five,
@@ -179,7 +179,7 @@ describe('maxFailures in items', () => {
     expect([calls, run.result]).toEqual([[[1, 3]], [0, 1, 2, 3, 4, 5, 6]]);
   });
 
-  test('is not for a group, which has no items', async () => {
+  test('is refused for a group, which has no items', async () => {
     await expect(ran({ group: [note], maxFailures: '1 item' })).rejects.toThrow('spec.maxFailures: must be a count');
   });
 });

@@ -27,7 +27,7 @@ test.each([
   expect(texts.map((text) => statusOf(text ?? ''))).toEqual([end, end]);
 });
 
-test('a run keeps the id that an earlier release has shown', async () => {
+test('a run keeps the task id that an earlier release has shown for it', async () => {
   const world = new RunWorld();
   const driver = await world.begin(await world.engine(), { task: 'add', retry: { maxRetries: 1 } });
   const previous = { resultTaskId: rootIdOf(driver.run.identity) };

@@ -21,8 +21,8 @@ async function configure(world: RunWorld, driver: RunDriver, settings: Partial<R
 
 const clean = { finally: [{ task: 'clean' }] };
 
-describe('a further round', () => {
-  test('runs what failed and what it kept from running, and nothing else', async () => {
+describe('a new round after retryFailed', () => {
+  test('runs only the failed tasks and those that they kept from running', async () => {
     const chain = [{ task: 'add', args: [1] }, { task: 'boom' }, { task: 'add' }];
     const { world, driver } = await begun({ chain, ...clean });
     await world.workAll();
@@ -35,7 +35,7 @@ describe('a further round', () => {
     expect([root, stage, status.round, names]).toEqual(['Succeeded', 'Ended', 1, ['boom', 'add', 'clean']]);
   });
 
-  test('after a map that got no list: the step before it stands, and its outcome is stored under the id of the round', async () => {
+  test("keeps the step before a map that got no list, and stores its outcome under the new round's id", async () => {
     const { world, driver } = await begun({ chain: [{ task: 'x' }, { map: { task: 'add' } }] });
     await world.succeed(world.take(), 5);
     await configure(world, driver, { retryFailed: 1 });
@@ -44,7 +44,7 @@ describe('a further round', () => {
     expect(stored).toMatchObject({ status: 'FAILURE', result: { exc_type: 'NotAList' } });
   });
 
-  test('waits while the cancel still stands, and begins once that is taken back', async () => {
+  test('waits while cancel is still set, and begins once it is unset', async () => {
     const { world, driver } = await begun({ chain: [{ task: 'a' }, { task: 'b' }], ...clean });
     await configure(world, driver, { cancel: true });
     await world.workAll();
@@ -64,7 +64,7 @@ describe('a further round', () => {
     expect([root, stage, status.round, names]).toEqual(['Succeeded', 'Ended', 1, ['clean', 'a', 'b', 'clean']]);
   });
 
-  test('after a deadline, with a later one', async () => {
+  test('can follow an exceeded deadline if the deadline is extended', async () => {
     const spec = { chain: [{ task: 'a' }, { task: 'b' }], ...clean };
     const { world, driver } = await begun(spec, { deadlineMs: 60_000 });
     await world.succeed(world.take(), 1);
@@ -77,7 +77,7 @@ describe('a further round', () => {
     expect([root, names]).toEqual(['Succeeded', ['a', 'clean', 'b', 'clean']]);
   });
 
-  test('sleeps until its deadline also where the run counts more time than its Redis', async () => {
+  test("sleeps until its deadline even if the run's clock is ahead of that of Redis", async () => {
     const { world, driver } = await begun({ task: 'a' });
     await world.fail(world.take());
     const after = vi.spyOn(world.clock, 'after');
@@ -92,7 +92,7 @@ describe('a further round', () => {
     expect((await seen(world, driver)).root).toBe('Cancelled');
   });
 
-  test('after a round after a round', async () => {
+  test('can be repeated several times', async () => {
     const { world, driver } = await begun({ chain: [{ task: 'a' }, { task: 'b' }], ...clean });
     await world.succeed(world.take(), 1);
     for (const round of [1, 2, 3]) {
@@ -106,7 +106,7 @@ describe('a further round', () => {
     expect(names).toEqual(['a', 'b', 'clean', 'b', 'clean', 'b', 'clean', 'b', 'clean']);
   });
 
-  test('asked for while the run goes on follows it; three more ask for one', async () => {
+  test('that is requested during the run begins after its end, and three more requests start only one round', async () => {
     const { world, driver } = await begun({ group: [{ task: 'a' }, { task: 'b' }] });
     const [a, b] = [world.take(), world.take()];
     await world.succeed(a, 1);
@@ -118,7 +118,7 @@ describe('a further round', () => {
     expect([root, stage, stored?.result]).toEqual(['Succeeded', 'Ended', [1, 2]]);
   });
 
-  test('of a map runs the members that failed, and of each what failed in it', async () => {
+  test('reruns the failed members of a map, and only the failed steps within each', async () => {
     const each = { chain: [{ task: 'one' }, { task: 'two', linkError: [{ task: 'told' }] }] };
     const { world, driver } = await begun({ map: { each, over: [1, 2, 3] } });
     for (const taken of [world.take(), world.take(), world.take()]) await world.succeed(taken, taken.args[0]);
@@ -135,7 +135,7 @@ describe('a further round', () => {
     expect((await seen(world, driver)).stored?.result).toEqual([10, 20, 30]);
   });
 
-  test('does not run what was continued, nor its errback', async () => {
+  test('reruns neither a task that failed with onFailure: Continue nor its errback', async () => {
     const group = [{ task: 'boom', onFailure: 'Continue', linkError: [{ task: 'told' }] }, { task: 'bad' }];
     const { world, driver } = await begun({ group });
     await world.fail(world.take());
@@ -148,7 +148,7 @@ describe('a further round', () => {
     expect(stored?.result).toEqual([null, 0]);
   });
 
-  test('asks conditions again', async () => {
+  test('evaluates conditions again', async () => {
     const chain = [{ task: 'x' }, { group: [{ task: 'a', when: 'result > 1' }, { task: 'bad' }] }];
     const { world, driver } = await begun({ chain });
     await world.succeed(world.take(), 'no number');
@@ -163,7 +163,7 @@ describe('a further round', () => {
     expect([root, names]).toEqual(['Failed', ['x', 'bad', 'bad']]);
   });
 
-  test('nothing follows from a raise after success', async () => {
+  test('does not begin if the run has succeeded', async () => {
     const { world, driver } = await begun({ task: 'a', ...clean });
     await world.workAll();
     await configure(world, driver, { retryFailed: 1 });
@@ -172,8 +172,8 @@ describe('a further round', () => {
   });
 });
 
-describe('what an earlier round still tells', () => {
-  test.each(['fail', 'succeed'] as const)('changes nothing when it comes late: %s', async (how) => {
+describe('an outcome from an earlier round', () => {
+  test.each(['fail', 'succeed'] as const)('is ignored if it arrives late: %s', async (how) => {
     const { world, driver } = await begun({ group: [{ task: 'a' }, { task: 'b' }] });
     const [a, b] = [world.take(), world.take()];
     await configure(world, driver, { cancel: true });
@@ -188,7 +188,7 @@ describe('what an earlier round still tells', () => {
     expect((await seen(world, driver)).stored?.result).toEqual([1, 2]);
   });
 
-  test.each(['fail', 'succeed'] as const)('nor when it comes as the round begins: %s', async (how) => {
+  test.each(['fail', 'succeed'] as const)('is ignored if it arrives just as the new round begins: %s', async (how) => {
     const { world, driver } = await begun({ group: [{ task: 'a' }, { task: 'b' }] });
     const [a, b] = [world.take(), world.take()];
     await configure(world, driver, { cancel: true });
@@ -203,8 +203,8 @@ describe('what an earlier round still tells', () => {
   });
 });
 
-describe('ids of what ended in the tick in which a round began', () => {
-  test('are of the round in which it ended, on either side', async () => {
+describe('tasks that end in the same tick in which a round begins', () => {
+  test('are shown with the id of the round in which each of them ended', async () => {
     const { world, driver } = await begun({ group: [{ task: 'a' }, { task: 'b' }] });
     const [a, b] = [world.take(), world.take()];
     await world.succeed(a, 1);
@@ -218,7 +218,7 @@ describe('ids of what ended in the tick in which a round began', () => {
   });
 });
 
-describe('a state of its own that a task told', () => {
+describe('a custom state that a task has reported', () => {
   const retry = { maxRetries: 1, backoff: '1s', jitter: false };
 
   async function tell(world: RunWorld, { id }: Taken, status: string): Promise<void> {
@@ -234,7 +234,7 @@ describe('a state of its own that a task told', () => {
       spec: { task: 'a' },
       next: (world: RunWorld, driver: RunDriver) => configure(world, driver, { retryFailed: 1 }),
     },
-  ])('is not shown of its next $why', async ({ spec, next }) => {
+  ])("is not shown for the task's next $why", async ({ spec, next }) => {
     const { world, driver } = await begun(spec);
     const first = world.take();
     await tell(world, first, 'LOADING');

@@ -29,7 +29,7 @@ async function rootResult(world: RunWorld, driver: RunDriver): Promise<unknown> 
 }
 
 describe('a run', () => {
-  test('goes step by step and leaves its result under the root’s id', async () => {
+  test('sends its steps one by one, and stores its result under the root id', async () => {
     const world = new RunWorld();
     const driver = await world.begin(await world.engine(), chain);
     await world.workAll();
@@ -48,7 +48,7 @@ describe('a run', () => {
     expect(world.waiting).toHaveLength(1);
   });
 
-  test('rests while nothing happens, however often it is released by those who watch it', async () => {
+  test('makes no further pass while nothing happens, however often its observers release it', async () => {
     const world = new RunWorld();
     const driver = await world.beginUnreleased(await world.engine(), chain);
     let looks = 0;
@@ -61,7 +61,7 @@ describe('a run', () => {
     expect(looks).toBe(1);
   });
 
-  test('goes on when every hint is lost: the sweep finds the results', async () => {
+  test('continues when every notification is lost, because polling finds the results', async () => {
     const world = new RunWorld();
     const deaf = new MemoryResultStore();
     const results = Object.assign(Object.create(world.results) as MemoryResultStore, {
@@ -78,7 +78,7 @@ describe('a run', () => {
     expect(stage(driver)).toBe('Ended');
   });
 
-  test('fetches large results a few at a time, however many were not heard', async () => {
+  test('fetches large results a few at a time, however many notifications were missed', async () => {
     const world = new RunWorld();
     const first = await world.engine();
     const canvas = { map: { task: 'add', range: { stop: 40 } } };
@@ -118,7 +118,7 @@ describe('a run', () => {
     expect(await rootResult(world, driver)).toBe(6);
   });
 
-  test('is left alone by a leader that was overtaken and does not lead any more', async () => {
+  test('is not changed by a former leader after another operator has taken it over', async () => {
     const world = new RunWorld();
     const old = await world.engine({ isLeading: () => false });
     await world.begin(old, chain);
@@ -129,7 +129,7 @@ describe('a run', () => {
     expect(driver.isConcluded).toBe(true);
   });
 
-  test('waits for a store that is away, and writes once when it is back', async () => {
+  test('waits for an unreachable store, and writes once when the store is back', async () => {
     const world = new RunWorld();
     const { store } = world;
     let isAway = false;
@@ -159,7 +159,7 @@ describe('a run', () => {
     expect(world.calls).toEqual(['add', 'add', 'add']);
   });
 
-  test('does a write whose answer was lost only once', async () => {
+  test('applies a write only once if the reply to it was lost', async () => {
     const world = new RunWorld();
     const { store } = world;
     let loseNext = false;
@@ -186,7 +186,7 @@ describe('a run', () => {
 });
 
 describe('a lost message', () => {
-  test('is sent again as a new attempt once it was absent twice', async () => {
+  test('is resent as a new attempt after two checks have found it missing', async () => {
     const world = new RunWorld();
     const driver = await world.begin(await world.engine(), { task: 'add', args: [4] });
     const lost = world.take();
@@ -201,7 +201,7 @@ describe('a lost message', () => {
     expect(await rootResult(world, driver)).toBe(4);
   });
 
-  test('is none that a broker would not take yet: it waits in the outbox', async () => {
+  test('is not assumed while the broker refuses the message, which waits in the outbox', async () => {
     const world = new RunWorld();
     const { router } = world;
     world.router = (...asked) => ({ ...(router(...asked) as Route), broker: 'other', sentBy: 'Outbox' });
@@ -219,7 +219,7 @@ describe('a lost message', () => {
     expect(await rootResult(world, driver)).toBe(4);
   });
 
-  test('is given up after its bound, and the errback is called', async () => {
+  test('is given up after the maximum number of losses, and the errback is called', async () => {
     const world = new RunWorld();
     const driver = await world.begin(await world.engine(), { task: 'add', linkError: [{ task: 'told' }] });
     for (let attempt = 0; attempt <= 3; attempt += 1) {
@@ -235,7 +235,7 @@ describe('a lost message', () => {
     expect(driver.run.view.evaluation.states[0]).toBe('Failed');
   });
 
-  test('that answers after all is believed, and the newer attempt is not waited for', async () => {
+  test('keeps a result that arrives late, and the run does not wait for the newer attempt', async () => {
     const world = new RunWorld();
     const driver = await world.begin(await world.engine(), chain);
     const slow = world.take();
@@ -251,25 +251,28 @@ describe('a lost message', () => {
     { where: 'one of another connection', now: { isWatched: false } },
     { where: 'one that is gone', now: { reason: 'NoQueue', message: 'no TaskQueue takes task add' } },
   ];
-  test.each(whereItWent)('of $where that its worker noted to leave no result fails, also unheard', async ({ now }) => {
-    const world = new RunWorld();
-    const { router } = world;
-    const before = await world.engine();
-    await world.begin(before, { task: 'add' });
-    const { id } = world.take();
-    before.close();
-    world.taken.clear();
-    const text = encodeResultMeta({ id, status: 'IGNORED', resultText: nullText, dateDone: null });
-    await world.results.store([{ id: noResultMarkerIdOf(id)!, text }]);
-    world.router = (...asked) => ('reason' in now ? now : { ...(router(...asked) as Route), ...now });
-    const driver = await world.begin(await world.engine(), { task: 'add' });
-    await world.clock.advance(60_000);
-    expect(world.waiting).toHaveLength(0);
-    expect(driver.run.view.evaluation.states[0]).toBe('Failed');
-    expect(readError(decodeFailure(driver.run.view.state.kept.get(0)).exc).type).toBe('NoResult');
-  });
+  test.each(whereItWent)(
+    'of $where fails if its worker recorded that it leaves no result, even if the operator missed that event',
+    async ({ now }) => {
+      const world = new RunWorld();
+      const { router } = world;
+      const before = await world.engine();
+      await world.begin(before, { task: 'add' });
+      const { id } = world.take();
+      before.close();
+      world.taken.clear();
+      const text = encodeResultMeta({ id, status: 'IGNORED', resultText: nullText, dateDone: null });
+      await world.results.store([{ id: noResultMarkerIdOf(id)!, text }]);
+      world.router = (...asked) => ('reason' in now ? now : { ...(router(...asked) as Route), ...now });
+      const driver = await world.begin(await world.engine(), { task: 'add' });
+      await world.clock.advance(60_000);
+      expect(world.waiting).toHaveLength(0);
+      expect(driver.run.view.evaluation.states[0]).toBe('Failed');
+      expect(readError(decodeFailure(driver.run.view.state.kept.get(0)).exc).type).toBe('NoResult');
+    },
+  );
 
-  test('of a queue whose workers keep no books is left to them', async () => {
+  test('is left to the workers if they keep no in-flight record for its queue', async () => {
     const world = new RunWorld();
     const router = world.router;
     world.router = (task, queue) => ({ ...router(task, queue), isWatched: false });
@@ -281,8 +284,8 @@ describe('a lost message', () => {
   });
 });
 
-describe('when things are wrong', () => {
-  test('a step without a route waits, says so, and goes on once there is one', async () => {
+describe('under faults', () => {
+  test('a step without a route waits, reports why, and is sent once there is a route', async () => {
     const world = new RunWorld();
     const { router } = world;
     world.router = () => ({ reason: 'NoQueue', message: 'no TaskQueue takes task add' });
@@ -296,7 +299,7 @@ describe('when things are wrong', () => {
     expect(driver.isConcluded).toBe(true);
   });
 
-  test('a run whose head is gone is written back and goes on in a further round', async () => {
+  test('a run whose state Redis has lost is written back, and continues in a new round', async () => {
     const world = new RunWorld();
     const driver = await world.begin(await world.engine(), chain);
     const first = world.take();
@@ -320,7 +323,7 @@ describe('when things are wrong', () => {
     expect(world.waiting).toEqual([]);
   });
 
-  test('a handler that nobody runs does not keep a run from its end', async () => {
+  test('a handler that no worker runs does not keep the run from ending', async () => {
     const world = new RunWorld();
     const driver = await world.begin(await world.engine(), { task: 'add', link: [{ task: 'told' }] });
     await world.succeed(world.take(), 1);
@@ -332,7 +335,7 @@ describe('when things are wrong', () => {
     expect(driver.run.view.evaluation.states[0]).toBe('Succeeded');
   });
 
-  test('deleting a Workflow takes back what waits and forgets the run', async () => {
+  test("deleting a Workflow withdraws its queued tasks and removes the run's state", async () => {
     const world = new RunWorld();
     const engine = await world.engine();
     const driver = await world.begin(engine, { group: [{ task: 'add' }, { task: 'add' }] });
@@ -346,7 +349,7 @@ describe('when things are wrong', () => {
   });
 });
 
-test('what a Workflow asks for, said again and again, makes nobody look', async () => {
+test('applying the same settings to a run again triggers no pass of the engine', async () => {
   const world = new RunWorld();
   let looks = 0;
   const driver = await world.begin(await world.engine(), { task: 'add' });

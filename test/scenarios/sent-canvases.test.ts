@@ -25,7 +25,7 @@ async function messagesOf(workflow: Workflow, route: Partial<Route> = {}): Promi
   return (await rawMessagesOf(planOf(workflow), route)).map(decoded);
 }
 
-test('arguments arrive as they were sent', async () => {
+test('the arguments of a sent canvas reach its tasks unchanged', async () => {
   const args = '[100.0, {"name": 1, "2": 2, "1": 3}, 1180591620717411303424, NaN, {"$result": "x"}, "\\ud800"]';
   const [message] = await messagesOf(sent(`{"task": "a", "args": ${args}, "kwargs": {"z": -0.0, "a": null}}`));
   expect(message).toMatchObject({ argsText: args, kwargsText: '{"z":-0.0,"a":null}' });
@@ -34,7 +34,7 @@ test('arguments arrive as they were sent', async () => {
 describe('headers', () => {
   const json = (fields: object) => new Map(Object.entries(fields).map(([name, value]) => [name, stringifyJson(value)]));
 
-  test('of the message reach every task, and those of a signature its own', async () => {
+  test('of the message reach every task, and those of a signature reach only its task', async () => {
     const options = { headers: { source: 'own' }, shadow: 'nice', stamped_headers: ['job'], job: [1] };
     const workflow = sent(group([sig('a', [], { options }), sig('b')], { task_id: 'both', headers: { batch: 2 } }), {
       headers: json({ tenant: 'a-secret', source: 'all' }),
@@ -51,7 +51,7 @@ describe('headers', () => {
     expect(JSON.stringify(workflow)).not.toContain('a-secret');
   });
 
-  test('that the engine relies on stay its own, with a warning', async () => {
+  test('that the engine relies on cannot be overridden, and the attempt gets a warning', async () => {
     const headers = { id: 'x', task: 'other', ignore_result: true, arpeggio_key: 'x', compression: 'zip' };
     const reading = readCanvas(runMessage(sig('a', [], { options: { headers } })), canvasParseContext);
     const [message] = await messagesOf(workflowOf(reading));
@@ -82,7 +82,7 @@ describe('a wide group', () => {
       sig('b', [-at - 1]),
     ]);
 
-  test('keeps the call of each member, and the result before it, without a step for each', async () => {
+  test("keeps each member's call and the previous result, without a separate step for each member", async () => {
     const workflow = sent(
       chain([sig('first', [], { options: { task_id: 'f' } }), chord(times(30, member), sig('last'))]),
     );
@@ -107,7 +107,7 @@ describe('a wide group', () => {
     expect(of('last')[0]?.argsText).toBe(`[[${times(30, () => 7).join(', ')}]]`);
   });
 
-  test('that no object has room for is read by a thread, and planned only with the text that is kept offloadedCanvas', async () => {
+  test('that is too large for an object is parsed in a thread, and planned only from its offloaded text', async () => {
     const members = times(30_000, (at) =>
       sig('a', [], { kwargs: { at, key: crypto.randomUUID() }, options: { task_id: crypto.randomUUID() } }),
     );
@@ -124,15 +124,18 @@ describe('a wide group', () => {
     expect(() => planOf(workflow)).toThrow('send the canvas again');
   }, 120_000);
 
-  test.runIf(process.platform === 'linux')("fails if reading it would exceed the operator's container", async () => {
-    const text = runMessage(group(times(30, member)));
-    const limit = vi
-      .spyOn(process, 'constrainedMemory')
-      .mockReturnValueOnce(2 ** 40)
-      .mockReturnValue(2 ** 20);
-    onTestFinished(() => limit.mockRestore());
-    expect(JSON.stringify(await new CanvasReader().read(text, canvasParseContext))).toContain("operator's memory");
-  });
+  test.runIf(process.platform === 'linux')(
+    "fails if parsing it would exceed the memory of the operator's container",
+    async () => {
+      const text = runMessage(group(times(30, member)));
+      const limit = vi
+        .spyOn(process, 'constrainedMemory')
+        .mockReturnValueOnce(2 ** 40)
+        .mockReturnValue(2 ** 20);
+      onTestFinished(() => limit.mockRestore());
+      expect(JSON.stringify(await new CanvasReader().read(text, canvasParseContext))).toContain("operator's memory");
+    },
+  );
 });
 
 test('a flat chain of a hundred fan-outs runs, although Celery nests each in the one before', async () => {
@@ -155,7 +158,7 @@ test('a result passes between steps up to the limit of a message, and fails its 
   await expect(rawMessagesOf(plan, {}, 'x'.repeat(most + 1))).rejects.toThrow("'Failed'");
 });
 
-test('a task is told the ids of a chain in the group after it, unless they are too many for a header', () => {
+test('a task gets the ids of a chain in the next group, unless they do not fit into a header', () => {
   const member = (at: number) => chain(['a', 'b'].map((id) => sig(id, [], { options: { task_id: `${id}${at}` } })));
   const toldOf = (count: number, mostBytes: number): unknown => {
     const plan = planOf(sent(chain([sig('first'), group(times(count, member), { task_id: 'all' })])));
@@ -171,7 +174,7 @@ test('a task is told the ids of a chain in the group after it, unless they are t
   expect(toldOf(100, 2_000)).toEqual({ chain: 1, chain_ids: '["all"]' });
 });
 
-test('only results before the last go to the store of large values while Redis has room for them', async () => {
+test("intermediate results use the queue's threshold for large values, and the last result a higher one", async () => {
   const messages = await messagesOf(sent(chain([sig('a'), sig('b')])), { valuesAbove: 1_000 });
   expect(messages.map(({ headers }) => headers.get('arpeggio_values_above'))).toEqual(['1000', '1048576']);
 });
@@ -240,7 +243,7 @@ test('a wide group gets the result before it again after a loss of data', async 
   expect(world.called.at(-1)).toEqual(['last', [times(30, () => 5)]]);
 });
 
-describe('a copy of the Workflow', () => {
+describe("a copy of a sent canvas's Workflow", () => {
   const original = sent(chain([sig('a', [1], { options: { task_id: 'mine', headers: { tenant: 't' } } })]));
   const spec = original.spec as WorkflowSpec;
   const copy = (changed: object): Workflow => ({
@@ -249,7 +252,7 @@ describe('a copy of the Workflow', () => {
     spec: { ...spec, ...changed },
   });
 
-  test('has the headers of the original, and leaves its ids alone', () => {
+  test('has the headers of the original, and does not use its task ids', () => {
     expect(
       [original, copy({ deadline: '1h' })].map((each) => sentMessageOf(planOf(each), { step: 1, member: 0 })),
     ).toEqual([{ id: 'mine', headers: { tenant: '"t"' } }, { headers: { tenant: '"t"' } }]);
@@ -264,7 +267,7 @@ describe('a copy of the Workflow', () => {
     expect(() => planOf(copy(changed))).toThrow(`spec.celeryCanvas: ${says}`);
   });
 
-  test('runs what it shows once the field is removed', async () => {
+  test('runs the spec that it shows once celeryCanvas is removed', async () => {
     const [message] = await messagesOf(copy({ chain: [{ task: 'a', args: [2] }], celeryCanvas: undefined }));
     expect(message?.argsText).toBe('[2]');
   });

@@ -34,7 +34,7 @@ describe('without keepSignal', () => {
     expect(whyOf(run)).not.toContain('dropped');
   });
 
-  test('why reports a signal that an earlier attempt dropped, and the wait needs a new one', async () => {
+  test('`why` reports a signal that an earlier attempt dropped, and the wait needs a new one', async () => {
     const run = await ComposedRun.begin({ ...order(), retry });
     await run.signal('paid', 40);
     expect(whyOf(run)).not.toContain('dropped');
@@ -43,7 +43,7 @@ describe('without keepSignal', () => {
     expect(whyOf(run)).toMatch(/the signal paid \(pass 1\) that ada sent at \S+ was dropped unused/);
   });
 
-  test('why still reports a dropped signal after forty other items got theirs', async () => {
+  test('`why` still reports a dropped signal after forty other items have got their signals', async () => {
     const run = await ComposedRun.begin({ map: { range: 41, each: { ...order(), retry } } });
     for (let nth = 0; nth <= 40; nth += 1) await run.signal('paid', 40, { item: [nth] });
     await run.fail();
@@ -71,7 +71,7 @@ describe('with keepSignal', () => {
     { within: 'a retried repeat', spec: { repeat: { body: keeping, maxTimes: 1 }, retry } },
     { within: 'a retried map', spec: { map: { range: 1, each: keeping }, retry }, more: { item: [0] } },
     { within: 'a retried item', spec: { map: { range: 1, each: { ...keeping, retry } } }, more: { item: [0] } },
-  ])('an unused signal in $within outlasts three attempts and a restart', async ({ spec, more }) => {
+  ])('an unused signal in $within survives three attempts and a restart', async ({ spec, more }) => {
     const run = await ComposedRun.begin(spec);
     await run.signal('paid', 40, more);
     for (let pass = 1; pass <= 3; pass += 1) {
@@ -86,17 +86,20 @@ describe('with keepSignal', () => {
     expect(shown(run.driver).signals?.map(({ unused }) => unused)).toEqual([undefined]);
   });
 
-  test.each(['the clean-up', 'the backoff', 'the next attempt'])('a signal during %s needs no pass', async (time) => {
-    const run = await ComposedRun.begin({ chain: [{ ...keeping, retry, finally: [{ task: 'release' }] }] });
-    await run.succeed('reserved');
-    await run.world.clock.advance(60_100);
-    if (time === 'the clean-up') await run.signal('paid', 40);
-    await run.succeed('released');
-    if (time === 'the backoff') await run.signal('paid', 40);
-    await backoff(run);
-    if (time === 'the next attempt') await run.signal('paid', 40);
-    expect(await shipped(run)).toEqual([40]);
-  });
+  test.each(['the clean-up', 'the backoff', 'the next attempt'])(
+    'a signal that is sent during %s need not name a pass',
+    async (time) => {
+      const run = await ComposedRun.begin({ chain: [{ ...keeping, retry, finally: [{ task: 'release' }] }] });
+      await run.succeed('reserved');
+      await run.world.clock.advance(60_100);
+      if (time === 'the clean-up') await run.signal('paid', 40);
+      await run.succeed('released');
+      if (time === 'the backoff') await run.signal('paid', 40);
+      await backoff(run);
+      if (time === 'the next attempt') await run.signal('paid', 40);
+      expect(await shipped(run)).toEqual([40]);
+    },
+  );
 
   test('a signal after the limit, while no operator runs, is for the next attempt', async () => {
     const run = await ComposedRun.begin({ ...keeping, retry });

@@ -34,7 +34,7 @@ describe('a wait', () => {
     });
   });
 
-  test('keeps an early signal; the first wins, an equal one succeeds and a different one is refused', async () => {
+  test('keeps the first signal even if it is early, accepts an equal one, and refuses a different one', async () => {
     const run = await ComposedRun.begin(release);
     expect(await run.signal('ok', false)).toEqual({ ok: true, outcome: 'Accepted', isEarly: true });
     expect(await run.signal('ok', false, { sender: 'bo' })).toMatchObject({ outcome: 'Duplicate' });
@@ -123,7 +123,7 @@ describe('a wait', () => {
     expect(await run.signal('ok', true)).toMatchObject({ refusal: 'TooLate' });
   });
 
-  test('takes its signal while the run is suspended, and holds no other branch', async () => {
+  test('accepts its signal while the run is suspended, and blocks no other branch', async () => {
     const run = await ComposedRun.begin({ group: [{ chain: [approve, { task: 'a' }] }, { task: 'b' }] });
     expect((await run.seen()).status).toMatchObject({ state: 'Running', waitingFor: [{ signal: 'ok' }] });
     await run.succeed(1);
@@ -134,12 +134,12 @@ describe('a wait', () => {
     expect(run.world.take().task).toBe('a');
   });
 
-  test('refuses a signal for a step that was passed over', async () => {
+  test('refuses a signal if its condition was false', async () => {
     const run = await ComposedRun.begin({ chain: [{ ...approve, when: 'false' }, { task: 'a' }] });
     expect(await run.signal('ok', true)).toMatchObject({ refusal: 'TooLate' });
   });
 
-  test('is noticed even if the notice of its signal is lost', async () => {
+  test('gets its signal even if the notification about it is lost', async () => {
     const run = await waiting();
     await run.send('ok', true);
     await run.world.store.takeSignalled();
@@ -149,7 +149,7 @@ describe('a wait', () => {
 });
 
 describe('a signal belongs to', () => {
-  test('one item', async () => {
+  test('one item of a map', async () => {
     const run = await ComposedRun.begin({ chain: [{ task: 'list' }, { map: { each: { wait: 'ok' } } }] });
     expect(await run.signal('ok', 'second', { item: [1] })).toMatchObject({ isEarly: true });
     await run.succeed([0, 0]);
@@ -160,7 +160,7 @@ describe('a signal belongs to', () => {
     expect((await run.seen()).stored?.result).toEqual(['first', 'second']);
   });
 
-  test('one pass, and those of earlier passes are deleted', async () => {
+  test('one pass of a loop, and the signals of earlier passes are deleted', async () => {
     const body = { chain: [{ task: 'draft', immutable: true }, approve] };
     const run = await waiting({ repeat: { body, until: 'result', maxTimes: 9 } });
     for (let pass = 1; pass <= 5; pass += 1) {
@@ -194,7 +194,7 @@ describe('a signal belongs to', () => {
     expect((await run.seen()).status.state).toBe('WaitingForSignal');
   });
 
-  test('the steps before it: it stands if only later ones run again', async () => {
+  test('the steps before it: it stays valid if only later steps run again', async () => {
     const run = await waiting();
     await run.signal('ok', true);
     await run.fail();
@@ -216,7 +216,7 @@ test('status says who signalled in each pass, also after the run has deleted tho
 });
 
 describe('after a data loss', () => {
-  test('an operator that has the run restores its results and its signal', async () => {
+  test('an operator that has the run in memory restores its results and its signal', async () => {
     const run = await waiting();
     await run.signal('ok', true);
     await run.loseRedis();

@@ -114,7 +114,7 @@ describe.each([
     expect(world.called).toHaveLength(names.length);
   });
 
-  test('not any more while its handlers run', async () => {
+  test('unless the run is already running its handlers', async () => {
     const { world, driver } = await begun({ task: 'a', link: [{ task: 'linked' }], finally: [{ task: 'clean' }] });
     await world.succeed(world.take(), 1);
     await configure(world, driver, settings);
@@ -126,8 +126,8 @@ describe.each([
   });
 });
 
-describe('an outcome that is fixed stands', () => {
-  test('whatever a lost attempt answers after the cancel', async () => {
+describe('the outcome of a cancelled run does not change', () => {
+  test('when a lost attempt reports a result after the cancel', async () => {
     const { world, driver } = await begun({ task: 'a', retry: { backoff: '60s', jitter: false }, ...told });
     const first = world.take();
     await world.fail(first);
@@ -138,7 +138,7 @@ describe('an outcome that is fixed stands', () => {
     expect([root, names]).toEqual(['Cancelled', ['a', 'told', 'clean']]);
   });
 
-  test('though what was scheduled waits longer than it may', async () => {
+  test('when a scheduled retry then exceeds its waitLimit', async () => {
     const retry = { backoff: '20s', jitter: false };
     const group = [{ task: 'a', retry, waitLimit: '5s' }, { task: 'b' }];
     const { world, driver } = await begun({ group, ...told });
@@ -153,9 +153,9 @@ describe('an outcome that is fixed stands', () => {
   });
 });
 
-describe('suspended, nothing is sent', () => {
+describe('a suspended run', () => {
   test.each(stages.filter(({ stage }) => !stage.includes('held back') && !stage.includes('waiting in')))(
-    'by a run that is $stage; resumed, all of it is',
+    'sends nothing while it is $stage, and sends everything once it is resumed',
     async ({ spec, until }) => {
       const { world, driver } = await begun(spec);
       await until(world);
@@ -172,7 +172,7 @@ describe('suspended, nothing is sent', () => {
     },
   );
 
-  test('not even handlers; and the run waits with its end', async () => {
+  test('sends no handlers either, and does not end until it is resumed', async () => {
     const { world, driver } = await begun({ task: 'a', ...told });
     const running = world.take();
     await configure(world, driver, { suspended: true });
@@ -186,7 +186,7 @@ describe('suspended, nothing is sent', () => {
 });
 
 describe('a handler', () => {
-  test('that has no queue does not keep a run from its end', async () => {
+  test('that has no queue does not keep the run from ending', async () => {
     const world = new RunWorld();
     const { router } = world;
     world.router = (task, queue) =>

@@ -11,7 +11,7 @@ function fails(): never {
 }
 
 describe('the options of a task under a virtual clock', () => {
-  test('its own retries come first, and each attempt of the step has all of them', async () => {
+  test("the task's own retries come before the step's, and each attempt of the step gets all of them", async () => {
     const options = { autoretryFor: [RangeError], maxRetries: 2, retryBackoff: 60, retryJitter: false };
     const run = await runWorkflow(
       { task: 'fails', retry: { maxRetries: 1, backoff: '500s', jitter: false } },
@@ -35,7 +35,7 @@ describe('the options of a task under a virtual clock', () => {
     expect(new Set(first).size).toBe(7);
   });
 
-  test('a time limit counts, and that of the step wins', async () => {
+  test("the task's time limit applies, and that of the step overrides it", async () => {
     const slow = task({ timeLimit: 3_600, softTimeLimit: 1_800 }, () => sleep('100h'));
     const group = [{ task: 'slow' }, { task: 'slow', softTimeLimit: '2h' }, { task: 'slow', timeLimit: '10m' }];
     const run = await runWorkflow({ group }, { tasks: { slow } });
@@ -47,7 +47,7 @@ describe('the options of a task under a virtual clock', () => {
     expect(run.clock.elapsedMs).toBe(3_600_000);
   });
 
-  test('a workflow needs results, so it gets them from a task that ignores its own', async () => {
+  test('a task that ignores its results still returns them to a workflow', async () => {
     const tasks = { quiet: task({ ignoreResult: true }, () => 7), next: (n: number) => n + 1 };
     const run = await runWorkflow({ chain: [{ task: 'quiet' }, { task: 'next' }] }, { tasks });
     expect(run.result).toBe(8);
@@ -78,7 +78,7 @@ describe('a rate limit', () => {
     expect(times(run.callsOf('other'))).toEqual([0]);
   });
 
-  test('lets no more tasks run at once than there is room for', async () => {
+  test('lets no more tasks run at once than there are slots', async () => {
     const slow = task({ rateLimit: 1 }, () => sleep('10s'));
     const run = await runWorkflow(
       { group: Array.from({ length: 6 }, () => ({ task: 'slow' })) },
@@ -90,7 +90,7 @@ describe('a rate limit', () => {
     expect(times(run.calls)).toEqual([0, 1, 10, 11, 20, 21]);
   });
 
-  test('counts a chunk of a map as often as it has items', async () => {
+  test('counts a chunk of a map once for each of its items', async () => {
     const spec = { map: { task: 'limited', over: [1, 2, 3, 4, 5, 6], chunk: 3 } };
     const run = await runWorkflow(spec, { tasks: { limited: limited('6/m') } });
     expect(times(run.calls)).toEqual([0, 30]);

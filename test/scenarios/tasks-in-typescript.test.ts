@@ -3,7 +3,7 @@ import { runWorkflow } from '#cli/testing/testing-api.ts';
 
 /** What authors of tasks in TypeScript rely on, with a workflow around them. */
 
-test('bytes, dates and infinite numbers come to the next task as they were returned', async () => {
+test('bytes, dates and infinite numbers reach the next task unchanged', async () => {
   const at = new Date('2026-01-02T03:04:05.678Z');
   const photo = { image: Buffer.from([137, 80, 78, 71]), at, ratio: 1 / 0 };
   const run = await runWorkflow(
@@ -19,7 +19,7 @@ test('bytes, dates and infinite numbers come to the next task as they were retur
   expect(run.callsOf('look')[0]?.args).toEqual([{ ...photo, image: Uint8Array.from(photo.image) }]);
 });
 
-test('arguments that are given by name come to the parameters of these names, or are refused', async () => {
+test('keyword arguments are passed to the parameters with those names, or are refused', async () => {
   const add = (x: number, y = 1): number => x + y;
   const train = (data: readonly number[], { epochs = 300 } = {}): string => `${data.length} for ${epochs}`;
   const run = await runWorkflow(
@@ -41,7 +41,7 @@ test('arguments that are given by name come to the parameters of these names, or
 class Timeout extends Error {}
 class ReadTimeout extends Timeout {}
 
-test('retry.for counts classes that are derived from the one it names, and retry.when has the last word', async () => {
+test('retry.for matches subclasses of the class that it names, and retry.when makes the final decision', async () => {
   const fetch_feed = (): never => {
     throw new ReadTimeout('late');
   };
@@ -57,7 +57,7 @@ test('retry.for counts classes that are derived from the one it names, and retry
   expect(await calls({ for: ['TypeError'] })).toBe(1);
 });
 
-test('a retry.when that cannot be judged fails the task, and says what its error was', async () => {
+test("a retry.when that cannot be evaluated fails the task, and reports the task's error", async () => {
   const run = await runWorkflow(
     { task: 'call', retry: { when: 'int(error.message) > 500' }, linkError: [{ task: 'tell' }] },
     {

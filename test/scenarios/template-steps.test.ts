@@ -23,7 +23,7 @@ const tasks = {
 const plus =
   '{ parameters: [{ name: by, type: integer }], chain: [{ name: sum, task: add, args: [{ $parameter: by }] }] }';
 
-test('a template gets the previous result and returns its last, also within another', async () => {
+test('a template gets the previous result and returns its last result, also within another template', async () => {
   const run = await runWorkflow(
     file({
       plus,
@@ -156,7 +156,7 @@ test.each([
   await expect(runWorkflow(file(specs), { tasks })).rejects.toThrow(says);
 });
 
-test("a map's item is a parameter by way of the step that the error suggests, and a null result stays null", async () => {
+test("a map's item can be passed as a parameter through the step that the error suggests, and null stays null", async () => {
   const sync =
     '{ parameters: [{ name: days, type: integer, default: 7 }], task: give, immutable: true, args: [{ $parameter: days }] }';
   const step = '{ template: { name: sync, parameters: { days: { $result: item.days } } } }';

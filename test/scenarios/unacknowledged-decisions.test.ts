@@ -18,8 +18,8 @@ function storeWith({ store }: RunWorld, changes: Partial<RunStore>): RunStore {
   });
 }
 
-describe('what was decided and not acknowledged', () => {
-  test('is nothing that a closed engine remembers, nor that is shown', async () => {
+describe('a decision whose write Redis has not acknowledged', () => {
+  test('is neither shown nor handed over by a closing engine', async () => {
     const world = new RunWorld();
     let hangs = false;
     const advance: RunStore['advance'] = (...given) =>
@@ -36,7 +36,7 @@ describe('what was decided and not acknowledged', () => {
     expect(toldBy(remembered)).toEqual(toldBy((await world.store.read(key))!));
   });
 
-  test('is forgotten when the store refuses it: who leads no more tells nothing of its own', async () => {
+  test('is discarded if the store refuses it, so a former leader reports none of its own decisions', async () => {
     const world = new RunWorld();
     const old = await world.begin(await world.engine(), { group: [{ task: 'a' }, { task: 'b' }] });
     await world.begin(await world.engine(), { group: [{ task: 'a' }, { task: 'b' }] });
@@ -58,7 +58,7 @@ describe('what was decided and not acknowledged', () => {
     expect(state.kept.get(1)).toBeUndefined();
   });
 
-  test('is decided again when the store did not answer', async () => {
+  test('is made again if the store did not answer', async () => {
     const world = new RunWorld();
     let isAway = false;
     const advance: RunStore['advance'] = (...given) =>
@@ -75,7 +75,7 @@ describe('what was decided and not acknowledged', () => {
   });
 });
 
-test('a run is written back in the end, however often its shard is taken meanwhile', async () => {
+test('a run is eventually written back, however often its shard is taken over meanwhile', async () => {
   const world = new RunWorld();
   let refusals = 7;
   const restore: RunStore['restore'] = (...given) => {

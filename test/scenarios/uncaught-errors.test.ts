@@ -4,7 +4,7 @@ import { runWorkflow } from '#cli/testing/run-workflow.ts';
 
 /** The test runner fails the whole file for an error that it hears of: that these pass says that it did not. */
 
-test('an error outside its promise fails the task that runs, and nobody else', async () => {
+test("an error thrown outside a task's promise fails that task, and no other", async () => {
   const emits = (): Promise<never> => {
     const source = new EventEmitter();
     setImmediate(() => source.emit('error', new RangeError('nobody listens')));
@@ -16,7 +16,7 @@ test('an error outside its promise fails the task that runs, and nobody else', a
   expect(run.failures).toMatchObject([{ task: 'emits', type: 'RangeError', message: 'nobody listens' }]);
 });
 
-test('what comes after the end of its task is told, and fails nobody', async () => {
+test('an error thrown after its task has ended is reported, and fails no task', async () => {
   const told = vi.spyOn(console, 'error').mockReturnValue();
   const late = Promise.withResolvers<undefined>();
   const forgets = (): string => {

@@ -18,7 +18,7 @@ async function unloaded(count: number) {
   return { world, woken };
 }
 
-test('if a running Redis is flushed, one lost run has all of them checked, and then none any more', async () => {
+test('after Redis is flushed, one lost run triggers a single check of all unloaded runs', async () => {
   const { world, woken } = await unloaded(30);
   world.store.revert();
   await world.clock.advance(6_000);
@@ -83,7 +83,7 @@ test.each([
   expect(await minutesUnloaded(await ComposedRun.begin({ task: 'held', ...step }, world))).toBe(10);
 });
 
-test('a former leader leaves the notice of a signal to its successor', async () => {
+test('a former leader leaves the notification of a signal to its successor', async () => {
   const run = await ComposedRun.begin({ wait: 'ok' });
   run.world.leading = false;
   await run.signal('ok', true);

@@ -48,13 +48,13 @@ test.each<Row>([
     says: 'spec.group[1]: the task was not sent before it expired: it was waiting for the cached result of an equal call that Workflow',
     spec: { group: [{}, { expires: '5s' }].map((limit) => ({ task: 'a', cache: { ttl: '1h' }, ...limit })) },
   },
-])('a limit that passes names what the task waited for: $says', async ({ says, spec = waiting, prepare }) => {
+])('an exceeded limit names what the task waited for: $says', async ({ says, spec = waiting, prepare }) => {
   const world = new RunWorld();
   prepare?.(world);
   expect(await messageOf(world, await world.begin(await world.engine(), spec))).toContain(says);
 });
 
-test('a limit that passes names a broker that takes nothing', async () => {
+test('an exceeded limit names a broker that accepts no messages', async () => {
   const world = new ApartWorld();
   const { driver } = await world.begun(waiting);
   expect(await messageOf(world, driver)).toContain(`${notSent}: the broker did not accept its message`);

@@ -25,21 +25,21 @@ function inLists(value: unknown, lists: number): unknown {
   return Array.from({ length: lists }).reduce((inner) => [inner], value);
 }
 
-describe('elements within elements', () => {
-  test('16 deep, of every kind', async () => {
+describe('nested elements', () => {
+  test('of every kind run at a depth of 16', async () => {
     const { spec, lists } = nested(one, 15);
     const { root, stored } = await ran(spec);
     expect([root, stored?.result]).toEqual(['Succeeded', inLists(1, lists)]);
   });
 
-  test('16 deep, and what fails at the bottom fails the top', async () => {
+  test('pass a failure at a depth of 16 up to the root', async () => {
     const { spec } = nested({ task: 'boom' }, 15);
     const { root, stage, message } = await ran({ ...spec, linkError: [{ task: 'told' }] });
     expect([root, stage]).toEqual(['Failed', 'Ended']);
     expect(message).toContain('task boom failed with ValueError');
   });
 
-  test('17 deep is refused', async () => {
+  test('are refused at a depth of 17', async () => {
     await expect(ran(nested(one, 17).spec)).rejects.toThrow(/16/);
   });
 
@@ -73,7 +73,7 @@ describe('elements within elements', () => {
       want: [1, []],
     },
     {
-      why: 'nothing but what is empty',
+      why: 'only empty elements',
       spec: { group: [{ group: [] }, { chain: [] }, { map: { task: 'a', over: [] } }] },
       want: [[], null, []],
     },
@@ -90,14 +90,14 @@ describe('elements within elements', () => {
       },
       want: [],
     },
-  ])('$why', async ({ spec, want }) => {
+  ])('run correctly: $why', async ({ spec, want }) => {
     const { root, stage, stored, names } = await ran(spec);
     expect([root, stage, stored?.result]).toEqual(['Succeeded', 'Ended', want]);
     expect(names).not.toContain('told');
   });
 });
 
-describe('a map of 100,000', () => {
+describe('a map of 100,000 items', () => {
   const members = 100_000;
 
   /** All that waits is answered at once, as by a thousand workers: every 10,000th has failed. */
@@ -118,7 +118,7 @@ describe('a map of 100,000', () => {
     await settle(10);
   }
 
-  test('runs each once, tells which failed, and runs those again', async () => {
+  test('runs each item once, reports the failed ones, and reruns only those', async () => {
     const world = new RunWorld();
     world.slots = 5_000;
     const driver = await world.begin(await world.engine(), { map: { task: 'add', range: members } });

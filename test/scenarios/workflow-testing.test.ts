@@ -8,7 +8,7 @@ const atMs = (calls: readonly { readonly at: Date }[]): readonly number[] =>
   calls.map(({ at }) => at.getTime() - Date.UTC(2026, 0, 1));
 
 describe('runWorkflow', () => {
-  test('runs a workflow to its end and tells its calls, results and states', async () => {
+  test('runs a workflow to its end, and reports its calls, results and states', async () => {
     const spec = {
       chain: [
         { task: 'load', kwargs: { rows: 2 } },
@@ -43,7 +43,7 @@ describe('runWorkflow', () => {
     );
   });
 
-  test('lets days pass in no time', async () => {
+  test('simulates days of waiting without a real delay', async () => {
     const started = performance.now();
     const run = await runWorkflow(
       {
@@ -62,7 +62,7 @@ describe('runWorkflow', () => {
     noTime(started);
   });
 
-  test('waits no less than a countdown or a backoff says, whatever the clock shows', async () => {
+  test('waits at least as long as a countdown or a backoff, whatever the clock shows', async () => {
     const flaky = vi.fn().mockRejectedValueOnce(new RangeError('no')).mockResolvedValue('done');
     const nap = async (): Promise<unknown> => (await sleep(7), flaky());
     const step = { immutable: true, countdown: '5s', retry: { backoff: '1s', jitter: false } };
@@ -92,7 +92,7 @@ describe('runWorkflow', () => {
     expect(atMs(run.calls)).toEqual([0, 10_000, 30_000]);
   });
 
-  test('tells failures, and what became of handlers', async () => {
+  test('reports failures and the outcomes of handlers', async () => {
     const run = await runWorkflow(
       {
         chain: [{ task: 'divide', args: [1, 0] }, { task: 'divide' }],
@@ -137,7 +137,7 @@ describe('runWorkflow', () => {
     );
   });
 
-  test('holds time limits, deadlines and waits by its own clock', async () => {
+  test('enforces time limits, deadlines and waits by its virtual clock', async () => {
     const forever = { tasks: { forever: () => sleep('9000h') } };
     const limited = await runWorkflow({ task: 'forever', timeLimit: '1h' }, forever);
     expect(limited).toMatchObject({
@@ -184,7 +184,7 @@ describe('runWorkflow', () => {
     expect(run.callsOf('again').map(({ outcome }) => outcome)).toEqual(['Retried', 'Retried', 'Succeeded']);
   });
 
-  test('ends a task that raises Ignore or Reject, and gives back what it puts back', async () => {
+  test('ends a task that raises Ignore or Reject, and redelivers one that asks to be requeued', async () => {
     const run = await runWorkflow(
       {
         group: [{ task: 'ignores' }, { task: 'rejects' }, { task: 'requeues' }],
@@ -270,7 +270,7 @@ describe('runWorkflow', () => {
   });
 
   test.each([[{}], [undefined], [{ tasks: null }]])(
-    'rejects the options %j, for they hold no tasks',
+    'rejects the options %j, because they contain no tasks',
     async (options) => {
       const run = runWorkflow({ task: 'a' }, options as unknown as TestOptions);
       await expect(run).rejects.toThrow(
@@ -285,7 +285,7 @@ describe('runWorkflow', () => {
     );
   });
 
-  test('reads YAML and files, of several Workflows the one that is named', async () => {
+  test('reads YAML text and files, and selects one of several Workflows by name', async () => {
     const file = new URL('../../examples/risky-division/workflow.yaml', import.meta.url);
     const tasks = { divide: (a: number, b: number) => a / b, on_success: () => null, on_fail: () => null };
     expect((await runWorkflow(file, { tasks, name: 'safe-division' })).result).toBe(2.5);
@@ -302,7 +302,7 @@ describe('startWorkflow', () => {
   const chain = { chain: [{ task: 'a', countdown: '1h' }, { task: 'b' }], finally: [{ task: 'tidy' }] };
   const tasks = { a: () => sleep('10m'), b: () => 'done', tidy: () => null };
 
-  test('lets time stand until it is moved', async () => {
+  test('keeps the virtual clock still until the test advances it', async () => {
     const run = await startWorkflow(chain, { tasks });
     expect(run).toMatchObject({ state: 'Running', calls: [], result: undefined });
     await run.clock.advance('59m');
@@ -313,7 +313,7 @@ describe('startWorkflow', () => {
     expect(run).toMatchObject({ state: 'Succeeded', result: 'done', clock: { elapsedMs: 70 * 60_000 } });
   });
 
-  test('can cancel, and handlers still run', async () => {
+  test('can cancel a run, whose handlers still run', async () => {
     const run = await startWorkflow(chain, { tasks });
     await run.clock.advance('65m');
     await run.cancel();
@@ -333,7 +333,7 @@ describe('startWorkflow', () => {
     expect(run.calls.map(({ outcome }) => outcome)).toEqual(['Stopped', 'Failed', 'Stopped']);
   });
 
-  test('can suspend and resume', async () => {
+  test('can suspend and resume a run', async () => {
     const run = await startWorkflow(chain, { tasks });
     await run.suspend();
     await run.clock.advance('2h');
@@ -343,7 +343,7 @@ describe('startWorkflow', () => {
     expect(run).toMatchObject({ state: 'Succeeded', clock: { elapsedMs: 130 * 60_000 } });
   });
 
-  test('can run again what failed', async () => {
+  test('can rerun the failed tasks', async () => {
     const b = vi
       .fn()
       .mockImplementationOnce(() => {
@@ -358,7 +358,7 @@ describe('startWorkflow', () => {
     expect(run.calls.map(({ task }) => task)).toEqual(['a', 'b', 'tidy', 'b', 'tidy']);
   });
 
-  test('refuses a duration that is none, and sleep outside a task', async () => {
+  test('refuses an invalid duration, and a sleep outside a task', async () => {
     const run = await startWorkflow(chain, { tasks });
     expect(() => run.clock.advance('soon')).toThrow('soon is not a valid duration; give 90s');
     await expect(sleep('1s')).rejects.toThrow('can only be called in a task of a workflow under test');

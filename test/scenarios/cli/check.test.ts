@@ -15,7 +15,7 @@ describe('arpeggio check', () => {
     expect(out).toContain('Workflow ml-pipeline\nchain\n├─ list_files\n├─ map');
   });
 
-  test('says all that is wrong with a file, one a line, and ends with 2', async () => {
+  test('prints each mistake of a file on its own line, and exits with 2', async () => {
     const stdin =
       'apiVersion: arpeggio.dev/v1alpha1\nkind: Workflow\nmetadata: { name: x }\nspec:\n  chain:\n    - tsk: a\n    - { task: b, args: 1 }\n';
     const { code, out, err } = await startCli(['check', '-'], { stdin }).ended;
@@ -23,7 +23,7 @@ describe('arpeggio check', () => {
     expect(err.split('\n').filter((line) => /^stdin:\d+:\d+: error: spec\.chain\[[01]\]/.test(line))).toHaveLength(3);
   });
 
-  test('warnings alone are no failure', async () => {
+  test('does not fail if there are only warnings', async () => {
     const stdin =
       'apiVersion: arpeggio.dev/v1alpha1\nkind: Workflow\nmetadata: { name: x }\nspec: { task: a, args: [1.0] }\n';
     const { code, err } = await startCli(['check', '-'], { stdin }).ended;
@@ -31,7 +31,7 @@ describe('arpeggio check', () => {
     expect(err).toContain('stdin:4:25: warning: the API server would change 1.0 to 1');
   });
 
-  test('names the options of a task that cannot be used, with their place and the way out', async () => {
+  test('names each unusable option of a task, with its location and a remedy', async () => {
     const module = 'test/scenarios/cli/wrong-options.ts';
     const { code, err } = await arpeggio('check', 'examples/sum-of-squares/workflow.yaml', '--tasks', module);
     expect(code).toBe(2);
@@ -39,7 +39,7 @@ describe('arpeggio check', () => {
     expect(err).toContain("write rateLimit. timeLimit is '10m'; give seconds above 0: 600");
   });
 
-  test('--graph mermaid can be pasted, --output json can be read', async () => {
+  test('prints a graph that can be pasted with --graph mermaid, and valid JSON with --output json', async () => {
     const mermaid = await arpeggio('check', 'examples/sum-of-squares/workflow.yaml', '-g', 'mermaid');
     expect(mermaid.out).toMatch(/^flowchart TD\n/);
     const json = await arpeggio(

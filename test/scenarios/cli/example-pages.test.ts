@@ -26,9 +26,9 @@ function comparable(text: string): readonly string[] {
   );
 }
 
-test.each(shown())('$page shows what is printed today', async ({ argv, said }) => {
+test.each(shown())('$page shows the output that the command prints now', async ({ argv, said }) => {
   const { out, err } = await new CliProcess(argv).ended;
   expect(comparable(err + out)).toEqual(comparable(said));
 });
 
-test('there are such pages', () => expect(shown().length).toBeGreaterThan(3));
+test('some pages with example output are found', () => expect(shown().length).toBeGreaterThan(3));

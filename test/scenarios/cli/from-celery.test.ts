@@ -14,7 +14,7 @@ const printed = (input: unknown, ...options: readonly string[]) => {
 };
 
 describe('arpeggio from-celery', () => {
-  test('prints a canvas as a Workflow that arpeggio check finds sound', async () => {
+  test('prints a canvas as a Workflow that passes arpeggio check', async () => {
     const canvas = { ...call('celery.chain'), kwargs: { tasks: [call('load', [1.5]), call('train', ['yes'])] } };
     const { code, out, err } = await printed(canvas, '--name', 'nightly');
     expect({ code, err }).toEqual({ code: 0, err: '' });
@@ -35,7 +35,7 @@ describe('arpeggio from-celery', () => {
     expect(checked.err).toBe('0 errors, 0 warnings (1 valid Workflow, 0 TaskQueues, 0 WorkerPools)\n');
   });
 
-  test('prints the TaskQueues of an app, and warns of what they cannot say', async () => {
+  test('prints the TaskQueues of an app, and warns of settings that they cannot express', async () => {
     const conf = { 'celery@a': { task_routes: { 'video.*': { queue: 'gpu', priority: 1 } } } };
     const { code, out, err } = await printed(conf);
     expect(code).toBe(0);
@@ -49,7 +49,7 @@ describe('arpeggio from-celery', () => {
     { input: "{'task': 'load'}", says: 'stdin is not valid JSON' },
     { input: '[]x', says: 'stdin is not valid JSON' },
     { input: '{"task": "load", "options": {"eta": "soon"}}', says: 'canvas.options.eta is not a datetime' },
-  ])('refuses with a sentence, and prints nothing: $says', async ({ input, says }) => {
+  ])('refuses bad input with an explanation, and prints no YAML: $says', async ({ input, says }) => {
     const { code, out, err } = await printed(input);
     expect({ code, out }).toEqual({ code: 2, out: '' });
     expect(err).toContain(`arpeggio: ${says}`);

@@ -45,14 +45,17 @@ test('init writes objects that pass check and a Workflow that runs, and a second
   expect(files.map(read)).toEqual(before);
 });
 
-test.each(['Dockerfile', '.dockerignore'])('the %s of another image stays, and ours get other names', async (file) => {
-  const { arpeggio, read } = projectOf({ ...shop, [file]: 'theirs' });
-  const { out } = await arpeggio('init', '--image', 'registry.example/shop:2', '--worker-image', 'mirror/worker:1');
-  expect(read(file)).toBe('theirs');
-  expect(read('arpeggio.Dockerfile')).toContain('ARG WORKER_IMAGE=mirror/worker:1\n');
-  expect(read('arpeggio.Dockerfile.dockerignore')).toContain('**/node_modules');
-  expect(out).toMatch(/-f arpeggio.Dockerfile -t registry.example\/shop:2 \. .*\n {2}docker push /);
-});
+test.each(['Dockerfile', '.dockerignore'])(
+  'init keeps the %s of another image, and gives its own files other names',
+  async (file) => {
+    const { arpeggio, read } = projectOf({ ...shop, [file]: 'theirs' });
+    const { out } = await arpeggio('init', '--image', 'registry.example/shop:2', '--worker-image', 'mirror/worker:1');
+    expect(read(file)).toBe('theirs');
+    expect(read('arpeggio.Dockerfile')).toContain('ARG WORKER_IMAGE=mirror/worker:1\n');
+    expect(read('arpeggio.Dockerfile.dockerignore')).toContain('**/node_modules');
+    expect(out).toMatch(/-f arpeggio.Dockerfile -t registry.example\/shop:2 \. .*\n {2}docker push /);
+  },
+);
 
 const patternsOf = (text: string) => text.split('\n').filter((line) => /^[^#]/.test(line));
 
@@ -134,8 +137,12 @@ test.each([
 
 test.each([
   { what: 'the sources', tsconfig: {}, module: 'src/tasks.ts' },
-  { what: 'for decorator metadata, the output', tsconfig: { emitDecoratorMetadata: true }, module: 'dist/tasks.js' },
-])('of sources, compiled output and tests, init takes $what', async ({ tsconfig, module }) => {
+  {
+    what: 'the compiled output (for decorator metadata)',
+    tsconfig: { emitDecoratorMetadata: true },
+    module: 'dist/tasks.js',
+  },
+])('init chooses $what as the task module among sources, compiled output and tests', async ({ tsconfig, module }) => {
   const others = { 'dist/tasks.js': add, 'test/fake-tasks.ts': add, 'tsconfig.json': { compilerOptions: tsconfig } };
   const { arpeggio, read } = projectOf({ ...shop, ...others, 'workflow.yaml': '' });
   await arpeggio('init');
@@ -196,21 +203,24 @@ test.each([
   { last: '.modules.yaml', says: /pnpm install --prod/ },
   { last: '.yarn-integrity', says: /was installed by Yarn/ },
   { last: '.yarn-state.yml', says: /was installed by Yarn/ },
-])('of several lock files, the last installation decides, which wrote $last', async ({ last, says }) => {
-  const { root, arpeggio, read } = projectOf({
-    ...shop,
-    'pnpm-lock.yaml': 'importers:',
-    'node_modules/.package-lock.json': {},
-    'node_modules/.modules.yaml': 'packageManager: pnpm@9.15.0',
-    'node_modules/.yarn-integrity': '',
-    'node_modules/.yarn-state.yml': '',
-    'workflow.yaml': '',
-  });
-  const later = new Date(Date.now() + 60_000);
-  utimesSync(join(root, 'node_modules', last), later, later);
-  const { code, err } = await arpeggio('init');
-  expect(code === 0 ? read('Dockerfile') : err).toMatch(says);
-});
+])(
+  'with several lock files, init uses the package manager that installed last and wrote $last',
+  async ({ last, says }) => {
+    const { root, arpeggio, read } = projectOf({
+      ...shop,
+      'pnpm-lock.yaml': 'importers:',
+      'node_modules/.package-lock.json': {},
+      'node_modules/.modules.yaml': 'packageManager: pnpm@9.15.0',
+      'node_modules/.yarn-integrity': '',
+      'node_modules/.yarn-state.yml': '',
+      'workflow.yaml': '',
+    });
+    const later = new Date(Date.now() + 60_000);
+    utimesSync(join(root, 'node_modules', last), later, later);
+    const { code, err } = await arpeggio('init');
+    expect(code === 0 ? read('Dockerfile') : err).toMatch(says);
+  },
+);
 
 test.each([
   { npmrc: 'fund=false', options: '', isCopied: true },
@@ -296,7 +306,7 @@ test('init shows only the first lines that the modules print', async () => {
   expect(err).toContain('the task modules printed more');
 });
 
-test('a module that cannot load leaves out only the Workflow', async () => {
+test('if a module cannot be loaded, init writes everything except the Workflow', async () => {
   const { arpeggio, has } = projectOf({ ...shop, 'src/tasks.ts': 'throw new Error("DATABASE_URL is not set");' });
   const { code, err } = await arpeggio('init');
   expect(err).toMatch(/run init again: .*DATABASE_URL is not set/s);

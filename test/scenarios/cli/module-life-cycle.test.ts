@@ -88,7 +88,7 @@ test('arpeggio check runs the hooks, and ends although a module keeps a timer', 
   expect(await run(source, { task: 'add' }, ['check'])).toMatchObject({ code: 0, notes: 'closed;' });
 });
 
-test('a hook that hangs is logged with its place, and the other hooks are still called', async () => {
+test('a hook that hangs is logged with its source location, and the other hooks are still called', async () => {
   const [other, onError] = [vi.fn(), vi.fn()];
   onShutdown(other);
   onShutdown(() => new Promise(() => undefined));

@@ -71,7 +71,7 @@ test.each(['commonjs', ...inFullRun('module')])('a traceback names the original 
   expect((await cli(['run'])).err).toContain('node_modules/packed/index.ts:5:');
 });
 
-test('the cache follows the source, drops old entries, and is not needed', async () => {
+test('the compile cache follows changes of the source, drops old entries, and is optional', async () => {
   const { folder, result } = project(compiled);
   const cache = join(folder, '.tmp', `arpeggio-compiled-${process.getuid?.()}`);
   mkdirSync(cache);
@@ -87,7 +87,7 @@ test('the cache follows the source, drops old entries, and is not needed', async
   expect(await result(undefined, '.tmp/kept')).toBe(22);
 });
 
-describe('a project that cannot be loaded gets the file and the remedy', () => {
+describe('the error for a project that cannot be loaded names the file and a remedy', () => {
   const decorated = 'const mark = () => undefined;\n@mark class A {}\nthrow new Error("cannot inject");';
   test.each<{ name: string; files: Files; said: RegExp }>([
     {

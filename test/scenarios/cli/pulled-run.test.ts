@@ -19,7 +19,7 @@ function fileOf(name: string, text: string): string {
   return path;
 }
 
-test('a run from a cluster goes on at home: what succeeded there keeps its result', async () => {
+test('a run pulled from a cluster continues locally, and keeps the results of the steps that succeeded', async () => {
   const spec = { chain: [{ task: 'load', countdown: '24h' }, { map: { task: 'square' } }, { task: 'sum' }] };
   const workflow = { apiVersion: 'arpeggio.dev/v1alpha1', kind: 'Workflow', metadata: { name: 'nightly' }, spec };
   const results = [
@@ -32,7 +32,7 @@ test('a run from a cluster goes on at home: what succeeded there keeps its resul
   expect(await arpeggio('run', '--from', pulled, '--tasks', module)).toMatchObject({ code: 0, out: '309\n' });
 });
 
-test('a file that is no pulled run is refused with the way to one', async () => {
+test('a file that is not a pulled run is refused with advice on how to pull one', async () => {
   const { code, err } = await arpeggio('run', '--from', fileOf('other.json', '{}'), '--tasks', 'none');
   expect([code, err]).toEqual([
     2,

@@ -29,7 +29,7 @@ describe('the examples', () => {
     { file: 'dynamic-map', name: 'dynamic-map', out: /^.+\n$/ },
     { file: 'dynamic-map', name: 'chunked-map', out: /^25\n$/ },
     { file: 'dynamic-map', name: 'batched-map', out: /^\[1, ?2, ?3, ?4(, ?null){4}, ?9\]\n$/ },
-  ])('$name runs, with its result alone on stdout', async ({ file, name, out }) => {
+  ])('$name runs, and prints only its result to stdout', async ({ file, name, out }) => {
     const ended = await arpeggio(
       'run',
       `examples/${file}/workflow.yaml`,
@@ -42,7 +42,7 @@ describe('the examples', () => {
     expect(ended.err).toMatch(/Succeeded in .*: \d+ of \d+ tasks succeeded(, \d+ [a-z ]+)*\n/);
   });
 
-  test('search-index takes from the file of an earlier run, and no other file is overwritten', async () => {
+  test('search-index reuses the cache file of an earlier run, and overwrites no other file', async () => {
     const folder = mkdtempSync(join(tmpdir(), 'arpeggio-cache-'));
     const example = ['run', 'examples/search-index/workflow.yaml', '-t', 'examples/search-index', '--cache-file'];
     const [file, other] = [join(folder, 'cache'), join(folder, 'notes')];
@@ -72,7 +72,7 @@ describe('the examples', () => {
     rmSync(folder, { recursive: true });
   });
 
-  test('risky-division fails with 1, tells where, and has no result', async () => {
+  test('risky-division exits with 1, names the failed step, and prints no result', async () => {
     const file = 'examples/risky-division/workflow.yaml';
     const argv = ['run', file, '--tasks', 'examples/risky-division', '--name', 'risky-division'];
     // From the sources: the bundle has no run-task.ts that a stack could name.
@@ -83,15 +83,15 @@ describe('the examples', () => {
     expect(ended.err).not.toContain('run-task.ts');
   });
 
-  test('what fails without a task is told with its place, once', async () => {
+  test('a failure outside any task is reported once, with its path', async () => {
     const { code, err } = await run({ chain: [{ task: 'word' }, { map: { task: 'word' } }] });
     expect(code).toBe(1);
     expect(err).toContain('\nspec.chain[1] failed with NotAList: the input of the map is not a list');
   });
 });
 
-describe('what is written', () => {
-  test('a line for each change, and what tasks write with their names', async () => {
+describe('the output of arpeggio run', () => {
+  test('has a line for each state change, and labels the output of tasks with their names', async () => {
     const { code, err, out } = await run({
       chain: [{ task: 'talkative', args: ['hi'] }, { task: 'talkative_inline' }, { task: 'talkative_apart' }],
     });
@@ -108,13 +108,13 @@ describe('what is written', () => {
     expect(err).toMatch(/^ +\d+\.\d\ds {2}Succeeded {3}talkative {2}spec\.chain\[0\]/m);
   });
 
-  test('past console.log, too, leaves stdout to the result', async () => {
+  test('keeps stdout for the result, even if a task bypasses console.log', async () => {
     const { code, out, err } = await run({ task: 'noisy' }, '-q', '-o', 'text');
     expect({ code, out }).toEqual({ code: 0, out: 'quiet\n' });
     expect(err).toBe('from a child\nto the descriptor\n');
   });
 
-  test('leaves tasks the whole environment, whatever its names, and nothing of ours', async () => {
+  test("leaves tasks all of the user's environment variables, and adds none of Arpeggio's", async () => {
     const env = { ...process.env, 'shop.url': 'http://shop/?a=b c' };
     const argv = ['run', '-', '-t', tasks, '-q'];
     const { out } = await startCli(argv, { stdin: workflow({ task: 'environment' }), env }).ended;
@@ -127,7 +127,7 @@ describe('what is written', () => {
     expect(ours(given)).toEqual(ours(env));
   });
 
-  test('a file that the shell holds open is read', () => {
+  test('is also correct if the shell passes the file as an open descriptor', () => {
     const command = 'exec "$0" cli/arpeggio.mjs run /dev/fd/9 -t "$1" -q 9<"$2"';
     const file = 'examples/sum-of-squares/workflow.yaml';
     const said = execFileSync('sh', ['-c', command, process.execPath, 'examples/sum-of-squares', file], { cwd: root });
@@ -137,11 +137,11 @@ describe('what is written', () => {
   test.each([
     [['--quiet'], '"a word"\n', ''],
     [['-q', '-o', 'text'], 'a word\n', ''],
-  ])('with %j little', async (options, out, err) => {
+  ])('is only the result with %j', async (options, out, err) => {
     expect(await run({ task: 'word' }, ...options)).toEqual({ code: 0, out, err });
   });
 
-  test('with --output status all that kubectl would show, also of a run that failed', async () => {
+  test('is the full status that kubectl would show with --output status, also for a failed run', async () => {
     const { code, out } = await run({ chain: [{ task: 'third_time' }, { task: 'word' }] }, '-q', '-o', 'status');
     expect(code).toBe(1);
     expect(JSON.parse(out)).toMatchObject({
@@ -151,7 +151,7 @@ describe('what is written', () => {
     });
   });
 
-  test('with --output failures each failed item with its error, beyond those that status has', async () => {
+  test('lists each failed item and its error with --output failures, even those that status omits', async () => {
     const over = Array.from({ length: 43 }, (_, at) => `text ${at}`);
     const { code, out, err } = await run(
       { map: { task: 'word', over, batch: 2, maxFailures: '100%' } },
@@ -163,13 +163,13 @@ describe('what is written', () => {
     expect([code, err]).toEqual([0, expect.stringContaining('22 tasks failed in total; -o failures lists each')]);
   });
 
-  test('a result with all its digits', async () => {
+  test('keeps all digits of a numeric result', async () => {
     expect(await run({ task: 'large' }, '-q')).toMatchObject({ code: 0, out: '1152921504606846977\n' });
   });
 });
 
-describe('a run', () => {
-  test('has all that the engine has: maps, names, conditions, retries, timers, queues that nobody declared', async () => {
+describe('a local run', () => {
+  test('supports maps, named results, conditions, retries, timers and undeclared queues', async () => {
     const spec = {
       chain: [
         { task: 'numbers', name: 'list', queue: 'anywhere' },
@@ -190,11 +190,11 @@ describe('a run', () => {
     expect(await run({ group: [] }, '-q')).toMatchObject({ code: 0, out: '[]\n' });
   });
 
-  test('that its own file cancels ends with 130', async () => {
+  test('exits with 130 if its own file sets cancel', async () => {
     expect(await run({ task: 'word', cancel: true })).toMatchObject({ code: 130, out: '' });
   });
 
-  test('past its deadline ends with 1, after its errback', async () => {
+  test('exits with 1 when its deadline passes, after its errback has run', async () => {
     const { code, err } = await run({ task: 'polite', deadline: '300ms', linkError: [{ task: 'on_fail' }] });
     expect(code).toBe(1);
     expect(err).toContain('DeadlineExceeded');
@@ -209,7 +209,7 @@ describe('cancelling', () => {
     finally: [{ task: 'tidy' }],
   };
 
-  test('Ctrl-C asks what runs to stop, runs handlers, and ends with 130', async () => {
+  test('Ctrl-C asks running tasks to stop, runs handlers, and exits with 130', async () => {
     const process = startCli(['run', '-', '-t', tasks, '-c', '2'], { stdin: workflow(spec) });
     await process.says('Running     polite');
     await process.says('Running     leisurely');
@@ -220,7 +220,7 @@ describe('cancelling', () => {
       expect(err).toContain(said);
   });
 
-  test('a second Ctrl-C leaves at once, whatever runs', async () => {
+  test('a second Ctrl-C exits at once, even while tasks run', async () => {
     const process = startCli(['run', '-', '-t', tasks], { stdin: workflow({ task: 'rude' }) });
     await process.says('Running     rude');
     process.signal('SIGINT');
@@ -232,21 +232,21 @@ describe('cancelling', () => {
     expect(err).toContain('exiting immediately');
   });
 
-  test('SIGTERM cancels, and ends with 143', async () => {
+  test('SIGTERM cancels the run, and exits with 143', async () => {
     const process = startCli(['run', '-', '-t', tasks], { stdin: workflow({ task: 'polite' }) });
     await process.says('Running     polite');
     process.signal('SIGTERM');
     expect(await process.ended).toMatchObject({ code: 143 });
   });
 
-  test('--timeout cancels, and ends with 124', async () => {
+  test('--timeout cancels the run, and exits with 124', async () => {
     const { code, err } = await run({ task: 'polite', finally: [{ task: 'tidy' }] }, '--timeout', '500ms');
     expect(code).toBe(124);
     expect(err).toContain('--timeout 500ms expired: cancelling');
     expect(err).toContain('tidy after Cancelled');
   });
 
-  test('--timeout may be longer than a timer of Node holds', async () => {
+  test('--timeout may be longer than the maximum delay of a Node timer', async () => {
     expect(await run({ task: 'twice', args: [2] }, '-q', '--timeout', '720h')).toEqual({
       code: 0,
       out: '4\n',
@@ -255,7 +255,7 @@ describe('cancelling', () => {
   });
 });
 
-describe('what cannot be run ends with 2 and the way out', () => {
+describe('the command line of arpeggio run', () => {
   const two = `${workflow({ task: 'word' }, 'one')}\n---\n${workflow({ task: 'word' }, 'two')}`;
   test.each([
     { why: 'no file', argv: ['run', 'nowhere.yaml', '-t', tasks], said: 'there is no file nowhere.yaml' },
@@ -312,12 +312,12 @@ describe('what cannot be run ends with 2 and the way out', () => {
       stdin: workflow({ task: 'word' }),
       said: 'the module is broken on purpose',
     },
-  ])('$why', async ({ argv, stdin = '', said }) => {
+  ])('exits with 2 and a remedy for: $why', async ({ argv, stdin = '', said }) => {
     const ended = await startCli(argv, { stdin }).ended;
     expect(ended).toEqual({ code: 2, out: '', err: expect.stringContaining(said) as string });
   });
 
-  test('help and version are answers, and go to stdout', async () => {
+  test('prints help and the version to stdout, and does not treat them as errors', async () => {
     expect(await arpeggio('--help')).toMatchObject({
       code: 0,
       err: '',
@@ -336,7 +336,7 @@ describe('what cannot be run ends with 2 and the way out', () => {
   });
 });
 
-describe('a module that cannot be loaded is told by its place and the way out, and without a stack', () => {
+describe('a module that cannot be loaded', () => {
   test.each([
     {
       file: 'data.json',
@@ -348,7 +348,7 @@ describe('a module that cannot be loaded is told by its place and the way out, a
     { file: 'throws.ts', text: '\n\nthrow new TypeError("at load");', said: ':3: TypeError: at load' },
     { file: 'text.mjs', text: 'throw "just text";', said: ' threw just text' },
     { file: 'far.ts', text: 'import "./nowhere.ts";', said: ":1: Error: Cannot find module '" },
-  ])('$file', async ({ file, text, said }) => {
+  ])('is reported with its location and a remedy, and without a stack: $file', async ({ file, text, said }) => {
     const folder = mkdtempSync(join(tmpdir(), 'arpeggio-cli-'));
     const path = join(folder, file);
     writeFileSync(path, text);
@@ -361,7 +361,7 @@ describe('a module that cannot be loaded is told by its place and the way out, a
   });
 });
 
-test('several modules and folders are taken together', async () => {
+test('tasks are loaded from several modules and folders together', async () => {
   const spec = { chain: [{ task: 'numbers' }, { task: 'total' }] };
   const { ended } = startCli(
     ['run', '-', '-q', '-t', `${root}/${tasks}/more-tasks.mjs`, '-t', 'examples/sum-of-squares'],

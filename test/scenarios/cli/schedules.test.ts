@@ -44,7 +44,7 @@ test('check names the line of each mistake in a schedule, also of values for a t
   ]);
 });
 
-test('check warns of a step that is longer than its field', async () => {
+test('check warns of a cron step that is larger than the range of its field', async () => {
   const spec = { cron: ['*/60 * * * *', '*/90 * * * *', '0 */24 * * *', '0 */36 * * *'], workflow: { task: 'a' } };
   const schedule = { apiVersion: 'arpeggio.dev/v1alpha1', kind: 'CronWorkflow', metadata: { name: 'one' }, spec };
   const { code, err } = await piped(JSON.stringify(schedule), 'check');
