@@ -48,7 +48,7 @@ function follow(
   });
 }
 
-test('a merged call names its survivor, and counts neither as a failure nor with a time', () => {
+test('a duplicate call names its primary call, and counts neither as a failure nor in durations', () => {
   const note = { ...returned, attempt: 'Raised', error: 'Boom()', mergedInto: 'first' };
   const { ended, worker } = follow({ notes: decodeEventBatch(JSON.stringify({ notes: [note] }))?.notes ?? [] });
   expect(unpackAttempts(packAttempts(ended))).toMatchObject([{ state: 'Merged', mergedInto: 'first' }]);
@@ -63,7 +63,7 @@ test('the copies of a task in two queues are two attempts, even if they begin in
 
 describe('an attempt that has begun', () => {
   test.each<[string, readonly Partial<AttemptEventBatch>[], readonly string[], number]>([
-    ['runs until its end is noted', [{}], [], 1],
+    ['counts as running until its end is reported', [{}], [], 1],
     ['ends once', [{ notes: [returned] }], ['Succeeded'], 0],
     [
       'ends once if a client repeats the batch',
@@ -71,16 +71,16 @@ describe('an attempt that has begun', () => {
       ['Succeeded'],
       0,
     ],
-    ['runs on while roll calls have it', [{ running: [begun] }], [], 1],
-    ['has an unknown end if a roll call lacks it', [{ running: [] }], ['Unknown'], 0],
-    ['is spared by a roll call of the moment in which it began', [{ running: [], atMs: 1_100 }], [], 1],
+    ["counts as running while the worker's snapshots list it", [{ running: [begun] }], [], 1],
+    ['has an unknown end if a snapshot omits it', [{ running: [] }], ['Unknown'], 0],
+    ['is not ended by a snapshot from the moment in which it began', [{ running: [], atMs: 1_100 }], [], 1],
     ['is lost if its worker starts again', [{ startedAtMs: 9_000, serial: 1 }], ['Lost'], 0],
   ])('%s', (_, later, states, running) => {
     const { ended, worker } = follow({ notes: [begun] }, ...later);
     expect([ended.map(({ state }) => state), worker.running.length]).toEqual([states, running]);
   });
 
-  test('waited since its eta, or else as long as the queue suggests', () => {
+  test('has waited since its eta, or else for the time that is estimated from its queue', () => {
     expect(follow({ notes: [{ ...returned, dueAtMs: 400 }, returned] }).ended).toMatchObject([
       { waitedMs: 600, isWaitEstimated: false },
       { waitedMs: 70, isWaitEstimated: true },
@@ -90,22 +90,22 @@ describe('an attempt that has begun', () => {
   const silent = { hasPod: true, isBusy: false, listeningSinceMs: 0, nowMs: nowMs + unresponsiveAfterMs };
   test.each([
     ['is lost when its worker is silent and has no tasks', {}, 1],
-    ['runs on if it only keeps its worker from writing', { isBusy: true }, 0],
-    ['runs on while its pod is cut off and keeps the message', { holdsMessages: (): boolean => true }, 0],
+    ['counts as running if it only keeps its worker too busy to report', { isBusy: true }, 0],
+    ['counts as running while its pod is cut off and keeps the message', { holdsMessages: (): boolean => true }, 0],
     [
-      'is lost if that pod is known to have died',
+      'is lost if its cut-off pod is known to have died',
       { holdsMessages: (): boolean => true, causeOf: () => 'OOMKilled' },
       1,
     ],
-    ['runs on while leases are unknown', { isBusy: undefined }, 0],
-    ['runs on if the operator was not listening', { listeningSinceMs: nowMs + 1 }, 0],
+    ['counts as running while leases are unknown', { isBusy: undefined }, 0],
+    ['counts as running if the operator was not listening', { listeningSinceMs: nowMs + 1 }, 0],
     ['is lost at once with its pod', { hasPod: false, nowMs }, 1],
   ])('%s', (_, signs, lost) => {
     expect(judgeLiveness(follow({ notes: [begun] }).worker, { ...silent, ...signs })?.ended ?? []).toHaveLength(lost);
   });
 
   const causeOf = (startedAtMs: number): string => `the end of worker ${startedAtMs}`;
-  test('is lost with the cause of the death of its own worker', () => {
+  test("is reported as lost with the cause of its own worker's death", () => {
     const { ended = [] } = judgeLiveness(follow({ notes: [begun] }).worker, { ...silent, causeOf }) ?? {};
     expect(ended).toMatchObject([
       { error: "WorkerLost('the end of worker 1: the worker stopped reporting while the task was running')" },
@@ -194,7 +194,7 @@ describe('failures', () => {
     }
   });
 
-  test('are counted within the time that is asked for', () => {
+  test('are counted only within the requested period', () => {
     const [group] = groupsOf([30 * hourMs, 3 * hourMs, 20 * minuteMs, minuteMs].map((agoMs) => failed('E()', agoMs)));
     const counts = [10 * minuteMs, hourMs, 24 * hourMs].map(
       (agoMs) => group && countFailuresSince(group, nowMs - agoMs, nowMs),
@@ -204,23 +204,23 @@ describe('failures', () => {
   });
 });
 
-describe('the change since a release', () => {
+describe('the comparison between releases', () => {
   const runs = (image: string, ranMs: number, agosMs: readonly number[], pool = 'cpu'): EndedAttempt[] =>
     agosMs.map((agoMs) => ended(agoMs, { at: { pod: 'p', pool, revision: image, image } }, ranMs));
   const old = runs('old', 100, [9 * hourMs, 8 * hourMs, 7 * hourMs]);
   const next = runs('new', 300, [3 * hourMs, 2 * hourMs, 1_000]);
 
   test.each([
-    ['compares the two last', [...old, ...next], 3],
+    ['compares the last two releases', [...old, ...next], 3],
     ['is the same while an old pod ends its last task', [...old, ...next, ...runs('old', 100, [0])], 3],
-    ['turns round after a rollback', [...old, ...runs('new', 400, [6e6, 5e6, 4e6]), ...runs('old', 100, [0])], 0.25],
+    ['is reversed after a rollback', [...old, ...runs('new', 400, [6e6, 5e6, 4e6]), ...runs('old', 100, [0])], 0.25],
     ['is unknown after two runs', [...old, ...next.slice(1)], undefined],
     [
       'is unknown while the newest release has too few runs',
       [...old, ...runs('new', 300, [6e6, 5e6, 4e6]), ...runs('newest', 9, [0])],
       undefined,
     ],
-    ['passes over a release that was soon replaced', [...old, ...runs('brief', 9, [5 * hourMs]), ...next], 3],
+    ['skips a release that was soon replaced', [...old, ...runs('brief', 9, [5 * hourMs]), ...next], 3],
     ['does not compare two pools', [...old, ...runs('new', 300, [3, 2, 1], 'gpu')], undefined],
   ])('%s', (_, attempts, ratio) => {
     const releases = [...withAttempts(undefined, attempts).releases];
@@ -238,7 +238,7 @@ describe('the change since a release', () => {
   });
 });
 
-test('percentiles are right within a tenth', () => {
+test('percentiles of durations are accurate to within a tenth', () => {
   const durations = emptyHistogram();
   for (let ms = 1; ms <= 10_000; ms += 1) addDuration(durations, ms);
   for (const part of [0.01, 0.5, 0.95])
@@ -254,7 +254,7 @@ describe('the wait in a queue', () => {
     return waits;
   }
 
-  test('is the age of the oldest message, and nothing in an empty queue', () => {
+  test('is the age of the oldest message, and zero for an empty queue', () => {
     const waits = waitsAfter([
       [0, 0],
       [1, 0],
@@ -272,7 +272,7 @@ describe('the wait in a queue', () => {
     expect(waits.waitedMs(7_010)).toBeGreaterThan(2_500);
   });
 
-  test('of a cold start is not that of the task that follows at once', () => {
+  test('during a cold start is not attributed to the task that follows at once', () => {
     const waits = waitsAfter([[0, 0], ...Array.from({ length: 37 }, () => [1, 0] as const), [0, 2]]);
     expect([37_900, 37_950].map((atMs) => waits.waitedMs(atMs))).toEqual([36_900, 200]);
   });
@@ -295,14 +295,14 @@ describe('the wait in a queue', () => {
   });
 });
 
-test('any name of a task can be selected', () => {
+test('a task can be selected by its name, whatever characters the name has', () => {
   const task = 'add(2, 3) != 100% \\ é';
   const parsed = parseSelector(`task=${escapeSelectorValue(task)}`);
   const asked = taskSelectionOf(parsed.ok ? parsed.value : [], ['task'], nowMs);
   expect(asked.ok && asked.value.valuesOf('task')).toEqual([task]);
 });
 
-test('metrics have a limited number of task names in each namespace, and an idle name makes room', () => {
+test('metrics have a limited number of task names in each namespace, and an idle name is evicted for a new one', () => {
   const labels = new TaskLabels(2);
   expect(['a', 'b', 'c', 'a'].map((task) => labels.labelOf('ml', task, 0).task)).toEqual(['a', 'b', '(other)', 'a']);
   expect(labels.labelOf('shop', 'c', 0)).toEqual({ task: 'c' });

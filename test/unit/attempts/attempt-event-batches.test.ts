@@ -11,7 +11,7 @@ const noted = (id: string, error = 'E()'): ReportedAttempt => ({
   traceback: 'at t',
 });
 
-test('an idle worker writes nothing, and a busy one only its roll call', () => {
+test('an idle worker writes no events, and a busy one only a snapshot of its running tasks', () => {
   const [batches, running] = [new AttemptEventBatcher(writer), new Map([[1, noted('a')]])];
   expect(batches.make([], running, 1)).toEqual([]);
   expect(batches.make([], new Map(), eventTimes.snapshotIntervalMs)).toEqual([]);
@@ -20,14 +20,14 @@ test('an idle worker writes nothing, and a busy one only its roll call', () => {
   ]);
 });
 
-test('a loss is told once, also by a worker that has become idle', () => {
+test('a loss of attempt events is reported once, even by a worker that has become idle', () => {
   const batches = new AttemptEventBatcher(writer);
   batches.recordLoss(5);
   expect(batches.make([], new Map(), eventTimes.snapshotIntervalMs)).toMatchObject([{ lostSinceMs: 5, running: [] }]);
   expect(batches.make([noted('a')], new Map(), eventTimes.snapshotIntervalMs)[0]).not.toHaveProperty('lostSinceMs');
 });
 
-test('a storm of one error leaves room for the traceback of another', () => {
+test('a flood of one error does not crowd out the traceback of another', () => {
   const storm = Array.from({ length: 100 }, (_, at) => noted(String(at)));
   const [{ tracebacks = {} } = {}] = new AttemptEventBatcher(writer).make(
     [...storm, noted('rare', 'F()')],
@@ -38,7 +38,7 @@ test('a storm of one error leaves room for the traceback of another', () => {
   expect(tracebacks).toHaveProperty('rare');
 });
 
-test('memory is read for batches only, and not for each of a quick series', () => {
+test('memory use is read only when a batch is written, and not for every batch in quick succession', () => {
   const readMemory = vi.fn(() => ({ usedBytes: 1, limitBytes: 2 }));
   const batches = new AttemptEventBatcher(writer, readMemory);
   expect(batches.make([], new Map(), 0)).toEqual([]);

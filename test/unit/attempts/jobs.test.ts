@@ -142,12 +142,12 @@ test.for<readonly [string, readonly EndedAttempt[], string, string]>([
     'Succeeded',
     '(a:Succeeded | b:Succeeded)',
   ],
-])('%s', ([, records, state, sketch]) => {
+])('in a native canvas, %s', ([, records, state, sketch]) => {
   const job = jobOf(records, 'a');
   expect([job?.state, sketchOf(job)]).toEqual([state, sketch]);
 });
 
-test('every id of a job finds it, and a plain task with its retries is no job', () => {
+test('a job is found by any of its task ids, and a plain task with retries is not a job', () => {
   const records = attempts(
     ['a', 'Running', header],
     ['plain', 'Retried'],
@@ -161,7 +161,7 @@ test('every id of a job finds it, and a plain task with its retries is no job', 
   );
 });
 
-test('a job whose attempts the history has dropped says so, and calls no step pending', () => {
+test('a job whose attempts the history has dropped reports that, and shows no step as pending', () => {
   const records = attempts(['b', 'Retried', { parentId: 'a', next: [step('c')] }]);
   expect(jobOf(records, 'c')?.gaps).toEqual([expect.stringMatching(/^no attempt is recorded for at least 1 of/)]);
   const cut = jobOf(records, 'c', 2_000);
@@ -270,7 +270,7 @@ test('a requeued step whose message is in no queue is not promised another attem
   expect(behindBacklog?.gaps.join()).toMatch(/among the messages that were not read, RabbitMQ may have dropped it/);
 });
 
-test('a retry whose countdown has not ended is not called missing', () => {
+test('a retry whose countdown has not ended is not reported as missing', () => {
   const records = attempts(['a', 'Retried', { next: [step('b')], untilMs: 600_000 }]);
   expect(jobOf(records, 'b', 0, { nowMs: 60_000 })).toMatchObject({ state: 'Waiting', gaps: [] });
 });

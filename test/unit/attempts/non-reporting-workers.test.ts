@@ -11,7 +11,7 @@ function looksAt(endedSoFar: readonly (number | undefined)[]): readonly (number 
   });
 }
 
-test('a worker that ends a task and is not heard of is reported once', () => {
+test('a worker that ends a task without sending attempt events is reported once', () => {
   expect(looksAt([0, 1, 1, 1, 1, 1, 1])).toEqual([
     undefined,
     undefined,
@@ -23,6 +23,6 @@ test('a worker that ends a task and is not heard of is reported once', () => {
   ]);
 });
 
-test('a worker that is idle, or whose notes arrive, is not reported', () => {
+test('a worker that is idle, or whose attempt events arrive, is not reported', () => {
   expect([...looksAt([3, 3, 3, 3]), ...looksAt([0, 1, undefined, undefined])].filter(Boolean)).toEqual([]);
 });
