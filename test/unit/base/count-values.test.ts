@@ -3,11 +3,11 @@ import { expect, test } from 'vitest';
 import { countJsonValues } from '#core/base/count-json-values.ts';
 import { isPythonJson } from '#core/base/python-json.ts';
 
-test('lists and objects count beside what they hold, and keys do not', () => {
+test('the count of JSON values includes lists and objects as well as their contents, but not keys', () => {
   expect(countJsonValues(' {"a": [1, NaN, {}, [ ]], "b\\"": -Infinity} ')).toBe(7);
 });
 
-test('a text has a count exactly if the parser takes it', () => {
+test('the values of a text can be counted exactly when the text is valid JSON', () => {
   const token = fc.constantFrom(...'[ ] { } , : "a" "\\x" " 1 01 - 1.5 null'.split(' '), ' ', '"\n"');
   const cut = fc
     .tuple(fc.json(), fc.nat(30), token)

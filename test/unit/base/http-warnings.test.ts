@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { parseWarningHeader } from '#core/base/http-warnings.ts';
 
-test('reads the warnings of an API server, one or several in a header', () => {
+test("one or several warnings are read from the API server's Warning header", () => {
   const away = '299 - "connection arpeggio: \\"redis\\" is away, try later"';
   const sentence = 'connection arpeggio: "redis" is away, try later';
   expect(parseWarningHeader(away)).toEqual([sentence]);

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { isoOf, msOf } from '#core/base/iso-date.ts';
 
-test('any moment is written as Python writes it, and read back', () => {
+test('any time is formatted as Python formats it, and parsed back', () => {
   fc.assert(
     fc.property(fc.integer({ min: 0, max: 4_102_444_800_000 }), (ms) => {
       expect(isoOf(ms)).toBe(new Date(ms).toISOString().replace('Z', '000+00:00'));
@@ -20,7 +20,7 @@ test.each([
   ['0099-01-02T03:04:05Z', Date.parse('0099-01-02T03:04:05Z')],
   ['2027-02-30T00:00:00Z', Date.UTC(2027, 2, 2)],
   ['garbage', NaN],
-])('%s', (text, want) => expect(msOf(text)).toBe(want));
+])('the time %s is parsed', (text, want) => expect(msOf(text)).toBe(want));
 
 test.each([
   [1_000.073, '1970-01-01T00:00:01.000073+00:00'],
@@ -29,4 +29,4 @@ test.each([
   [Date.parse('0099-01-02T00:00:00Z'), '0099-01-02T00:00:00.000000+00:00'],
   [3e14, '9999-12-31T23:59:59.999000+00:00'],
   [Infinity, '9999-12-31T23:59:59.999000+00:00'],
-])('%d ms are written %s, with six decimals and a year of four digits', (ms, want) => expect(isoOf(ms)).toBe(want));
+])('%d ms is formatted as %s, with six decimals and a four-digit year', (ms, want) => expect(isoOf(ms)).toBe(want));

@@ -8,7 +8,7 @@ function cut(text: string, key: string): string | undefined {
   return span === undefined ? undefined : text.slice(span[0], span[1]);
 }
 
-describe("the span of one key's value", () => {
+describe("extracting the JSON text of one key's value", () => {
   test.each([
     { why: 'keeps a number as it was written', text: '{"a": 1.0, "b": 2}', key: 'a', want: '1.0' },
     {
@@ -26,7 +26,7 @@ describe("the span of one key's value", () => {
     },
     { why: 'is not misled by brackets in strings', text: '{"a": "}]\\"{", "b": "x"}', key: 'b', want: '"x"' },
     {
-      why: 'takes a backslash before the closing quote for what it is',
+      why: 'handles an escaped backslash before the closing quote',
       text: '{"a": "\\\\", "b": 1}',
       key: 'b',
       want: '1',
@@ -35,11 +35,11 @@ describe("the span of one key's value", () => {
     { why: 'is undefined when there is no such key', text: '{"a": 1}', key: 'b', want: undefined },
     { why: 'is undefined for an array', text: '["a"]', key: 'a', want: undefined },
     { why: 'is undefined when the text is cut off', text: '{"a": {"b": 1}', key: 'c', want: undefined },
-    { why: 'is undefined for nothing', text: '', key: 'a', want: undefined },
+    { why: 'is undefined for empty text', text: '', key: 'a', want: undefined },
   ])('$why', ({ text, key, want }) => expect(cut(text, key)).toBe(want));
 });
 
-describe('taking JSON apart', () => {
+describe('splitting JSON text', () => {
   test('gives every value of any object, whatever the white space', () => {
     fc.assert(
       fc.property(fc.dictionary(fc.string(), fc.jsonValue()), fc.constantFrom(0, 1, '\t'), (object, space) => {
@@ -75,7 +75,7 @@ describe('taking JSON apart', () => {
   test.each([
     { rest: '[]', want: '[1.0]' },
     { rest: ' [ 2, 3 ] ', want: '[1.0,2, 3]' },
-  ])('prepends to $rest', ({ rest, want }) => expect(prepend('1.0', rest as JsonText)).toBe(want));
+  ])('can prepend a value to the array $rest', ({ rest, want }) => expect(prepend('1.0', rest as JsonText)).toBe(want));
 });
 
 test('a string is quoted as JSON.stringify does it', () => {

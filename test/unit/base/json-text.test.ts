@@ -26,7 +26,7 @@ describe('JSON that keeps the text of its numbers', () => {
     },
   );
 
-  test('an ordinary number is an ordinary number', () => {
+  test('an ordinary number is parsed as a plain JavaScript number', () => {
     expect(parseJson('[1,2.5]')).toEqual([1, 2.5]);
     expect(isRawNumber(parseJson('1.0'))).toBe(true);
   });

@@ -1,20 +1,20 @@
 import { describe, expect, test } from 'vitest';
 import { plainLine, plainText } from '#core/base/plain-text.ts';
 
-describe("somebody's text, as a person reads it", () => {
+describe('untrusted text that is prepared for display', () => {
   test.each([
-    { why: 'stays, with its lines and in any language', text: 'é 漢字 😀\n\tat x', want: 'é 漢字 😀\n\tat x' },
+    { why: 'keeps its lines and the characters of any language', text: 'é 漢字 😀\n\tat x', want: 'é 漢字 😀\n\tat x' },
     { why: 'has no colours', text: '\x1b[31;1mred\x1b[0m', want: 'red' },
-    { why: 'moves nothing', text: 'ok\x1b[2K\x1b[1A\x1b[1;1Hgone', want: 'okgone' },
+    { why: 'cannot move the cursor', text: 'ok\x1b[2K\x1b[1A\x1b[1;1Hgone', want: 'okgone' },
     { why: 'has no links', text: '\x1b]8;;http://evil\x07here\x1b]8;;\x1b\\', want: 'here' },
-    { why: 'gives no title, ended or not', text: 'a\x1b]0;title', want: 'a' },
-    { why: 'sends no orders in the eight-bit way', text: '\x9b31mred \x9d0;title\x9cx', want: 'red x' },
-    { why: 'sends the terminal nothing by DCS', text: '\x1bP1$r\x1b\\x\x1bc', want: 'x' },
-    { why: 'writes over nothing', text: 'Failed\rSucceeded\r\nnext', want: 'Failed\nSucceeded\nnext' },
-    { why: 'deletes nothing', text: 'rm\b\b\x7fls\0', want: 'rm\\u0008\\u0008\\u007fls\\u0000' },
-    { why: 'runs one way', text: 'user\u202etxt.exe\u2066', want: 'user\\u202etxt.exe\\u2066' },
-    { why: 'has lines that all can see', text: 'a\u2028b\x85c', want: 'a\nb\nc' },
-    { why: 'hides no order in another', text: '\x1b[3\x1b[31m1mx', want: '31mx' },
+    { why: 'cannot set the window title, even with an unterminated sequence', text: 'a\x1b]0;title', want: 'a' },
+    { why: 'has no eight-bit control codes', text: '\x9b31mred \x9d0;title\x9cx', want: 'red x' },
+    { why: 'has no device control strings', text: '\x1bP1$r\x1b\\x\x1bc', want: 'x' },
+    { why: 'cannot overwrite earlier output', text: 'Failed\rSucceeded\r\nnext', want: 'Failed\nSucceeded\nnext' },
+    { why: 'cannot delete earlier output', text: 'rm\b\b\x7fls\0', want: 'rm\\u0008\\u0008\\u007fls\\u0000' },
+    { why: 'cannot change the writing direction', text: 'user\u202etxt.exe\u2066', want: 'user\\u202etxt.exe\\u2066' },
+    { why: 'has only visible line breaks', text: 'a\u2028b\x85c', want: 'a\nb\nc' },
+    { why: 'cannot hide one control sequence within another', text: '\x1b[3\x1b[31m1mx', want: '31mx' },
   ])('$why', ({ text, want }) => {
     const plain = plainText(text);
     expect(plain).toBe(want);
@@ -23,7 +23,7 @@ describe("somebody's text, as a person reads it", () => {
     expect(plainText(plain)).toBe(plain);
   });
 
-  test('stands in one line where there is one', () => {
+  test('is joined into one line where only one line is available', () => {
     expect(plainLine('a \r\n  b\tc\u2028d')).toBe('a b c d');
   });
 });

@@ -13,7 +13,7 @@ describe('JSON as Python writes it', () => {
     expect(isPythonJson(text)).toBe(false),
   );
 
-  test('becomes JSON that everyone reads, numbers as written', () => {
+  test('is converted to standard JSON, with numbers as they were written', () => {
     expect(strictJson('[1.0, NaN, -Infinity, "NaN"]' as JsonText)).toBe('[1.0, "NaN", "-Infinity", "NaN"]');
   });
 

@@ -10,7 +10,7 @@ const values: readonly unknown[] = [
   parseJson('{"__proto__":{}}'),
 ];
 
-test('two values are the same exactly if their canonical texts are', () => {
+test('two JSON values are equal exactly when their canonical texts are equal', () => {
   const pairs = values.flatMap((one) => values.map((other) => [one, other] as const));
   const wrong = pairs.filter(
     ([one, other]) => isSameJson(one, other) !== (canonicalJson(one) === canonicalJson(other)),

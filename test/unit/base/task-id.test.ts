@@ -23,7 +23,7 @@ const fields = fc.record({
 });
 
 describe('task ids', () => {
-  test('say what they were made from', () => {
+  test('decode to the parts from which they were encoded', () => {
     fc.assert(
       fc.property(fields, (given) => {
         expect(decodeTaskId(encodeTaskId(given))).toEqual(given);
@@ -40,7 +40,7 @@ describe('task ids', () => {
     );
   });
 
-  test('keep the layout that stands in live queues', () => {
+  test('keep the layout of the ids that are already in live queues', () => {
     const id = encodeTaskId({ run48: '0123456789ab', round: 1, step: 2, member: 3, attempt: 4, kind: 'Carrier' });
     expect(id).toBe('01234567-89ab-8001-8000-0800000c0011');
     const last = encodeTaskId({
@@ -57,7 +57,7 @@ describe('task ids', () => {
   test.each([
     { why: "Celery's own uuid4", id: '8c1d6c4e-6f3e-4a8b-9a50-2f36ff2a7c11' },
     { why: 'no uuid at all', id: 'mine' },
-  ])('of others are nobody’s: $why', ({ id }) => {
+  ])('from other sources do not decode: $why', ({ id }) => {
     expect(decodeTaskId(id)).toBeUndefined();
   });
 
