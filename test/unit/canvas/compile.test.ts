@@ -27,7 +27,7 @@ function inputText({ index, input }: PlanStep): string {
 }
 
 describe('normalise', () => {
-  test('a bare task gets its defaults, which are the plan’s and not the stored spec’s', () => {
+  test('a bare task gets its defaults in the plan, and the stored spec is unchanged', () => {
     expect(normalise({ task: 'add' })).toEqual({
       root: {
         kind: 'Task',
@@ -60,8 +60,8 @@ describe('normalise', () => {
   });
 });
 
-describe('the numbers of a plan', () => {
-  test('go element, members, link, linkError, and finally last', () => {
+describe('the steps of a plan', () => {
+  test('are numbered in the order element, members, link, linkError, finally', () => {
     const spec = {
       chain: [
         { group: [t('a', { link: [t('al')], linkError: [t('ae')] }), t('b')], link: [t('gl')] },
@@ -102,21 +102,21 @@ describe('the numbers of a plan', () => {
   });
 });
 
-describe('what comes in', () => {
+describe('the input of a step', () => {
   test.each<{ why: string; spec: WorkflowSpec; want: string[] }>([
     { why: 'nothing into the root', spec: t('a'), want: ['0 from nothing'] },
     {
-      why: 'the result of the one before',
+      why: "the previous step's result along a chain",
       spec: { chain: [t('a'), t('b')] },
       want: ['0 from nothing', '1 from nothing', '2 from 1'],
     },
     {
-      why: 'the same into all members of a group',
+      why: 'the same input into all members of a group',
       spec: { chain: [t('a'), { group: [t('b'), { chain: [t('c'), t('d')] }] }] },
       want: ['0 from nothing', '1 from nothing', '2 from 1', '3 from 1', '4 from 1', '5 from 1', '6 from 5'],
     },
     {
-      why: 'the list of its header into a body, what comes in into the header',
+      why: "a chord's input into its header, and the header's results into its body",
       spec: { chain: [t('a'), { chord: { header: [t('h')], body: { chain: [t('b'), t('c')] } } }] },
       want: [
         ...['0 from nothing', '1 from nothing', '2 from 1', '3 from 1', '4 from the header of 2'],
@@ -124,19 +124,19 @@ describe('what comes in', () => {
       ],
     },
     {
-      why: 'the value of what it follows into a callback, its failure into an errback',
+      why: "an element's result into its callback, and its failure into its errback",
       spec: { group: [t('a')], link: [t('l')], linkError: [t('e')], finally: [t('f')] },
       want: ['0 from nothing', '1 from nothing', '2 from 0', '3 from the failure of 0', '4 from nothing'],
     },
-  ])('$why', ({ spec, want }) => expect(inputs(spec)).toEqual(want));
+  ])('is planned to pass $why', ({ spec, want }) => expect(inputs(spec)).toEqual(want));
 });
 
-describe('a value is kept', () => {
+describe('the result of a step is kept', () => {
   const si = { immutable: true };
   test.each<{ why: string; spec: WorkflowSpec; want: string[] }>([
     { why: 'as the final result', spec: t('a'), want: ['a'] },
     { why: 'for a successor that takes it', spec: { chain: [t('a'), t('b'), t('c')] }, want: ['a', 'b', 'c'] },
-    { why: 'not for an immutable one', spec: { chain: [t('a'), t('b', si), t('c')] }, want: ['b', 'c'] },
+    { why: 'unless its successor is immutable', spec: { chain: [t('a'), t('b', si), t('c')] }, want: ['b', 'c'] },
     {
       why: 'for a group of which one member takes it',
       spec: { chain: [t('a'), { group: [t('b', si), t('c')] }, t('d', si)] },
@@ -148,22 +148,22 @@ describe('a value is kept', () => {
       want: ['a', 'c'],
     },
     {
-      why: 'for a chord whose header takes it; the header’s own for its body',
+      why: 'for a chord whose header takes it, and the header’s results for the body',
       spec: { chain: [t('a'), { chord: { header: [t('h')], body: t('b') } }] },
       want: ['a', 'h', 'b'],
     },
     {
-      why: 'not in a header whose body is immutable',
+      why: 'unless it is in a header whose body is immutable',
       spec: { chord: { header: [t('h')], body: t('b', si) } },
       want: ['b'],
     },
     {
-      why: 'for a callback, and of the members of what has one',
+      why: 'for a callback, also from the members of an element that has one',
       spec: { chain: [{ group: [t('a'), { chain: [t('x'), t('b')] }], link: [t('l')] }, t('z', si)] },
       want: ['a', 'x', 'b', 'z'],
     },
     {
-      why: 'not for an immutable callback, nor for errbacks; callbacks’ own are nobody’s',
+      why: 'unless only an immutable callback or an errback follows, or the step is itself a callback',
       spec: { chain: [t('a', { link: [t('l', si)], linkError: [t('e')] }), t('z', si)], finally: [t('f')] },
       want: ['z'],
     },

@@ -8,7 +8,7 @@ import type { WorkflowSpec } from '#core/resources/workflow/workflow.ts';
 const planOfSpec = (spec: unknown) => planOf(normalise(parseJson(JSON.stringify(spec)) as WorkflowSpec));
 
 describe('a map in the plan', () => {
-  test('what runs for each item is numbered behind it, its handlers too, and the map’s own handlers after them', () => {
+  test("numbers the steps and handlers of an item after the map, and the map's own handlers last", () => {
     const spec = {
       chain: [
         { map: { each: { chain: [{ task: 'a', linkError: [{ task: 'ea' }] }, { task: 'b' }] }, over: [1] } },
@@ -32,7 +32,7 @@ describe('a map in the plan', () => {
     expect(plan.steps[5]).toMatchObject({ input: { from: 'Step', step: 3 } });
   });
 
-  test('a bare task is an element of its own, so that a map of a task and of a chain are numbered alike', () => {
+  test('makes a bare task its own element, so that maps of a task and of a chain are numbered alike', () => {
     const plan = planOfSpec({ map: { task: 'a', args: [1], queue: 'q', over: [1, 2] } });
     expect(plan.steps).toMatchObject([
       { kind: 'Map', each: 1, width: 1 },
@@ -41,15 +41,19 @@ describe('a map in the plan', () => {
   });
 
   test.each([
-    { why: 'of the step before asks for its value', map: { task: 'm' }, want: true },
-    { why: 'of a list does not', map: { task: 'm', over: [1] }, want: false },
-  ])('one over the items $why', ({ map, want }) => {
+    { why: "needs the previous step's result if it has no list of its own", map: { task: 'm' }, want: true },
+    {
+      why: "does not need the previous step's result if it has its own list",
+      map: { task: 'm', over: [1] },
+      want: false,
+    },
+  ])('$why', ({ map, want }) => {
     expect(planOfSpec({ chain: [{ task: 'a' }, { map }] }).steps[1]?.isValueNeeded).toBe(want);
   });
 });
 
-describe('names', () => {
-  test('make the value of what they name wanted, down to the tasks that it comes from', () => {
+describe('named results', () => {
+  test("mark the named element's result as needed, down to the tasks that produce it", () => {
     const spec = {
       chain: [
         { group: [{ task: 'a' }, { task: 'b' }], name: 'both' },
@@ -63,13 +67,13 @@ describe('names', () => {
 
   test.each([
     {
-      why: 'without names is its text, numbers as written',
+      why: 'without a named result keeps its text, with numbers as written',
       json: '[1.0, {"b": -0, "a": 1e2}]',
       want: '[1.0,{"b":-0,"a":1e2}]',
     },
-    { why: 'that is a name', json: '{"$result": "x"}', want: [{ name: 'x' }] },
+    { why: 'that is a named result becomes a reference to it', json: '{"$result": "x"}', want: [{ name: 'x' }] },
     {
-      why: 'with a name deep within is text around it',
+      why: 'with a nested named result keeps the text around the reference',
       json: '{"a": [1.50, {"$result": "x"}], "b": {"c": {"$result": "y"}, "d": {}}}',
       want: ['{"a":[1.50,', { name: 'x' }, '],"b":{"c":', { name: 'y' }, ',"d":{}}}'],
     },
@@ -78,8 +82,8 @@ describe('names', () => {
   });
 });
 
-describe('options', () => {
-  test('are milliseconds in the plan, with the defaults of retry filled in', () => {
+describe('the options of a step', () => {
+  test('are converted to milliseconds in the plan, with the defaults of retry filled in', () => {
     const spec = {
       task: 'a',
       priority: 3,
@@ -108,12 +112,12 @@ describe('options', () => {
     });
   });
 
-  test('whose numbers kept their text count all the same', () => {
+  test('are also read from numbers that keep their original text', () => {
     const spec = parseJson('{"task":"a","priority":3.0,"retry":{"maxRetries":2.0}}') as WorkflowSpec;
     expect(planOf(normalise(spec)).steps[0]).toMatchObject({ priority: 3, retry: { maxRetries: 2 } });
   });
 
-  test('a moment stays one', () => {
+  test('keep an absolute eta or expires as an absolute time', () => {
     const at = '2027-01-31T08:00:00Z';
     expect(planOfSpec({ task: 'a', eta: at, expires: at }).steps[0]).toMatchObject({
       etaMs: Date.parse(at),

@@ -30,7 +30,7 @@ describe('the shape of a run', () => {
     expect(planShapeOf(planFor(spec)).shape).toBe(shape);
   });
 
-  test('is bounded, and keeps the first and the last task whole', () => {
+  test('has a limited length, and keeps the names of the first and the last task whole', () => {
     const { shape, tasks } = planShapeOf(planFor({ chain: Array.from({ length: 500 }, (_, n) => task(`step_${n}`)) }));
     expect(shape).toMatch(/^step_0( → step_\d+)+ … (step_\d+ → )+step_499$/);
     expect(shape.length).toBeLessThanOrEqual(200);
@@ -66,7 +66,7 @@ describe('the position of a step in a sent canvas', () => {
     expect(positionsInSpec({ ...spec, celeryCanvas: 'packed' })(path)).toBe(position);
   });
 
-  test('has no step if the canvas is one group', () => {
+  test('has no step number if the canvas is a single group', () => {
     const positionOf = positionsInSpec({ chain: [{ group: Array(12).fill(resize) }], celeryCanvas: 'packed' });
     expect(positionOf('spec.chain[0].group[11]')).toBe('12th member');
   });

@@ -16,7 +16,7 @@ test.each([
     spec: { chain: [{ group: [a, a] }, { map: { each, unpack: true } }] },
     want: ['a', 'a'],
   },
-  { why: 'a condition on what comes in', spec: { chain: [a, { task: 'b', when: 'result > 1' }] }, want: ['a'] },
+  { why: 'a condition on the input', spec: { chain: [a, { task: 'b', when: 'result > 1' }] }, want: ['a'] },
   {
     why: 'a map behind an element that may be passed over',
     spec: { chain: [a, { task: 'b', when: 'run.name == "x"' }, { map: { each } }] },

@@ -10,7 +10,7 @@ function alike(spec: object): readonly number[] {
   return routingRepresentativesOf(planOf(normalise(parsed.value)));
 }
 
-test('tasks of one name go the same way, whatever they are called with', () => {
+test('tasks with the same name share a route, whatever their arguments', () => {
   expect(alike({ group: [{ task: 'a' }, { task: 'a', args: [1] }, { task: 'b' }, { task: 'a' }] })).toEqual([
     -1, 1, 1, 3, 1,
   ]);
@@ -20,10 +20,10 @@ test.each([
   ['queue', { queue: 'other' }],
   ['priority', { priority: 3 }],
   ['queue of retries', { retry: { escalateTo: 'other' } }],
-])('another %s is another way', (_what, fields) => {
+])('a task with another %s has a separate route', (_what, fields) => {
   expect(alike({ group: [{ task: 'a' }, { task: 'a', ...fields }] })).toEqual([-1, 1, 2]);
 });
 
-test('a handler goes another way than a member, for it runs after a cancel as well', () => {
+test('a handler is routed separately from a member, because it also runs after a cancel', () => {
   expect(alike({ task: 'a', link: [{ task: 'a' }, { task: 'a' }] })).toEqual([0, 1, 1]);
 });
