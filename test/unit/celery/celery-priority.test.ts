@@ -9,7 +9,10 @@ test.each([
   { priority: 6, number: 3, list: 'q\x06\x163' },
   { priority: 3, number: 6, list: 'q\x06\x166' },
   { priority: 0, number: 9, list: 'q\x06\x169' },
-])('a priority of $priority is $number on Redis, in the list of its step', ({ priority, number, list }) => {
-  expect(celeryPriority(priority)).toBe(number);
-  expect(queueKey('q', celeryPriority(priority))).toBe(list);
-});
+])(
+  'a priority of $priority is $number on Redis, and goes to the list of its priority step',
+  ({ priority, number, list }) => {
+    expect(celeryPriority(priority)).toBe(number);
+    expect(queueKey('q', celeryPriority(priority))).toBe(list);
+  },
+);

@@ -27,7 +27,7 @@ function asPublished(body: object): string {
 const everybody = { destination: null, pattern: null, matcher: null };
 
 describe('a remote control request', () => {
-  test('of a Python client is read', () => {
+  test('from a Python client is decoded', () => {
     const body = {
       method: 'ping',
       arguments: {},
@@ -48,13 +48,13 @@ describe('a remote control request', () => {
     });
   });
 
-  test('of ours is read as it was', () => {
+  test('that Arpeggio encodes is decoded unchanged', () => {
     const request = revokeRequest(['a', 'b']);
     expect(decodeControlRequest(encodeControlRequest(request, 'tag'))).toEqual({ ok: true, value: request });
   });
 
   test.each([{ text: 'x' }, { text: '{"body": "!"}' }, { text: asPublished({ arguments: {} }) }])(
-    'that is none is refused: $text',
+    'is refused if it is malformed: $text',
     ({ text }) => expect(decodeControlRequest(text)).toMatchObject({ ok: false }),
   );
 
@@ -62,18 +62,18 @@ describe('a remote control request', () => {
     { ids: 'one', want: ['one'] },
     { ids: ['one', 2, 'two'], want: ['one', 'two'] },
     { ids: undefined, want: [] },
-  ])('revoke names $ids', ({ ids, want }) => {
+  ])('to revoke $ids gives a list of the valid task ids', ({ ids, want }) => {
     const request = decodeControlRequest(asPublished({ method: 'revoke', arguments: { task_id: ids } }));
     expect(request.ok && revokedIds(request.value)).toEqual(want);
   });
 
   test.each([
-    { why: 'all are meant', body: everybody, nodename: 'gpu@a', want: true },
+    { why: 'no destination means all workers', body: everybody, nodename: 'gpu@a', want: true },
     { why: 'an empty list means all, as in Celery', body: { destination: [] }, nodename: 'gpu@a', want: true },
-    { why: 'one by name', body: { destination: ['gpu@a'] }, nodename: 'gpu@a', want: true },
-    { why: 'not another', body: { destination: ['gpu@a'] }, nodename: 'gpu@b', want: false },
-    { why: 'all by an empty pattern', body: { pattern: '', matcher: 'glob' }, nodename: 'gpu@a', want: true },
-    { why: 'some by glob', body: { pattern: 'gpu@*', matcher: 'glob' }, nodename: 'gpu@a', want: true },
+    { why: 'a listed name matches', body: { destination: ['gpu@a'] }, nodename: 'gpu@a', want: true },
+    { why: 'another name does not match', body: { destination: ['gpu@a'] }, nodename: 'gpu@b', want: false },
+    { why: 'an empty pattern matches all', body: { pattern: '', matcher: 'glob' }, nodename: 'gpu@a', want: true },
+    { why: 'a glob matches some', body: { pattern: 'gpu@*', matcher: 'glob' }, nodename: 'gpu@a', want: true },
     { why: 'a glob with a middle', body: { pattern: 'g*u@?-*z', matcher: 'glob' }, nodename: 'gpu@a-xyz', want: true },
     { why: 'a glob that ends too soon', body: { pattern: 'g*u@', matcher: 'glob' }, nodename: 'gpu@a', want: false },
     { why: 'a glob whose ends overlap', body: { pattern: 'gp*pu', matcher: 'glob' }, nodename: 'gpu', want: false },
@@ -83,7 +83,7 @@ describe('a remote control request', () => {
       nodename: 'gpu@a',
       want: false,
     },
-  ])('$why', ({ body, nodename, want }) => {
+  ])("is matched against a worker's name: $why", ({ body, nodename, want }) => {
     const request = decodeControlRequest(asPublished({ method: 'ping', arguments: {}, ...body }));
     expect(request.ok && isAddressedTo(nodename, request.value)).toBe(want);
   });

@@ -14,7 +14,7 @@ test('a waiting message with a large argument shows its own task', () => {
   expect(messageFactsOf({ text, isCut: false }, { maxCharacters: 1_000 })).toMatchObject({ task: 'train' });
 });
 
-test('a result that has the text of a kept reference is none, unless its worker says so', () => {
+test('a result that looks like a stored reference is plain data, unless its worker marks it as a reference', () => {
   const kept = toRunStateText(reference, true);
   expect(JSON.parse(kept)).toEqual(JSON.parse(reference));
   for (const text of [reference, kept, `[${kept}]` as JsonText]) {

@@ -8,12 +8,15 @@ const addressOf = addressesOf({ db: 3, prefix: 'a-', lists });
 test.each([
   { isForCelery: false, list: 'gpu:ours' },
   { isForCelery: true, list: "gpu:Celery's" },
-])('a message in an outbox goes where its queue is when it is sent: $list', ({ isForCelery, list }) => {
-  const text = encodeOutboxEntry({ broker: 'arpeggio', queue: 'gpu', priority: 9, isForCelery }, 'm');
-  expect(pushedMessage(decodeOutboxEntry(text), addressOf)).toEqual({ list, bell: 'a-arp:bell:gpu', message: 'm' });
-});
+])(
+  'a message in an outbox goes to the list that its queue has at the time of sending: $list',
+  ({ isForCelery, list }) => {
+    const text = encodeOutboxEntry({ broker: 'arpeggio', queue: 'gpu', priority: 9, isForCelery }, 'm');
+    expect(pushedMessage(decodeOutboxEntry(text), addressOf)).toEqual({ list, bell: 'a-arp:bell:gpu', message: 'm' });
+  },
+);
 
-test('a message that version 0.1.0 left in an outbox goes where that version meant it to go', () => {
+test('a message that version 0.1.0 left in an outbox goes to the list that this version chose', () => {
   const text = '{"broker":"arpeggio","list":"a-gpu:3","bell":"a-arp:bell:gpu","message":"m"}';
   const pushed = { list: 'a-gpu:3', bell: 'a-arp:bell:gpu', message: 'm' };
   expect(pushedMessage(decodeOutboxEntry(text), addressOf)).toEqual(pushed);

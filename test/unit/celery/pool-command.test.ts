@@ -12,7 +12,7 @@ test.each([
   ['kubectl scale keeps', { generation: 2 }, false],
   ['a default that an upgrade adds keeps', { digest: 'b' }, false],
   ['a recreated Deployment keeps', { restartedAt: '' }, false],
-])('%s the commands of a pool', (_what, change, ends) => {
+])('%s the remote control commands of a pool', (_what, change, ends) => {
   const before = { uid: 'uid', generation: 1, digest: 'a', restartedAt: 'monday' };
   expect(endsCommands(formatRevision(before), formatRevision({ ...before, ...change }))).toBe(ends);
 });
@@ -22,7 +22,7 @@ test.each([
   ['time_limit', { task_name: 'add', hard: '5' }],
   ['cancel_consumer', { queue: 5 }],
   ['shutdown', { queue: 'celery' }],
-])('%s with %j does not hold for later pods', (method, args) => {
+])('the command %s with %j does not apply to later pods', (method, args) => {
   expect(poolCommandOf({ ...revokeRequest([]), method, arguments: args })).toBeUndefined();
 });
 
@@ -40,7 +40,7 @@ test.each([
     true,
   ],
   ['that was never reconciled is silent', {}, false],
-])('a pool %s', (_what, status, answers) => {
+])('a remote control command to a pool %s', (_what, status, answers) => {
   expect(
     canWake({ metadata: { name: 'shop', namespace: 'shop' }, spec: { autoscaling: {} }, status } as WorkerPool),
   ).toBe(answers);

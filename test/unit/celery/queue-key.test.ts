@@ -9,7 +9,7 @@ describe('the lists of a queue of an application that sets priority_steps and se
     { lists: ten, priority: 255, list: 'q:9' },
     { lists: { steps: [0, 5], separator: ':' }, priority: 4, list: 'q' },
     { lists: { steps: [0, 5], separator: ':' }, priority: 9, list: 'q:5' },
-  ])('have priority $priority in $list', ({ lists, priority, list }) => {
+  ])('hold messages of priority $priority in $list', ({ lists, priority, list }) => {
     expect(queueKey('q', priority, lists)).toBe(list);
     expect(queueKeys('q', lists)).toContain(list);
     expect(possibleQueueKeys('q', ['\x06\x16', ':'])).toContain(list);

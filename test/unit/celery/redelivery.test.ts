@@ -46,57 +46,62 @@ const older = {
   },
 };
 
-describe('a message whose worker went', () => {
+describe('the redelivery of a message', () => {
   test.each<{ why: string; raw: string; want: Losses }>([
-    { why: 'was never out', raw: sent(), want: { wasInterrupted: false, deaths: 0 } },
-    { why: 'died with it', raw: died(died(sent())), want: { wasInterrupted: true, deaths: 2 } },
+    { why: 'was never delivered', raw: sent(), want: { wasInterrupted: false, deaths: 0 } },
+    { why: 'was held by workers that died', raw: died(died(sent())), want: { wasInterrupted: true, deaths: 2 } },
     {
-      why: 'was asked to go, however often',
+      why: 'was requeued by stopping workers, however often',
       raw: stopped(stopped(stopped(stopped(sent())))),
       want: { wasInterrupted: true, deaths: 0 },
     },
-    { why: 'did one and the other', raw: stopped(died(stopped(sent()))), want: { wasInterrupted: true, deaths: 1 } },
-    { why: 'was told by its task to put it back', raw: putBack(sent()), want: { wasInterrupted: false, deaths: 0 } },
-    { why: 'put it back after a death', raw: putBack(died(sent())), want: { wasInterrupted: true, deaths: 1 } },
     {
-      why: 'was an older one',
+      why: 'has been through both a stop and a death',
+      raw: stopped(died(stopped(sent()))),
+      want: { wasInterrupted: true, deaths: 1 },
+    },
+    { why: 'was requeued by its own task', raw: putBack(sent()), want: { wasInterrupted: false, deaths: 0 } },
+    { why: 'was requeued after a death', raw: putBack(died(sent())), want: { wasInterrupted: true, deaths: 1 } },
+    {
+      why: 'was held by an older worker',
       raw: older.handedBack(older.handedBack(sent())),
       want: { wasInterrupted: true, deaths: 2 },
     },
     {
-      why: 'was an older one after a stop',
+      why: 'was held by an older worker after a stop',
       raw: older.handedBack(stopped(sent())),
       want: { wasInterrupted: true, deaths: 1 },
     },
     {
-      why: 'was an older one between two deaths',
+      why: 'was held by an older worker between two deaths',
       raw: died(older.handedBack(died(sent()))),
       want: { wasInterrupted: true, deaths: 3 },
     },
-  ])('$why', ({ raw, want }) => expect(lossesOf(decoded(raw))).toEqual(want));
+  ])('is counted correctly if the message $why', ({ raw, want }) => expect(lossesOf(decoded(raw))).toEqual(want));
 
-  test('counts afresh when it was retried', () => {
+  test('counts deaths from zero after the task has retried itself', () => {
     const message = decoded(died(sent()));
     expect(lossesOf({ ...message, retries: 1, redelivered: false })).toEqual({ wasInterrupted: false, deaths: 0 });
     expect(lossesOf(decoded(died(sent({ arpeggio_deaths: '[0,2]' }, { retries: 1 }))))).toMatchObject({ deaths: 1 });
   });
 
-  test('was cut off when another client of the broker says redelivered, nobody knows why', () => {
+  test('counts as an interruption of unknown cause if another broker client marked it as redelivered', () => {
     const message = { headers: new Map(), retries: 0, redelivered: true };
     expect(lossesOf(message)).toEqual({ wasInterrupted: true, deaths: 0 });
   });
 
-  test('tells older workers as much as they understand', () => {
+  test('is also recorded in the form that older workers understand', () => {
     expect(older.deliveries(stopped(stopped(sent())))).toBe(1);
     expect(older.deliveries(died(died(died(stopped(sent())))))).toBe(3);
     expect(older.deliveries(putBack(sent()))).toBe(0);
   });
 
-  test('is marked as kombu marks it, and keeps what only Python writes', () => {
+  test('is marked as kombu marks it, and keeps the values that only Python writes', () => {
     const back = decoded(stopped(sent({ 'x-odd': '[NaN, 1.0, 1e999]' })));
     expect(back).toMatchObject({ redelivered: true, argsText: '[1.0]' });
     expect(back.headers.get('x-odd')).toBe('[NaN, 1.0, 1e999]');
   });
 
-  test('must be a message', () => expect(markLost('[]', { isDeath: true })).toBeUndefined());
+  test('is not recorded in text that is not a message', () =>
+    expect(markLost('[]', { isDeath: true })).toBeUndefined());
 });

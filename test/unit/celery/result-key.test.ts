@@ -9,6 +9,6 @@ test.each([
   { prefix: 'team_', places: ['team_', 'team__', ''] },
   { prefix: 'team-', places: ['team-', 'team-_', ''] },
   { prefix: 'team.', places: ['team.', 'team._', ''] },
-])('under the prefix "$prefix" results are looked for behind $places', ({ prefix, places }) => {
+])('with the prefix "$prefix", results are looked up under the key prefixes $places', ({ prefix, places }) => {
   expect(resultKeyPrefixesOf(prefix)).toEqual(places);
 });

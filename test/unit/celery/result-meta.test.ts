@@ -25,7 +25,7 @@ describe('a stored result', () => {
     '"worker": "w", ',
   ];
 
-  test.each(values)('of the usual form is read like any other: %s', (value) => {
+  test.each(values)('in the usual form is decoded like any other: %s', (value) => {
     const texts = [...more.map((each) => usual(value, each)), usual(value, '', '\\u00e9'), `${usual(value)}}`];
     // With a space in front, a text does not have the usual form.
     const [cut, parsed] = [texts, texts.map((text) => ` ${text}`)].map((all) =>
@@ -35,7 +35,7 @@ describe('a stored result', () => {
   });
 
   test.each(['1.0', '12345678901234567890', 'NaN', '[1, {"result": 2}]', '"a \\" b"', 'null'])(
-    'gives %s as it stands',
+    'returns the value %s exactly as it was written',
     (value) => {
       expect(decoded(`{"status": "SUCCESS", "result": ${value}, "task_id": "x"}`).resultText).toBe(value);
     },
@@ -45,23 +45,26 @@ describe('a stored result', () => {
     { why: 'a list', message: '["kaput", 42.0]', text: '["kaput", 42.0]' },
     { why: "an old writer's string", message: '"kaput"', text: '["kaput"]' },
     { why: 'nothing', message: 'null', text: '[]' },
-  ])("an exception's arguments as $why", ({ message, text }) => {
+  ])("gives an exception's arguments that were stored as $why", ({ message, text }) => {
     const found = decoded(
       `{"status": "FAILURE", "result": {"exc_type": "Boom", "exc_message": ${message}, "exc_module": "m"}}`,
     );
     expect(found).toMatchObject({ excType: 'Boom', excModule: 'm', excMessageText: text });
   });
 
-  test.each(['', 'x', '[]', 'null', '{"result": 1}', '\0celery-compressed\0zlib\0x'])('%j is refused', (text) => {
-    expect(decodeResultMeta(text).ok).toBe(false);
-  });
+  test.each(['', 'x', '[]', 'null', '{"result": 1}', '\0celery-compressed\0zlib\0x'])(
+    'is refused if it is %j',
+    (text) => {
+      expect(decodeResultMeta(text).ok).toBe(false);
+    },
+  );
 
   test.each([
     { prefix: '{"status": "SUCCESS", "result": ', want: 'SUCCESS' },
     { prefix: '{"status":"FAILURE","result":{"e', want: 'FAILURE' },
     { prefix: '{"result": 1, "status": "SUCCESS', want: undefined },
     { prefix: '{"status": "MY_VERY_LONG_STATE_O', want: undefined },
-  ])('the state of $prefix is $want', ({ prefix, want }) => expect(statusOf(prefix)).toBe(want));
+  ])('that begins with $prefix has the state $want', ({ prefix, want }) => expect(statusOf(prefix)).toBe(want));
 
   const end = '"traceback": null, "children": [], "date_done": "2026-11-21T10:00:00+00:00"';
   const begin = '{"status": "SUCCESS", "result": ';
@@ -73,8 +76,8 @@ describe('a stored result', () => {
       text: `${begin}[1], ${end}, "group_id": "g", "parent_id": null, "task_id": "t"}`,
       want: 3,
     },
-    { why: 'no children said', text: `${begin}1, ${end.replace('[]', 'null')}, "task_id": "t"}`, want: 1 },
-    { why: 'a value like a meta', text: `${begin}{"a": 1, ${end}}, ${end}, "task_id": "t"}`, want: 85 },
+    { why: 'no children field', text: `${begin}1, ${end.replace('[]', 'null')}, "task_id": "t"}`, want: 1 },
+    { why: 'a value that looks like metadata', text: `${begin}{"a": 1, ${end}}, ${end}, "task_id": "t"}`, want: 85 },
     {
       why: 'children',
       text: `${begin}1, ${end.replace('[]', '[[["x", null], null]]')}, "task_id": "t"}`,
@@ -82,7 +85,7 @@ describe('a stored result', () => {
     },
     { why: 'fields that only some write', text: `${begin}1, ${end}, "args": [1], "task_id": "t"}`, want: undefined },
     { why: 'another state', text: `{"status": "FAILURE", "result": 1, ${end}, "task_id": "t"}`, want: undefined },
-  ])('the length of a result by both ends of its meta, with $why: $want', ({ text, want }) => {
+  ])('has its length computed from both ends of its metadata, with $why: $want', ({ text, want }) => {
     expect(resultBytesOf(Buffer.byteLength(text), text.slice(0, 32), text.slice(-512))).toBe(want);
   });
 
@@ -90,5 +93,7 @@ describe('a stored result', () => {
     { text: '["kaput"]', want: 'kaput' },
     { text: '["kaput", 42]', want: 'kaput, 42' },
     { text: '[]', want: '' },
-  ])('people read $text as $want', ({ text, want }) => expect(formatExceptionArguments(text as JsonText)).toBe(want));
+  ])('with the exception arguments $text is displayed as $want', ({ text, want }) =>
+    expect(formatExceptionArguments(text as JsonText)).toBe(want),
+  );
 });

@@ -47,13 +47,13 @@ describe('a task message', () => {
     expect(decoded(raw).headers.get('x')).toBe('{"ratio": 1.0}');
   });
 
-  test('says nothing of its arguments where workers log them', () => {
+  test('does not reveal its arguments in the headers that workers log', () => {
     const { headers } = JSON.parse(encodeTaskMessage(draft)) as { headers: Record<string, unknown> };
     expect([headers['argsrepr'], headers['kwargsrepr']]).toEqual(['(...)', '{...}']);
   });
 });
 
-describe('what a stranger sent', () => {
+describe('a message from another producer', () => {
   test.each([
     {
       why: 'a body without base64',
@@ -66,7 +66,7 @@ describe('what a stranger sent', () => {
     { why: 'only task and id as headers', raw: changed((m) => (m.headers = { task: 't', id: 'i' })) },
     { why: 'no properties but the encoding', raw: changed((m) => (m.properties = { body_encoding: 'base64' })) },
     { why: 'an eta with Z and fractions', raw: changed((m) => (m.headers!['eta'] = '2026-01-02T03:04:05.678Z')) },
-  ])('is read: $why', ({ raw }) => expect(decodeTaskMessage(raw).ok).toBe(true));
+  ])('is decoded: $why', ({ raw }) => expect(decodeTaskMessage(raw).ok).toBe(true));
 
   test.each([
     { why: 'no JSON', raw: 'hello', code: 'NotJson' },
@@ -80,7 +80,7 @@ describe('what a stranger sent', () => {
     { why: 'no headers', raw: changed((m) => delete m.headers), code: 'MissingHeader' },
     { why: 'no id', raw: changed((m) => delete m.headers!['id']), code: 'MissingHeader' },
     { why: 'no task', raw: changed((m) => delete m.headers!['task']), code: 'MissingHeader' },
-    { why: 'an eta that is none', raw: changed((m) => (m.headers!['eta'] = 'garbage')), code: 'MalformedHeader' },
+    { why: 'an invalid eta', raw: changed((m) => (m.headers!['eta'] = 'garbage')), code: 'MalformedHeader' },
     { why: 'a body that is no base64', raw: changed((m) => (m.body = '%%%')), code: 'MalformedBody' },
     {
       why: 'a body that is no JSON',
@@ -112,7 +112,7 @@ describe('what a stranger sent', () => {
       raw: changed((m) => (m.headers!['compression'] = 'application/x-gzip')),
       code: 'UnsupportedCompression',
     },
-  ])('is refused by name: $why', ({ raw, code }) => {
+  ])('is refused with an error code: $why', ({ raw, code }) => {
     expect(decodeTaskMessage(raw)).toMatchObject({ ok: false, error: { code } });
   });
 });
@@ -130,7 +130,7 @@ test.for(['{"a":["b",true]}', '{"a":[1.0]}', '{"b":"x","1":"y"}', '{"a":{"b":{"c
 test.for([
   { argsText: '[1]', chain: ['{"task":"a"}', '{"task":"b"}'] },
   { argsText: '[1,{"callbacks":null,"errbacks":null,"chain":[2],"chord":null}]', chain: ['{"task":"a"}'] },
-])('a chain is told from the arguments $argsText', ({ argsText, chain }) => {
+])('the embedded chain is decoded separately from the arguments $argsText', ({ argsText, chain }) => {
   const embed = { callbacks: [], errbacks: [], chain, chord: undefined };
   const draft = { id: 'a', task: 'add', queue: 'q', deliveryTag: 't', argsText, kwargsText: '{}', embed };
   expect(decoded(encodeTaskMessage(draft as never))).toMatchObject({ argsText, kwargsText: '{}', embed });

@@ -28,13 +28,13 @@ describe('a result that cannot be read', () => {
       text: '{"result": 1}',
       says: 'not a Celery result: it is invalid JSON, or has no',
     },
-  ])('is told what it is: $how', ({ text, says }) => expect(explainUnreadableResult(text)).toContain(says));
+  ])('is reported with its format: $how', ({ text, says }) => expect(explainUnreadableResult(text)).toContain(says));
 
-  test.each([pickle, pickle2, msgpack, yaml])('shows whether its task has ended: %j', (text) => {
+  test.each([pickle, pickle2, msgpack, yaml])('still shows whether its task has ended: %j', (text) => {
     const states = ['SUCCESS', 'FAILURE', 'REVOKED', 'STARTED', 'PROGRESS'];
     const ended = states.filter((state) => isFinalResult(text.replace('STATE', state)));
     expect(ended).toEqual(['SUCCESS', 'FAILURE', 'REVOKED']);
   });
 
-  test('is that of a task that has ended where it shows nothing', () => expect(isFinalResult(compressed)).toBe(true));
+  test('counts as final if its state cannot be seen', () => expect(isFinalResult(compressed)).toBe(true));
 });
