@@ -33,7 +33,7 @@ async function check(objects: readonly string[], { tasks = { a: {}, b: {} }, mis
   return { asked, said: findings.map((finding) => formatFinding(finding).replace(/^f:\d+:\d+: /, '')) };
 }
 
-test('the calls that are checked are those that the engine makes', async () => {
+test('check validates the same calls that the engine makes', async () => {
   const text = workflow(`{
     chain: [
       { task: first, args: [1], name: one },
@@ -71,7 +71,7 @@ test('the calls that are checked are those that the engine makes', async () => {
   expect(asked.find(({ task }) => task === 'second')?.keywords).toEqual(['k', 'l']);
 });
 
-describe('what only a run knows is left open:', () => {
+describe('arguments that are known only at run time', () => {
   const template = (steps: string, type = 'array') =>
     object('WorkflowTemplate', 't', `{ parameters: [{ name: p, type: ${type} }], ${steps} }`);
 
@@ -82,11 +82,11 @@ describe('what only a run knows is left open:', () => {
     ['items of a parameter', template('map: { task: a, unpack: true, over: { $parameter: p } }')],
     ['one item of a parameter', template('map: { task: a, unpack: true, over: [{ $parameter: p }] }')],
     ['args below each', template('map: { range: 1, each: { task: b, link: [{ task: a, args: { $parameter: p } }] } }')],
-  ])('%s', async (_, text) => {
+  ])('are not checked: %s', async (_, text) => {
     expect((await check([text])).asked.filter(({ task }) => task === 'a')).toMatchObject([{ isOpen: true }]);
   });
 
-  test('but not for the callers of a template, which give the values', async () => {
+  test('are checked for the callers of a template, which supply the values', async () => {
     const call = (values: string) => `{ template: { name: t, parameters: { p: ${values} } } }`;
     const { asked } = await check([
       template('task: a, args: { $parameter: p }'),
@@ -118,7 +118,7 @@ test.each([
     { unknown: { keyword: 'sise', known: ['size'] } },
     'error: spec.kwargs: a(x) takes no keyword argument sise; did you mean size?',
   ],
-])('a call that does not fit is explained: %s', async (spec, misfit, said) => {
+])("a call that does not match the task's signature is explained: %s", async (spec, misfit, said) => {
   expect((await check([workflow(spec)], { misfit })).said).toEqual([said]);
 });
 
@@ -136,13 +136,13 @@ test('a missing task is an error, unless a module has it or it has a queue of it
   ]);
 });
 
-describe('the queues of the files', () => {
+describe('the queue of each task is checked', () => {
   const queue = (name: string, spec = '{}') => object('TaskQueue', name, spec);
   const pool = object('WorkerPool', 'p', '{ queues: [default], image: i }');
   const plain = workflow('{ task: a }');
 
   test.each([
-    ['none at all', [plain], undefined],
+    ['no queues at all', [plain], undefined],
     ['a queue and no pool', [plain, queue('default')], undefined],
     ['a queue with its pool', [plain, queue('default'), pool], undefined],
     ['those of another namespace', [plain.replace('w }', 'w, namespace: m }'), queue('q, namespace: o')], undefined],
@@ -153,9 +153,9 @@ describe('the queues of the files', () => {
       [plain, queue('q', '{ routes: ["a*"] }'), pool],
       'is routed to TaskQueue q, but no WorkerPool',
     ],
-    ['a name that none has', [workflow('{ task: a, queue: gpu }'), queue('default')], 'uses queue "gpu"'],
+    ['an unknown queue name', [workflow('{ task: a, queue: gpu }'), queue('default')], 'uses queue "gpu"'],
     ['escalateTo', [workflow('{ task: a, retry: { escalateTo: big } }'), queue('default')], 'queue "big"'],
-  ])('%s', async (_, objects, said) => {
+  ])('against the queues and pools in the files: %s', async (_, objects, said) => {
     expect((await check(objects)).said).toEqual(said === undefined ? [] : [expect.stringContaining(said)]);
   });
 
@@ -170,7 +170,7 @@ describe('the queues of the files', () => {
   });
 });
 
-describe('a task under unique', () => {
+describe('a task that a unique rule names', () => {
   const queue = (name: string, task: string) => object('TaskQueue', name, `{ unique: [{ task: ${task} }] }`);
   const tasks = { 'shop.reindex': { queue: 'search' }, 'shop.mail': { queue: 'x', doubt: 'the router reads' } };
 
@@ -185,12 +185,12 @@ describe('a task under unique', () => {
     [[queue('other', 'shop.reindex')], 'warning: spec.unique[0].task: the app sends this task to its queue search'],
     [[queue('other', 'shop.reindex'), queue('search', 'shop.reindex')], undefined],
     [[queue('other', 'shop.mail')], undefined],
-  ])('%s', async (objects, said) => {
+  ])('is checked against the tasks of the app: %s', async (objects, said) => {
     const found = await check(objects, { tasks, others: ['resize'] });
     expect(found.said).toEqual(said === undefined ? [] : [expect.stringContaining(said)]);
   });
 
-  test('is also held against modules in TypeScript', () => {
+  test('is also checked against TypeScript modules', () => {
     const { manifests } = parseManifests({ name: 'f', text: queue('q', 'resiz') });
     const known = { known: new Set(['resize']), severity: 'warning', missing: 'no module exports' } as const;
     expect(checkManifests(manifests, known).findings).toMatchObject([

@@ -16,7 +16,7 @@ function check(text: string, known?: readonly string[]): readonly string[] {
 const object = (kind: string, spec: string, name = 'x'): string =>
   `apiVersion: arpeggio.dev/v1alpha1\nkind: ${kind}\nmetadata: { name: ${name} }\nspec:\n${spec.replaceAll(/^/gm, '  ')}\n`;
 
-test('an exception of which a Celery worker would not tell the subclasses is warned of', () => {
+test('check warns of an exception whose subclasses a Celery worker would not report', () => {
   const retries = (name: string): string => object('Workflow', `chain:\n  - { task: pay, retry: { for: [${name}] } }`);
   expect(check(retries('CardError'))).toEqual([
     expect.stringContaining('f.yaml:6:35: warning: spec.chain[0].retry.for[0]: a Celery worker reports') as string,
@@ -44,7 +44,7 @@ test('maxReplicas 0 is refused with a pointer to paused', () => {
   expect(check(object('WorkerPool', 'queues: [cpu]\nautoscaling: { maxReplicas: 0 }')).join()).toContain('spec.paused');
 });
 
-describe('what is wrong with a Workflow is told with its line, field, value and the way out', () => {
+describe('check reports the line, field, value and remedy', () => {
   test.each([
     [
       'chian: []',
@@ -61,19 +61,19 @@ describe('what is wrong with a Workflow is told with its line, field, value and 
     ['task: a\nchain: []', ['error: spec: has task and chain in the same element']],
     ['task: a\nretry: { maxRetries: many }', ['f.yaml:6:12: error: spec.retry.maxRetries']],
     ['task: a\ncountdown: soon', ['f.yaml:6:3: error: spec.countdown', '(got "soon")']],
-  ])('%j', (spec, said) => {
+  ])('for the invalid Workflow spec %j', (spec, said) => {
     const all = check(object('Workflow', spec)).join('\n');
     for (const each of said) expect(all).toContain(each);
   });
 
-  test('all of it, not only the first', () => {
+  test('for every mistake of a Workflow, not only the first', () => {
     expect(
       check(object('Workflow', 'chain:\n  - { task: a, args: 1 }\n  - { tusk: b }\n  - { task: c, queue: Q! }')).length,
     ).toBeGreaterThan(3);
   });
 });
 
-test('a run that would be born cancelled is warned of', () => {
+test('check warns of a Workflow that would be cancelled as soon as it is created', () => {
   const born = (more: string): readonly string[] => check(object('Workflow', `task: a\ncancel: true${more}`));
   expect(born('')).toEqual([expect.stringMatching(/warning: spec\.cancel: .* before its first task; set it to false/)]);
   expect(born('\nretryFailed: 1')).toEqual([
@@ -82,7 +82,7 @@ test('a run that would be born cancelled is warned of', () => {
   expect(check(object('Workflow', 'task: a\ncancel: false\nretryFailed: 1'))).toEqual([]);
 });
 
-describe('what stands around the spec', () => {
+describe('the apiVersion, kind and metadata of an object', () => {
   test.each([
     [
       'apiVersion: v1\nkind: Workflow\nmetadata: {name: a}\nspec: {task: a}',
@@ -106,21 +106,21 @@ describe('what stands around the spec', () => {
       'apiVersion: arpeggio.dev/v1alpha1\nkind: Workflow\nmetadata: {name: a}\nspec: {task: a}\nstats: {}',
       '5:1: error: stats: unknown field; did you mean status?',
     ],
-  ])('%j', (text, said) => {
+  ])('are reported as invalid in %j', (text, said) => {
     expect(check(text).join('\n')).toContain(said);
   });
 
-  test('objects of others are left alone', () => {
+  test("are not checked if the object is not one of Arpeggio's", () => {
     expect(check('apiVersion: v1\nkind: Secret\nmetadata: {name: x}\nstringData: {a: 1}\n')).toEqual([]);
   });
 
-  test('objects of two namespaces, or named by the cluster, may be called alike', () => {
+  test('may repeat a name in another namespace, or with generateName', () => {
     const one = object('Workflow', 'task: a').replace('{ name: x }', '{ name: x, namespace: one }');
     const two = object('Workflow', 'task: a').replace('{ name: x }', '{ generateName: x }');
     expect(check([one, object('Workflow', 'task: a'), two, two].join('---\n'))).toEqual([]);
   });
 
-  test('two objects of one kind and name would be one', () => {
+  test('may not repeat the kind and name of another object', () => {
     const text = `${object('Workflow', 'task: a')}---\n${object('Workflow', 'task: b')}`;
     expect(check(text)).toEqual([
       expect.stringContaining('f.yaml:9:13: error: metadata.name: another Workflow in this file has the same name'),
@@ -187,28 +187,28 @@ describe('TaskQueues and WorkerPools', () => {
       'queues: [a]\nimage: x\nautoscaling: { maxReplica: 3 }',
       'error: spec.autoscaling.maxReplica: unknown field; did you mean maxReplicas?',
     ],
-  ])('%s %j', (kind, spec, said) => {
+  ])('a %s with %j is reported as invalid', (kind, spec, said) => {
     expect(check(object(kind, spec)).join('\n')).toContain(said);
   });
 
-  test('two queues that claim a task equally are told of', () => {
+  test('two queues whose routes match a task equally well are reported', () => {
     const text = `${object('TaskQueue', 'routes: [a, b]', 'one')}---\n${object('TaskQueue', 'routes: [c, b]', 'two')}`;
     expect(check(text)).toEqual([
       expect.stringMatching(/^f\.yaml:11:15: error: spec\.routes\[1\]: the route b of TaskQueue one matches .*equally/),
     ]);
   });
 
-  test('queues of two namespaces claim nothing of each other', () => {
+  test('the routes of queues in different namespaces do not conflict', () => {
     const two = object('TaskQueue', 'routes: [b]', 'two').replace('{ name: two }', '{ name: two, namespace: other }');
     expect(check(`${object('TaskQueue', 'routes: [b]', 'one')}---\n${two}`)).toEqual([]);
   });
 
-  test('a key that was left empty is none', () => {
+  test('a key with an empty value counts as absent', () => {
     const pool = object('WorkerPool', 'queues: [a]\nimage: x\nenv:\nautoscaling: { minReplicas: , maxReplicas: 3 }');
     expect(check(`${pool}---\n${object('TaskQueue', 'routes:', 'a')}`)).toEqual([]);
   });
 
-  test('a sound file has no findings', () => {
+  test('a valid file has no findings', () => {
     const text = `${object('TaskQueue', 'routes: [a.*]')}---\n${object('WorkerPool', 'queues: [x]\nimage: i\nconcurrency: 2')}`;
     expect(check(text)).toEqual([]);
   });
@@ -232,15 +232,15 @@ describe('warnings', () => {
       'f.yaml:6:13: warning: spec.kwargs.a: client-side kubectl apply drops fields whose value is null',
     ],
     ['args: [{ deep: [{ b: ~ }] }]', 'warning: spec.args[0].deep[0].b: client-side'],
-  ])('%s', (line, said) => {
+  ])('%s gets a warning that the cluster would change it', (line, said) => {
     expect(check(object('Workflow', `task: a\n${line}`)).join('\n')).toContain(said);
   });
 
-  test('null in a list stays, and numbers that are kept are not spoken of', () => {
+  test('null in a list and numbers that stay unchanged get no warning', () => {
     expect(check(object('Workflow', 'task: a\nargs: [null, 1, 0.5, 9007199254740993]'))).toEqual([]);
   });
 
-  test('tasks that no module exports, where modules are given', () => {
+  test('a task that no module exports gets a warning if modules are given', () => {
     const text = object(
       'Workflow',
       'chain: [{ task: lod }, { map: { task: save } }, { task: load }]\nfinally: [{ task: tidy }]',
@@ -261,7 +261,7 @@ test.each([
   ['billing.send', 'shop.billing.send'],
   ['send_remindr', 'a_company.a_long_name_of_a_package.tasks.send_reminder'],
   ['subtract', undefined],
-])('the task that %s may mean is %s', (written, meant) => {
+])('the suggestion for the unknown task %s is %s', (written, meant) => {
   const known = ['shop.tasks.add', 'mail.send', 'shop.billing.send'];
   expect(nearestTask(written, [...known, 'a_company.a_long_name_of_a_package.tasks.send_reminder'])).toBe(meant);
 });

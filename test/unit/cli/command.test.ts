@@ -3,7 +3,7 @@ import { parseCommand } from '#cli/parse-command.ts';
 import { usageOf } from '#cli/usage.ts';
 
 describe('the command line', () => {
-  test('run, with everything that can be said', () => {
+  test('parses run with all of its options', () => {
     const words = 'run f.yaml -t a.ts --tasks b -n x -c 3 -o status -q --timeout 1h30m --no-color';
     expect(parseCommand(words.split(' '))).toEqual({
       does: 'Run',
@@ -17,7 +17,7 @@ describe('the command line', () => {
     });
   });
 
-  test('run says little by default', () => {
+  test('gives run its defaults if no option is set', () => {
     expect(parseCommand(['run', '-'])).toMatchObject({
       file: '-',
       tasks: [],
@@ -26,7 +26,7 @@ describe('the command line', () => {
     });
   });
 
-  test('check takes several files', () => {
+  test('accepts several files for check', () => {
     expect(parseCommand(['check', 'a', 'b', '-g', 'mermaid'])).toMatchObject({
       files: ['a', 'b'],
       graph: 'mermaid',
@@ -43,7 +43,7 @@ describe('the command line', () => {
     [['from-celery', '-n', 'x', '-'], { does: 'FromCelery', file: '-', name: 'x' }],
     [['from-celery', '-h'], { does: 'Help', about: 'from-celery' }],
     [['--version'], { does: 'Version' }],
-  ])('%j', (argv, command) => {
+  ])('parses the arguments %j', (argv, command) => {
     expect(parseCommand(argv)).toEqual(command);
   });
 
@@ -68,7 +68,7 @@ describe('the command line', () => {
     [['from-celery', 'a', 'b'], 'takes one FILE and was given a, b'],
     [['from-celery', 'a', '--nam', 'x'], 'did you mean --name?'],
     [['check', 'a', '-g', 'dot'], '--graph is dot; give text, mermaid or none'],
-  ])('%j is refused with the way out', (argv, message) => {
+  ])('refuses %j with a remedy', (argv, message) => {
     expect(() => parseCommand(argv)).toThrow(message);
   });
 
@@ -80,7 +80,7 @@ describe('the command line', () => {
     { about: 'check', more: ['--tasks', '--graph', '--output', '--no-color'] },
     { about: 'init', more: ['--tasks', '--name', '--image', '--worker-image'] },
     { about: 'from-celery', more: ['--name', '--no-color'] },
-  ])('the help of $about tells every option', ({ about, more }) => {
+  ])('lists every option in the help of $about', ({ about, more }) => {
     for (const word of more) expect(usageOf(about)).toContain(word);
   });
 });

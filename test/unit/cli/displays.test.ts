@@ -31,8 +31,8 @@ function statesOf(states: Readonly<Record<string, ShownState>>) {
   return new Map(Object.entries(states));
 }
 
-describe('the lines', () => {
-  test('say each change once, with what is known of it', () => {
+describe('the line display', () => {
+  test('prints each state change once, with its details', () => {
     const terminal = new FakeTerminal();
     let nowMs = 0;
     let states = statesOf({});
@@ -43,7 +43,7 @@ describe('the lines', () => {
     expect(terminal.text).toBe('   1.50s  Running     load  spec.chain[0]\n');
   });
 
-  test('count the time of an attempt from its start, and not from its last progress', () => {
+  test('times an attempt from its start, and not from its last progress report', () => {
     vi.useFakeTimers();
     onTestFinished(() => void vi.useRealTimers());
     const terminal = new FakeTerminal();
@@ -63,7 +63,7 @@ describe('the lines', () => {
     expect(terminal.text).toMatch(/Succeeded .* attempt 2 {2}300ms\n$/);
   });
 
-  test('tell how long a task took, its attempt and its error', () => {
+  test("shows a task's duration, attempt and error", () => {
     const terminal = new FakeTerminal();
     const states = statesOf({
       'spec.chain[0]': { state: 'Failed', attempt: 1, message: 'ValueError: no' },
@@ -77,7 +77,7 @@ describe('the lines', () => {
   });
 });
 
-describe('the tree', () => {
+describe('the tree display', () => {
   const see = () => ({
     status: { state: 'Running', progress: '1/2' },
     states: statesOf({
@@ -87,7 +87,7 @@ describe('the tree', () => {
     }),
   });
 
-  test('is drawn over itself, with what tasks write above it', () => {
+  test('is redrawn in place, with the output of tasks above it', () => {
     const terminal = new FakeTerminal();
     const display = new TreeDisplay({ terminal, title: 'demo', graph, see });
     display.log({ level: 'info', message: 'hello', task: 'load', path: 'spec.chain[0]', fields: { rows: 3 } });
@@ -98,7 +98,7 @@ describe('the tree', () => {
     );
   });
 
-  test('never has a line wider than the terminal, nor more lines than it has', () => {
+  test('is never wider or taller than the terminal', () => {
     const terminal = new FakeTerminal();
     terminal.rows = 6;
     terminal.columns = 20;
@@ -114,8 +114,8 @@ describe('the tree', () => {
   });
 });
 
-describe('what is shown of an element', () => {
-  test('is its state, what status says more, and its failure', () => {
+describe('the text of the display', () => {
+  test("shows an element's state, its details from status, and its failure", () => {
     const shown = shownStates(statesOf({ spec: { state: 'Failed' }, 'spec.group[0]': { state: 'Failed' } }), {
       steps: [{ id: 1, path: 'spec.group[0]', task: 'a', state: 'Lost', attempt: 3 }],
       failures: [{ step: 1, path: 'spec.group[0]', task: 'a', type: 'WorkerLost', message: 'two\nlines' }],
@@ -124,7 +124,7 @@ describe('what is shown of an element', () => {
     expect(shown.get('spec.group[0]')).toMatchObject({ state: 'Lost', attempt: 3, message: 'WorkerLost: two lines' });
   });
 
-  test('a log line names its task, and fields that are not plain words are quoted', () => {
+  test('names the task in a log line, and quotes fields that are not plain words', () => {
     const entry = {
       level: 'warn',
       message: 'm',

@@ -32,7 +32,7 @@ const everything = {
 };
 
 describe('the tree of a graph', () => {
-  test('shows every kind of element, what runs how, and handlers', () => {
+  test('shows every kind of element, how it runs, and its handlers', () => {
     expect(drawn(everything)).toBe(`chain
 ├─ load (loaded)  [queue=io, retry=5]
 ├─ group
@@ -50,12 +50,12 @@ describe('the tree of a graph', () => {
 └─ finally: tidy`);
   });
 
-  test('counts what there is no room for', () => {
+  test('counts the elements that do not fit', () => {
     const group = Array.from({ length: 100 }, () => ({ task: 't' }));
     expect(drawn({ group }, 2)).toBe('group\n├─ t\n├─ t\n└─ 98 more');
   });
 
-  test('shows first what matters more, in the order of the file', () => {
+  test('prefers the more important elements, and keeps the order of the file', () => {
     const root = graphOf(specOf({ group: [{ task: 'a' }, { task: 'b' }, { task: 'c' }] }));
     const rows = treeRows(root, { maxChildren: 2, priorityOf: ({ label }) => (label === 'c' ? 1 : 0) });
     expect(rows.map(({ element }) => element?.label)).toEqual(['group', 'a', 'c', undefined]);
@@ -63,7 +63,7 @@ describe('the tree of a graph', () => {
 });
 
 describe('the graph in Mermaid', () => {
-  test('has an arrow for each need', () => {
+  test('has an arrow for each dependency', () => {
     expect(
       renderMermaid(
         graphOf(specOf({ chain: [{ task: 'a' }, { group: [{ task: 'b' }, { task: 'c' }] }, { task: 'd' }] })),
@@ -82,7 +82,7 @@ describe('the graph in Mermaid', () => {
     );
   });
 
-  test('lets many to many meet in a point, and draws handlers apart', () => {
+  test('joins many-to-many dependencies at one point, and draws handlers separately', () => {
     const pair = { group: [{ task: 'a' }, { task: 'b' }] };
     const text = renderMermaid(graphOf(specOf({ chain: [pair, pair], finally: [{ task: 'z' }] })));
     expect(text.match(/-->/g)).toHaveLength(4);
@@ -90,7 +90,7 @@ describe('the graph in Mermaid', () => {
     expect(text.match(/-\. finally \.->/g)).toHaveLength(2);
   });
 
-  test('lets no text of a user break out of its label', () => {
+  test("escapes a user's text so that it cannot break out of its label", () => {
     const text = renderMermaid(graphOf(specOf({ chain: [{ task: 'a' }, { task: 'b', when: 'result == "x]; end"' }] })));
     expect(text).toContain('s2["b  [when result == #quot;x]; end#quot;]"]');
   });

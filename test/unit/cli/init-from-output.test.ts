@@ -32,7 +32,7 @@ test.each([
   expect((await converted(deployment({ ...sh(script), env }))).text).toContain(`broker=redis://${host} `);
 });
 
-test('the YAML has no steps, and a typical worker needs two decisions', async () => {
+test('the generated YAML contains no migration steps, and a typical worker leaves two decisions to the user', async () => {
   const probe = { exec: { command: ['test', '-f', '/tmp/alive'] } };
   const lifecycle = { preStop: { sleep: { seconds: 1 } } };
   const { yaml, instructions } = await converted(
@@ -102,7 +102,7 @@ test.each<[RegExp, object]>([
     /user 1000.*lacks the hostPath logs/,
     deployment(mounted, { volumes: [{ name: 'logs', hostPath: { path: '/l' } }] }),
   ],
-])('with --follow, a decision says %s', async (says, workload) => {
+])('with --follow, init leaves the user a decision that matches %s', async (says, workload) => {
   expect((await convertedWith({ follow: true }, workload)).text).toMatch(new RegExp(`CHOOSE: [^]*${says.source}`));
 });
 
@@ -111,7 +111,7 @@ test.each([
   ['Argo CD', { annotations: { 'argocd.argoproj.io/tracking-id': 'shop' } }],
   ['Flux', { labels: { 'kustomize.toolkit.fluxcd.io/name': 'shop' } }],
   [undefined, {}],
-])('a copy suggests --follow if a tool owns the Deployment: %s', async (owner, metadata) => {
+])('init suggests --follow instead of a copy if a tool owns the Deployment: %s', async (owner, metadata) => {
   const { instructions } = await converted(withMetadata(deployment(), metadata));
   expect(/- (.*) manages deployment\/worker.*--follow/.exec(instructions)?.[1]).toBe(owner);
 });

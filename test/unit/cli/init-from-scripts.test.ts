@@ -23,7 +23,7 @@ test.each([
   ['/start-worker', [], true],
   ['/start', envOf({ ROLE: 'worker' }), true],
 ])(
-  'beside a written-out worker of its image, the command or the role decides whether %s is a worker, and not the name',
+  'beside an explicit worker with the same image, the command or role, not the name, decides whether %s is a worker',
   async (script, own, isWorker) => {
     const other = deployment({ ...sh(script), env: own }, {}, 'worker-events');
     const { yaml, instructions } = await convertedWith({ follow: true }, deployment(), other);
@@ -42,7 +42,7 @@ test.each([
   expect(text.includes('Uncomment beat')).toBe(hasBeat);
 });
 
-test('a mark for what a file does not show names the command that asks the running worker', async () => {
+test('a placeholder for a value that the file does not show names the command that asks the running worker', async () => {
   const { text } = await converted(deployment(sh('/start-celery')));
   expect(text).toContain('With a running worker, --from deployment/worker asks it instead.');
 });

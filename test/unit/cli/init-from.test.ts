@@ -47,13 +47,13 @@ test.each<[string, object]>([
   ['bash start.sh -Q mail -c 4', { queues: ['mail'], concurrency: 4 }],
   ['bash -eo pipefail -c "celery -A shop worker -c 4"', { concurrency: 4 }],
   ['/start.sh -Q mail', { queues: ['mail'], celery: { app: 'CHOOSE' } }],
-])('the pool has the options of: %s', async (script, fields) => {
+])('the pool gets the options of the worker command %s', async (script, fields) => {
   const data = { APP: 'shop', QUEUES: 'x,y', EXTRA: '-P threads', CELERY_BROKER_URL: 'redis://redis' };
   const worker = deployment({ ...sh(script), envFrom: [{ configMapRef: { name: 'env' } }] });
   expect((await converted(worker, object('ConfigMap', 'env', { data }))).pool).toMatchObject(fields);
 });
 
-test('the pool has the pod of the worker', async () => {
+test('the pool gets the pod settings of the existing worker', async () => {
   const same = {
     serviceAccountName: 'shop',
     nodeSelector: { disk: 'ssd' },
@@ -127,7 +127,7 @@ test.each<[RegExp, object, Record<string, unknown>?]>([
     {},
     { others: [{ name: 'site', image: 'shop:1', ports: [{ containerPort: 80 }] }] },
   ],
-])('a comment says %s', async (says, container, pod) => {
+])('init writes a comment that matches %s', async (says, container, pod) => {
   expect((await converted(deployment(container, pod))).text).toMatch(says);
 });
 
@@ -176,14 +176,17 @@ test('only literal credentials move to a Secret', async () => {
 test.each([
   ['HorizontalPodAutoscaler', { maxReplicas: 7 }, 1, /--replicas=0.*switch back.*--replicas=1/],
   ['ScaledObject', { maxReplicaCount: 7 }, 0, /paused-replicas=0.*switch back.*paused-replicas-/],
-])('a %s gives the range, and is in the steps', async (kind, range, minReplicas, steps) => {
-  const { pool, text } = await converted(
-    deployment(),
-    object(kind, 'size', { spec: { scaleTargetRef: { name: 'worker' }, ...range } }),
-  );
-  expect(pool['autoscaling']).toMatchObject({ minReplicas, maxReplicas: 7 });
-  expect(text).toMatch(steps);
-});
+])(
+  'a %s gives the pool its replica range, and appears in the migration steps',
+  async (kind, range, minReplicas, steps) => {
+    const { pool, text } = await converted(
+      deployment(),
+      object(kind, 'size', { spec: { scaleTargetRef: { name: 'worker' }, ...range } }),
+    );
+    expect(pool['autoscaling']).toMatchObject({ minReplicas, maxReplicas: 7 });
+    expect(text).toMatch(steps);
+  },
+);
 
 test('beat is commented out, and one beat stops before the other starts', async () => {
   const { pool, text } = await converted(deployment(), deployment(sh('celery -A shop beat -S django'), {}, 'clock'));
@@ -234,7 +237,7 @@ test('the steps wait for old pods by their labels only if no other workload has 
   expect(text).not.toContain(wait);
 });
 
-test('a repeated key has its last value, as for Helm', async () => {
+test('a repeated YAML key takes its last value, as in Helm', async () => {
   const text = JSON.stringify(deployment()).replace('"image":', '"image":"shop:0","image":');
   expect((await convertText(`---\n${text}`)).manifests).toContain('image: "shop:1"');
 });
@@ -303,7 +306,7 @@ test.each([
     'CACHE refers to such a variable',
     { env: envOf({ CELERY_BROKER_URL: 'redis://redis', CACHE: '$(CELERY_BROKER_URL)' }) },
   ],
-])('a comment says that %s', async (comment, container) => {
+])('init writes a comment that %s', async (comment, container) => {
   expect((await converted(deployment(container))).text).toContain(`CHOOSE: ${comment}`);
 });
 
@@ -320,7 +323,7 @@ test.each([
 test.each([
   ['nvidia.com/gpu', true],
   ['amd.com/gpu', false],
-])('for a worker with %s, whether init suggests to require the check of its GPUs', async (resource, isSuggested) => {
+])('init decides from the resource %s whether to suggest a required GPU check', async (resource, isSuggested) => {
   const { text } = await converted(deployment({ resources: { limits: { [resource]: 2 } } }));
   expect(text.includes(`accelerator: { resource: ${resource}, count: 2, check: Require }`)).toBe(isSuggested);
 });

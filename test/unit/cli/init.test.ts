@@ -55,7 +55,7 @@ function printed(app: Partial<AppDescription>, options: object = {}) {
   return { text, specs: Object.fromEntries(specs) as Record<string, unknown> };
 }
 
-describe('what init prints', () => {
+describe('the output of init', () => {
   test('keeps queues in their order of priority, and names the keys for priority lists', () => {
     const wireFormat = { separator: ':', steps: [0, 1, 9, 10], queueOrder: 'priority' };
     const { text, specs } = printed({
@@ -70,7 +70,7 @@ describe('what init prints', () => {
     expect(printed({}).text).not.toContain('priorit');
   });
 
-  test('a pool consumes broadcasts, and discards results, only if the app does', () => {
+  test('makes a pool consume broadcasts and discard results only if the app does', () => {
     expect(printed({ hasBroadcasts: true, resultStore: '' }).specs['shop']).toMatchObject({
       celery: { consumeBroadcasts: true, resultsWithoutBackend: 'Discard' },
     });
@@ -78,7 +78,7 @@ describe('what init prints', () => {
       expect(JSON.stringify(printed(app).specs)).not.toMatch(/consumeBroadcasts|resultsWithoutBackend/);
   });
 
-  test('a pool is sized for the tasks of celery-batches that it serves', () => {
+  test('sizes a pool for the celery-batches tasks that it serves', () => {
     const app = { batchSizes: { receipt: 32 }, settings: { OwnStrategy: ['receipt'] } };
     const { specs, text } = printed(app, { poolPerQueue: true });
     expect(specs['shop-mail']).toMatchObject({ prefetch: 64, autoscaling: { tasksPerSlot: 32 } });
@@ -162,7 +162,7 @@ describe('what init prints', () => {
       expect(printed(app).text).not.toContain('allowChildProcesses');
   });
 
-  test('names the Python of a virtualenv, and keeps the variable that names the own result store', () => {
+  test("names the Python of a virtualenv, and keeps the variable for the app's own result store", () => {
     const app = { virtualenvPython: '/venv/bin/python', resultStore: 'rpc' };
     expect(printed(app, { env: ['CELERY_RESULT_BACKEND=rpc://'] }).specs['shop']).toMatchObject({
       celery: { command: ['/venv/bin/python'] },
@@ -170,7 +170,7 @@ describe('what init prints', () => {
     });
   });
 
-  test('asks for what only the command of the present worker and the clients of the app show', () => {
+  test("asks for the settings that only the current worker's command and the app's clients reveal", () => {
     const comments = (app: Partial<AppDescription>) => printed(app).text.replaceAll(/\n *# /g, ' ');
     expect(comments({})).toMatch(/-P gevent.* set celery\.pool to that value/);
     expect(comments({ pool: 'gevent' })).not.toContain('-P gevent');
@@ -201,7 +201,7 @@ describe('what init prints', () => {
     { app: { hasDjangoBeat: true }, beat: { scheduler: 'django' } },
     { app: { hasDjangoBeat: true, beatScheduler: 'shop.beat:Scheduler' }, beat: {} },
     { app: { beatScheduler: 'redbeat.RedBeatScheduler' }, beat: undefined },
-  ])('gives the first pool alone the beat of an app with a schedule and $app', ({ app, beat }) => {
+  ])('enables beat only in the first pool, for an app with a schedule and $app', ({ app, beat }) => {
     const { specs } = printed({ hasSchedule: true, ...app }, { poolPerQueue: true });
     const beats = ['shop-mail', 'shop-default'].map((name) => fieldsOf(fieldsOf(specs[name])['celery'])['beat']);
     expect(beats).toEqual([beat, undefined]);
@@ -286,13 +286,16 @@ test('the advice on a refused file names the options of init', () => {
   });
 });
 
-test.each([true, false])('only a pod without the ENTRYPOINT learns where the broker is: %s', (usesEntrypoint) => {
-  const start = { python: ['python'], usesEntrypoint, namespaceChoosesUser: false };
-  const pod = buildInspectionPod(optionsOf({}), start, { name: 'ask' });
-  expect(JSON.stringify(pod).includes('secretKeyRef')).toBe(!usesEntrypoint);
-});
+test.each([true, false])(
+  "init gives the broker's address only to a pod that skips the image's ENTRYPOINT: %s",
+  (usesEntrypoint) => {
+    const start = { python: ['python'], usesEntrypoint, namespaceChoosesUser: false };
+    const pod = buildInspectionPod(optionsOf({}), start, { name: 'ask' });
+    expect(JSON.stringify(pod).includes('secretKeyRef')).toBe(!usesEntrypoint);
+  },
+);
 
-test('settings that a pool replaces or does not know are named, and so is a newer Celery', () => {
+test('init names the settings that a pool replaces or does not know, and a Celery version that is too new', () => {
   expect(printed({}).text).not.toContain('NOTE');
   const settings = { SettingsReplaced: ['worker_pool'], SettingsUnknown: ['task_ack'], CeleryUntested: ['6.0.1'] };
   expect(printed({ settings }).text.match(/^# NOTE: .*/gm)).toEqual([
@@ -302,7 +305,7 @@ test('settings that a pool replaces or does not know are named, and so is a newe
   ]);
 });
 
-test('a setting that the pool will call unsafe is named first, with the way out', () => {
+test('init lists a setting that the pool will report as unsafe first, with a remedy', () => {
   const { text } = printed({ settings: { SettingsUnknown: ['task_ack'], JsonRefused: ['pickle'] } });
   expect(text.match(/^# NOTE: .*/gm)).toEqual([
     expect.stringMatching(/accept only pickle.* add 'json' to accept_content/),
@@ -361,7 +364,7 @@ describe('init --apply', () => {
   test.each([
     ['NotFound', 2, /^nothing was applied: namespace ml has no connection .* with -n/],
     ['Forbidden', 0, /^$/],
-  ] as const)('begins only if the connection may be there: %s', async (failure, wanted, says) => {
+  ] as const)('begins only if the connection Secret may exist: %s', async (failure, wanted, says) => {
     const answer = ({ path }: KubeRequest): object => {
       if (path.endsWith('/ml/secrets/arpeggio')) throw new KubeError(failure, path);
       return {};
@@ -371,7 +374,7 @@ describe('init --apply', () => {
   });
 
   test.each([{}, { 'arpeggio.dev/init': 'other-app' }])(
-    'writes nothing if a queue is not its own: %j',
+    'writes nothing if a queue exists that init did not create for this app: %j',
     async (labels) => {
       const { code, err, written } = await applied({}, labels);
       expect([code, written]).toEqual([2, []]);

@@ -98,7 +98,7 @@ describe('a file is read as kubectl reads it', () => {
   });
 });
 
-describe('what kubectl refuses or leaves out without a word is told', () => {
+describe('YAML that kubectl refuses or silently drops', () => {
   test.each([
     [
       'a: 1\n...\nb: 2\n',
@@ -121,7 +121,7 @@ describe('what kubectl refuses or leaves out without a word is told', () => {
     ['a: &x [*x]\n', '1:8: error: the alias *x is inside its own anchor &x'],
     ['a\0:\0', '1:2: error: the file is binary, or UTF-16 without a byte-order mark'],
     ['a: \u001b[0m\n', '1:4: error: the file contains the control character U+001B'],
-  ])('%j: %s', (text, said) => {
+  ])('is reported in %j: %s', (text, said) => {
     expect(parse(text).findings.map(formatFinding).join('\n')).toContain(said);
   });
 
@@ -129,18 +129,18 @@ describe('what kubectl refuses or leaves out without a word is told', () => {
     ['x: &x {a: 1}\nk:\n  a: 2\n  <<: *x\n', 'kubectl overwrites this a with the value from the merge key <<'],
     ['a: Z\uFFFDrich\n', 'save the file as UTF-8'],
     ['a: b\uFEFF\n', 'byte-order mark'],
-  ])('%j, as a warning: %s', (text, said) => {
+  ])('gets a warning in %j: %s', (text, said) => {
     expect(parse(text).manifests.flatMap(({ changes }) => changes.map(({ message }) => message))).toEqual([
       expect.stringContaining(said),
     ]);
   });
 
-  test('nothing is told of a merged field that is the same', () => {
+  test('is not reported if a merged field has the same value', () => {
     expect(parse('x: &x {a: 1}\nk:\n  a: 1\n  <<: *x\n').manifests[0]?.changes).toEqual([]);
   });
 });
 
-test('what is nested two hundred levels deep is read, and what is deeper is refused', () => {
+test('YAML that is nested 200 levels deep is read, and deeper nesting is refused', () => {
   const nested = (levels: number): string => `a: ${'['.repeat(levels)}${']'.repeat(levels)}\n`;
   expect(parse(nested(198)).findings).toEqual([]);
   expect(parse(nested(20_000)).findings[0]?.message).toContain('the value is nested more than 200 levels deep');

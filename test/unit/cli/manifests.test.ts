@@ -9,25 +9,25 @@ const parse = (text: string) => parseManifests({ name: 'f.yaml', text });
 const valueIn = (text: string): string => stringifyJson(parse(text).manifests[0]?.value);
 
 describe('the objects of a file', () => {
-  test('are read one by one, and one that is broken hides no other', () => {
+  test('are read one by one, so a broken one does not hide the others', () => {
     const { manifests, findings } = parse('kind: A\n---\n{[}\n---\nkind: B\n---\n# nothing\n');
     expect(manifests.map(({ kind }) => kind)).toEqual(['A', 'B']);
     expect(findings.map(formatFinding)).toEqual([expect.stringMatching(/^f\.yaml:3:\d+: error: invalid YAML: /)]);
   });
 
-  test('are YAML with anchors, merges and blocks', () => {
+  test('may be YAML with anchors, merges and blocks', () => {
     expect(valueIn('a: &x {p: 1, q: 2}\nb: {<<: *x, q: 3}\nc: |\n  two\n  lines\n')).toBe(
       '{"a":{"p":1,"q":2},"b":{"p":1,"q":3},"c":"two\\nlines\\n"}',
     );
   });
 
-  test('are JSON as well, with the text of numbers', () => {
+  test('may be JSON, whose numbers keep their text', () => {
     expect(valueIn('{"a": [9007199254740993, 0.1, "1.0", true, null]}')).toBe(
       '{"a":[9007199254740993,0.1,"1.0",true,null]}',
     );
   });
 
-  test('of a List are those that it holds, each with its own warnings', () => {
+  test('include the items of a List, each with its own warnings', () => {
     const { manifests } = parse(
       'kind: List\nitems:\n  - {kind: A, metadata: {name: a}}\n  - {kind: B, metadata: {name: b}, x: 1.0}\n',
     );
@@ -37,7 +37,7 @@ describe('the objects of a file', () => {
     ]);
   });
 
-  test('may have keys that are no text', () => {
+  test('may have keys that are not strings', () => {
     expect(valueIn('1: a\ntrue: b\n1.5: c\n__proto__: d\n')).toBe('{"1":"a","1.5":"c","__proto__":"d","true":"b"}');
   });
 
@@ -57,7 +57,7 @@ describe('the objects of a file', () => {
     ['a: .nan\n', '1:4: error: .nan is not a valid JSON number'],
     ['<<: 5\n', '<< requires an object'],
     ['a:\n\t- b\n', '2:1: error: invalid YAML: a tab is used for indentation; use spaces'],
-  ])('%j: %s', (text, said) => {
+  ])('are refused in %j with %s', (text, said) => {
     expect(parse(text).findings.map(formatFinding).join('\n')).toContain(said);
   });
 
@@ -76,7 +76,7 @@ describe('the objects of a file', () => {
   });
 });
 
-describe('a place', () => {
+describe('the position of a field in a file', () => {
   const text = 'spec:\n  chain:\n    - task: a\n      args: [1, {"odd key": 2}]\n';
   const { file, root } = parse(text).manifests[0]!;
 
@@ -86,7 +86,7 @@ describe('a place', () => {
     ['spec.chain[0].args[1]."odd key"', '4:18'],
     ['spec.chain[0].kwargs.x', '3:7'],
     ['spec.chain[7]', '2:3'],
-  ])('%s is found at %s, or where it would stand', (path, at) => {
+  ])('%s is found at %s, or where it would be if it is missing', (path, at) => {
     const { line, column } = positionIn(file, findNode(root, parseFieldPath(path)).start);
     expect(`${line}:${column}`).toBe(at);
   });

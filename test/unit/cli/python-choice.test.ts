@@ -31,9 +31,14 @@ test.each([
   ['--python as a name', 'python3', all, onPath],
   ['the active virtualenv', undefined, all, venv],
   ['where the command is installed', undefined, { ...all, VIRTUAL_ENV: undefined }, installed],
-  ['not where Celery lacks', undefined, { ...all, VIRTUAL_ENV: undefined, ARPEGGIO_INSTALLED_PYTHON: ofPipx }, conda],
+  [
+    'not a Python that lacks Celery',
+    undefined,
+    { ...all, VIRTUAL_ENV: undefined, ARPEGGIO_INSTALLED_PYTHON: ofPipx },
+    conda,
+  ],
   ['the PATH', undefined, { PATH: all.PATH }, onPath],
-])('the Python is chosen: %s', (_why, python, env, program) => {
+])('the Python interpreter is chosen from: %s', (_why, python, env, program) => {
   expect(splitTaskSources({ tasks: [], app: 'shop', python }, env).python?.program).toBe(program);
 });
 
@@ -50,6 +55,6 @@ test.each([
   [{ tasks: [], app: 'shop', python: 'python9' }, '--python: there is no Python at python9'],
   [{ tasks: ['tasks.ts'], python: venv }, 'but no Python tasks were specified; add --app'],
   [{ tasks: [], app: 'shop' }, 'there is no python3 on PATH; activate'],
-])('%j is refused with the way out', (options, said) => {
+])('the options %j are refused with a remedy', (options, said) => {
   expect(() => splitTaskSources(options, { PATH: folder })).toThrow(said);
 });

@@ -25,6 +25,6 @@ test('a file of 8 MiB is read, and one byte more is refused', async () => {
   await expect(runWorkflow('#'.repeat(most + 1), { tasks: {} })).rejects.toThrow('is larger than 8 MiB');
 });
 
-test('input that has no size and no end is refused too', async () => {
+test('endless input of unknown size is refused', async () => {
   await expect(readSource('/dev/zero')).rejects.toThrow('/dev/zero is larger than 8 MiB');
 });

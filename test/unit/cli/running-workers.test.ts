@@ -31,7 +31,7 @@ function found(command: string[], ...processes: readonly (readonly [string, stri
   return findWorkers({ name: 'jobs', objects, selected: ['deployment/jobs'], running, notices: [] }, false);
 }
 
-test("the options that a script hides are those of the running process, and the script's secrets are not printed", () => {
+test("options that a script hides are read from the running process, and the script's secrets are not printed", () => {
   const worker = '/v/bin/python3.12 /v/bin/celery -A shop worker -Q mail -P threads';
   const variables = 'HOME=/home/app DJANGO_SETTINGS_MODULE=prod SIGNING=hunter2 CELERY_WORKER_CONCURRENCY=5';
   const { workers } = found(['/start'], ['sh /start'], [worker, variables], [worker, variables]);
@@ -89,7 +89,7 @@ test.each<[string, QueueReport | undefined, string[] | undefined]>([
   ['worker.py', report({ 'any@pod-1': queues('a') }), ['a']],
   ['worker.py', report({}), undefined],
 ])(
-  "a worker's queues are its answer, or else those of its command, or unknown: python %s (%#)",
+  "a worker's queues come from its reply, else from its command, else are unknown: python %s (%#)",
   (words, given, names) => {
     const [worker] = found(['/start'], [`python ${words}`]).workers;
     expect(queuesOfWorker(worker!, given)?.queues.map(({ name }) => name)).toEqual(names);

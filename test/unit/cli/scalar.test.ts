@@ -57,7 +57,7 @@ const served: readonly (readonly [written: string, json: string])[] = [
   ['=', '"="'],
 ];
 
-describe('a plain scalar is what a cluster makes of it', () => {
+describe('a plain YAML scalar is read as a cluster reads it', () => {
   test.each(served)('%s is %s', (written, json) => {
     const read = readPlain(written);
     expect(read.ok && stringifyJson(read.value.value)).toBe(json);
@@ -68,9 +68,9 @@ describe('a plain scalar is what a cluster makes of it', () => {
   });
 });
 
-describe('what is changed on the way is said', () => {
+describe('a plain YAML scalar', () => {
   test.each(['yes', 'off', '1.0', '1e3', '0777', '1_000', '9223372036854775808', '3.10', '1234e56'])(
-    '%s',
+    '%s is reported as changed by the cluster',
     (written) => {
       expect(readPlain(written)).toMatchObject({
         ok: true,
@@ -80,7 +80,7 @@ describe('what is changed on the way is said', () => {
   );
 
   test.each(['true', 'false', 'null', '1', '-3', '1.5', '.5', '1e-5', '0.90', '9007199254740993', 'text'])(
-    '%s stays',
+    '%s is not reported as changed',
     (written) => {
       const read = readPlain(written);
       expect(read.ok && read.value.change).toBeUndefined();
@@ -100,7 +100,7 @@ describe('a tagged scalar', () => {
     expect(read.ok && stringifyJson(read.value.value)).toBe(json);
   });
 
-  test('of another type than its tag says is refused', () => {
+  test('is refused if its type differs from its tag', () => {
     expect(readTagged('!!null', 'x')).toMatchObject({ ok: false });
   });
 });

@@ -73,7 +73,7 @@ test('a CronWorkflow gives its time to the template of its file, and -p wins ove
   expect(() => choose(objects.slice(1))).toThrow('does not contain WorkflowTemplate report');
 });
 
-test('a Workflow of the same file is meant, unless a time is given', () => {
+test('a Workflow in the same file is chosen over the CronWorkflow, unless a time is given', () => {
   const plain = object('Workflow', 'once', { task: 'once' });
   expect([undefined, '2027-01-31'].map((at) => choose([berlin, plain], at).manifest.name)).toEqual(['once', 'nightly']);
   expect(() => choose([plain], '2027-01-31')).toThrow(

@@ -18,7 +18,7 @@ const warning = (line: number, message: string): Finding => ({
   message,
 });
 
-test('of many findings that differ in their values a few are shown, and the others counted', () => {
+test('a few of many findings that differ only in their values are shown, and the others are counted', () => {
   const prices = Array.from({ length: 30_000 }, (_, n) => warning(n + 1, `would change ${n}.50 to ${n}.5; quote it`));
   const lines = shown([...prices, warning(40_000, 'is something else')])
     .trimEnd()
@@ -29,7 +29,7 @@ test('of many findings that differ in their values a few are shown, and the othe
   expect(lines[6]).toBe('warning: 29995 more similar to the one at f.yaml:5:1; arpeggio check -o json lists all');
 });
 
-test('as many as are shown of a kind are told without a count', () => {
+test('findings of one kind get no count if all of them are shown', () => {
   expect(
     shown([1, 2, 3, 4, 5].map((line) => warning(line, 'is odd')))
       .trimEnd()

@@ -54,7 +54,7 @@ test.each([
   expect(said).toEqual(says.map((each) => (typeof each === 'string' ? each : (expect.stringMatching(each) as string))));
 });
 
-test('-p is read by the type of its parameter, and wins over the values of a Workflow', () => {
+test('-p is parsed by the type of its parameter, and overrides the values of a Workflow', () => {
   expect(chosen([template], 'rows=240', 'tag=007=a b').spec.args).toEqual([240, '007=a b']);
   expect(chosen([template, calling('{ rows: 1, tag: a }')], 'rows=2').spec.args).toEqual([2, 'a']);
 });
@@ -65,11 +65,11 @@ test.each([
   [[template], ['rows=1', 'tags=a'], 'parameter tags=a is not a parameter of the template; did you mean tag?'],
   [[calling('{}')], [], 'f does not contain WorkflowTemplate train'],
   [[`${head('Workflow', 'plain')}  task: load\n`], ['rows=1'], 'Workflow plain does not use a template'],
-])('nothing runs (%#) with %j', (objects, parameters, says) => {
+])('a template with wrong or missing parameters is refused (%#): %j', (objects, parameters, says) => {
   expect(() => chosen(objects, ...parameters)).toThrow(says);
 });
 
-test('runWorkflow gives values to a template as they are, and names a wrong one', async () => {
+test('runWorkflow passes values to a template unchanged, and names an invalid one', async () => {
   const tasks = { load: (rows: number, tag: string) => [rows, tag] };
   const run = (text: string, parameters: Record<string, unknown>) => runWorkflow(text, { tasks, parameters });
   expect((await run(template, { rows: 240 })).result).toEqual([240, 'none']);

@@ -59,7 +59,7 @@ describe('printed YAML', () => {
     });
   });
 
-  test('is read back as it was, whatever it is', () => {
+  test('is read back unchanged for any value', () => {
     const leaf = fc.oneof(fc.string({ unit: 'grapheme' }), fc.integer(), fc.boolean(), fc.constant(null));
     const { tree } = fc.letrec<{ tree: unknown }>((tie) => ({
       tree: fc.oneof(
@@ -85,7 +85,7 @@ describe('printed YAML', () => {
     );
   });
 
-  test('has steps in lines of their own', () => {
+  test('puts each step on its own line', () => {
     const chain = [{ task: 'load', args: [1] }, { group: [{ task: 'a' }, { task: 'b', link: [{ task: 'c' }] }] }];
     expect(formatYaml({ metadata: { name: 'x' }, spec: { chain } })).toBe(
       [

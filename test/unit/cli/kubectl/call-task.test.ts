@@ -10,12 +10,15 @@ test.each([
   [['add'], { args: '2' }, '--args 2 is not a list in JSON'],
   [['add'], { args: "['a']" }, "--args ['a'] is not a list in JSON"],
   [['add'], { kwargs: '[1]' }, '--kwargs [1] is not an object in JSON'],
-])('call %j %j makes no Workflow', async (words, options, says) => {
-  const asked: unknown[] = [];
-  const { code, err } = await performed(callTask, { words, options, answer: (request) => void asked.push(request) });
-  expect([code, asked]).toEqual([2, []]);
-  expect(err).toContain(says);
-});
+])(
+  'call with the arguments %j and the options %j is refused, and creates no Workflow',
+  async (words, options, says) => {
+    const asked: unknown[] = [];
+    const { code, err } = await performed(callTask, { words, options, answer: (request) => void asked.push(request) });
+    expect([code, asked]).toEqual([2, []]);
+    expect(err).toContain(says);
+  },
+);
 
 test('call in a namespace without queues makes no Workflow that would wait for ever', async () => {
   const methods: string[] = [];
@@ -28,7 +31,7 @@ test('call in a namespace without queues makes no Workflow that would wait for e
   expect(err).toMatch(/^namespace ml has no TaskQueue; .* with -n/);
 });
 
-test('call goes on for a user who may not list queues, and blames a missing namespace on -n', async () => {
+test('call proceeds for a user who may not list queues, and points to -n if the namespace is missing', async () => {
   const answer = ({ method }: KubeRequest): never => {
     throw method === 'GET' ? new KubeError('Forbidden', 'no') : new KubeError('NotFound', 'namespaces "ml" not found');
   };

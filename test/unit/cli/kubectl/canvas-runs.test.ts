@@ -5,11 +5,14 @@ import { listOf, performed } from './fake-call.ts';
 test.each([
   [{ workflowAfter: '10s' }, 'warning: runs without a Workflow are not shown: the data API is not installed\n'],
   [{}, ''],
-])('without the data API, canvases: %j tells once whether runs may be missing', async (canvases, warning) => {
-  const answer = ({ path }: { readonly path: string }): object | undefined => {
-    if (path.includes('canvasruns')) return undefined;
-    if (path.endsWith('/taskqueues')) return listOf([{ metadata: { name: 'uploads' }, spec: { canvases } }]);
-    return listOf(path.endsWith('/workflows') ? [{ metadata: { name: 'nightly', namespace: 'ml' }, spec: {} }] : []);
-  };
-  expect(await performed(showWhy, { answer })).toMatchObject({ code: 0, err: warning });
-});
+])(
+  'without the data API, a queue with canvases: %j decides whether one warning says that runs may be missing',
+  async (canvases, warning) => {
+    const answer = ({ path }: { readonly path: string }): object | undefined => {
+      if (path.includes('canvasruns')) return undefined;
+      if (path.endsWith('/taskqueues')) return listOf([{ metadata: { name: 'uploads' }, spec: { canvases } }]);
+      return listOf(path.endsWith('/workflows') ? [{ metadata: { name: 'nightly', namespace: 'ml' }, spec: {} }] : []);
+    };
+    expect(await performed(showWhy, { answer })).toMatchObject({ code: 0, err: warning });
+  },
+);

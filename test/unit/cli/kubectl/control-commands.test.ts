@@ -39,14 +39,14 @@ async function changed(perform: CommandHandler, words: readonly string[], option
   return refusal === undefined ? bodies : [refusal, bodies.length];
 }
 
-test('of several runs none is changed if one cannot be', async () => {
+test('a command on several runs changes none of them if one cannot be changed', async () => {
   const ended = 'done has ended already: Succeeded';
   expect(await changed(cancelRuns, ['runs', 'done'])).toEqual([ended, 0]);
   expect(await changed(suspendObjects, ['runs', 'done'])).toEqual([ended, 0]);
   expect(await changed(cancelRuns, ['runs'])).toEqual([{ cancel: true }]);
 });
 
-test('a retry under a deadline that has passed needs another one', async () => {
+test('retrying a run whose deadline has passed needs a new deadline', async () => {
   expect(await changed(retryRuns, ['failed'])).toEqual([{ retryFailed: 1 }]);
   const refusal = [expect.stringContaining('remove it with --deadline none') as string, 0];
   expect(await changed(retryRuns, ['late'])).toEqual(refusal);
@@ -55,7 +55,7 @@ test('a retry under a deadline that has passed needs another one', async () => {
   expect(await changed(retryRuns, ['late'], { deadline: 'none' })).toEqual([{ retryFailed: 1, deadline: null }]);
 });
 
-test('--watch stays with each of several runs, and fails if one does', async () => {
+test('--watch follows each of several runs, and fails if one of them fails', async () => {
   const retried = new Set<string>();
   const answer = ({ method, path }: KubeRequest): object => {
     const name = path.split('/').at(-1) ?? '';

@@ -24,14 +24,14 @@ async function dropped(words: readonly string[], options: object) {
   return { code, out, err };
 }
 
-test('a dead letter that is gone meanwhile keeps none of the others from being dropped', async () => {
+test('a dead letter that has disappeared meanwhile does not keep the others from being dropped', async () => {
   const out = ['a was dropped\n', 'c was dropped\n'];
   expect(await dropped([], { all: true })).toEqual({ code: 0, out, err: [] });
   // Whoever gives a name may have misspelt it.
   expect(await dropped(['a', 'b', 'c'], {})).toEqual({ code: 1, out, err: ['b: there is no such dead letter\n'] });
 });
 
-test('dead list --queue lists that queue', async () => {
+test('dead list --queue lists the dead letters of that queue', async () => {
   const selectors: unknown[] = [];
   const answer = ({ query }: KubeRequest): object => {
     selectors.push(query?.['labelSelector']);

@@ -17,16 +17,16 @@ async function findings(forbidden: string, options: object = {}): Promise<string
   return (await performed(runDoctor, { answer, options })).out;
 }
 
-test("a tenant's pod with the operator's labels is no operator", async () => {
+test("doctor does not mistake a tenant's pod with the operator's labels for the operator", async () => {
   expect(await findings('nothing')).toMatch(/Bad +operator: there is no operator pod in namespace tools/);
   expect(await findings('apiservices')).toMatch(/Unknown +operator: .*arpeggio-system.*--arpeggio-namespace/);
 });
 
-test('queues that cannot be listed do not pass as healthy', async () => {
+test('doctor does not report queues as healthy if it cannot list them', async () => {
   expect(await findings('taskqueues')).toMatch(/Unknown +queues: .*you may not/);
 });
 
-test('-A examines the pools of all namespaces', async () => {
+test('doctor -A examines the pools of all namespaces', async () => {
   expect(await findings('v1alpha1/workerpools', { allNamespaces: true })).toMatch(/Unknown +pools/);
 });
 
@@ -37,7 +37,7 @@ test.each([
   },
   { reason: 'TooManyRuns', line: /Bad +queue\/flows: .*new canvases in TaskQueue flows have to wait: the bound/ },
   { reason: 'OperatorFull', line: /Bad +queue\/flows: .*new canvases in TaskQueue flows have to wait: the bound/ },
-])('a queue that holds canvases back with $reason is named', async ({ reason, line }) => {
+])('doctor names a queue that holds canvases back with $reason', async ({ reason, line }) => {
   const conditions = [
     { type: 'Ready', status: 'True', reason: 'Ready', message: '' },
     { type: 'TakesCanvases', status: 'False', reason, message: 'the bound' },
@@ -55,7 +55,7 @@ test.each([
   expect((await performed(runDoctor, { answer: forbidden })).out).toMatch(line);
 });
 
-test('a Redis without a limit is named once for its connection', async () => {
+test('doctor names a Redis without a memory limit once for its connection', async () => {
   const memory = { type: 'RedisMemoryAvailable', status: 'Unknown', reason: 'NoMemoryLimit', message: 'set maxmemory' };
   // The operator has not judged the first queue yet.
   const queues = [[], [memory], [memory]].map((conditions, at) => ({
@@ -94,7 +94,7 @@ test.each([
   expect(out.match(/.*maxclients.*/g) ?? []).toEqual(isWarned ? [expect.stringMatching(warning)] : []);
 });
 
-test('a task that died is named once for each cause, also when nothing is broken now', async () => {
+test('doctor names a task whose worker died once for each cause, even if nothing is broken now', async () => {
   const failures = [
     ['WorkerLost', 'out of memory (limit 1Gi): the worker restarted while the task was running'],
     ['PoisonMessage', 'out of memory (limit 1Gi): 3 workers died'],
@@ -117,7 +117,7 @@ test('a task that died is named once for each cause, also when nothing is broken
   );
 });
 
-test('tasks that failed within the last hour are named in one note, unless they were retried', async () => {
+test('doctor lists the tasks that failed within the last hour in one Note, unless they were retried', async () => {
   const failures = [
     { task: 'invoice', errorType: 'NotRegistered', state: 'Failed', minutes: 15 },
     { task: 'count', errorType: 'EncodeError', state: 'Failed', minutes: 5 },
@@ -154,7 +154,7 @@ function examineRuns(runs: readonly object[]): ReturnType<typeof performed> {
   return performed(runDoctor, { answer });
 }
 
-test('Workflows that failed within the last day are notes, one for each cause', async () => {
+test('doctor lists the Workflows that failed within the last day in one Note for each cause', async () => {
   const { out, code } = await examineRuns([
     endedRun('earlier', 'Failed', 'no disk', 3),
     endedRun('latest', 'Failed', 'no disk', 1),
@@ -170,7 +170,7 @@ test('Workflows that failed within the last day are notes, one for each cause', 
   expect(code).toBe(0);
 });
 
-test('of many failures with different errors, the latest are named and the rest counted', async () => {
+test('doctor names the latest of many different failures, and counts the rest', async () => {
   const { out } = await examineRuns(
     Array.from({ length: 30 }, (_, at) => endedRun(`r${at}`, 'Failed', `e${at}`, at / 2)),
   );
@@ -178,7 +178,7 @@ test('of many failures with different errors, the latest are named and the rest 
   expect(out).toContain('workflow/r10: e10; in addition, 19 runs failed with other errors');
 });
 
-test('tasks that their keys hold are counted, and are no fault, also for somebody who may not see the keys', async () => {
+test('doctor counts parked tasks without reporting a fault, also for a user who may not see their keys', async () => {
   const conditions = [{ type: 'Ready', status: 'True', reason: 'Ready', message: '' }];
   const queue = {
     metadata: { name: 'reports', namespace: 'ml' },
@@ -239,11 +239,11 @@ test.each([
   },
   { given: { status: { waiting: undefined } }, code: 1, says: /Unknown +queue\/mail: the operator has not counted/ },
   { given: { heartbeatAgeMs: 120_000 }, code: 1, says: /Bad +operator: no operator is running .* 2m\w* old/ },
-])('exits with 0 only if it knows that all is well: $says', async ({ given, code, says }) => {
+])('doctor exits with 0 only if it knows that everything is healthy: $says', async ({ given, code, says }) => {
   expect(await examineAsTenant(given)).toMatchObject({ code, out: expect.stringMatching(says) as string });
 });
 
-test('a task that ran out of memory beside others is not called the culprit', async () => {
+test('doctor does not blame a task that ran beside others when the worker ran out of memory', async () => {
   const examples = [{ error: "WorkerLost('out of memory (limit 1Gi): the worker restarted')" }];
   const metadata = { name: 'f', namespace: 'ml' };
   const failure = { metadata, task: 'mail', errorType: 'WorkerLost', examples, lastSeenTime: '2020-01-01T00:00:00Z' };
@@ -254,7 +254,7 @@ test('a task that ran out of memory beside others is not called the culprit', as
   expect((await performed(runDoctor, { answer })).out).toMatch(/task\/mail: .* set maxMemoryPerChild/);
 });
 
-test('each wrong clock is named once, with its offset', async () => {
+test('doctor names each wrong clock once, with its offset', async () => {
   const clockOffsetSeconds = { redis: -90, operator: 7, apiServer: 3_600 };
   const queues = ['a', 'b'].map((name) => ({
     metadata: { name, namespace: 'ml' },
@@ -313,13 +313,13 @@ test.each([
   ['a burst', { waiting: 50, diagnoses: [{ cause: 'Burst', count: 50 }] }],
   ['a task whose usual time is unknown', { waiting: 1, diagnoses: [{ cause: 'TaskRunsLong', ...longTask }] }],
   ['a store that no step of the queue may need', { conditions: [storeDown] }],
-])('%s is a note, because nothing shows harm', async (_, status) => {
+])('doctor reports %s only as a Note, because there is no sign of harm', async (_, status) => {
   const printed = await findingsAbout(status);
   expect(printed).toMatch(/Note +(queue|pool)\/work/);
   expect(printed).not.toMatch(/Bad +(queue|pool)/);
 });
 
-test('a task that runs long while the value store is down is not called hung', async () => {
+test('doctor does not report a long task as hung while the value store is down', async () => {
   const diagnoses = [{ cause: 'TaskOverdue', usualMs: 1_000, ...longTask }];
   expect(await findingsAbout({ waiting: 1, diagnoses })).toContain('probably hung');
   const printed = await findingsAbout({ waiting: 1, diagnoses, conditions: [storeDown] });

@@ -16,7 +16,7 @@ function drop(served: readonly string[] | undefined, options: object = {}) {
   return performed((call) => dropTasks(call, ['a']), { answer, options });
 }
 
-test('a drop from a queue without a pool says that a caller on rpc:// is not told', async () => {
+test('dropping tasks from a queue without a pool warns that callers on rpc:// are not notified', async () => {
   const { code, err } = await drop(['other']);
   expect(code).toBe(0);
   expect(err).toMatch(/^no WorkerPool serves TaskQueue mail, .*rpc:\/\/, is not told\n$/);

@@ -11,7 +11,7 @@ const log = [
   ...[2, 3, 4].map((second) => `${at(second)} ${JSON.stringify({ level: 'info', msg: 'of another run' })}`),
 ];
 
-test('a log that has ended is not read from its beginning again and again', async () => {
+test('following a pod does not reread a log that has ended', async () => {
   const asked: unknown[] = [];
   const client = {
     call: async () => Promise.resolve(JSON.stringify({ metadata: {}, items: [{ metadata: { name: 'cpu-1' } }] })),

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { LogBuffer } from '#cli/kubectl/logs/log-buffer.ts';
 
-test('of too many held lines the oldest go, and that is known', () => {
+test('a full log buffer drops its oldest lines, and records that it did', () => {
   const shown: string[] = [];
   const held = new LogBuffer(({ at }) => shown.push(at), 2);
   const line = { pod: 'cpu-1', taskId: 'a', entry: { level: 'info', message: '', fields: {} } } as const;

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { labelsOfCopy, stemOf } from '#core/resources/workflow/copy-of-run.ts';
 
-test('a run that is submitted again keeps its name, and gets other letters in place of earlier ones', () => {
+test('a resubmitted run keeps its base name, and gets a new suffix in place of the earlier one', () => {
   expect(['nightly', 'nightly-x7k2p', 'model-train', 'load-2026'].map(stemOf)).toEqual([
     'nightly',
     'nightly',

@@ -25,8 +25,8 @@ function view(of: Workflow, tasks: readonly WorkflowTaskFields[] = [], maxLines 
   return renderRunView({ workflow: of, tasks, around: {} }, { style: plain, maxLines, nowMs: Date.parse(at(90)) });
 }
 
-describe('one run', () => {
-  test('says of each step its state in a word, and of the failed one its error', () => {
+describe('the view of one run', () => {
+  test('shows the state of each step in one word, and the error of the failed step', () => {
     const conditions = [
       {
         type: 'Succeeded',
@@ -75,7 +75,7 @@ describe('one run', () => {
       failures: [{ step: 0, path: 'spec', type: 'TooManyFailures' }],
       says: 'more members failed than maxFailures allows',
     },
-  ])('says of a skipped step: $says', ({ first, failures, says }) => {
+  ])('explains a skipped step: $says', ({ first, failures, says }) => {
     const steps = [first, 'Skipped'].map((state, at) => ({ id: at + 1, path: `spec.group[${at}]`, state }));
     const spec = {
       group: [
@@ -86,7 +86,7 @@ describe('one run', () => {
     expect(view(workflow(spec, { state: 'Failed', steps, failures })).join('\n')).toContain(`Skipped  ${says}`);
   });
 
-  test('folds a wide group, and counts what it hides', () => {
+  test('collapses a wide group, and counts the hidden members', () => {
     const group = Array.from({ length: 300 }, () => ({ task: 'load' }));
     const tasks = group.map((_, index) => ({
       workflow: 'nightly',
@@ -157,20 +157,20 @@ test.each([
   [['Succeeded', 'PassedOver'], 'Succeeded'],
   [['Running', 'Failed'], 'Failed'],
   [['Skipped', 'Skipped'], 'Skipped'],
-])('%j together are %s', (states, together) => {
+])('the states %j combine to %s', (states, together) => {
   expect(combineStates(states)).toBe(together);
 });
 
 test.each([
   [at(120), 'ends in about 30s'],
   [at(60), 'taking longer than usual'],
-])('a run that will probably end at %s %s', (expectedEnd, text) => {
+])('a run that is expected to end at %s is shown with "%s"', (expectedEnd, text) => {
   expect(view(workflow({ task: 'load' }, { state: 'Running', startedAt: at(0), expectedEnd }))[0]).toBe(
     `nightly  Running  1m30s  ${text}`,
   );
 });
 
-test('without a cluster, too, all within a map that had no items is skipped', () => {
+test('in a local run too, all steps within a map without items are shown as skipped', () => {
   const run = aRunView({ map: { over: [], each: { chain: [{ task: 'list' }, { map: { task: 'read' } }] } } });
   const within = [...elementRows(run.plan, run)].filter(([path]) => path.startsWith('spec.map.each'));
   expect(new Set(within.map(([, { state }]) => state))).toEqual(new Set(['Skipped']));

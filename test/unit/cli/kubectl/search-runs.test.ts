@@ -50,7 +50,7 @@ test('a run is listed with its title, else its shape, else the tasks in the stat
     expect(out).toMatch(row);
 });
 
-test('get --by-shape rates only failures against successes, and times only successes', async () => {
+test('get --by-shape computes the failure rate from failures and successes only, and durations from successes', async () => {
   expect(cellsOf((await get({ byShape: true })).out)).toEqual([
     ['6', '1', '1', '25%', '1.5s', '1m3s', 'fetch → [resize]'],
     ['1', '0', '0', '0%', '9s', '9s', 'add, total'],

@@ -69,7 +69,7 @@ test('the result of a wide map has all members, in their order', async () => {
   expect(await resultOf('square')).toEqual(Array.from({ length: 1_200 }, (_, member) => member));
 });
 
-test('a step behind the first 500 tasks is found by its name and by its place', async () => {
+test('a step beyond the first 500 tasks is found by its name and by its position', async () => {
   expect(await resultOf('sum')).toBe(1_200);
   expect(await resultOf('chain[1]')).toBe(1_200);
   await expect(resultOf('none')).rejects.toThrow('wide has no step none');

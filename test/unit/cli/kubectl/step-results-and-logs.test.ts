@@ -69,19 +69,19 @@ test.each([
   [['Succeeded', 'Held'], 'spec.group[1] has no result yet: it is Held'],
   [['Succeeded', 'Skipped'], 'spec.group[1] has no result: it is Skipped'],
   [['Succeeded', 'Failed'], 'failed: ValueError'],
-])('no result is printed of %j', async (states, says) => {
+])('result prints no result, and gives the reason, for tasks in the states %j', async (states, says) => {
   const { code, out, err } = await performed(showResult, { words, answer: clusterOf(groupOf(...states)) });
   expect([code, out]).toEqual([2, '']);
   expect(err).toContain(says);
 });
 
-test('progress that a second delivery has stored over the result is no result', async () => {
+test('progress that a second delivery has stored over the result is not printed as the result', async () => {
   const [listed, stored] = [clusterOf(groupOf('Succeeded')), clusterOf(groupOf('Running'))];
   const answer = (request: KubeRequest) => (request.path.includes('/taskresults/') ? stored : listed)(request);
   expect((await performed(showResult, { words, answer })).err).toContain('its state in the result backend is PROGRESS');
 });
 
-test('a member that was passed over leaves null, as it does in the run', async () => {
+test('result gives null for a member whose condition was false, as the run does', async () => {
   const answer = clusterOf(groupOf('Succeeded', 'PassedOver', 'Succeeded'));
   expect(JSON.parse((await performed(showResult, { words, answer })).out)).toEqual([0, null, 2]);
 });
@@ -102,7 +102,7 @@ test('logs --failed covers 1,000 failures', async () => {
   expect(err).toContain('997 more failed');
 });
 
-test('logs of a run lists a wide map only as far as its failed members', async () => {
+test('logs of a run lists the members of a wide map only up to its failed ones', async () => {
   const states = Array.from({ length: 5_000 }, (_, member) => (member < 600 ? 'Failed' : 'Succeeded'));
   const known = clusterOf(groupOf(...states).map((task, member) => ({ ...task, step: 0, path: 'spec.map', member })));
   let pages = 0;
@@ -118,7 +118,7 @@ test('logs of a run lists a wide map only as far as its failed members', async (
 
 const mapRow = { id: 7, path: 'spec.chain[1]', name: 'all', task: 'square' };
 
-test('the name of a map stands for its members', async () => {
+test('the name of a map selects all of its members', async () => {
   const members = groupOf('Succeeded').map((task) => ({ ...task, path: 'spec.chain[1].map', member: 0 }));
   const answer = clusterOf(members, { steps: [{ ...mapRow, state: 'Succeeded' }] });
   const call = { words: ['wide', 'all'], answer, log: logOf(1) };
@@ -183,7 +183,7 @@ test.each([
   { pass: '2', says: '1\n' },
   { pass: '3', says: 'model has no such pass' },
   { pass: '0', says: '--pass must be the number of a pass' },
-])('the result of a repeat with --pass $pass', async ({ pass, says }) => {
+])('result selects a pass of a repeat with --pass $pass', async ({ pass, says }) => {
   const body = { path: 'spec.chain[0].repeat.body', task: 'square', state: 'Succeeded' };
   const passes = groupOf('Succeeded', 'Succeeded').map((task, nth) => ({ ...task, ...body, pass: String(nth + 1) }));
   const steps = [{ path: 'spec.chain[0]', name: 'model', state: 'Succeeded', pass: 2, maxPasses: 9 }, body];

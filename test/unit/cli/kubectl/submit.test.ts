@@ -24,7 +24,7 @@ spec: { task: train, queue: gpu }
 `,
 );
 
-test('submit makes the Workflow alone and says so, and an older cluster drops no field in silence', async () => {
+test('submit creates only the Workflow and reports it, and an older cluster cannot silently drop a field', async () => {
   const sent: KubeRequest[] = [];
   const said: string[] = [];
   const call = {
@@ -56,7 +56,7 @@ test('submit makes the Workflow alone and says so, and an older cluster drops no
 test.each([
   [{ output: 'jsonpath={.metadata.name}' }, '-o is jsonpath'],
   [{ filename: file }, 'specify one file'],
-])('a wrong command line makes no Workflow (%#)', async (options, says) => {
+])('submit with a wrong command line creates no Workflow (%#)', async (options, says) => {
   let requests = 0;
   const answer = (): object => {
     requests += 1;

@@ -8,8 +8,8 @@ const idOf = (step: number, of = run): string =>
 const at = '2026-12-23T08:00:00.123456789Z';
 const json = (fields: object): string => `${at} ${JSON.stringify({ level: 'info', pod: 'cpu-1', ...fields })}`;
 
-describe('the lines of a run', () => {
-  test('are those that name a task of it, with what the task said', () => {
+describe('the log lines of a run', () => {
+  test("are those that name one of its tasks, with the task's output", () => {
     const lines = new TaskLogParser('cpu-1', { run });
     expect(lines.read(json({ task: 'load', taskId: idOf(1), rows: 12, msg: 'read it' }))).toEqual({
       at,
@@ -21,7 +21,7 @@ describe('the lines of a run', () => {
     expect(lines.read(json({ msg: 'the worker is connected' }))).toBeUndefined();
   });
 
-  test('include those under an id that a Celery client gave, which does not say its run', () => {
+  test('include those under a client id, which does not encode its run', () => {
     const given = new Map([
       ['upload 7', 1],
       ['5c0c9d1e-0000-4000-8000-000000000000', 2],
@@ -40,7 +40,7 @@ describe('the lines of a run', () => {
     ]);
   });
 
-  test('of Celery include the traceback that follows', () => {
+  test('include the traceback that follows a line of Celery', () => {
     const lines = new TaskLogParser('shop-1', { run });
     const said = [
       `[2026-12-23 08:00:00,123: ERROR/ForkPoolWorker-1] Task shop.load[${idOf(1)}] raised unexpected: ValueError()`,
@@ -52,7 +52,7 @@ describe('the lines of a run', () => {
     expect(said.map((line) => line?.entry.level)).toEqual(['error', 'info', 'info', undefined, undefined]);
   });
 
-  test('can be those of one step, of one attempt, or all', () => {
+  test('can be selected for one step, for one attempt, or for the whole run', () => {
     const of = (wanted: object): readonly boolean[] => {
       const lines = new TaskLogParser('cpu-1', { run, ...wanted });
       return [json({ taskId: idOf(1) }), json({ taskId: idOf(2) }), json({ msg: 'connected' })].map(
@@ -65,7 +65,7 @@ describe('the lines of a run', () => {
   });
 });
 
-test('a line of console.log is not taken for one of the task that logged before it', () => {
+test('a line of console.log is not attributed to the task that logged before it', () => {
   const log = [1, 2, 3].flatMap((step) => [`${at} plain ${step}`, json({ taskId: idOf(step), msg: `own ${step}` })]);
   const shown = (isAll: boolean) => {
     const lines = new TaskLogParser('cpu-1', { run, ids: new Set([idOf(2)]), isAll });

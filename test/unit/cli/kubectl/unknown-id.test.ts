@@ -24,7 +24,7 @@ test.each([
   if (id === uuid) expect(message).not.toContain('there is no Workflow');
 });
 
-test('why refuses a kind without a name', async () => {
+test('`why` refuses a kind without a name', async () => {
   const { code, err } = await performed(showWhy, { words: ['pool/'], answer: () => listOf([]) });
   expect([code, err]).toEqual([2, expect.stringContaining('the name of the WorkerPool is missing')]);
 });
