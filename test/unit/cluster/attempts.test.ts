@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { withRetries } from '../../../tools/cluster/retry.ts';
 
-describe('what rests on the network', () => {
+describe('an action that depends on the network', () => {
   let told: string[];
   beforeEach(() => {
     told = [];
@@ -16,7 +16,7 @@ describe('what rests on the network', () => {
     { failures: 0, attempts: 1 },
     { failures: 1, attempts: 2 },
     { failures: 2, attempts: 3 },
-  ])('is done once it no longer fails: after $failures failures', async ({ failures, attempts }) => {
+  ])('is retried until it succeeds, after $failures failures', async ({ failures, attempts }) => {
     let count = 0;
     const work = (): Promise<number> => {
       count += 1;
@@ -26,7 +26,7 @@ describe('what rests on the network', () => {
     expect(told).toHaveLength(failures);
   });
 
-  test('is given up after the last pause, with the last failure, and each earlier one told', async () => {
+  test('is given up after the last pause with the last error, and each earlier error is logged', async () => {
     const work = vi.fn().mockRejectedValueOnce(new Error('first')).mockRejectedValue(new Error('last'));
     await expect(withRetries('npm', work, [0])).rejects.toThrow('last');
     expect(work).toHaveBeenCalledTimes(2);

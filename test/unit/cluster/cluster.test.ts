@@ -10,13 +10,17 @@ describe('the command that loads an image into an existing cluster', () => {
 
   test.each([
     {
-      why: 'the archive comes quoted for the shell',
+      why: 'quotes the archive for the shell',
       template: 'kind load image-archive {archive}',
       want: "kind load image-archive '/tmp/it'\\''s here.tar'",
     },
-    { why: 'so does the name', template: 'pull {image}', want: "pull 'ghcr.io/arpeggio-dev/worker:0.1.0'" },
     {
-      why: 'each place is filled as often as it stands there',
+      why: 'quotes the image name for the shell',
+      template: 'pull {image}',
+      want: "pull 'ghcr.io/arpeggio-dev/worker:0.1.0'",
+    },
+    {
+      why: 'fills in every occurrence of a placeholder',
       template: '{image} {image}',
       want: `'${image.name}' '${image.name}'`,
     },
@@ -24,7 +28,7 @@ describe('the command that loads an image into an existing cluster', () => {
     expect(loadCommand(template, image)).toBe(want);
   });
 
-  test('that names neither is refused, with the words it has and where to read', () => {
+  test('is refused if it names neither the archive nor the image, with the placeholders and a pointer to the manual', () => {
     expect(() => loadCommand('kind load', image)).toThrow(
       /"kind load" and names neither \{archive\} nor \{image\}.*docs\/contribute\/clusters\.md/,
     );
@@ -43,7 +47,7 @@ describe('the command that ends the cluster', () => {
       want: "ARPEGGIO_CLUSTER_DIR='/tmp/it'\\''s mine' npm run cluster -- down",
     },
     {
-      why: 'names it from the root, wherever it is typed',
+      why: 'names the folder by its absolute path',
       own: 'mine',
       want: `ARPEGGIO_CLUSTER_DIR='${resolve('mine')}' npm run cluster -- down`,
     },
@@ -53,20 +57,20 @@ describe('the command that ends the cluster', () => {
   });
 });
 
-describe('the age of a Go', () => {
+describe('comparing Go versions', () => {
   test.each([
     { why: 'an older minor is older', a: '1.19.8', b: '1.26.0', want: true },
-    { why: 'numbers count, not letters', a: '1.9.9', b: '1.10.0', want: true },
-    { why: 'the same is not older', a: '1.26.0', b: '1.26.0', want: false },
-    { why: 'a missing patch is the first', a: '1.26', b: '1.26.0', want: false },
+    { why: 'parts are compared as numbers, not as text', a: '1.9.9', b: '1.10.0', want: true },
+    { why: 'an equal version is not older', a: '1.26.0', b: '1.26.0', want: false },
+    { why: 'a missing patch number counts as 0', a: '1.26', b: '1.26.0', want: false },
     { why: 'a newer patch is not older', a: '1.26.8', b: '1.26.0', want: false },
-    { why: 'a pre-release counts as what it leads to', a: '1.27rc1', b: '1.26.0', want: false },
+    { why: 'a pre-release counts as its release', a: '1.27rc1', b: '1.26.0', want: false },
   ])('$why', ({ a, b, want }) => {
     expect(isOlder(a, b)).toBe(want);
   });
 });
 
-describe('the places for full clusters on one machine', () => {
+describe('the slots for full clusters on one machine', () => {
   const slots = Array.from({ length: 16 }, (_, number) => slotOf(number));
 
   test.each([
@@ -79,7 +83,7 @@ describe('the places for full clusters on one machine', () => {
     expect(new Set(slots.map(of)).size).toBe(16);
   });
 
-  test('have names that fit an interface, which has at most 15 characters', () => {
+  test('have names that fit the 15 characters of a network interface name', () => {
     expect(slots.every(({ cable }) => cable.length <= 15)).toBe(true);
   });
 });

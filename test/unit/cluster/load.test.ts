@@ -11,7 +11,7 @@ mkdirSync(join(home, 'empty'));
 writeFileSync(join(home, 'tasks', 'Dockerfile'), 'FROM scratch\n');
 writeFileSync(join(home, 'mine.tar'), '');
 
-describe('what is to be loaded into a cluster', () => {
+describe('the command that loads an image into a cluster', () => {
   test.each([
     { why: 'an archive', args: ['mine.tar'], want: { kind: 'Archive', archive: join(home, 'mine.tar') } },
     {
@@ -19,20 +19,20 @@ describe('what is to be loaded into a cluster', () => {
       args: ['tasks', 'registry.example:5000/mine:1'],
       want: { kind: 'Folder', folder: join(home, 'tasks'), name: 'registry.example:5000/mine:1' },
     },
-  ])('$why', ({ args, want }) => {
+  ])('accepts $why', ({ args, want }) => {
     expect(parseImageSource(args, home)).toEqual(want);
   });
 
   test.each([
-    { why: 'nothing', args: [], says: 'load takes an archive, or a folder and the name of its image' },
-    { why: 'too much', args: ['tasks', 'mine:1', 'x'], says: 'load takes an archive, or a folder' },
-    { why: 'what is not there', args: ['other.tar'], says: 'docker save NAME:TAG -o other.tar' },
+    { why: 'no arguments', args: [], says: 'load takes an archive, or a folder and the name of its image' },
+    { why: 'too many arguments', args: ['tasks', 'mine:1', 'x'], says: 'load takes an archive, or a folder' },
+    { why: 'a path that does not exist', args: ['other.tar'], says: 'docker save NAME:TAG -o other.tar' },
     { why: 'another name for an archive', args: ['mine.tar', 'mine:1'], says: 'leave out mine:1' },
     { why: 'a folder without a Dockerfile', args: ['empty', 'mine:1'], says: 'empty holds no Dockerfile' },
     { why: 'a folder without a name', args: ['tasks'], says: 'such as: load tasks tasks:1' },
     { why: 'no tag', args: ['tasks', 'registry.example:5000/mine'], says: 'such as registry.example:5000/mine:1' },
     { why: 'a tag that nodes always pull', args: ['tasks', 'mine:latest'], says: 'such as mine:1' },
-  ])('not $why, with the way out', ({ args, says }) => {
+  ])('refuses $why with a remedy', ({ args, says }) => {
     expect(() => parseImageSource(args, home)).toThrow(says);
   });
 });

@@ -13,7 +13,7 @@ describe.skipIf(!isLinux)('a lock among processes', () => {
 
   afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-  test('lets one work at a time, and goes when the work is done or fails', async () => {
+  test('lets one process work at a time, and is released when the work ends or fails', async () => {
     const path = fresh();
     const seen: string[] = [];
     const work = (name: string) => () =>
@@ -33,7 +33,7 @@ describe.skipIf(!isLinux)('a lock among processes', () => {
 
   test.each([
     { why: 'a process that is gone', holder: '4194400 1 a-boot' },
-    { why: 'an earlier process of the number of a living one', holder: `${process.pid} 1 a-boot` },
+    { why: 'an earlier process with the same pid as a living one', holder: `${process.pid} 1 a-boot` },
   ])('is taken over from $why', async ({ holder }) => {
     const path = fresh();
     mkdirSync(path);
@@ -41,7 +41,7 @@ describe.skipIf(!isLinux)('a lock among processes', () => {
     expect(await withLock(path, () => Promise.resolve('worked'))).toBe('worked');
   });
 
-  test('knows a living process by the same words each time', () => {
+  test('gives a living process the same identity each time', () => {
     expect(identityOf(process.pid)).toBe(identityOf(process.pid));
     expect(identityOf(process.pid)).toMatch(new RegExp(`^${process.pid} \\d+ [0-9a-f-]{36}$`));
   });

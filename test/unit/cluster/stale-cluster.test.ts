@@ -11,7 +11,7 @@ import { writeState } from '../../../tools/cluster/state.ts';
 test.each([
   { command: 'status', says: 'it is broken. To replace it' },
   { command: 'kubeconfig', says: 'no cluster is up' },
-])('after a reboot, $command leads nobody to the address of the old cluster', async ({ command, says }) => {
+])('after a reboot, $command does not give out the address of the old cluster', async ({ command, says }) => {
   let connections = 0;
   const stranger = createServer((socket) => {
     connections += 1;

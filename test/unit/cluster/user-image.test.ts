@@ -14,6 +14,6 @@ test.each([
     bases: ['docker.io/library/python:3.12', 'docker.io/library/python:3.12-slim'],
   },
   { why: 'another image of that name', dockerfile: 'FROM registry.example/python:3\n', bases: [] },
-])('the Python images that a Dockerfile is based on: $why', ({ dockerfile, bases }) => {
+])('the Python base images of a Dockerfile are found: $why', ({ dockerfile, bases }) => {
   expect(pythonBases(dockerfile)).toEqual(bases);
 });
