@@ -4,12 +4,12 @@ import { parseAmqpAddress } from '#core/connection/amqp-address.ts';
 describe('the URL of a RabbitMQ', () => {
   const plain = { tls: false, host: 'rabbit', port: 5672, vhost: '/' };
   test.each([
-    { why: 'the least there is', text: 'amqp://rabbit', want: plain },
+    { why: 'the minimal form', text: 'amqp://rabbit', want: plain },
     { why: 'a path that is only a slash, as in Celery', text: 'amqp://rabbit:5672/', want: plain },
     { why: "Celery's own spelling of the default virtual host", text: 'amqp://rabbit:5672//', want: plain },
     { why: "RabbitMQ's own spelling of it", text: 'amqp://rabbit:5672/%2F', want: plain },
     {
-      why: 'everything',
+      why: 'all parts at once',
       text: 'amqps://user:s3cret%40@Rabbit.prod:5673/team%2Fa?heartbeat=30',
       want: {
         tls: true,
@@ -25,13 +25,13 @@ describe('the URL of a RabbitMQ', () => {
     { why: 'the name of a client as scheme', text: 'pyamqp://rabbit//', want: plain },
     { why: 'a check of the server', text: 'amqps://rabbit:5672?ssl_cert_reqs=required', want: { ...plain, tls: true } },
     { why: 'the line feed that echo leaves', text: 'amqp://rabbit\n', want: plain },
-    { why: 'an address of IPv6', text: 'amqp://[2001:db8::1]', want: { ...plain, host: '2001:db8::1' } },
+    { why: 'an IPv6 address', text: 'amqp://[2001:db8::1]', want: { ...plain, host: '2001:db8::1' } },
     {
       why: 'a semicolon in a password',
       text: 'amqp://u:a;b,c@rabbit',
       want: { ...plain, username: 'u', password: 'a;b,c' },
     },
-  ])('$why', ({ text, want }) => {
+  ])('is parsed: $why', ({ text, want }) => {
     expect(parseAmqpAddress(text)).toEqual({ ok: true, value: want });
   });
 

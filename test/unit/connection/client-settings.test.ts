@@ -14,7 +14,7 @@ function textFor(data: Record<string, string>, hasOwnResultStore = false): strin
 
 const redis = 'redis://user:s3cret@redis.data.svc:6379/0';
 
-test('a Redis in the cluster: both prefixes, and one forwarded port', () => {
+test('client settings for a Redis in the cluster have both prefixes and one forwarded port', () => {
   const text = textFor({ broker: redis, results: redis, keyPrefix: 'a:', resultKeyPrefix: 'b:' });
   expect(text).toContain(' broker_transport_options = {"global_keyprefix": "a:"}');
   expect(text).toContain(' result_backend_transport_options = {"global_keyprefix": "b:"}');
@@ -24,7 +24,7 @@ test('a Redis in the cluster: both prefixes, and one forwarded port', () => {
   ]);
 });
 
-test('RabbitMQ has no key prefix, and a port of its own', () => {
+test('client settings for RabbitMQ have no key prefix, and forward a separate port', () => {
   const text = textFor({ broker: 'amqp://user:s3cret@rabbit.data.svc/demo', results: redis, resultKeyPrefix: 'b:' });
   expect(text).not.toContain('broker_transport_options');
   expect(text).toMatch(/service\/rabbit 16379:5672.*\n.*service\/redis 16380:6379/);
@@ -43,7 +43,7 @@ test('a server with TLS is not forwarded, since its certificate would not match'
   expect(text).not.toContain('localhost');
 });
 
-test('Sentinels and priority lists are among the options', () => {
+test('client settings include Sentinels and priority lists among the transport options', () => {
   const url = 'sentinel://:s3cret@sentinel.data.svc:26379/0';
   const keys = { masterName: 'main', sentinelPassword: 's3cret', prioritySeparator: ':', prioritySteps: '0,5' };
   const text = textFor({ broker: url, results: url, ...keys });

@@ -8,16 +8,16 @@ const url = 'redis://user:s3cret@redis.prod:6380/2';
 describe('the URL of a Redis', () => {
   const plain = { tls: false, host: 'redis', port: 6379, db: 0 };
   test.each([
-    { why: 'the least there is', text: 'redis://redis', want: plain },
+    { why: 'the minimal form', text: 'redis://redis', want: plain },
     {
-      why: 'everything',
+      why: 'all parts at once',
       text: url,
       want: { tls: false, host: 'redis.prod', port: 6380, db: 2, username: 'user', password: 's3cret' },
     },
     { why: 'a password alone', text: 'redis://:p@redis/', want: { ...plain, password: 'p' } },
     { why: 'TLS', text: 'rediss://redis:6379/0', want: { ...plain, tls: true } },
     { why: 'special characters as %xx', text: 'redis://:a%40b%2Fc%25@redis', want: { ...plain, password: 'a@b/c%' } },
-    { why: 'an address of IPv6', text: 'redis://[2001:db8::1]:6379', want: { ...plain, host: '2001:db8::1' } },
+    { why: 'an IPv6 address', text: 'redis://[2001:db8::1]:6379', want: { ...plain, host: '2001:db8::1' } },
     { why: 'the line feed that echo leaves', text: 'redis://redis\n', want: plain },
     {
       why: 'what Celery demands for TLS',
@@ -28,7 +28,7 @@ describe('the URL of a Redis', () => {
     { why: 'two slashes at the end', text: 'redis://redis:6379//', want: plain },
     { why: 'a slash after the database', text: 'redis://redis/3/', want: { ...plain, db: 3 } },
     { why: 'capitals in the host', text: 'redis://Redis', want: plain },
-  ])('$why', ({ text, want }) => {
+  ])('is parsed: $why', ({ text, want }) => {
     expect(parseRedisAddress(text)).toEqual({ ok: true, value: want });
   });
 
@@ -67,7 +67,7 @@ describe('the URL of a Redis', () => {
 describe('the data of a connection Secret', () => {
   const address = { tls: false, host: 'redis.prod', port: 6380, db: 2, username: 'user', password: 's3cret' };
 
-  test('two URLs are enough', () => {
+  test('needs only two URLs', () => {
     expect(parseConnection({ broker: url, results: url })).toEqual({
       ok: true,
       value: {
@@ -81,7 +81,7 @@ describe('the data of a connection Secret', () => {
     });
   });
 
-  test('the operator may have an account of its own, and keys a prefix', () => {
+  test('may give the operator its own account, and the keys a prefix', () => {
     const ca = '-----BEGIN CERTIFICATE-----\nMIIB\n-----END CERTIFICATE-----\n';
     const parsed = parseConnection({
       broker: url,
@@ -107,7 +107,7 @@ describe('the data of a connection Secret', () => {
     { data: { prioritySteps: '0,1,2' }, lists: { steps: [0, 1, 2] } },
     { data: { prioritySteps: '[0, 5, 9]\n', prioritySeparator: ':' }, lists: { steps: [0, 5, 9], separator: ':' } },
     { data: { prioritySeparator: ':' }, lists: { separator: ':' } },
-  ])('the lists of priorities may be those of its Celery applications: $data', ({ data, lists }) => {
+  ])('may set the priority lists that its Celery apps use: $data', ({ data, lists }) => {
     const parsed = parseConnection({ broker: url, results: url, ...data });
     expect(parsed.ok && parsed.value.priorityLists).toEqual(lists);
   });
@@ -142,7 +142,7 @@ describe('the data of a connection Secret', () => {
       says: 'key resultKeyPrefix contains whitespace',
     },
     {
-      why: 'a certificate that is none',
+      why: 'an invalid certificate',
       data: { broker: url, results: url, 'ca.crt': 'x' },
       says: 'key ca.crt is not a PEM certificate',
     },
@@ -151,7 +151,7 @@ describe('the data of a connection Secret', () => {
       data: { broker: url, results: 'redis://other' },
       says: 'key results names the host other, which this operator is not allowed to connect to',
     },
-  ])('refuses $why and tells no secret', ({ data, says }) => {
+  ])('is refused for $why, without revealing a secret', ({ data, says }) => {
     const parsed = parseConnection(data, { allowedHosts: ['redis.prod', 'r'] });
     expect(parsed.ok ? 'taken' : parsed.error.message).toContain(says);
     expect(JSON.stringify(parsed)).not.toContain('s3cret');
@@ -163,7 +163,7 @@ describe('a connection with RabbitMQ', () => {
   const redis = { tls: false, host: 'redis.prod', port: 6380, db: 2, username: 'user', password: 's3cret' };
   const amqp = { tls: true, host: 'rabbit.prod', port: 5671, vhost: 'team', username: 'user', password: 's3cret' };
 
-  test('records who has which message in the Redis of the results', () => {
+  test('keeps its in-flight record in the Redis of the results', () => {
     expect(parseConnection({ broker, results: url, resultKeyPrefix: 'a:' })).toEqual({
       ok: true,
       value: {
@@ -179,7 +179,7 @@ describe('a connection with RabbitMQ', () => {
     });
   });
 
-  test('the operator may have accounts of its own', () => {
+  test('may give the operator its own accounts', () => {
     const own = { operatorBroker: 'amqps://strong@rabbit.prod/team', operatorResults: 'redis://strong@redis.prod' };
     expect(parseConnection({ broker, results: url, ...own })).toMatchObject({
       ok: true,
@@ -187,7 +187,7 @@ describe('a connection with RabbitMQ', () => {
     });
   });
 
-  test('the operator may be kept from special addresses', () => {
+  test('may forbid the operator to connect to special addresses', () => {
     const parsed = parseConnection({ broker, results: url }, { allowedHosts: ['*.prod'] });
     expect(parsed).toMatchObject({ ok: true, value: { amqp: { isGuarded: true }, broker: { isGuarded: true } } });
   });
@@ -237,7 +237,7 @@ describe('a connection with RabbitMQ', () => {
       data: { broker: 'amqp://other', results: url },
       says: 'key broker names the host other, which this operator is not allowed',
     },
-  ])('refuses $data and tells no secret', ({ data, says }) => {
+  ])('is refused for $data, without revealing a secret', ({ data, says }) => {
     const parsed = parseConnection(data, { allowedHosts: ['redis.prod', 'rabbit.prod', 'r'] });
     expect(parsed.ok ? 'taken' : parsed.error.message).toContain(says);
     expect(JSON.stringify(parsed)).not.toContain('s3cret');
@@ -263,7 +263,7 @@ describe('allowed hosts', () => {
     { pattern: '*', host: '::ffff:7f00:1', allowed: false },
     { pattern: '127.0.0.1', host: '127.0.0.1', allowed: true },
     { pattern: '[2001:db8::1]:6379', host: '2001:db8::1', allowed: true },
-  ])('$pattern and $host: $allowed', ({ pattern, host, allowed }) => {
+  ])('whether the pattern $pattern allows $host is $allowed', ({ pattern, host, allowed }) => {
     expect(isAllowedHost({ host, port: 6379 }, [pattern])).toBe(allowed);
   });
 
@@ -271,7 +271,7 @@ describe('allowed hosts', () => {
     expect(isAllowedHost({ host: 'redis', port: 6379 }, [])).toBe(false);
   });
 
-  test('other spellings of loopback do not get past *', () => {
+  test('* does not allow loopback in any other spelling', () => {
     for (const host of [
       '2130706433',
       '0x7f.1',

@@ -21,7 +21,7 @@ describe('sentinel:// URLs', () => {
     { why: 'as Celery has them', text: url },
     { why: 'with account and database in the first alone', text: 'sentinel://:s3cret@a:26380/2;sentinel://b' },
     { why: 'with blanks and a semicolon at the end', text: ` ${url.replace(';', ' ; ')};\n` },
-  ])('are taken $why', ({ text }) => {
+  ])('are accepted $why', ({ text }) => {
     expect(parseRedisAddress(text, { master: 'mymaster' })).toEqual({ ok: true, value: address });
   });
 
@@ -43,7 +43,7 @@ describe('sentinel:// URLs', () => {
 describe('a connection through Sentinels', () => {
   const data = { broker: url, results: url, masterName: 'mymaster' };
 
-  test('may have an account of the Sentinels, TLS, and another master for results', () => {
+  test('may have a separate account for the Sentinels, TLS, and another master for results', () => {
     const account = { sentinelUsername: 'u', sentinelPassword: 'p' };
     const parsed = parseConnection({ ...data, ...account, sentinelTls: 'all', resultMasterName: 'other\n' });
     const sentinels = { master: 'mymaster', hosts, tls: true, username: 'u', password: 'p' };
@@ -68,13 +68,13 @@ describe('a connection through Sentinels', () => {
       given: { broker: 'sentinel://a;sentinel://c' },
       says: 'key broker names the host c, which this operator is not allowed',
     },
-  ])('is refused with the way out: $says', ({ given, says }) => {
+  ])('is refused with a remedy: $says', ({ given, says }) => {
     const parsed = parseConnection({ ...data, ...given }, { allowedHosts: ['a', 'b'] });
     expect(parsed.ok ? 'taken' : parsed.error.message).toContain(says);
     expect(JSON.stringify(parsed)).not.toContain('s3cret');
   });
 
-  test('lets only listed Sentinels lead anywhere, and checks the master later', () => {
+  test('guards the Sentinels that the allowed hosts do not list by name, and checks the master later', () => {
     const allowedHosts = ['a', '*'];
     const parsed = parseConnection(data, { allowedHosts });
     const [a, b] = hosts;

@@ -38,7 +38,7 @@ describe('an address', () => {
     'redis',
     ':::',
     '1:2:3',
-  ])('of the machine, or none at all: %s', (address) => {
+  ])('is special if it is loopback, link-local, unspecified or a metadata service: %s', (address) => {
     expect(isSpecialAddress(address)).toBe(true);
   });
 
@@ -57,7 +57,7 @@ describe('an address', () => {
     '::ffff:10.0.0.1',
     '64:ff9b::10.0.0.1',
     '2002:a00:1::',
-  ])('of another: %s', (address) => {
+  ])('is not special if it belongs to an ordinary host: %s', (address) => {
     expect(isSpecialAddress(address)).toBe(false);
   });
 });

@@ -14,7 +14,7 @@ test.each([
   { error: reply(aborted, { previousErrors: [reply('NOPERM No permissions to access a key')] }), is: false },
   { error: reply('BUSYKEY Target key name already exists.'), is: false },
   { error: reply("OOM command not allowed when used memory > 'maxmemory'."), is: false },
-])('whether a reply means "later" is $is for $error.message', ({ error, is }) => {
+])('whether a refusal is temporary is $is for $error.message', ({ error, is }) => {
   expect(isTemporaryRefusal(error)).toBe(is);
 });
 

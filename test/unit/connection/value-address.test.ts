@@ -65,7 +65,7 @@ describe('the value store of a connection', () => {
   });
 
   test.each(['volume://', 'volume:///a', 'volume://Claim', 'volume://v/../w', 'volume://v?a=b', 'volume://v/a b'])(
-    'is refused if it names no claim: %s',
+    'is refused if it names no PersistentVolumeClaim: %s',
     (values) => {
       const error = ['values', expect.stringMatching(/is not a valid PersistentVolumeClaim URL; write volume:/)];
       expect(parseValueAddress({ values }, undefined)).toEqual({ ok: false, error });
