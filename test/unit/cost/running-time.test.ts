@@ -130,7 +130,7 @@ describe('running time', () => {
     expect(lab.pool.slotSeconds).toMatchObject({ runs: 40, unclaimed: 80, total: 120 });
   });
 
-  test('is that of its own GPUs with perTask, and the others are idle for nobody', () => {
+  test("counts only a task's own GPUs with perTask, and the other GPUs are idle time of no run", () => {
     const lab = new Lab({ pool: 'gpu', slots: 4, gpus: 8, gpusPerTask: 2 });
     expect(lab.hear(10, attempt(runA, 0, 10), attempt('', 0, 5)).gpus).toEqual({
       runs: 20,
@@ -139,7 +139,7 @@ describe('running time', () => {
     });
   });
 
-  test('counts every attempt, and goes to the step also under an id that a client gave', () => {
+  test('counts every attempt, and is charged to the step even under a client id', () => {
     const [retried, given] = [{ attempt: 'Retrying' } as const, { stepId: idOf(runA, 700_001) }];
     const { steps } = new Lab()
       .hear(9, attempt(runA, 0, 2, retried), attempt(runA, 2, 5), attempt('', 5, 9, given))
@@ -162,7 +162,7 @@ describe('running time', () => {
     expect(new Lab().hear(10, slow).giveUp(45).hear(50, ended(slow, 50)).end(50).gpus).toEqual({ runs: 50 });
   });
 
-  test('is not lost when one write of a worker is read in two turns', () => {
+  test('is not lost when one write of a worker is read in two parts', () => {
     const notes = Array.from({ length: 600 }, (_, each) => attempt(runA, each / 100, (each + 1) / 100));
     const lab = new Lab();
     lab
@@ -171,7 +171,7 @@ describe('running time', () => {
     expect(lab.costOf(runA).slotSeconds.running).toBeCloseTo(6, 1);
   });
 
-  test('stays right if a batch comes again when the idle time after it is booked', () => {
+  test('stays correct if a batch is repeated after the following idle time has been charged', () => {
     const lab = Object.assign(new Lab(), { isLive: false });
     const batch = lab.batch(10, [attempt(runA, 0, 10)]);
     lab
@@ -190,7 +190,7 @@ describe('running time', () => {
 });
 
 describe('idle time', () => {
-  test('belongs to a run while its pod starts and between two of its tasks, and to nobody afterwards', () => {
+  test('belongs to a run while its pod starts and between two of its tasks, and to no run afterwards', () => {
     const lab = new Lab()
       .look(30)
       .hear(70, attempt(runA, 60, 70))
@@ -200,7 +200,7 @@ describe('idle time', () => {
     expect(lab.costOf(runA).gpuSeconds).toEqual({ running: 20, idle: 90 });
   });
 
-  test('belongs to nobody before the run began, before a plain task, and between the tasks of two runs', () => {
+  test('belongs to no run before the run began, before a plain task, and between the tasks of two runs', () => {
     const lab = Object.assign(new Lab(), { runsBegan: 50 });
     lab.hear(100, attempt(runA, 60, 70), attempt(runB, 75, 80), attempt('', 90, 100));
     expect(lab.gpus).toEqual({ unclaimed: 50 + 5 + 10, runsIdle: 10, runs: 15, plainTasks: 10 });
@@ -211,13 +211,13 @@ describe('idle time', () => {
     expect(lab.gpus).toEqual({ runs: 20, runsIdle: 1_800, unclaimed: 5_400 });
   });
 
-  test('is booked while the pod lives, once its run has ended and no task may have begun unheard', () => {
+  test('is charged while the pod lives, once its run has ended and no unreported task can have begun', () => {
     const lab = Object.assign(new Lab().hear(10, attempt(runA, 0, 10)), { isLive: false });
     expect(lab.look(100, { mayBeBusy: true }).gpus).toEqual({ runs: 10 });
     expect(lab.look(100).gpus).toEqual({ runs: 10, unclaimed: 75 });
   });
 
-  test('of a pod that is held for a run belongs to it, also if its step never comes', () => {
+  test("belongs to the run for which a pod is held, even if that run's step is never sent", () => {
     const lab = Object.assign(new Lab(), { holds: [{ run: runB, step: 3, task: 'train', sinceMs: at(-1) }] });
     lab.look(1).look(60).holds = [];
     expect(lab.look(90.5).end(100).gpus).toEqual({ runsIdle: 90, unclaimed: 10 });
@@ -225,19 +225,19 @@ describe('idle time', () => {
   });
 });
 
-describe('time is unknown', () => {
-  test('for a worker that runs tasks and notes none', () => {
+describe("the use of a pod's time is unknown", () => {
+  test('for a worker that runs tasks and reports no attempt events', () => {
     const mute = { hasWorked: true, mayBeBusy: true };
     expect(new Lab().look(2_000, mute).end(2_100, mute).gpus).toEqual({ unknown: 2_100 });
   });
 
-  test('where a batch is missing', () => {
+  test('where a batch of attempt events is missing', () => {
     const lab = new Lab().hear(10, attempt(runA, 0, 10));
     lab.batch(20, [attempt(runA, 10, 20)]);
     expect(lab.hear(30, attempt(runA, 25, 30)).end(35).gpus).toEqual({ runs: 15, unknown: 15, unclaimed: 5 });
   });
 
-  test('for a task whose end was in a missing batch, also while its neighbour goes on', () => {
+  test('for a task whose end was in a missing batch, even while another task keeps running', () => {
     const [lab, lost, long] = [
       new Lab({ pool: 'gpu', slots: 2, gpus: 2, gpusPerTask: 1 }),
       attempt(runA, 0),
@@ -250,19 +250,19 @@ describe('time is unknown', () => {
     expect(lab.gpus).toEqual({ runs: 1 + 12, unknown: 9 + 8, unclaimed: 10 });
   });
 
-  test('only until a roll call shows that a task has run all the time', () => {
+  test('only until a snapshot of running tasks shows that a task has run the whole time', () => {
     const [lab, long] = [new Lab(), attempt(runA, 0)];
     lab.hear(1, long).batch(10, [], { running: [long] });
     for (const second of [20, 30]) lab.fold(second, [lab.batch(second, [], { running: [long] })]);
     expect(lab.gpus).toEqual({ runs: 30 });
   });
 
-  test('after the last note of a pod that went with a running task', () => {
+  test('after the last attempt event of a pod that disappeared with a running task', () => {
     expect(new Lab().hear(10, attempt(runA, 0)).end(14).giveUp(50).gpus).toEqual({ runs: 10, unknown: 4 });
   });
 });
 
-test('a pod that went while no operator ran counts as far as one saw it', () => {
+test('a pod that disappeared while no operator ran is counted until an operator last saw it', () => {
   expect(
     new Lab()
       .hear(10, attempt(runA, 0, 10))
@@ -271,7 +271,7 @@ test('a pod that went while no operator ran counts as far as one saw it', () => 
   ).toEqual({ runs: 10, unclaimed: 50 });
 });
 
-test('a pod that went while no operator ran counts as far as its notes, however long they have waited', () => {
+test('a pod that disappeared while no operator ran is counted until its last attempt event, however late that is read', () => {
   const lab = new Lab().look(5);
   expect(lab.fold(900, [lab.batch(20, [attempt('', 0, 10)])]).look(900, null).gpus).toEqual({
     plainTasks: 10,
@@ -279,7 +279,7 @@ test('a pod that went while no operator ran counts as far as its notes, however 
   });
 });
 
-test('the total of a run has the steps that are not kept, and the steps with GPUs are kept', () => {
+test("a run's total cost includes the steps that are not listed, and steps with GPUs are always listed", () => {
   const charges = new Charges();
   for (let step = 0; step < 300; step += 1) charges.ofStep(runA, step, 'load').slotMs = 1_000;
   Object.assign(charges.ofStep(runA, 300, 'train'), { slotMs: 1, gpuMs: 1 });
@@ -364,7 +364,7 @@ function deviceTimeOf({ accelerator }: World, tasks: Tasks, seconds: readonly nu
   return meter.sample(pool, { pods: [] }, at(seconds.length)) as DeviceTime;
 }
 
-test("the parts add up to the pool's deviceTime, however the notes are read, repeated or lost", () => {
+test("the costs add up to the pool's deviceTime, however attempt events are read, repeated or lost", () => {
   const holds = (world: World): void => {
     const [tasks, { count, perTask }] = [tasksIn(world), world.accelerator];
     const seconds = [...Array(Math.max(0, ...tasks.map(({ until }) => until)) + 5).keys()];

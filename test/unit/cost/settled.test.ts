@@ -38,7 +38,7 @@ function openCosts(hasPods = true) {
   };
 }
 
-test('the last status is settled if no numbers can follow', () => {
+test("the cost in a run's final status is settled if no more figures can arrive", () => {
   const { costs, lastCost } = openCosts();
   expect(lastCost()).toEqual({ settled: false });
   expect(lastCost({ duration: '900ms' })).toEqual({ settled: true });
@@ -48,7 +48,7 @@ test('the last status is settled if no numbers can follow', () => {
   expect(costs.statusCostOf(refused, {})).toBeUndefined();
 });
 
-test('a further round is not settled, and numbers wait for the last notes', () => {
+test("a run's cost is not settled in a new round, or while its last attempt events are outstanding", () => {
   const { costs, begin, lastCost, chargeLast } = openCosts(false);
   const run = begin();
   expect(costs.statusCostOf({ ...run, status: { ...run.status, cost: { settled: true } } }, {})).toEqual({
@@ -59,12 +59,12 @@ test('a further round is not settled, and numbers wait for the last notes', () =
   expect(lastCost()).toEqual({ settled: false });
 });
 
-test('only the first runs of a flood get a further write, and all runs of a trickle', () => {
+test('the cost gets an extra status write for only the first runs of a flood, and for all runs at a low rate', () => {
   expect(openCosts().flood(5_000)).toBe(100);
   expect(openCosts().flood(300, 1_000)).toBe(300);
 });
 
-test('a flood does not speak for other steps, for a task that was seen running, or for a later run', () => {
+test('a flood of runs does not settle the cost of runs with other steps or a running task, or of a later run', () => {
   const { flood, lastCost, pass } = openCosts();
   flood(200);
   expect(lastCost({}, { plan: other })).toEqual({ settled: false });
@@ -74,7 +74,7 @@ test('a flood does not speak for other steps, for a task that was seen running, 
   expect(lastCost()).toEqual({ settled: false });
 });
 
-test('a run of a flood that had a cost after all gets it written, and the next ones wait for their notes', () => {
+test('a run in a flood that does have a cost gets it written, and the next runs wait for their attempt events', () => {
   const { costs, flood, chargeLast } = openCosts();
   flood(200);
   chargeLast();
