@@ -21,7 +21,7 @@ test.for([
   { files: version1, bytes: '2147483648\n', says: 'limit 2Gi' },
   { files: version2, bytes: 'max\n', says: 'no limit is set' },
   { files: version1, bytes: '9223372036854771712\n', says: 'no limit is set' },
-])('a child that the kernel killed ran out of memory: $says', ({ files, bytes, says }) => {
+])('a child process that the kernel killed is reported as out of memory: $says', ({ files, bytes, says }) => {
   const { deaths, count } = cgroup(files, bytes);
   const died = deaths.watch();
   count(4);
@@ -31,7 +31,7 @@ test.for([
   });
 });
 
-test('a kill explains one death, and none of a task that began later', () => {
+test('one OOM kill explains only one death, and not that of a task that began later', () => {
   const { deaths, count } = cgroup();
   expect(deaths.watch()(null, 'SIGKILL').cause).toBe('signal 9 (SIGKILL)');
   const [crashed, exited, first, second] = [deaths.watch(), deaths.watch(), deaths.watch(), deaths.watch()];

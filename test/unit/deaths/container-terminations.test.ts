@@ -57,15 +57,15 @@ test.for<[Pod, string]>([
   [podOf({ state: running }, target('DeletionByPodGC'), onSpot), 'spot node n1 was lost'],
   [podOf({ state: running }, target('DeletionByTaintManager')), 'node n1 was lost'],
   [podOf({ state: running }), 'its pod was deleted'],
-])('the worker of a pod that is gone, case %#', ([pod, cause]) => {
+])("the cause of a worker's death is read from its deleted pod, case %#", ([pod, cause]) => {
   expect(containerEndsOf(pod, true).map((end) => end.cause)).toEqual([cause]);
 });
 
-test('a container that runs has no end, whatever is about to happen to its pod', () => {
+test('a running container has no termination, whatever is about to happen to its pod', () => {
   expect(containerEndsOf(podOf({ state: running }, target('EvictionByEvictionAPI'), asked), false)).toEqual([]);
 });
 
-describe('a cause belongs to the worker of its container', () => {
+describe("the cause of a container's termination belongs to that container's worker", () => {
   const first: ContainerEnd = { fromMs: 10_000, untilMs: 20_000, cause: 'first' };
   const second: ContainerEnd = { fromMs: 20_000, untilMs: undefined, cause: 'second' };
 
@@ -79,7 +79,7 @@ describe('a cause belongs to the worker of its container', () => {
     expect(incarnationIn(end, new Map(began.map((atMs, at) => [at + 1, atMs])))).toBe(n);
   });
 
-  test('and to its attempts', () => {
+  test('and to the attempts that ran in that container', () => {
     const causes = [5_000, 11_000, 22_000].map((atMs) => containerEndAt([first, second], atMs)?.cause);
     expect(causes).toEqual([undefined, 'first', 'second']);
   });

@@ -48,7 +48,7 @@ test('the deaths that an older release counted have an unknown cause', async () 
 test.for([
   { knownAtMs: 3_000, message: 'p.1: lost' },
   { knownAtMs: 60_000, message: 'cause unknown: lost' },
-])('a cause that comes late is waited for, but not for long: $message', async ({ knownAtMs, message }) => {
+])('a late cause of death is awaited only for a short time: $message', async ({ knownAtMs, message }) => {
   const once = lostWith([['Stopped', 2]], onLostHeader);
   expect(await explainLoss(once, { kind: 'Lost', message: 'lost' }, knownFrom(knownAtMs))).toMatchObject({ message });
 });
