@@ -17,13 +17,10 @@ test.each([
 });
 
 describe('the page about the architecture', () => {
-  test.each(['core', 'io', 'operator', 'data-api', 'worker-image', 'cli'])(
-    'has a word for every folder of %s/',
-    (layer) => {
-      const folders = readdirSync(join(root, layer), { withFileTypes: true }).filter((entry) => entry.isDirectory());
-      expect(folders.map(({ name }) => name).filter((name) => !sectionOf(layer).includes(`${name}/`))).toEqual([]);
-    },
-  );
+  test.each(['core', 'io', 'operator', 'data-api', 'worker-image', 'cli'])('describes every folder of %s/', (layer) => {
+    const folders = readdirSync(join(root, layer), { withFileTypes: true }).filter((entry) => entry.isDirectory());
+    expect(folders.map(({ name }) => name).filter((name) => !sectionOf(layer).includes(`${name}/`))).toEqual([]);
+  });
 });
 
 /** The lines about a top-level folder: its own and the indented ones that follow. */

@@ -52,7 +52,7 @@ test.each(pages)('%s: our programs accept its commands and objects', (page) => {
   expect(faultsIn(read(page))).toEqual([]);
 });
 
-test('the pages of the whole repository are read', () => {
+test('the check of commands reads the pages of the whole repository', () => {
   expect(pages).toEqual(expect.arrayContaining(['README.md', 'docs/watch/logs.md', 'charts/arpeggio/README.md']));
 });
 

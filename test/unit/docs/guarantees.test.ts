@@ -27,7 +27,7 @@ test('the page of the simulation lists the invariants that have a minimum percen
   expect(documented).toEqual(invariantNames);
 });
 
-test('the page of guarantees says for how long the checkers let a failure count', () => {
+test('the page of guarantees states the same recovery times that the checkers use', () => {
   const documented = [...read('docs/look-up/guarantees.md').matchAll(/^\| [^|]+ \| (\d+) s\b/gm)].map(
     ([, seconds]) => Number(seconds) * 1_000,
   );

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { documentedInstalls, installCommandsIn, ways } from '../../integration/install/documented-installs.ts';
 
-test('a test in test/integration/install takes every install command of the manual', () => {
+test('every install command of the manual is run by a test in test/integration/install', () => {
   const isTaken = (command: string): boolean => Object.values(ways).some((way) => way.test(command));
   expect(documentedInstalls().filter(({ command }) => !isTaken(command))).toEqual([]);
 });

@@ -63,7 +63,7 @@ describe('the pages of limits match the code', () => {
     expect(limitOf(subject)).toBe(limit);
   });
 
-  test("of the operator's memory, as fractions and at 1 GiB", () => {
+  test("the operator's memory limits, as fractions and at 1 GiB", () => {
     const { held, seen, work } = memoryLimitsFor(1024 ** 3);
     const section = page.slice(page.indexOf('## The operator'));
     for (const [fraction, size] of [
@@ -77,7 +77,7 @@ describe('the pages of limits match the code', () => {
   });
 });
 
-test('the table of tested versions has the ends that the full run tries', () => {
+test('the table of tested versions has the oldest and newest versions that the full run tests', () => {
   const rows = Object.entries(versionRanges).map(([name, { oldest, newest }]) => `| ${name} | ${oldest} | ${newest} |`);
   expect(page).toContain(`| --- |\n${rows.join('\n')}\n\n`);
 });

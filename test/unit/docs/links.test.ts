@@ -29,7 +29,7 @@ function anchorsOf(page: string): string[] {
 }
 
 describe('the pages', () => {
-  test.each(pages)('%s: every link within the repository leads somewhere', (page) => {
+  test.each(pages)('%s: every link within the repository has an existing target', (page) => {
     const targets = [...withoutCode(page).matchAll(/\]\(([^)#\s]+)(?:#[^)]*)?\)/g)].map(([, target]) => target ?? '');
     const local = targets.filter((target) => !/^[a-z]+:/.test(target));
     expect(local.filter((target) => !existsSync(join(root, dirname(page), target)))).toEqual([]);
@@ -53,12 +53,12 @@ describe('the pages', () => {
     expect(ofPart.filter((page) => !linked.includes(page))).toEqual([]);
   });
 
-  test.each(pages)('%s: no upgrade goes without the values that are new in a chart', (page) => {
+  test.each(pages)('%s: no upgrade command omits the new default values of the chart', (page) => {
     // Helm then renders the new templates with all values of the chart before, its images among them.
     expect(readFileSync(join(root, page), 'utf8')).not.toContain('--reuse-values');
   });
 
-  test('every command of package.json is explained to who contributes', () => {
+  test('explain every command of package.json to contributors', () => {
     const { scripts } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as { scripts: object };
     const told = readFileSync(join(root, 'CONTRIBUTING.md'), 'utf8');
     const missing = Object.keys(scripts).filter(

@@ -22,6 +22,6 @@ test.each([
   ['npx -y arpeggio@latest', true],
   ['npm install -g arpeggio', true],
   ['npx --no -- arpeggio run', false],
-])('whether %s could download it is %s', (command, expected) => {
+])('whether %s could download the package from npm is %s', (command, expected) => {
   expect(command.match(downloads) !== null).toBe(expected);
 });

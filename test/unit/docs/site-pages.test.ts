@@ -30,7 +30,7 @@ test('a link to a folder or a source file leads to a page, and code is no link',
   });
 });
 
-test('a link that leads nowhere names its page', () => {
+test('the error for a broken link names its page', () => {
   expect(() => siteOf({ 'README.md': '[a](docs/a.md)' })).toThrow('README.md has a link to docs/a.md');
 });
 

@@ -37,15 +37,15 @@ describe('the troubleshooting pages', () => {
     ['pools', 'Condition `PodsSchedulable`', reasons.podsSchedulableReasons],
     ['pools', 'Why a pool has this many pods', reasons.scalingDecisionReasons],
     ['settings', 'Condition `SettingsSafe`', reasons.settingsSafeReasons],
-  ])('%s, %s: every reason there is, and no other', (page, title, table) => {
+  ])('%s, %s: list every reason that exists, and no other', (page, title, table) => {
     expect(reasonsBelow(page, title).toSorted()).toEqual(Object.keys(table).toSorted());
   });
 
-  test.each([...workerLostExceptions])('%s, by which a worker says that a task was lost: what it means', (name) => {
+  test.each([...workerLostExceptions])('explain %s, with which a worker reports a lost task', (name) => {
     expect(read('tasks')).toContain(`\`${name}\``);
   });
 
-  test('no family of reasons is left out', () => {
+  test('cover every family of reasons', () => {
     expect(Object.keys(reasons).toSorted()).toEqual([
       'failureTypes',
       'messagesKeptReasons',

@@ -37,13 +37,13 @@ describe('the pages on writing workflows', () => {
 
   test.each(
     snippets.map((text, index) => ({ title: `${index + 1}: ${text.split('\n').slice(1, 3).join(' ').trim()}`, text })),
-  )('snippet $title can be run', ({ text }) => {
+  )('have a runnable snippet $title', ({ text }) => {
     const { spec } = load(text) as { spec: unknown };
     const parsed = parseWorkflowSpec(spec);
     expect(parsed.ok ? '' : summariseProblems(parsed.error)).toBe('');
   });
 
-  test('show every field in use that a spec may have', () => {
+  test('show every field of a spec in an example', () => {
     const used = new Set(snippets.flatMap((text) => keysOf(load(text))));
     const fields = [elementSchema.shape, mapLeaves, { each: 0 }, retrySchema.shape, runFields].flatMap((shape) =>
       Object.keys(shape),
