@@ -18,7 +18,7 @@ const asked = (name: string, why = 'drained'): { name: string; atMs: number; why
   why,
 });
 
-test('counts the pods that ran tasks when they had to go, and those that finished them', () => {
+test('the endurance report counts the pods that were removed while they ran tasks, and those that finished them', () => {
   const gone = drainOutcomesOf(lines, [asked('a'), asked('b'), asked('a', 'preempted')]);
   expect(Object.fromEntries(gone)).toEqual({
     drained: { finished: 1, handedBack: 1 },
@@ -27,11 +27,11 @@ test('counts the pods that ran tasks when they had to go, and those that finishe
   expect(formatDrainTable(gone).at(-1)).toMatch(/^all +3 +2 +1$/);
 });
 
-test('does not count a pod whose last task may have ended before', () => {
+test('the endurance report does not count a pod as busy if its last task may have ended before its removal', () => {
   expect(drainOutcomesOf(lines, [asked('d'), asked('unknown')]).size).toBe(0);
 });
 
-test('names the tasks that ended twice', () => {
+test('the endurance report names the tasks that ended twice', () => {
   expect(endedTwice(lines)).toEqual([]);
   expect(endedTwice([...lines, 'ended w/3 d 32000'])).toEqual(['w/3 ended in c and in d']);
 });

@@ -11,6 +11,9 @@ test.each([
   { rule: interval, times: [70, 90, 135], missed: 0, faults: ['0 runs are shown as missed, and 1 to 1 were'] },
   { rule: interval, times: [70, 90, 95, 115], missed: 0, faults: ['a run came 5.0 s after another'] },
   { rule: interval, times: [70], missed: 0, faults: ['nothing was sent for 105 s'] },
-])('tasks at $times with $missed missed have the faults $faults', ({ rule, times, missed, faults }) => {
-  expect(checkEntry(rule, { times, from: 50, until: 175, shown: { sent: times.length, missed } })).toEqual(faults);
-});
+])(
+  'beat tasks at $times, with $missed missed, are judged to have the faults $faults',
+  ({ rule, times, missed, faults }) => {
+    expect(checkEntry(rule, { times, from: 50, until: 175, shown: { sent: times.length, missed } })).toEqual(faults);
+  },
+);

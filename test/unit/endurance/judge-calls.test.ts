@@ -27,8 +27,8 @@ function judged(canvas: Canvas, lines: readonly string[], seen: Partial<Observed
 
 const whole = ['began a p.1 0', 'ended a p.1 10', 'began b p.1 20', 'ended b p.1 30'];
 
-describe('tasks among deaths', () => {
-  test('are well when each ended at once', () => {
+describe('in an endurance run in which workers die, tasks', () => {
+  test('pass the check if each ended on its first call', () => {
     expect(judged(workflow, whole)).toEqual({ ended: 2, explained: 0, unsent: 0, faults: [] });
   });
 
@@ -46,10 +46,13 @@ describe('tasks among deaths', () => {
       diedMs: 8_000,
       explained: 0,
     },
-  ])('are called again because a worker $why: $explained', ({ lines, diedMs, explained }) => {
-    const found = judged(workflow, [...lines, ...whole.slice(1)], { deaths: new Map([['p.1', diedMs]]) });
-    expect([found.explained, found.faults.length]).toEqual([explained, 1 - explained]);
-  });
+  ])(
+    'are called again after a worker $why, and the check excuses $explained such calls',
+    ({ lines, diedMs, explained }) => {
+      const found = judged(workflow, [...lines, ...whole.slice(1)], { deaths: new Map([['p.1', diedMs]]) });
+      expect([found.explained, found.faults.length]).toEqual([explained, 1 - explained]);
+    },
+  );
 
   test('may run twice in Celery pools when an operator was killed that had just sent them', () => {
     const lines = [...whole, 'began b q.1 30000', 'ended b q.1 30010'];
@@ -64,18 +67,18 @@ describe('tasks among deaths', () => {
     expect(judged(chord, lines).faults).toHaveLength(1);
   });
 
-  test('of a Workflow are never lost', () => {
+  test('of a Workflow may never be lost', () => {
     expect(judged(workflow, whole.slice(0, 2)).faults).toEqual(['b is lost: []']);
   });
 
-  test('of a Celery client are never lost, and the tasks after a lost one are not sent', () => {
+  test('of a Celery client may never be lost, and the tasks after a lost one are not sent', () => {
     expect(judged(chain, [])).toMatchObject({ unsent: 1, faults: ['a is lost: []'] });
     expect(judged(chain, ['began a p.1 0']).faults).toHaveLength(1);
     expect(judged({ ...chain, steps: [stepOf('a', 'node')] }, []).faults).toHaveLength(1);
   });
 });
 
-test('a load has as many tasks as it should, half of them in valid Workflows', () => {
+test('a generated load has the requested number of tasks, half of them in valid Workflows', () => {
   const canvases = canvasesOf({ tasks: 500, lengthMs: 1_000, queues: ['python', 'node'] }, new SeededRandom(1, 'load'));
   expect(canvases.flatMap(({ steps }) => steps)).toHaveLength(500);
   const workflows = canvases.filter(({ sender }) => sender === 'Workflow');

@@ -6,23 +6,23 @@ const healthy: ObservedWorkflow = { name: 'w', isHealthy: true, outcome: 'Succee
 
 describe('a mixed load', () => {
   test.each<{ why: string; workflow?: Partial<ObservedWorkflow>; lines?: string[]; ended?: string[]; fault?: RegExp }>([
-    { why: 'is well when all ended at once' },
+    { why: 'passes the check if every task ended on its first call' },
     {
       why: 'may run a task again whose pod ended',
       lines: ['began w/1 a', 'began w/1 b', 'ended w/1 b'],
       ended: ['a'],
     },
     {
-      why: 'may not run one again whose pod lived on',
+      why: 'may not run a task again whose pod lived on',
       lines: ['began w/1 a', 'began w/1 b', 'ended w/1 b'],
       ended: ['b'],
       fault: /ran again although a lived on/,
     },
-    { why: 'loses no task', lines: ['began w/1 a'], fault: /is lost: it began 1 times/ },
-    { why: 'ends', workflow: { outcome: undefined } as never, fault: /w did not end/ },
-    { why: 'fails no healthy task', workflow: { outcome: 'Failed', message: 'Poison' }, fault: /failed: Poison/ },
+    { why: 'may not lose a task', lines: ['began w/1 a'], fault: /is lost: it began 1 times/ },
+    { why: 'has to end', workflow: { outcome: undefined } as never, fault: /w did not end/ },
+    { why: 'may not fail a healthy task', workflow: { outcome: 'Failed', message: 'Poison' }, fault: /failed: Poison/ },
     {
-      why: 'gives up what kills its workers',
+      why: 'has to give up a task that kills its workers',
       workflow: { isHealthy: false },
       fault: /kills its workers and succeeded/,
     },
@@ -34,7 +34,7 @@ describe('a mixed load', () => {
     else expect(faults).toEqual([expect.stringMatching(fault)]);
   });
 
-  test('counts the runs that an end explains', () => {
+  test('counts the repeated executions that the end of a pod explains', () => {
     const marks = parseTaskLog(['began w/1 a', 'began w/1 a', 'began w/1 b', 'ended w/1 b', 'odd']);
     expect(checkOutcomes({ workflows: [healthy], marks, endedPods: new Set(['a']) }).explainedRuns).toBe(2);
   });
