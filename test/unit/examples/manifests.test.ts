@@ -60,8 +60,8 @@ function celeryTasksIn(folder: string): ReadonlySet<string> {
   return new Set([...found].map(([, name]) => `tasks.${name}`));
 }
 
-describe('what is shown to users', () => {
-  test('is more than a few', () => expect(all.length).toBeGreaterThan(12));
+describe('the example manifests', () => {
+  test('are found in more than a few places', () => expect(all.length).toBeGreaterThan(12));
 
   test.each(all)('$where: $name is accepted as it stands', ({ where, manifest }) => {
     const templateNamed = (name: string) =>
@@ -86,7 +86,7 @@ describe('what is shown to users', () => {
     expect(read('README.md')).toContain(read('examples/ml-pipeline/train.yaml'));
   });
 
-  test.each(['resume', 'cancel', 'retry'])('examples/steered/%s.json makes another acceptable spec of it', (name) => {
+  test.each(['resume', 'cancel', 'retry'])('the patch examples/steered/%s.json gives a valid spec', (name) => {
     const [steered] = manifestsIn(read('examples/steered/workflow.yaml'));
     const patch = JSON.parse(read(`examples/steered/${name}.json`)) as { spec: object };
     const patched = { ...(steered?.spec as object), ...patch.spec };
@@ -96,7 +96,7 @@ describe('what is shown to users', () => {
   });
 
   test.each(fromFiles.filter(({ manifest }) => manifest.kind.startsWith('Workflow')))(
-    '$where: every task it names is one that a module of the examples has',
+    '$where: every task that it names is exported by a module of the examples',
     async ({ where, manifest }) => {
       const folder = celeryFolders.find((each) => where.startsWith(`${each}/`));
       const paths = typeScriptFolders.map((each) => new URL(each, root).pathname);

@@ -2,17 +2,17 @@ import { describe, expect, test } from 'vitest';
 import { decodePixmap, encodePixmap, paint, shrink } from '../../../examples/image-thumbnail/pixmap.ts';
 
 describe('the pictures of the thumbnail example', () => {
-  test('come back from their text as they were', () => {
+  test('are decoded from their text unchanged', () => {
     const image = paint(7, 5);
     expect(decodePixmap(encodePixmap(image))).toEqual(image);
   });
 
-  test('shrink to the width asked for and keep their shape', () => {
+  test('shrink to the requested width, and keep their aspect ratio', () => {
     const small = shrink(paint(64, 48), 16);
     expect([small.width, small.height, small.pixels.length]).toEqual([16, 12, 16 * 12 * 3]);
   });
 
-  test('a new pixel is the mean of those it stands for', () => {
+  test('get pixels that are the mean of the pixels that they replace', () => {
     const image = { width: 2, height: 2, pixels: new Uint8Array([0, 0, 0, 4, 0, 0, 8, 0, 0, 12, 0, 255]) };
     expect([...shrink(image, 1).pixels]).toEqual([6, 0, 64]);
   });

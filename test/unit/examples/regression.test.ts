@@ -6,7 +6,7 @@ describe('the linear regression of the ML pipeline', () => {
     { why: 'reads numbers, the last being the target', text: '1,2,3\n4,5,6\n', rows: 2, dropped: 0 },
     { why: 'drops a line with a word in it', text: '1,2,3\nn/a,5,6\n', rows: 1, dropped: 1 },
     { why: 'drops a line with a field left out', text: '1,,3\n', rows: 0, dropped: 1 },
-    { why: 'reads nothing from nothing', text: '', rows: 0, dropped: 0 },
+    { why: 'reads no rows from empty text', text: '', rows: 0, dropped: 0 },
   ])('$why', ({ text, rows, dropped }) => {
     const parsed = parseRows(text);
     expect([parsed.rows.length, parsed.dropped]).toEqual([rows, dropped]);
@@ -19,7 +19,7 @@ describe('the linear regression of the ML pipeline', () => {
     expect(predict(model, standardise(rows)[7]?.features ?? [])).toBeCloseTo(23, 2);
   });
 
-  test('without training it explains nothing', () => {
+  test('explains none of the variance without training', () => {
     const rows = standardise(Array.from({ length: 20 }, (_, x) => ({ features: [x], target: 3 * x + 2 })));
     expect(score(fit(rows, 0), rows).r2).toBeLessThanOrEqual(0);
   });
