@@ -36,7 +36,7 @@ describe("a chord's body", () => {
       },
       errbacks: ['errback'],
     },
-  ])('that cannot be sent fails, so that nobody waits for it: $why', ({ body, errbacks }) => {
+  ])('fails if it cannot be sent, so that no client waits for it: $why', ({ body, errbacks }) => {
     const { publish, store } = settled(body);
     expect(publish.map(({ id }) => id)).toEqual(errbacks);
     expect(store).toMatchObject([{ id: 'body', status: 'FAILURE' }]);

@@ -31,7 +31,7 @@ function stored(id: string, outcome: EndOutcome) {
   return metasOf(id, outcome).map((meta) => [meta.id, meta.resultText, isResultCopy(encodeResultMeta(meta))]);
 }
 
-test('a task with a given id stores its result under both ids, and its note under the encoded one', () => {
+test('a task with a client id stores its result under both ids, and a no-result marker only under the encoded id', () => {
   expect(stored('given', { kind: 'Succeeded', resultText: text(1) })).toEqual([
     [encodedId, '1', false],
     ['given', '1', false],
@@ -48,7 +48,7 @@ test('the client gets a large value itself, and the operator only the reference'
   ]);
 });
 
-test('another task that inherited the header does not speak for the step', () => {
+test("another task that inherited the step's header does not store a result for the step", () => {
   expect(stored('child', { kind: 'Succeeded', resultText: text(1) })).toEqual([['child', '1', false]]);
 });
 
