@@ -23,7 +23,7 @@ function answer(text: string, given: Given): boolean | string {
   return held.ok ? held.value : held.error;
 }
 
-describe('a condition holds or does not', () => {
+describe('a condition evaluates to true or false', () => {
   test.each<{ when: string; given?: Given; holds: boolean }>([
     { when: 'result > 3', given: { result: '4' }, holds: true },
     { when: 'result + 1 == 5', given: { result: '4' }, holds: true },
@@ -92,45 +92,45 @@ describe('a condition is refused when it', () => {
   const variables = 'result, steps.NAME.result, steps.NAME.state, run.name, run.namespace and run.uid';
   test.each([
     {
-      why: 'is no CEL',
+      why: 'is not CEL',
       text: 'result >',
       says: 'is not a valid CEL expression: Unexpected token: EOF, at character 9',
     },
     { why: 'is two expressions', text: 'true true', says: 'is not a valid CEL expression: Unexpected character' },
     { why: 'is blank', text: ' ', says: 'is not a valid CEL expression' },
     {
-      why: 'speaks of something unknown',
+      why: 'names an unknown variable',
       text: 'results > 1',
       says: `uses the unknown variable results; the available variables are ${variables}`,
     },
     {
-      why: 'asks for the machinery of JavaScript',
+      why: 'tries to reach JavaScript internals',
       text: 'constructor',
       says: 'uses the unknown variable constructor',
     },
-    { why: 'speaks of steps as a whole', text: 'size(steps) > 1', says: 'uses steps without a step name' },
+    { why: 'uses steps as a whole', text: 'size(steps) > 1', says: 'uses steps without a step name' },
     {
-      why: 'reaches for a step by a value',
+      why: 'selects a step by a computed value',
       text: 'steps[result].state == "Failed"',
       says: 'uses steps without a step name',
     },
     {
-      why: 'stops at a step',
+      why: 'names a step without a field',
       text: 'has(steps.load)',
       says: 'uses steps.load without a field; write steps.load.result or .state',
     },
     {
-      why: 'asks a step for more',
+      why: 'reads an unknown field of a step',
       text: 'steps.load.status == "x"',
       says: 'uses the unknown field steps.load.status; the available fields are steps.load.result and .state',
     },
     {
-      why: 'asks the run for more',
+      why: 'reads an unknown field of the run',
       text: 'run.labels.a == "x"',
       says: 'uses the unknown field run.labels; the available fields are run.name',
     },
     {
-      why: 'hides a name',
+      why: 'shadows a name',
       text: '[1].all(result, result > 0)',
       says: 'declares the variable result, but that name is reserved',
     },
@@ -144,19 +144,19 @@ describe('a condition is refused when it', () => {
       text: 'result.startwith("a")',
       says: 'calls startwith(), which conditions do not support; did you mean startsWith?',
     },
-    { why: 'binds', text: 'cel.bind(x, result, x > 1)', says: 'calls bind()' },
-    { why: 'joins', text: 'result.join(",") == ""', says: 'calls join()' },
+    { why: 'binds a variable', text: 'cel.bind(x, result, x > 1)', says: 'calls bind()' },
+    { why: 'calls join', text: 'result.join(",") == ""', says: 'calls join()' },
     { why: 'asks for the time', text: 'timestamp("2027-01-01T00:00:00Z") < result', says: 'calls timestamp()' },
-    { why: 'adds apples and pears', text: '1 + "a" == 2', says: 'cannot be evaluated: no such overload' },
+    { why: 'adds values of different types', text: '1 + "a" == 2', says: 'cannot be evaluated: no such overload' },
     {
       why: 'gives a number',
       text: '1 + 1',
       says: 'evaluates to a value of type int; it must evaluate to true or false',
     },
-    { why: 'is long', text: `result == "${'x'.repeat(2040)}"`, says: 'is longer than 2048 characters' },
-    { why: 'has many parts', text: Array(200).fill('1').join('+'), says: 'Exceeded maxAstNodes (250)' },
-    { why: 'is deep', text: '('.repeat(50) + 'true' + ')'.repeat(50), says: 'Exceeded maxDepth (32)' },
-    { why: 'is deep in another way', text: `${'!'.repeat(2000)}true`, says: 'Exceeded maxAstNodes (250)' },
+    { why: 'is too long', text: `result == "${'x'.repeat(2040)}"`, says: 'is longer than 2048 characters' },
+    { why: 'has too many parts', text: Array(200).fill('1').join('+'), says: 'Exceeded maxAstNodes (250)' },
+    { why: 'is nested too deeply', text: '('.repeat(50) + 'true' + ')'.repeat(50), says: 'Exceeded maxDepth (32)' },
+    { why: 'is nested too deeply in another way', text: `${'!'.repeat(2000)}true`, says: 'Exceeded maxAstNodes (250)' },
     { why: 'makes types without end', text: '[[[[[1]]]]] == [[[[[1]]]]]', says: 'more than 4 levels deep' },
     {
       why: 'makes types with macros',
@@ -169,12 +169,12 @@ describe('a condition is refused when it', () => {
   });
 });
 
-test('a condition says what it asks for', () => {
+test('a parsed condition lists the steps and results that it reads', () => {
   const parsed = parseCondition('result > 1 && steps.a.state == "Failed" && [1].all(x, steps.b.result == x)');
   expect(parsed).toMatchObject({ ok: true, value: { stepNames: ['a', 'b'], resultNames: ['b'], usesResult: true } });
 });
 
-test('a text that was read is known, and one of many is read again', () => {
+test('a parsed condition is cached, and is parsed again after many others have evicted it', () => {
   const first = parseCondition('result == 0');
   expect(parseCondition('result == 0')).toBe(first);
   for (let index = 1; index <= 300; index += 1) parseCondition(`result == ${index}`);
@@ -182,7 +182,7 @@ test('a text that was read is known, and one of many is read again', () => {
   expect(parseCondition('result == 0')).toMatchObject({ ok: true, value: { usesResult: true } });
 });
 
-describe('a condition fails, and shows no value, when', () => {
+describe('evaluating a condition', () => {
   test.each<{ why: string; when: string; given: Given; says: string }>([
     {
       why: 'a key is missing',
@@ -197,13 +197,13 @@ describe('a condition fails, and shows no value, when', () => {
       says: 'the condition cannot be evaluated: no such overload at result > 1',
     },
     {
-      why: 'it gives no truth',
+      why: 'it does not give a boolean',
       when: 'result',
       given: { result: '"secret"' },
       says: 'the condition evaluates to text, but must evaluate to true or false',
     },
     {
-      why: 'text is no truth',
+      why: 'it gives text instead of a boolean',
       when: 'bool(result)',
       given: { result: '"secret"' },
       says: 'the condition cannot be evaluated: bool conversion error at bool(result)',
@@ -215,7 +215,7 @@ describe('a condition fails, and shows no value, when', () => {
       says: 'numeric overflow at result * result',
     },
     {
-      why: 'nothing comes in',
+      why: 'the step has no input',
       when: 'result > 1',
       given: {},
       says: 'the condition uses result, but the step receives no input from a previous step',
@@ -245,13 +245,13 @@ describe('a condition fails, and shows no value, when', () => {
       says: 'nested too deeply',
     },
     { why: 'a value is no JSON', when: 'result == 1', given: { result: '{' }, says: 'result is not valid JSON' },
-  ])('$why', ({ when, given, says }) => {
+  ])('fails without showing a value when $why', ({ when, given, says }) => {
     const said = String(answer(when, given));
     expect(said).toContain(says);
     expect(said).not.toContain('secret');
   });
 
-  test('but how a step ended is known, however large its result is', () => {
+  test('can read the state of a step, however large its result is', () => {
     const given = { steps: { a: { result: 'x'.repeat(100_000), state: 'Succeeded' } } };
     expect(answer('steps.a.state == "Succeeded"', given)).toBe(true);
   });

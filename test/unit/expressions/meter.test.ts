@@ -20,7 +20,7 @@ function workOf(expression: string, result: JsonText): number {
   return Number.MAX_SAFE_INTEGER - meter.left;
 }
 
-describe('the work that is counted grows as the work that is done', () => {
+describe('the metered cost of an expression', () => {
   const n = 50;
   test.each([
     { what: 'a pass over a list', expression: 'result.all(x, x > 0)', value: numbers, atLeast: 3 * n },
@@ -37,7 +37,7 @@ describe('the work that is counted grows as the work that is done', () => {
       atLeast: 3 * n ** 2,
     },
     {
-      what: 'three of them',
+      what: 'three nested passes',
       expression: 'result.all(x, result.all(y, result.all(z, z > 0)))',
       value: numbers,
       atLeast: 3 * n ** 3,
@@ -69,17 +69,17 @@ describe('the work that is counted grows as the work that is done', () => {
       value: text,
       atLeast: 65 * 256,
     },
-  ])('$what', ({ expression, value, atLeast }) => {
+  ])('grows with the real work for $what', ({ expression, value, atLeast }) => {
     expect(workOf(expression, value(n))).toBeGreaterThanOrEqual(atLeast);
   });
 
-  test('but a value that is only looked into costs no more when it is large', () => {
+  test('does not grow with the size of a value of which only a part is read', () => {
     const large = workOf('result[0] == 1 && (result.size() > 0 ? result : [])[1] == 1', numbers(10));
     expect(workOf('result[0] == 1', numbers(10_000))).toBeLessThan(large);
   });
 });
 
-describe('no expression takes more work than it may', () => {
+describe('the cost limit of an expression', () => {
   const list = numbers(30_000);
   const rows = JSON.stringify(Array.from({ length: 600 }, (_, id) => ({ id, name: 'n'.repeat(60) }))) as JsonText;
   test.each([
@@ -93,7 +93,7 @@ describe('no expression takes more work than it may', () => {
     { when: 'result.all(a, steps.a.result.exists(b, a.id == b.id))', value: rows },
     { when: 'steps.a.result.contains(result)', value: text(60_000) },
     { when: 'result.split("").map(x, result.split("")).size() == 1', value: text(60_000) },
-  ])('$when', ({ when, value, holds }) => {
+  ])('stops $when', ({ when, value, holds }) => {
     const parsed = parseCondition(when);
     if (!parsed.ok) throw new Error(parsed.error);
     const scope = {
@@ -108,7 +108,7 @@ describe('no expression takes more work than it may', () => {
     else expect(held).toEqual({ ok: true, value: holds });
   });
 
-  test('one pass over the largest list is no such thing, and a condition may be asked again', () => {
+  test('allows one pass over the largest list, and a condition can be evaluated again', () => {
     const parsed = parseCondition('result.all(x, x == 1) && result.size() > 3');
     if (!parsed.ok) throw new Error(parsed.error);
     const { value: condition } = parsed;
@@ -133,7 +133,7 @@ describe('the weight of a value', () => {
     expect(weightOf(value, most)).toBe(weight);
   });
 
-  test('is counted no further than it has to be, where things stand within themselves many times', () => {
+  test('is counted only up to the limit, even if a value contains the same parts many times', () => {
     let value: unknown = 'x';
     for (let level = 0; level < 60; level += 1) value = [value, value];
     expect(weightOf(value, 1_000)).toBeGreaterThan(1_000);

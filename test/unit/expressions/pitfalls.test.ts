@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { parseCondition } from '#core/expressions/condition.ts';
 import { pitfallsOf } from '#core/expressions/pitfalls.ts';
 
-describe('what another language would say is refused with what to write', () => {
+describe('syntax from another language in a condition', () => {
   test.each([
     ['result.a and result.b', 'write && instead of "and"'],
     ['result.a OR result.b', 'write || instead of "or"'],
@@ -20,18 +20,18 @@ describe('what another language would say is refused with what to write', () => 
     ['{{ result.a }}', 'write the expression without braces'],
     ['${{ result.a }}', 'write the expression without braces'],
     ['1 < result.a < 3', 'write a < b && b < c for a < b < c'],
-  ])('%s: %s', (text, says) => {
+  ])('is refused in %s with the advice: %s', (text, says) => {
     expect(parseCondition(text)).toMatchObject({ ok: false, error: expect.stringContaining(says) as string });
   });
 
-  test('such words within texts are texts', () => {
+  test('is accepted within a string literal', () => {
     expect(parseCondition('result.a == "this and that = {{ x }}"').ok).toBe(true);
     // It is the sign @ that is wrong.
     expect(parseCondition('result.a == "and" @')).toMatchObject({ error: expect.stringContaining('@') as string });
   });
 });
 
-describe('what is sound and hardly meant', () => {
+describe('a valid condition that is probably a mistake', () => {
   const told = (text: string): readonly string[] => {
     const parsed = parseCondition(text);
     return parsed.ok ? pitfallsOf(parsed.value) : [parsed.error];
@@ -44,7 +44,7 @@ describe('what is sound and hardly meant', () => {
     ['result.x == 0.3', 'compare with a range'],
     ['result.list.length > 0', 'size(result.list)'],
     ['result.a // 2 == 1', '// starts a comment'],
-  ])('%s: %s', (text, says) => {
+  ])('is reported in %s with the advice: %s', (text, says) => {
     expect(told(text)).toEqual([expect.stringContaining(says)]);
   });
 
@@ -56,7 +56,7 @@ describe('what is sound and hardly meant', () => {
     'result.a * 100 >= 90',
     'result.a == 1.0',
     'result.url == "http://example.org"',
-  ])('%s says what it means', (text) => {
+  ])('is not reported in %s', (text) => {
     expect(told(text)).toEqual([]);
   });
 });
