@@ -11,7 +11,7 @@ const read = (text: string) =>
 const stored = (status: string, result: unknown) =>
   JSON.stringify({ status, result, traceback: 'lines', task_id: 'root' });
 
-test('a canvas that runs shows how many of its tasks are done, and their ids', () => {
+test('a running canvas shows how many of its tasks are done, and their ids', () => {
   expect(read(encodeCanvasProgress('id', { status: { done: 3, total: 6, steps }, total: 0 }))).toMatchObject({
     status: 'PROGRESS',
     result: { done: 3, total: 6 },
@@ -32,17 +32,17 @@ describe('a canvas that has ended', () => {
       want: { status: 'SUCCESS', result: [1] },
     },
     {
-      why: 'has the one that status shows, if the store lost it',
+      why: 'has the result that status shows, if the store lost it',
       status: { state: 'Succeeded', result: null },
       want: { status: 'SUCCESS', result: null },
     },
     {
-      why: 'tells that its result is gone',
+      why: 'reports that its result is gone',
       status: { state: 'Succeeded' },
       want: { status: 'FAILURE', result: { exc_type: 'ResultLost' } },
     },
     {
-      why: 'raises what failed',
+      why: 'raises the error of the failed task',
       status: { state: 'Failed' },
       stored: stored('FAILURE', error),
       want: { status: 'FAILURE', result: error, traceback: 'lines' },
@@ -53,18 +53,18 @@ describe('a canvas that has ended', () => {
       want: { status: 'FAILURE', result: { exc_type: 'KeyError', exc_message: ['x'] } },
     },
     {
-      why: 'was revoked',
+      why: 'reports that it was revoked',
       status: { state: 'Cancelled' },
       stored: stored('REVOKED', error),
       want: { status: 'REVOKED', result: { exc_type: 'TaskRevokedError' } },
     },
     {
-      why: 'took too long',
+      why: 'reports that it took too long',
       status: { state: 'DeadlineExceeded' },
       want: { status: 'FAILURE', result: { exc_type: 'DeadlineExceeded' } },
     },
     {
-      why: 'could not run',
+      why: 'reports that it could not run',
       status: {
         state: 'Invalid',
         conditions: [

@@ -20,20 +20,24 @@ function judged(given: Partial<TaskMessageDraft> = {}) {
 describe('a message in a queue for canvases', () => {
   const embed = { callbacks: [], errbacks: [], chain: [], chord: undefined };
   test.each([
-    { why: 'is the Workflow of its canvas', given: {}, spec: { task: 'a', args: [1] } },
+    { why: 'becomes the Workflow of its canvas', given: {}, spec: { task: 'a', args: [1] } },
     {
-      why: 'with callbacks of its own: those of the run',
+      why: 'gives its own callbacks to the run',
       given: { embed: { ...embed, callbacks: [json({ task: 'on' })], errbacks: [json({ task: 'off' })] } },
       spec: { task: 'a', args: [1], link: [{ task: 'on' }], linkError: [{ task: 'off' }] },
     },
     {
-      why: 'with an eta: it begins then',
+      why: 'with an eta begins at that time',
       given: { eta: '2030-01-02T00:00:00Z' },
       spec: { task: 'a', args: [1], eta: '2030-01-02T00:00:00Z' },
     },
-    { why: 'with an eta that has passed', given: { eta: '2030-01-01T00:00:00Z' }, spec: { task: 'a', args: [1] } },
     {
-      why: 'with fields of the run, in either spelling and in seconds',
+      why: 'with an eta that has passed begins at once',
+      given: { eta: '2030-01-01T00:00:00Z' },
+      spec: { task: 'a', args: [1] },
+    },
+    {
+      why: 'may set fields of the run, in either spelling and in seconds',
       given: { kwargsText: json({ deadline: 90, ttl_after_finished: '1h', maxParallel: 2 }) },
       spec: { task: 'a', args: [1], deadline: '90s', ttlAfterFinished: '1h', maxParallel: 2 },
     },

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { readDeclaredOptions } from '#core/from-celery/app/declared-options.ts';
 import { translateCanvas } from '#core/from-celery/translate-canvas.ts';
 
-describe('what a worker says about its tasks', () => {
+describe('the options that a worker declares for a task', () => {
   const registered = [
     'heavy [queue=gpu priority=3]',
     'plain',
@@ -11,7 +11,7 @@ describe('what a worker says about its tasks', () => {
   ];
   const conf = { task_routes: [{ 'video.*': { queue: 'video' }, heavy: 'other' }] };
 
-  test('is the options of its decorator, then task_routes', () => {
+  test("come from the task's decorator, and then from task_routes", () => {
     expect(readDeclaredOptions(registered, conf)).toEqual({
       heavy: { queue: 'gpu', priority: 3 },
       plain: {},
@@ -20,7 +20,7 @@ describe('what a worker says about its tasks', () => {
     });
   });
 
-  test('is the answer of its own router if it has one, whatever the settings seem to say', () => {
+  test("come from the app's own router if it has one, whatever the settings suggest", () => {
     const told = ['cut a video [queue=7 expires=5 arpeggio_route={"queue": "a queue=b", "priority": 1}]'];
     expect(readDeclaredOptions(told, conf)).toEqual({ 'cut a video': { queue: 'a queue=b', priority: 1, expires: 5 } });
   });
@@ -32,18 +32,18 @@ describe('what a worker says about its tasks', () => {
       conf: { task_routes: ['shop.by_size'] },
       route: { doubt: 'only the workers of a pool can evaluate shop.by_size in task_routes' },
     },
-  ])('follows from the settings $conf', (row) => {
+  ])('follow from the settings $conf', (row) => {
     expect(readDeclaredOptions(['plain'], row.conf)).toEqual({ plain: row.route });
   });
 
   test.each([
     { registered: undefined, conf: undefined },
     { registered: { error: 'this worker does not know registered' }, conf: { error: 'nor this' } },
-  ])('may be nothing: $registered', (answers) => {
+  ])('may be empty: $registered', (answers) => {
     expect(readDeclaredOptions(answers.registered, answers.conf)).toEqual({});
   });
 
-  test('counts where the call itself says nothing', () => {
+  test('apply where the call itself sets no option', () => {
     const declared = readDeclaredOptions(registered, conf);
     const heavy = (options: object) => ({ task: 'heavy', options });
     const group = {

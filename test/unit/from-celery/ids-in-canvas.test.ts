@@ -21,6 +21,6 @@ test('the ids of a refused canvas are those of its tasks and callbacks, however 
   expect(idsIn(composite('chain', { tasks: [chord, task('d')] }))).toEqual(['a', 'b', 'c', 'd']);
 });
 
-test('an id in the arguments of a task belongs to somebody else', () => {
+test('an id in the arguments of a task is not counted among the ids of the canvas', () => {
   expect(idsIn(task('a', { args: [task('x')], kwargs: { task_id: 'y', tasks: [task('z')] } }))).toEqual(['a']);
 });

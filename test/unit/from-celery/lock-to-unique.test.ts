@@ -27,7 +27,7 @@ test.each<[string, TaskLock['keys'], Partial<TaskLock>, object]>([
   ['*rest :b=', ['b'], {}, { key: 'kwargs.b' }],
   ['a b', ['b'], {}, { key: 'kwargs.b | args[1]' }],
   ['a b=', ['b'], {}, { key: 'kwargs.b | args[1]' }],
-])('a lock of (%s) on %j with %j has a rule that fits every call', (signature, keys, more, entry) => {
+])('a lock of (%s) on %j with %j becomes a unique rule that fits every call', (signature, keys, more, entry) => {
   expect(ofLock(signature, keys, more)).toEqual({
     entry: { task: 't', includeScheduled: true, ...entry },
     remarks: [],
@@ -45,7 +45,7 @@ test.each<[string, TaskLock['keys'], Partial<TaskLock>, object, string]>([
     { keep: 'Last' },
     'the lock keeps the first, whereas keep: Last keeps the newest',
   ],
-])('a lock of (%s) on %j with %j has a rule whose difference is named', (...row) => {
+])('a lock of (%s) on %j with %j becomes a unique rule, with a comment on how the rule differs', (...row) => {
   const [signature, keys, more, entry, difference] = row;
   const remarks = [expect.stringContaining(difference)];
   expect(ofLock(signature, keys, more)).toEqual({ entry: { task: 't', includeScheduled: true, ...entry }, remarks });
@@ -58,7 +58,7 @@ test.each<[string, TaskLock['keys'], Partial<TaskLock>, string]>([
   ['a', null, { hasOwnKey: true }, 'with custom code'],
   ['a', null, { isReadable: false }, 'only uncompressed JSON arguments'],
 ])(
-  'a lock of (%s) on %j with %j gets no rule, which would merge the wrong calls or none',
+  'a lock of (%s) on %j with %j gets no unique rule, which would merge the wrong calls or none',
   (signature, keys, more, why) => {
     const { entry, remarks } = ofLock(signature, keys, more);
     expect(entry).toBeUndefined();
@@ -66,7 +66,7 @@ test.each<[string, TaskLock['keys'], Partial<TaskLock>, string]>([
   },
 );
 
-test('a blocking lock gets no rule, since its repeated calls run too', () => {
+test('a blocking lock gets no unique rule, since its repeated calls run too', () => {
   expect(ofLock('a', null, { isBlocking: true })).toEqual({
     remarks: [expect.stringContaining('t still needs its lock')],
   });

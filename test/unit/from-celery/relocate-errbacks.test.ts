@@ -67,7 +67,7 @@ describe.each([
     asCelery: '([a, ([b] | c~e)]~e@d | d~e)',
   },
   {
-    why: 'the same within a chain',
+    why: 'on nested chords within a chain',
     canvas: chain([chord([a, chord([b], sig('c', e))], sig('d', e))]),
     once: '([a, {[b] c}]~e | d~e)',
     asCelery: '([a, ([b] | c~e)]~e@d | d~e)',

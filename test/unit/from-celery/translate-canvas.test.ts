@@ -36,7 +36,7 @@ function refusal(text: string): string {
 describe('the options of a signature', () => {
   const gpu = { task: 'a', queue: 'gpu' };
   test.each([
-    { why: 'a queue is the TaskQueue of that name', options: { queue: 'gpu' }, want: gpu },
+    { why: 'a queue becomes the TaskQueue of that name', options: { queue: 'gpu' }, want: gpu },
     {
       why: 'a queue may have a name that no object can have',
       options: { queue: 'Train_GPU' },
@@ -44,45 +44,53 @@ describe('the options of a signature', () => {
     },
     { why: 'a routing key alone names the queue', options: { routing_key: 'gpu' }, want: gpu },
     {
-      why: 'Celery serves 0 first on Redis, and a Workflow 9',
+      why: 'priorities are reversed, since Celery serves 0 first on Redis and a Workflow 9',
       options: { priority: 0 },
       want: { task: 'a', priority: 9 },
     },
-    { why: 'fractions of a second', options: { countdown: 1.5 }, want: { task: 'a', countdown: '1500ms' } },
     {
-      why: 'countdown counts before eta',
+      why: 'a countdown may have fractions of a second',
+      options: { countdown: 1.5 },
+      want: { task: 'a', countdown: '1500ms' },
+    },
+    {
+      why: 'countdown takes precedence over eta',
       options: { countdown: 1, eta: '2030-01-01T00:00:00Z' },
       want: { task: 'a', countdown: '1s' },
     },
     {
-      why: 'a datetime',
+      why: 'a datetime is translated',
       options: { eta: datetime('2030-01-01T00:00:00+00:00') },
       want: { task: 'a', eta: '2030-01-01T00:00:00Z' },
     },
     {
-      why: 'a datetime of kombu 5.2',
+      why: 'a datetime of kombu 5.2 is translated',
       options: { eta: '2030-01-01T00:00:00Z' },
       want: { task: 'a', eta: '2030-01-01T00:00:00Z' },
     },
-    { why: 'has expired', options: { expires: -3 }, want: { task: 'a', expires: '1970-01-01T00:00:00Z' } },
-    { why: 'expires in seconds', options: { expires: 60 }, want: { task: 'a', expires: '60s' } },
     {
-      why: 'expires at a moment',
+      why: 'an expires that has passed is translated',
+      options: { expires: -3 },
+      want: { task: 'a', expires: '1970-01-01T00:00:00Z' },
+    },
+    { why: 'expires may be given in seconds', options: { expires: 60 }, want: { task: 'a', expires: '60s' } },
+    {
+      why: 'expires may be an absolute time',
       options: { expires: datetime('2030-01-01T01:00:00+01:00') },
       want: { task: 'a', expires: '2030-01-01T00:00:00Z' },
     },
     {
-      why: 'limits',
+      why: 'time limits are translated',
       options: { time_limit: 9, soft_time_limit: 8 },
       want: { task: 'a', timeLimit: '9s', softTimeLimit: '8s' },
     },
     {
-      why: 'a soft limit that never acts',
+      why: 'a soft limit that can never act is dropped',
       options: { time_limit: 9, soft_time_limit: 9 },
       want: { task: 'a', timeLimit: '9s' },
     },
     {
-      why: 'options of the message itself',
+      why: 'options of the message itself are dropped',
       options: { retry: false, serializer: 'json', reply_to: 'x', eta: null },
       want: { task: 'a' },
     },
@@ -90,7 +98,7 @@ describe('the options of a signature', () => {
     expect(specOf(sig('a', [], { options }))).toEqual(want);
   });
 
-  test('of a chain go to its first step, of a group to its members, of a chord to all but its times', () => {
+  test('go to the first step of a chain, to the members of a group, and, except times, to all parts of a chord', () => {
     const options = { queue: 'gpu', countdown: 3 };
     const [sent, after] = [{ queue: 'gpu', countdown: '3s' }, { queue: 'gpu' }];
     expect(specOf(chain([sig('a'), sig('b')], options))).toEqual({ chain: [{ task: 'a', ...sent }, { task: 'b' }] });
@@ -105,7 +113,7 @@ describe('the options of a signature', () => {
     });
   });
 
-  test('that a Workflow leaves out are told, once each, with their first place', () => {
+  test('that a Workflow omits are each reported once, with the path of their first use', () => {
     const odd = { colour: 'red', shadow: 'x', task_id: 'mine', eta: '2030-01-01T00:00:00' };
     expect(translated(chain([sig('a', [1.5], { options: odd }), sig('b', [], { options: odd })])).warnings).toEqual([
       expect.stringContaining('canvas.tasks[0] has the option colour'),
@@ -115,7 +123,7 @@ describe('the options of a signature', () => {
     ]);
   });
 
-  test('stamps are told apart from them', () => {
+  test('are reported separately from stamps', () => {
     const options = { user: 'u1', stamped_headers: ['user'] };
     const { spec, stamps, warnings } = translated(chain([sig('a', [], { options }), sig('b', [], { options })]));
     expect({ spec, stamps, warnings }).toEqual({
@@ -132,7 +140,7 @@ describe('callbacks and errbacks', () => {
     { why: 'as a list', options: { link: [on], link_error: [off] } },
     { why: 'as one signature', options: { link: on, link_error: off } },
     { why: 'as a group', options: { link: group([on]), link_error: [off, off] } },
-  ])('$why', ({ options }) => {
+  ])('are translated when given $why', ({ options }) => {
     expect(specOf(sig('a', [], { options }))).toEqual({
       task: 'a',
       link: [{ task: 'on' }],
@@ -140,7 +148,7 @@ describe('callbacks and errbacks', () => {
     });
   });
 
-  test('the errbacks of a body are those of the chord: Celery calls them when the header fails, too', () => {
+  test("on a chord's body become those of the chord, because Celery also calls its errbacks when the header fails", () => {
     const body = sig('b', [], { options: { link: [on], link_error: [off] } });
     expect(specOf(chord([sig('h')], body))).toEqual({
       chord: { header: [{ task: 'h' }], body: { task: 'b', link: [{ task: 'on' }] } },
@@ -164,7 +172,7 @@ describe('callbacks and errbacks', () => {
     });
   });
 
-  test('those of send_task are those of the run, and its eta delays the first step', () => {
+  test('of send_task become those of the run, and its eta delays the first step', () => {
     const options = stringifyJson({ link: [on], link_error: [off], eta: '2030-01-01T00:00:00Z' });
     expect(specOf(chain([sig('a'), sig('b')]), { options, run: { deadline: '1h' } })).toEqual({
       chain: [{ task: 'a', eta: '2030-01-01T00:00:00Z' }, { task: 'b' }],
@@ -181,7 +189,7 @@ describe('a wide group of one task', () => {
   test.each([
     { why: 'over integers', members: calls((at) => [at]), map: { task: 'a', range: 21 } },
     {
-      why: 'over integers from another one on',
+      why: 'over integers that do not start at zero',
       members: calls((at) => [at + 5]),
       map: { task: 'a', range: { start: 5, stop: 26 } },
     },
@@ -222,7 +230,7 @@ describe('a wide group of one task', () => {
     expect(specOf(group(members))).toHaveProperty('group.length', members.length);
   });
 
-  test('is written out where a result comes in, which a map would not pass on', () => {
+  test('is written out if it gets a previous result, which a map would not pass on', () => {
     const inChain = (members: readonly object[]) => specOf(chain([sig('first'), group(members)])).chain?.[1];
     expect(inChain(calls((at) => [at]))).toHaveProperty('group.length', 21);
     expect(inChain(calls((at) => [at], { immutable: true }))).toEqual({ map: { task: 'a', range: 21 } });
@@ -239,7 +247,7 @@ test.each([
   });
 });
 
-describe('what has no counterpart', () => {
+describe('a part of a canvas that has no counterpart in a Workflow', () => {
   test.each([
     { text: '3', says: 'canvas is not a signature; send what task.s(…)' },
     { text: JSON.stringify(chord([sig('a')], null)), says: 'canvas is a chord without a body; give it one' },
@@ -261,11 +269,11 @@ describe('what has no counterpart', () => {
       text: JSON.stringify({ ...group(times(1100, () => sig('a'))), args: times(1000, () => 0) }),
       says: 'canvas.tasks[1000] inherits arguments from its enclosing groups, whose copies exceed the total limit of 1000000',
     },
-  ])('is told in a sentence: $says', ({ text, says }) => {
+  ])('is explained in a sentence: $says', ({ text, says }) => {
     expect(refusal(text)).toContain(says);
   });
 
-  test('numbers keep their text, and a whole float is told', () => {
+  test('gets a warning if it is a whole float, and all numbers keep their text', () => {
     const { spec, warnings } = translateCanvasText('{"task": "a", "args": [1.50, 1.0, 9007199254740993]}');
     expect(JSON.stringify(spec)).toBe('{"task":"a","args":[1.50,1.0,9007199254740993]}');
     expect(warnings).toEqual([
@@ -279,7 +287,7 @@ describe('what has no counterpart', () => {
     { sent: '[NaN]', shown: ['NaN'], says: 'contain NaN or Infinity' },
     { sent: '1180591620717411303424', shown: '1180591620717411303424', says: 'contain a number of more than 64 bits' },
     { sent: '{"b": 1, "a": 2}', shown: { b: 1, a: 2 }, says: 'a dictionary whose keys Kubernetes will sort' },
-  ])('YAML has the nearest value for $sent, and says so', ({ sent, shown, says }) => {
+  ])('gets the nearest value in YAML, with a warning: $sent', ({ sent, shown, says }) => {
     const { spec, warnings } = translateCanvasText(`{"task": "a", "args": [${sent}]}`);
     expect({ args: spec.args, warnings }).toEqual({ args: [shown], warnings: [expect.stringContaining(says)] });
   });

@@ -26,7 +26,7 @@ describe('TaskQueues from the settings of an app', () => {
       why: 'a list of objects',
       routes: [{ 'feed.*': { queue: 'feeds', routing_key: 'feed' } }, { 'web.load': 'feeds', 'feed.*': 'late' }],
     },
-  ])('task_routes as $why', ({ routes }) => {
+  ])('task_routes is translated when given as $why', ({ routes }) => {
     expect(translated({ 'celery@a': { task_routes: routes }, 'celery@b': {} }).queues).toEqual([feeds, rest]);
     expect(translated(routes).queues).toEqual([feeds, rest]);
   });
@@ -51,7 +51,7 @@ describe('TaskQueues from the settings of an app', () => {
     { routes: { a: { queue: 'q', priority: 3 } }, says: 'the route of a sets priority' },
     { routes: { a: { queue: 'a,b' } }, says: 'has a name that is not valid for a TaskQueue' },
     { routes: { 'a.*': 'one', 'a.b*': 'other' }, says: 'Celery sends tasks that match both a.* and a.b* to one' },
-  ])('a note says: $says', ({ routes, says }) => {
+  ])('a warning says: $says', ({ routes, says }) => {
     expect(translated({ task_routes: routes }).warnings).toEqual([expect.stringContaining(says)]);
   });
 
@@ -59,7 +59,7 @@ describe('TaskQueues from the settings of an app', () => {
     { CELERY_TASK_DEFAULT_QUEUE: 'site', CELERY_TASK_ROUTES: { a: { queue: 'heavy' } } },
     { CELERY_DEFAULT_QUEUE: 'site', CELERY_ROUTES: { a: { queue: { name: 'heavy' } } } },
     { JOBS_TASK_DEFAULT_QUEUE: 'site', JOBS_TASK_ROUTES: { a: 'heavy' }, task_routes: null },
-  ])('the names of Django and of Celery 3 count: %j', (settings) => {
+  ])('the setting names of Django and of Celery 3 are recognised: %j', (settings) => {
     const queues = [
       { name: 'heavy', spec: { routes: ['a'] } },
       { name: 'default', spec: { queueName: 'site' } },
@@ -68,14 +68,14 @@ describe('TaskQueues from the settings of an app', () => {
     expect(translated(settings)).toEqual({ queues, warnings: [] });
   });
 
-  test('each router that is given by its name is in a note, and the table beside it is read', () => {
+  test('each router that is given by name gets a warning, and the route table beside it is still read', () => {
     const { queues, warnings } = translated({ task_routes: ['shop.by_size', 'shop.by_app'] });
     expect(queues).toEqual([rest]);
     expect(warnings).toEqual([expect.stringContaining('shop.by_size'), expect.stringContaining('shop.by_app')]);
     expect(translated(['shop.by_size', { 'feed.*': 'feeds', 'web.load': 'feeds' }]).queues).toEqual([feeds, rest]);
   });
 
-  test('a glob of an earlier router counts before a name of a later one', () => {
+  test('a glob of an earlier router takes precedence over a name of a later one', () => {
     expect(translated([{ 'a.*': 'one' }, { 'a.b': 'other' }]).queues).toEqual([
       { name: 'one', spec: { routes: ['a.*'] } },
       rest,
@@ -111,7 +111,7 @@ describe('TaskQueues from the settings of an app', () => {
     });
   });
 
-  test('printed queues are read with a note, and two queues never get one name', () => {
+  test('queues that were printed as text are read with a warning, and two queues never get the same name', () => {
     const printed = ['a_b', 'a-b', 'default'].map(
       (name) => `<unbound Queue ${name} -> <unbound Exchange ''(direct)> -> >`,
     );
@@ -125,11 +125,11 @@ describe('TaskQueues from the settings of an app', () => {
     expect(warnings).toEqual([expect.stringContaining('lacks queue_arguments')]);
   });
 
-  test('globs in the order in which TaskQueues ask them need no note', () => {
+  test('globs that are already in the order in which TaskQueues match them get no warning', () => {
     expect(translated({ 'a.b*': 'other', 'a.*': 'one', 'c.*': 'one' }).warnings).toEqual([]);
   });
 
-  test.each([3, 'text', { a: 1 }])('%j is no settings', (value) => {
+  test.each([3, 'text', { a: 1 }])('%j is refused as settings', (value) => {
     expect(translateRoutes(value)).toEqual({
       ok: false,
       error: expect.stringContaining('neither a canvas nor') as string,
