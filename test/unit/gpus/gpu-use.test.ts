@@ -39,7 +39,7 @@ function ofPool(charges: Charges) {
   return poolCostColumns.slice(-2).map((column) => column.cell(cost, 0));
 }
 
-describe('the samples of a worker', () => {
+describe('the GPU samples of a worker', () => {
   test('give a step and its pool the mean utilization and the peak memory, and a repeated batch counts once', () => {
     const first = [1, sample(100, 2 ** 31, member(1))] as const;
     const charges = charged(first, first, [2, sample(50, 2 ** 20, member(1), member(1, 1))]);
@@ -78,7 +78,7 @@ describe('the samples of a worker', () => {
   });
 });
 
-describe("a pool's use", () => {
+describe("a pool's GPU use", () => {
   const spec = { queues: ['q'], image: 'train:1', accelerator: { resource: 'nvidia.com/gpu', count: 2 } };
   const facts = { faults: [], reports: [{ reason: 'Verified' as const }], isSameRelease: true, hasWorkers: true };
 

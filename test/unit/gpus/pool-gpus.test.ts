@@ -53,7 +53,7 @@ test.each([
   ['a worker that has passed its check', { gpu: verified }, 'Verified', undefined],
   ['only a worker of the previous release', { gpu: verified, release: 'earlier' }, 'Unverified', undefined],
   ['a worker of 0.8.0', {}, 'Unverified', 'OlderWorker'],
-  ['a report that is none', { gpu: { reason: 7 } }, 'Unverified', 'OlderWorker'],
+  ['an invalid report', { gpu: { reason: 7 } }, 'Unverified', 'OlderWorker'],
   ['a GPU of AMD', { accelerator: { resource: 'amd.com/gpu' } }, 'Unverified', 'OtherVendor'],
   [
     'an unhealthy GPU of AMD',
@@ -85,7 +85,7 @@ test.each([
     'Unverified',
     undefined,
   ],
-])('with %s, GpusUsable and the use say what is known', (_, situation, reason, unknownBecause) => {
+])('with %s, GpusUsable and the GPU use report only what is known', (_, situation, reason, unknownBecause) => {
   const gpus = observe(situation).gpus!;
   expect([judgeGpusUsable(gpus).reason, gpus.unknownBecause]).toEqual([reason, unknownBecause]);
 });
@@ -99,7 +99,7 @@ test.each([
   expect(describeGpuFaults([{ pod: 'a', node: 'n', reason, error, takesTasks: true }])).toContain(remedy);
 });
 
-test('a pool whose check is off has no verdict', () => {
+test('a pool whose GPU check is off reports no verdict on its GPUs', () => {
   expect(observe({ accelerator: { check: 'Skip' }, device: unhealthy }).gpus).toBeUndefined();
 });
 
@@ -109,7 +109,7 @@ describe('a pod whose GPU only the device plugin knows to be lost', () => {
     planRemoval({ spec: { kind: 'Fixed', replicas: 1 }, seen: { replicas: 1 }, workers, nowMs: 0 } as never, 1)
       .toCordon;
 
-  test('keeps its tasks coming by default', () => {
+  test('keeps getting tasks by default', () => {
     const seen = observe(lost);
     expect([seen.closedSlots, cordonsOf(seen), seen.gpus?.faults[0]?.takesTasks]).toEqual([undefined, [], true]);
   });
@@ -137,14 +137,24 @@ test.each([
   ['a pool of another vendor', { accelerator: { resource: 'amd.com/gpu' } }, undefined, false],
   ['a pool whose check is off', { accelerator: { ...nvidia, check: 'Skip' } }, undefined, false],
   ['running TypeScript pods of an older operator', {}, running(oldWorker), false],
-  ['the same with a new image', {}, running({ ...oldWorker, image: 'a:0' }), true],
-  ['the same with their release known', {}, running(oldWorker, 1, templateHashOf(typeScriptPool)), false],
-  ['the same with a new release, such as one that removes check: Skip', {}, running(oldWorker, 1, 'earlier'), true],
-  ['the same at zero', {}, running(oldWorker, 0), true],
-  ['the same with a check in the spec', { accelerator: { ...nvidia, check: 'Report' } }, running(oldWorker), true],
+  ['such older pods with a new image', {}, running({ ...oldWorker, image: 'a:0' }), true],
+  ['such older pods whose release is known', {}, running(oldWorker, 1, templateHashOf(typeScriptPool)), false],
+  [
+    'such older pods with a new release, such as one that removes check: Skip',
+    {},
+    running(oldWorker, 1, 'earlier'),
+    true,
+  ],
+  ['such an older pool at zero', {}, running(oldWorker, 0), true],
+  [
+    'such older pods with a check in the spec',
+    { accelerator: { ...nvidia, check: 'Report' } },
+    running(oldWorker),
+    true,
+  ],
   ['pods that had no GPU so far', {}, running({ image: 'a:1' }), true],
   ['pods that have the variable', {}, running({ ...oldWorker, env: [{ name: 'ARPEGGIO_GPUS' }] }), true],
-])('whether a worker is asked to check its GPUs, for %s', (_, spec, existing, isAsked) => {
+])('the pool decides whether its workers check their GPUs, for %s', (_, spec, existing, isAsked) => {
   const pool = { ...typeScriptPool, ...spec } as WorkerPoolSpec;
   const desired = withGpuVariable(running({ image: 'a:1' }) as never, pool, existing as never);
   expect(JSON.stringify(desired).includes('ARPEGGIO_GPUS')).toBe(isAsked);
