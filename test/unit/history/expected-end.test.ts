@@ -25,7 +25,7 @@ function aRun(spec: object, became: Readonly<Record<string, readonly MemberState
   return { view, times: new TaskTimes(view.plan, view.state, []) };
 }
 
-describe('when a run will end', () => {
+describe('the expected end of a run', () => {
   const run = (seconds: number, load: number): PastTimes => ({ seconds, ends: { 1: load } });
 
   const rows: readonly [
@@ -48,7 +48,7 @@ describe('when a run will end', () => {
     expect(expectedSeconds(past, reached, now)).toBe(end);
   });
 
-  test('is computed from what a succeeded run leaves', () => {
+  test('is computed from the times that a succeeded run records', () => {
     const spec = { chain: [{ task: 'load' }, { task: 'train' }], finally: [{ task: 'clean' }] };
     const ended = aRun(spec, { load: [at(10)], train: [at(50)], clean: [at(52)] });
     const past = pastTimesOf(ended.view, ended.times);
@@ -60,7 +60,7 @@ describe('when a run will end', () => {
   });
 });
 
-test('a run with hits of the cache tells only how long the steps after them take', () => {
+test('a run with cache hits records only the durations of the steps after the hits', () => {
   const cache = { ttl: '1h' };
   const spec = { chain: [{ map: { task: 'embed', range: 2, cache } }, { task: 'index' }] };
   const ended = aRun(spec, { embed: [{ ...at(0), cached: true }, at(1, 1)], index: [at(6)] });
@@ -74,7 +74,7 @@ test('a run with hits of the cache tells only how long the steps after them take
 describe('runs with the same steps', () => {
   const shape = (spec: object): string | undefined => shapeOf(aRunView(spec).plan);
 
-  test('are known by their tasks and queues, not by their arguments', () => {
+  test('are recognised by their tasks and queues, not by their arguments', () => {
     const one = shape({
       chain: [
         { task: 'a', args: [1] },
@@ -93,13 +93,13 @@ describe('runs with the same steps', () => {
     expect(shape({ group: [{ task: 'a' }, { task: 'b', queue: 'gpu' }] })).not.toBe(one);
   });
 
-  test('have maps of a similar size', () => {
+  test('must have maps of a similar size', () => {
     const map = (range: number): object => ({ map: { task: 'm', range } });
     expect(shape(map(1_000))).toBe(shape(map(1_100)));
     expect(shape(map(1_000))).not.toBe(shape(map(100)));
   });
 
-  test('have few milestones, however many steps', () => {
+  test('record few milestones, however many steps they have', () => {
     const { plan } = aRunView({ chain: Array.from({ length: 500 }, () => ({ task: 'a' })) });
     expect(new Set(milestonesOf(plan)).size).toBe(24);
   });
@@ -127,6 +127,6 @@ test.each([
   ['{"seconds":5,"ends":null}', undefined],
   ['null', undefined],
   ['', undefined],
-])('the times of an earlier run, read from %s', (text, times) => {
+])('the stored times of an earlier run are used only if they are valid: %s', (text, times) => {
   expect(parsePastTimes(text)).toEqual(times);
 });

@@ -3,7 +3,7 @@ import { parseDetails, parseSummary } from '#core/history/past-run.ts';
 import { tableOf } from '#core/queue-contents/table.ts';
 import { pastWorkflowColumns, showPastWorkflow } from '#core/queue-contents/show-past-workflow.ts';
 
-test('a summary is read as it was written, with the fields of later versions', () => {
+test('the summary of a past run is read as it was written, including fields of later versions', () => {
   const written = {
     uid: 'u',
     workflow: 'nightly',
@@ -21,11 +21,14 @@ test('a summary is read as it was written, with the fields of later versions', (
   expect(parseSummary(JSON.stringify(written))).toEqual(written);
 });
 
-test.each(['', 'null', '7', '{"uid":"u"}', '{"uid":7,"workflow":"nightly"}'])('no summary: %s', (text) => {
-  expect(parseSummary(text)).toBeUndefined();
-});
+test.each(['', 'null', '7', '{"uid":"u"}', '{"uid":7,"workflow":"nightly"}'])(
+  'the text %s is not read as the summary of a run',
+  (text) => {
+    expect(parseSummary(text)).toBeUndefined();
+  },
+);
 
-test('what somebody else has written into Redis can be listed', () => {
+test('a summary that another writer has stored in Redis can still be listed', () => {
   const odd = {
     uid: 'u',
     workflow: 'nightly',

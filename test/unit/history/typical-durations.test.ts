@@ -11,25 +11,25 @@ test.each<[string, boolean, Partial<TimedRun>, Partial<TimedRun>]>([
   ['another task', false, {}, { tasks: ['a', 'b'] }],
   ['another queue', false, {}, { queues: ['gpu'] }],
   ['more steps', false, {}, { total: 3 }],
-  ['a step in another place', false, {}, { steps: [step(0), step(2)] }],
+  ['a step in another position', false, {}, { steps: [step(0), step(2)] }],
   ['steps that this run did not reach', true, { state: 'Failed', total: 1, steps: [step(0)] }, {}],
   ['a map of a similar size', true, map(100), map(150)],
   ['a much larger map', false, map(100), map(201)],
   ['a much smaller map', false, map(100), map(49)],
   ['other ones kept of very many steps', true, hundred(0), hundred(50)],
-])('an earlier run with %s is compared: %s', (_, isCompared, own, others) => {
+])('whether an earlier run with %s is comparable is %s', (_, isCompared, own, others) => {
   const run = { ...plain, ...own };
   const other = { ...plain, ...others };
   expect(mayHaveSameSteps(run, other) && hasStepsOf(run, other)).toBe(isCompared);
 });
 
-test('one slow run does not change what is usual', () => {
+test('one slow run does not change the typical duration', () => {
   const runs = [900, 9, 10].map((seconds) => ({ ...plain, steps: [step(0, { seconds })] }));
   expect(typicalDurationOf(step(0), runs)).toEqual({ usual: 10, shortest: 9, longest: 900 });
   expect(typicalDurationOf(step(1), runs)).toBeUndefined();
 });
 
-test('hits of the cache do not change what is usual', () => {
+test('cache hits do not change the typical duration', () => {
   const runs = [{ seconds: 60 }, { seconds: 0, cached: 1 }].map((more) => ({ ...plain, steps: [step(0, more)] }));
   expect(typicalDurationOf(step(0), runs)).toEqual({ usual: 60, shortest: 60, longest: 60 });
 });
