@@ -22,7 +22,7 @@ test.each([
     says: 'it may be down',
   },
   { error: new Error('connect ETIMEDOUT'), reason: 'Unreachable', says: 'does not respond: restart it if it hangs' },
-])('$error.message means: $says', ({ error, reason, says }) => {
+])('the AMQP error $error.message is explained as: $says', ({ error, reason, says }) => {
   const failure = describeAmqpFailure(address, error);
   expect(failure.reason).toBe(reason);
   expect(failure.message).toContain(says);

@@ -45,12 +45,12 @@ const bytesOf = (text: string): Buffer => Buffer.from(text, 'base64');
 describe.each([
   { how: 'lzma', expand: unxz, column: 2 },
   { how: 'bzip2', expand: unbzip2, column: 3 },
-] as const)('what Python compresses with $how', ({ expand, column }) => {
-  test.each(cases)('is read: %s', (...row) => {
+] as const)('data that Python compresses with $how', ({ expand, column }) => {
+  test.each(cases)('is decompressed: %s', (...row) => {
     expect(expand(bytesOf(row[column]), enough).toString('base64')).toBe(row[1]);
   });
 
-  test('is refused when it becomes larger than it may', () => {
+  test('is refused if it expands beyond the size limit', () => {
     const [, raw, ...packed] = cases[2]!;
     const size = bytesOf(raw).length;
     const bytes = bytesOf(packed[column - 2]!);

@@ -12,19 +12,19 @@ function asking(nth: number, signal = new AbortController().signal) {
   return { told, done: queryEarlierRevokes({ inspect: ask }, (ids) => told.push(ids), signal) };
 }
 
-test('a worker that is too busy to say what was revoked is asked again, and holds up no other answer', async () => {
+test('a worker that is too busy to list its revoked tasks is asked again, and delays no other reply', async () => {
   const { told, done } = asking(3);
   await done;
   expect(told).toEqual([['common'], [], ['unwanted']]);
 });
 
-test('a worker that never answers is given up, and that is said', async () => {
+test('asking a worker that never lists its revoked tasks ends with an error after 15 queries', async () => {
   const { told, done } = asking(Infinity);
   await expect(done).rejects.toThrow('the workers were queried 15 times for their revoked tasks');
   expect(told).toHaveLength(15);
 });
 
-test('nobody is asked again once the broker is closed', async () => {
+test('no worker is asked for its revoked tasks again once the broker is closed', async () => {
   const { told, done } = asking(Infinity, AbortSignal.abort());
   await done;
   expect(told).toEqual([]);

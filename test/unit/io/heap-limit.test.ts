@@ -8,7 +8,7 @@ test.for([
   [0, 4_144],
   [512, 304],
   [1_024, 560],
-] as const)("with a limit of %i MiB, Node's heap of %i MiB stays", ([memory, heap]) => {
+] as const)("with a memory limit of %i MiB, Node's heap limit of %i MiB is unchanged", ([memory, heap]) => {
   expect(heapOptionsFor(memory * mib, heap * mib)).toEqual([]);
 });
 

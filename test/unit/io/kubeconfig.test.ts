@@ -66,7 +66,7 @@ describe('in a pod', () => {
     expect([(await credentials.read()).proxy, namespace]).toEqual([proxy, 'ml']);
   });
 
-  test('a kubeconfig wins', async () => {
+  test('a kubeconfig takes precedence over the ServiceAccount', async () => {
     const { env, accountFolder, proxy } = pod();
     const KUBECONFIG = join(folderWith({ config: configOf({ token: 'mine' }) }), 'config');
     const read = await programCredentials({ ...env, KUBECONFIG }, accountFolder).read();
@@ -108,7 +108,7 @@ describe('a login', () => {
     return loadKubeconfig({ kubeconfig: join(folder, 'config') }, { env }).credentials;
   }
 
-  test('is shared by calls, and holds until it expires', async () => {
+  test('is shared by calls, and is reused until it expires', async () => {
     vi.useFakeTimers({ toFake: ['Date'], now: Date.parse('2030-01-01T00:00:00Z') });
     const source = counting('2030-01-01T01:01:00+01:00');
     expect(await Promise.all([source.token(), source.token()])).toEqual(['1', '1']);
@@ -118,7 +118,7 @@ describe('a login', () => {
     expect(await source.token()).toBe('2');
   });
 
-  test('without an expiry holds until the server refuses it, and is then repeated once', async () => {
+  test('without an expiry is reused until the server refuses it, and is then repeated once', async () => {
     vi.useFakeTimers({ toFake: ['Date'] });
     const source = counting();
     const first = await source.read();
@@ -159,7 +159,7 @@ test.each([
   ['', 'localhost', true],
   ['', '[::1]', true],
   [',', 'example.com', false],
-])('NO_PROXY=%s lets %s go directly: %s', (NO_PROXY, host, isDirect) => {
+])('whether NO_PROXY=%s bypasses the proxy for %s is %s', (NO_PROXY, host, isDirect) => {
   const proxy = environmentProxy(new URL(`https://${host}`), { HTTPS_PROXY: 'a:1', https_proxy: 'b:1', NO_PROXY });
   expect(proxy).toBe(isDirect ? undefined : 'http://a:1');
 });

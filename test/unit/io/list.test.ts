@@ -5,7 +5,7 @@ import { listObjects } from '#io/kube/list.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import { resources } from '#io/kube/resource.ts';
 
-test('large objects are made small page by page, before the next page is read', async () => {
+test('listed objects are trimmed page by page, before the next page is read', async () => {
   const done: string[] = [];
   const call = ({ query = {} }: KubeRequest): Promise<string> => {
     const page = query['continue'] === undefined ? 'first' : 'second';
@@ -23,7 +23,7 @@ test('large objects are made small page by page, before the next page is read', 
   expect(done).toEqual(['reads the first page', 'keeps first', 'reads the second page', 'keeps second']);
 });
 
-test('both selectors reach the server', async () => {
+test('a list sends both its label selector and its field selector to the server', async () => {
   const queries: unknown[] = [];
   const call = ({ query }: KubeRequest): Promise<string> => {
     queries.push(query);

@@ -3,7 +3,7 @@ import { connectionStringOf } from '#io/history/postgres/mounted-secret.ts';
 import { PostgresHistory } from '#io/history/postgres/postgres-history.ts';
 
 test.each(['postgres://user:se#cret@host/database', 'mysql://user:secret@host/database', 'secret'])(
-  'a text that is no URL of PostgreSQL connects to nothing, and is not told: %s',
+  'an invalid PostgreSQL URL opens no connection, and is not quoted in the error: %s',
   async (url) => {
     const history = new PostgresHistory(url);
     const calls = [
@@ -19,7 +19,7 @@ test.each(['postgres://user:se#cret@host/database', 'mysql://user:secret@host/da
   },
 );
 
-test('a missing Secret is named, and connects to nothing', async () => {
+test('a missing Secret is named in the error, and no connection is opened', async () => {
   const history = new PostgresHistory('');
   await expect(history.prepare()).rejects.toThrow(
     /^the Secret named by history\.postgresSecret in the Helm chart is missing/,

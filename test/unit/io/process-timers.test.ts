@@ -11,7 +11,7 @@ test.each([
   ['in a second', 1_000],
   ['in 24 days, the longest that a timer of Node can wait', 2 ** 31 - 1],
   ['in 60 days', 60 * dayMs],
-])('a call comes %s', (_when, delayMs) => {
+])('a timer fires exactly once %s', (_when, delayMs) => {
   const call = vi.fn();
   processTimers.after(delayMs, call);
   vi.advanceTimersByTime(delayMs - 1);
@@ -21,7 +21,7 @@ test.each([
   expect(call).toHaveBeenCalledOnce();
 });
 
-test('a call is taken back in the middle of a long wait', () => {
+test('a timer can be cancelled in the middle of a long wait', () => {
   const call = vi.fn();
   const takeBack = processTimers.after(60 * dayMs, call);
   vi.advanceTimersByTime(30 * dayMs);

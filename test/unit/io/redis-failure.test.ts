@@ -26,7 +26,7 @@ describe.each([
     said: 'ERR ACL failure in script: No permissions to access a key script: on @user_script:1.',
   },
 ])('an account that lacks a permission for $of', ({ said }) => {
-  test('is told so', () => {
+  test('is reported as NotPermitted', () => {
     expect(isNotPermitted(new Error(said))).toBe(true);
     expect(describeRedisFailure(address, new Error(said))).toMatchObject({ reason: 'NotPermitted' });
   });
@@ -37,7 +37,7 @@ test.each([
   { said: `${inScript62}-OOM command not allowed when used memory > 'maxmemory'.` },
   { said: "READONLY You can't write against a read only replica. script: 6b47, on @user_script:1." },
   { said: 'NOREPLICAS Not enough good replicas to write.' },
-])('a server that takes no writes is told as such: $said', ({ said }) => {
+])('a Redis that refuses writes is reported as such: $said', ({ said }) => {
   expect(isNotPermitted(new Error(said))).toBe(false);
   expect(describeRedisFailure(address, new Error(said))).toMatchObject({ reason: 'WritesRefused' });
 });

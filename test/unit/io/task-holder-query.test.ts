@@ -10,17 +10,20 @@ test.each([
   ['is in a pool', true, true, pickle, { arpeggio_replies_safely: true }],
   ['may hold pickles on Redis', false, true, pickle, { broker: { transport: 'redis' } }],
   ['may hold pickles on RabbitMQ', false, false, pickle, { broker: { transport: 'amqp' } }],
-])('a worker that %s is sent scheduled: %s, and the query is conclusive: %s', async (...row) => {
-  const [, isSent, isConclusive, conf, own] = row;
-  const stats = { prefetch_count: 9, pool: { 'max-concurrency': 2 }, ...own };
-  const answers: Record<string, unknown> = { conf, stats };
-  const sent: string[] = [];
-  const inspect = (commands: readonly WorkerCommand[]) => {
-    sent.push(...commands.map(({ method }) => method));
-    const replies = commands.map(({ method }) => [{ nodename: 'w', ticket: '', answer: answers[method] ?? [] }]);
-    return Promise.resolve({ recipients: 1, replies });
-  };
-  const options = { settleMs: 0, refusalIn: () => undefined, refusesJson: () => Promise.resolve(false) };
-  const { workers } = await new TaskHolderQuery({ ...options, questions: { inspect } }).queryWorkers(new Set(['a']));
-  expect([sent.includes('scheduled'), workers.ok]).toEqual([isSent, isConclusive]);
-});
+])(
+  'for a worker that %s, whether it is asked for its scheduled tasks is %s, and whether the query is conclusive is %s',
+  async (...row) => {
+    const [, isSent, isConclusive, conf, own] = row;
+    const stats = { prefetch_count: 9, pool: { 'max-concurrency': 2 }, ...own };
+    const answers: Record<string, unknown> = { conf, stats };
+    const sent: string[] = [];
+    const inspect = (commands: readonly WorkerCommand[]) => {
+      sent.push(...commands.map(({ method }) => method));
+      const replies = commands.map(({ method }) => [{ nodename: 'w', ticket: '', answer: answers[method] ?? [] }]);
+      return Promise.resolve({ recipients: 1, replies });
+    };
+    const options = { settleMs: 0, refusalIn: () => undefined, refusesJson: () => Promise.resolve(false) };
+    const { workers } = await new TaskHolderQuery({ ...options, questions: { inspect } }).queryWorkers(new Set(['a']));
+    expect([sent.includes('scheduled'), workers.ok]).toEqual([isSent, isConclusive]);
+  },
+);

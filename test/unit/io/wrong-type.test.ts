@@ -19,6 +19,6 @@ test.each([
   },
   { of: 'a replica', is: false, message: "READONLY You can't write against a read only replica." },
   { of: 'a command that names a key', is: false, message: "NOPERM No permissions to access the key 'WRONGTYPE '" },
-])('an answer of $of refuses for good: $is', ({ message, is }) => {
+])('whether the error of $of is a permanent WRONGTYPE refusal is $is', ({ message, is }) => {
   expect(isWrongType(new Error(message))).toBe(is);
 });

@@ -2,25 +2,25 @@ import { describe, expect, test } from 'vitest';
 import { describeError, openLog } from '#io/process/log.ts';
 
 describe('an error in the log', () => {
-  test('does not tell the command that failed, nor its arguments', () => {
+  test('does not reveal the command that failed or its arguments', () => {
     const error = Object.assign(new Error('WRONGPASS invalid password'), { command: { name: 'auth', args: ['hush'] } });
     expect(JSON.stringify(describeError(error))).not.toContain('hush');
   });
 
-  test('does not tell the value that the API server refused', () => {
+  test('does not reveal the value that the API server refused', () => {
     const error = new Error('Workflow "w" is invalid: status.result: Invalid value: "my salary": too long');
     expect(describeError(error).message).toBe('Workflow "w" is invalid: status.result: Invalid value: (not shown)');
     expect(JSON.stringify(describeError(error))).not.toContain('salary');
   });
 
-  test('tells the code, and the cause behind it', () => {
+  test('shows its code and its cause', () => {
     const cause = Object.assign(new Error('connect refused'), { code: 'ECONNREFUSED' });
     const error = new Error('no answer', { cause });
     expect(describeError(error)).toMatchObject({ message: 'no answer', cause: { code: 'ECONNREFUSED' } });
   });
 });
 
-test('a line of the log steers no terminal, and reads the same as JSON', () => {
+test('a log line cannot send control codes to a terminal, and is unchanged when parsed as JSON', () => {
   const lines: string[] = [];
   const log = openLog({ logLevel: 'info', podName: 'p' }, { write: (line: string) => lines.push(line) });
   const error = 'a\x1b[2Jb\x9b31mc\u202ed\re';
