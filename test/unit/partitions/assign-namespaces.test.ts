@@ -18,20 +18,36 @@ function demandOf({ used = 'a b c d e f', groups = [] as string[][], busy = [] a
 
 describe('a namespace that has no operator', () => {
   test.each([
-    { why: 'goes to the one with the least', from: 'X: a b; Y: c', used: 'a b c d', want: 'X: a b; Y: c d' },
-    { why: 'does not count empty ones', from: 'X: a b; Y: c', used: 'c d', want: 'X: a b d; Y: c' },
-    { why: 'counts where others are going', from: 'X: a>Y b>Y; Y:', used: 'a b c', want: 'X: a>Y b>Y c; Y:' },
-    { why: 'avoids a busy one', from: 'X: a; Y: b c', used: 'a b c d', busy: ['a'], want: 'X: a; Y: b c d' },
+    {
+      why: 'goes to the operator with the fewest namespaces',
+      from: 'X: a b; Y: c',
+      used: 'a b c d',
+      want: 'X: a b; Y: c d',
+    },
+    { why: 'is assigned without counting empty namespaces', from: 'X: a b; Y: c', used: 'c d', want: 'X: a b d; Y: c' },
+    { why: 'is assigned with pending moves counted', from: 'X: a>Y b>Y; Y:', used: 'a b c', want: 'X: a>Y b>Y c; Y:' },
+    {
+      why: 'avoids an operator with a busy namespace',
+      from: 'X: a; Y: b c',
+      used: 'a b c d',
+      busy: ['a'],
+      want: 'X: a; Y: b c d',
+    },
     { why: 'takes its group along', from: 'X: c; Y:', used: 'a c', groups: [['a', 'b']], want: 'X: c; Y: a b' },
     { why: 'follows its group', from: 'X: a>Y; Y:', used: 'a b', groups: [['a', 'b']], want: 'X: a>Y b>Y; Y:' },
-    { why: 'may be called like a member of objects', from: 'X:', used: 'constructor', want: 'X: constructor' },
+    {
+      why: 'may have the name of a property of JavaScript objects',
+      from: 'X:',
+      used: 'constructor',
+      want: 'X: constructor',
+    },
   ])('$why', ({ from, want, ...rest }) => {
     const demand = demandOf(rest);
     expect(textOf(assignNamespaces(sharesOf(from), demand.inUse, demand))).toBe(want);
   });
 });
 
-test('groups that are joined by a namespace come together, once their operators have let go', () => {
+test('groups of namespaces that a namespace joins move to one operator, once their operators have released them', () => {
   const groups = [
     ['a', 'b'],
     ['c', 'd'],
@@ -47,25 +63,30 @@ test('groups that are joined by a namespace come together, once their operators 
 describe('when an operator is gone', () => {
   test.each([
     { why: 'only its namespaces move', from: 'X: a b; Y: c d e; Z: f', want: 'Y: c d e; Z: a b f' },
-    { why: 'they are divided', from: 'X: a b; Y: c; Z: d', want: 'Y: a c; Z: b d' },
+    { why: 'its namespaces are divided among the others', from: 'X: a b; Y: c; Z: d', want: 'Y: a c; Z: b d' },
     { why: 'its moves are completed', from: 'X: a>Y g>; Y: c d; Z:', want: 'Y: a c d; Z:' },
-    { why: 'moves to it are given up', from: 'X:; Y: a>X b', want: 'Y: a b' },
-    { why: 'one without objects keeps an owner', from: 'X: g; Y: a', want: 'Y: a g' },
-    { why: 'the last leaves nothing', from: 'X: a', want: '' },
+    { why: 'moves to it are abandoned', from: 'X:; Y: a>X b', want: 'Y: a b' },
+    { why: 'a namespace without objects keeps an owner', from: 'X: g; Y: a', want: 'Y: a g' },
+    { why: 'no assignment remains if it was the last', from: 'X: a', want: '' },
   ])('$why', ({ from, want }) => {
     expect(textOf(withoutOperators(sharesOf(from), ['X'], demandOf({})))).toBe(want);
   });
 });
 
-describe('spreading', () => {
+describe('spreading namespaces over operators', () => {
   test.each([
     { why: 'fills a new operator', from: 'X: a b c; Y: d e f; Z:', want: 'X: a>Z b c; Y: d>Z e f; Z:' },
     { why: 'leaves a difference of one', from: 'X: a b; Y: c', want: 'X: a b; Y: c' },
     { why: 'leaves the only namespace', from: 'X: a; Y:', want: 'X: a; Y:' },
     { why: 'leaves empty namespaces', from: 'X: g h i; Y:', want: 'X: g h i; Y:' },
     { why: 'splits no group', from: 'X: a b; Y:', groups: [['a', 'b']], want: 'X: a b; Y:' },
-    { why: 'clears the way for a busy one', from: 'X: a b; Y: c d', busy: ['a'], want: 'X: a b>Y; Y: c d' },
-    { why: 'parts busy ones', from: 'X: a b; Y: c; Z: d', busy: ['a', 'b'], want: 'X: a>Z b; Y: c; Z: d>Y' },
+    {
+      why: 'moves other namespaces away from a busy one',
+      from: 'X: a b; Y: c d',
+      busy: ['a'],
+      want: 'X: a b>Y; Y: c d',
+    },
+    { why: 'separates busy namespaces', from: 'X: a b; Y: c; Z: d', busy: ['a', 'b'], want: 'X: a>Z b; Y: c; Z: d>Y' },
   ])('$why', ({ from, want, ...rest }) => {
     const demand = demandOf(rest);
     const even = rebalancePartitions(sharesOf(from), demand);
@@ -74,6 +95,6 @@ describe('spreading', () => {
   });
 });
 
-test('text that somebody has edited gives no move to an unknown operator', () => {
+test('a manually edited assignment moves no namespace to an unknown operator', () => {
   expect(textOf(sharesOf('hello; : a; X: b>Q c>; '))).toBe('X: b c>');
 });

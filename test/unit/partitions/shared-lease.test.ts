@@ -67,14 +67,14 @@ function openCluster(namespaces: readonly string[], busyNamespaces: readonly str
 
 const spreadMs = partitionTimes.rebalanceAfterMs + 3_000;
 
-test('a new namespace has its operator at once, and ends no term', async () => {
+test("a new namespace gets an operator at once, and no leader's term ends", async () => {
   const { start, tell } = openCluster(['a']);
   const only = await start('x');
   await tell('b', 'object');
   expect([only.has(), only.state.terms]).toEqual(['a b', 1]);
 });
 
-test('a fail-over takes under five seconds, and ends no term of the others', async () => {
+test('a failover takes under five seconds, and does not end the terms of the other operators', async () => {
   const { clock, start } = openCluster(['a', 'b', 'c']);
   const [x, y, z] = [await start('x'), await start('y'), await start('z')];
   await clock.advance(spreadMs);
@@ -114,13 +114,13 @@ test('a busy namespace that appears later gets an operator to itself', async () 
   expect(both.map(({ has }) => has()).toSorted()).toEqual(['a b c d', 'hot']);
 });
 
-test('a new process takes over at once from the one before it in its pod', async () => {
+test('a restarted operator takes over at once from the previous process in its pod', async () => {
   const { start } = openCluster(['a']);
   (await start('x')).state.isCut = true;
   expect((await start('x')).has()).toBe('a');
 });
 
-test('an operator that does not divide waits for the living, also in the pod of a dead holder', async () => {
+test('an operator without partitions waits for the living holders, even in the pod of a dead holder', async () => {
   const { clock, timers, start, place } = openCluster(['a']);
   const [x, y] = [await start('x'), await start('y')];
   x.state.isCut = true;
@@ -140,7 +140,7 @@ test('an operator that does not divide waits for the living, also in the pod of 
   expect(y.has()).toBe('');
 });
 
-test('an operator goes on after somebody has removed the shares from the Lease', async () => {
+test('an operator continues after somebody has removed the partitions from the Lease', async () => {
   const { clock, start, place } = openCluster(['a']);
   const only = await start('x');
   await patchLease(place, { metadata: { annotations: { [partitionsAnnotation]: null } } });
