@@ -14,7 +14,7 @@ test.each([
   // A patch that is sent twice begins one round.
   [{ retryFailed: 1 }, runOf('Failed', { retryFailed: 1 }), undefined],
   [{ promote: true }, runOf('Succeeded'), 'Workflow'],
-])('a patch of a run without a Workflow with %j asks the operator for the right thing', (spec, run, wish) => {
+])('the patch %j of a CanvasRun becomes the matching request to the operator', (spec, run, wish) => {
   expect(actionOfPatch({ spec }, run)).toEqual({ ok: true, value: wish });
 });
 
@@ -30,7 +30,7 @@ test.each([
   [{ spec: { retryFailed: 5 } }, runOf('Failed'), 'spec.retryFailed is 5; give 1'],
   [{ spec: { retryFailed: 1 } }, runOf('Running'), 'canvas-1 is Running'],
   [{ spec: { promote: true, cancel: true } }, runOf('Running'), 'cannot be combined'],
-])('the patch %j is refused, and nothing of it is dropped', (patch, run, sentence) => {
+])('the patch %j of a CanvasRun is refused, and no part of it is silently dropped', (patch, run, sentence) => {
   expect(actionOfPatch(patch, run)).toEqual({ ok: false, error: expect.stringContaining(sentence) as string });
 });
 
@@ -54,7 +54,7 @@ test.each([
   ['ended=true,state!=Succeeded', true],
   ['state=Succeeded', true],
   ['state=NoQueue', true],
-])('the selector "%s" spares the reading of all worker-driven runs: %s', (text, skipsWorkerDriven) => {
+])('whether the selector "%s" avoids reading all worker-driven runs is %s', (text, skipsWorkerDriven) => {
   const fields = parseSelector(text);
   expect(canvasRunSelectionOf([], fields.ok ? fields.value : [])).toMatchObject({ value: { skipsWorkerDriven } });
 });

@@ -22,7 +22,7 @@ describe('a selector', () => {
     // Without the label nothing is equal, and everything else is true.
     ['reason=Poison', false],
     ['reason!=Poison', true],
-  ])('"%s" selects a letter of the queue mail: %s', (text, selects) => {
+  ])('whether "%s" selects a dead letter of the queue mail is %s', (text, selects) => {
     const parsed = parseSelector(text);
     expect(parsed.ok && isSelected(texts, parsed.value)).toBe(selects);
   });

@@ -59,12 +59,12 @@ describe('a dead letter', () => {
       'Poison',
     ],
     ['that holds no message', letter('{"half'), '', 'Poison'],
-    ['that is none', 'oops', '', 'Unreadable'],
+    ['that is malformed', 'oops', '', 'Unreadable'],
   ])('%s is shown as well as possible', (_what, text, task, reason) => {
     expect(show(entryOf(text))).toMatchObject({ task, reason });
   });
 
-  test('cannot control the terminal of whoever looks at it', () => {
+  test("cannot send control codes to the viewer's terminal", () => {
     const object = show(entryOf(letter(messageWith('', 'send\u001b[2J\nemail'))));
     const columns = deadLetterColumns.filter(({ priority }) => priority !== 1);
     const table = tableOf([object], columns, { metadata: {}, nowMs: Date.parse(at), objectOf: () => null });

@@ -11,17 +11,17 @@ const nowMs = Date.parse('2027-01-01T00:00:00Z');
 const [inAnHour, anHourAgo] = ['2027-01-01T01:00:00+00:00', '2026-12-31T23:00:00+00:00'];
 
 test.each([
-  { is: 'its place at the pace of the workers', status: { rateOut: '4/s' }, seconds: 1_450 },
+  { is: 'derived from its position and the rate of the workers', status: { rateOut: '4/s' }, seconds: 1_450 },
   { is: 'no shorter after others were dropped', status: { rateOut: '90/s', rateTaken: '4/s' }, seconds: 1_450 },
   { is: 'unknown while workers take nothing', status: { rateOut: '0/m' }, seconds: undefined },
-  { is: 'unknown while nobody counts', status: {}, seconds: undefined },
+  { is: 'unknown while no rate is measured', status: {}, seconds: undefined },
   { is: 'unknown in a paused queue', status: { rateOut: '4/s' }, paused: true, seconds: undefined },
   { is: 'not before its eta', status: { rateOut: '4/s' }, eta: inAnHour, seconds: 3_600 },
   { is: 'not changed by an eta that has passed', status: { rateOut: '4/s' }, eta: anHourAgo, seconds: 1_450 },
   { is: 'its eta, if it is scheduled', status: { waiting: 0 }, eta: inAnHour, isScheduled: true, seconds: 3_600 },
   { is: 'never in the past', status: { waiting: 0 }, eta: anHourAgo, isScheduled: true, seconds: undefined },
   {
-    is: 'behind a longer backlog',
+    is: 'later than its eta behind a longer backlog',
     status: { waiting: 7_200, rateOut: '60/m' },
     eta: inAnHour,
     isScheduled: true,
@@ -31,7 +31,7 @@ test.each([
   expect(expectedWaitSeconds({ position: 5_800, isScheduled, eta }, { spec: { paused }, status }, nowMs)).toBe(seconds);
 });
 
-test('dropped tasks are no part of the rate at which workers take tasks', () => {
+test('dropped tasks do not count towards the rate at which workers take tasks', () => {
   const flowOf = (dropped: number): QueueFlow => {
     let flow = recordFlowReading(undefined, { atMs: 0, waiting: 9_000, taken: 0 });
     for (let taken = 1; taken <= 400; taken += 1)
@@ -46,7 +46,7 @@ test('dropped tasks are no part of the rate at which workers take tasks', () => 
   expect([takenRateOf(flowOf(5_000)), takenRateOf(flowOf(0))]).toEqual([expect.closeTo(4, 1), undefined]);
 });
 
-test('why says how long a backlog takes, unless it is held up', () => {
+test('`why` estimates how long a backlog takes, unless the queue is blocked', () => {
   const queue = { status: { waiting: 5_800, rateOut: '4/s' }, spec: {} } as Parameters<typeof withBacklogWait>[1];
   expect(withBacklogWait({ sentence: 'busy', cause: 'PoolTooSmall' }, queue).sentence).toBe(
     'busy; the last waiting task starts in about 24m',
@@ -55,7 +55,7 @@ test('why says how long a backlog takes, unless it is held up', () => {
   expect([0, 45, 7_260].map(waitText)).toEqual(['about 1s', 'about 45s', 'about 2h1m']);
 });
 
-test('the names ahead of a task are never more than its place allows', () => {
+test('the tasks listed ahead of a task never outnumber its position in the queue', () => {
   const counts = new NameCounts('abcdefg'.split('').map((task, at) => ({ task, count: 1_000 * (at + 1) })));
   expect(namesText(counts.topNames(28_000), 28_000)).toBe(
     'g (7,000), f (6,000), e (5,000), d (4,000), c (3,000), 3,000 others',
@@ -71,11 +71,16 @@ test.each([
   { labels: 'app=shop', fields: 'task=send', does: 'reads nothing' },
   { labels: 'queue=other', fields: '', does: 'reads nothing' },
   { labels: '', fields: 'id=a', does: 'is refused' },
-])('the selection "$labels" "$fields" $does', ({ labels, fields, does }) => {
-  const [ofLabels = [], ofFields = []] = [labels, fields].map(parseSelector).map((each) => (each.ok ? each.value : []));
-  const choice = waitingFilterOf(ofLabels, ofFields);
-  const { within, isSearch } = choice.ok ? choice.value : { within: undefined, isSearch: false };
-  const isFound = within?.({ namespace: 'shop', name: 'mail' })?.({ task: 'send', id: 'a,b', mark: '' });
-  const [found, unread] = [isSearch ? 'finds' : 'lists', choice.ok ? 'reads nothing' : 'is refused'];
-  expect(isFound === undefined ? unread : isFound ? found : 'misses').toBe(does);
-});
+])(
+  'a request for waiting tasks with the labels "$labels" and the fields "$fields" $does',
+  ({ labels, fields, does }) => {
+    const [ofLabels = [], ofFields = []] = [labels, fields]
+      .map(parseSelector)
+      .map((each) => (each.ok ? each.value : []));
+    const choice = waitingFilterOf(ofLabels, ofFields);
+    const { within, isSearch } = choice.ok ? choice.value : { within: undefined, isSearch: false };
+    const isFound = within?.({ namespace: 'shop', name: 'mail' })?.({ task: 'send', id: 'a,b', mark: '' });
+    const [found, unread] = [isSearch ? 'finds' : 'lists', choice.ok ? 'reads nothing' : 'is refused'];
+    expect(isFound === undefined ? unread : isFound ? found : 'misses').toBe(does);
+  },
+);

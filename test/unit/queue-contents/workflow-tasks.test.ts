@@ -42,7 +42,7 @@ describe('the tasks of a Workflow', () => {
     finally: [{ task: 'clean' }],
   };
 
-  test('have names that say where they stand, and lead back there', () => {
+  test('have names that encode their position in the canvas, and can be found by those names', () => {
     const names = shown(aRun(spec)).map(({ metadata }) => metadata.name);
     expect(names).toEqual([
       ...[0, 1, 2].map((item) => `nightly:chain-0.map.${item}`),
@@ -67,7 +67,7 @@ describe('the tasks of a Workflow', () => {
     expect(stepDurations(run.view, times)).toMatchObject([{ task: 'b', seconds: 4 }]);
   });
 
-  test('say when they could begin and when they ended, also those that wait for others', () => {
+  test('show when they could begin and when they ended, also if they depend on others', () => {
     const run = aRun(spec, {
       resize: [done(3), done(6, 1), done(5, 2)],
       load: [done(7)],
@@ -91,7 +91,7 @@ describe('the tasks of a Workflow', () => {
     ]);
   });
 
-  test('come page by page, the failed ones first if that is asked for, and each exactly once', () => {
+  test('are listed page by page, each exactly once, and the failed ones first on request', () => {
     const failure = encodeFailure(engineFailure('WorkerLost', 'gone'));
     const failed = [4, 9].map((member) => ({ state: 'Failed', kept: failure, member }) as const);
     const run = aRun({ map: { task: 'm', range: 12 } }, { m: failed });
@@ -108,7 +108,7 @@ describe('the tasks of a Workflow', () => {
     expect(sizes).toEqual([5, 5, 2]);
   });
 
-  test('are selected by what a user sees of them', () => {
+  test('can be selected by the fields that a user sees', () => {
     const run = aRun(spec, { resize: [done(3), done(7, 1)] });
     const paths = (selector: string): string[] =>
       shown(run, selector).map(({ path, member }) => `${path} ${member ?? ''}`);
