@@ -8,13 +8,13 @@ function aQueue(name: string, ...routes: string[]): RoutedQueue {
   return { name, queueName: `${name}-wire`, connection: 'arpeggio', routes };
 }
 
-describe('a task goes', () => {
+describe('a task is routed', () => {
   test.each([
     { why: 'to the queue that it names', queues: [aQueue('a', 'x'), aQueue('b')], wish: { queue: 'b' }, want: 'b' },
     { why: 'to the queue that lists its name', queues: [aQueue('a', 'x'), aQueue('b')], wish: {}, want: 'a' },
     { why: 'to an exact name before a glob', queues: [aQueue('a', 'x*'), aQueue('b', 'x')], wish: {}, want: 'b' },
     {
-      why: 'to the glob that says more at its beginning',
+      why: 'to the glob with the longer prefix',
       queues: [aQueue('a', '*'), aQueue('b', 'x*')],
       wish: {},
       want: 'b',
@@ -33,7 +33,7 @@ describe('a task goes', () => {
       want: 'b',
     },
     {
-      why: 'to the TaskQueue "default" when all else is silent',
+      why: 'to the TaskQueue "default" when nothing else routes it',
       queues: [aQueue('a', 'y'), aQueue('default')],
       wish: {},
       want: 'default',
@@ -80,7 +80,7 @@ describe('a task goes', () => {
     expect(found.ok ? found.value.name : found.error.reason).toBe(want);
   });
 
-  test('nowhere with a message that names the task and both queues', () => {
+  test('nowhere if two queues match equally, with a message that names the task and both queues', () => {
     const found = resolveQueue(buildRouteTable([aQueue('a', 'x'), aQueue('b', 'x')]), { task: 'x' });
     expect(found).toMatchObject({
       error: { message: expect.stringMatching(/a and b claim task x equally/) as string },
@@ -99,15 +99,15 @@ describe('a glob', () => {
     ['a*b*c', 'axxbyybzz', false],
     ['a.b', 'axb', false],
     ['*', '', true],
-  ])('%s fits %s: %s', (pattern, text, want) => {
+  ])('%s matches %s: %s', (pattern, text, want) => {
     expect(matchesGlob(pattern, text)).toBe(want);
   });
 
-  test('with many stars is judged in no time', () => {
+  test('with many stars is matched quickly', () => {
     expect(matchesGlob('*a'.repeat(120), 'a'.repeat(119))).toBe(false);
   });
 
-  test('overlaps another exactly when a text fits both', () => {
+  test('overlaps another exactly when some text matches both', () => {
     const glob = fc.string({ unit: fc.constantFrom('a', 'b', '*', '?'), maxLength: 4 });
     const texts = ['', ...['a', 'b'].flatMap((x) => grow(x, 6))];
     fc.assert(
@@ -124,14 +124,19 @@ function grow(text: string, length: number): string[] {
   return text.length >= length ? [text] : [text, ...grow(`${text}a`, length), ...grow(`${text}b`, length)];
 }
 
-describe('two queues clash', () => {
+describe('the routes of two queues', () => {
   test.each([
-    { why: 'over the same name', routes: ['x'], others: ['x'], want: true },
-    { why: 'over the same glob', routes: ['x*'], others: ['x*'], want: true },
-    { why: 'over different globs that fit a common task equally', routes: ['x*a'], others: ['x*b*'], want: true },
-    { why: 'not over a glob and a name', routes: ['x*'], others: ['xy'], want: false },
-    { why: 'not over globs of which one says more', routes: ['x*'], others: ['xy*'], want: false },
-    { why: 'not over globs without a common task', routes: ['x?'], others: ['x??'], want: false },
+    { why: 'conflict over the same name', routes: ['x'], others: ['x'], want: true },
+    { why: 'conflict over the same glob', routes: ['x*'], others: ['x*'], want: true },
+    {
+      why: 'conflict over different globs that match a common task equally',
+      routes: ['x*a'],
+      others: ['x*b*'],
+      want: true,
+    },
+    { why: 'do not conflict over a glob and a name', routes: ['x*'], others: ['xy'], want: false },
+    { why: 'do not conflict over globs of which one is more specific', routes: ['x*'], others: ['xy*'], want: false },
+    { why: 'do not conflict over globs without a common task', routes: ['x?'], others: ['x??'], want: false },
   ])('$why', ({ routes, others, want }) => {
     const conflict = findRouteConflict(aQueue('a', ...routes), [aQueue('a', ...routes), aQueue('b', ...others)]);
     expect(conflict !== undefined).toBe(want);

@@ -6,7 +6,7 @@ const long = 60_000;
 
 test.each([
   { why: 'one image that does not know it', crews: [crew('a', '1', true)], forMs: long, want: 'Nowhere' },
-  { why: 'the same, a moment after it was asked for', crews: [crew('a', '1', true)], forMs: 100, want: undefined },
+  { why: 'one such image, a moment after it was asked', crews: [crew('a', '1', true)], forMs: 100, want: undefined },
   { why: 'a rollout', crews: [crew('a', '1', true), crew('a', '2')], forMs: 100, want: 'Elsewhere' },
   {
     why: 'a rollout of a tag that moved',
@@ -33,7 +33,7 @@ test.each([
     want: 'Nowhere',
   },
   { why: 'no pool serves the queue', crews: [], forMs: long, want: 'Nowhere' },
-  { why: 'and nothing is known of who refused', crews: [crew('a', '1')], forMs: long, want: 'Elsewhere' },
-])('a task that workers do not know: $why', ({ crews, forMs, want }) =>
+  { why: 'no record of which worker refused', crews: [crew('a', '1')], forMs: long, want: 'Elsewhere' },
+])('the availability of a task that some workers do not know is decided for: $why', ({ crews, forMs, want }) =>
   expect(taskAvailabilityOf(crews, forMs)).toBe(want),
 );
