@@ -75,14 +75,20 @@ class Played {
 
 describe('missed runs', () => {
   test.each<[string, Partial<CronWorkflowSpec>, string, string[], Record<string, number>]>([
-    ['only the latest begins by default', {}, '03:20', ['03:00'], { Missed: 2 }],
-    ['with All they begin in order', { missed: 'All' }, '03:20', ['01:00', '02:00', '03:00'], {}],
-    ['with None none begins', { missed: 'None' }, '03:20', [], { Missed: 3 }],
-    ['with None a minute is not late', { missed: 'None' }, '01:01', ['01:00'], {}],
-    ['startingDeadline bounds All', { missed: 'All', startingDeadline: '1h' }, '03:20', ['03:00'], { TooLate: 2 }],
-    ['a change of leader costs no run', { every: '2s' }, '00:30:07', ['00:30:02', '00:30:04', '00:30:06'], {}],
+    ['begin only for the latest time by default', {}, '03:20', ['03:00'], { Missed: 2 }],
+    ['all begin in order with All', { missed: 'All' }, '03:20', ['01:00', '02:00', '03:00'], {}],
+    ['do not begin with None', { missed: 'None' }, '03:20', [], { Missed: 3 }],
+    ['do not include a run that is a minute late, with None', { missed: 'None' }, '01:01', ['01:00'], {}],
     [
-      'each second of a long outage is counted',
+      'are limited by startingDeadline with All',
+      { missed: 'All', startingDeadline: '1h' },
+      '03:20',
+      ['03:00'],
+      { TooLate: 2 },
+    ],
+    ['do not arise from a change of leader', { every: '2s' }, '00:30:07', ['00:30:02', '00:30:04', '00:30:06'], {}],
+    [
+      'are counted for each second of a long outage',
       { every: '1s', overlap: 'Skip' },
       '06:30',
       ['06:30'],
@@ -93,7 +99,7 @@ describe('missed runs', () => {
     expect([played.started, played.skips]).toEqual(wanted);
   });
 
-  test('All makes up for the latest hundred, and a further run waits while a hundred run', () => {
+  test('All catches up on the latest hundred, and a further run waits while a hundred are running', () => {
     const played = new Played({ every: '1m', missed: 'All' }).at('02:30', '02:31');
     expect([played.started.length, played.started[0], played.skips]).toEqual([100, '00:51', { Missed: 20 }]);
     expect(played.schedule.status?.state).toBe('TooManyRunning');
@@ -101,8 +107,8 @@ describe('missed runs', () => {
   });
 });
 
-describe('overlap', () => {
-  test('Skip counts the run, and does not make up for it', () => {
+describe('the overlap policy', () => {
+  test('Skip counts the skipped run, and does not catch up on it', () => {
     const played = new Played({ overlap: 'Skip' }).at('01:00', '02:00').end().at('02:10', '03:00');
     expect([played.started, played.skips]).toEqual([['01:00', '03:00'], { Overlap: 1 }]);
   });
@@ -127,7 +133,7 @@ describe('overlap', () => {
 describe('the state of a schedule', () => {
   const stateOf = ({ schedule }: Played) => schedule.status?.state;
 
-  test('names the run behind which times are skipped, until that has ended', () => {
+  test('names the run that causes times to be skipped, until that run has ended', () => {
     const played = new Played({ overlap: 'Skip' }).at('01:00', '02:00', '03:00');
     const workflow = played.workflows[0]?.metadata.name ?? '';
     expect(played.schedule.status).toMatchObject({ state: 'Stuck', behind: { workflow, skipped: 2 } });
@@ -144,7 +150,7 @@ describe('the state of a schedule', () => {
     expect(stateOf(played.at('06:00'))).toBe('Stuck');
   });
 
-  test('is not stuck behind a usual run when no earlier run is kept', () => {
+  test('is not stuck during a run of ordinary length when no earlier run is kept', () => {
     const played = new Played({ overlap: 'Skip' }).at('01:00', '02:00').end('Succeeded', '2027-01-01T02:30:00Z');
     played.at('02:30').workflows = [];
     expect(stateOf(played.at('03:00', '04:00', '05:00', '06:59'))).toBe('Skipping');
@@ -170,7 +176,7 @@ describe('the state of a schedule', () => {
   });
 });
 
-describe('edits', () => {
+describe('after an edit of a schedule', () => {
   test('new times count from the edit', () => {
     const played = new Played({})
       .at('01:00')
@@ -180,10 +186,10 @@ describe('edits', () => {
   });
 
   test.each<[string, Partial<CronWorkflowSpec>, string[], Record<string, number>]>([
-    ['of another field', { history: { failed: 9 } }, ['01:00'], {}],
-    ['that keeps its time', { cron: ['@hourly', '45 0 * * *'] }, ['01:00'], {}],
-    ['that removes its time is counted', { cron: ['1 * * * *'] }, [], { Edited: 1 }],
-  ])('a due run and an edit %s', (_, spec, started, skips) => {
+    ['still starts after an edit of another field', { history: { failed: 9 } }, ['01:00'], {}],
+    ['still starts after an edit that keeps its time', { cron: ['@hourly', '45 0 * * *'] }, ['01:00'], {}],
+    ['is counted as skipped after an edit that removes its time', { cron: ['1 * * * *'] }, [], { Edited: 1 }],
+  ])('a due run %s', (_, spec, started, skips) => {
     const played = new Played({}).at('00:30').edit(spec).at('01:05');
     expect([played.started, played.skips]).toEqual([started, skips]);
   });
@@ -192,7 +198,7 @@ describe('edits', () => {
     ['Suspended', { suspend: true }, { suspend: false }],
     ['Invalid', { cron: ['61 * * * *'] }, { cron: ['@hourly'] }],
     ['Invalid', { workflow: { tsak: 'report' } }, { workflow: { task: 'report' } }],
-  ])('times that pass while it is %s are counted, and not made up for', (state, off, on) => {
+  ])('times that pass while the schedule is %s are counted, and not caught up on', (state, off, on) => {
     const played = new Played({ missed: 'All' }).at('00:30').edit(off).at('00:40', '01:00');
     expect(played.schedule.status).toMatchObject({ state, skipped: 1 });
     expect(played.schedule.status).not.toHaveProperty('nextRun');
@@ -224,7 +230,7 @@ test('jitter delays a run until the time that status shows, and never up to the 
 describe('a backfill', () => {
   const backfill = { from: '2026-12-31T22:00:00Z', to: '2027-01-01T05:00:00Z', maxRunning: 2 };
 
-  test('runs each past time once beside the schedule, whatever overlap says', () => {
+  test('runs each past time once beside the regular runs, whatever the overlap policy', () => {
     const played = new Played({ backfill, overlap: 'Skip' }).at('01:00');
     expect(played.started).toEqual(['01:00', '22:00', '23:00']);
     played
@@ -238,7 +244,7 @@ describe('a backfill', () => {
     expect(played.schedule.status).toMatchObject({ started: 1, backfill: { state: 'Done', started: 3, failed: 2 } });
   });
 
-  test('does not run again when it comes back from a backup', () => {
+  test('does not run again when it is restored from a backup', () => {
     const played = new Played({ backfill }, { 'velero.io/restore-name': 'monday' }).at('01:00');
     expect([played.started, played.schedule.status?.backfill?.state]).toEqual([['01:00'], 'Restored']);
   });
@@ -247,7 +253,7 @@ describe('a backfill', () => {
 describe('the Workflows of a schedule', () => {
   const names = (workflows: readonly Workflow[]) => workflows.map(({ metadata }) => metadata.name.slice(0, -7));
 
-  test('the latest ones are kept, by their outcome', () => {
+  test('are pruned to the latest ones of each outcome', () => {
     const played = new Played({ history: { succeeded: 1, failed: 2 } });
     for (const [at, state] of ['Failed', 'Succeeded', 'Cancelled', 'Succeeded', 'Failed'].entries())
       played.at(`0${at + 1}:00`).end(state);
