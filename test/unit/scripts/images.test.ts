@@ -15,16 +15,16 @@ test.each([
   ['ann/operator:0.1', { host: 'docker.io', repository: 'ann/operator', tag: '0.1' }],
   ['index.docker.io/node', { host: 'docker.io', repository: 'library/node' }],
   [`a.example/b:c@${digest}`, { host: 'a.example', repository: 'b', tag: 'c', digest }],
-])('%s is read as Docker reads it', (name, parts) => {
+])('the image name %s is parsed as Docker parses it', (name, parts) => {
   expect(parseImageName(name)).toEqual(parts);
 });
 
 test.each(['', 'https://a.example/b', 'a.example/Team/b', 'a.example//b', 'a.example/b@sha256:12', 'a.example/b:'])(
-  '"%s" is no name of an image',
+  '"%s" is not a valid image name',
   (name) => expect(() => parseImageName(name)).toThrow(`"${name}" is not the name of an image`),
 );
 
-test('only the names of this machine go without TLS', () => {
+test('only registries on this machine are reached without TLS', () => {
   const own = ['localhost', 'registry.localhost:5000', '127.0.0.1:5000', '[::1]:5000'];
   const others = ['localhost.example', 'notlocalhost:5000', '127.0.0.1.example', 'registry.example'];
   expect([...own, ...others].filter(isLocalHost)).toEqual(own);

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { isAllowed, noticeOf, packageFolderOf } from '../../../scripts/licenses.ts';
 
-describe('what may be shipped', () => {
+describe('the licence check', () => {
   test.each([
     { expression: 'MIT', allowed: true },
     { expression: '(MIT OR GPL-3.0-only)', allowed: true },
@@ -9,9 +9,11 @@ describe('what may be shipped', () => {
     { expression: 'GPL-3.0-only', allowed: false },
     { expression: 'none', allowed: false },
     { expression: 'SEE LICENSE IN license.md', allowed: false },
-  ])('$expression: $allowed', ({ expression, allowed }) => expect(isAllowed(expression)).toBe(allowed));
+  ])('whether $expression may be shipped is $allowed', ({ expression, allowed }) =>
+    expect(isAllowed(expression)).toBe(allowed),
+  );
 
-  test('a refusal names every package at once', () => {
+  test('names all refused packages at once', () => {
     const made = (name: string, license: string) => ({ name, version: '1.0.0', license, text: '' });
     expect(() => noticeOf([made('a', 'MIT'), made('b', 'none'), made('c', 'SSPL-1.0')])).toThrow(
       'b@1.0.0 (none), c@1.0.0 (SSPL-1.0)',
@@ -25,5 +27,5 @@ describe('the package of a bundled file', () => {
     { path: 'node_modules/@ioredis/commands/built/index.js', folder: 'node_modules/@ioredis/commands' },
     { path: 'node_modules/a/node_modules/b/x.js', folder: 'node_modules/a/node_modules/b' },
     { path: 'core/base/task-id.ts', folder: undefined },
-  ])('$path → $folder', ({ path, folder }) => expect(packageFolderOf(path)).toBe(folder));
+  ])('$path is in $folder', ({ path, folder }) => expect(packageFolderOf(path)).toBe(folder));
 });

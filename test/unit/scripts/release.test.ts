@@ -10,14 +10,14 @@ import { refuseSecrets } from '../../../scripts/release/chart.ts';
 import { destinationOf } from '../../../scripts/release/destination.ts';
 import type { Release } from '../../../scripts/release/release.ts';
 
-describe('where a release belongs', () => {
+describe('the repository of a release', () => {
   test.each([
     [{}, 'https://github.com/Ann/tasks', 'ghcr.io/ann'],
     [{ repository: 'bob/fork' }, 'https://github.com/bob/fork', 'ghcr.io/bob'],
     [{ registry: 'registry.example/a/b/' }, 'https://github.com/Ann/tasks', 'registry.example/a/b'],
     [{ registry: 'localhost:5000' }, 'https://github.com/Ann/tasks', 'localhost:5000'],
     [{ registry: 'ann' }, 'https://github.com/Ann/tasks', 'docker.io/ann'],
-  ])('with %j in a workflow of Ann/tasks', (given, homepage, registry) => {
+  ])('is chosen from %j in a GitHub workflow of Ann/tasks', (given, homepage, registry) => {
     expect(destinationOf(given, { GITHUB_REPOSITORY: 'Ann/tasks' })).toEqual({ homepage, registry });
   });
 
@@ -25,7 +25,7 @@ describe('where a release belongs', () => {
     [{}, '--repository OWNER/NAME'],
     [{ repository: 'https://github.com/a/b' }, 'write it as OWNER/NAME'],
     [{ repository: 'a/b', registry: 'https://registry.example' }, 'without https://'],
-  ])('%j is refused', (given, way) => expect(() => destinationOf(given, {})).toThrow(way));
+  ])('is refused for %j', (given, way) => expect(() => destinationOf(given, {})).toThrow(way));
 });
 
 test.each(['data', 'stringData'])('install.yaml may have an empty Secret, but none with %s', (field) => {
@@ -71,7 +71,7 @@ describe("GitHub's workflows", () => {
     expect(new Set(checkouts.map((step) => step.with?.['persist-credentials']))).toEqual(new Set([false]));
   });
 
-  test('they run only the commands that tests run, two scans and a login; so none merges anything', () => {
+  test('run only the commands that tests run, two scans and a login, so none of them merges anything', () => {
     expect(steps.flatMap(({ run }) => run ?? [])).toEqual([
       'npm run release',
       expect.stringMatching(/^grype --only-fixed --fail-on high "sbom:/),

@@ -4,24 +4,24 @@ import { buildReleasedNamesPage, missingReleasedNames } from '../../../scripts/g
 const flags = (...names: string[]) => new Map([['Flags', names]]);
 const page = buildReleasedNamesPage(flags('--old', '--kept'), '');
 
-describe('the page of names that stay', () => {
-  test('takes up what is new, and keeps what is gone', () => {
+describe('the page of released names', () => {
+  test('gains new names, and keeps those that the product has lost', () => {
     const next = buildReleasedNamesPage(flags('--kept', '--new'), page);
     expect(next).toContain('\n--kept\n--new\n--old\n');
     expect(buildReleasedNamesPage(flags('--kept', '--new'), next)).toBe(next);
   });
 
-  test('tells each name that the product has lost, until its line is deleted', () => {
+  test('reports each name that the product has lost, until its line is deleted', () => {
     expect(missingReleasedNames(flags('--old', '--kept', '--new'), page)).toEqual([]);
     expect(missingReleasedNames(flags('--kept'), page)).toEqual(['--old (Flags)']);
     expect(missingReleasedNames(flags('--kept'), page.replace('\n--old', ''))).toEqual([]);
   });
 
-  test('tells them as well where nothing of their kind is left', () => {
+  test('reports lost names even if no name of their kind is left', () => {
     expect(missingReleasedNames(new Map(), page)).toEqual(['--kept (Flags)', '--old (Flags)']);
   });
 
-  test('tells a field of an element once, and misses it wherever it was told', () => {
+  test('lists a field of an element once, and reports its loss wherever it was listed', () => {
     const fields = (...names: string[]) => new Map([['Fields', names]]);
     const all = fields('spec.task', 'spec.chain[]', 'spec.chain[].task', 'spec.chain[].name');
     const told = buildReleasedNamesPage(all, '');
