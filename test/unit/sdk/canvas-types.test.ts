@@ -34,7 +34,7 @@ async function gives<Output>(canvas: Canvas<[], Output>, expected: NoInfer<Outpu
 
 const outputOf = <Output>(_canvas: Canvas<[], Output>): Output => undefined as Output;
 
-test('a batch takes and gives single items, and maxFailures adds null to the results', async () => {
+test('a batched map is typed by single items, and maxFailures adds null to the type of the results', async () => {
   await gives(chain(split.s('a bc d'), map(sizes.s(), { batch: 2, maxParallel: 1 }), sum.s()), 4);
   const bounded = map(sizes.s(), ['a'], { batch: 2, maxFailures: '50%' });
   expectTypeOf(outputOf(chain(add.s(1, 1), bounded))).toEqualTypeOf<(number | null)[]>();
@@ -47,7 +47,7 @@ test('a batch takes and gives single items, and maxFailures adds null to the res
   map(size.s(), ['a'], { batch: 2 });
 });
 
-test('steps that fit compile, and give what their type says', async () => {
+test('steps with matching types compile, and return what their type declares', async () => {
   await gives(chain(add.s(1, 2), add.s(3), show.s(), split.s(), map(size.s()), sum.s()), 2);
   await gives(chain(add.s(1, 2), show.s('kg'), add.si(1, 1), most.s(7, 5)), 7);
   await gives(chain(add.s(1, 1), group(add.s(0), show.s()), pair.s()), '2 m2 m');

@@ -25,7 +25,7 @@ test('a canvas keeps the arguments and the steps as they were when it was made',
   expect(step.toYaml()).toContain('late: true');
 });
 
-test('undefined is null, and is left out at the end so that a parameter gets its default', async () => {
+test('an undefined argument is sent as null, or is left out at the end so that the parameter gets its default', async () => {
   expect(await resultOf(list.s(undefined, 1, undefined))).toEqual([null, 1]);
 });
 
@@ -34,7 +34,7 @@ test('a group without members gives an empty list, also as a header', async () =
   expect(await resultOf(chord([], list.s()))).toEqual([[]]);
 });
 
-test('the options of a map are those of each item', async () => {
+test('the options of a map apply to each item', async () => {
   const run = await runWorkflow(map(list.s(), [1, 2]).set({ queue: 'gpu' }), { tasks });
   expect(run.calls.map(({ queue }) => queue)).toEqual(['gpu', 'gpu']);
 });
@@ -58,7 +58,7 @@ describe('dependsOn', () => {
     expect(await resultOf(a)).toEqual(['a']);
   });
 
-  test('needs parents with names that are in the group, and whose results fit', () => {
+  test('needs named parents in the same group, whose results have matching types', () => {
     const count = app.task<(words: string[]) => number>('count');
     expect(() => list.s().dependsOn(list.s())).toThrow('argument 0 of dependsOn has no name');
     expect(() => group(b, list.s().dependsOn(a)).toYaml()).toThrow('no member of this group has that name');
@@ -80,7 +80,7 @@ test.each([2, 30])('maxFailures stays with a group or chord of %d, however the c
     expect((await runWorkflow(canvas, { tasks: failing })).result).toEqual([nulls]);
 });
 
-test('bounds travel in a signature that an operator without them cannot run, so that it does not ignore them', () => {
+test('limits travel in a signature that an older operator cannot run, so that it cannot ignore them', () => {
   const facts = { canvasQueue: 'workflows', servesHighestFirst: false, nowMs: 0 };
   const sentAs = (canvas: object): unknown => {
     const sent = decodeTaskMessage(messageOf({ id: 'a', what: contentsOf(canvas, '').node, run: {} }, facts).text);
@@ -95,7 +95,7 @@ test('bounds travel in a signature that an operator without them cannot run, so 
 });
 
 describe('toYaml', () => {
-  test('prints the Workflow of the example, which gives what its canvas gives', async () => {
+  test('prints the Workflow of the example, which returns the same result as its canvas', async () => {
     const canvas = analysis('to be or not to be');
     const yaml = readFileSync(new URL('../../../examples/upload-server/workflow.yaml', import.meta.url), 'utf8');
     expect(canvas.toYaml({ name: 'top-words' })).toBe(yaml);
@@ -107,7 +107,7 @@ describe('toYaml', () => {
     expect(await resultOf(map(list.si('own'), [1]).toYaml())).toEqual([['own']]);
   });
 
-  test('names what YAML cannot hold', () => {
+  test('names the values that YAML cannot express', () => {
     expect(list.s(Number.NaN).toYaml()).toMatch(/^# the arguments of list contain NaN/);
   });
 });
@@ -180,7 +180,7 @@ test.each<[string, () => unknown]>([
   ],
   ['the options of get are 10; give an object such as { timeout: 10 }', () => app.result('a').get(wrong(10))],
   ['the id is undefined', () => app.result(wrong(undefined))],
-])('a mistake is named: %s', async (message, call) => {
+])('a wrong option is explained: %s', async (message, call) => {
   await expect(Promise.resolve().then(call)).rejects.toThrow(message);
 });
 
