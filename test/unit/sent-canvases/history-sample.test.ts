@@ -11,12 +11,12 @@ test.for([
   { rate: 100, kept: [100, 100, 100] },
   { rate: 125, kept: [100, 80, 80] },
   { rate: 5_000, kept: [100, 10, 10] },
-])('of $rate successes a second the history records $kept', ({ rate, kept }) => {
+])('at $rate successes a second, the history records $kept', ({ rate, kept }) => {
   const sample = new HistorySample();
   expect([1, 2, 3].map((second) => recorded(sample, second, rate))).toEqual(kept);
 });
 
-test('a flood hides no rare canvas, and the history is complete again after it', () => {
+test('a flood of canvases does not keep a rare one out of the history, which is complete again afterwards', () => {
   const sample = new HistorySample();
   recorded(sample, 1, 5_000);
   recorded(sample, 2, 5_000);

@@ -5,6 +5,6 @@ import { endsInOneTrip, type StepFacts } from '#core/sent-canvases/one-trip-step
 const path = new URL('../../support/fixtures/one-trip-steps.json', import.meta.url);
 const cases = JSON.parse(readFileSync(path, 'utf8')) as { title: string; facts: StepFacts; endsInOneTrip: boolean }[];
 
-test.each(cases)('$title ends in one round trip: $endsInOneTrip', (each) => {
+test.each(cases)('whether $title ends in one round trip is $endsInOneTrip', (each) => {
   expect(endsInOneTrip(each.facts)).toBe(each.endsInOneTrip);
 });

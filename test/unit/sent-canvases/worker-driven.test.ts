@@ -84,7 +84,7 @@ test.each<{ is: string; canvas: object; driver?: string; kwargs?: object; route?
   },
   { is: 'an eta in years', canvas: withOptions('a', { eta: '2099-01-01T00:00:00+00:00' }) },
   { is: 'long arguments', canvas: sig('a', ['x'.repeat(17_000)]) },
-])('the driver of $is', ({ canvas, driver = 'Engine', ...options }) => {
+])('the workers or the engine are chosen to drive $is', ({ canvas, driver = 'Engine', ...options }) => {
   expect(driverOf(canvas, options)?.driver).toBe(driver);
 });
 
@@ -138,10 +138,13 @@ test.each<{ outcome: EndOutcome; verdict: ClaimVerdict; claim: StepOutcome; send
   { outcome: failed, verdict: 'TakenOver', claim: 'Failed', sends: 0, stores: 1 },
   { outcome: { kind: 'Lost', message: 'gone' }, verdict: 'Granted', claim: 'Stopped', sends: 0, stores: 1 },
   { outcome: { kind: 'Lost', message: 'gone' }, verdict: 'Unrecorded', claim: 'Stopped', sends: 0, stores: 3 },
-])('a first step that is $outcome.kind and gets $verdict', ({ outcome, verdict, ...expected }) => {
-  const { claim, publish, stored } = end(received(start(chain([a, b])).drafts[0]), outcome, verdict);
-  expect({ claim, sends: publish.length, stores: stored.length }).toEqual(expected);
-});
+])(
+  'a first step that is $outcome.kind, and whose claim gets $verdict, sends and stores the right messages',
+  ({ outcome, verdict, ...expected }) => {
+    const { claim, publish, stored } = end(received(start(chain([a, b])).drafts[0]), outcome, verdict);
+    expect({ claim, sends: publish.length, stores: stored.length }).toEqual(expected);
+  },
+);
 
 test('a task to which the app has copied the headers of a step claims nothing', () => {
   expect(end({ ...received(start(chain([a, b])).drafts[0]), id: 'other' }, succeeded, 'Granted').claim).toBeUndefined();
@@ -155,7 +158,7 @@ function recordOf(canvas: object, claims: Record<number, StepOutcome>, kwargs = 
   return { record, plan };
 }
 
-describe('at a takeover', () => {
+describe('when a takeover rebuilds the states of the steps', () => {
   const at = { member: 0, attempt: 0 };
   const success = (step: number): Observation => ({ ...at, step, seen: 'Succeeded', result: '1' as JsonText });
   const failure = (step: number): Observation => ({
@@ -177,49 +180,55 @@ describe('at a takeover', () => {
     states: string;
   }>([
     {
-      is: 'a claim has sent the next step',
+      is: 'a claimed end means that the next step was sent',
       canvas: three,
       claims: { 1: 'Succeeded' },
       states: 'Succeeded Published Waiting',
     },
     {
-      is: 'a refused claim has not',
+      is: 'a refused claim means that the next step was not sent',
       canvas: three,
       claims: {},
       seen: [success(1)],
       states: 'Succeeded Waiting Waiting',
     },
     {
-      is: 'a copied failure is no end',
+      is: 'a copied failure does not end a step',
       canvas: three,
       claims: { 1: 'Failed' },
       seen: [failure(1), failure(2)],
       states: 'Failed Waiting Waiting',
     },
     {
-      is: 'a failure that has expired stands',
+      is: 'a failure still counts after its result has expired',
       canvas: three,
       claims: { 1: 'Failed' },
       nowMs: 1e6,
       states: 'Failed Waiting Waiting',
     },
     {
-      is: 'an errback was called',
+      is: 'an errback that was called is recognised',
       canvas: guarded,
       claims: { 1: 'Failed' },
       seen: [failure(1)],
       states: 'Failed Succeeded Waiting',
     },
-    { is: 'an errback was refused', canvas: guarded, claims: {}, seen: [failure(1)], states: 'Failed Waiting Waiting' },
     {
-      is: 'a chord lacks a report',
+      is: 'an errback that was refused is recognised',
+      canvas: guarded,
+      claims: {},
+      seen: [failure(1)],
+      states: 'Failed Waiting Waiting',
+    },
+    {
+      is: "a chord that lacks a member's report is recognised",
       canvas: joined,
       claims: { 2: 'Failed' },
       seen: [failure(2), success(3)],
       states: 'Failed Succeeded Waiting Waiting Waiting',
     },
     {
-      is: 'a chord has called its errback',
+      is: 'a chord that has called its errback is recognised',
       canvas: joined,
       claims: { 2: 'Failed', 3: 'Succeeded' },
       seen: [failure(2)],
@@ -240,12 +249,12 @@ test.each<{ claims: Record<number, StepOutcome>; revoked?: string; verdict: stri
   { claims: {}, revoked: 'sent', verdict: 'Cancel' },
   { claims: {}, revoked: 'given', verdict: 'Ending' },
   { claims: { 1: 'Stopped' }, verdict: 'Continuing' },
-])('the audit says $verdict', ({ claims, revoked, verdict }) => {
+])('the audit of a worker-driven run gives the verdict $verdict', ({ claims, revoked, verdict }) => {
   const { record } = recordOf(chain([a, withOptions('b', { task_id: 'given' })]), claims);
   expect(auditRecord(record, { isRevoked: (id) => id === revoked, hasQueue: () => true })).toBe(verdict);
 });
 
-test('the engine decides how a run ends whose last step has ended in two ways', () => {
+test('the engine decides the outcome of a run whose last step has two different outcomes', () => {
   const { record } = recordOf(a, { 0: 'Succeeded' });
   const judge = (more: Partial<RunRecord>) =>
     auditRecord({ ...record, ...more }, { isRevoked: () => false, hasQueue: () => true });
