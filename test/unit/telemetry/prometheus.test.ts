@@ -132,7 +132,7 @@ describe('the metrics', () => {
     expect(series).toContain('arpeggio_engine_redispatch_total{namespace="team"} 5');
   });
 
-  test('call a broker down only when the depth of none of its queues is known', async () => {
+  test('report a broker as down only when the depth of none of its queues is known', async () => {
     const unread = objects.taskQueues.map((queue) => ({ ...queue, status: {} }));
     const upOf = async (taskQueues: ClusterObjects['taskQueues']): Promise<string | undefined> =>
       /^arpeggio_broker_up.* (\d)$/m.exec(await scraped(new PrometheusMetrics(), { ...objects, taskQueues }))?.[1];
@@ -148,7 +148,7 @@ describe('the metrics', () => {
     expect(await scraped(prometheus, none)).not.toContain('queue="gpu"');
   });
 
-  test('count the tasks beyond the limit of names together', async () => {
+  test('combine the tasks beyond the limit on task names into one count', async () => {
     const prometheus = new PrometheusMetrics(1);
     for (const task of ['first', 'second', 'third']) prometheus.attemptsEnded('team', task, [attempt]);
     expect(seriesIn(await scraped(prometheus)).filter((line) => line.includes('attempt_run_seconds_sum'))).toEqual([

@@ -36,7 +36,7 @@ function wrongMatchers(metric: MetricName, matchers: string): string[] {
   });
 }
 
-test('alerts and the board ask only for metrics, labels and states that there are', () => {
+test('alerts and the Grafana dashboard query only metrics, labels and states that exist', () => {
   const queries = [...readAlerts().map(({ expr }) => expr), ...readBoardQueries()];
   expect(queries.length).toBeGreaterThan(20);
   expect(queries.flatMap(unknownIn)).toEqual([]);

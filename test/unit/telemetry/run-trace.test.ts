@@ -34,7 +34,7 @@ test('each run has a trace of its own', () => {
   expect(spans[0]?.parentId).toBe(spans[1]?.spanId);
 });
 
-test('runs that were asked for within a trace belong to it', () => {
+test('a run that was requested within a trace belongs to that trace', () => {
   const spans = spansOf({ trace: { traceparent } });
   expect(new Set(spans.map((span) => span.traceId))).toEqual(new Set([traceId]));
   expect([spans[1]?.parentId, spans[3]?.parentId]).toEqual(['b7ad6b7169203331', 'b7ad6b7169203331']);

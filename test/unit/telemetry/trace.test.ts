@@ -42,7 +42,7 @@ describe('the ids of a trace', () => {
     { text: traceparent.toUpperCase(), isValid: false },
     { text: 7, isValid: false },
     { text: undefined, isValid: false },
-  ])('are read from $text: $isValid', ({ text, isValid }) => {
+  ])('are valid in $text: $isValid', ({ text, isValid }) => {
     const read = { traceId, spanId: 'b7ad6b7169203331', isSampled: true };
     expect(decodeTraceparent(text)).toEqual(isValid ? read : undefined);
   });
@@ -61,7 +61,7 @@ describe('the ids of a trace', () => {
       },
       ratio: 0.25,
     },
-  ])('are collected by the variables of OpenTelemetry: $env', ({ env, ratio }) => {
+  ])('are sampled according to the OpenTelemetry variables: $env', ({ env, ratio }) => {
     expect(traceRatioOf(env)).toBe(ratio);
   });
 });
@@ -107,7 +107,7 @@ describe('the code of a task', () => {
   });
 });
 
-test('only headers that can be passed on become annotations', () => {
+test('only trace headers that can be propagated become annotations', () => {
   const namesOf = (headers: Readonly<Record<string, unknown>>) =>
     Object.keys(traceAnnotationsOf((name) => headers[name]));
   expect(namesOf({ traceparent, tracestate: 'a=\x07', baggage: 'a'.repeat(9_000) })).toEqual([
