@@ -17,7 +17,7 @@ const ratioTarget = { times: 1.5, of: ['asynq', 'BullMQ'] } as const;
 const rate: Figure = { key: 'rate', what: 'tasks', unit: '/s', better: 'Higher', ratioTarget };
 const gives = (value: number) => () => Promise.resolve({ rate: value });
 
-describe('the sides of a row', () => {
+describe('the sides of a benchmark row', () => {
   const rules = { rounds: 3, settle: () => tick(), onRound: () => undefined };
   const side = (name: string, samples: number[], log: string[], most?: number): Side => {
     const work = async (what: string): Promise<void> => {
@@ -33,14 +33,14 @@ describe('the sides of a row', () => {
     return { name, measure };
   };
 
-  it('take turns, never work at once, and give the median of their rounds', async () => {
+  it('run alternately, never at the same time, and report the median of their rounds', async () => {
     const log: string[] = [];
     const sides = [side('a', [9, 1, 4], log), side('b', [1, 2], log, 2), side('c', [1, Number.NaN, 3], log)];
     expect(await runInterleaved(sides, rules)).toMatchObject([4, 1.5, Number.NaN].map((ms) => ({ value: { ms } })));
     expect(log.join('').trim()).toBe('a+() b+() c+() a() b() c() a() b() b-() c() a() a-() c() c-()');
   });
 
-  it('go on when one of them fails in its turn', async () => {
+  it('continue when one of them fails in a round', async () => {
     const failing: Side = {
       name: 'a',
       measure: (measureRounds) => measureRounds(() => Promise.reject(new Error('gone'))),
@@ -50,7 +50,7 @@ describe('the sides of a row', () => {
   });
 });
 
-describe('a row', () => {
+describe('a benchmark row', () => {
   const nothing = (): Promise<never> => Promise.resolve(undefined as never);
   const stage = { bench: nothing, baseline: nothing, peer: nothing, settle: nothing };
   const peers: readonly PeerName[] = ['asynq', 'BullMQ'];
@@ -134,7 +134,7 @@ describe('a target that is a ratio', () => {
   });
 });
 
-it('names a peer that cannot be installed, with the reason', async () => {
+it('the benchmark names a peer that cannot be installed, with the reason', async () => {
   const empty = mkdtempSync(join(tmpdir(), 'arpeggio-peers-'));
   onTestFinished(() => {
     vi.unstubAllEnvs();

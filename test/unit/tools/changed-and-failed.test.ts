@@ -16,7 +16,7 @@ function newFolder(): string {
   return folder;
 }
 
-describe('a change reaches a test', () => {
+describe('a changed file selects a test', () => {
   const suite = 'integration';
 
   test.each([
@@ -27,12 +27,12 @@ describe('a change reaches a test', () => {
     ['that names its folder', "join(REPOSITORY, 'charts', 'x');", 'charts/x/values.yaml', true],
     ['that reads it', "new URL('../../docs/page.md', import.meta.url);", 'docs/page.md', true],
     ['that reads some file of its folder', 'read(`docs/${name}.md`);', 'docs/page.md', true],
-    ['but not one that takes only its types', "import type {\n  A,\n} from '#core/a.ts';", 'core/a.ts', false],
-    ['nor one that mentions it in a comment', "// See 'core/a.ts'.", 'core/a.ts', false],
-    ['nor one that reads no page', '', 'docs/page.md', false],
-    ['if nothing tells who uses it', '', 'charts/x/values.yaml', true],
+    ['unless the test imports only its types', "import type {\n  A,\n} from '#core/a.ts';", 'core/a.ts', false],
+    ['unless the test only mentions it in a comment', "// See 'core/a.ts'.", 'core/a.ts', false],
+    ['unless it is a page and the test reads no pages', '', 'docs/page.md', false],
+    ['if its users cannot be determined', '', 'charts/x/values.yaml', true],
     ['if it sets up all tests', '', 'test/support/setup.ts', true],
-    ['if it says which packages there are', '', 'package-lock.json', true],
+    ["if it lists the project's packages", '', 'package-lock.json', true],
   ])('%s', (_why, source, changed, isReached) => {
     const texts: Record<string, string> = {
       'test/integration/it.test.ts': source,
@@ -85,7 +85,7 @@ describe('in this repository', () => {
       'conformance/run-store/run-store',
     ],
     ['tools/cluster/controlplane/main.go', 'servers/kube-real', 'conformance/run-store/run-store'],
-  ])('%s reaches %s and not %s', (changed, reached, other) => {
+  ])('a change to %s selects %s and not %s', (changed, reached, other) => {
     const { tests, unknown } = reach([changed]);
     const has = (name: string): boolean => tests.some(({ path }) => path === `test/${name}.test.ts`);
     expect(paths).toEqual(expect.arrayContaining([changed, `test/${other}.test.ts`]));
@@ -128,7 +128,7 @@ test('the changes of a branch are its commits, its edits, and its new and delete
   expect(() => changesIn(clone, 'mian')).toThrow('git finds no commit that mian shares');
 });
 
-test('a file stays red until it has passed', () => {
+test('a test file stays recorded as failed until it has passed', () => {
   const file = join(newFolder(), 'cache', 'runs.json');
   recordLastRuns(
     ['a', 'b'].map((path) => ({ path, isRed: true })),

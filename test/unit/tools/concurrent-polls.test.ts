@@ -7,7 +7,7 @@ test.concurrent('a concurrent test can poll after its sibling has ended', async 
   await expect.poll(() => 'polled').toBe('polled');
 });
 
-test.concurrent('the sibling ends while the other test runs', ({ task, onTestFinished }) => {
+test.concurrent('a concurrent test ends while its sibling is still running', ({ task, onTestFinished }) => {
   expect(task.concurrent).toBe(true);
   const resolveWhenEnded = (): void => {
     if (task.result?.duration === undefined) setImmediate(resolveWhenEnded);

@@ -45,11 +45,11 @@ test('on a local cluster, the names of the images change exactly when their cont
 });
 
 test.each(['docker.io', 'docker.io/you/arpeggio', 'index.docker.io/you/arpeggio'])(
-  'Docker Hub has no place %s for images',
+  '%s is refused as a location for images on Docker Hub',
   (registry) => expect(() => requestOf(registry)).toThrow('Docker Hub has no folders'),
 );
 
-test('Docker Hub takes the name of an account', () => {
+test('Docker Hub with the name of an account is accepted as a location for images', () => {
   expect(requestOf('docker.io/you').registry).toBe('docker.io/you');
 });
 

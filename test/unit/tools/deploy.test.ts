@@ -33,7 +33,7 @@ test.each([
   expect(() => parseDeployRequest(line.split(' ').filter(Boolean), silent)).toThrow(says);
 });
 
-test('an option that npm has kept for itself stops the command', () => {
+test('an option that npm has consumed itself stops deploy', () => {
   vi.stubEnv('npm_config_context', 'staging');
   expect(() => parseDeployRequest(['r.example'], silent)).toThrow('npm has taken --context');
 });
@@ -48,7 +48,7 @@ test('values reach Helm in the order in which they were typed', () => {
   });
 });
 
-test('it takes the versions of Kubernetes that the chart takes', () => {
+test('deploy accepts the same Kubernetes versions as the chart', () => {
   const chart = readFileSync(join(REPOSITORY, 'charts/arpeggio/Chart.yaml'), 'utf8');
   expect(chart).toContain(`kubeVersion: ">=${OLDEST_KUBERNETES}.0-0"`);
   const versions = ['v1.9.0', 'v1.30.14-eks-1', 'v1.31.0-gke.1', 'v1.100.0'];
@@ -69,11 +69,11 @@ test.each([
   { nodes: ['linux/arm64', 'windows/amd64'], built: ['arm64'] },
   { nodes: ['linux/arm64', 'linux/amd64', 'linux/s390x'], built: ['amd64', 'arm64'] },
   { nodes: [], built: ['amd64', 'arm64'] },
-])('for the nodes $nodes it builds $built', async ({ nodes, built }) => {
+])('for the nodes $nodes, deploy builds $built', async ({ nodes, built }) => {
   expect(await architecturesOfNodes(withNodes(nodes))).toEqual(built);
 });
 
-test('nodes that cannot run the images are named', async () => {
+test('deploy names the nodes that cannot run the images', async () => {
   await expect(architecturesOfNodes(withNodes(['linux/s390x']))).rejects.toThrow('the nodes are linux/s390x');
 });
 
@@ -81,7 +81,7 @@ test.each([
   { path: ['venv/bin', '.local/bin'], chosen: '.local/bin' },
   { path: ['node_modules/.bin', 'old', '.local/bin'], chosen: 'old' },
   { path: ['shims', 'tools', '.local/bin'], chosen: 'tools' },
-])('of $path, the plugin goes into $chosen', ({ path, chosen }) => {
+])('with $path in PATH, the plugin is installed into $chosen', ({ path, chosen }) => {
   for (const file of ['node_modules/.bin/kubectl-arpeggio', 'old/kubectl-arpeggio', 'shims/kubectl', 'tools/kubectl']) {
     mkdirSync(dirname(join(home, file)), { recursive: true });
     writeFileSync(join(home, file), '');
@@ -89,7 +89,7 @@ test.each([
   expect(pluginFolderOf(undefined, path.map((each) => join(home, each)).join(':'), home)).toBe(join(home, chosen));
 });
 
-test('without such a folder it says how to get one', () => {
+test('without a suitable folder in PATH, deploy explains how to get one', () => {
   expect(() => pluginFolderOf(undefined, join(home, 'venv/bin'), home)).toThrow('export PATH=');
 });
 
@@ -103,7 +103,7 @@ test.each([
   [{ state: ended, restartCount: 1 }, undefined],
   [{ state: { running: {} }, lastState: ended, restartCount: 5 }, undefined],
   [{ state: ended, restartCount: 2 }, 'pod p ends again and again (OOMKilled, exit code 137)'],
-])('a container with %j ends the waiting with: %s', (container, sentence) => {
+])("a container with %j ends deploy's wait with: %s", (container, sentence) => {
   const containerStatuses = [{ name: 'c', image: 'i', restartCount: 0, ...container }];
   expect(podFailureOf({ metadata: { name: 'p' }, status: { containerStatuses } })?.sentence).toBe(sentence);
 });

@@ -10,16 +10,16 @@ const kernelRange = '/proc/sys/net/ipv4/ip_local_port_range';
 const kernelsFirst = existsSync(kernelRange) ? Number.parseInt(readFileSync(kernelRange, 'utf8'), 10) : 0;
 
 describe('a port for a server that is about to be started', () => {
-  test('is given once, however many ask at once', async () => {
+  test('is handed out only once, however many callers ask at the same time', async () => {
     const given = (await Promise.all(Array.from({ length: 3 }, () => freePorts(4)))).flat();
     expect(new Set(given).size).toBe(12);
   });
 
-  test.skipIf(kernelsFirst < 16_000)('is none that the kernel gives by itself to whoever connects', async () => {
+  test.skipIf(kernelsFirst < 16_000)("is outside the kernel's range of ephemeral ports", async () => {
     expect(Math.max(...(await freePorts(3)))).toBeLessThan(kernelsFirst);
   });
 
-  test('is none that somebody listens on', async () => {
+  test('is not one on which a process already listens', async () => {
     const taken = await freePort();
     const server = createServer().listen(taken, '127.0.0.1');
     await once(server, 'listening');

@@ -38,28 +38,38 @@ test.each<[why: string, change: Change, words: string[], lacks: RegExp[]]>([
   ['is a container without cgroups', { hasCgroups: false }, all, [/cgroups.*privileged/]],
   ['is a container without namespaces', { without: ['unshare'] }, all, [/namespaces.*privileged/]],
   ['has neither Go nor micromamba', { without: ['go', 'micromamba'] }, all, [/^Go 1\..*go\.dev/, /^micromamba/]],
-  ['has neither, and runs suites without servers', { without: ['go', 'micromamba'] }, ['unit', 'simulation'], []],
+  [
+    'has neither Go nor micromamba, and runs suites without servers',
+    { without: ['go', 'micromamba'] },
+    ['unit', 'simulation'],
+    [],
+  ],
   ['has an old Go', { says: { go: 'go1.22.3\nlocal' } }, ['cluster'], [/^Go .* or newer \(for cluster\)/]],
   ['has an old Go that fetches a newer one', { says: { go: 'go1.22.3\nauto' } }, all, []],
-  ['has a Go too old for that', { says: { go: 'go1.19.8' } }, all, [/^Go /]],
+  ['has a Go too old to fetch a newer one', { says: { go: 'go1.19.8' } }, all, [/^Go /]],
   ['has an old Python', { says: { python3: 'Python 3.9.2' } }, all, [/^Python 3\.11 or newer/]],
   ['lacks a package and root', { without: ['redis-server'], isRoot: false }, [], [/sudo apt-get install redis/]],
   ['lacks a package and apt', { without: ['promtool', 'apt-get'] }, all, [/^promtool.*on Debian it is prometheus/]],
   ['has no Docker engine', { without: ['docker'] }, all, []],
-  ['promises one', { without: ['docker'], env: { ARPEGGIO_TEST_DOCKER: 'required' } }, all, [/^a Docker engine/]],
+  [
+    'promises a Docker engine',
+    { without: ['docker'], env: { ARPEGGIO_TEST_DOCKER: 'required' } },
+    all,
+    [/^a Docker engine/],
+  ],
   ['has little disk', { freeGigabytes: 5 }, all, [/GB of free disk/]],
   ['has little disk, and has built Kubernetes', { freeGigabytes: 5, hasKubernetes: true }, all, []],
-])('a machine that %s is told exactly what it lacks', (_why, change, words, lacks) => {
+])('the check of a machine that %s lists exactly what is missing', (_why, change, words, lacks) => {
   const told = lacks.map((lack) => expect.stringMatching(lack) as string);
   expect(lacksOf(requestOf(words).suites, machine(change))).toEqual({ packages: [], lacks: told });
 });
 
-test('what apt can install for root is installed, and is no lack', () => {
+test('packages that apt can install as root are installed, and are not reported as missing', () => {
   const bare = machine({ without: ['python3', 'runc', 'promtool'] });
   expect(lacksOf(['cluster'], bare)).toEqual({ packages: ['python3', 'python3-venv', 'runc'], lacks: [] });
 });
 
-test('in a new clone, npm test names all that is lacking before it installs anything, and stops', () => {
+test('in a new clone, npm test names all missing tools before it installs anything, and stops', () => {
   const clone = mkdtempSync(join(tmpdir(), 'arpeggio-bare-'));
   onTestFinished(() => rmSync(clone, { recursive: true }));
   for (const part of ['scripts/start.mjs', 'tools/test-run', 'tools/cluster'])

@@ -15,6 +15,6 @@ test('a line is named by its labels, and has gaps where Prometheus has no number
   ]);
 });
 
-test('a series without any number is no line, so its panel counts as empty', () => {
+test('a series without any number draws no line, so its panel counts as empty', () => {
   expect(linesOf([{ metric, values: [[10, 'NaN']] }], '{{queue}}', [10])).toEqual([]);
 });

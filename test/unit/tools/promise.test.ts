@@ -11,42 +11,42 @@ const handled = (kind: 'Link' | 'LinkError' | 'Finally', task: string, state: st
 ];
 const trained = { state: 'Succeeded', result: { r2: 0.98, trainedBy: 'gpu-1' } };
 
-describe('what the demo demands of the examples', () => {
+describe("the demo's check of the examples", () => {
   test.each<{ why: string; seen: Observation; kept: string[] }>([
-    { why: 'nothing seen keeps no promise', seen: emptyObservation, kept: [] },
+    { why: 'fails if nothing was observed', seen: emptyObservation, kept: [] },
     {
-      why: 'a trained model is half of it when nobody knows where it was trained',
+      why: 'is only half met by a trained model whose node is unknown',
       seen: seeing('ml-pipeline', trained),
       kept: ['Succeeded, with a model that explains its data'],
     },
     {
-      why: 'the node with the GPU is the other half',
+      why: 'is met if the model was trained on the node with the GPU',
       seen: seeing('ml-pipeline', trained, { 'gpu-1': { pool: 'gpu', node: 'gpu' } }),
       kept: ['Succeeded, with a model that explains its data', 'trained on gpu, by a pod of the pool gpu'],
     },
     {
-      why: 'another node does not do',
+      why: 'is not met if the model was trained on another node',
       seen: seeing('ml-pipeline', trained, { 'gpu-1': { pool: 'gpu', node: 'cpu' } }),
       kept: ['Succeeded, with a model that explains its data'],
     },
-    { why: 'a wrong sum is no success', seen: seeing('sum-of-squares', { state: 'Succeeded', result: 384 }), kept: [] },
+    { why: 'fails for a wrong sum', seen: seeing('sum-of-squares', { state: 'Succeeded', result: 384 }), kept: [] },
     {
-      why: 'a failure whose errback ran is what was promised',
+      why: 'accepts an expected failure whose errback ran',
       seen: seeing('risky-division', { state: 'Failed', handlers: handled('LinkError', 'on_fail', 'Succeeded') }),
       kept: ['Failed as it should, and its errback ran'],
     },
     {
-      why: 'a failure whose errback failed is not',
+      why: 'rejects an expected failure whose errback failed',
       seen: seeing('risky-division', { state: 'Failed', handlers: handled('LinkError', 'on_fail', 'Failed') }),
       kept: [],
     },
     {
-      why: 'a success where a failure was promised is not',
+      why: 'rejects a success where a failure was expected',
       seen: seeing('risky-division', { state: 'Succeeded', handlers: handled('LinkError', 'on_fail', 'Succeeded') }),
       kept: [],
     },
     {
-      why: 'what should be passed over and ran is not what was promised',
+      why: 'rejects a step that ran although its condition should be false',
       seen: seeing('conditional', {
         state: 'Succeeded',
         result: { owner: 'nobody' },
@@ -55,17 +55,17 @@ describe('what the demo demands of the examples', () => {
       kept: [],
     },
     {
-      why: 'a clock that was read early is not',
+      why: 'rejects a delayed step that ran early',
       seen: seeing('scheduled', { state: 'Succeeded', result: { waitedMs: 4_999 } }),
       kept: [],
     },
     {
-      why: 'one that was read in time is',
+      why: 'accepts a delayed step that ran on time',
       seen: seeing('scheduled', { state: 'Succeeded', result: { waitedMs: 5_040 } }),
       kept: ['Succeeded, five seconds after its clock was started'],
     },
     {
-      why: 'what was ordered without having been cancelled and asked for again is not',
+      why: 'rejects an order that was not cancelled and retried first',
       seen: seeing('steered', { state: 'Succeeded', round: 0, result: { ordered: 26 } }),
       kept: [],
     },
@@ -80,7 +80,9 @@ describe('what the demo demands of the examples', () => {
     { status: withSucceeded('Unknown'), over: false },
     { status: withSucceeded('True'), over: true },
     { status: withSucceeded('False'), over: true },
-  ])('over only when the condition has turned: $over', ({ status, over }) => expect(hasEnded(status)).toBe(over));
+  ])('treats a run as ended only when its Succeeded condition is True or False: $over', ({ status, over }) =>
+    expect(hasEnded(status)).toBe(over),
+  );
 });
 
 function withSucceeded(status: 'True' | 'False' | 'Unknown'): WorkflowStatus {

@@ -9,23 +9,23 @@ test.each([
   { wanted: undefined, seed: 1 },
   { wanted: '', seed: 1 },
   { wanted: '-1873', seed: -1873 },
-])('with $wanted in the variable, properties have the seed $seed', ({ wanted, seed }) => {
+])('with $wanted in the seed variable, property tests use the seed $seed', ({ wanted, seed }) => {
   expect(propertySeed(wanted)).toBe(seed);
 });
 
-test('a seed that is no number is refused, with the way out', () => {
+test('a seed that is not a number is refused with a remedy', () => {
   expect(() => propertySeed('new')).toThrow('ARPEGGIO_PROPERTY_SEED is new; give a whole number');
 });
 
-describe('a property that names no seed', () => {
+describe('a property test without its own seed', () => {
   const used: number[] = [];
 
-  test('runs with that of the run first, and then with each that it keeps', alsoWithSeeds(42, -7), () => {
+  test("runs with the test run's seed first, and then with each of its saved seeds", alsoWithSeeds(42, -7), () => {
     used.push(seedOfAProperty());
     expect(used).toEqual([seedOfRun, 42, -7].slice(0, used.length));
   });
 
-  test('has that of the run, also after a test that kept others', () => {
+  test("uses the test run's seed, even after a test with saved seeds", () => {
     expect(used).toHaveLength(3);
     expect(seedOfAProperty()).toBe(seedOfRun);
   });

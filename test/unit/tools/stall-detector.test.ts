@@ -1,13 +1,13 @@
 import { expect, it } from 'vitest';
 import { StallDetector } from '../../../tools/bench/stall-detector.ts';
 
-it('waits for a slow worker however long it takes, as long as tasks end', () => {
+it('the stall detector waits for a slow worker as long as tasks keep ending', () => {
   const standstill = new StallDetector(60);
   const looks = Array.from({ length: 100 }, (_, index) => standstill.isStalled(`${100 - index} wait`, index * 50));
   expect(looks).not.toContain(true);
 });
 
-it('gives up when nothing has moved for too long, counted from the last change', () => {
+it('the stall detector gives up when nothing has changed for too long since the last change', () => {
   const standstill = new StallDetector(60);
   const looks = [
     ['3 wait', 0],

@@ -8,7 +8,7 @@ function seeing(state: string): Observation {
   return { ...emptyObservation, workflows: new Map([['steered', { state }]]) };
 }
 
-test('the example is cancelled, asked for again and let go, each once and when its state allows it', async () => {
+test('the demo cancels, retries and resumes the example, each once and only when its state allows it', async () => {
   const files: string[] = [];
   const kubectl: Kubectl = {
     run: (args) => {

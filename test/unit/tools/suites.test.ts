@@ -44,7 +44,7 @@ test('the full run has every test file, also in CI', () => {
   expect(wordsOfCi.flatMap((words) => selected(...words, '--full')).toSorted()).toEqual(everyTestFile);
 });
 
-test('every file that keeps a part for the full run is listed', () => {
+test('every test file with cases that only the full run runs is listed', () => {
   const importers = globSync('test/**/*.ts', { cwd: ROOT }).filter((path) => /\/full-run\.ts';$/m.test(read(path)));
   expect(Object.keys(FULL_RUN_PARTS).toSorted()).toEqual(importers.toSorted());
 });
@@ -68,7 +68,7 @@ test('Vitest has a project for every suite of test files', () => {
   expect(['static', ...projects.map((project) => project.test.name)]).toEqual(SUITES);
 });
 
-test('only what was asked for runs', () => {
+test('only the requested suites run', () => {
   expect(planned(['integration'])).toEqual([[['integration']]]);
   expect(planned(['golden', 'scenarios', 'cluster'])).toEqual([[['golden', 'scenarios']], [['cluster']]]);
 });
@@ -82,11 +82,11 @@ test.each<[words: string, suites: readonly string[]]>([
   ['--changed=main --quick', QUICK_SUITES],
   ['cluster --quick', [...QUICK_SUITES, 'cluster']],
   ['integration unit unit', ['unit', 'integration']],
-])('npm test -- %s looks at the suites %j', (words, suites) => {
+])('npm test -- %s selects the suites %j', (words, suites) => {
   expect(requestOf(words.split(' '))).toMatchObject({ suites, unknown: [] });
 });
 
-test('a word that means nothing is not passed over', () => {
+test('an unknown argument is refused, not ignored', () => {
   const words = ['--al', 'units', '--changed=', '--repeat=0', 'constructor'];
   expect(requestOf(['unit', ...words]).unknown).toEqual(words);
 });
@@ -99,7 +99,7 @@ test('a run says which suites it left out, and how to run them', () => {
   expect(formatOmittedSuites(SUITES)).toEqual([]);
 });
 
-test('a batch waits only for what it needs itself', async () => {
+test('a batch of tests waits only for its own prerequisites', async () => {
   const made: string[] = [];
   const provided = beginProvisions(requestOf(['--all']), async (name) => {
     if (name === 'Kubernetes') await new Promise(() => undefined);
@@ -111,7 +111,7 @@ test('a batch waits only for what it needs itself', async () => {
   expect(await Promise.race([cluster, new Promise((resolve) => setImmediate(resolve, 'waits'))])).toBe('waits');
 });
 
-test('the usual times name files that exist', () => {
+test('the table of usual test durations names only files that exist', () => {
   expect(readTypicalSeconds()).not.toEqual({});
   expect(Object.keys(readTypicalSeconds()).filter((path) => !everyTestFile.includes(path))).toEqual([]);
 });

@@ -30,7 +30,7 @@ describe('the tally of a suite', () => {
     expect([passed, failed, skipped]).toEqual(want);
   });
 
-  test('names what failed', () => {
+  test('names the failed tests', () => {
     const passed = { ...failedHook, status: 'passed' };
     expect(failuresOf(report([], [failedTest, passed, failedHook]), 1, [])).toEqual([
       { file: 'a.test.ts', test: 'adds' },
@@ -38,19 +38,19 @@ describe('the tally of a suite', () => {
     ]);
   });
 
-  test('a file that was to run and did not is a failure, even if Vitest is content', () => {
+  test('counts a selected file that did not run as a failure, even if Vitest reports success', () => {
     const seen = report(['passed'], [{ ...failedHook, status: 'passed' }]);
     const files = ['c.test.ts', 'd.test.ts'];
     expect(tallyOf(seen, 0, files)).toMatchObject({ passed: 1, failed: 1 });
     expect(failuresOf(seen, 0, files)).toEqual([{ file: 'd.test.ts', test: 'it did not run' }]);
   });
 
-  test('an error outside of all tests leaves every file for --failed', () => {
+  test('marks every file for --failed after an error outside all tests', () => {
     const seen = report(['passed'], [{ ...failedHook, status: 'passed' }]);
     expect([0, 1].map((code) => failuresOf(seen, code, ['c.test.ts']).length)).toEqual([0, 1]);
   });
 
-  test('sums', () => {
+  test('adds up with the tallies of other suites', () => {
     const one = { passed: 1, failed: 2, skipped: 3 };
     expect(sumOf([one, one])).toEqual({ passed: 2, failed: 4, skipped: 6 });
     expect(sumOf([])).toEqual({ passed: 0, failed: 0, skipped: 0 });
