@@ -23,8 +23,8 @@ const seen = (readings: number, act: (at: number) => { waiting: number; taken: n
   return flow;
 };
 
-describe('how long the oldest task waits', () => {
-  test('is known closely for a queue that workers empty in order, also after an hour', () => {
+describe('the wait of the oldest task', () => {
+  test('is estimated closely for a queue that workers empty in order, even after an hour', () => {
     // Two tasks a second come, one is taken: after an hour, the oldest one came half an hour ago.
     const flow = seen(3600 * 4, (at) => ({
       waiting: Math.floor(at / 2) - Math.floor(at / 4),
@@ -35,7 +35,7 @@ describe('how long the oldest task waits', () => {
     expect(waitMs).toBeGreaterThan(1760_000);
   });
 
-  test('is never said to be longer than it is, whoever is served first', () => {
+  test('is never overstated, whichever tasks are served first', () => {
     const step = fc.record({ come: fc.nat(3), go: fc.nat(3), which: fc.nat() });
     fc.assert(
       fc.property(fc.array(step, { minLength: 3, maxLength: 400 }), fc.nat(5), (steps, before) => {
@@ -57,31 +57,31 @@ describe('how long the oldest task waits', () => {
     );
   });
 
-  test('is unknown when none waits', () => {
+  test('is unknown when no task waits', () => {
     expect(oldestWaitingSince(seen(40, (at) => ({ waiting: 0, taken: at })))).toBeUndefined();
   });
 
-  test('begins anew for what comes after the queue was purged', () => {
+  test('starts from zero for tasks that arrive after the queue was purged', () => {
     const flow = seen(400, (at) => ({ waiting: at < 100 ? 50 : at < 300 ? 0 : 5, taken: 0 }));
     expect(oldestWaitingSince(flow)).toBeGreaterThanOrEqual(300 * readEveryMs);
     expect(oldestWaitingSince(flow)).toBeLessThanOrEqual(306 * readEveryMs);
   });
 });
 
-describe('rates', () => {
-  test('are those of the last minute', () => {
+describe('the rates of a queue', () => {
+  test('cover the last minute', () => {
     const flow = seen(4 * 300, (at) => ({ waiting: at * 3, taken: Math.max(0, at - 800) }));
     expect(ratesOf(flow)?.out).toBeCloseTo(4, 1);
     expect(ratesOf(flow)?.in).toBeCloseTo(16, 0);
   });
 
-  test('are not wrong because workers report late what they took, or because a task is counted twice while it is sent', () => {
+  test('stay correct if workers report their claims late, or if a task is counted twice while it is sent', () => {
     const flow = seen(4 * 120, (at) => ({ waiting: 100 + (at % 7 === 0 ? 20 : 0), taken: Math.floor(at / 8) * 8 }));
     expect(ratesOf(flow)?.out).toBeCloseTo(4, 0);
     expect(ratesOf(flow)?.in).toBeCloseTo(4, 0);
   });
 
-  test('begin at once for a queue that was idle for an hour', () => {
+  test('respond at once for a queue that was idle for an hour', () => {
     const flow = seen(4 * 3630, (at) => ({ waiting: 0, taken: Math.max(0, at - 4 * 3600) }));
     expect(ratesOf(flow)?.out).toBeCloseTo(2, 1);
     expect(ratesOf(flow)?.in).toBeCloseTo(2, 0);

@@ -7,23 +7,23 @@ const fresh = { inFlight: 0, nextAtMs: 0 };
 test.each([
   ['no rule', {}, fresh, Infinity],
   ['paused', { isPaused: true, maxInFlight: 5 }, fresh, 0],
-  ['places', { maxInFlight: 5 }, { inFlight: 3, nextAtMs: 0 }, 2],
-  ['more at work than allowed, after the limit was lowered', { maxInFlight: 5 }, { inFlight: 9, nextAtMs: 0 }, 0],
-  ['a slow rate after a long rest: one', { everyMs: 12_000 }, fresh, 1],
+  ['free permits', { maxInFlight: 5 }, { inFlight: 3, nextAtMs: 0 }, 2],
+  ['more in flight than allowed, after the limit was lowered', { maxInFlight: 5 }, { inFlight: 9, nextAtMs: 0 }, 0],
+  ['a slow rate after a long idle time allows one', { everyMs: 12_000 }, fresh, 1],
   ['a slow rate before its time', { everyMs: 12_000 }, { inFlight: 0, nextAtMs: 1_000_001 }, 0],
-  ['a fast rate after a long rest: those of 100 ms', { everyMs: 1 }, fresh, 100],
-  ['both', { everyMs: 1, maxInFlight: 4 }, { inFlight: 1, nextAtMs: 0 }, 3],
-])('%s', (_what, rules, traffic, count) => {
+  ['a fast rate after a long idle time allows those of 100 ms', { everyMs: 1 }, fresh, 100],
+  ['both a rate and maxInFlight', { everyMs: 1, maxInFlight: 4 }, { inFlight: 1, nextAtMs: 0 }, 3],
+])("the number of tasks that may start follows the queue's rules: %s", (_what, rules, traffic, count) => {
   expect(startsWithin(rules, traffic, 1_000_000)).toBe(count);
 });
 
-test('what may begin soon counts the tasks whose time comes until then', () => {
+test('the number of tasks that may start soon includes those that become due until then', () => {
   const rules = { everyMs: 12_000 };
   expect(startsWithin(rules, { inFlight: 0, nextAtMs: 1_009_000 }, 1_000_000, 10_000)).toBe(1);
   expect(startsWithin(rules, { inFlight: 0, nextAtMs: 1_011_000 }, 1_000_000, 10_000)).toBe(0);
 });
 
-test('a fast rate holds over time, whatever the steps in which tasks are taken', () => {
+test('a high rate limit holds over time, whatever the batches in which tasks are taken', () => {
   const everyMs = 0.25;
   let [nextAtMs, taken] = [0, 0];
   for (let nowMs = 10_000; nowMs < 11_000; nowMs += 7) {
