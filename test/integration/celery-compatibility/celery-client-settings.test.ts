@@ -35,18 +35,21 @@ async function printed(release: CeleryRelease, settings = ''): Promise<string> {
 }
 
 test.each(['5.7.0', '5.4.0'] as const)(
-  'a Celery application of %s with the settings of the manual is served',
+  'the TypeScript worker serves a Celery %s app that has the settings from the manual',
   async (release) => {
     expect(await printed(release)).toBe('3');
   },
 );
 
-test.each(['bzip2', 'lzma'])('one that compresses with %s is served', async (compression) => {
-  expect(await printed('5.4.0', `task_compression="${compression}"`)).toBe('3');
-});
+test.each(['bzip2', 'lzma'])(
+  'the TypeScript worker serves a Celery app that compresses with %s',
+  async (compression) => {
+    expect(await printed('5.4.0', `task_compression="${compression}"`)).toBe('3');
+  },
+);
 
 test.each(['task_protocol=1', 'task_serializer="pickle"'])(
-  'one that sends what our workers do not read is told so by the name of its setting: %s',
+  'a Celery app that sends a format which the TypeScript worker cannot read gets an error that names the setting: %s',
   async (settings) => {
     const failed = printed('5.7.0', settings);
     await expect(failed).rejects.toThrow(new RegExp(`DecodeError: .*${settings.split('=')[0]}`));

@@ -56,11 +56,11 @@ afterAll(async () => {
 });
 
 describe(`${count} random canvases (seed ${seed}), natively and as Workflows over the same Celery 5.7 worker`, () => {
-  test('as Workflows give the results, states and calls that the user guide promises', () => {
+  test('the Workflows have the results, states and calls that the user guide promises', () => {
     expect(formatDifferences(random, ({ workflow }) => workflow)).toEqual([]);
   });
 
-  test('natively do the same, or a named defect says why not', () => {
+  test('the native runs match the Workflows, unless a known Celery defect explains the difference', () => {
     const differing = random.filter(({ native }) => native.size > 0);
     const rows = nativeDefects.map((defect) => {
       const shownBy = differing.filter(
@@ -73,14 +73,14 @@ describe(`${count} random canvases (seed ${seed}), natively and as Workflows ove
     expect(formatDifferences(random, unexplainedDifferences)).toEqual([]);
   });
 
-  test('agree where there is no defect to name, so that the names do not explain everything', () => {
+  test('over a third of the canvases have no known Celery defect, and their native runs match the Workflows', () => {
     const plain = random.filter(({ canvas }) => defectsIn(canvas).length === 0);
     expect(plain.length).toBeGreaterThan(count / 3);
     expect(formatDifferences(plain, ({ native }) => native)).toEqual([]);
   });
 });
 
-test('the page for those who know Celery lists every canvas that shows a defect, and how many differ', async () => {
+test('the page for Celery users lists every canvas that shows a Celery defect, and how many canvases differ', async () => {
   const page = await readFile(join(REPOSITORY, 'docs/celery/celery-differences.md'), 'utf8');
   expect(nativeDefects.map(({ example }) => example).filter((each) => !page.includes(`\`${each}\``))).toEqual([]);
   const written = Number(/of 500 random canvases (\d+) end/.exec(page)?.[1]);
@@ -89,7 +89,7 @@ test('the page for those who know Celery lists every canvas that shows a defect,
   if (seed === 1 && count === 500) expect(Math.abs(written - differing)).toBeLessThanOrEqual(25);
 });
 
-describe('native Celery 5.7, and no Workflow', () => {
+describe('a known defect shows in native Celery 5.7, but not in a Workflow', () => {
   test.each(nativeDefects.map((defect, i) => ({ ...defect, i })))(
     '$name: $example',
     ({ i, name, differences: own }) => {

@@ -141,7 +141,7 @@ const redis = redisFixture();
 describe.each(celeryReleases)('an errback inside an unmodified Celery %s worker', (release) => {
   const workflows = celeryWorkerFixture(redis, release, app);
 
-  describe.concurrent('gets a real request, whose id, task, args and kwargs it may ask, of', () => {
+  describe.concurrent('gets a real request with the id, task, args and kwargs of', () => {
     test.each(rows)('$why', async (row) => {
       const run = `errback-${rows.indexOf(row)}`;
       const running = await workflows().start(withRunName(row.spec, run));

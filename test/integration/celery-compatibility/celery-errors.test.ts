@@ -27,7 +27,7 @@ describe.each(['5.7.0', '5.2.7'] as const)('a task that fails on a Celery worker
     await worker.stop(0);
   });
 
-  test.each(rows)('says of itself what Python says: $task', async ({ task, message }) => {
+  test.each(rows)('is reported with the error message that Python prints: $task', async ({ task, message }) => {
     const { summary } = await workflows.run({ task });
     expect(summary.failures[0]?.message).toBe(message);
   });

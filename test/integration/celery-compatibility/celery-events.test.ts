@@ -68,7 +68,7 @@ function formOf(event: CeleryEvent | undefined): object {
   return Object.fromEntries(Object.entries(event ?? {}).map(([name, value]) => [name, typeOf(value)]));
 }
 
-describe("a reader of Celery's events", () => {
+describe("a consumer of Celery's events", () => {
   let celery: CeleryWorker;
   let events: readonly CeleryEvent[] = [];
 
@@ -80,7 +80,7 @@ describe("a reader of Celery's events", () => {
   });
   afterAll(() => celery.stop());
 
-  test.each(types)('hears %s of our worker with the fields that Celery sends', (type) => {
+  test.each(types)('receives %s from the TypeScript worker with the fields that Celery sends', (type) => {
     const [ours, theirs] = [true, false].map((isOurs) =>
       events.find((event) => event.type === type && (event.hostname === 'ours@p-0') === isOurs),
     );

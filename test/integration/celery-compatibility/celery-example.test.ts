@@ -52,8 +52,8 @@ beforeAll(async () => {
 
 afterAll(() => Promise.all(workers.map((worker) => worker.stop())));
 
-describe('the example of a Celery app', () => {
-  test('its native canvases run on the workers of its pools', async () => {
+describe('the example Celery app', () => {
+  test('runs its native canvases on the workers of its pools', async () => {
     const said = await runPython({ ...app, connection: redis.connection() }, 'import canvases');
     expect(said.split('\n')).toEqual([
       'chain: 640',
@@ -72,7 +72,7 @@ describe('the example of a Celery app', () => {
     await expect.poll(log).toMatch(/Task [\w-]+ failed: ZeroDivisionError/);
   });
 
-  test('its Workflows end like the native canvases', async () => {
+  test('has Workflows that end like its native canvases', async () => {
     const workflows = await CeleryWorkflows.open(redis.connection(), 'celery');
     try {
       const specs = manifests<Manifest & { readonly spec: object }>('workflow.yaml', 'Workflow');
@@ -89,7 +89,7 @@ describe('the example of a Celery app', () => {
     }
   });
 
-  test('its site works without an operator too, and shows how far a canvas is', async () => {
+  test('has a website that also works without an operator, and shows the progress of a canvas', async () => {
     const said = await runPython(
       {
         ...app,

@@ -4,7 +4,7 @@ import { task, type Row } from './celery-semantic-rows.ts';
 
 const failures: readonly Row[] = [
   {
-    row: '4.7 an exception: the task has failed, and what follows is skipped',
+    row: '4.7 a task that raises an exception fails, and later steps are skipped',
     spec: parseCanvas('chain(t0✗~t1, t2, group(t3, t4), t5)'),
     failure: 'ValueError',
     calls: ['t0[]', 't1[]←t0'],
@@ -58,7 +58,7 @@ const failures: readonly Row[] = [
     calls: ['t0[]', 't2[]←t0'],
   },
   {
-    row: '4.7 what no worker ended has its failure under the run’s id, too',
+    row: '4.7 a failure that no worker reported is also stored under the run’s id',
     spec: { ...task('succeed', 't0'), queue: 'nobody', waitLimit: '200ms' },
     failure: 'WaitLimitExceeded',
     calls: [],
@@ -99,7 +99,7 @@ const others: readonly Row[] = [
     calls: ['t0[]', 't0[]', 't0[]'],
   },
   {
-    row: '4.8 a task that replaces itself has the result of what took its place',
+    row: '4.8 a task that replaces itself has the result of its replacement',
     spec: { chain: [task('replaced', 't0', { by: 'task' }), parseCanvas('t1')] },
     result: 't1',
     calls: ['t0[]', 't0a[]', 't1["t0a"]'],
@@ -117,13 +117,13 @@ const others: readonly Row[] = [
     calls: ['t0[]', 't0a[]', 't0b[]', 't1[]', 't2[[["t0a","t0b"],"t1"]]'],
   },
   {
-    row: '4.8 a task that replaces itself fails as what took its place, and its errback is told of that',
+    row: '4.8 a task that replaces itself fails with its replacement, and its errback gets that failure',
     spec: { chain: [task('replaced', 't0', { by: 'failure' }), parseCanvas('t1')], linkError: [task('told', 't2')] },
     failure: 'ValueError',
     calls: ['t0[]', 't0a[]', 't2[]←t0'],
   },
   {
-    row: '4.8 a callback of a task that replaces itself is given the result of what took its place, once',
+    row: '4.8 a callback of a task that replaces itself is given the result of the replacement, once',
     spec: { ...task('replaced', 't0', { by: 'task' }), link: [task('succeed', 't1')] },
     result: 't0a',
     calls: ['t0[]', 't0a[]', 't1["t0a"]'],
@@ -156,13 +156,13 @@ const others: readonly Row[] = [
     calls: [],
   },
   {
-    row: '4.8 chunks run so many items in one task of Celery’s own',
+    row: '4.8 chunks run the given number of items in one built-in Celery task',
     spec: { chain: [{ map: { task: 'doubled', range: 5, chunk: 2 } }, task('succeed', 't0')] },
     result: 't0',
     calls: ['t0[[0,2,4,6,8]]'],
   },
   {
-    row: '4.8 chunks of a starmap',
+    row: '4.8 a starmap can run in chunks',
     spec: {
       map: {
         task: 'added',
@@ -194,7 +194,7 @@ const keptAllTheSame = { result: 't1', calls: ['t0[]', 't1["kept all the same"]'
 
 const releaseRows: readonly ReleaseRow[] = [
   {
-    row: '1.6 a result that the task is declared to ignore is kept, for its message says so',
+    row: '1.6 the result of a task with ignore_result is kept, because its message asks for it',
     spec: { chain: [task('result_ignored', 't0'), parseCanvas('t1')] },
     // Before 5.3 what the task declares overrules its message (celery/app/trace.py, `publish_result`).
     by: { '5.7.0': keptAllTheSame, '5.6.3': keptAllTheSame },

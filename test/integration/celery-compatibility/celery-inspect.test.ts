@@ -95,7 +95,7 @@ print([len(tasks) for each in (i.active(), i.scheduled()) for tasks in each.valu
   const ours = (command: string): unknown => answers[command]?.['ours@p-0'];
 
   test.each(['active', 'active_queues', 'clock', 'ping', 'registered', 'report', 'reserved', 'scheduled', 'stats'])(
-    '%s: our worker answers in the form of a Celery worker',
+    'the TypeScript worker answers %s in the format of a Celery worker',
     (command) => {
       const theirs = answers[command]?.[theirName];
       expect(theirs).toBeDefined();
@@ -103,13 +103,13 @@ print([len(tasks) for each in (i.active(), i.scheduled()) for tasks in each.valu
     },
   );
 
-  test('query_task finds the task that runs in both', () => {
+  test('query_task finds a running task in both a Celery and a TypeScript worker', () => {
     const [own, theirs] = ['ours@p-0', theirName].map((name) => answers[`query_task running-${release}`]?.[name]);
     expect(own).toMatchObject({ [`running-${release}`]: ['active', { name: 'held' }] });
     expect(formOf(own)).toMatchObject(formOf(theirs) as object);
   });
 
-  test('tells the settings, and the attributes of tasks that are asked for', () => {
+  test('returns the settings, and the requested attributes of tasks', () => {
     expect(ours('conf')).toMatchObject({
       broker_url: withAccount(harness.connection.broker, ':********'),
       worker_concurrency: 2,

@@ -17,7 +17,7 @@ beforeAll(async () => {
 });
 afterAll(() => harness.close());
 
-describe.each(releases)('what our messages ask of an unmodified Celery %s worker', (release) => {
+describe.each(releases)('an unmodified Celery %s worker that gets messages from Arpeggio', (release) => {
   let worker: CeleryWorker;
   const queue = `python-${release}`;
 
@@ -39,7 +39,7 @@ describe.each(releases)('what our messages ask of an unmodified Celery %s worker
     return { id: `${word}-${release}`, queue, deliveryTag: `${word}-${release}` };
   };
 
-  test('a hard time limit ends the task', async () => {
+  test('ends a task at its hard time limit', async () => {
     const id = await harness.send('long', [60], { ...named('hard'), timelimit: [1, null] });
     expect(await harness.meta(id)).toMatchObject({
       status: 'FAILURE',
@@ -47,26 +47,26 @@ describe.each(releases)('what our messages ask of an unmodified Celery %s worker
     });
   });
 
-  test('a soft time limit is raised in it', async () => {
+  test('raises an exception in a task at its soft time limit', async () => {
     const id = await harness.send('long', [60], { ...named('soft'), timelimit: [30, 1] });
     expect(await harness.meta(id)).toMatchObject({ status: 'FAILURE', result: { exc_type: 'SoftTimeLimitExceeded' } });
   });
 
-  test('what has expired is revoked, what expires later is run', async () => {
+  test('revokes an expired task, and runs one that expires later', async () => {
     const past = await harness.send('long', [0], { ...named('past'), expires: isoOf(Date.now() - 1_000) });
     const future = await harness.send('long', [0], { ...named('future'), expires: isoOf(Date.now() + 60_000) });
     expect(await harness.meta(past)).toMatchObject({ status: 'REVOKED', result: { exc_message: ['expired'] } });
     expect((await harness.meta(future)).result).toBe('rested');
   });
 
-  test('an eta is waited for', async () => {
+  test('waits for the eta of a task', async () => {
     const dueMs = Date.now() + 1_500;
     const id = await harness.send('long', [0], { ...named('eta'), eta: isoOf(dueMs) });
     expect((await harness.meta(id)).status).toBe('SUCCESS');
     expect(Date.now()).toBeGreaterThanOrEqual(dueMs);
   });
 
-  test('what is most urgent comes first', async () => {
+  test('runs the task with the highest priority first', async () => {
     const gate = newGate();
     await harness.send('held', [gate.path], named('busy'));
     await harness.meta(`busy-${release}`, /STARTED/);

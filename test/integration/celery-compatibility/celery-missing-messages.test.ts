@@ -99,113 +99,119 @@ async function called(own: CeleryWorkflows, at: string): Promise<void> {
   await vi.waitFor(async () => expect(await own.callsOf(at)).toHaveLength(1), within);
 }
 
-describe.concurrent.each(releases)('what Celery %s leaves in no queue', { timeout: 400_000 }, (release) => {
-  test(
-    'is not missed while a worker runs it, in processes and in threads, or keeps it until its time',
-    inLab(release, async (lab) => {
-      await Promise.all([lab.worker(), lab.worker({ pool: 'threads', queues: ['threads'] })]);
-      const own = await lab.workflows();
-      const [one, other, later] = [lab.run(), lab.run(), lab.run()];
-      const ended = await Promise.all([
-        own.run(withRunName(task('sleeps', 't0', { seconds: longSeconds }), one)),
-        own.run(withRunName({ ...task('sleeps', 't0', { seconds: longSeconds }), queue: 'threads' }, other)),
-        own.run(withRunName(task('retries_later', 't0', { seconds: longSeconds }), later)),
-      ]);
-      expect(ended.map(({ state }) => state)).toEqual(['Succeeded', 'Succeeded', 'Succeeded']);
-      const calls = await Promise.all([one, other, later].map((each) => own.callsOf<Call>(each)));
-      expect(calls.map(({ length }) => length)).toEqual([1, 1, 2]);
-      expect(calls[2]![0]!.id).toBe(calls[2]![1]!.id);
-    }),
-  );
+describe.concurrent.each(releases)(
+  'a task of Celery %s whose message is in no queue',
+  { timeout: 400_000 },
+  (release) => {
+    test(
+      'is not reported as missing while a prefork or threads worker runs it, or holds it until its eta',
+      inLab(release, async (lab) => {
+        await Promise.all([lab.worker(), lab.worker({ pool: 'threads', queues: ['threads'] })]);
+        const own = await lab.workflows();
+        const [one, other, later] = [lab.run(), lab.run(), lab.run()];
+        const ended = await Promise.all([
+          own.run(withRunName(task('sleeps', 't0', { seconds: longSeconds }), one)),
+          own.run(withRunName({ ...task('sleeps', 't0', { seconds: longSeconds }), queue: 'threads' }, other)),
+          own.run(withRunName(task('retries_later', 't0', { seconds: longSeconds }), later)),
+        ]);
+        expect(ended.map(({ state }) => state)).toEqual(['Succeeded', 'Succeeded', 'Succeeded']);
+        const calls = await Promise.all([one, other, later].map((each) => own.callsOf<Call>(each)));
+        expect(calls.map(({ length }) => length)).toEqual([1, 1, 2]);
+        expect(calls[2]![0]!.id).toBe(calls[2]![1]!.id);
+      }),
+    );
 
-  test(
-    'is held, whatever became of it, while a worker runs a task in its only thread and answers nothing',
-    inLab(release, async (lab) => {
-      await lab.worker({ pool: 'solo' });
-      const own = await lab.workflows();
-      const busy = lab.run();
-      const long = await own.start(withRunName(task('sleeps', 't0', { seconds: longSeconds + 10 }), busy));
-      await called(own, busy);
-      await own.start(withRunName({ ...task('succeed', 't0'), queue: 'nobody' }, lab.run()));
-      await vi.waitFor(async () => expect(await own.brokerKeys.del('nobody')).toBe(1), within);
-      await vi.waitFor(async () => expect(await own.brokerKeys.llen('nobody')).toBe(1), within);
-      // Only what has stored its result answers again.
-      const [{ id = '' }] = (await own.callsOf<Call>(busy)) as [Call];
-      expect(await own.resultKeys.exists(`celery-task-meta-${id}`)).toBe(1);
-      expect((await long.ended).state).toBe('Succeeded');
-      expect(await own.callsOf(busy)).toHaveLength(1);
-    }),
-  );
+    test(
+      'is not sent again while a solo worker is busy and cannot answer',
+      inLab(release, async (lab) => {
+        await lab.worker({ pool: 'solo' });
+        const own = await lab.workflows();
+        const busy = lab.run();
+        const long = await own.start(withRunName(task('sleeps', 't0', { seconds: longSeconds + 10 }), busy));
+        await called(own, busy);
+        await own.start(withRunName({ ...task('succeed', 't0'), queue: 'nobody' }, lab.run()));
+        await vi.waitFor(async () => expect(await own.brokerKeys.del('nobody')).toBe(1), within);
+        await vi.waitFor(async () => expect(await own.brokerKeys.llen('nobody')).toBe(1), within);
+        // Only what has stored its result answers again.
+        const [{ id = '' }] = (await own.callsOf<Call>(busy)) as [Call];
+        expect(await own.resultKeys.exists(`celery-task-meta-${id}`)).toBe(1);
+        expect((await long.ended).state).toBe('Succeeded');
+        expect(await own.callsOf(busy)).toHaveLength(1);
+      }),
+    );
 
-  test(
-    '4.7 runs again when its worker was killed',
-    inLab(release, async (lab) => {
-      const dying = await lab.worker();
-      const own = await lab.listeningWorkflows();
-      const at = lab.run();
-      const { ended } = await own.start(withRunName(task('sleeps_at_first', 't0', { seconds: 600 }), at));
-      await called(own, at);
-      await acknowledged(own);
-      await lab.worker();
-      process.kill(-dying.pid, 'SIGKILL');
-      expect(await ended).toMatchObject({ state: 'Succeeded', result: '"at last"' });
-      expect(await own.callsOf(at)).toHaveLength(2);
-    }),
-  );
+    test(
+      'runs again when its worker was killed (4.7)',
+      inLab(release, async (lab) => {
+        const dying = await lab.worker();
+        const own = await lab.listeningWorkflows();
+        const at = lab.run();
+        const { ended } = await own.start(withRunName(task('sleeps_at_first', 't0', { seconds: 600 }), at));
+        await called(own, at);
+        await acknowledged(own);
+        await lab.worker();
+        process.kill(-dying.pid, 'SIGKILL');
+        expect(await ended).toMatchObject({ state: 'Succeeded', result: '"at last"' });
+        expect(await own.callsOf(at)).toHaveLength(2);
+      }),
+    );
 
-  test(
-    'is not missed while its worker leaves and finishes it',
-    inLab(release, async (lab) => {
-      const leaving = await lab.worker();
-      const own = await lab.listeningWorkflows();
-      const at = lab.run();
-      const { ended } = await own.start(withRunName(task('sleeps', 't0', { seconds: longSeconds + 5 }), at));
-      await called(own, at);
-      await acknowledged(own);
-      await lab.worker();
-      process.kill(leaving.pid, 'SIGTERM');
-      expect((await ended).state).toBe('Succeeded');
-      expect(await own.callsOf(at)).toHaveLength(1);
-    }),
-  );
+    test(
+      'is not reported as missing while its stopping worker finishes it',
+      inLab(release, async (lab) => {
+        const leaving = await lab.worker();
+        const own = await lab.listeningWorkflows();
+        const at = lab.run();
+        const { ended } = await own.start(withRunName(task('sleeps', 't0', { seconds: longSeconds + 5 }), at));
+        await called(own, at);
+        await acknowledged(own);
+        await lab.worker();
+        process.kill(leaving.pid, 'SIGTERM');
+        expect((await ended).state).toBe('Succeeded');
+        expect(await own.callsOf(at)).toHaveLength(1);
+      }),
+    );
 
-  test(
-    'is not missed while its worker leaves and finishes it, though no operator ran to hear that',
-    inLab(release, async (lab) => {
-      const leaving = await lab.worker();
-      const before = await lab.workflows();
-      const [at, uid] = [lab.run(), randomUUID()];
-      const spec = withRunName(task('sleeps', 't0', { seconds: longSeconds + 5 }), at);
-      await before.start(spec, uid);
-      await called(before, at);
-      await acknowledged(before);
-      before.close();
-      process.kill(leaving.pid, 'SIGTERM');
-      await lab.worker();
-      const own = await lab.workflows();
-      const { ended } = await own.start(spec, uid);
-      expect((await ended).state).toBe('Succeeded');
-      expect(await own.callsOf(at)).toHaveLength(1);
-    }),
-  );
+    test(
+      'is not reported as missing while its stopping worker finishes it, even if no operator ran when the worker began to stop',
+      inLab(release, async (lab) => {
+        const leaving = await lab.worker();
+        const before = await lab.workflows();
+        const [at, uid] = [lab.run(), randomUUID()];
+        const spec = withRunName(task('sleeps', 't0', { seconds: longSeconds + 5 }), at);
+        await before.start(spec, uid);
+        await called(before, at);
+        await acknowledged(before);
+        before.close();
+        process.kill(leaving.pid, 'SIGTERM');
+        await lab.worker();
+        const own = await lab.workflows();
+        const { ended } = await own.start(spec, uid);
+        expect((await ended).state).toBe('Succeeded');
+        expect(await own.callsOf(at)).toHaveLength(1);
+      }),
+    );
 
-  test(
-    'runs again when someone removed its message',
-    inLab(release, async (lab) => {
-      await lab.worker();
-      const own = await lab.workflows();
-      const { driver, ended } = await own.start(withRunName({ ...task('succeed', 't0'), queue: 'nobody' }, lab.run()));
-      await vi.waitFor(async () => expect(await own.brokerKeys.llen('nobody')).toBe(1), within);
-      const [removed] = await own.brokerKeys.lrange('nobody', 0, -1);
-      await own.brokerKeys.del('nobody');
-      await vi.waitFor(async () => expect(await own.brokerKeys.llen('nobody')).toBe(1), within);
-      expect(await own.brokerKeys.lrange('nobody', 0, -1)).not.toEqual([removed]);
-      await lab.worker({ queues: ['nobody'] });
-      expect((await ended).state).toBe('Succeeded');
-      expect(driver.run.view.evaluation.states[0]).toBe('Succeeded');
-    }),
-  );
-});
+    test(
+      'runs again when someone removed its message',
+      inLab(release, async (lab) => {
+        await lab.worker();
+        const own = await lab.workflows();
+        const { driver, ended } = await own.start(
+          withRunName({ ...task('succeed', 't0'), queue: 'nobody' }, lab.run()),
+        );
+        await vi.waitFor(async () => expect(await own.brokerKeys.llen('nobody')).toBe(1), within);
+        const [removed] = await own.brokerKeys.lrange('nobody', 0, -1);
+        await own.brokerKeys.del('nobody');
+        await vi.waitFor(async () => expect(await own.brokerKeys.llen('nobody')).toBe(1), within);
+        expect(await own.brokerKeys.lrange('nobody', 0, -1)).not.toEqual([removed]);
+        await lab.worker({ queues: ['nobody'] });
+        expect((await ended).state).toBe('Succeeded');
+        expect(driver.run.view.evaluation.states[0]).toBe('Succeeded');
+      }),
+    );
+  },
+);
 
 /** What leaves no result behind, and the releases of which that is true. */
 const leavesNothing: readonly [why: string, task: object, releases: readonly CeleryRelease[]][] = [
@@ -219,11 +225,11 @@ const leavesNothing: readonly [why: string, task: object, releases: readonly Cel
   ['its result is ignored', task('result_ignored', 't0'), ['5.2.7']],
 ];
 
-describe.concurrent.each(celeryReleases)('4.7 a task has no result over Celery %s', { timeout: 400_000 }, (release) => {
+describe.concurrent.each(celeryReleases)('a task on Celery %s has no result (4.7)', { timeout: 400_000 }, (release) => {
   const rows = leavesNothing.filter(([, , releases]) => releases.includes(release));
 
   test(
-    `because ${rows.map(([why]) => why).join(', or ')}: what follows is skipped, and the errback called`,
+    `because ${rows.map(([why]) => why).join(', or ')}: later steps are skipped, and the errback is called`,
     inLab(release, async (lab) => {
       await lab.worker({ settings: ['task.track_started=true'] });
       const own = await lab.listeningWorkflows();

@@ -18,7 +18,7 @@ afterAll(async () => {
   await harness.close();
 });
 
-test('a step with a priority reaches a Celery worker that has priority_steps and sep of its own', async () => {
+test('a step with a priority reaches a Celery worker that has custom priority_steps and sep', async () => {
   // A worker declares its queues just after it has announced itself; the operator moves what was sent in between.
   await expect.poll(() => harness.brokerKeys.exists('_kombu.binding.celery')).toBe(1);
   const workflows = await CeleryWorkflows.open(harness.connection, 'celery');
@@ -29,7 +29,7 @@ test('a step with a priority reaches a Celery worker that has priority_steps and
   workflows.close();
 });
 
-test('what such a client sends with a priority is run by our worker', async () => {
+test('the TypeScript worker runs a task with a priority from a client that has custom priority_steps and sep', async () => {
   await harness.addWorker({ queues: 'pool' });
   const source = 'print(app.send_task("add", (1, 2), queue="pool", priority=5).get(timeout=90))';
   expect(await runPython({ app, connection: harness.connection }, source)).toBe('3');

@@ -91,7 +91,7 @@ describe.each(releases)('an unmodified Celery %s worker', (release) => {
       result: [0, 1, 2, 3, 4],
     },
     {
-      why: 'takes positional and keyword arguments, and leaves out what came before when immutable',
+      why: 'takes positional and keyword arguments, and omits the previous result for an immutable step',
       name: 'arguments',
       spec: {
         chain: [
@@ -167,7 +167,7 @@ describe.each(releases)('an unmodified Celery %s worker', (release) => {
     expect(await noted(`user-${release}`)).toBe(42);
   });
 
-  test('calls the errback inside itself, with the request of the task that failed', async () => {
+  test('calls the errback in its own process, with the request of the failed task', async () => {
     const status = await namespace.run('errback', {
       chain: [{ task: 'add', args: [1, 0] }, { task: 'divide', args: [0] }, { task: 'same' }],
       linkError: [{ task: 'on_fail' }],
@@ -195,7 +195,7 @@ describe.each(releases)('an unmodified Celery %s worker', (release) => {
     expect(await notes.llen(`test:failed:${failure.taskId!}`)).toBe(0);
   });
 
-  test('calls the errback of what was retried in vain, lost, mapped or still waiting, each with its own request', async () => {
+  test('calls the errback of a task that ran out of retries, was lost, was mapped or still waited, each with its own request', async () => {
     const linkError = [{ task: 'on_fail' }];
     await namespace.create('Workflow', 'errbacks', {
       group: [
@@ -230,7 +230,7 @@ describe.each(releases)('an unmodified Celery %s worker', (release) => {
     expect(await noted('cleanup')).toMatchObject({ state: 'Failed' });
   });
 
-  test('leaves the result of the run where AsyncResult finds it', async () => {
+  test('stores the result of the run where AsyncResult finds it', async () => {
     const { resultTaskId } = await namespace.run('found', {
       chain: [
         {
@@ -246,7 +246,7 @@ describe.each(releases)('an unmodified Celery %s worker', (release) => {
     expect(await runPython({ release, app, connection }, source)).toBe('10');
   });
 
-  test('is stopped in the middle of a task when its group has too many failures', async () => {
+  test('stops a running task when its group has too many failures', async () => {
     const group = [
       { task: 'nap', args: [3_600] },
       { task: 'divide', args: [1, 0], countdown: '500ms' },
@@ -257,7 +257,7 @@ describe.each(releases)('an unmodified Celery %s worker', (release) => {
     expect(status.notStopped).toBeUndefined();
   });
 
-  test('says of a task it does not know that it is not registered, and nothing after it runs', async () => {
+  test('reports an unknown task as not registered, and runs no later step', async () => {
     const status = await namespace.run('unknown', {
       chain: [{ task: 'nobody.knows.this' }, { task: 'on_success', args: ['never'] }],
     });

@@ -45,13 +45,13 @@ const chains: readonly Row[] = [
     calls: ['t0[]', 't1[]', 't2["t1"]'],
   },
   {
-    row: '4.2 what comes into a chain goes to its first step; a chain of chains is one chain',
+    row: '4.2 the input of a chain goes to its first step; a chain of chains is one chain',
     spec: parseCanvas('chain(t0, chain(t1, chain(t2)), t3)'),
     result: 't3',
     calls: ['t0[]', 't1["t0"]', 't2["t1"]', 't3["t2"]'],
   },
   {
-    row: '4.2 an empty chain hands on what comes in, where Celery has none',
+    row: '4.2 an empty chain, which Celery lacks, passes its input on',
     spec: { chain: [parseCanvas('t0'), { chain: [] }, parseCanvas('t1')] },
     result: 't1',
     calls: ['t0[]', 't1["t0"]'],
@@ -116,7 +116,7 @@ const chains: readonly Row[] = [
 
 const groups: readonly Row[] = [
   {
-    row: '4.3 the members of a group run whatever becomes of the others',
+    row: '4.3 each member of a group runs even if others fail',
     spec: parseCanvas('group(t0, t1✗, t2)'),
     failure: 'ValueError',
     calls: ['t0[]', 't1[]', 't2[]'],
@@ -192,7 +192,7 @@ const chords: readonly Row[] = [
     calls: ['t0[]', 't1[]', 't2[]'],
   },
   {
-    row: '4.4 an errback of a chord is called once when its header fails, whoever of it did',
+    row: '4.4 an errback of a chord is called once when its header fails, whichever members failed',
     spec: parseCanvas('chord([t0✗, t1✗], t2)~t3'),
     failure: 'ValueError',
     calls: ['t0[]', 't1[]', 't3[]←t0'],
@@ -205,7 +205,7 @@ const chords: readonly Row[] = [
     calls: ['t0[]', 't1[]', 't2[["t0","t1"]]', 't3[]←t2'],
   },
   {
-    row: '4.4 a chord in a chain is given the result',
+    row: '4.4 a chord in a chain is given the result of the step before',
     spec: parseCanvas('chain(t0, chord([t1, t2!], t3), t4)'),
     result: 't4',
     calls: ['t0[]', 't1["t0"]', 't2[]', 't3[["t1","t2"]]', 't4["t3"]'],
@@ -248,13 +248,13 @@ const handlers: readonly Row[] = [
     calls: ['t0[]', 't1[]', 't2[]←t0', 't3[]'],
   },
   {
-    row: '4.6 an errback that is bound is sent as a message; an immutable one is told nothing',
+    row: '4.6 a bound errback is sent as a message; an immutable one gets no details of the failure',
     spec: { ...parseCanvas('t0✗'), linkError: [{ ...task('succeed', 't1'), immutable: true }] },
     failure: 'ValueError',
     calls: ['t0[]', 't1[]'],
   },
   {
-    row: '4.6 an errback that no worker knows keeps nothing from ending',
+    row: '4.6 an errback that no worker knows does not keep the run from ending',
     spec: { ...parseCanvas('t0✗'), linkError: [task('nobody', 't1'), task('told', 't2')] },
     failure: 'ValueError',
     calls: ['t0[]', 't2[]←t0'],

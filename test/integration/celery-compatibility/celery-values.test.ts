@@ -46,7 +46,7 @@ async function saidOfAll(specFor: (name: string) => object): Promise<readonly (r
 
 const give = (name: string) => ({ task: 'give', args: [name] });
 
-describe('what a Python task returned comes to the next Python task as the same value', () => {
+describe('the result of a Python task reaches the next Python task unchanged', () => {
   test.each([
     {
       why: 'through a chain',
@@ -100,8 +100,8 @@ describe('what a Python task returned comes to the next Python task as the same 
   });
 });
 
-describe('a result is stored for others to read', () => {
-  test('with the text that the worker stored, character for character', async () => {
+describe('the stored result of a run', () => {
+  test('has exactly the text that the worker stored', async () => {
     const texts = await Promise.all(
       names.map(async (name) => {
         const { result, summary } = await workflows.run({ chain: [give(name)] });
@@ -114,7 +114,7 @@ describe('a result is stored for others to read', () => {
     expect(texts.map(({ name, result }) => [name, result])).toEqual(texts.map(({ name, own }) => [name, own]));
   });
 
-  test('and AsyncResult.get gives Python the value that the task returned', async () => {
+  test('gives AsyncResult.get the value that the task returned', async () => {
     const ids = await Promise.all(
       names.map(async (name) => [name, (await workflows.run({ chain: [give(name)] })).resultId] as const),
     );
@@ -132,27 +132,27 @@ describe('a result is stored for others to read', () => {
 test.each([
   { why: 'an integer beyond 2^53', text: '9007199254740993', said: '9007199254740993' },
   { why: 'the least integer of 64 bits', text: '-9223372036854775808', said: '-9223372036854775808' },
-  { why: 'one as a float', text: '1.0', said: '1.0' },
-  { why: 'one', text: '1', said: '1' },
+  { why: 'the float 1.0', text: '1.0', said: '1.0' },
+  { why: 'the integer 1', text: '1', said: '1' },
   { why: 'a power of ten', text: '1e2', said: '100.0' },
-  { why: 'what is too large for a float', text: '1e400', said: 'inf' },
+  { why: 'a number that is too large for a float', text: '1e400', said: 'inf' },
   { why: 'a lone surrogate', text: '"\\ud83d"', said: "'\\ud83d'" },
   { why: 'unicode', text: '"größer 🎼"', said: "'gr\\xf6\\xdfer \\U0001f3bc'" },
   { why: "one of Celery's typed values", text: '{"__type__":"decimal","__value__":"1.10"}', said: "Decimal('1.10')" },
-  { why: 'what our workers make of bytes', text: encodeValue(Buffer.from([137, 80])), said: "b'\\x89P'" },
-  { why: 'and of bytes that are text', text: encodeValue(Buffer.from('a')), said: "b'a'" },
+  { why: 'the TypeScript worker’s encoding of bytes', text: encodeValue(Buffer.from([137, 80])), said: "b'\\x89P'" },
+  { why: 'the TypeScript worker’s encoding of bytes that are text', text: encodeValue(Buffer.from('a')), said: "b'a'" },
   {
-    why: 'and of a date',
+    why: 'the TypeScript worker’s encoding of a date',
     text: encodeValue(new Date('2026-01-02T03:04:05.5Z')),
     said: 'datetime.datetime(2026, 1, 2, 3, 4, 5, 500000, tzinfo=datetime.timezone.utc)',
   },
   { why: 'an object', text: '{"b":1,"a":null}', said: "{'b': 1, 'a': None}" },
   {
-    why: 'a depth of 50',
+    why: 'a value nested 50 deep',
     text: `${'['.repeat(50)}1.0${']'.repeat(50)}`,
     said: `${'['.repeat(50)}1.0${']'.repeat(50)}`,
   },
-])('$why in a spec is the same to Python', async ({ text, said }) => {
+])('$why in a spec reaches a Python task unchanged', async ({ text, said }) => {
   const spec = parseJson(`{"chain":[{"task":"said","args":[${text}]}]}`) as object;
   expect(await resultOf(spec)).toBe(said);
 });

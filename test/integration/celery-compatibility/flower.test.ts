@@ -64,16 +64,16 @@ afterAll(async () => {
   if (wanted === undefined) rmSync(pictures, { recursive: true });
 });
 
-describe('Flower beside our workers', () => {
-  test('lists the worker as online, with what it has done', async () => {
+describe('Flower with TypeScript workers', () => {
+  test('lists the worker as online, with its task counts', async () => {
     await expectText('/', worker, /Online/i);
   });
 
-  test('shows the worker: its pool, queues, tasks, limits, settings and use of the machine', async () => {
+  test("shows the worker's pool, queues, tasks, limits, settings and resource usage", async () => {
     await expectText(`/worker/${worker}`, 'arpeggio', 'images', 'resize_image', 'training', 'tomorrow', 'utime');
   });
 
-  test('lists the tasks with their states, also those that ran before it could ask for events', async () => {
+  test('lists the tasks with their states, including those that ran before Flower enabled events', async () => {
     await expectText('/tasks', 'train_model', 'SUCCESS', 'FAILURE', 'STARTED', 'resize_image', 'RECEIVED');
   });
 
@@ -89,7 +89,7 @@ describe('Flower beside our workers', () => {
   test.each([
     ['workers', '/'],
     ['tasks', '/tasks'],
-  ])('can be photographed: %s', async (name, path) => {
+  ])('renders its %s page for a screenshot', async (name, path) => {
     const file = join(pictures, `flower-${name}.png`);
     await screenshotPage(flower.url + path, file);
     expect(statSync(file).size).toBeGreaterThan(10_000);

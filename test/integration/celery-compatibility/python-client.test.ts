@@ -33,7 +33,7 @@ async function python(source: string): Promise<unknown> {
   ) as unknown;
 }
 
-describe('an unmodified Python client of our worker', () => {
+describe('an unmodified Python client of the TypeScript worker', () => {
   test.each([
     { what: 'a task', source: 'show(s("add", 1, 2).delay().get(timeout=90))', want: 3 },
     {
@@ -127,7 +127,7 @@ describe('an unmodified Python client of our worker', () => {
   });
 });
 
-test('a Celery worker beside ours, sweeping each second, takes nothing from its hands', async () => {
+test('a Celery worker that restores unacknowledged messages every second takes no running task from a TypeScript worker', async () => {
   const options = {
     global_keyprefix: redis.connection().keyPrefix,
     visibility_timeout: 8,
