@@ -76,7 +76,7 @@ const canvas = {
 describe.concurrent.for([
   { python: NEWEST_PYTHON, broker: 'Redis' },
   { python: OLDEST_PYTHON, broker: 'RabbitMQ' },
-] as const)('the pool asyncio on Python $python and $broker', (kind) => {
+] as const)('the asyncio pool on Python $python and $broker', (kind) => {
   test('runs a hundred coroutines at once, each with its own request, and never blocks its loop', async (context) => {
     const { expect } = context;
     const { evaluate, log } = await open(context, { ...kind, pool: 'asyncio', concurrency: 100 });
@@ -103,7 +103,7 @@ describe.concurrent.for([
     expect(log()).not.toMatch(/never awaited|never retrieved|could not handle/);
   });
 
-  test('runs Workflows, keeps the limit of a key, and finishes its tasks before it stops', async (context) => {
+  test('runs Workflows, obeys a per-key limit, and finishes its tasks before it stops', async (context) => {
     const { expect } = context;
     const worker = await open(context, { ...kind, pool: 'asyncio', concurrency: 10 });
     const { pod, queue, client, connection } = worker;
@@ -143,7 +143,7 @@ test.concurrent.for([
     error: 'TimeLimitExceeded',
   },
   { pool: 'solo', python: OLDEST_PYTHON, broker: 'Redis', stop: 'limited(time_limit=3)', error: 'TimeLimitExceeded' },
-] as const)('$pool runs coroutines on a lasting loop: Python $python, $broker', async (kind, context) => {
+] as const)('$pool runs coroutines on a long-lived event loop: Python $python, $broker', async (kind, context) => {
   const { evaluate, pod } = await open(context, kind);
   context.expect(await evaluate(`[basics(), ${kind.stop}]`), pod.output()).toEqual([basics, [kind.error, true]]);
 });
@@ -159,32 +159,38 @@ test.concurrent.for<Pick<Kind, 'pool' | 'python'>>([
     { pool: 'solo', python: OLDEST_PYTHON },
     { pool: 'solo', python: NEWEST_PYTHON },
   ),
-])('$pool on Python $python awaits every coroutine, and none acts for another task', async (kind, context) => {
-  const { evaluate, log } = await open(context, { ...kind, broker: 'Redis', app: endingsApp, concurrency: 1 });
-  const cancelled = ['as_completed', 'gather', 'grandchild', 'wait'];
-  const hooked = [null, 'acme', ['started'], true];
-  context.expect(await evaluate(`endings('${kind.pool}')`), log().slice(-6_000)).toEqual({
-    afterSuccess: [],
-    afterFailure: cancelled,
-    afterSoftLimit: cancelled,
-    afterStop: cancelled,
-    survivor: [true, 'RuntimeError', 'PENDING', 'FAILURE'],
-    hooks: [hooked, hooked, hooked],
-    applied: [0, 1, 2, 'eager', 'sender'],
-    softLimits: ['handled'],
-    errbackAfterHardLimit: true,
-  });
-  context.expect(log()).not.toMatch(/never awaited|could not handle|still runs/);
-});
+])(
+  '$pool on Python $python awaits every coroutine, and no coroutine acts on behalf of another task',
+  async (kind, context) => {
+    const { evaluate, log } = await open(context, { ...kind, broker: 'Redis', app: endingsApp, concurrency: 1 });
+    const cancelled = ['as_completed', 'gather', 'grandchild', 'wait'];
+    const hooked = [null, 'acme', ['started'], true];
+    context.expect(await evaluate(`endings('${kind.pool}')`), log().slice(-6_000)).toEqual({
+      afterSuccess: [],
+      afterFailure: cancelled,
+      afterSoftLimit: cancelled,
+      afterStop: cancelled,
+      survivor: [true, 'RuntimeError', 'PENDING', 'FAILURE'],
+      hooks: [hooked, hooked, hooked],
+      applied: [0, 1, 2, 'eager', 'sender'],
+      softLimits: ['handled'],
+      errbackAfterHardLimit: true,
+    });
+    context.expect(log()).not.toMatch(/never awaited|could not handle|still runs/);
+  },
+);
 
-test.concurrent.for(['gevent', 'eventlet'] as const)('%s refuses them, and runs other tasks', async (pool, context) => {
-  const { evaluate } = await open(context, { pool, python: NEWEST_PYTHON, broker: 'Redis' });
-  const outcomes = await evaluate('[repr(add.delay().get(90, propagate=False)), outcome_of(ordinary.delay())]');
-  const refusal = `add is an async def task, which the pool ${pool} cannot run: set spec.celery.pool to asyncio`;
-  context.expect(outcomes).toEqual([context.expect.stringContaining(refusal), true]);
-});
+test.concurrent.for(['gevent', 'eventlet'] as const)(
+  '%s refuses async tasks, and runs other tasks',
+  async (pool, context) => {
+    const { evaluate } = await open(context, { pool, python: NEWEST_PYTHON, broker: 'Redis' });
+    const outcomes = await evaluate('[repr(add.delay().get(90, propagate=False)), outcome_of(ordinary.delay())]');
+    const refusal = `add is an async def task, which the pool ${pool} cannot run: set spec.celery.pool to asyncio`;
+    context.expect(outcomes).toEqual([context.expect.stringContaining(refusal), true]);
+  },
+);
 
-test.concurrent('with canvasQueue, the pool asyncio sends the canvases of its tasks to the operator', async (context) => {
+test.concurrent('with canvasQueue, the asyncio pool sends the canvases of its tasks to the operator', async (context) => {
   const kind = { pool: 'asyncio', python: NEWEST_PYTHON, broker: 'Redis' } as const;
   const { evaluate, connection, pod } = await open(context, { ...kind, settings: { canvasQueue: 'workflows' } });
   const rules = { isPaused: false, takesCanvases: true };
@@ -196,7 +202,7 @@ test.concurrent('with canvasQueue, the pool asyncio sends the canvases of its ta
     .toEqual([[null, null, []], 2]);
 });
 
-test.concurrent('in a full Redis, a coroutine waits for memory alone, and beyond its time limits', async (context) => {
+test.concurrent('when Redis is full, a coroutine waits to store its result without blocking others, even beyond its time limits', async (context) => {
   const connection = forRelease('5.2.7', fullRedis.connection());
   const options = { app, connection, ...pythons[OLDEST_PYTHON] };
   const sending = 'import json, async_tasks; print(json.dumps(async_tasks.send_for_full_redis()))';
@@ -215,7 +221,7 @@ test.concurrent('in a full Redis, a coroutine waits for memory alone, and beyond
   await context.expect.poll(() => statesOf(waiting), patience).toEqual(waiting.map(() => 'SUCCESS'));
 });
 
-test.concurrent("Django's queries of coroutines run side by side, and their connections are closed", async (context) => {
+test.concurrent('Django queries in coroutines run concurrently, and their connections are closed', async (context) => {
   const djangoApp = new URL('../celery/async_django.py', import.meta.url).pathname;
   const options = { app: djangoApp, connection: redis.connection(++databases), ...pythons[NEWEST_PYTHON] };
   const pod = await startLaunched({ ...options, podUid: 'django', pool: 'asyncio', concurrency: 10 });
@@ -224,7 +230,7 @@ test.concurrent("Django's queries of coroutines run side by side, and their conn
   context.expect(printed, pod.output()).toBe('5 opened, 0 open');
 });
 
-test.concurrent('arpeggio run awaits them', async ({ expect, onTestFinished }) => {
+test.concurrent('arpeggio run awaits async tasks', async ({ expect, onTestFinished }) => {
   const connection = redis.connection();
   const local = await startLocalCelery({ app, connection, concurrency: 1 });
   onTestFinished(() => local.stop());

@@ -37,52 +37,57 @@ test.each([
   { broker: 'Redis', release: '5.2.7', pool: 'prefork', db: 2 },
   { broker: 'RabbitMQ', release: '5.7.0', pool: 'prefork', db: 3 },
   { broker: 'RabbitMQ', release: '5.2.7', pool: 'threads', db: 4 },
-] as const)('what a pod of Celery $release sends outlasts a $broker that is away', async ({ broker, db, ...how }) => {
-  const [isRedis, rabbit] = [broker === 'Redis', rabbits[how.release]];
-  const connection = withBroker(redis.connection(db), isRedis ? undefined : rabbit.url);
-  const url = new URL(connection.broker);
-  const [port, gates] = [Number(url.port), mkdtempSync(join(tmpdir(), 'arpeggio-gates-'))];
-  const [wire, [nowhere = 0]] = await Promise.all([openTcpSwitch(port), freePorts(1)]);
-  url.port = String(wire.port);
-  const place = { app, ...how, connection: forRelease(how.release, connection) };
-  const pod = await startLaunched({
-    ...place,
-    podUid: 'pod',
-    concurrency: 5,
-    queues: ['celery', 'routed'],
-    env: { CELERY_BROKER_URL: url.href, GATE: join(gates, 'open') },
-    settings: { leaveSeconds: 0.5, set: { task_publish_retry_policy: { max_retries: 0 } } },
-  });
-  const transport = openAmqp({ address: rabbit.address, name: 'test' });
-  onTestFinished(async () => {
-    await Promise.all([pod.stop(0), transport.close()]);
-    wire.close();
-    rmSync(gates, { recursive: true });
-  });
-  await runPython(place, canvases);
-  await expect.poll(() => readdirSync(gates).sort()).toEqual(Object.keys(results));
+] as const)(
+  'messages that a pod of Celery $release sends survive an outage of $broker',
+  async ({ broker, db, ...how }) => {
+    const [isRedis, rabbit] = [broker === 'Redis', rabbits[how.release]];
+    const connection = withBroker(redis.connection(db), isRedis ? undefined : rabbit.url);
+    const url = new URL(connection.broker);
+    const [port, gates] = [Number(url.port), mkdtempSync(join(tmpdir(), 'arpeggio-gates-'))];
+    const [wire, [nowhere = 0]] = await Promise.all([openTcpSwitch(port), freePorts(1)]);
+    url.port = String(wire.port);
+    const place = { app, ...how, connection: forRelease(how.release, connection) };
+    const pod = await startLaunched({
+      ...place,
+      podUid: 'pod',
+      concurrency: 5,
+      queues: ['celery', 'routed'],
+      env: { CELERY_BROKER_URL: url.href, GATE: join(gates, 'open') },
+      settings: { leaveSeconds: 0.5, set: { task_publish_retry_policy: { max_retries: 0 } } },
+    });
+    const transport = openAmqp({ address: rabbit.address, name: 'test' });
+    onTestFinished(async () => {
+      await Promise.all([pod.stop(0), transport.close()]);
+      wire.close();
+      rmSync(gates, { recursive: true });
+    });
+    await runPython(place, canvases);
+    await expect.poll(() => readdirSync(gates).sort()).toEqual(Object.keys(results));
 
-  // `pod.output()` keeps only the end, and the worker's tracebacks are long.
-  let log = '';
-  pod.child.stderr?.on('data', (chunk) => (log += String(chunk)));
-  wire.pointAt(nowhere);
-  writeFileSync(join(gates, 'open'), '');
-  const { client, prefix } = brokerOf(place.connection);
-  const keys = new BrokerKeys(prefix);
-  if (isRedis) {
-    await expect.poll(() => log.match(/a task for \S+ could not be sent; retrying until the broker/g)).toHaveLength(5);
-  } else {
-    // The message for an exchange stays with its worker. The other tasks end while RabbitMQ is away.
-    await expect.poll(() => client.llen(keys.toRepublish)).toBe(4);
-    await expect.poll(() => resultKeysOf(place.connection).get('celery-task-meta-retry')).toContain('RETRY');
-    await expect.poll(() => log).toContain('a task for routed.a could not be sent; retrying until');
-    expect(await republishPending({ transport, client, keys })).toBe(4);
-  }
+    // `pod.output()` keeps only the end, and the worker's tracebacks are long.
+    let log = '';
+    pod.child.stderr?.on('data', (chunk) => (log += String(chunk)));
+    wire.pointAt(nowhere);
+    writeFileSync(join(gates, 'open'), '');
+    const { client, prefix } = brokerOf(place.connection);
+    const keys = new BrokerKeys(prefix);
+    if (isRedis) {
+      await expect
+        .poll(() => log.match(/a task for \S+ could not be sent; retrying until the broker/g))
+        .toHaveLength(5);
+    } else {
+      // The message for an exchange stays with its worker. The other tasks end while RabbitMQ is away.
+      await expect.poll(() => client.llen(keys.toRepublish)).toBe(4);
+      await expect.poll(() => resultKeysOf(place.connection).get('celery-task-meta-retry')).toContain('RETRY');
+      await expect.poll(() => log).toContain('a task for routed.a could not be sent; retrying until');
+      expect(await republishPending({ transport, client, keys })).toBe(4);
+    }
 
-  wire.pointAt(port);
-  for (const [id, result] of Object.entries(results)) {
-    const stored = async (): Promise<unknown> =>
-      JSON.parse((await resultKeysOf(place.connection).get(`celery-task-meta-${id}`)) ?? 'null');
-    await expect.poll(stored, { message: id }).toMatchObject({ status: 'SUCCESS', result });
-  }
-});
+    wire.pointAt(port);
+    for (const [id, result] of Object.entries(results)) {
+      const stored = async (): Promise<unknown> =>
+        JSON.parse((await resultKeysOf(place.connection).get(`celery-task-meta-${id}`)) ?? 'null');
+      await expect.poll(stored, { message: id }).toMatchObject({ status: 'SUCCESS', result });
+    }
+  },
+);

@@ -53,7 +53,7 @@ async function lab(options: Partial<LaunchOptions> = {}) {
   return { client, link, pod, begun, sendUnheard, untilSettled };
 }
 
-test('a message that is on its way to a worker that is killed returns to its queue', async () => {
+test('a message is requeued if its worker is killed while the message is in transit', async () => {
   const { client, pod, sendUnheard } = await lab();
   await sendUnheard('on-its-way');
   process.kill(-pod.pid, 'SIGKILL');
@@ -71,7 +71,7 @@ test.each<Partial<LaunchOptions>>([
   { release: '5.7.0', pool: 'prefork' },
   { release: '5.2.7', pool: 'solo' },
   { requirements: withGreenPools, pool: 'gevent' },
-])('a message that is on its way when the connection breaks runs once, with the pool $pool', async (options) => {
+])('a message that is in transit when the connection breaks runs once, with the pool $pool', async (options) => {
   const { begun, sendUnheard, untilSettled } = await lab(options);
   (await sendUnheard('on-its-way')).cut();
   await expect.poll(begun, within).toEqual(['on-its-way']);
@@ -79,7 +79,7 @@ test.each<Partial<LaunchOptions>>([
   expect(await begun()).toEqual(['on-its-way']);
 });
 
-test('a request that reaches Redis after the worker has given it up takes nothing', async () => {
+test('a claim that reaches Redis after the worker has abandoned it takes no message', async () => {
   const { client, link, begun, untilSettled } = await lab();
   /** An idle worker claims when it sees that a further list is in use. */
   const holdClaim = async (step: number) => {
@@ -104,7 +104,7 @@ test.each([
   { acks: 'Late', want: ['ended', 'ended', 'next'] },
   { acks: 'Early', want: ['ended', 'next'] },
 ])(
-  'a task whose end Redis has forgotten, as in a fail-over, frees its place on the next connection: $acks',
+  'a task whose acknowledgement Redis lost, as in a fail-over, frees its permit when the worker reconnects: $acks',
   async ({ acks, want }) => {
     const { client, begun, untilSettled } = await lab({ pool: 'threads', settings: { acks } });
     await client.hset('arp:traffic', 'celery', '0 1 0');
@@ -124,7 +124,7 @@ test.each([
 test.each([
   { order: 'round_robin', want: 'a1 b1 a2 b2 a3 a4 a5 late' },
   { order: 'priority', want: 'a1 a2 a3 a4 a5 b1 b2 late' },
-])('messages that are taken together keep priorities and the queue order $order', async ({ order, want }) => {
+])('messages that are claimed together keep their priorities and the queue order $order', async ({ order, want }) => {
   const OWN_SETTINGS = JSON.stringify({ broker_transport_options: { queue_order_strategy: order, ack_emulation: 0 } });
   const own = { queues: ['a', 'b'], pool: 'threads', settings: { prefetch: 8 }, env: { OWN_SETTINGS } } as const;
   const { client, begun, untilSettled } = await lab(own);

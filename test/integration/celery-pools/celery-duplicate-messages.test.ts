@@ -60,7 +60,7 @@ test('on RabbitMQ a message that is sent again for lack of a confirmation runs o
   expect(await begun()).toEqual(['one', 'last']);
 });
 
-test('a task whose acknowledgement Celery drops with the connection leaves the books, and runs once', async () => {
+test('a task whose acknowledgement Celery drops with the connection is removed from the in-flight record, and runs once', async () => {
   await startPod(
     { connection: withBroker(redis.connection(), rabbit.url), env: { DROP_FIRST_ACK: '1' } },
     "note.delay('one')",

@@ -172,7 +172,7 @@ test.concurrent.for(isFullRun ? workers : workers.filter(isInEveryRun))(
   },
 );
 
-test.concurrent('after a lost connection, an older Celery gives no task to a process that is busy', async (context) => {
+test.concurrent('after a lost connection, an older Celery gives no task to a busy process', async (context) => {
   await loseConnection(await open(context, 'Redis', { pool: 'prefork', isNative: false, slots: 4, release: '5.6.3' }));
 });
 
@@ -264,7 +264,7 @@ test.concurrent.for([
   },
 );
 
-test.concurrent("the app's own settings count as those of a task do, and onLost: Fail wins over them", async (context) => {
+test.concurrent("the app's settings apply like the options of a task, and onLost: Fail overrides them", async (context) => {
   const settings = { task_acks_late: true, task_reject_on_worker_lost: true };
   const { lab, ends, holdsNothing } = await open(context, 'Redis', {
     pool: 'threads',
@@ -281,7 +281,7 @@ test.concurrent("the app's own settings count as those of a task do, and onLost:
   expect(await lab.resultKeys.keys('arp:requeued:*')).toEqual([]);
 });
 
-test.concurrent('an older Celery, which stores only an Exception, has a result for the others too', async (context) => {
+test.concurrent('on Celery 5.2, a task that raises CancelledError, SystemExit or MemoryError still gets a result', async (context) => {
   const { lab, ends } = await open(context, 'Redis', { pool: 'threads', isNative: false, slots: 1, release: '5.2.7' });
   const ways = ['CancelledError', 'sys.exit', 'MemoryError'];
   for (const way of ways) await lab.send(way, { way });
@@ -311,7 +311,7 @@ const asSuspect = { arpeggio_suspect: [0, 'dead.1', 1] };
 test.concurrent.for([
   { name: 'the task behind a suspect', first: asSuspect, second: {} },
   { name: 'a suspect behind another task', first: {}, second: asSuspect },
-])('on RabbitMQ, $name goes on waiting while Redis is away', async ({ first, second }, context) => {
+])('on RabbitMQ, $name keeps waiting while Redis is down', async ({ first, second }, context) => {
   const { lab, ends } = await open(context, 'RabbitMQ', {
     pool: 'threads',
     isNative: false,

@@ -24,7 +24,7 @@ test('Celery and TypeScript pools lose no task while their workers are killed', 
   expect(ended).toBe(300);
 }, 600_000);
 
-test('a worker that acknowledges messages of RabbitMQ before it has recorded them is caught', async () => {
+test('the endurance check detects a worker that acknowledges RabbitMQ messages before it has recorded them', async () => {
   const { faults } = await endureCelery({
     ...deaths,
     tasks: 200,

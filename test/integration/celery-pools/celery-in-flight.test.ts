@@ -55,7 +55,7 @@ function lab() {
   return { client, broker, start, textOf, send, begun, read };
 }
 
-test('what a worker holds is counted by queue, and an eta is no work yet', async () => {
+test("a worker's in-flight messages are counted by queue, except those that wait for their eta", async () => {
   const { broker, start, send, begun, read } = lab();
   await broker.schedule.setEnabled('celery', false);
   await start('pod-a', { queues: ['celery', 'other'], concurrency: 2 });
@@ -69,7 +69,7 @@ test('what a worker holds is counted by queue, and an eta is no work yet', async
   expect(waiting.get('celery')).toBe(0);
 });
 
-test('the messages of a pod that is gone are at the front of their queue again, as their sender wrote them', async () => {
+test('the messages of a deleted pod return unchanged to the front of their queue', async () => {
   const { broker, start, textOf, begun, read } = lab();
   const pod = await start('pod-a');
   // No encoder of ours: numbers and spaces must stay as they are.
@@ -92,7 +92,7 @@ test('the messages of a pod that is gone are at the front of their queue again, 
   expect(await server.brokerKeys().hlen('arp:books')).toBe(0);
 });
 
-test('a container that started again is known to hold nothing of what it held before', async () => {
+test('a restarted container no longer counts as holding its earlier messages', async () => {
   const { broker, start, send, begun, read } = lab();
   const pod = await start('pod-a');
   await send('wait', 'one');
@@ -106,7 +106,7 @@ test('a container that started again is known to hold nothing of what it held be
   expect((await read('pod-a')).taken).toEqual([{ podUid: 'pod-a', incarnation: 2, queue: 'celery', count: 1 }]);
 });
 
-test('an operator that starts later finds what a vanished pod held', async () => {
+test('an operator that starts later finds the in-flight messages of a vanished pod', async () => {
   const { broker, start, send, begun, read } = lab();
   const pod = await start('pod-a');
   await send('wait', 'one');
@@ -129,7 +129,7 @@ test('an operator that starts later finds what a vanished pod held', async () =>
   bench.end();
 });
 
-test("an operator sees nothing of another cluster's workers, but finds their messages", async () => {
+test("an operator does not see another cluster's workers, but finds their messages", async () => {
   const { broker, start, send, begun, read } = lab();
   await start('pod-a', { cluster: 'there' });
   await send('wait', 'one');
@@ -138,7 +138,7 @@ test("an operator sees nothing of another cluster's workers, but finds their mes
   expect(await broker.find('celery', new Set(['one']))).toEqual(new Set(['one']));
 });
 
-test('what workers of a deleted namespace or a lost cluster held goes back after ten minutes of silence', async () => {
+test('the in-flight messages of a deleted namespace or a lost cluster are requeued after ten minutes of silence', async () => {
   const { broker, start, send, begun, read } = lab();
   const pod = await start('pod-a', { cluster: 'before' });
   await send('wait', 'one');
@@ -152,7 +152,7 @@ test('what workers of a deleted namespace or a lost cluster held goes back after
   expect(await server.brokerKeys().llen('celery')).toBe(1);
 });
 
-test('a worker that holds very many messages is counted as well', async () => {
+test('in-flight messages are also counted for a worker that holds very many', async () => {
   const { textOf, read } = lab();
   const name = 'here:ml:cpu:pod-a.1';
   const hold = async (tags: readonly string[], text: string): Promise<void> => {
@@ -172,7 +172,7 @@ test('a worker that holds very many messages is counted as well', async () => {
   await until(async () => expect((await read()).taken?.[0]?.count).toBe(1));
 });
 
-test('a task that kills its container runs alone, and ends after three deaths; its neighbour succeeds', async () => {
+test('a task that kills its container runs alone and fails after three crashes, while the task that ran beside it succeeds', async () => {
   const { client, broker, start, send, begun } = lab();
   await send('wait', 'good');
   const errback =
@@ -211,7 +211,7 @@ test('a task that kills its container runs alone, and ends after three deaths; i
   });
 });
 
-test('a dead letter that is sent again runs, and its result takes the place of the failure', async () => {
+test('a dead letter that is sent again runs, and its result replaces the failure', async () => {
   const { start, send } = lab();
   await send('add', 'sum', {
     argsText: '[1,2]' as JsonText,
@@ -234,7 +234,7 @@ test('a dead letter that is sent again runs, and its result takes the place of t
   });
 });
 
-test('a task that is tried again elsewhere ends after the first death, and is no dead letter', async () => {
+test('a task with retry.escalateTo fails after the first crash of its worker, and does not become a dead letter', async () => {
   const { broker, start, send } = lab();
   await send('kill', 'greedy', { headers: new Map([['arpeggio_most_deaths', '1' as JsonText]]) });
   const pod = await start('pod-a', { concurrency: 2 });
@@ -248,7 +248,7 @@ test('a task that is tried again elsewhere ends after the first death, and is no
   expect(await server.brokerKeys().llen('arp:dead:celery')).toBe(0);
 });
 
-test('a resting worker finishes its task and takes no other, until it may again', async () => {
+test('a cordoned worker finishes its task, and takes no other until the cordon is lifted', async () => {
   const { client, broker, start, send, begun, read } = lab();
   await start('pod-a', { concurrency: 2 });
   await send('wait', 'one');
@@ -309,7 +309,7 @@ test('a worker that is asked to stop finishes its task, takes no other, and leav
   expect(await server.brokerKeys().hlen('arp:books')).toBe(0);
 });
 
-test('a worker that takes nothing although work waits ends, so that its container starts again', async () => {
+test('a worker that consumes nothing although messages wait exits, so that its container restarts', async () => {
   const { start, send } = lab();
   const pod = await start('pod-a', { env: { DEAF: '1' }, settings: { idleSeconds: 1 } });
   await send('wait', 'one');
@@ -331,7 +331,7 @@ test('a message of a topic exchange goes back to the queue that it came from', a
   expect([await server.brokerKeys().llen('videos'), await server.brokerKeys().llen('images')]).toEqual([1, 0]);
 });
 
-test('a pod is busy with a task whose message was acknowledged early', async () => {
+test('a pod counts as busy while it runs a task whose message was acknowledged early', async () => {
   const { start, send, begun, read } = lab();
   await start('pod-a');
   await send('wait early', 'one');
@@ -341,7 +341,7 @@ test('a pod is busy with a task whose message was acknowledged early', async () 
   await until(async () => expect((await read('pod-a')).taken).toEqual([busy]));
 });
 
-test('a worker that is new to a withdrawn task does not run it', async () => {
+test('a worker does not run a task that was cancelled before the worker started', async () => {
   const { start, send, begun } = lab();
   await server.brokerKeys().zadd('arp:marked', Math.floor(Date.now() / 1_000), 'withdrawn');
   await start('pod-a');

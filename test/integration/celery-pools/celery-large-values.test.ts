@@ -43,7 +43,7 @@ afterAll(async () => {
   await Promise.all([redis.stop(), objects.stop()]);
 });
 
-describe.each(kinds)('the pool of an unmodified Celery %s with %s', (release, pool) => {
+describe.each(kinds)('a pool of unmodified Celery %s with %s', (release, pool) => {
   let connection: TestConnection;
   let pod: BoundProcess;
   let worker: WorkerProcess;
@@ -84,7 +84,7 @@ describe.each(kinds)('the pool of an unmodified Celery %s with %s', (release, po
 
   const make = (mebibytes: number): object => ({ task: 'make_text', args: [mebibytes], immutable: true });
 
-  test('gets large values in its arguments, alone, in lists and by name', async () => {
+  test('gets large values as arguments, inside lists and as keyword arguments', async () => {
     const spec = {
       chain: [
         { ...make(2), name: 'two' },
@@ -112,23 +112,26 @@ describe.each(kinds)('the pool of an unmodified Celery %s with %s', (release, po
     expect(await resultOf(spec)).toEqual([[MIB], {}]);
   });
 
-  test.each(['celery', 'typescript'])('stores the value itself under an id that a client gave: %s', async (queue) => {
-    const plan = planWithIds({ chain: [{ ...make(2), queue }, { task: 'measure' }] }, (name) => `${queue}-${name}`);
-    const { state } = await (await workflows.startPlan(plan)).ended;
-    expect(state).toBe('Succeeded');
-    await expect
-      .poll(() => workflows.resultKeys.strlen(`celery-task-meta-${queue}-make_text`))
-      .toBeGreaterThan(2 * MIB);
-    expect(await workflows.resultKeys.get(`celery-task-meta-${queue}-make_text`)).toSatisfy((text: string) =>
-      isResultCopy(text),
-    );
-  });
+  test.each(['celery', 'typescript'])(
+    'stores the full value, not a reference, under an id that a client gave: %s',
+    async (queue) => {
+      const plan = planWithIds({ chain: [{ ...make(2), queue }, { task: 'measure' }] }, (name) => `${queue}-${name}`);
+      const { state } = await (await workflows.startPlan(plan)).ended;
+      expect(state).toBe('Succeeded');
+      await expect
+        .poll(() => workflows.resultKeys.strlen(`celery-task-meta-${queue}-make_text`))
+        .toBeGreaterThan(2 * MIB);
+      expect(await workflows.resultKeys.get(`celery-task-meta-${queue}-make_text`)).toSatisfy((text: string) =>
+        isResultCopy(text),
+      );
+    },
+  );
 
-  test('gets the values again in a retry, whose message has the references only', async () => {
+  test('gets large values again in a retry, whose message has only the references', async () => {
     expect(await resultOf({ chain: [make(2), { task: 'again' }] })).toEqual([2 * MIB, 1, true]);
   });
 
-  test('gets a large value in an errback by name, and is told where the arguments of the failed task are', async () => {
+  test('passes a large value to an errback by keyword, with references to the arguments of the failed task', async () => {
     const on_fail = { task: 'on_fail', kwargs: { text: { $result: 'made' } } };
     const { state } = await workflows.run({
       chain: [
@@ -142,34 +145,37 @@ describe.each(kinds)('the pool of an unmodified Celery %s with %s', (release, po
     expect(args).toEqual([{ 'arpeggio.dev/value': expect.stringMatching(/^s3:/) as string, bytes: 2 * MIB + 2 }]);
   });
 
-  test('gets them in tasks whose application wraps the call', async () => {
+  test('gets large values in tasks whose app wraps the call', async () => {
     expect(await resultOf({ chain: [make(2), { task: 'in_context' }] })).toEqual(['in context', 2 * MIB]);
   });
 });
 
 const strays: readonly CeleryRelease[] = ['5.7.0', '5.2.7'];
 
-test.each(strays)('a task of Celery %s fails by name if its large value cannot be stored or read', async (release) => {
-  const connection = { ...redis.connection(6 + strays.indexOf(release)), ...storeKeys };
-  const wrong = { ...connection, valuesSecretKey: 'another' };
-  const [pod, refused, workflows] = await Promise.all([
-    startLaunched({ release, app, podUid: 'pod-a', connection }),
-    startLaunched({ release, app, podUid: 'pod-b', queues: ['refused'], connection: wrong }),
-    CeleryWorkflows.open(connection, 'celery', { valuesAbove: 64 * 1024 }),
-  ]);
-  const make = { task: 'make_text', args: [2] };
-  const [unstored, unread] = await Promise.all([
-    workflows.run({ ...make, queue: 'refused' }),
-    workflows.run({ chain: [make, { task: 'measure', queue: 'refused' }] }),
-  ]);
-  expect(JSON.parse(unstored.result)).toMatchObject({ exc_type: 'ValueNotStored' });
-  expect(JSON.parse(unread.result)).toMatchObject({ exc_type: 'ValueUnavailable' });
-  expect(unstored.result + unread.result).toMatch(/(SignatureDoesNotMatch.*){2}/s);
-  workflows.close();
-  for (const { child } of [pod, refused]) child.kill('SIGKILL');
-});
+test.each(strays)(
+  'a task of Celery %s fails with a specific error if its large value cannot be stored or read',
+  async (release) => {
+    const connection = { ...redis.connection(6 + strays.indexOf(release)), ...storeKeys };
+    const wrong = { ...connection, valuesSecretKey: 'another' };
+    const [pod, refused, workflows] = await Promise.all([
+      startLaunched({ release, app, podUid: 'pod-a', connection }),
+      startLaunched({ release, app, podUid: 'pod-b', queues: ['refused'], connection: wrong }),
+      CeleryWorkflows.open(connection, 'celery', { valuesAbove: 64 * 1024 }),
+    ]);
+    const make = { task: 'make_text', args: [2] };
+    const [unstored, unread] = await Promise.all([
+      workflows.run({ ...make, queue: 'refused' }),
+      workflows.run({ chain: [make, { task: 'measure', queue: 'refused' }] }),
+    ]);
+    expect(JSON.parse(unstored.result)).toMatchObject({ exc_type: 'ValueNotStored' });
+    expect(JSON.parse(unread.result)).toMatchObject({ exc_type: 'ValueUnavailable' });
+    expect(unstored.result + unread.result).toMatch(/(SignatureDoesNotMatch.*){2}/s);
+    workflows.close();
+    for (const { child } of [pod, refused]) child.kill('SIGKILL');
+  },
+);
 
-test('a Celery worker without a pool fails such a task by name, and never runs it with a reference', async () => {
+test('a Celery worker outside pools fails a task with a large argument as ValueUnavailable, and never passes it the reference', async () => {
   const connection = { ...redis.connection(5), ...storeKeys };
   const [pod, plain, workflows] = await Promise.all([
     startLaunched({ app, podUid: 'pod-a', connection }),

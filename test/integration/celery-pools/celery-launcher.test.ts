@@ -84,33 +84,36 @@ const uuids = ['MIG-a', 'MIG-b', 'MIG-c', 'MIG-d'];
 
 test.each([
   { why: 'numbers', devices: ['nvidia.com/gpu', 2, 1], env: {}, variable: 'CUDA', want: ['0', '1'] },
-  { why: 'numbers of AMD', devices: ['amd.com/gpu', 4, 2], env: {}, variable: 'ROCR', want: ['0,1', '2,3'] },
+  { why: 'numbers on AMD', devices: ['amd.com/gpu', 4, 2], env: {}, variable: 'ROCR', want: ['0,1', '2,3'] },
   {
-    why: 'UUIDs, where NVIDIA tells them',
+    why: 'UUIDs, where NVIDIA provides them',
     devices: ['nvidia.com/mig-1g.5gb', 4, 2],
     env: { NVIDIA_VISIBLE_DEVICES: uuids.join(',') },
     variable: 'CUDA',
     want: ['MIG-a,MIG-b', 'MIG-c,MIG-d'],
   },
-])('each process of a worker sees devices of its own, by their $why', async ({ devices, env, variable, want }) => {
-  const connection = redis.connection(2);
-  // Each task gets a new process, which takes over the devices of the one before.
-  const own = { settings: { devices }, env, concurrency: 2, args: ['--max-tasks-per-child', '1'] };
-  const pod = await startLaunched({ app, connection, podUid: `devices-${variable}-${want[0] ?? ''}`, ...own });
-  try {
-    const source = `
+])(
+  'each process of a worker sees only its own devices, selected by their $why',
+  async ({ devices, env, variable, want }) => {
+    const connection = redis.connection(2);
+    // Each task gets a new process, which takes over the devices of the one before.
+    const own = { settings: { devices }, env, concurrency: 2, args: ['--max-tasks-per-child', '1'] };
+    const pod = await startLaunched({ app, connection, podUid: `devices-${variable}-${want[0] ?? ''}`, ...own });
+    try {
+      const source = `
 app.conf.update(broker_read_url=None, broker_write_url=None)
 runs = [each.get(timeout=60) for each in [app.send_task('devices', ['${variable}_VISIBLE_DEVICES']) for _ in range(6)]]
 print(*sorted({run[0] for run in runs}))
 print(any(one is not other and one[0] == other[0] and one[1] < other[2] and other[1] < one[2] for one in runs for other in runs))`;
-    // Never do two tasks at a time have the same devices.
-    expect(await runPython({ app, connection }, source), pod.output()).toBe(`${want.join(' ')}\nFalse`);
-  } finally {
-    await pod.stop(0);
-  }
-});
+      // Never do two tasks at a time have the same devices.
+      expect(await runPython({ app, connection }, source), pod.output()).toBe(`${want.join(' ')}\nFalse`);
+    } finally {
+      await pod.stop(0);
+    }
+  },
+);
 
-test("settings win over those of a Django project, with Celery's prefix or without", async () => {
+test("a pool's settings override those of a Django project, with or without Celery's prefix", async () => {
   // The project's settings have no prefixes.
   const connection = { ...redis.connection(1), keyPrefix: '', resultKeyPrefix: '' };
   const options = { app: django, connection, requirements: withGreenPools };
@@ -139,7 +142,7 @@ test.each([
   ['json:loads resolves to a function, not a Celery app; set spec.celery.app', { app: '/tmp/json:loads' }],
   ['PoolMissing: spec.celery.pool is gevent, and the image cannot load it', { pool: 'gevent' as const }],
   ["is asyncio, and the image cannot load it: No module named 'greenlet'", { pool: 'asyncio' as const }],
-])('what keeps a worker from starting is its last line: %s', async (sentence, wrong) => {
+])('a worker that cannot start prints the cause as its last line: %s', async (sentence, wrong) => {
   const pod = await launchCelery({ app, connection: redis.connection(), podUid: 'wrong', ...wrong });
   await once(pod.child, 'close');
   expect([pod.child.exitCode, pod.output().trim().split('\n').at(-1)]).toEqual([78, expect.stringContaining(sentence)]);
@@ -177,19 +180,22 @@ test.each([
     "lacks a module or attribute that Arpeggio needs (cannot import name 'MultiChannelPoller' from 'kombu.transport.redis'",
     'import kombu.transport.redis as module; del module.MultiChannelPoller',
   ],
-])('a release of Celery that is built otherwise is refused by name: %s', async (trouble, change) => {
-  const folder = mkdtempSync(join(tmpdir(), 'arpeggio-other-celery-'));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
-  writeFileSync(join(folder, 'sitecustomize.py'), change);
-  const options = { app, connection: redis.connection(3), podUid: 'other', env: { PYTHONPATH: folder } };
-  const pod = await launchCelery({ ...options, release: '5.7.0' });
-  await once(pod.child, 'close');
-  expect(pod.output()).toContain(`CeleryUnsupported: Celery 5.7.0 with kombu 5.7.0 and redis 8.1.0 ${trouble}`);
-  expect(pod.output()).toMatch(/: install a Celery version from 5.2 to 5.7, or upgrade Arpeggio\n$/);
-  expect(pod.child.exitCode).toBe(78);
-});
+])(
+  'the launcher refuses a Celery release with unexpected internals, and names the cause: %s',
+  async (trouble, change) => {
+    const folder = mkdtempSync(join(tmpdir(), 'arpeggio-other-celery-'));
+    onTestFinished(() => rmSync(folder, { recursive: true }));
+    writeFileSync(join(folder, 'sitecustomize.py'), change);
+    const options = { app, connection: redis.connection(3), podUid: 'other', env: { PYTHONPATH: folder } };
+    const pod = await launchCelery({ ...options, release: '5.7.0' });
+    await once(pod.child, 'close');
+    expect(pod.output()).toContain(`CeleryUnsupported: Celery 5.7.0 with kombu 5.7.0 and redis 8.1.0 ${trouble}`);
+    expect(pod.output()).toMatch(/: install a Celery version from 5.2 to 5.7, or upgrade Arpeggio\n$/);
+    expect(pod.child.exitCode).toBe(78);
+  },
+);
 
-test('a launcher that is larger than an argument may be still reaches Python', async () => {
+test('a launcher that exceeds the size limit of a command-line argument still reaches Python', async () => {
   const noise = createHash('shake256', { outputLength: 300_000 }).digest('hex');
   const main = `import sys\nnoise = '${noise}'\ndef main(): print(len(noise), *sys.argv[1:])`;
   const { words } = packLauncher({ ...pythonSources(), 'arpeggio_launcher/__main__.py': main });
@@ -230,7 +236,7 @@ test('the packed modules lack only comments and docstrings, and their code keeps
   expect(execFileSync(await celeryPython({}), ['-c', ...words], { input, encoding: 'utf8' })).toBe('[]\nTrue\n');
 });
 
-test('a worker waits for a broker that is away, and says so', async () => {
+test('a worker waits for an unreachable broker, and logs that', async () => {
   const pod = await launchCelery({
     app,
     connection: realisticConnection(`redis://:secret@127.0.0.1:${await freePort()}`),
@@ -248,7 +254,7 @@ test('a worker waits for a broker that is away, and says so', async () => {
 const rights = '~ml:* resetchannels &ml:* &ml:celery-task-meta-* &ml:/0.celery.pidbox &ml:/0.celeryev/worker.* +@all';
 
 test.each<CeleryRelease>(['5.2.7', '5.7.0'])(
-  'a worker of %s keeps to the keys of its namespace, where its account has no others',
+  "a worker of %s uses only its namespace's keys, so it works with an account that is limited to them",
   async (release) => {
     const client = redis.client();
     const words = ['on', '>pw', ...rights.split(' '), '-@admin', '-@dangerous', '+info'];

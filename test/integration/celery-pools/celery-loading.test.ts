@@ -86,9 +86,9 @@ const died = 'a process died with signal 9 (SIGKILL) while it was loading';
 const otherPrefork = inFullRun({ release: '5.2.7' }, { env: { START_METHOD: 'spawn' } });
 
 describe.each<Setup>([{ broker: 'Redis' }, ...inFullRun({ broker: 'RabbitMQ' }), ...otherPrefork])(
-  'with %j',
+  'a Celery pod with %j',
   (setup) => {
-    test('each process takes tasks once it has loaded, and a replacement may load as long as it needs', async () => {
+    test('gives each process tasks once it has loaded, and lets a replacement process load for as long as it needs', async () => {
       const worker = await start({ ...setup, spec: { concurrency: 2 } });
       const { pod, queue, write, read, lease, python, send, renewals, isReady } = worker;
       await eventually(() => read('began-2')).toBe('');
@@ -114,7 +114,7 @@ describe.each<Setup>([{ broker: 'Redis' }, ...inFullRun({ broker: 'RabbitMQ' }),
       expect(pod.process.child.exitCode).toBe(0);
     });
 
-    test('processes that keep dying as they load give their task back, and then fail the pod', async () => {
+    test('requeues the task of processes that keep dying as they load, and then fails', async () => {
       const options = { ...setup, spec: { prefetch: 2 }, celery: { maxTasksPerChild: 1 } };
       const { queue, write, read, lease, python, send, exit } = await start(options, ['ok', 'die']);
       await send(['a', 'b']);
@@ -211,7 +211,7 @@ describe('with failOnStartupError and two processes,', () => {
     await eventually(exit).toEqual([78, `StartupFailed: ${raised()}`]);
   });
 
-  test('a replacement that fails beside a working process starts again', async () => {
+  test('a replacement process that fails to load beside a working process is started again', async () => {
     const celery = { ...setup.celery, maxTasksPerChild: 1 };
     const { write, lease, send, isReady } = await start({ ...setup, celery }, ['ok', 'ok', 'raise']);
     await eventually(isReady).toBe(true);

@@ -41,7 +41,7 @@ async function breakConnections(): Promise<void> {
   await until(async () => expect(await client.call('CLIENT', 'LIST', 'TYPE', 'pubsub')).not.toBe(''));
 }
 
-test('a running task is not lost with the connection, although the app cancels tasks then', async () => {
+test('a running task survives a lost connection, although the app is set to cancel tasks on connection loss', async () => {
   const client = server.client();
   const pod = await start({ worker_cancel_long_running_tasks_on_connection_loss: true });
   await send('wait', 'one');
@@ -53,13 +53,13 @@ test('a running task is not lost with the connection, although the app cancels t
   );
 });
 
-test('a worker without heartbeats goes on reporting', async () => {
+test('a worker whose app disables heartbeats keeps reporting', async () => {
   await start({}, { args: ['--without-heartbeat'] });
   await server.brokerKeys().del('arp:w:pod-a.1');
   await until(async () => expect(await server.brokerKeys().exists('arp:w:pod-a.1')).toBe(1));
 });
 
-test("the connection's prefix wins over that of the app, also if it is empty, and the log says so", async () => {
+test("the connection's prefix overrides that of the app, even if it is empty, and the worker logs that", async () => {
   const own = { global_keyprefix: 'mine:' };
   const connection = { ...server.connection(), keyPrefix: '', resultKeyPrefix: '' };
   const pod = await start({ broker_transport_options: own, result_backend_transport_options: own }, { connection });
@@ -83,7 +83,7 @@ for each in [app.send_task('add', [1, n]) for n in range(10)]:
     ends.append(time.time())
 print(min(later - earlier for earlier, later in zip(ends, ends[1:])))`;
 
-test('a worker is as fast as before when its connection was broken', async () => {
+test('a worker does not pause between tasks after it has reconnected', async () => {
   const release = '5.6.3';
   const pod = await start({}, { release, pool: 'threads' });
   await breakConnections();

@@ -27,19 +27,22 @@ const isAlive = (pid: number): boolean =>
 test.each([
   ['native Celery', native, 1],
   ['a pool with allowChildProcesses', pool, 2],
-])("in %s, programs survive recycling, and the app's stop signal reaches its task", async (_, start, db) => {
-  const connection = redis.connection(db);
-  const worker = await start(connection);
-  onTestFinished(() => worker.stop(0));
-  const source = "print(app.send_task('start_programs').get(timeout=90)); app.send_task('encode', task_id='encode')";
-  const pids = JSON.parse(await runPython({ app, connection }, source)) as number[];
-  const encoding = async (): Promise<unknown> =>
-    JSON.parse((await resultKeysOf(connection).get('celery-task-meta-encode')) ?? '{}');
+])(
+  "in %s, programs that a task starts survive process recycling, and the app's stop signal reaches its task",
+  async (_, start, db) => {
+    const connection = redis.connection(db);
+    const worker = await start(connection);
+    onTestFinished(() => worker.stop(0));
+    const source = "print(app.send_task('start_programs').get(timeout=90)); app.send_task('encode', task_id='encode')";
+    const pids = JSON.parse(await runPython({ app, connection }, source)) as number[];
+    const encoding = async (): Promise<unknown> =>
+      JSON.parse((await resultKeysOf(connection).get('celery-task-meta-encode')) ?? '{}');
 
-  // The replacement of the first process runs this task.
-  await expect.poll(encoding, within).toMatchObject({ status: 'ENCODING' });
-  expect.soft(pids.map(isAlive)).toEqual([false, true, true]);
+    // The replacement of the first process runs this task.
+    await expect.poll(encoding, within).toMatchObject({ status: 'ENCODING' });
+    expect.soft(pids.map(isAlive)).toEqual([false, true, true]);
 
-  await worker.stop(20_000);
-  expect(await encoding()).toMatchObject({ result: 'interrupted, and cleaned up' });
-});
+    await worker.stop(20_000);
+    expect(await encoding()).toMatchObject({ result: 'interrupted, and cleaned up' });
+  },
+);

@@ -90,7 +90,9 @@ describe.concurrent.each<{ release: CeleryRelease; broker: string; db: number }>
     expect(await workflows.callsOf('lone'), pod.output()).toEqual([{ id: 'lone', ...whole }]);
   });
 
-  test('of a written Workflow gets them only with errbackException: Original', async ({ expect }) => {
+  test('gets the original exception in an applied Workflow only with errbackException: Original', async ({
+    expect,
+  }) => {
     const callOf = async (run: string, more: object) => {
       await workflows.run({ task: 'decline', linkError: [{ task: 'new_style', args: [run] }], ...more });
       return (await workflows.callsOf(run))[0];
@@ -101,19 +103,21 @@ describe.concurrent.each<{ release: CeleryRelease; broker: string; db: number }>
     expect(await callOf('wrapped', {}), pod.output()).toMatchObject(wrapped);
   });
 
-  test('gets the same as the first task of a chain, and the next task gets its result', async ({ expect }) => {
+  test('gets the same arguments when it is the first task of a chain, and the next task gets its result', async ({
+    expect,
+  }) => {
     const states = await failWith('chain', chain(task('new_style', ['chain']), task('then', ['chain'])));
     expect(states, pod.output()).toEqual(['Succeeded', 'Succeeded']);
     expect(await workflows.callsOf('chain')).toEqual([{ id: 'chain', ...whole }, { value: 'told' }]);
   });
 
-  test('gets them again when it retries', async ({ expect }) => {
+  test('gets the same arguments again when it retries', async ({ expect }) => {
     expect(await failWith('again', chain(task('again', ['again']))), pod.output()).toEqual(['Succeeded']);
     expect(await workflows.callsOf('again')).toEqual([1, 2].map(() => ({ id: 'again', exc: declined })));
   });
 
   test.for(['alone', 'in a chain'])(
-    'of the old style gets the id, and runs under its own: %s',
+    "gets the failed task's id if it is old-style, and runs under its own id: %s",
     async (run, { expect }) => {
       const ownId = `errback ${run}`;
       const errback = task('old_style', [run], { sent: { id: ownId } });
@@ -122,7 +126,7 @@ describe.concurrent.each<{ release: CeleryRelease; broker: string; db: number }>
     },
   );
 
-  test('of a body gets a ChordError when the header fails', async ({ expect }) => {
+  test("gets a ChordError if it is on a chord's body and the header fails", async ({ expect }) => {
     const inPlaceOf = { id: 'body', task: 'then', args: [], kwargs: text({}), asChordError: true };
     await failWith('header', task('new_style', ['header'], { sent: { inPlaceOf } }));
     const exc = `ChordError("Dependency header raised ${declined}")`;
@@ -131,7 +135,9 @@ describe.concurrent.each<{ release: CeleryRelease; broker: string; db: number }>
 
   if (broker !== 'Redis') return;
 
-  test('is called with the ids and exceptions of native Celery, if the package sent it', async ({ expect }) => {
+  test('is called with the ids and exceptions of native Celery, if arpeggio_celery sent the canvas', async ({
+    expect,
+  }) => {
     const sources = Object.keys(compared);
     const printed = await runPython(
       { app, connection: workflows.connection },

@@ -12,7 +12,7 @@ const redis = redisFixture();
 
 describe('a container of a Celery pool', () => {
   test.each<CeleryRelease>(['5.2.7', '5.7.0'])(
-    'runs the tasks of an app that names other servers: %s',
+    'runs tasks although the app is configured for other servers: %s',
     async (release) => {
       const pod = await startCeleryPod({
         python: await celeryPython({ release }),
@@ -67,7 +67,7 @@ describe('a container of a Celery pool', () => {
         SettingsReplaced: ['broker_transport_options.global_keyprefix', 'broker_url', 'result_backend'],
       },
     },
-  ])('tells which settings of its app would lose or hide work: $release', async (row) => {
+  ])('reports the settings of its app that would lose or hide tasks: $release', async (row) => {
     const { release, settings, env, concerns } = row;
     const pod = await startCeleryPod({
       python: await celeryPython({ release }),

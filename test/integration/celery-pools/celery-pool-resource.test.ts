@@ -57,7 +57,7 @@ const whole = `
       - { name: weights, mountPath: /weights, image: { reference: registry.example/weights:1 } }
 `;
 
-test('everything at once is taken as it is written', async () => {
+test('a Celery pool with every field set is stored unchanged', async () => {
   const written = load(whole) as object;
   await kubectl(['create', '-f', '-'], poolOf('whole', written));
   const spec = await kubectl(['get', 'wp', 'whole', '-o', 'jsonpath={.spec}']);
@@ -83,14 +83,22 @@ test.each([
   await expect.poll(() => kubectl(pods), { interval: 250 }).toContain('pod/');
 });
 
-describe('refused, with the way out', () => {
+describe('the API server refuses a pool, and names the remedy, if it has', () => {
   const volume = { name: 'a', mountPath: '/a', emptyDir: {} };
   const port = { name: 'a', containerPort: 1 };
   test.each([
     { why: 'no app', spec: { runtime: 'Celery', image: 'a' }, says: 'needs celery.app' },
     { why: 'no image', spec: { ...celery, image: undefined }, says: 'runtime: Celery needs image' },
-    { why: 'an app for TypeScript', spec: { celery: { app: 'a' } }, says: 'celery needs runtime: Celery' },
-    { why: 'acks for TypeScript', spec: { acks: 'Early' }, says: 'prefetch and acks need runtime: Celery' },
+    {
+      why: 'a Celery app with the TypeScript runtime',
+      spec: { celery: { app: 'a' } },
+      says: 'celery needs runtime: Celery',
+    },
+    {
+      why: 'acks with the TypeScript runtime',
+      spec: { acks: 'Early' },
+      says: 'prefetch and acks need runtime: Celery',
+    },
     {
       why: 'ownProcess for Celery',
       spec: { ...celery, ownProcess: true },
@@ -102,23 +110,44 @@ describe('refused, with the way out', () => {
       says: 'is not a valid Celery app; use the same value as for celery -A',
     },
     { why: 'an option as app', app: { app: '-b' }, says: 'is not a valid Celery app' },
-    { why: 'its own queues', app: { args: ['-Q', 'a'] }, says: 'leave out --queues, --exclude-queues, -Q, -X' },
-    { why: 'its own processes', app: { args: ['-c4'] }, says: 'set spec.concurrency' },
-    { why: 'beat in each pod', app: { args: ['-E', '--beat'] }, says: 'set celery.beat' },
-    { why: 'a purge by each pod', app: { args: ['--purge'] }, says: 'every new pod would delete' },
-    { why: 'a size without a unit', app: { maxMemoryPerChild: '12000' }, says: '12000 in Celery is 12000Ki here' },
-    { why: 'processes of threads', app: { pool: 'threads', maxTasksPerChild: 1 }, says: 'need pool: prefork' },
-    { why: 'solo in two', app: { pool: 'solo' }, spec: { concurrency: 2 }, says: 'set concurrency: 1' },
-    { why: 'limits of threads', spec: { ...celery, maxTasksPerChild: 9 }, says: 'use celery.maxTasksPerChild' },
-    { why: 'GPUs for threads', spec: { accelerator: { count: 2, perTask: 1 } }, says: 'needs runtime: Celery with' },
     {
-      why: 'idle GPUs',
+      why: '--queues among its arguments',
+      app: { args: ['-Q', 'a'] },
+      says: 'leave out --queues, --exclude-queues, -Q, -X',
+    },
+    { why: '--concurrency among its arguments', app: { args: ['-c4'] }, says: 'set spec.concurrency' },
+    { why: '--beat among its arguments', app: { args: ['-E', '--beat'] }, says: 'set celery.beat' },
+    { why: '--purge among its arguments', app: { args: ['--purge'] }, says: 'every new pod would delete' },
+    { why: 'a size without a unit', app: { maxMemoryPerChild: '12000' }, says: '12000 in Celery is 12000Ki here' },
+    {
+      why: 'maxTasksPerChild with the threads pool',
+      app: { pool: 'threads', maxTasksPerChild: 1 },
+      says: 'need pool: prefork',
+    },
+    {
+      why: 'the solo pool with two slots',
+      app: { pool: 'solo' },
+      spec: { concurrency: 2 },
+      says: 'set concurrency: 1',
+    },
+    {
+      why: 'the TypeScript worker’s maxTasksPerChild',
+      spec: { ...celery, maxTasksPerChild: 9 },
+      says: 'use celery.maxTasksPerChild',
+    },
+    {
+      why: 'GPUs per task without Celery processes',
+      spec: { accelerator: { count: 2, perTask: 1 } },
+      says: 'needs runtime: Celery with',
+    },
+    {
+      why: 'more GPUs than its slots can use',
       app: {},
       spec: { accelerator: { count: 2, perTask: 1 } },
       says: 'each device is used by one task',
     },
     {
-      why: 'devices that nobody divides',
+      why: 'perTask for devices that cannot be divided',
       app: {},
       spec: { accelerator: { resource: 'habana.ai/gaudi', perTask: 1 } },
       says: 'works with devices of nvidia.com and amd.com',
@@ -131,21 +160,33 @@ describe('refused, with the way out', () => {
     { why: 'REMAP_SIGTERM', spec: { ...celery, env: [{ name: 'REMAP_SIGTERM' }] }, says: 'tasks would be lost' },
     { why: 'a volume of two kinds', spec: { volumes: [{ ...volume, configMap: { name: 'a' } }] }, says: 'exactly one' },
     { why: 'a volume of no kind', spec: { volumes: [{ name: 'a', mountPath: '/a' }] }, says: 'exactly one' },
-    { why: 'a folder of the node', spec: { volumes: [{ ...volume, hostPath: {} }] }, says: 'unknown field' },
-    { why: 'one folder twice', spec: { volumes: [volume, { ...volume, name: 'b' }] }, says: 'the same mountPath' },
-    { why: 'no whole path', spec: { volumes: [{ ...volume, mountPath: 'models' }] }, says: 'use an absolute path' },
-    { why: 'a path upwards', spec: { volumes: [{ ...volume, mountPath: '/a/../b' }] }, says: 'use an absolute path' },
+    { why: 'a hostPath volume', spec: { volumes: [{ ...volume, hostPath: {} }] }, says: 'unknown field' },
+    {
+      why: 'the same mount path twice',
+      spec: { volumes: [volume, { ...volume, name: 'b' }] },
+      says: 'the same mountPath',
+    },
+    {
+      why: 'a relative mount path',
+      spec: { volumes: [{ ...volume, mountPath: 'models' }] },
+      says: 'use an absolute path',
+    },
+    {
+      why: 'a mount path with ..',
+      spec: { volumes: [{ ...volume, mountPath: '/a/../b' }] },
+      says: 'use an absolute path',
+    },
     { why: "the operator's folder", spec: { volumes: [{ ...volume, mountPath: '/etc/arpeggio' }] }, says: 'choose' },
     { why: "the operator's name", spec: { volumes: [{ ...volume, name: 'tmp' }] }, says: 'choose another' },
     { why: 'root', spec: { runAsUser: 0 }, says: 'end the Dockerfile with "RUN chgrp -R 0 FOLDER' },
     { why: "the worker's port", spec: { ports: [{ ...port, containerPort: 8080 }] }, says: 'already uses port 8080' },
     { why: "the name of the worker's port", spec: { ports: [{ ...port, name: 'health' }] }, says: 'the name health' },
     { why: 'one port twice', spec: { ports: [port, { ...port, name: 'b' }] }, says: 'the same containerPort' },
-    { why: 'a number as name', spec: { ports: [{ ...port, name: '80' }] }, says: 'is not a valid port name' },
-    { why: 'a port of the node', spec: { ports: [{ ...port, hostPort: 1 }] }, says: 'unknown field' },
-    { why: 'a probe of no kind', spec: { livenessProbe: { periodSeconds: 1 } }, says: 'exactly one of exec' },
+    { why: 'a number as a port name', spec: { ports: [{ ...port, name: '80' }] }, says: 'is not a valid port name' },
+    { why: 'a hostPort', spec: { ports: [{ ...port, hostPort: 1 }] }, says: 'unknown field' },
+    { why: 'a probe without a handler', spec: { livenessProbe: { periodSeconds: 1 } }, says: 'exactly one of exec' },
     {
-      why: 'a probe of no port',
+      why: 'a probe of an unknown port',
       spec: { livenessProbe: { tcpSocket: { port: 0 } } },
       says: 'use a number from 1 to 65535',
     },
@@ -154,7 +195,7 @@ describe('refused, with the way out', () => {
       spec: { ...celery, ports: [port], livenessProbe: { httpGet: { port: 'health' } } },
       says: 'livenessProbe.httpGet.port does not match a name in ports',
     },
-    { why: 'variables from nowhere', spec: { envFrom: [{ prefix: 'A' }] }, says: 'configMapRef and secretRef' },
+    { why: 'envFrom without a source', spec: { envFrom: [{ prefix: 'A' }] }, says: 'configMapRef and secretRef' },
   ])('$why', async ({ spec, app, says }) => {
     const own = app === undefined ? {} : { ...celery, celery: { ...celery.celery, ...app } };
     expect(await kubectl.refused(['create', '-f', '-'], poolOf('bad', { ...own, ...spec }))).toContain(says);

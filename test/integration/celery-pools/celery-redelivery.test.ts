@@ -63,7 +63,7 @@ test.for([
     { broker: 'Redis', release: '5.7.0', pool: 'threads', after: ['failure'] } as const,
   ),
 ])(
-  'a SIGQUIT from a task repeats it only if it has not ended: $after, $broker, $pool, Celery $release',
+  'a task that sends SIGQUIT to its worker is repeated only if it has not ended: $after, $broker, $pool, Celery $release',
   async ({ broker, after, ...kind }, context) => {
     const { lab, ends } = await open(context, broker, { ...kind, settings: { restarts_if_told: true } });
     for (const id of after) {

@@ -76,13 +76,16 @@ describe.concurrent.each<{ release: CeleryRelease; broker: string; db: number }>
     ['before a replacement', 'before a replacement'],
     ['at the end of a replacement', 'assign'],
     ['within a replacement', 'assign'],
-  ] as const)('a task that clears its chain ends it with its value: %s', async ([how, value], { expect }) => {
-    const rest = [{ ...note(how), immutable: true }, { group: [note(how), note(how)] }];
-    const ended = await workflows.run({ chain: [{ chain: [stop(how), note(how)] }, ...rest] });
-    expect(valueOf(ended), pod.output()).toBe(value);
-    expect(await callsOf(how)).toEqual([]);
-    expect(ended.summary.endedChains).toBe('task stop (spec.chain[0].chain[0]) ended its chain early');
-  });
+  ] as const)(
+    'a task that clears request.chain ends the chain with its own result: %s',
+    async ([how, value], { expect }) => {
+      const rest = [{ ...note(how), immutable: true }, { group: [note(how), note(how)] }];
+      const ended = await workflows.run({ chain: [{ chain: [stop(how), note(how)] }, ...rest] });
+      expect(valueOf(ended), pod.output()).toBe(value);
+      expect(await callsOf(how)).toEqual([]);
+      expect(ended.summary.endedChains).toBe('task stop (spec.chain[0].chain[0]) ended its chain early');
+    },
+  );
 
   test('the hooks of a task see the steps that follow it', async ({ expect }) => {
     await workflows.run({ chain: [{ task: 'counted' }, { task: 'same' }, { task: 'same' }] });
@@ -93,12 +96,12 @@ describe.concurrent.each<{ release: CeleryRelease; broker: string; db: number }>
     expect(valueOf(await workflows.run({ chain: [{ task: 'lacks' }, note('class')] }))).toBe('by its class');
   });
 
-  test('a chain that nobody clears goes on, once, after a retry', async ({ expect }) => {
+  test('a chain that is not cleared continues once after a retry', async ({ expect }) => {
     expect(valueOf(await workflows.run({ chain: [stop('never'), note('never')] }))).toBe('noted');
     expect(await callsOf('never')).toEqual(["('never',)"]);
   });
 
-  test('a chain that ends early in a header is a member with that value', async ({ expect }) => {
+  test('a chain in a header that ends early gives the chord its last result', async ({ expect }) => {
     const header = [{ chain: [stop('assign'), note('header')] }, { task: 'same', args: [2] }];
     expect(valueOf(await runSent({ chord: { header, body: { task: 'same' } } }))).toEqual(['assign', 2]);
   });
@@ -115,15 +118,18 @@ describe.concurrent.each<{ release: CeleryRelease; broker: string; db: number }>
     ['SUCCESS', 'returns', /^noted$/, ["('returned',)", "('returned',)"]],
     ['FAILURE', 'returns', /^noted$/, ["('returned',)", "('returned',)"]],
     ['SUCCESS', 'is replaced', /^noted$/, ["('replaced',)", "('replaced',)"]],
-  ] as const)('a task stores %s itself, and %s', async ([state, then, value, calls], { expect }) => {
-    const next = { task: 'note', args: [state + then] };
-    const ended = await workflows.run({ chain: [{ task: 'says', args: [state, then], link: [next] }, next] });
-    expect(valueOf(ended), pod.output()).toMatch(value);
-    expect(await callsOf(state + then)).toEqual(calls);
-  });
+  ] as const)(
+    'a task that stores %s itself and then %s gives its step the right outcome',
+    async ([state, then, value, calls], { expect }) => {
+      const next = { task: 'note', args: [state + then] };
+      const ended = await workflows.run({ chain: [{ task: 'says', args: [state, then], link: [next] }, next] });
+      expect(valueOf(ended), pod.output()).toMatch(value);
+      expect(await callsOf(state + then)).toEqual(calls);
+    },
+  );
 
   test.for(['pop', 'edit'])(
-    'any other change of the chain fails the task, and says the way out: %s',
+    'a task that changes its chain other than by clearing it fails, and the error names the remedy: %s',
     async (how, { expect }) => {
       const ended = await workflows.run({ chain: [stop(how), note(how), note(how)] });
       expect(valueOf(ended)).toMatch(
@@ -139,7 +145,7 @@ describe.concurrent.each<{ release: CeleryRelease; broker: string; db: number }>
     ['a chord', ['a chord', [1, 2]]],
     ['lazily', ['lazily', 'lazy']],
     ['and waits', ['and waits', 'noted']],
-  ] as const)('a member adds to its chord: %s', async ([how, values], { expect }) => {
+  ] as const)('a member can add a task to its chord: %s', async ([how, values], { expect }) => {
     const header = [
       { task: 'same', args: ['first'] },
       { task: 'adds', args: [how] },
@@ -149,7 +155,7 @@ describe.concurrent.each<{ release: CeleryRelease; broker: string; db: number }>
     expect(valueOf(ended), pod.output()).toEqual(['first', ...values, 'last']);
   });
 
-  test('an added task adds further ones, and the callback of the first gets its own value', async ({ expect }) => {
+  test('a task that was added to a chord can add more, and its callback gets its own result', async ({ expect }) => {
     const member = { task: 'page', args: [1, 4], link: [note('page')] };
     expect(valueOf(await runSent({ chain: [{ group: [member] }, { task: 'same' }] }))).toEqual([1, 2, 3, 4]);
     expect(await callsOf('page')).toEqual(['(1,)']);

@@ -28,7 +28,7 @@ const savedTrips: Readonly<Record<string, number>> = {
   'when scripts are refused': -1,
 };
 
-test.each(testedReleases)('a value is stored and announced as Celery %s does it', async (release) => {
+test.each(testedReleases)('a pod stores and publishes a result as Celery %s does', async (release) => {
   // The comparison reads all keys of its database.
   const url = server.url(1 + testedReleases.indexOf(release));
   await server.client().acl('SETUSER', 'plain', 'on', '>plain', '~*', '&*', '+@all', '-@scripting');
@@ -68,7 +68,7 @@ function message(id: string, task = 'nap', args: readonly unknown[] = [id, 0]): 
   return encodeTaskMessage({ id, task, argsText, kwargsText: '{}' as JsonText, queue: 'celery', deliveryTag: id });
 }
 
-test('an acknowledgement follows the result, within the next request or else alone, and an early one never waits', async () => {
+test('a late acknowledgement is sent after the result, with the next request or alone, and an early one is sent at once', async () => {
   const client = server.client();
   // Before anybody talks: ioredis breaks if the first watched command arrives together with the answer to MONITOR.
   await client.ping();

@@ -25,9 +25,12 @@ const expected = {
   traced: ['redis-py', 'redis-py', 'redis-py', 'shortcut'],
 };
 
-test.each(testedReleases)('a script on a busy connection gets its own reply, with Celery %s', async (release) => {
-  const env = { PYTHONPATH: join(REPOSITORY, 'python') };
-  const source = `import script_calls; script_calls.report(*${JSON.stringify(Object.keys(expected))})`;
-  const seen = await runPython({ app, release, connection: plainConnection(server.url(0)), env }, source);
-  expect(JSON.parse(seen)).toEqual(expected);
-});
+test.each(testedReleases)(
+  'a Lua script on a busy Redis connection gets its own reply, with Celery %s',
+  async (release) => {
+    const env = { PYTHONPATH: join(REPOSITORY, 'python') };
+    const source = `import script_calls; script_calls.report(*${JSON.stringify(Object.keys(expected))})`;
+    const seen = await runPython({ app, release, connection: plainConnection(server.url(0)), env }, source);
+    expect(JSON.parse(seen)).toEqual(expected);
+  },
+);

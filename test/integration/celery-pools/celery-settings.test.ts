@@ -43,14 +43,16 @@ async function podWith(
   return { pod, client, connection: place.connection, condition, python, notes: () => client.lrange('notes', 0, -1) };
 }
 
-test('nothing has two verdicts, and the tests install the oldest and the newest release', ({ expect }) => {
+test('no Celery setting is classified twice, and the tests cover the oldest and the newest supported release', ({
+  expect,
+}) => {
   expect(judged.filter((name, at) => judged.indexOf(name) !== at)).toEqual([]);
   const minors = testedReleases.map((release) => release.replace(/\.\d+$/, ''));
   expect(minors).toEqual(expect.arrayContaining([celeryReleases.oldest, celeryReleases.newest]));
 });
 
 test.concurrent.for(testedReleases)(
-  'each setting and option of Celery %s has a verdict',
+  'each setting and option of Celery %s is classified',
   async (release, { expect }) => {
     const source = 'import json, own_settings; print(json.dumps(own_settings.names_of_celery()))';
     const names = JSON.parse(
@@ -71,7 +73,7 @@ test.concurrent.for([
     env: {},
   },
   { how: 'forked, and told that it is not', own: {}, args: [], env: { FORKED_BY_MULTIPROCESSING: '1' } },
-])('a process that is $how gets large values, and sends as the connection says', async (row, context) => {
+])("a process that is $how gets large values, and sends tasks with the connection's settings", async (row, context) => {
   const volume = await mkdtemp(join(tmpdir(), 'arpeggio-values-'));
   context.onTestFinished(() => rm(volume, { recursive: true }));
   const content = JSON.stringify(Array.from({ length: 1_000 }, (_, n) => n));
@@ -104,7 +106,7 @@ test.concurrent.for([
   { release: '5.2.7', namespace: 'CELERY', spell: (name: string) => `CELERY_${name.toUpperCase()}` },
   { release: '5.6.3', namespace: 'celery', spell: (name: string) => `celery_${name}` },
 ] as const)(
-  'the pool names what it does with the settings of the app: Celery $release, namespace $namespace',
+  "the pool reports how it treats the app's settings: Celery $release, namespace $namespace",
   async (row, context) => {
     const own = {
       worker_pool: 'threads',
@@ -138,7 +140,7 @@ test.concurrent.for([
   },
 );
 
-test.concurrent('an app with settings that work is all safe, and a failure stays as long as it says', async (context) => {
+test.concurrent('an app with supported settings is reported as AllSafe, and failures are kept for its result_failure_expires', async (context) => {
   const own = { result_expires: 60, result_failure_expires: 604_800, worker_prefetch_multiplier: 1 };
   const { connection, condition, python } = await podWith(own, { pool: 'solo' }, context);
   context.expect(await condition()).toMatchObject({ status: 'True', reason: 'AllSafe' });
@@ -150,7 +152,7 @@ test.concurrent('an app with settings that work is all safe, and a failure stays
       .toBeGreaterThan(600_000);
 });
 
-test.concurrent('worker_eta_task_limit takes no slots away', async (context) => {
+test.concurrent("worker_eta_task_limit does not reduce a worker's slots", async (context) => {
   const { client, python, notes } = await podWith(
     { worker_eta_task_limit: 1 },
     { pool: 'threads', concurrency: 3 },
@@ -163,7 +165,7 @@ test.concurrent('worker_eta_task_limit takes no slots away', async (context) => 
   await client.set('open', '1');
 });
 
-test.concurrent('options that the API server cannot see are named, and no queue is purged', async (context) => {
+test.concurrent('the pool reports worker options that the API server cannot see, and purges no queue', async (context) => {
   const { client, connection, condition, pod } = await podWith(
     {},
     { args: ['-Ec2'], env: { CELERY_WORKER_PURGE: '1' } },

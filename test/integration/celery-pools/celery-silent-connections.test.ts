@@ -165,15 +165,20 @@ test.concurrent.for<Partial<LaunchOptions>>([
   await untilSucceeded('parent');
 });
 
-test.runIf(isFullRun).concurrent('a blocking command and a long get() outlast the deadline', async (context) => {
-  const { log, send, open, untilBegun, untilSucceeded } = await lab(context, openFaultyProxy, { concurrency: 3 });
-  await Promise.all([send('pop', 'pop'), send('get', 'parent')]);
-  await Promise.all([untilBegun('pop'), untilBegun('parent child')]);
-  await after(45_000);
-  await Promise.all([open('pop'), open('parent child')]);
-  await Promise.all([untilSucceeded('pop'), untilSucceeded('parent')]);
-  expect(log()).not.toMatch(/Timeout|does not reply|closing its broker|Connection to broker lost/);
-});
+test
+  .runIf(isFullRun)
+  .concurrent(
+    'a blocking command and a long get() are not interrupted by the deadline for silent connections',
+    async (context) => {
+      const { log, send, open, untilBegun, untilSucceeded } = await lab(context, openFaultyProxy, { concurrency: 3 });
+      await Promise.all([send('pop', 'pop'), send('get', 'parent')]);
+      await Promise.all([untilBegun('pop'), untilBegun('parent child')]);
+      await after(45_000);
+      await Promise.all([open('pop'), open('parent child')]);
+      await Promise.all([untilSucceeded('pop'), untilSucceeded('parent')]);
+      expect(log()).not.toMatch(/Timeout|does not reply|closing its broker|Connection to broker lost/);
+    },
+  );
 
 test.concurrent.for(
   inFullRun<(Partial<LaunchOptions> & { which: string })[]>(
@@ -217,7 +222,7 @@ test.concurrent.for(
     { pool: 'eventlet', requirements: withGreenPools },
     { pool: 'threads', isOnRabbit: true, env: { OWN_SETTINGS: '{"broker_heartbeat":0}' } },
   ),
-)('a task that holds the GIL costs the pool $pool no connection', async (options, context) => {
+)('a task that holds the GIL does not make the pool $pool drop a connection', async (options, context) => {
   const { log, send, untilSucceeded } = await lab(context, openFaultyProxy, options);
   await send('hold the GIL', 'holder');
   await untilSucceeded('holder');

@@ -38,7 +38,7 @@ describe.each([
     { release: '5.6.3', concurrency: 3, redis: 'Redis 8.8' },
     { release: '5.7.0', concurrency: 2, redis: 'Valkey 9.1' },
   ),
-])('Celery $release with $concurrency slots on $redis', ({ release, concurrency, redis }) => {
+])('a worker of Celery $release with $concurrency slots on $redis', ({ release, concurrency, redis }) => {
   let options = {};
   beforeAll(async () => void (options = redis === 'Redis' ? {} : { server: await otherServerPath(redis) }));
   const server = redisFixture(() => options);
@@ -90,7 +90,7 @@ describe.each([
       `from pods import app; assert app.control.${command}('celery', reply=True, limit=1, timeout=60)`,
     );
 
-  test('no round trip lies between the push of a step and its claim, and no acknowledgement waits', async () => {
+  test('claims the next step without a round trip after sending it, and delays no acknowledgement', async () => {
     await start('a-1', 'a-2', 'a-3');
     for (const [step, next] of [
       ['a-1', 'a-2'],
@@ -114,7 +114,7 @@ describe.each([
   test.each([
     { id: 'b', message: 'of another sender', draft: {} },
     { id: 'c', message: 'that is a retry', draft: { parentId: 'c-1', retries: 1 } },
-  ])('a frozen worker gets no message $message', async ({ id, draft }) => {
+  ])('claims no message $message while it is frozen', async ({ id, draft }) => {
     await start(`${id}-1`, `${id}-2`);
     process.kill(-pod.pid, 'SIGSTOP');
     try {
@@ -128,7 +128,7 @@ describe.each([
     await expectEachRanOnce(`${id}-1`, `${id}-2`, `${id}-other`);
   });
 
-  test('a slow step does not keep the worker from its other lists', async () => {
+  test('keeps serving its other lists during a slow step', async () => {
     proxy.lengthens = false;
     await server.brokerKeys().lpush('celery', chain(['d-1', 'd-2']));
     await expect.poll(begun, within).toEqual(['d-1']);
@@ -146,7 +146,7 @@ describe.each([
   test.each([
     { id: 'e', state: 'the pod is cordoned', key: keys.cordon('pod'), write: ['SET', '1', 'PX', '600000'] },
     { id: 'f', state: 'the queue is paused', key: keys.traffic, write: ['HSET', 'celery', '1 0 0'] },
-  ])('the next step stays in its queue if $state while the claim waits', async ({ id, key, write }) => {
+  ])('leaves the next step in its queue if $state while its claim is pending', async ({ id, key, write }) => {
     await start(`${id}-1`, `${id}-2`);
     const [command = '', ...values] = write;
     await server.brokerKeys().call(command, key, ...values);
@@ -156,7 +156,7 @@ describe.each([
     await expectEachRanOnce(`${id}-1`, `${id}-2`);
   });
 
-  test('a claim that still waits on a broken connection takes nothing', async () => {
+  test('takes no message with a claim that is still pending on a broken connection', async () => {
     await start('h-1', 'h-2');
     proxy.cut();
     await expect.poll(() => server.brokerKeys().exists(keys.voidedClaims('pod.1')), within).toBe(1);
@@ -164,7 +164,7 @@ describe.each([
     await expectEachRanOnce('h-1', 'h-2');
   });
 
-  test.runIf(isFullRun)('a next step whose claim gets no reply is requeued', async () => {
+  test.runIf(isFullRun)('requeues a next step whose claim gets no reply', async () => {
     await start('i-1', 'i-2', 'i-3');
     await open('i-1');
     // This claim follows an acknowledgement, which has been answered.
@@ -175,7 +175,7 @@ describe.each([
   });
 
   // After a further reconnect, Celery 5.2 would forget the `add_consumer`.
-  test('a worker that leaves the queue while the claim waits requeues the next step unchanged', async () => {
+  test('requeues the next step unchanged if it stops consuming the queue while its claim is pending', async () => {
     await start('g-1', 'g-2');
     await control('cancel_consumer');
     await open('g-1');
@@ -185,7 +185,7 @@ describe.each([
     await expectEachRanOnce('g-1', 'g-2');
   });
 
-  test('a worker that stops while the claim waits leaves the next step to others', async () => {
+  test('leaves the next step to other workers if it stops while its claim is pending', async () => {
     await start('j-1', 'j-2');
     const [exited, voided] = [once(pod.child, 'exit'), keys.voidedClaims('pod.1')];
     await server.brokerKeys().del(voided);

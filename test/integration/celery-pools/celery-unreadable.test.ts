@@ -98,7 +98,7 @@ describe.each([
   const resultOf = async (id: string): Promise<unknown> =>
     JSON.parse((await resultKeysOf(connection).get(`celery-task-meta-${id}`)) ?? 'null');
 
-  test('each unreadable message is a dead letter and a failure, and the worker goes on', async () => {
+  test('each unreadable message becomes a dead letter and a failure, and the worker continues', async () => {
     const rows = isRedis ? [...everywhere, ...inRedis] : everywhere;
     const noJson = isRedis ? ['not json', '[1]', '{"body":'] : [];
     const ofProtocol1 = { headers: { task: undefined, id: undefined } };

@@ -19,7 +19,7 @@ const redis = redisFixture();
 const options = { app: join(import.meta.dirname, '../celery/newest_python.py'), pythonVersion: NEWEST_PYTHON };
 
 // This runs a whole suite, which can take longer than the default timeout while other test files use the CPU.
-test('the tests in python/tests pass', { timeout: 900_000 }, async ({ signal }) => {
+test('the tests in python/tests pass on the newest Python', { timeout: 900_000 }, async ({ signal }) => {
   const python = await celeryPython({ ...options, requirements: withPythonChecks });
   const words = ['-B', '-m', 'pytest', '--quiet', '-p', 'no:cacheprovider', 'python/tests'];
   const { stdout } = await run(python, words, { cwd: REPOSITORY, signal }).catch(
@@ -46,7 +46,7 @@ const canvas = {
 };
 const result = [[4, 16], NEWEST_PYTHON];
 
-test('a pod runs tasks with such annotations, with asyncio and with processes of their own', async () => {
+test('a pod on the newest Python runs tasks with unresolvable annotations, with asyncio and with processes of their own', async () => {
   const connection = redis.connection(1);
   const pod = await startLaunched({ ...options, connection, podUid: 'pod', pool: 'threads' });
   onTestFinished(() => pod.stop(0));
@@ -55,11 +55,14 @@ test('a pod runs tasks with such annotations, with asyncio and with processes of
   expect(JSON.parse((await workflows.run(canvas)).result), pod.output()).toEqual(result);
 });
 
-test.for([false, true])('so does arpeggio run (spawned, as on macOS: %s)', async (spawns) => {
-  const connection = redis.connection(2);
-  const local = await startLocalCelery({ ...options, connection, concurrency: 1, spawns });
-  onTestFinished(() => local.stop());
-  const workflows = CeleryWorkflows.overLocal(connection, local);
-  onTestFinished(() => workflows.close());
-  expect(JSON.parse((await workflows.run(canvas)).result), local.output()).toEqual(result);
-});
+test.for([false, true])(
+  'arpeggio run on the newest Python runs tasks with unresolvable annotations (spawned, as on macOS: %s)',
+  async (spawns) => {
+    const connection = redis.connection(2);
+    const local = await startLocalCelery({ ...options, connection, concurrency: 1, spawns });
+    onTestFinished(() => local.stop());
+    const workflows = CeleryWorkflows.overLocal(connection, local);
+    onTestFinished(() => workflows.close());
+    expect(JSON.parse((await workflows.run(canvas)).result), local.output()).toEqual(result);
+  },
+);

@@ -91,7 +91,7 @@ const ping = 'print(control.ping(timeout=2, limit=1))';
 const pong = "[{'celery@shop.asleep': {'ok': 'pong'}}]";
 
 test.each(['Redis', ...inFullRun('RabbitMQ')])(
-  'commands at zero hold for the next pod on %s, until the pool is edited',
+  'remote control commands to a pool at zero pods apply to its next pod on %s, until the pool is edited',
   async (broker) => {
     const pool = await openPool(broker, 'json');
     await expect.poll(() => pool.python(ping), within).toBe(pong);
@@ -140,7 +140,7 @@ print(*control.inspect(limit=1, timeout=60).registered().values(), AsyncResult('
 );
 
 test.runIf(isFullRun).each(['Redis', 'RabbitMQ'])(
-  'pickled commands on %s cancel a queue, and resume it at zero',
+  'pickled remote control commands on %s stop the consumption of a queue, and resume it at zero pods',
   async (broker) => {
     const pool = await openPool(broker, 'pickle');
     await pool.python("work.delay().get(60)\ncontrol.cancel_consumer('celery')");
@@ -152,16 +152,19 @@ test.runIf(isFullRun).each(['Redis', 'RabbitMQ'])(
   },
 );
 
-test.runIf(isFullRun)('why suggests the field, a restart ends a command, and a paused pool is silent', async () => {
-  const pool = await openPool('Redis', 'json', 'Pod');
-  expect(await pool.python(ping)).toBe('[]');
-  await expect.poll(pool.why, within).toMatch(/had no pod to answer ping.*remoteControl: Pool/);
-  await pool.edit({ celery: { remoteControl: 'Pool' } });
-  await expect.poll(() => pool.python(ping), within).toBe(pong);
-  await pool.python("control.rate_limit('work', '1/m')");
-  await expect.poll(pool.why, within).toContain('limits work to 1/m');
-  await pool.restart();
-  await expect.poll(async () => (await pool.read()).status?.remoteControl, within).toBeUndefined();
-  await pool.edit({ paused: true });
-  await expect.poll(() => pool.python(ping), within).toBe('[]');
-});
+test.runIf(isFullRun)(
+  'why suggests remoteControl: Pool, a restart clears a remote control command, and a paused pool answers no ping',
+  async () => {
+    const pool = await openPool('Redis', 'json', 'Pod');
+    expect(await pool.python(ping)).toBe('[]');
+    await expect.poll(pool.why, within).toMatch(/had no pod to answer ping.*remoteControl: Pool/);
+    await pool.edit({ celery: { remoteControl: 'Pool' } });
+    await expect.poll(() => pool.python(ping), within).toBe(pong);
+    await pool.python("control.rate_limit('work', '1/m')");
+    await expect.poll(pool.why, within).toContain('limits work to 1/m');
+    await pool.restart();
+    await expect.poll(async () => (await pool.read()).status?.remoteControl, within).toBeUndefined();
+    await pool.edit({ paused: true });
+    await expect.poll(() => pool.python(ping), within).toBe('[]');
+  },
+);

@@ -57,15 +57,18 @@ test.for<readonly [Pool, Broker]>([
   ['threads', 'RabbitMQ'],
   ...inFullRun(['prefork', 'RabbitMQ'], ...otherPools.map((pool) => [pool, 'Redis'] as const)),
   ...inFullRun(...otherPools.slice(1).map((pool) => [pool, 'RabbitMQ'] as const)),
-])('early and late tasks have their wrappers in order in the pool %s on %s', async ([pool, broker]) => {
-  const expected = expectedIn(pool, broker);
-  expect(await stacksIn(pool, broker, Object.keys(expected))).toEqual(expected);
-});
+])(
+  'tasks that are registered early or late have their wrappers in the right order in the pool %s on %s',
+  async ([pool, broker]) => {
+    const expected = expectedIn(pool, broker);
+    expect(await stacksIn(pool, broker, Object.keys(expected))).toEqual(expected);
+  },
+);
 
 test.for<readonly [Pool, string, string]>([
   ['prefork', 'fork', 'Sentry capture merged_calls'],
   ...inFullRun(['threads', 'fork', 'capture merged_calls Sentry'], ['prefork', 'spawn', 'Sentry capture merged_calls']),
-])('Sentry sees the errors of all layers in the pool %s with %s', async ([pool, START_METHOD, aroundTracer]) => {
+])('Sentry sees the errors of all task wrappers in the pool %s with %s', async ([pool, START_METHOD, aroundTracer]) => {
   // A spawned process does not get the signal in which the late task is registered.
   const tasks = START_METHOD === 'spawn' ? ['coroutine'] : ['coroutine', 'late_coroutine'];
   const expected = tasks.map((task) => [task, `${aroundTracer} tracer Sentry ${outer} ${inner} tasks`]);

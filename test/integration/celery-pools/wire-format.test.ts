@@ -80,24 +80,27 @@ print(arpeggio_celery.workflow_name(result))`;
 test.each([
   ['5.2.7', 1],
   ['5.7.0', 3],
-] as const)('a worker of Celery %s outside pools with its own separator replies', async (release, index) => {
-  const connection = redis.connection(index);
-  const worker = await startCeleryWorker({ connection, app, queues, release, pool: 'solo' });
-  onTestFinished(() => worker.stop(0));
-  const canvases = await brokerFor(connection);
-  await expect
-    .poll(() => canvases.declaredTasks(0, noPools, 'Canvas'))
-    .toMatchObject({ options: { step: { expires: 600 } }, silent: 0 });
+] as const)(
+  'a worker of Celery %s outside pools replies to remote control although it has a custom separator',
+  async (release, index) => {
+    const connection = redis.connection(index);
+    const worker = await startCeleryWorker({ connection, app, queues, release, pool: 'solo' });
+    onTestFinished(() => worker.stop(0));
+    const canvases = await brokerFor(connection);
+    await expect
+      .poll(() => canvases.declaredTasks(0, noPools, 'Canvas'))
+      .toMatchObject({ options: { step: { expires: 600 } }, silent: 0 });
 
-  // The worker could not encode these arguments in a reply to `scheduled`.
-  await runPython({ connection, app }, 'app.tasks["step"].apply_async([{1}], countdown=500, serializer="pickle")');
-  await expect.poll(() => brokerKeysOf(connection).hlen('unacked')).toBe(1);
-  const broker = new RedisBroker({ ...brokerOf(connection), settleMs: 0 });
-  await expect.poll(() => broker.queryWorkers(new Set(['lost']))).toMatchObject({ workers: { ok: true } });
-  expect(worker.output()).not.toContain('ERROR');
-});
+    // The worker could not encode these arguments in a reply to `scheduled`.
+    await runPython({ connection, app }, 'app.tasks["step"].apply_async([{1}], countdown=500, serializer="pickle")');
+    await expect.poll(() => brokerKeysOf(connection).hlen('unacked')).toBe(1);
+    const broker = new RedisBroker({ ...brokerOf(connection), settleMs: 0 });
+    await expect.poll(() => broker.queryWorkers(new Set(['lost']))).toMatchObject({ workers: { ok: true } });
+    expect(worker.output()).not.toContain('ERROR');
+  },
+);
 
-test('a pool on RabbitMQ that accepts only pickle reports its tasks unasked, and replies when asked', async () => {
+test('a pool on RabbitMQ that accepts only pickle reports its tasks, and replies to remote control', async () => {
   const connection = withBroker(redis.connection(2), rabbit.url);
   const pod = await startLaunched({
     connection,
