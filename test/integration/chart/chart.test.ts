@@ -39,7 +39,7 @@ beforeAll(async () => {
 });
 afterAll(() => cluster.stop());
 
-describe('installed', () => {
+describe('the installed chart', () => {
   const secret = async (name: string, where: string): Promise<Record<string, string>> => {
     const { data } = JSON.parse(await kubectl(['get', 'secret', name, '-n', where, '-o', 'json'])) as {
       data: Record<string, string>;
@@ -49,13 +49,13 @@ describe('installed', () => {
     );
   };
 
-  test('its pods run where only restricted ones may', async () => {
+  test('has pods that pass the restricted Pod Security Standard', async () => {
     const what = ['deployment/arpeggio-operator', 'statefulset/arpeggio-redis', '-n', namespace];
     const ready = (): Promise<string> => kubectl(['get', ...what, '-o', 'jsonpath={.items[*].status.readyReplicas}']);
     await expect.poll(ready).toBe('2 1');
   });
 
-  test('the API server adds nothing to its admission policies, which Argo CD would show as a difference', async () => {
+  test('has admission policies to which the API server adds no defaults, which Argo CD would show as a difference', async () => {
     type Policy = { kind: string; metadata: { name: string }; spec: object };
     const written = (
       loadAll(await helm('get', 'manifest', 'arpeggio', '--namespace', namespace)) as (Policy | null)[]
@@ -67,7 +67,7 @@ describe('installed', () => {
     }
   });
 
-  test('each named namespace has a connection with an account and a prefix of its own', async () => {
+  test('gives each listed namespace a connection with its own account and prefix', async () => {
     const connection = await secret('arpeggio', 'other');
     const url = new RegExp(`^redis://namespace-other:[0-9a-f]{64}@arpeggio-redis\\.${namespace}\\.svc:6379/0$`);
     expect(connection).toEqual({
@@ -85,7 +85,7 @@ describe('installed', () => {
     expect(type).toBe('arpeggio.dev/connection');
   });
 
-  test('an upgrade leaves the accounts and Redis as they are; a further namespace starts it anew with one more', async () => {
+  test('keeps the accounts and Redis on an upgrade, and restarts Redis when a namespace is added', async () => {
     const generation = (): Promise<string> =>
       kubectl(['get', 'sts', 'arpeggio-redis', '-n', namespace, '-o', 'jsonpath={.metadata.generation}']);
     const [before, connection] = [await secret('arpeggio-redis', namespace), await secret('arpeggio', 'other')];
@@ -98,7 +98,7 @@ describe('installed', () => {
     expect(await generation()).toBe('2');
   });
 
-  test('with RabbitMQ, the same accounts have it as broker, until it is switched off', async () => {
+  test('makes RabbitMQ the broker of the same accounts while RabbitMQ is enabled', async () => {
     const before = await secret('arpeggio', 'other');
     await install('--set', 'rabbitmq.enabled=true', '--set', 'rabbitmq.persistence.enabled=false', '--wait');
     const ready = ['get', 'sts', 'arpeggio-rabbitmq', '-n', namespace, '-o', 'jsonpath={.status.readyReplicas}'];
@@ -146,7 +146,7 @@ describe('installed', () => {
     'get secrets',
     'create configmaps',
     'create events.events.k8s.io',
-  ])('the operator may %s', async (words) => {
+  ])('lets the operator %s', async (words) => {
     expect(await mayI(words, operator)).toBe(true);
   });
 
@@ -181,11 +181,11 @@ describe('installed', () => {
     'patch configmaps',
     'delete configmaps',
     'create leases.coordination.k8s.io',
-  ])('the operator may not %s', async (words) => {
+  ])('does not let the operator %s', async (words) => {
     expect(await mayI(words, operator)).toBe(false);
   });
 
-  test('the operator leads by a Lease of its own name', async () => {
+  test('lets the operator lead with a Lease of its own name', async () => {
     const may = async (name: string): Promise<string> => {
       const words = [
         'auth',
@@ -209,14 +209,14 @@ describe('installed', () => {
       may: 'create workerpools.arpeggio.dev',
       mayNot: 'patch workflows.arpeggio.dev/status',
     },
-  ])("who has the cluster's role $role may $may, not $mayNot", async ({ role, may, mayNot }) => {
+  ])('lets a user with the cluster role $role $may, but not $mayNot', async ({ role, may, mayNot }) => {
     await kubectl(['create', 'rolebinding', `people-${role}`, `--clusterrole=${role}`, `--user=${role}`]);
     await until(`${role} is aggregated`, 60_000, () => mayI(may, role));
     expect(await mayI(mayNot, role)).toBe(false);
   });
 });
 
-describe('admission', () => {
+describe('the admission policies', () => {
   const frozen =
     "spec is immutable; of a Workflow's spec only suspend, cancel, retryFailed, retryItems, retrySetup, deadline and ttlAfterFinished can be changed once it exists; delete it and apply it again, or create a new Workflow, as kubectl arpeggio resubmit does";
   const object = (kind: string, name: string, spec: object): object => ({
@@ -261,11 +261,11 @@ describe('admission', () => {
     { why: 'a key is added', change: { op: 'add', path: '/spec/defaultQueue', value: 'cpu' } },
     { why: 'an empty list is added', change: { op: 'add', path: '/spec/link', value: [] } },
     { why: 'a key is removed', change: { op: 'remove', path: '/spec/finally' } },
-  ])('a Workflow stays as it was written when $why', async ({ change }) => {
+  ])('keep the spec of a Workflow unchanged when $why', async ({ change }) => {
     expect(await kubectl.refused([...patch, JSON.stringify([change])])).toContain(frozen);
   });
 
-  test('what asks something of the run may come, change and go', async () => {
+  test('allow suspend, cancel, deadline, ttlAfterFinished and retryFailed of a Workflow to be edited', async () => {
     const asks = { suspend: true, deadline: '2h', ttlAfterFinished: '1h', cancel: true };
     const merge = ['patch', 'awf', 'frozen', '--type=merge', '-p'];
     await kubectl([...merge, JSON.stringify({ spec: asks })]);
@@ -283,7 +283,7 @@ describe('admission', () => {
     expect(await kubectl.refused([...merge, JSON.stringify({ spec: both })])).toContain(frozen);
   });
 
-  test('everything but its spec may change', async () => {
+  test('allow changes to a Workflow outside its spec', async () => {
     await kubectl(['label', 'awf', 'frozen', 'team=a']);
     await kubectl([
       'patch',
@@ -299,7 +299,7 @@ describe('admission', () => {
   });
 
   test.each(['create', 'apply', 'apply --server-side'])(
-    'a key that a template left empty is as if it were not there: kubectl %s',
+    'treat a key that a template left empty as absent: kubectl %s',
     async (how) => {
       const deep = { task: 'a', args: null, retry: { backoff: null }, link: null };
       const spec = { chain: [{ ...deep, when: null }, { group: [{ chain: [deep] }] }], finally: null, deadline: null };
@@ -315,13 +315,13 @@ describe('admission', () => {
     },
   );
 
-  test('a text that looks like an empty key is none', async () => {
+  test('do not mistake a string that contains null for an empty key', async () => {
     const texts = { task: 'a', kwargs: { query: '{"a":null}', path: 'c:\\' }, queue: null };
     await kubectl(['apply', '-f', '-'], object('Workflow', 'texts', texts));
     expect(await kubectl(['get', 'awf', 'texts', '-o', 'jsonpath={.spec.kwargs.query}'])).toBe('{"a":null}');
   });
 
-  test('kubectl apply does not lose an argument that is null unnoticed', async () => {
+  test('refuse a client-side apply that would silently drop a null argument', async () => {
     const withNull = object('Workflow', 'with-null', { task: 'a', kwargs: { x: null } });
     expect(await kubectl.refused(['apply', '-f', '-'], withNull)).toContain(
       'use kubectl create, or kubectl apply --server-side',
@@ -330,7 +330,7 @@ describe('admission', () => {
     expect(await kubectl(['get', 'awf', 'with-null', '-o', 'jsonpath={.spec.kwargs}'])).toBe('{"x":null}');
   });
 
-  test('who may not make pods may not have a WorkerPool make them', async () => {
+  test('refuse a WorkerPool from a user who may not create pods', async () => {
     const pool = object('WorkerPool', 'mine', { queues: ['cpu'] });
     await kubectl(['create', 'role', 'pools', '--verb=create,get,patch', '--resource=workerpools.arpeggio.dev']);
     await kubectl(['create', 'rolebinding', 'pools', '--role=pools', '--user=dev']);
@@ -348,7 +348,7 @@ describe('admission', () => {
     });
   });
 
-  test('who may not create Workflows may not have a TaskQueue make them of canvases', async () => {
+  test('refuse a canvas queue from a user who may not create Workflows', async () => {
     const queue = (name: string, spec: object): object => object('TaskQueue', name, spec);
     await kubectl(['create', 'role', 'queues', '--verb=create,get,patch', '--resource=taskqueues.arpeggio.dev']);
     await kubectl(['create', 'rolebinding', 'queues', '--role=queues', '--user=writer']);
@@ -364,7 +364,7 @@ describe('admission', () => {
   test.each([
     ['CronWorkflow', { every: '1h', workflow: { task: 'a' } }],
     ['WorkflowTemplate', { task: 'a' }],
-  ])('who may not create Workflows may not say in a %s what they run', async (kind, spec) => {
+  ])('refuse a %s from a user who may not create Workflows', async (kind, spec) => {
     const role = kind.toLowerCase();
     await kubectl(['create', 'role', role, '--verb=create,get,patch', `--resource=${role}s.arpeggio.dev`]);
     await kubectl(['create', 'rolebinding', role, `--role=${role}`, '--user=author']);
@@ -374,7 +374,7 @@ describe('admission', () => {
     await kubectl(['label', `${role}s.arpeggio.dev`, 'a', 'team=ml', '--as=author']);
   });
 
-  test('helm uninstall leaves the CRDs and what was made of them', async () => {
+  test('helm uninstall keeps the CRDs and their objects', async () => {
     await helm('uninstall', 'arpeggio', '--namespace', namespace);
     expect(await kubectl(['get', 'awf', 'frozen', '-o', 'name'])).toBe('workflow.arpeggio.dev/frozen\n');
     await install();

@@ -83,7 +83,7 @@ test("Argo CD's health check follows a Workflow to its end", async () => {
   expect(await healthIn('Succeeded')).toBe('Healthy');
 });
 
-test("Argo CD's health check tells queues and pools that work from those that do not", async () => {
+test("Argo CD's health check distinguishes working queues and pools from broken ones", async () => {
   await lab.space.create('TaskQueue', 'broken', { connection: 'missing' });
   await lab.space.create('WorkerPool', 'broken', { queues: ['missing'], image: 'none', replicas: 0 });
   for (const kind of ['TaskQueue', 'WorkerPool'] as const) {
@@ -105,13 +105,13 @@ test.each([
   ['CronWorkflow', 'Degraded', { ...nightly, timeZone: 'Europe/Nowhere' }],
   ['WorkflowTemplate', 'Healthy', gate('template')],
   ['WorkflowTemplate', 'Degraded', { task: 'gate', args: [{ $parameter: 'undeclared' }] }],
-] as const)("Argo CD's health check knows a %s that is %s", async (kind, health, spec) => {
+] as const)("Argo CD's health check recognises a %s that is %s", async (kind, health, spec) => {
   const name = health.toLowerCase();
   await lab.space.create(kind, name, spec);
   await expect.poll(async () => healthOf(kind, await readObject(lab.cluster.api, kind, 'gitops', name))).toBe(health);
 });
 
-test("Argo CD's health check tells a pool that grows with its work from one that rolls out", async () => {
+test("Argo CD's health check distinguishes a pool that scales up from one that rolls out", async () => {
   const [kind, namespace, name] = ['WorkerPool', 'gitops', 'growing'] as const;
   const healthWhen = async (reason: string, type = 'Ready'): Promise<unknown> => {
     await untilCondition(lab.cluster.api, { kind, namespace, name, reason, type });
@@ -146,13 +146,13 @@ test.each([
   },
 );
 
-test('a Workflow that Flux would make again after its time to live is warned of', async () => {
+test('a Workflow that Flux would recreate after its TTL gets a warning', async () => {
   const labels = { 'kustomize.toolkit.fluxcd.io/name': 'apps' };
   await create({ name: 'for-ever', labels }, { ...gate('for-ever'), ttlAfterFinished: '1h', suspend: true });
   await lab.untilEvents('for-ever', ['Normal SuspendRequested', 'Warning RunsAgainAfterTtl']);
 });
 
-test('a finished Workflow does not run when a backup brings it back, and does from its file or as a copy', async () => {
+test('a finished Workflow does not run when it is restored from a backup, but does when it is created from its file or as a copy', async () => {
   lab.open('done');
   await lab.space.run('done', gate('done'));
   const { annotations, spec } = await saved('done', 'Succeeded');
@@ -165,7 +165,7 @@ test('a finished Workflow does not run when a backup brings it back, and does fr
   await lab.untilCalled('done', 3);
 });
 
-test('nor does one that was running, or one that Velero saved before its note', async () => {
+test('a restored Workflow does not run if it was running at the backup, or if Velero saved it before it was annotated', async () => {
   await lab.space.create('Workflow', 'long', gate('long'));
   const { annotations, spec } = await saved('long', 'Running');
   const labels = { 'velero.io/restore-name': 'monday' };

@@ -31,14 +31,14 @@ const object = (kind: string, name: string, spec: unknown): object => ({ apiVers
 const workflow = (name: string, spec: unknown): object => object('Workflow', name, spec);
 
 describe('the CRDs', () => {
-  test('apply again without a change', async () => {
+  test('can be applied again without a change', async () => {
     const said = await kubectl(['apply', '-f', join(REPOSITORY, 'crds')]);
     expect(said.trim().split('\n')).toEqual(
       plurals.map((plural) => `customresourcedefinition.apiextensions.k8s.io/${plural}.arpeggio.dev unchanged`),
     );
   });
 
-  test('leave room in the annotation where client-side apply keeps a copy of them', async () => {
+  test('fit into the annotation in which client-side apply keeps a copy of them', async () => {
     const { items } = JSON.parse(await kubectl(['get', 'crd', '-o', 'json'])) as {
       items: { metadata: { annotations: Record<string, string> } }[];
     };
@@ -55,7 +55,7 @@ describe('the CRDs', () => {
     expect(new Set(types.split(' '))).toEqual(new Set(['NamesAccepted', 'Established']));
   });
 
-  test('answer to their short names and their category', async () => {
+  test('can be listed by their short names and their category', async () => {
     // The server lists new resources a little after it serves them.
     const names = async (): Promise<string[][]> =>
       (await kubectl(['api-resources', '--categories=arpeggio', '--no-headers']))
@@ -95,7 +95,7 @@ describe('the CRDs', () => {
     { what: 'workflow.status.state', says: ['The reason of the condition Succeeded'] },
     { what: 'wp.spec.accelerator', says: ['Devices each pod gets', 'nvidia.com/gpu.product'] },
     { what: 'tq.spec.routes', says: ['as in Celery task_routes'] },
-  ])('explain $what', async ({ what, says }) => {
+  ])('document $what in kubectl explain', async ({ what, says }) => {
     let text = '';
     // The server publishes the schemas of new resources a little after it serves them.
     await until(`kubectl explain ${what}`, 60_000, async () => {
@@ -106,13 +106,13 @@ describe('the CRDs', () => {
   });
 });
 
-describe('the examples', () => {
+describe('the example manifests', () => {
   const examples = join(REPOSITORY, 'examples');
   const files = readdirSync(examples, { recursive: true, encoding: 'utf8' }).filter((file) => file.endsWith('.yaml'));
 
-  test('are there', () => expect(files.length).toBeGreaterThan(4));
+  test('include more than four files', () => expect(files.length).toBeGreaterThan(4));
 
-  test.each(files)('%s is taken as it is', async (file) => {
+  test.each(files)('are accepted unchanged: %s', async (file) => {
     expect(await kubectl(['apply', '--dry-run=server', '-f', join(examples, file)])).toContain('created');
   });
 });
@@ -141,13 +141,13 @@ describe('a TaskQueue and a WorkerPool', () => {
       says: 'give either targetWait or tasksPerSlot',
     },
     {
-      why: 'a drain of a month',
+      why: 'a drainTimeout of a month',
       kind: 'WorkerPool',
       spec: { ...pool, drainTimeout: '720h' },
       says: 'drainTimeout must be at most 168h',
     },
     {
-      why: 'a drain of a week and a second',
+      why: 'a drainTimeout of a week and a second',
       kind: 'WorkerPool',
       spec: { ...pool, drainTimeout: '7d1s' },
       says: 'drainTimeout must be at most 168h',
@@ -159,7 +159,7 @@ describe('a TaskQueue and a WorkerPool', () => {
       says: 'spec.drainTimeout: Invalid value: "30": must be a duration like 90s, 1h30m or 7d',
     },
     {
-      why: 'a quantity that is none',
+      why: 'an invalid quantity',
       kind: 'WorkerPool',
       spec: { ...pool, resources: { limits: { memory: 'lots' } } },
       says: 'spec.resources.limits.memory',
@@ -213,8 +213,8 @@ describe('a TaskQueue and a WorkerPool', () => {
         says: 'takes no startupProbe',
       },
     ].map((row) => ({ ...row, kind: 'WorkerPool', spec: { ...pool, ...row.spec } })),
-    { why: 'a wire name with a comma', kind: 'TaskQueue', spec: { queueName: 'a,b' }, says: 'spec.queueName' },
-    { why: 'a wire name of our own keys', kind: 'TaskQueue', spec: { queueName: 'arp:books' }, says: 'choose another' },
+    { why: 'a queueName with a comma', kind: 'TaskQueue', spec: { queueName: 'a,b' }, says: 'spec.queueName' },
+    { why: 'a reserved queueName', kind: 'TaskQueue', spec: { queueName: 'arp:books' }, says: 'choose another' },
     {
       why: 'a priority among the arguments',
       kind: 'TaskQueue',
@@ -234,9 +234,9 @@ describe('a TaskQueue and a WorkerPool', () => {
       says: 'maxPriority is valid only for classic queues',
     },
     ...[
-      { why: 'limits by no key', spec: { perKey: { maxInFlight: 1 } }, says: 'spec.perKey.key: Required' },
+      { why: 'per-key limits without a key', spec: { perKey: { maxInFlight: 1 } }, says: 'spec.perKey.key: Required' },
       { why: 'a key that is no path', spec: { perKey: { key: 'tenant' } }, says: 'spec.perKey.key' },
-      { why: 'no place for a key', spec: { perKey: { key: 'task', maxInFlight: 0 } }, says: 'perKey.maxInFlight' },
+      { why: 'maxInFlight 0 per key', spec: { perKey: { key: 'task', maxInFlight: 0 } }, says: 'perKey.maxInFlight' },
       { why: 'a rate of 0 for a key', spec: { perKey: { key: 'task', rateLimit: '0/s' } }, says: 'perKey.rateLimit' },
       { why: 'strictOrder alone', spec: { perKey: { key: 'task', strictOrder: true } }, says: 'set maxInFlight: 1' },
       { why: 'a unique task twice', spec: { unique: [{ task: 'a' }, { task: 'a' }] }, says: 'Duplicate value' },
@@ -249,7 +249,7 @@ describe('a TaskQueue and a WorkerPool', () => {
     expect(await kubectl.refused(['create', '-f', '-'], object(kind, 'bad', spec))).toContain(says);
   });
 
-  test('may give durations in days, up to their limits', async () => {
+  test('accept durations in days, up to their limits', async () => {
     const autoscaling = { maxReplicas: 2, idleTimeout: '6d24h', scaleDownDelay: '0.5d', startAhead: '1d' };
     const task = { task: 'a', countdown: '1d12h', expires: '2d', cache: { ttl: '7d' } };
     const objects = [
@@ -261,12 +261,12 @@ describe('a TaskQueue and a WorkerPool', () => {
     for (const each of objects) await kubectl(['create', '--dry-run=server', '-f', '-'], each);
   });
 
-  test('a pool whose name would not fit into a label is refused', async () => {
+  test("are validated so that a pool's name fits into a label", async () => {
     const said = await kubectl.refused(['create', '-f', '-'], object('WorkerPool', 'p'.repeat(64), pool));
     expect(said).toContain('at most 63 characters');
   });
 
-  test('get their defaults, a Workflow none', async () => {
+  test('get default values, while a Workflow gets none', async () => {
     await kubectl(['create', '-f', '-'], object('TaskQueue', 'defaults', {}));
     const spec = { ...pool, accelerator: {}, autoscaling: { maxReplicas: 3 } };
     await kubectl(['create', '-f', '-'], object('WorkerPool', 'defaults', spec));
@@ -296,7 +296,7 @@ describe('a TaskQueue and a WorkerPool', () => {
     ]);
   });
 
-  test('a fixed pool is scaled by kubectl scale, an autoscaled one says what to do instead', async () => {
+  test('support kubectl scale for a fixed pool, while an autoscaled pool refuses it and names the alternative', async () => {
     await kubectl(['create', '-f', '-'], object('WorkerPool', 'fixed', { ...pool, replicas: 1 }));
     await kubectl(['create', '-f', '-'], object('WorkerPool', 'auto', { ...pool, autoscaling: { maxReplicas: 3 } }));
     await kubectl(['scale', 'wp', 'fixed', '--replicas=4']);
@@ -306,7 +306,7 @@ describe('a TaskQueue and a WorkerPool', () => {
   });
 });
 
-describe('status', () => {
+describe('the status of a resource', () => {
   const at = '2026-01-01T00:00:00Z';
   const condition = (type: string, reason: string): object => ({
     type,
@@ -329,7 +329,7 @@ describe('status', () => {
     await create(workflow('tune', { task: 'a' }));
   });
 
-  test('is written through its subresource only, and raises no generation', async () => {
+  test('is written only through its subresource, and does not increase the generation', async () => {
     await patch('awf/train', { state: 'Running' }, '-n', 'columns');
     expect(await kubectl(['get', 'awf', 'train', '-n', 'columns', '-o', 'jsonpath={.status}'])).toBe(
       '{"observedGeneration":0}',
@@ -347,7 +347,7 @@ describe('status', () => {
     expect(seen).toBe('Running 1');
   });
 
-  test('shows in the columns that a person looks for', async () => {
+  test('appears in the columns of kubectl get', async () => {
     const write = (what: string, status: object): Promise<string> =>
       patch(what, status, '-n', 'columns', '--subresource=status');
     await write('tq/gpu', {
@@ -407,14 +407,14 @@ describe('status', () => {
     ]);
   });
 
-  test('can be waited for and selected by', async () => {
+  test('works with kubectl wait and field selectors', async () => {
     await kubectl(['wait', '-n', 'columns', '--for=condition=Succeeded', '--timeout=60s', 'awf/train']);
     expect(await kubectl(['get', 'awf', '-A', '--field-selector=status.state=Succeeded', '-o', 'name'])).toBe(
       'workflow.arpeggio.dev/train\n',
     );
   });
 
-  test('holds any JSON as a result; null within objects survives a JSON patch', async () => {
+  test('holds any JSON as a result, and null within objects survives a JSON patch', async () => {
     const result = { list: [1, null, { a: null }], text: 'x', none: null };
     const operations = JSON.stringify([{ op: 'add', path: '/status/result', value: result }]);
     await kubectl(['patch', 'awf', 'train', '-n', 'columns', '--subresource=status', '--type=json', '-p', operations]);
