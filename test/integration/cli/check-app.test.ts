@@ -15,14 +15,14 @@ function check(words: readonly string[], python: string) {
 
 symlinkSync(join(root, 'examples'), join(folder, 'examples'));
 
-test('check finds the mistakes that its page shows', async () => {
+test('arpeggio check finds the mistakes that its manual page shows', async () => {
   const page = readFileSync(join(root, 'docs/write/checking.md'), 'utf8');
   const [, yaml = '', words = '', said] = /```yaml\n(.*?)```.*?\$ arpeggio check (.*?)\n(.*?)```/s.exec(page) ?? [];
   writeFileSync(join(folder, 'thumbnail.yaml'), yaml);
   expect(await check(words.split(' '), await celeryPython({}))).toEqual({ code: 2, out: '', err: said });
 });
 
-test('check finds nothing wrong with the example of a Celery app, its queues and its pools', async () => {
+test('arpeggio check finds nothing wrong with the example Celery app, its queues and its pools', async () => {
   const files = ['workflow.yaml', 'pools.yaml'].map((name) => `examples/celery-app/${name}`);
   const python = await celeryPython({ requirements: exampleRequirements() });
   const { code, err } = await check([...files, '--tasks', 'examples/celery-app/tasks.py'], python);
@@ -32,7 +32,7 @@ test('check finds nothing wrong with the example of a Celery app, its queues and
   ]);
 });
 
-test('check takes an app of Celery 5.2 beside tasks in TypeScript, and keeps its output out of the JSON', async () => {
+test("arpeggio check accepts a Celery 5.2 app beside TypeScript tasks, and keeps the app's output out of the JSON", async () => {
   mkdirSync(join(folder, 'shop'));
   writeFileSync(join(folder, 'shop/celery.py'), `from celery import Celery\napp = Celery(include=['shop.tasks'])\n`);
   const tasks = [

@@ -90,7 +90,7 @@ const setLeaving = JSON.stringify({ spec: { leaving: true } });
 const sendChain =
   "print(arpeggio_celery.workflow_name((add.s(1, 1) | add.s(1)).apply_async(arpeggio={'deadline': 600})))";
 
-test('without an operator nothing falls back until leave, which returns messages and names unread canvases', async () => {
+test('without an operator, clients fall back to Celery only after leave, which requeues messages and lists unread canvases', async () => {
   await onBoth(async ({ python, backlog }) => {
     await python('current', `${sendKeyed}\nadd.apply_async((1, 2), countdown=86400)`);
     await expect.poll(() => backlog('keyed'), within).toMatchObject({ parked: 3 });
@@ -116,7 +116,7 @@ test('without an operator nothing falls back until leave, which returns messages
   });
 }, 240_000);
 
-test("RabbitMQ's queue outlives the cached check of a released client", async () => {
+test("leave keeps RabbitMQ's queue until the cached check of an older client has expired", async () => {
   operator ??= await startTestOperator(cluster.chart);
   const { name, client, python, patchBacklog, leave } = labs[1] as Lab;
   await expect.poll(() => rabbit.manage('GET', '/queues/VHOST/workflows'), within).toBeDefined();
@@ -134,7 +134,7 @@ test('a client raises if the queue is deleted between its check and its publish,
   expect(output.split('\n')).toEqual([expect.stringMatching(/^the queue doomed was deleted while/), 'None 3']);
 });
 
-test('after leaving under load, a plain celery worker finishes all work once', async () => {
+test('after leave under load, a plain Celery worker runs each remaining task once', async () => {
   operator ??= await startTestOperator(cluster.chart);
   await expect.poll(() => rabbit.manage('GET', '/queues/VHOST/workflows'), within).toBeDefined();
   const clients = ['current', 'released'] as const;
@@ -191,7 +191,7 @@ test('after leaving under load, a plain celery worker finishes all work once', a
   });
 }, 240_000);
 
-test('a worker that dies with a message, while no operator runs, is reported', async () => {
+test('a worker that dies with a message in flight while no operator runs is reported', async () => {
   await onBoth(async ({ name, servers, client, python, patchBacklog }) => {
     await client.del('test:gate');
     const [pod] = await Promise.all([

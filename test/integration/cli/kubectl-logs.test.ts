@@ -81,7 +81,7 @@ beforeAll(async () => {
 });
 afterAll(() => api.stop());
 
-test('the lines of a run come from all pods, also from before a restart, in the order of time, each with its task and place', async () => {
+test("logs prints a run's lines from all pods, also from before a restart, in time order and each with its task and step", async () => {
   const { stdout } = await arpeggio('logs', 'nightly');
   expect(stdout.split('\n')).toEqual([
     '[load chain[0]] read it rows=12',
@@ -93,20 +93,20 @@ test('the lines of a run come from all pods, also from before a restart, in the 
   ]);
 });
 
-test('of the failed task only, and where the log of its pod lies that is gone', async () => {
+test('logs can print only the failed task, and says where to find the log of a deleted pod', async () => {
   const { stdout, stderr } = await arpeggio('logs', 'nightly', '--failed');
   expect(stdout).not.toContain('read it');
   expect(stdout).toContain('Traceback (most recent call last)');
   expect(stderr).toContain('pod gpu-0 no longer exists; its log: https://old.example/gpu-0');
 });
 
-test('of a step, which may be misspelt', async () => {
+test('logs can print only one step, and lists the steps if its name is misspelt', async () => {
   expect((await arpeggio('logs', 'nightly', 'load')).stdout).not.toContain('Traceback');
   const { code, stderr } = await arpeggio('logs', 'nightly', 'laod');
   expect([code, stderr]).toEqual([2, 'error: nightly has no step laod; its steps include shop.train, load\n']);
 });
 
-test('follows until the run has ended; the exit code is its outcome', async () => {
+test('logs can follow a run until it ends, and exits with its outcome', async () => {
   state = 'Running';
   const { code, stdout } = await arpeggio('logs', 'nightly', '--follow');
   expect(code).toBe(1);

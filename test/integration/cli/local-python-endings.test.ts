@@ -11,7 +11,7 @@ import { endingRows } from '../celery-pools/celery-ending-rows.ts';
 const app = new URL('../celery/endings.py', import.meta.url).pathname;
 const redis = redisFixture();
 
-test('under arpeggio run, each way in which a task ends has the result, the runs and the errbacks of a pool', async ({
+test('under arpeggio run, each way in which a task ends gives the same result, executions and errbacks as in a pool', async ({
   onTestFinished,
 }) => {
   const connection = redis.connection();

@@ -79,7 +79,7 @@ async function expectNothingLeft(err: string): Promise<void> {
 }
 
 describe.concurrent('arpeggio run with a Celery app that has no client for Redis', () => {
-  test('shows what tasks write and how far they are, and prints only the result', async ({ expect }) => {
+  test('shows the output and progress of tasks, and prints only the result to stdout', async ({ expect }) => {
     const gate = join(folder, 'gate');
     const cli = run(workflowFile({ group: [task('talk'), task('signals_heard'), task('report', gate)] }), [], 'input');
     await cli.says('spec.group[2]  3/4');
@@ -99,7 +99,7 @@ describe.concurrent('arpeggio run with a Celery app that has no client for Redis
     ]);
   });
 
-  test('runs what tasks send, in whatever way, and none of it reaches a server', async ({ expect }) => {
+  test('runs the tasks that tasks send, however they send them, without contacting a server', async ({ expect }) => {
     const { code, err } = await run(workflowFile(task('send_in_every_way')), ['--tasks', 'tasks.ts']).ended;
     const said = [...err.matchAll(/^\[shop\.say\] (.*)/gm)].map(([, words]) => words);
     expect([code, said.toSorted()], err).toEqual([
@@ -118,7 +118,7 @@ describe.concurrent('arpeggio run with a Celery app that has no client for Redis
     expect(visits).toBe(0);
   });
 
-  test('passes values, large ones too, between both languages, and keeps limits', async ({ expect }) => {
+  test('passes small and large values between Python and TypeScript, and enforces limits', async ({ expect }) => {
     const group = [
       { chain: [task('add', 1, 2), { task: 'double' }, task('add', 1)] },
       { chain: [task('grow', 3_000_000), task('measure')] },
@@ -162,7 +162,7 @@ describe.concurrent('arpeggio run with a Celery app that has no client for Redis
     expect(err).not.toMatch(/site-packages|arpeggio_l|start_module/);
   });
 
-  test('shows the frames of equal failures once, and the way out for results that cannot travel', async ({
+  test('shows the frames of equal failures once, and the remedy for results that cannot be serialized', async ({
     expect,
   }) => {
     const same = { map: { task: 'shop.divide', over: [1, 2, 3].map((x) => [x, 0]), unpack: true } };
@@ -178,7 +178,9 @@ describe.concurrent('arpeggio run with a Celery app that has no client for Redis
     expect(mended.out, mended.err).toBe('[2000000, true]\n');
   });
 
-  test('at Ctrl-C stops the task and what it has sent, runs finally, and leaves nothing', async ({ expect }) => {
+  test('stops the task and the tasks that it sent on Ctrl-C, runs finally, and leaves nothing behind', async ({
+    expect,
+  }) => {
     const cli = run(workflowFile({ ...task('hold'), finally: [{ ...task('say', 'at last'), immutable: true }] }));
     await cli.says(' now\n');
     cli.signal('SIGINT');
@@ -187,21 +189,21 @@ describe.concurrent('arpeggio run with a Celery app that has no client for Redis
     await expectNothingLeft(err);
   });
 
-  test('leaves nothing when it is killed, although the task hears no signal', async () => {
+  test('leaves nothing behind when it is killed, although the task ignores signals', async () => {
     const cli = run(workflowFile(task('hold', true)));
     await cli.says(' now\n');
     cli.signal('SIGKILL');
     await expectNothingLeft((await cli.ended).err);
   });
 
-  test('gives a prompt at a breakpoint, at which no time limit passes', async ({ expect }) => {
+  test('opens a prompt at a breakpoint, and pauses time limits there', async ({ expect }) => {
     const typed = 'p len(rows) * 111\n!import time; time.sleep(6.5); rows.append(4)\nc\n';
     const { code, out, err } = await run(workflowFile(task('inspect_it', [1, 2])), [], typed).ended;
     expect([code, out], err).toEqual([0, '7\n']);
     expect(err).toMatch(/^\[shop\.inspect_it\] has stopped in the debugger[^]*^\(Pdb\) 222$/m);
   });
 
-  test('goes on with a pulled run, and with --pdb stops where it fails again', async ({ expect }) => {
+  test('continues a pulled run, and with --pdb stops where it fails again', async ({ expect }) => {
     const workflow = objectOf('Workflow', 'nightly', { chain: [task('die', 'exit'), task('divide', 0)] });
     const results = [{ step: 1, member: 0, path: 'spec.chain[0]', task: 'shop.die', result: 42 }];
     const pulled = fileOf(JSON.stringify({ workflow, results }));
@@ -214,7 +216,7 @@ describe.concurrent('arpeggio run with a Celery app that has no client for Redis
 describe.concurrent('arpeggio run', () => {
   const inFolder = (...words: readonly string[]) => startCli(['run', ...words], { cwd: folder, env }).ended;
 
-  test('takes a file of shared tasks, under its name in its package', async ({ expect }) => {
+  test('loads a file of shared tasks under its module name in its package', async ({ expect }) => {
     fileOf('', 'src/lab/__init__.py');
     fileOf('from celery import shared_task\n@shared_task\ndef one(): return 1', 'src/lab/tasks.py');
     const file = workflowFile({ task: 'lab.tasks.one' });
