@@ -31,7 +31,7 @@ const merge = (path: string, body: object) => lab.cluster.api.call('PATCH', path
 const untilQueue = (name: string, reason: string) =>
   untilCondition(lab.cluster.api, { kind: 'TaskQueue', namespace, name, reason, withinMs: patiently.timeout });
 
-test('tasks that a moved queue leaves behind are named by queue and Workflow, and run when it moves back', async () => {
+test('when a queue moves to another connection, the tasks left behind are reported by queue and Workflow, and run when it moves back', async () => {
   const connection = lab.redis.connection(1);
   const other = {
     metadata: { name: 'other' },
@@ -99,7 +99,7 @@ test('running pods are annotated before a changed Secret replaces them, so that 
   expect(annotations['arpeggio.dev/refreshed-for-connection']).toBe(await wanted());
 });
 
-test('a Redis that refuses new clients is named by its queues, by doctor and by why', async () => {
+test('a Redis that refuses new clients is reported by its TaskQueues, by doctor and by why', async () => {
   await lab.space.create('Workflow', 'refused', { task: 'gate', args: ['refused'] });
   await lab.untilCalled('refused');
   await lab.untilState('refused', 'Running');
@@ -141,7 +141,7 @@ test('a Redis that fills up is reported from 80 %, with what takes its memory', 
   await lab.brokerKeys.del('nobody');
 });
 
-test('a Redis that may evict is warned of, and again when it has evicted; its queues stay ready', async () => {
+test('a Redis that may evict keys causes a warning, and another once it has evicted, while its queues stay ready', async () => {
   await redis.config('SET', 'maxmemory-policy', 'volatile-lru');
   await redis.config('SET', 'maxmemory', '1gb');
   const warned = await untilQueue('default', 'RedisMayEvict');

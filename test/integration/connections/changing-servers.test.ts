@@ -105,7 +105,7 @@ describe.for<Runtime>(['TypeScript', ...inFullRun('5.2.7'), '5.7.0'])(
   'a worker of %s',
   { timeout: 300_000 },
   (runtime) => {
-    test.concurrent('leaves a Redis that became a replica, with its finished task', async (context) => {
+    test.concurrent('leaves a Redis that became a replica, without losing its finished task', async (context) => {
       const [old, next] = await Promise.all([serve(context), serve(context)]);
       await old.client.config('SET', 'repl-diskless-sync-delay', '0');
       await next.client.replicaof('127.0.0.1', old.port);
@@ -160,7 +160,7 @@ describe.concurrent.for<Runtime>(['TypeScript', '5.7.0'])('a worker of %s', { ti
     expect((await Promise.all(books.map((key) => client.hvals(key)))).flat()).toHaveLength(1);
   });
 
-  test('trusts a new authority', async (context) => {
+  test('trusts a new certificate authority', async (context) => {
     const [[port = 0, plain = 0], old, next] = [await freePorts(2), makeCertificate(), makeCertificate()];
     const tls = ['--tls-port', `${port}`, '--tls-cert-file', old.certificate, '--tls-key-file', old.key];
     const more = ['--tls-auth-clients', 'no', '--port', `${plain}`, '--bind', '127.0.0.1', '--save', ''];

@@ -208,7 +208,7 @@ describe.each([{ broker: 'Redis', release: '5.7.0' }, ...inFullRun({ broker: 'Ra
       expect(await isFull()).toBe(true);
     });
 
-    test('it recovers once the bulk is gone, and no task has run twice', async () => {
+    test('the remaining tasks finish once memory is freed, and no task has run twice', async () => {
       if (broker === 'Redis') await resume('TaskQueue', 'bulk');
       else await client.del('old-results');
       await expect.poll(() => resultsOf(Object.keys(bulk)), patiently).toEqual(bulk);
@@ -220,7 +220,7 @@ describe.each([{ broker: 'Redis', release: '5.7.0' }, ...inFullRun({ broker: 'Ra
 
     // With RabbitMQ, no task begins without reserve.
     test.runIf(broker === 'Redis')(
-      'without reserve, small results, progress and errbacks are stored, and large results outlast time limits and SIGTERM',
+      'with no memory in reserve, small results, progress and errbacks are stored, and large results wait through time limits and SIGTERM',
       async () => {
         const hold = (paused: boolean) =>
           Promise.all(

@@ -54,7 +54,7 @@ test('a run leaves no key outside its prefixes', async () => {
   expect(keys.filter((key) => !key.startsWith('team-a:') && !key.startsWith('team-a-results:'))).toEqual([]);
 });
 
-test('another namespace may use the same database with prefixes of its own, and not with these', async () => {
+test('another namespace may use the same database with its own prefixes, but not with prefixes that are claimed', async () => {
   const other = await openTestNamespace(cluster.api, 'team-b', plainConnection(redis.url));
   const path = '/api/v1/namespaces/team-b/secrets/arpeggio';
   await cluster.api.call('PATCH', path, { stringData: prefixes }, 'application/merge-patch+json');

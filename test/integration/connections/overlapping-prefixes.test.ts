@@ -67,7 +67,7 @@ test("a later queue under another namespace's prefix is not counted, read, purge
   await untilQueue('shop', 'own', 'Ready');
 });
 
-test('an owner keeps its claim when Redis restarts empty while no operator runs', async () => {
+test('a namespace keeps its key claim when Redis restarts empty while no operator runs', async () => {
   await cluster.api.expect('DELETE', objectPath('Workflow', 'shop-eu', 'letters'));
   await expect.poll(waiting, { timeout: 60_000 }).toBe(0);
   await redis.kill();

@@ -36,7 +36,7 @@ afterAll(async () => {
   rmSync(folder, { recursive: true, force: true });
 });
 
-test('the operator takes the connection', async () => {
+test('the operator accepts a connection with a restricted Redis account', async () => {
   const parsed = parseConnection({ broker: url, results: url, ...prefixes }, { allowedHosts: ['127.0.0.1'] });
   if (!parsed.ok) throw new Error(parsed.error.message);
   const ref = { namespace: 'team', name: 'arpeggio' };
@@ -45,7 +45,7 @@ test('the operator takes the connection', async () => {
   if (opened.ok) for (const client of [opened.value.brokerClient, opened.value.results]) client.disconnect();
 });
 
-test('a workflow runs', async () => {
+test('a Workflow runs with a restricted Redis account', async () => {
   const workflows = await CeleryWorkflows.open({ ...plainConnection(url), ...prefixes }, 'celery');
   const header = [1, 2, 3].map((x) => ({ task: 'square', args: [x] }));
   const { state, result } = await workflows.run({ chord: { header, body: { task: 'add' } } });

@@ -142,7 +142,7 @@ async function runEveryKindOfWork(): Promise<void> {
   await foreign.end(begun.run);
 }
 
-test('an ended run holds each result once', async () => {
+test('Redis holds each result of an ended run only once', async () => {
   await runEveryKindOfWork();
   for (const name of ['succeeded', 'retried', 'failed'])
     await expect.poll(() => bytesOfRun(name), patiently).toBeLessThan(12.5 * size);
@@ -179,7 +179,7 @@ test('a run that has dropped its results does not run again for a status that wa
   expect((await resultsOf('succeeded')).toSorted()).toEqual(before);
 });
 
-test('the state of a deleted Workflow goes, also without an operator, and that of others stays', async () => {
+test('the state of a deleted Workflow is removed, even if no operator ran at the deletion, and that of other Workflows stays', async () => {
   await operator.stop();
   await Promise.all([lab.delete('unwatched'), lab.delete('released')]);
   // Releases before 0.5.0 kept no index.
@@ -195,7 +195,7 @@ test('the state of a deleted Workflow goes, also without an operator, and that o
   expect((await site.past()).length).toBeGreaterThanOrEqual(uids.size - 1);
 });
 
-test('when all objects are deleted, every key that is left is known and expires in its time', async () => {
+test('after all objects are deleted, every remaining Redis key is a known one and has its expiry', async () => {
   await redis.del('arp:run-index:another-cluster', ...(await redis.keys(`arp:*${foreignUid.slice(0, 8)}*`)));
   expect((await readInventory(redis, queueNames)).filter(({ family }) => family === undefined)).toEqual([]);
   const objects = '/apis/arpeggio.dev/v1alpha1/namespaces/inventory';

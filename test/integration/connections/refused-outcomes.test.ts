@@ -115,7 +115,7 @@ test.for<Row>([
     { fault: 'MASTERDOWN', broker: 'RabbitMQ', celery: { pool: 'gevent', requirements: withGreenPools } },
     { fault: 'NOPERM', broker: 'Redis', celery: { pool: 'prefork' } },
   ),
-])('$fault costs no outcome and repeats no task, on $broker with $celery.pool', async (row) => {
+])('$fault loses no outcome and repeats no task, on $broker with $celery.pool', async (row) => {
   const { connection, env, keys, pod, run, executions, statesOf, send } = await openLab(row);
   const node = await startWorker({ tasks, connection, queues: 'node', concurrency: 6, env, podUid: 'node' });
   onTestFinished(() => node.stop('SIGKILL').then(() => undefined));
@@ -154,7 +154,7 @@ s('again', 'celery-again').delay()`);
     for (const uid of ['python', 'node']) await expect.poll(() => keys.get(`arp:w:${uid}.1`)).not.toMatch(reply);
 });
 
-test('a Celery pod holds a next step and a dead letter that WRONGTYPE refuses, also while it drains', async () => {
+test('a Celery pod keeps a next step and a dead letter that Redis refuses with WRONGTYPE, also while it drains', async () => {
   const lab = await openLab({ fault: 'NOREPLICAS', broker: 'Redis', celery: {} });
   const { keys, pod, executions, statesOf, send } = lab;
   await keys.mset('odd', 'no list', 'arp:dead:celery', 'no list');
@@ -178,20 +178,23 @@ s('send', 'celery-sender', 'odd').delay()`);
   expect(executions()).toEqual(ids);
 });
 
-test.for(inFullRun('crash', 'revoke'))("the main process waits to store a task's end after a %s", async (how) => {
-  const lab = await openLab({ fault: 'NOREPLICAS', broker: 'Redis', celery: {} });
-  const { pod, run, executions, statesOf, send } = lab;
-  await send(`s('crash', 'celery-ended').delay()`);
-  await expect.poll(executions, patiently).toHaveLength(1);
-  await run(faults.NOREPLICAS.begin);
-  if (how === 'crash') lab.openGate();
-  else await send(`app.control.revoke('celery-ended', terminate=True)`);
-  await expect.poll(() => pod.output(), patiently).toContain('so the worker waits and repeats it');
-  await run(faults.NOREPLICAS.end);
-  lab.openGate();
-  await send(`s('hold', 'celery-later').delay()`);
-  await expect
-    .poll(() => statesOf(['celery-ended', 'celery-later']), patiently)
-    .toEqual({ 'celery-ended': how === 'crash' ? 'FAILURE' : 'REVOKED', 'celery-later': 'SUCCESS' });
-  expect(executions()).toEqual(['celery-ended', 'celery-later']);
-});
+test.for(inFullRun('crash', 'revoke'))(
+  "a Celery worker's main process waits until Redis accepts the outcome of a task after a %s",
+  async (how) => {
+    const lab = await openLab({ fault: 'NOREPLICAS', broker: 'Redis', celery: {} });
+    const { pod, run, executions, statesOf, send } = lab;
+    await send(`s('crash', 'celery-ended').delay()`);
+    await expect.poll(executions, patiently).toHaveLength(1);
+    await run(faults.NOREPLICAS.begin);
+    if (how === 'crash') lab.openGate();
+    else await send(`app.control.revoke('celery-ended', terminate=True)`);
+    await expect.poll(() => pod.output(), patiently).toContain('so the worker waits and repeats it');
+    await run(faults.NOREPLICAS.end);
+    lab.openGate();
+    await send(`s('hold', 'celery-later').delay()`);
+    await expect
+      .poll(() => statesOf(['celery-ended', 'celery-later']), patiently)
+      .toEqual({ 'celery-ended': how === 'crash' ? 'FAILURE' : 'REVOKED', 'celery-later': 'SUCCESS' });
+    expect(executions()).toEqual(['celery-ended', 'celery-later']);
+  },
+);

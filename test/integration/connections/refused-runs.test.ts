@@ -27,22 +27,27 @@ afterAll(async () => {
 test.for([
   { reply: 'noreplicas', command: 'CONFIG', begin: 'SET min-replicas-to-write 1', end: 'SET min-replicas-to-write 0' },
   { reply: 'masterdown', command: 'REPLICAOF', begin: '127.0.0.1 1', end: 'NO ONE' },
-])('Workflows and a client go on after $reply, and no task runs twice', async ({ reply, command, begin, end }) => {
-  const gates = ['first', 'second', 'new', 'plain'].map((name) => `${reply}-${name}`);
-  const [first = '', second, created, plain = ''] = gates;
-  const client = new Client(lab.connection);
-  onTestFinished(() => client.close());
-  await lab.space.create('Workflow', reply, { chain: [first, second].map((gate) => ({ task: 'gate', args: [gate] })) });
-  const waiting = (await client.task('gate', { queue: 'default' }).delay(plain)).get({ timeout: 120 });
-  for (const gate of [first, plain]) await lab.untilCalled(gate);
+])(
+  'Workflows and a client continue after Redis replies $reply, and no task runs twice',
+  async ({ reply, command, begin, end }) => {
+    const gates = ['first', 'second', 'new', 'plain'].map((name) => `${reply}-${name}`);
+    const [first = '', second, created, plain = ''] = gates;
+    const client = new Client(lab.connection);
+    onTestFinished(() => client.close());
+    await lab.space.create('Workflow', reply, {
+      chain: [first, second].map((gate) => ({ task: 'gate', args: [gate] })),
+    });
+    const waiting = (await client.task('gate', { queue: 'default' }).delay(plain)).get({ timeout: 120 });
+    for (const gate of [first, plain]) await lab.untilCalled(gate);
 
-  await callRedis(lab.redis.url, command, ...begin.split(' '));
-  for (const gate of gates) lab.open(gate);
-  await lab.space.create('Workflow', `${reply}-new`, { task: 'gate', args: [created] });
-  await sleep(REFUSAL_MS);
-  await callRedis(lab.redis.url, command, ...end.split(' '));
+    await callRedis(lab.redis.url, command, ...begin.split(' '));
+    for (const gate of gates) lab.open(gate);
+    await lab.space.create('Workflow', `${reply}-new`, { task: 'gate', args: [created] });
+    await sleep(REFUSAL_MS);
+    await callRedis(lab.redis.url, command, ...end.split(' '));
 
-  expect(await waiting).toBe(plain);
-  for (const name of [reply, `${reply}-new`]) await lab.untilState(name, 'Succeeded');
-  expect(gates.map((gate) => lab.calls(gate).length)).toEqual([1, 1, 1, 1]);
-});
+    expect(await waiting).toBe(plain);
+    for (const name of [reply, `${reply}-new`]) await lab.untilState(name, 'Succeeded');
+    expect(gates.map((gate) => lab.calls(gate).length)).toEqual([1, 1, 1, 1]);
+  },
+);

@@ -187,40 +187,44 @@ describe.concurrent('the statuses, why and doctor name the server and the cause'
     },
   );
 
-  test('while a pod is cut off, which keeps its task and is no capacity', { timeout: 400_000 }, async ({ expect }) => {
-    const server = await startServer();
-    const proxy = await startProxied(server.port);
-    const { space, look, untilHealthy } = await openLab(server.connection(), 1);
-    const pod = await runFirstPod(space.name, throughProxy(server.connection(), proxy));
-    await untilHealthy(expect);
-    await space.create('Workflow', 'long', { task: 'slow', args: [600_000], queue: 'jobs' });
-    await expect.poll(() => space.workflowStatus('long'), within).toMatchObject({ steps: [{ state: 'Running' }] });
+  test(
+    'while a pod is disconnected, which keeps its task and does not count as capacity',
+    { timeout: 400_000 },
+    async ({ expect }) => {
+      const server = await startServer();
+      const proxy = await startProxied(server.port);
+      const { space, look, untilHealthy } = await openLab(server.connection(), 1);
+      const pod = await runFirstPod(space.name, throughProxy(server.connection(), proxy));
+      await untilHealthy(expect);
+      await space.create('Workflow', 'long', { task: 'slow', args: [600_000], queue: 'jobs' });
+      await expect.poll(() => space.workflowStatus('long'), within).toMatchObject({ steps: [{ state: 'Running' }] });
 
-    proxy.silenceNew(true);
-    proxy.silence();
-    const text = new RegExp(
-      `pod ${pod} .* has not reported to the Redis at 127.0.0.1:${server.port} .* keeps its 1 task`,
-    );
-    const names = expect.stringMatching(text) as string;
-    const pool = { status: 'False', reason: 'WorkerUnresponsive', message: names };
-    await expect
-      .poll(look, within)
-      .toMatchObject({ pool, replicas: 1, whyQueue: names, whyPool: names, doctor: [names] });
-    await space.create('Workflow', 'next', { task: 'slow', args: [1], queue: 'jobs' });
-    await expect.poll(look, within).toMatchObject({ replicas: 2 });
+      proxy.silenceNew(true);
+      proxy.silence();
+      const text = new RegExp(
+        `pod ${pod} .* has not reported to the Redis at 127.0.0.1:${server.port} .* keeps its 1 task`,
+      );
+      const names = expect.stringMatching(text) as string;
+      const pool = { status: 'False', reason: 'WorkerUnresponsive', message: names };
+      await expect
+        .poll(look, within)
+        .toMatchObject({ pool, replicas: 1, whyQueue: names, whyPool: names, doctor: [names] });
+      await space.create('Workflow', 'next', { task: 'slow', args: [1], queue: 'jobs' });
+      await expect.poll(look, within).toMatchObject({ replicas: 2 });
 
-    proxy.silenceNew(false);
-    await expect.poll(() => space.workflowStatus('next'), within).toMatchObject({ state: 'Succeeded' });
-    await expect.poll(async () => (await look()).pool?.reason, within).not.toBe('WorkerUnresponsive');
-    expect(await space.workflowStatus('long')).toMatchObject({ steps: [{ state: 'Running' }] });
-  });
+      proxy.silenceNew(false);
+      await expect.poll(() => space.workflowStatus('next'), within).toMatchObject({ state: 'Succeeded' });
+      await expect.poll(async () => (await look()).pool?.reason, within).not.toBe('WorkerUnresponsive');
+      expect(await space.workflowStatus('long')).toMatchObject({ steps: [{ state: 'Running' }] });
+    },
+  );
 
   test.for([
     { runtime: 'Celery', lacks: 'RabbitMQ' },
     { runtime: 'TypeScript', lacks: 'results Redis' },
     ...inFullRun({ runtime: 'TypeScript', lacks: 'RabbitMQ' }, { runtime: 'Celery', lacks: 'results Redis' }),
   ])(
-    'while a $runtime pod is cut off from the $lacks alone',
+    'while a $runtime pod is disconnected only from the $lacks',
     { timeout: 400_000 },
     async ({ runtime, lacks }, { expect }) => {
       const own = (await startServer()).connection();

@@ -60,9 +60,11 @@ test.for<[string, number, Partial<LaunchOptions>]>([
   ['gevent', 2, { pool: 'gevent', requirements: withGreenPools }],
   ['eventlet', 3, { pool: 'eventlet', requirements: withGreenPools }],
   ['a redis-py that has no option for the check', 4, { release: '5.6.3' }],
-])('a pod with %s works on such a Redis', ([, db, options]) => expectTaskToRun(db, options));
+])("a pod with %s works with a Redis whose certificate fails Python's strict checks", ([, db, options]) =>
+  expectTaskToRun(db, options),
+);
 
-test('a pod works on such a RabbitMQ', async () => {
+test("a pod works with a RabbitMQ whose certificate fails Python's strict checks", async () => {
   const files = [
     `ssl_options.cacertfile = ${ca}`,
     `ssl_options.certfile = ${certificate}`,
@@ -78,7 +80,7 @@ test('a pod works on such a RabbitMQ', async () => {
   );
 });
 
-test('a beat sends its entries to such a Redis', async () => {
+test("a beat sends its entries to a Redis whose certificate fails Python's strict checks", async () => {
   const redis = new Redis(plainPort, '127.0.0.1', { db: 6 });
   onTestFinished(() => redis.disconnect());
   const lab = new BeatLab({
@@ -93,7 +95,7 @@ test('a beat sends its entries to such a Redis', async () => {
   await expect.poll(() => redis.llen('celery')).toBeGreaterThan(0);
 });
 
-test('an authority that only the image trusts is checked strictly, and the pod advises ca.crt', async () => {
+test('a certificate authority that only the image trusts is checked strictly, and the pod recommends ca.crt', async () => {
   const podUid = `strict-${port}-image`;
   onTestFinished(() => rmSync(`/tmp/arpeggio-${podUid}-CertificateRefused`, { force: true }));
   const env = { SSL_CERT_FILE: ca };
