@@ -118,7 +118,7 @@ describe('kubectl get canvasruns', () => {
     lab.open('listed');
   });
 
-  test('refuses a change that needs a Workflow, and any change of a viewer', async () => {
+  test('refuses a change that needs a Workflow, and any change by a viewer', async () => {
     const id = await send(['patched'], 'Running');
     const patch = (spec: object): string[] => [
       'patch',
@@ -180,7 +180,7 @@ describe('kubectl arpeggio', () => {
     expect(lab.calls('held')).toHaveLength(1);
   });
 
-  test('finds a run by its title and tasks, and both stay when it gets its Workflow and when it is past', async () => {
+  test('finds a run by its title and tasks, which it keeps after its promotion and as a past run', async () => {
     const id = await send(['first', 'first', 'first'], 'Succeeded', randomUUID(), 'Order 123456');
     const found = (await viewer.arpeggio('get', '--search', 'order 123456 → gate')).stdout.trim().split('\n');
     expect(found.slice(1)).toEqual([expect.stringMatching(`^canvas-${id} .* Order 123456 `)]);

@@ -75,7 +75,7 @@ test('compare prints the runs in the order of a result, and plots it', async () 
   expect(refused.stderr).toContain('the columns with numbers are accuracy, size.leaves, depth, share');
 });
 
-test('result without a name gives that of the latest past run once no Workflow is left', async () => {
+test('result without a name prints the result of the latest past run once no Workflow is left', async () => {
   const { stdout, stderr } = await plugin('result', '-n', 'shop');
   expect(JSON.parse(stdout)).toMatchObject({ accuracy: 0.9 });
   expect(stderr).toMatch(/^night-4:\w{8} is a past run/m);

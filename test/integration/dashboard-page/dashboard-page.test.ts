@@ -51,7 +51,7 @@ describe('signing in', () => {
   });
 });
 
-test('the list of schedules shows a viewer the next run, and the mistake of a wrong one as text', async () => {
+test('the list of schedules shows a viewer the next run, and the error of an invalid schedule as text', async () => {
   const workflow = { task: 'load' };
   await lab.space.create('CronWorkflow', 'leap', { cron: ['0 0 29 2 *'], timeZone: 'Asia/Tokyo', workflow });
   await lab.space.create('CronWorkflow', 'wrong', { cron: ['<b> * * * *'], workflow });
@@ -70,8 +70,8 @@ test('the list of schedules shows a viewer the next run, and the mistake of a wr
   expect(await page.getByRole('link', { name: 'leap-1' }).getAttribute('href')).toBe('#/workflows/shop/leap-1');
 });
 
-describe('a run', () => {
-  test('appears and ends before the eyes of the reader', async () => {
+describe('the dashboard', () => {
+  test('shows a run appear and end without a reload', async () => {
     const page = await open('#/workflows');
     await page.getByRole('heading', { name: 'Workflows', exact: true }).waitFor();
     await lab.space.create('Workflow', 'live', { chain: [{ task: 'load' }, { task: 'add' }] });
@@ -80,7 +80,7 @@ describe('a run', () => {
     await row.getByText('2/2').waitFor();
   });
 
-  test('that failed says which task, with what message, traceback and log, all as text', async () => {
+  test("shows a failed run's task, message, traceback and log, all as plain text", async () => {
     await lab.space.run('broken', { chain: [{ task: 'load' }, { task: HTML_TASK }, { task: 'add' }] });
     // The simulated nodes have no logs, so the worker's own output stands in for them.
     const page = await open('#/');
@@ -102,7 +102,7 @@ describe('a run', () => {
     expect(await page.title()).toContain('Arpeggio');
   });
 
-  test('the overview does not call all healthy before the queues and pools have arrived', async () => {
+  test('does not report all as healthy before the queues and pools have loaded', async () => {
     const page = await open('#/');
     const workflows: Change<'workflows'> = { topic: 'workflows', isWhole: true, rows: [], gone: [] };
     await page.route('**/api/changes*', (route) => route.fulfill({ body: `data: ${JSON.stringify(workflows)}\n\n` }));
@@ -136,7 +136,7 @@ describe('a run', () => {
     await page.unrouteAll({ behavior: 'ignoreErrors' });
   });
 
-  test('that waits says for what, and with which command it goes on', async () => {
+  test('shows what a run waits for, and the command that unblocks it', async () => {
     await lab.space.create('TaskQueue', 'nobody', {});
     await lab.space.create('Workflow', 'waits', { task: 'load', queue: 'nobody' });
     const page = await open('#/workflows/shop/waits');
@@ -144,7 +144,7 @@ describe('a run', () => {
     await page.getByText('kubectl arpeggio pools -n shop').waitFor();
   });
 
-  test('of ten thousand members is one box, and a list that scrolls', async () => {
+  test('shows a run of ten thousand members as one box and a scrolling list', async () => {
     const group = Array.from({ length: 10_000 }, () => ({ task: 'load' }));
     await lab.space.create('Workflow', 'wide', { chain: [{ group }, { task: 'add' }], suspend: true });
     const page = await open('#/workflows/shop/wide');
@@ -162,7 +162,7 @@ describe('a run', () => {
     expect(await table.getByRole('row').count()).toBeLessThan(100);
   });
 
-  test('is cancelled and tried again by whoever may, and by nobody else', async () => {
+  test('lets only permitted users cancel and retry a run', async () => {
     await lab.space.create('Workflow', 'steered', { task: 'load', suspend: true });
     const viewer = await open('#/workflows/shop/steered', 'viewer');
     await viewer.getByRole('heading', { name: 'steered' }).waitFor();
@@ -178,7 +178,7 @@ describe('a run', () => {
   });
 });
 
-describe('the other pages', () => {
+describe("on the dashboard's other pages", () => {
   test('a run is found after its Workflow is gone', async () => {
     await lab.space.run('gone', { task: 'load' });
     await lab.admin(['-n', 'shop', 'delete', 'workflow', 'gone']);
@@ -190,7 +190,7 @@ describe('the other pages', () => {
     await page.getByRole('table', { name: 'Past runs' }).getByRole('link', { name: 'gone' }).waitFor();
   });
 
-  test('a queue is paused and resumed, and says so in the overview', async () => {
+  test('a queue can be paused and resumed, which the overview shows', async () => {
     await lab.space.create('TaskQueue', 'mail', {});
     const page = await open('#/queues', 'admin');
     await page.getByRole('link', { name: 'mail' }).click();
@@ -203,7 +203,7 @@ describe('the other pages', () => {
     await page.getByRole('button', { name: 'Pause' }).waitFor();
   });
 
-  test('a pool shows its pods and its last decision, and is scaled', async () => {
+  test('a pool shows its pods and its last scaling decision, and can be scaled', async () => {
     await lab.space.create('TaskQueue', 'gpu', {});
     await lab.space.create('WorkerPool', 'gpu', { queues: ['gpu'], image: 'none', replicas: 1 });
     const page = await open('#/pools/shop/gpu');
@@ -263,7 +263,7 @@ describe('the other pages', () => {
   });
 });
 
-describe('the times of a run', () => {
+describe('the task durations of a run in the dashboard', () => {
   test('are bars on a timeline, each of which opens its task', async () => {
     await lab.space.run('timed', { chain: [{ task: 'load' }, { task: 'make_thumbnail' }] });
     const page = await open('#/workflows/shop/timed');
@@ -280,7 +280,7 @@ describe('the times of a run', () => {
       .waitFor();
   });
 
-  test('stand beside those of earlier runs with the same steps that succeeded', async () => {
+  test('are shown beside those of earlier successful runs with the same steps', async () => {
     const tasks = ['add', 'load'];
     const took = (seconds: number, kind = 'chain') => {
       return { hoursAgo: 1, tasks, steps: tasks.map((task, at) => ({ path: `spec.${kind}[${at}]`, task, seconds })) };
@@ -322,7 +322,7 @@ describe('with a pool whose only worker is busy', () => {
   });
   afterAll(() => worker?.stop('SIGKILL'));
 
-  test('the list of pools does not blame its size without evidence, and that of workers what runs', async () => {
+  test('the list of pools does not call the pool too small without evidence, and the list of workers shows the running task', async () => {
     const page = await open('#/pools');
     const row = page.getByRole('row').filter({ hasText: name });
     // After 20 seconds, the task that has never ended is named.
@@ -336,7 +336,7 @@ describe('with a pool whose only worker is busy', () => {
   });
 });
 
-test('colours that the reader chose win against those of the system, also after a reload', async () => {
+test('the colour scheme that the user chose overrides that of the system, also after a reload', async () => {
   const page = await open('#/', 'viewer', { colorScheme: 'light' });
   await page.getByLabel('Colours').selectOption('dark');
   await expect.poll(() => coloursOf(page)).toBe('dark');
@@ -358,7 +358,7 @@ test('a search finds a past run that is older than all those in the list', async
   }
 });
 
-describe('ten thousand workflows', () => {
+describe('ten thousand Workflows in the dashboard', () => {
   const rowOf = (n: number): WorkflowRow => ({
     uid: `u${n}`,
     namespace: 'shop',
@@ -372,7 +372,7 @@ describe('ten thousand workflows', () => {
     labels: [],
   });
 
-  test('are a list of a few elements, which the keyboard goes through and a filter in the address shortens', async () => {
+  test('are rendered with few DOM elements, can be navigated by keyboard, and are filtered by the address', async () => {
     const rows = Array.from({ length: 10_000 }, (_, n) => rowOf(n));
     const change: Change = { topic: 'workflows', isWhole: true, rows, gone: [] };
     const page = await open('#/');
@@ -415,7 +415,7 @@ test('a run with dependsOn has its members in columns, and a line for each paren
     .toBe(7);
 });
 
-test('a map shows its bounds, and the members that failed within them', async () => {
+test('a map shows its limits, and the failed members that they tolerate', async () => {
   await lab.space.run('allowed', { map: { task: 'make_thumbnail', range: 5, batch: 4, maxFailures: 2 } });
   const page = await open('#/workflows/shop/allowed');
   const graph = page.getByRole('region', { name: 'Graph' });
@@ -423,7 +423,7 @@ test('a map shows its bounds, and the members that failed within them', async ()
   await page.getByText('0–3').waitFor();
 });
 
-test('a pool says for which step it has started a pod ahead', async () => {
+test('the page of a pool shows for which step it has started a pod ahead', async () => {
   await lab.space.create('TaskQueue', 'early', {});
   await lab.space.create('WorkerPool', 'early', {
     queues: ['early'],

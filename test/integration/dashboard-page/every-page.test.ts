@@ -86,7 +86,7 @@ describe('a task that hangs outside a Workflow', () => {
     await expect.poll(() => stateOf(`taskresults/${id}`), patiently).toBe('REVOKED');
   });
 
-  test('is shown and revoked by kubectl too', async () => {
+  test('can also be shown and revoked with kubectl', async () => {
     const id = await hang('default');
     expect(await kubectl('get', 'runningtask', id)).toMatch(/hold +cpu-1 +\["order 7"\]/);
     expect(await kubectl('delete', 'runningtask', '--', id)).toContain('deleted');
@@ -113,7 +113,7 @@ test('a schedule is suspended, resumed and started, and a viewer gets no buttons
   expect(await kubectl('get', 'awf', ...given)).toMatch(/^[\d-]+T[\d:]+\+09:00$/);
 });
 
-test('sending many dead letters again shows how far it is, and a command without their names', async () => {
+test('resending many dead letters shows its progress, and a command that does not list their names', async () => {
   await lab.space.create('TaskQueue', 'parked', {});
   await Promise.all([1, 2, 3].map(() => lab.bury('parked', { id: randomUUID(), task: 'load' })));
   const page = await open('#/dead-letters');
@@ -218,7 +218,7 @@ const screens = [
   { width: 1210, colorScheme: 'dark' },
 ] as const;
 
-test('on every page and screen, with long values, no text overprints another and no sentence is cut', async () => {
+test('with long values, no text overlaps and no sentence is cut off, on any page or screen size', async () => {
   const page = await open('#/', 'admin');
   const visited = new Set<string>();
   await tourDashboard(page, await fill(page), async (address) => {
@@ -236,7 +236,7 @@ test('on every page and screen, with long values, no text overprints another and
   expect([...visited].toSorted()).toEqual(pageNames.toSorted());
 }, 900_000);
 
-test("a traceback shows the user's frames, and on request all", async () => {
+test("a traceback shows the user's frames, and all frames on request", async () => {
   await lab.space.run('thumbnail', { task: 'make_thumbnail' });
   const page = await open(`#/workflows/${namespace}/thumbnail`);
   const texts = page

@@ -70,7 +70,7 @@ test('the items of chunks and of nested maps get a row each, also when they come
   }
 });
 
-test('the table says so when results have expired', async () => {
+test("the table of a map's results reports when they have expired", async () => {
   await lab.space.create('Workflow', 'expired', { map: { task: 'add', range: 2 } });
   await untilEnded('expired');
   const id = await lab.admin(['-n', 'shop', 'get', 'wt', 'expired:map.1', '-o', 'jsonpath={.taskId}']);

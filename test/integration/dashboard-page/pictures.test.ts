@@ -11,7 +11,7 @@ const folder = process.env['ARPEGGIO_SCREENSHOTS'];
 const asInImage = (text: string): string =>
   text.replaceAll(`${REPOSITORY}/test/integration/dashboard-page`, '/app/tasks');
 
-describe.runIf(folder !== undefined)('the pictures of the documentation', () => {
+describe.runIf(folder !== undefined)('a screenshot for the documentation shows', () => {
   let lab: PageLab;
   beforeAll(async () => {
     lab = await startPageLab();

@@ -44,7 +44,7 @@ const kubectl = (...words: string[]): Promise<string> => lab.admin(['-n', 'shop'
 const field = (object: string, path: string): Promise<string> => kubectl('get', object, '-o', `jsonpath={${path}}`);
 const confirm = (page: Page, name: string) => page.getByRole('dialog').getByRole('button', { name }).click();
 
-test('a running task has no result yet, shows its arguments and its wait, and its panel fits the window', async () => {
+test('the panel of a running task shows its arguments and wait time but no result, and fits the window', async () => {
   const gate = gateFile('slow');
   await lab.space.create('Workflow', 'slow', { task: 'await_file', args: [gate] });
   const page = await open('#/workflows/shop/slow?step=spec');
@@ -79,7 +79,7 @@ test('a step shows its image, and a run whose last image arrives after its end i
   await page.locator('.panel').getByText('shop:1', { exact: true }).waitFor();
 });
 
-test('the numbers of a map are those of the moment, however old its status is', async () => {
+test("the page of a run shows a map's current counts, however old its status is", async () => {
   const gate = gateFile('map');
   const over = [...Array.from({ length: 7 }, () => folder), ...Array.from({ length: 23 }, () => gate)];
   await lab.space.create('Workflow', 'wide', { map: { task: 'await_file', over } });
@@ -101,7 +101,7 @@ test('the numbers of a map are those of the moment, however old its status is', 
   await page.locator('.run-facts').getByText('30 of 30 done').waitFor();
 });
 
-test('a task that waited behind others shows its wait apart from its run', async () => {
+test('a task that waited behind others shows its wait time separately from its run time', async () => {
   const gate = gateFile('busy');
   await lab.space.create('Workflow', 'busy', { map: { task: 'await_file', over: [gate, gate] } });
   await expect
@@ -121,7 +121,7 @@ test('a task that waited behind others shows its wait apart from its run', async
   expect(worker).toBe('cpu-1');
 });
 
-test('many failures leave the tabs on the screen, reverse no text, and tell a viewer which role shows more', async () => {
+test('with many failures, the tabs stay on the screen, no text is reversed, and a viewer is told which role shows more', async () => {
   const over = Array.from({ length: 30 }, () => join(folder, 'never'));
   await lab.space.run('failures', { map: { task: 'open_file', over } });
   const page = await open('#/workflows/shop/failures', 'viewer', { viewport: { width: 1280, height: 640 } });
@@ -158,7 +158,7 @@ test('a run shows its spec, and starts again with every digit of its arguments',
   await page.locator('.run-facts').getByText('Succeeded').waitFor();
 });
 
-test('lists mark what is held up and act on many rows, and backlogs count the tasks that a run holds back', async () => {
+test('lists mark blocked items and offer bulk actions, and backlogs count the tasks that a run holds back', async () => {
   await lab.space.create('TaskQueue', 'nobody', {});
   await lab.space.create('TaskQueue', 'nobody-else', {});
   const over = Array.from({ length: 2_000 }, (_, at) => at);
@@ -237,7 +237,7 @@ test('the page of a queue shows its busiest keys as text, and a viewer only thei
   await kubectl('delete', 'taskqueue/tenants');
 });
 
-test('the overview begins with what needs attention, and a pool without a node is stuck there', async () => {
+test('the overview begins with what needs attention, and shows a pool without a node as stuck', async () => {
   const template = { name: 'gone' };
   for (const name of ['first', 'second'])
     await lab.space.create('CronWorkflow', name, { every: '8760h', workflow: { template } });

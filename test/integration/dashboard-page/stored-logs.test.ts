@@ -81,13 +81,13 @@ test('the plugin prints the logs of all attempts of a step, and the address in t
   expect(await shown()).toContain('[talk] printed <b>db-7</b>\n');
 });
 
-test('the plugin prints the log of a small run, and no other', async () => {
+test('the plugin prints the log of a worker-driven run, and of no other run', async () => {
   const { stdout } = await arpeggio('logs', smallRun, '-n', 'shop');
   expect(stdout).toContain('printed small\n');
   expect(stdout).not.toContain('db-7');
 });
 
-test('the page shows the logs and the link, calls a traceback so, and offers no command for the pod', async () => {
+test("the page shows stored logs and the log store's link, labels a traceback, and offers no command for the pod", async () => {
   const failure = (await open('#/workflows/shop/boom', 'admin')).getByRole('article');
   await expect.poll(() => failure.getByText('printed <b>db-7</b>').count(), patiently).toBe(2);
   await failure.getByText(/^RangeError: a secret\n/).waitFor();
@@ -101,7 +101,7 @@ test('the page shows the logs and the link, calls a traceback so, and offers no 
   expect(await failure.innerText()).not.toContain('kubectl');
 });
 
-test('view reads kept logs, and who may not read the logs of pods reads none', async () => {
+test('the view role reads stored logs, and a user who may not read pod logs reads none', async () => {
   const viewer = kubectlOf(lab.cluster, await lab.cluster.asServiceAccount('shop', 'view'));
   expect(await viewer(['-n', 'shop', 'get', 'tasklog', taskId, '-o', 'jsonpath={.text}'])).toContain('printed <b>');
   const config = await lab.cluster.asServiceAccount('shop', 'edit');

@@ -57,7 +57,7 @@ const tasksIn = async (page: Page, name: string) => [
   ...new Set(await rowsOf(page, name).locator('.row-link').allInnerTexts()),
 ];
 
-describe('from the first page, one click tells', () => {
+describe("one click from the dashboard's first page shows", () => {
   test('what failed in the last ten minutes, with its traceback, its log, and its kept messages', async () => {
     const keeping = JSON.stringify({ spec: { deadLetters: { keepFailed: true } } });
     await lab.admin(['-n', 'shop', 'patch', 'taskqueue', 'default', '--type=merge', '-p', keeping]);
@@ -97,14 +97,17 @@ describe('from the first page, one click tells', () => {
 /** `ARPEGGIO_SCREENSHOTS=docs/images` renews the pictures of the documentation. */
 const folder = process.env['ARPEGGIO_SCREENSHOTS'];
 
-test.runIf(folder !== undefined)('the picture of the overview', async () => {
-  const page = await open('#/', 'editor', { viewport: { width: 1360, height: 720 } });
-  for (const text of [/unknown format/, /^in cpu-1/, /× slower/]) await page.getByText(text).waitFor();
-  await page.screenshot({ path: `${folder ?? ''}/dashboard-overview.png` });
-});
+test.runIf(folder !== undefined)(
+  'the overview renders failures, running tasks and slowdowns for its screenshot',
+  async () => {
+    const page = await open('#/', 'editor', { viewport: { width: 1360, height: 720 } });
+    for (const text of [/unknown format/, /^in cpu-1/, /× slower/]) await page.getByText(text).waitFor();
+    await page.screenshot({ path: `${folder ?? ''}/dashboard-overview.png` });
+  },
+);
 
 describe('the list of tasks', () => {
-  test('is filtered by state, name, pod and text, and goes on to older ones', async () => {
+  test('is filtered by state, name, pod and text, and loads older tasks', async () => {
     const page = await open('#/tasks');
     await page.getByRole('link', { name: 'Older' }).click();
     await page.getByRole('link', { name: 'Newest' }).click();
@@ -130,7 +133,7 @@ describe('the list of tasks', () => {
     await page.getByText('No such task is recorded').waitFor();
   });
 
-  test('finds waiting tasks with their place, and lets only those who may drop them', async () => {
+  test('finds waiting tasks with their position, and lets only permitted users drop them', async () => {
     await lab.space.create('TaskQueue', 'parked', {});
     const [argsText, kwargsText] = ['[]', '{}'] as [JsonText, JsonText];
     const textOf = (id: string, task: string): string =>
@@ -176,7 +179,7 @@ describe('the list of tasks', () => {
   });
 });
 
-test('the role view sees how many tasks failed, and no error', async () => {
+test('a user with the view role sees how many tasks failed, but not their errors', async () => {
   const page = await open('#/', 'viewer');
   const failed = page.getByRole('region', { name: 'Failed in the last 10 minutes' });
   await failed.getByText(/Reading errors requires the ClusterRole "edit"/).waitFor();
@@ -194,7 +197,7 @@ describe('the charts', () => {
   const legendOf = async (page: Page, name: string) =>
     (await page.getByRole('figure', { name }).locator('figcaption').innerText()).replaceAll(/\s+/g, ' ');
 
-  test('show the role view what the operator saw of a queue and a pool', async () => {
+  test('show a user with the view role what the operator measured for a queue and a pool', async () => {
     // The operator stores a minute when it is over.
     const patiently = { timeout: 170_000, interval: 2_000 };
     const most = async (...named: string[]) => (await kubectl('get', ...named, '--no-headers')).trim().split(/\s+/)[2];
@@ -206,7 +209,7 @@ describe('the charts', () => {
     await expect.poll(() => legendOf(page, 'Pods')).toMatch(/^Pods highest ready \d desired 2$/);
   }, 400_000);
 
-  test('have a gap where nothing is known, and tell the numbers of a minute', async () => {
+  test('have a gap where no data exists, and show the values of a single minute', async () => {
     const uid = await kubectl('get', 'taskqueue', 'default', '-o', 'jsonpath={.metadata.uid}');
     const results = redisClient(lab.redis.url);
     const ref = { namespace: 'shop', name: 'arpeggio' };
@@ -232,7 +235,7 @@ describe('the charts', () => {
   });
 });
 
-test('the overview names a queue without a TaskQueue to those who may only view', async () => {
+test('the overview shows viewers a queue that has no TaskQueue', async () => {
   const [id, argsText, kwargsText] = ['astray', '[]' as JsonText, '{}' as JsonText];
   const text = encodeTaskMessage({ id, task: 'nap', queue: 'defualt', deliveryTag: id, argsText, kwargsText });
   await lab.brokerKeys
