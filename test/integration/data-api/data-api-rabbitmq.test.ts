@@ -92,7 +92,7 @@ test('with RabbitMQ, a search or a drop says that it cannot see the queue, and t
   expect(await countOf()).toBe(1);
 });
 
-test('with RabbitMQ, parked tasks are listed and dropped, and the bound is named for the others', async () => {
+test('with RabbitMQ, parked tasks are listed and dropped, and the error for the others names maxParked', async () => {
   const place = brokerOf(withBroker(redis.connection(), rabbit.url));
   const rules = trafficRulesOf({ perKey: { key: 'task' }, maxParked: '1Ki' });
   await new RedisBroker(place).setRules(new Map([['mail', rules]]));

@@ -38,7 +38,7 @@ const nightly = (gate: string): object => ({
 });
 
 describe('kubectl get workflowtasks', () => {
-  test('shows each task of a run while it goes on: state, times, queue, worker and error', async () => {
+  test('shows the state, times, queue, worker and error of each task of a live run', async () => {
     await lab.space.create('Workflow', 'nightly', nightly('closed'));
     await lab.untilCalled('closed');
     await expect.poll(() => kubectl('get', 'workflowtasks', '-l', 'workflow=nightly')).toMatch(/chain-1 +Running/);
@@ -58,7 +58,7 @@ describe('kubectl get workflowtasks', () => {
     expect(here.map(({ metadata }) => (metadata as { readonly name: string }).name)).toContain('nightly:chain-1');
   });
 
-  test('has the result and the traceback of a single one', async () => {
+  test('shows the result and the traceback of a single task', async () => {
     lab.open('open');
     await lab.space.run('ended', nightly('open'));
     const [failed, gate] = await Promise.all(
@@ -75,7 +75,7 @@ describe('kubectl get workflowtasks', () => {
     expect(all.map(({ state }) => state)).toEqual(['Failed', 'Failed', 'Succeeded', 'Succeeded']);
   });
 
-  test('goes through a map of thousands in parts', async () => {
+  test('pages through a map of thousands of tasks', async () => {
     await lab.space.create('Workflow', 'wide', { map: { task: 'add', range: 1_200 }, suspend: true });
     await lab.untilState('wide', 'Suspended');
     const tasks = await itemsOf('workflowtasks', '-l', 'workflow=wide', '--chunk-size=500');
@@ -84,7 +84,7 @@ describe('kubectl get workflowtasks', () => {
     expect(only).toMatchObject([{ workflow: 'wide', member: 7, state: 'Held' }]);
   });
 
-  test('says why it shows nothing', async () => {
+  test('explains an empty result', async () => {
     const list = (name: string): Promise<string> =>
       refused('get', 'workflowtasks', '-l', `workflow=${name}`, '--warnings-as-errors');
     expect(await list('nobody')).toContain('there is no Workflow nobody');
@@ -103,7 +103,7 @@ describe('kubectl get pastworkflows', () => {
     ],
   };
 
-  test('finds runs whose Workflow is gone, and shows what they were', async () => {
+  test('finds runs whose Workflow is gone, and shows their details', async () => {
     lab.open('report');
     await lab.space.run('report', spec);
     await lab.space.run('broken', {
@@ -146,7 +146,7 @@ describe('kubectl get pastworkflows', () => {
     expect(listed).toMatchObject([{ workflow: 'archived', state: 'Succeeded' }]);
   });
 
-  test('tells a later run with the same steps when it will probably end', async () => {
+  test('lets a later run with the same steps estimate when it will end', async () => {
     lab.open('first');
     await lab.space.run('first', { task: 'gate', args: ['first'] });
     const [times = ''] = await lab.resultKeys.keys('arp:past:*:times');

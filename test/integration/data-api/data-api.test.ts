@@ -77,7 +77,7 @@ const idsOf = async (...args: string[]): Promise<string[]> =>
   (await alice(['get', 'deadletters', ...args, '-o', 'jsonpath={.items[*].taskId}'])).split(' ');
 
 describe('kubectl get deadletters', () => {
-  test('shows who may edit the namespace what died, why and when', async () => {
+  test('shows editors of the namespace which task failed, why and when', async () => {
     await bury('mail', [messageOf('one')]);
     const [titles, row] = cells(await alice(['get', 'deadletters', '-o', 'wide']));
     expect(titles).toEqual([
@@ -98,13 +98,13 @@ describe('kubectl get deadletters', () => {
     expect(found).toMatchObject({ kind: 'DeadLetter', queue: 'mail', args: '["user-42",1.0]' });
   });
 
-  test('tells who may only view the namespace nothing, for arguments are data', async () => {
+  test('shows viewers nothing, because arguments may be sensitive', async () => {
     await bury('mail', [messageOf('one')]);
     expect(await bob.refused(['get', 'deadletters'])).toContain('cannot list resource "deadletters"');
     expect(await bob(['get', 'taskqueues'])).toContain('mail');
   });
 
-  test('selects by queue and task, and goes through long lists in parts', async () => {
+  test('selects by queue and task, and pages through long lists', async () => {
     const ids = ['a', 'b', 'c', 'd', 'e'];
     await bury(
       'mail',
@@ -120,7 +120,7 @@ describe('kubectl get deadletters', () => {
     );
   });
 
-  test('shows of a message of 40 MB what stands around its arguments', async () => {
+  test('shows a 40 MB message without its arguments', async () => {
     const argsText = `["${'x'.repeat(30_000_000)}"]` as JsonText;
     await bury('mail', [messageOf('large', { argsText }), messageOf('small')]);
     const { items } = JSON.parse(await alice(['get', 'deadletters', '-o', 'json'])) as { items: object[] };
@@ -132,7 +132,7 @@ describe('kubectl get deadletters', () => {
     expect(large.slice(-2_000)).toContain('"arpeggio_sent_again":[1,"2026-12-23T08:00:00.000Z"]');
   });
 
-  test('says which connection does not work, and shows the rest', async () => {
+  test('names a connection that does not work, and shows the dead letters of the others', async () => {
     await shop.create('TaskQueue', 'lost', { connection: 'nowhere' });
     await bury('mail', [messageOf('one')]);
     const options = ['get', 'deadletters', '-o', 'name'];
@@ -145,7 +145,7 @@ describe('kubectl get deadletters', () => {
 });
 
 describe('a dead letter', () => {
-  test('is sent again by a label: with its id, and without what it did to workers', async () => {
+  test('is sent again by a label, with the same id and a reset count of worker crashes', async () => {
     const died = markLost(messageOf('one'), { isDeath: true, suspicion: { death: 'pod.1', atOnce: 1 } }) ?? '';
     await bury('mail', [died, messageOf('two')]);
     await alice(['label', 'deadletters', '--all', 'send=again']);
@@ -167,7 +167,7 @@ describe('a dead letter', () => {
     );
   });
 
-  test('is dropped by deleting it, or all of a queue', async () => {
+  test('is dropped by deleting it, alone or with all those of its queue', async () => {
     await bury(
       'mail',
       ['a', 'b', 'c'].map((id) => messageOf(id)),
@@ -185,7 +185,7 @@ describe('a dead letter', () => {
     expect(await redis.brokerKeys().exists('arp:dead:mail', 'arp:dead:v')).toBe(0);
   });
 
-  test('is not sent again where that helps nobody, and the answer names the way out', async () => {
+  test('is not sent again if it belongs to a Workflow or has expired, and the error names the remedy', async () => {
     await shop.create('Workflow', 'invoice', { task: 'send_email' });
     const { metadata } = (await cluster.api.expect(
       'GET',
@@ -203,8 +203,8 @@ describe('a dead letter', () => {
   });
 });
 
-describe('what waits', () => {
-  test('is shown in the order in which workers take it, the head of a long queue', async () => {
+describe('waiting tasks in the data API', () => {
+  test('are listed from the head of a long queue, in the order in which workers take them', async () => {
     await redis.brokerKeys().lpush('mail', messageOf('a'), messageOf('b', { eta: '2027-01-01T00:00:00Z' }));
     await redis.brokerKeys().lpush('mail\x06\x163', messageOf('c', { priority: 3 }));
     const [titles, ...rows] = cells(await alice(['get', 'queuedtasks', '-o', 'wide']));
@@ -225,7 +225,7 @@ describe('what waits', () => {
     expect(said).toContain('TaskQueue video: showing the first 500 of 600 tasks; use -l task=NAME or --field-selector');
   });
 
-  test('is dropped one by one, or all of a queue at once', async () => {
+  test('can be dropped one by one, or for a whole queue at once', async () => {
     await redis.brokerKeys().lpush('mail', ...['a', 'b', 'c'].map((id) => messageOf(id)));
     const [, second = ''] = (await alice(['get', 'queuedtasks', '-o', 'name'])).split('\n');
     await alice(['delete', second]);
@@ -239,7 +239,7 @@ describe('what waits', () => {
   });
 });
 
-describe('results', () => {
+describe('results in the data API', () => {
   test('are found by the ids of their tasks, and listed', async () => {
     const done = { traceback: null, children: [], date_done: '2026-12-23T08:00:00.000000+00:00' };
     const failure = { exc_type: 'ValueError', exc_message: ['no such user'], exc_module: 'builtins' };
@@ -272,8 +272,8 @@ describe('results', () => {
   });
 });
 
-describe('the cluster', () => {
-  test('deletes a namespace, and leaves its Redis alone', async () => {
+describe('Kubernetes with the data API', () => {
+  test('can delete a namespace, whose data stays in Redis', async () => {
     const gone = await openTestNamespace(cluster.api, 'gone', redis.connection(1));
     await gone.create('TaskQueue', 'mail', {});
     await redis.brokerKeys(1).lpush('arp:dead:mail', '{"reason":"Poison","message":"","text":"{}"}');
@@ -283,7 +283,7 @@ describe('the cluster', () => {
     expect(await redis.brokerKeys(1).llen('arp:dead:mail')).toBe(1);
   });
 
-  test('does not mind when the data API is away: the operator removes its registration until it is back', async () => {
+  test('is not affected when the data API is down, because the operator removes its registration until it is back', async () => {
     await dataApi.stop();
     const kubeConfig = credentialsIn(chart.kubeconfigPath);
     const client = new KubeClient(kubeConfig);

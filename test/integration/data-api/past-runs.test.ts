@@ -75,7 +75,7 @@ describe('a Workflow that ends before its first task', () => {
 describe('a Workflow that is deleted before it has ended', () => {
   const spec = { chain: [{ task: 'add', args: [1] }, { wait: 'go' }] };
 
-  test('is a past run with the state Deleted, and with how far it came', async () => {
+  test('is a past run with the state Deleted, and with its progress', async () => {
     await lab.space.create('Workflow', 'deleted', spec);
     await lab.untilState('deleted', 'WaitingForSignal');
     await lab.delete('deleted');
@@ -124,7 +124,7 @@ describe('a past run whose Workflow is gone', () => {
     expect(listed.trim().split(/\s+/)).toEqual(['night-2', '2', '100', '102', 'night-1', '1', '100', '101']);
   });
 
-  test('answers get, result and why', async () => {
+  test('is shown by the commands get, result and why', async () => {
     const [get, result, why] = await Promise.all(['get', 'result', 'why'].map((verb) => plugin(verb, 'night-1')));
     expect(get?.stdout).toMatch(/^night-1:\w{8} +Succeeded[^]*Parameters: rows=1 extra=100\n[^]*Result: 101\n/);
     expect(result?.stdout).toBe('101\n');
@@ -137,7 +137,7 @@ describe('a past run whose Workflow is gone', () => {
     expect(await kubectl('get', 'awf', 'again', '-o', 'jsonpath={.metadata.labels}')).not.toContain('Succeeded');
   });
 
-  test('is never replaced by the run of another night', async () => {
+  test('is never confused with another run whose name is similar', async () => {
     const asked = [
       ['logs', 'night-1'],
       ['result', 'night-3'],
@@ -218,7 +218,7 @@ describe('the archive in PostgreSQL', () => {
     await expect.poll(() => runsIn('second')).toContain('moved');
   });
 
-  test('says in the metrics and in doctor that it fails, and what was lost', async () => {
+  test('reports its failure and the lost runs in the metrics and in doctor', async () => {
     writeFileSync(urlFile, urlOf('missing'));
     await expect.poll(metrics).toContain('arpeggio_history_archive_up{namespace="past"} 0');
     // For its first minute, an outage loses nothing.

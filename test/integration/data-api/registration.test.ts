@@ -64,7 +64,7 @@ async function holder(): Promise<string | undefined> {
   return ((await cluster.api.expect('GET', path, undefined, [404])) as ApiService).spec?.service?.name;
 }
 
-test("a second release neither takes nor removes the first one's APIService, and says so once", async () => {
+test("a second Helm release neither takes nor removes the first one's APIService, and reports that once", async () => {
   await releaseOf(dataApiName).ensure('first');
   const warnings: string[] = [];
   const second = releaseOf('staging', { warnings });
@@ -75,7 +75,7 @@ test("a second release neither takes nor removes the first one's APIService, and
   expect(warnings).toEqual([expect.stringContaining(`${operatorNamespace}/${dataApiName}`)]);
 });
 
-test('the first release gets the APIService back after an outage', async () => {
+test('the first Helm release gets the APIService back after an outage', async () => {
   const second = releaseOf('staging');
   await second.ensure('second');
   expect(await holder()).toBe('staging');
@@ -84,7 +84,7 @@ test('the first release gets the APIService back after an outage', async () => {
   expect(await holder()).toBe(dataApiName);
 });
 
-test('a registration of unknown age, as 0.7.0 writes it, is left alone', async () => {
+test('an APIService without a timestamp, as 0.7.0 writes it, is left alone', async () => {
   await releaseOf('without-role').ensure('other');
   await releaseOf(dataApiName).ensure('first');
   expect(await holder()).toBe('without-role');
@@ -107,7 +107,7 @@ test.for([
   ['is terminating', false, { deletionTimestamp: '2030-01-01T00:00:00Z' }, {}],
   ['was evicted by its node', false, {}, { status: { phase: 'Failed' } }],
   ['belongs to another release', false, { labels: { 'app.kubernetes.io/instance': 'staging' } }, {}],
-] as const)('a pod that %s is a successor: %s', ([, want, metadata, rest]) => {
+] as const)('whether another pod that %s can take over the APIService is %s', ([, want, metadata, rest]) => {
   const pod = { metadata: { name: 'other', ...metadata }, spec: { nodeName: 'cpu' }, ...rest };
   expect(isSuccessor(pod, { metadata: { name: 'own' } })).toBe(want);
 });

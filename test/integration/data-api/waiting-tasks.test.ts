@@ -70,7 +70,7 @@ describe('behind thousands of tasks', () => {
     await until('the operator has counted', within.timeout, async () => (await depth()) === '2701');
   });
 
-  test('a task is found by its id or name, with its place and what is ahead of it', async () => {
+  test('a task is found by its id or name, with its position and the tasks ahead of it', async () => {
     const ahead = 'position 2,701 in TaskQueue nobody; tasks ahead of it: nap (2,000), echo (700)';
     const [table, echoes, shown, searched, why, whyQueue] = await Promise.all([
       kubectl('get', 'queuedtasks', '--field-selector', 'taskId=urgent'),
@@ -162,7 +162,7 @@ describe('a queue without a TaskQueue', () => {
     expect(await lab.brokerKeys.llen('natvie')).toBe(3);
   });
 
-  test('may be missed among too many keys or without the right to SCAN, which is said', async () => {
+  test('may be missed among too many keys or without permission to SCAN, and a warning says so', async () => {
     const keys = Array.from({ length: 5_000 }, (_, at) => `filler-${at}`);
     await lab.brokerKeys.mset(...keys.flatMap((key) => [key, '']));
     await lab.brokerKeys.call('ACL', 'SETUSER', 'blind', 'on', '>blind', '~*', '+@all', '-scan');
@@ -225,7 +225,7 @@ describe('in a queue with perKey and unique', () => {
     expect(ofViewer.join()).not.toMatch(/secret|quiet/);
   });
 
-  test('a dropped survivor leaves its place to a merged call, and unschedule returns all that is parked', async () => {
+  test('a duplicate replaces a dropped primary call, and unschedule returns all parked tasks to their queue', async () => {
     await kubectl('delete', 'queuedtasks', '--field-selector', 'taskId=index-0');
     expect(await stateOf('index-0')).toBe('REVOKED');
     expect((await listed('-l', 'task=index')).map(({ parked }) => parked?.reason)).toEqual(['Debounce', 'Merged']);
@@ -237,7 +237,7 @@ describe('in a queue with perKey and unique', () => {
   });
 });
 
-test('a search that has not seen everything does not answer that there is none', async () => {
+test('an incomplete search does not claim that a task does not exist', async () => {
   await lab.space.create('TaskQueue', 'away', { connection: 'nowhere' });
   onTestFinished(async () => {
     await kubectl('delete', 'tq', 'away');
@@ -252,7 +252,7 @@ test('a search that has not seen everything does not answer that there is none',
   expect(await said('tasks', 'show', 'nap-8')).toMatch(/Position: +8\n/);
 });
 
-test('no client of Celery waits for a dropped task, nor for its chain or its chord', async () => {
+test('a Celery client does not keep waiting for a dropped task, nor for its chain or chord', async () => {
   const options = { app, connection: lab.connection };
   await runPython(options, 'from waiting import send; send()');
   expect(await said('tasks', 'drop', '--task', 'doomed', '--queue', 'native')).toContain('doomed (6): dropped');
@@ -269,7 +269,7 @@ test('no client of Celery waits for a dropped task, nor for its chain or its cho
   });
 });
 
-test('a canvas that is dropped before it begins ends the ids of its tasks', async () => {
+test('a canvas that is dropped before it starts gives each of its task ids a final state', async () => {
   await lab.space.create('TaskQueue', 'workflows', { canvases: {}, paused: true });
   await expect.poll(() => kubectl('get', 'tq', 'workflows'), within).toContain('Paused');
   const steps = [sig('add', [], { options: { task_id: 'given' } })];
@@ -282,7 +282,7 @@ test('a canvas that is dropped before it begins ends the ids of its tasks', asyn
   expect([await stateOf('sent'), await stateOf('given')]).toEqual(['REVOKED', 'REVOKED']);
 });
 
-test('the operator ends the tasks of a drop that was cut short', async () => {
+test('the operator gives the tasks of an interrupted drop their final state', async () => {
   await expect.poll(() => stateOf('orphan'), within).toBe('REVOKED');
   await expect.poll(() => lab.brokerKeys.keys('arp:drops*'), within).toEqual([]);
 });
