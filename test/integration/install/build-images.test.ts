@@ -53,7 +53,7 @@ afterAll(async () => {
   rmSync(top, { recursive: true });
 });
 
-describe('the images', () => {
+describe('building the images', () => {
   const build = () => buildImages({ folder: scratch(), architectures: [own], baseImage });
   let images: Awaited<ReturnType<typeof build>>;
   beforeAll(async () => {
@@ -63,36 +63,39 @@ describe('the images', () => {
   test.each([
     { program: 'operator', files: ['main.mjs', 'data-api.mjs', 'dashboard/page/index.html'], env: [] },
     { program: 'worker', files: ['main.mjs'], env: ['ARPEGGIO_TASKS=/app/tasks'] },
-  ] as const)('that of the $program is its Dockerfile on the base', async ({ program, files, env }) => {
-    const name = `${registry.host}/team/${program}:1`;
-    await pushImage(images[program], name);
-    expect(await pushedDigest(name)).toBe(images[program].digest);
-    const { config, layers } = await pullBase(name, own, {});
-    expect(config.config).toEqual({
-      Env: ['PATH=/usr/local/bin', 'NODE_ENV=production', ...env],
-      Labels: { base: 'yes', 'org.opencontainers.image.version': version },
-      User: '65532:65532',
-      WorkingDir: '/app',
-      Entrypoint: expect.arrayContaining(['/usr/local/bin/node', '/app/main.mjs']) as string[],
-    });
-    expect([config.rootfs.diff_ids.length, config.history?.length]).toEqual([layers.length, layers.length]);
-    const root = scratch();
-    for (const { content } of layers) {
-      writeFileSync(join(root, 'layer'), content);
-      await runCommand('tar', ['-xzf', 'layer'], { cwd: root });
-    }
-    for (const file of files) expect(readFileSync(join(root, 'app', file), 'utf8')).not.toBe('');
-    expect(readFileSync(join(root, 'app/licenses.txt'), 'utf8')).toContain('\nNode.js\n');
-    const node = join(root, 'usr/local/bin/node');
-    expect(await runCommand(node, [join(root, 'app/main.mjs'), '--version'])).toBe(`${version}\n`);
-  });
+  ] as const)(
+    'gives the $program image the content of its Dockerfile, on top of the base image',
+    async ({ program, files, env }) => {
+      const name = `${registry.host}/team/${program}:1`;
+      await pushImage(images[program], name);
+      expect(await pushedDigest(name)).toBe(images[program].digest);
+      const { config, layers } = await pullBase(name, own, {});
+      expect(config.config).toEqual({
+        Env: ['PATH=/usr/local/bin', 'NODE_ENV=production', ...env],
+        Labels: { base: 'yes', 'org.opencontainers.image.version': version },
+        User: '65532:65532',
+        WorkingDir: '/app',
+        Entrypoint: expect.arrayContaining(['/usr/local/bin/node', '/app/main.mjs']) as string[],
+      });
+      expect([config.rootfs.diff_ids.length, config.history?.length]).toEqual([layers.length, layers.length]);
+      const root = scratch();
+      for (const { content } of layers) {
+        writeFileSync(join(root, 'layer'), content);
+        await runCommand('tar', ['-xzf', 'layer'], { cwd: root });
+      }
+      for (const file of files) expect(readFileSync(join(root, 'app', file), 'utf8')).not.toBe('');
+      expect(readFileSync(join(root, 'app/licenses.txt'), 'utf8')).toContain('\nNode.js\n');
+      const node = join(root, 'usr/local/bin/node');
+      expect(await runCommand(node, [join(root, 'app/main.mjs'), '--version'])).toBe(`${version}\n`);
+    },
+  );
 
-  test('the same sources give the same digests', async () => {
+  test('gives the same digests for the same sources', async () => {
     const again = await build();
     expect([again.operator.digest, again.worker.digest]).toEqual([images.operator.digest, images.worker.digest]);
   });
 
-  test('a base for another processor is refused', async () => {
+  test('refuses a base image for another CPU architecture', async () => {
     const other = own === 'amd64' ? 'arm64' : 'amd64';
     await expect(buildImages({ folder: scratch(), architectures: [other], baseImage })).rejects.toThrow(
       `the base image ${baseImage} is not for linux/${other}`,
@@ -100,8 +103,8 @@ describe('the images', () => {
   });
 });
 
-describe('before a push', () => {
-  test('the check leaves no tag', async () => {
+describe('in the check before an image is pushed', () => {
+  test('no tag is left in the registry', async () => {
     await checkPush(`${registry.host}/checked:1`);
     expect(await pushedDigest(`${registry.host}/checked:1`)).toBeUndefined();
   });
@@ -109,7 +112,7 @@ describe('before a push', () => {
   test.each([
     ['no login', undefined],
     ['a wrong password', Buffer.from('pusher:wrong').toString('base64')],
-  ])('%s is reported with the way out', async (_what, wrong) => {
+  ])('%s is reported with the remedy', async (_what, wrong) => {
     logIn({ auths: { [registry.host]: { auth: wrong } } });
     await expect(checkPush(`${registry.host}/a:1`)).rejects.toThrow(`Run "docker login ${registry.host}"`);
   });
@@ -143,7 +146,7 @@ describe('before a push', () => {
     await expect(checkPush(`${registry.host}/teams/a:1`)).rejects.toThrow('answers 401');
   });
 
-  test('a registry that wants the repository first says so', async () => {
+  test('a registry that needs the repository to exist is reported with advice to create it', async () => {
     const host = await serve((_ask, answer) => answer.writeHead(404).end('{"errors":[{"code":"NAME_UNKNOWN"}]}'));
     await expect(checkPush(`${host}/team/a:1`)).rejects.toThrow('Create the repository team/a');
   });
@@ -173,14 +176,14 @@ describe('a base image', () => {
   test.each([
     ['an expired login', (host: string) => ({ auths: { [host]: { auth } } })],
     ['a credential helper that is gone', () => ({ credsStore: 'gone' })],
-  ])('that is public is asked for in spite of %s', async (_what, configOf) => {
+  ])('that is public is pulled in spite of %s', async (_what, configOf) => {
     const host = await publicRegistry();
     logIn(configOf(host));
     await expect(pullBase(`${host}/base:1`, own, {})).rejects.toThrow(/answers 404.*--base-image/s);
     await expect(checkPush(`${host}/base:1`)).rejects.toThrow(/answers 401|docker-credential-gone/);
   });
 
-  test('does not give the login to a server to which its registry only redirects', async () => {
+  test('is pulled without sending the login to a server to which its registry redirects', async () => {
     const logins: (string | undefined)[] = [];
     const store = await serve((ask, answer) => {
       logins.push(ask.headers.authorization);
@@ -237,14 +240,14 @@ describe('a registry that wants tokens, is busy once, and keeps its blobs on ano
   test.each([
     ['a password', { auth }],
     ['an identity token', { identitytoken: 'refresh' }],
-  ])('takes and gives an image with %s, which the other server never sees', async (_what, login) => {
+  ])('allows push and pull with %s, which the other server never sees', async (_what, login) => {
     logIn({ auths: { [`https://${host}`]: login } });
     const name = await pushEmptyBase(host, ['riscv64']);
     expect((await pullBase(name, 'riscv64', {})).layers).toHaveLength(1);
     expect(new Set(toStore)).toEqual(new Set([undefined]));
   });
 
-  test('a blob that differs from its digest is refused', async () => {
+  test('cannot deliver a blob that differs from its digest', async () => {
     logIn({ auths: { [host]: { auth } } });
     isForged = true;
     await expect(pullBase(`${host}/base:1`, 'riscv64', {})).rejects.toThrow(/has sent sha256:\w+ in place of sha256:/);

@@ -76,7 +76,7 @@ async function applyOlderCrd(): Promise<void> {
 const firstColumn = (): Promise<string> =>
   run(`kubectl get crd taskqueues.arpeggio.dev -o 'jsonpath={.spec.versions[0].additionalPrinterColumns[0].name}'`);
 
-test('it lists all that is missing at once, and changes nothing', async () => {
+test('deploy lists all missing prerequisites at once, and changes nothing', async () => {
   await run('kubectl create serviceaccount viewer');
   await run('kubectl create clusterrole reader --verb=get,list --resource=namespaces,storageclasses');
   await run('kubectl create clusterrolebinding viewer --clusterrole=reader --serviceaccount=default:viewer');
@@ -96,7 +96,7 @@ test('it lists all that is missing at once, and changes nothing', async () => {
   expect(await run('kubectl get crd,namespaces -o name')).not.toMatch(/arpeggio|shop/);
 });
 
-test('without Helm, a cluster and the repositories, it names them all', async ({ onTestFinished }) => {
+test('deploy names Helm, the cluster and the repositories when all of them are missing', async ({ onTestFinished }) => {
   // ECR makes no repository by itself.
   const ecr = createServer((_, answer) => answer.writeHead(404).end('{"errors":[{"code":"NAME_UNKNOWN"}]}'));
   await once(ecr.listen(0, '127.0.0.1'), 'listening');
@@ -108,7 +108,7 @@ test('without Helm, a cluster and the repositories, it names them all', async ({
   for (const name of ['operator', 'worker']) expect(said).toContain(`Create the repository ours/${name}`);
 });
 
-test('a misspelt value, and a connection that the user has made, are refused before anything is built', async () => {
+test('deploy refuses a misspelt value, and a connection that the user created, before it builds anything', async () => {
   await expect(deployWith(4, 1, '--set', 'replica=3')).rejects.toThrow(/Nothing was changed[\s\S]*replica/);
   await run('kubectl create secret generic arpeggio --type=arpeggio.dev/connection');
   await expect(deployWith(4, 1, '--redis=default', '--set=redis.persistence.enabled=false')).rejects.toThrow(
@@ -116,13 +116,13 @@ test('a misspelt value, and a connection that the user has made, are refused bef
   );
 });
 
-test('Helm 3.14 is not advised an option that it lacks', async () => {
+test('deploy does not suggest an option that Helm 3.14 lacks', async () => {
   await expect(deployWith(3, 1, '--take-ownership')).rejects.toThrow(
     'for --take-ownership, install Helm 3.17 or newer',
   );
 });
 
-test('without a registry, it asks for one unless it can load images that the nodes would run', async () => {
+test('deploy asks for a registry, unless it can load images that the nodes can run', async () => {
   await expect(deployAs(4, 1, [])).rejects.toThrow('a registry, because the nodes are not those of kind');
   vi.stubEnv('ARPEGGIO_LOAD_IMAGE', 'true {archive}');
   await expect(deployAs(4, 1, ['--set=image.pullPolicy=Always', '--architectures=amd64,arm64'])).rejects.toThrow(
@@ -151,7 +151,7 @@ test(
 );
 
 test(
-  'Helm 4 alone conflicts with a CRD that kubectl made; the command and the manual get past it',
+  "Helm 4 conflicts with a CRD that kubectl created, and both deploy and the manual's steps resolve that",
   patience,
   async () => {
     const command = documentedInstalls(/--force-conflicts/)[0]?.command ?? 'false';

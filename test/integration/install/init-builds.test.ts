@@ -42,7 +42,7 @@ function projectOf(files: Files, path = '', env: Readonly<Record<string, string>
   return { root, type, build, probe };
 }
 
-test('the image has the patches of npm 12', { timeout: 900_000 }, async () => {
+test("an image from init's Dockerfile has the dependency patches of npm 12", { timeout: 900_000 }, async () => {
   const { type, build, probe } = projectOf({
     'package.json': { type: 'module' },
     'tasks.ts': `import isNumber from 'is-number'; export const probe = () => isNumber.patched;`,
@@ -56,16 +56,20 @@ test('the image has the patches of npm 12', { timeout: 900_000 }, async () => {
   expect(await probe()).toBe('true\n');
 });
 
-test.each(['npm', 'pnpm'] as const)('a project of the oldest %s builds', { timeout: 900_000 }, async (name) => {
-  const manager = `${name}@${versionRanges[name].oldest}`;
-  const { type, build, probe } = projectOf({
-    'package.json': { type: 'module', packageManager: manager },
-    'tasks.ts': `import isNumber from 'is-number'; export const probe = () => isNumber(1);`,
-  });
-  await type(`npx --yes ${manager} add is-number@7.0.0`);
-  await build();
-  expect(await probe()).toBe('true\n');
-});
+test.each(['npm', 'pnpm'] as const)(
+  "init's Dockerfile builds a project of the oldest supported %s",
+  { timeout: 900_000 },
+  async (name) => {
+    const manager = `${name}@${versionRanges[name].oldest}`;
+    const { type, build, probe } = projectOf({
+      'package.json': { type: 'module', packageManager: manager },
+      'tasks.ts': `import isNumber from 'is-number'; export const probe = () => isNumber(1);`,
+    });
+    await type(`npx --yes ${manager} add is-number@7.0.0`);
+    await build();
+    expect(await probe()).toBe('true\n');
+  },
+);
 
 test('a project from pnpm init builds without its prepare script', { timeout: 900_000 }, async () => {
   const { type, build, probe } = projectOf({
@@ -133,20 +137,24 @@ test.each([
   { place: "the project's .npmrc", file: '.npmrc', value: undefined, options: '' },
   { place: 'a variable', file: '.npmrc', value: '${TOKEN}', options: '' },
   { place: "the user's .npmrc", file: '../npmrc', value: undefined, options: '--secret id=npmrc,src=../npmrc' },
-])('a token in $place reaches the registry, and no layer', { timeout: 900_000 }, async ({ file, value, options }) => {
-  const token = crypto.randomUUID();
-  const registry = await startRegistry(token);
-  const files = {
-    'package.json': { type: 'module' },
-    [file]: `@acme:registry=http:${registry}\n${registry}:_authToken=${value ?? token}`,
-    schema: 'exports.model = "invoice";',
-    'tasks.ts': `import { model } from '@acme/client'; export const probe = () => model;`,
-  };
-  const { type, build, probe } = projectOf(files, '', { TOKEN: token });
-  await type(
-    `npm install --userconfig ${file} --no-prefer-offline @acme/client@1.0.0`.replace('--userconfig .npmrc', ''),
-  );
-  await build(`--layers ${options}`);
-  expect(await probe()).toBe('invoice\n');
-  expect(await type(`grep -rlF ${token} ${user}/images || test $? = 1`)).toBe('');
-});
+])(
+  'a token in $place reaches the package registry, but is in no image layer',
+  { timeout: 900_000 },
+  async ({ file, value, options }) => {
+    const token = crypto.randomUUID();
+    const registry = await startRegistry(token);
+    const files = {
+      'package.json': { type: 'module' },
+      [file]: `@acme:registry=http:${registry}\n${registry}:_authToken=${value ?? token}`,
+      schema: 'exports.model = "invoice";',
+      'tasks.ts': `import { model } from '@acme/client'; export const probe = () => model;`,
+    };
+    const { type, build, probe } = projectOf(files, '', { TOKEN: token });
+    await type(
+      `npm install --userconfig ${file} --no-prefer-offline @acme/client@1.0.0`.replace('--userconfig .npmrc', ''),
+    );
+    await build(`--layers ${options}`);
+    expect(await probe()).toBe('invoice\n');
+    expect(await type(`grep -rlF ${token} ${user}/images || test $? = 1`)).toBe('');
+  },
+);

@@ -32,23 +32,29 @@ beforeAll(async () => {
 afterAll(() => cluster.stop());
 
 // Helm takes these CRDs over in the next test, as the manual promises. No other test checks that.
-test.each(documentedInstalls(ways.crds))('$page: $command', async ({ command }) => {
+test.each(documentedInstalls(ways.crds))('the command in $page installs the CRDs: $command', async ({ command }) => {
   await run(command);
   await run('kubectl wait --for=condition=Established crd --all');
   expect(await run('kubectl get crd -o name')).toContain('workflows.arpeggio.dev');
 });
 
-test.each(documentedInstalls(ways.helmInstall))('$page: $command', async ({ command }) => {
-  await run('helm uninstall arpeggio -n arpeggio-system --ignore-not-found');
-  await run(command);
-  expect(await release()).toMatchObject({ revision: '1' });
-});
+test.each(documentedInstalls(ways.helmInstall))(
+  'the command in $page installs the chart: $command',
+  async ({ command }) => {
+    await run('helm uninstall arpeggio -n arpeggio-system --ignore-not-found');
+    await run(command);
+    expect(await release()).toMatchObject({ revision: '1' });
+  },
+);
 
-test.each(documentedInstalls(ways.helmUpgrade))('$page: $command', async ({ command }) => {
-  const { revision } = await release();
-  await run(command);
-  expect(await release()).toMatchObject({ revision: String(Number(revision) + 1) });
-});
+test.each(documentedInstalls(ways.helmUpgrade))(
+  'the command in $page upgrades the chart: $command',
+  async ({ command }) => {
+    const { revision } = await release();
+    await run(command);
+    expect(await release()).toMatchObject({ revision: String(Number(revision) + 1) });
+  },
+);
 
 test('npm run demo installs the chart with its Redis, and a connection in a new namespace', async () => {
   await run('helm uninstall arpeggio -n arpeggio-system --ignore-not-found');

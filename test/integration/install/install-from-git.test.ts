@@ -49,7 +49,7 @@ test.each([
   expect(readdirSync(join(cwd, 'lib/node_modules'))).toEqual(['arpeggio']);
 });
 
-test('a clone installs what development needs, whatever npm is set to', async () => {
+test('a clone installs its development dependencies, however npm is configured', async () => {
   const env = { NODE_ENV: 'production', npm_config_dry_run: 'true', npm_config_location: 'global' };
   await typed('node scripts/start.mjs scripts/package.ts', { cwd: clone, env: { ...env, npm_config_prefix: top } });
   expect(readdirSync(join(clone, 'dist/npm'))).toContain('built.mjs');

@@ -83,7 +83,7 @@ async function expectSources(dockerfile: string, context: string, named: readonl
   }
 }
 
-test.each(builds)('docker $line finds all that it needs', { timeout: 900_000 }, async (build) => {
+test.each(builds)('docker $line finds all the files that it needs', { timeout: 900_000 }, async (build) => {
   expect([build.operands.length, build.tag]).toEqual([1, expect.any(String)]);
   const context = resolve(REPOSITORY, build.operands[0] ?? '');
   const text = readFileSync(resolve(REPOSITORY, build.file ?? join(context, 'Dockerfile')), 'utf8');

@@ -50,52 +50,72 @@ async function expectPrograms(prefix: string, cwd: string): Promise<void> {
   expect(await typed(`${prefix}kubectl-arpeggio --version`, shell)).toBe(`${version}\n`);
 }
 
-test.each(documentedInstalls(ways.package))('$page: $command', patience, async ({ command }) => {
-  // `npmArchive` runs this command.
-  expect(command).toBe('npm run package');
-  cpSync(await npmArchive(), join(clone, `dist/arpeggio-${version}.tgz`));
-});
+test.each(documentedInstalls(ways.package))(
+  'the command in $page builds the npm package: $command',
+  patience,
+  async ({ command }) => {
+    // `npmArchive` runs this command.
+    expect(command).toBe('npm run package');
+    cpSync(await npmArchive(), join(clone, `dist/arpeggio-${version}.tgz`));
+  },
+);
 
 // One of these installs the archive that the test above has made.
-test.each(documentedInstalls(ways.npm))('$page: $command', patience, async ({ command }) => {
-  const project = scratch();
-  writeFileSync(join(project, 'package.json'), '{}');
-  await typed(withClone(command), { cwd: project });
-  expect(readdirSync(join(project, 'node_modules')).filter((name) => !name.startsWith('.'))).toEqual(['arpeggio']);
-  await expectPackage(join(project, 'node_modules/arpeggio'));
-  await expectPrograms('npx --no -- ', project);
-});
+test.each(documentedInstalls(ways.npm))(
+  'the command in $page installs the npm package in a project: $command',
+  patience,
+  async ({ command }) => {
+    const project = scratch();
+    writeFileSync(join(project, 'package.json'), '{}');
+    await typed(withClone(command), { cwd: project });
+    expect(readdirSync(join(project, 'node_modules')).filter((name) => !name.startsWith('.'))).toEqual(['arpeggio']);
+    await expectPackage(join(project, 'node_modules/arpeggio'));
+    await expectPrograms('npx --no -- ', project);
+  },
+);
 
-test.each(documentedInstalls(ways.npmGlobal))('$page: $command', patience, async ({ command }) => {
-  const prefix = scratch();
-  await typed(withClone(command), { cwd: scratch(), env: { npm_config_prefix: prefix } });
-  await expectPrograms(`${prefix}/bin/`, scratch());
-});
+test.each(documentedInstalls(ways.npmGlobal))(
+  'the command in $page installs the npm package globally: $command',
+  patience,
+  async ({ command }) => {
+    const prefix = scratch();
+    await typed(withClone(command), { cwd: scratch(), env: { npm_config_prefix: prefix } });
+    await expectPrograms(`${prefix}/bin/`, scratch());
+  },
+);
 
-test.each(documentedInstalls(ways.singleFile))('$page: $command', patience, async ({ command }) => {
-  await typed(command, { cwd: clone });
-  const file = join(clone, 'dist/kubectl-arpeggio');
-  // It runs where no Node is.
-  const env = { PATH: '/nowhere', KUBECONFIG: join(top, 'none'), KUBERNETES_SERVICE_HOST: '', KUBERNETES_MASTER: '' };
-  expect(await tryCommand(file, ['--version'], { env })).toMatchObject({ code: 0, stdout: `${version}\n` });
-  // This loads the code of a command, and the client for Kubernetes.
-  const { code, stderr } = await tryCommand(file, ['get'], { env });
-  expect([code, stderr]).toEqual([2, expect.stringContaining('error: no cluster is configured') as string]);
-});
+test.each(documentedInstalls(ways.singleFile))(
+  'the command in $page builds the kubectl plugin as a single file: $command',
+  patience,
+  async ({ command }) => {
+    await typed(command, { cwd: clone });
+    const file = join(clone, 'dist/kubectl-arpeggio');
+    // It runs where no Node is.
+    const env = { PATH: '/nowhere', KUBECONFIG: join(top, 'none'), KUBERNETES_SERVICE_HOST: '', KUBERNETES_MASTER: '' };
+    expect(await tryCommand(file, ['--version'], { env })).toMatchObject({ code: 0, stdout: `${version}\n` });
+    // This loads the code of a command, and the client for Kubernetes.
+    const { code, stderr } = await tryCommand(file, ['get'], { env });
+    expect([code, stderr]).toEqual([2, expect.stringContaining('error: no cluster is configured') as string]);
+  },
+);
 
-test.each(documentedInstalls(ways.pip))('$page: $command', patience, async ({ command }) => {
-  const cwd = scratch();
-  const bin = await emptyVenv(await celeryPython({}), join(cwd, 'venv'));
-  const shell = { cwd, bin, env: { PIP_COMPILE: 'false' } };
-  await typed(command, shell);
-  // pip only warns of an extra that does not exist, so each package and each extra is imported.
-  const modules = command.replace('pip install', '').match(/(?<![\w-])[a-z]\w+/g) ?? [];
-  expect(await typed(`python -c 'import ${modules.join(', ')}; print("imported")'`, shell)).toBe('imported\n');
-});
+test.each(documentedInstalls(ways.pip))(
+  'the command in $page installs Python packages that can be imported: $command',
+  patience,
+  async ({ command }) => {
+    const cwd = scratch();
+    const bin = await emptyVenv(await celeryPython({}), join(cwd, 'venv'));
+    const shell = { cwd, bin, env: { PIP_COMPILE: 'false' } };
+    await typed(command, shell);
+    // pip only warns of an extra that does not exist, so each package and each extra is imported.
+    const modules = command.replace('pip install', '').match(/(?<![\w-])[a-z]\w+/g) ?? [];
+    expect(await typed(`python -c 'import ${modules.join(', ')}; print("imported")'`, shell)).toBe('imported\n');
+  },
+);
 
 const ofPackage = [ways.pipFromClone, ways.pipFromGit].flatMap((way) => documentedInstalls(way));
 
-test.each(ofPackage)('$page: $command', patience, async ({ command }) => {
+test.each(ofPackage)('the command in $page installs the Python package: $command', patience, async ({ command }) => {
   const target = scratch();
   // The environment has the oldest Celery that the package takes, and stays as it is.
   const bin = dirname(await celeryPython({ release: '5.2.7' }));

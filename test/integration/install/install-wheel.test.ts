@@ -98,11 +98,11 @@ describe.concurrent('a new virtualenv with the wheel', { timeout: 600_000 }, () 
     expect(out).toMatch(/\n2 passed/);
   });
 
-  test('costs other tests nothing', async ({ expect }) => {
+  test('adds no overhead to tests that do not use its fixture', async ({ expect }) => {
     expect((await shell('python -m pytest -q test_unused.py', 'tests')).out).toMatch(/\n1 passed/);
   });
 
-  test('has one package, the licences, and a true record of its files', async ({ expect }) => {
+  test('has one package, the licences, and a correct RECORD of its files', async ({ expect }) => {
     const stdout = await typed('python tests/read_wheels.py dist/*.whl', { cwd: folder, bin });
     const top = ['arpeggio_cli', `arpeggio_cli-${version}.dist-info`];
     expect(JSON.parse(stdout)).toEqual([
@@ -118,7 +118,7 @@ for wheel in map(zipfile.ZipFile, sys.argv[1:]):
     expect(await typed(`python -c '${validate}' dist/*.whl`, { cwd: folder, bin })).toBe('arpeggio-cli\n'.repeat(2));
   });
 
-  test('is on Windows one without the program, whose command says what to do', async ({ expect }) => {
+  test('lacks the program on Windows, where its command says what to do', async ({ expect }) => {
     const target = join(folder, 'windows');
     const asOnWindows = `--platform win_amd64 --only-binary :all: --target ${target}`;
     await typed(`${documentedInstalls(ways.pipWheel)[0]?.command} ${asOnWindows}`, { cwd: folder, bin });

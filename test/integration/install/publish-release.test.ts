@@ -91,7 +91,7 @@ test('nothing is pushed if the tag, the key, a file or a published image is wron
   expect(await pushedDigest(images.worker.name)).toBe(earlier.digest);
 });
 
-test('the same files can be published again, also with a login, and GitHub hears of them only with a tag', async () => {
+test('the same files can be published again, also with a login, and a GitHub release is created only for a tag', async () => {
   const { folder, images } = await tinyRelease('twice');
   await publishRelease(folder, { key: publisher.key });
   expect(await pushedDigest(images.worker.name)).toBe(images.worker.digest);
@@ -137,7 +137,7 @@ test('a release candidate is published as a prerelease', async () => {
   expect(publisher.onGitHub).toMatchObject({ tag_name: 'v1.0.0-rc.1', prerelease: true });
 });
 
-test("a mirror keeps the released chart's digests, and a tag or a digest of one's own drops them", async () => {
+test("a mirror keeps the released chart's digests, and a custom tag or digest replaces them", async () => {
   const { folder, images } = await tinyRelease('ann');
   const imagesWith = async (value: string): Promise<string[]> => {
     const chart = `${chartFileOf(version)} --set image.registry=mirror.example,${value}`;

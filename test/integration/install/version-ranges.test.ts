@@ -22,7 +22,7 @@ async function pathWith(node: string, manager: string): Promise<string> {
   return `${cwd}/node_modules/${nodePackage}/bin:${cwd}/node_modules/.bin`;
 }
 
-describe.each(rangeEnds)('the %s Node', { timeout: 900_000 }, (end) => {
+describe.each(rangeEnds)('the %s supported Node', { timeout: 900_000 }, (end) => {
   test.each(['npm', 'pnpm'] as const)(`runs the package that the ${end} %s has installed`, async (manager) => {
     const [node, version] = [versionRanges.Node[end], versionRanges[manager][end]];
     const project = { cwd: mkdtempSync(join(top, 'project-')), bin: await pathWith(node, `${manager}@${version}`) };
