@@ -104,7 +104,7 @@ async function openApp({ release = '5.7.0', env: settings = {}, isOnRabbit = fal
 const statesOf = ({ elements }: CeleryJob): readonly string[] =>
   elements.map(({ kind, task = kind, state }) => `${task} ${state}`);
 
-test('the id of a chain names the step that it waits for, while that is queued and while it runs', async () => {
+test('looking up a native chain by its id shows the step that it waits for, while that is queued and while it runs', async () => {
   const { python, job, cli, startWorker, release, history } = await openApp();
   const id = await python("print((hold.s() | succeed.s(secret='s3cr3t') | succeed.s()).apply_async().id)");
   expect(await cli('tasks', 'show', id)).toMatch(
@@ -177,18 +177,21 @@ print(repr(last.parent.get(timeout=90, propagate=False)), repr(last.get(timeout=
   expect(worker.output()).not.toMatch(/celery.accumulate.*retry/i);
 });
 
-test.runIf(isFullRun)('a chord whose member was acknowledged early and lost its worker will never end', async () => {
-  const { python, job, startWorker } = await openApp();
-  const worker = await startWorker('celery', { pool: 'threads', concurrency: 2 });
-  const id = await python('print(chord([succeed.s(), hold_acked_early.s()], succeed.s()).apply_async().id)');
-  await expect.poll(() => job(id), patiently).toMatchObject({ state: 'Running', counts: { done: 1 } });
-  await worker.stop(0);
-  await startWorker('celery');
-  await python('succeed.delay()');
-  await expect
-    .poll(async () => (await job(id)).message, patiently)
-    .toMatch(/will never end: .* because hold_acked_early \S+ was acknowledged early and lost its worker/);
-});
+test.runIf(isFullRun)(
+  'a chord whose member was acknowledged early and lost its worker is reported as unable to end',
+  async () => {
+    const { python, job, startWorker } = await openApp();
+    const worker = await startWorker('celery', { pool: 'threads', concurrency: 2 });
+    const id = await python('print(chord([succeed.s(), hold_acked_early.s()], succeed.s()).apply_async().id)');
+    await expect.poll(() => job(id), patiently).toMatchObject({ state: 'Running', counts: { done: 1 } });
+    await worker.stop(0);
+    await startWorker('celery');
+    await python('succeed.delay()');
+    await expect
+      .poll(async () => (await job(id)).message, patiently)
+      .toMatch(/will never end: .* because hold_acked_early \S+ was acknowledged early and lost its worker/);
+  },
+);
 
 test.runIf(isFullRun)(
   'a chord of 10,000 is shown by counts, while it waits and after it has ended',
@@ -251,7 +254,7 @@ test.for<readonly [string, number, Setup]>([
     ['the oldest Celery', 40, { release: '5.2.7' }],
   ),
 ])(
-  'random canvases with failures are shown as the ledger has them: %s',
+  'the reported states of random native canvases with failures match what their tasks recorded: %s',
   { timeout: 900_000 },
   async ([, count, setup]) => {
     const { python, job, calls, startWorker, release } = await openApp(setup);
