@@ -136,7 +136,7 @@ describe.each(kinds)('keys and unique tasks on $name', (kind) => {
   });
 
   if (kind.options.pool === 'threads')
-    test('a message that a leaving worker returns is the first of its key again', async () => {
+    test('a message that a stopping worker requeues is the first of its key again', async () => {
       const send = (id: string): string => `rare.apply_async(['${id}'], {'tenant': 't'}, task_id='${id}')`;
       await python(`${send('one')}; parked(${send('two')}); print(0)`);
       await pods.get('pod-a')?.stop(90_000);
@@ -149,7 +149,7 @@ describe.each(kinds)('keys and unique tasks on $name', (kind) => {
 
   if (kind !== prefork) return;
 
-  test('a merged attempt names its survivor, and a merged failure is no dead letter', async () => {
+  test("the attempt of a duplicate names its primary call, and a duplicate's failure is not a dead letter", async () => {
     await until(async () => {
       const notes = (await resultKeysOf(connection()).lrange(attemptEventListKey, 0, -1)).flatMap(
         (text) => (JSON.parse(text) as AttemptEventBatch).notes,

@@ -82,8 +82,8 @@ async function connect(name: string): Promise<void> {
 
 const times = <T>(count: number, each: T): T[] => Array.from({ length: count }, () => each);
 
-describe.concurrent('a queue with rules by key', () => {
-  test('lets later items and other Workflows pass the steps of a loud key, which a limit or a cancel removes', async () => {
+describe.concurrent('a keyed queue', () => {
+  test('lets later items and other Workflows overtake the steps of a busy key, which a limit or a cancel removes', async () => {
     await openQueue('turns', mutex);
     const group = [...times(300, step('turns', 'loud', 'loud')), step('turns', 'late', 'late')];
     await lab.space.create('Workflow', 'loud', { group });
@@ -104,7 +104,7 @@ describe.concurrent('a queue with rules by key', () => {
     expect(lab.calls('loud')).toHaveLength(1);
   });
 
-  test('lets the parked steps of a suspended Workflow wait until it is resumed, while their key goes on', async () => {
+  test('keeps the steps of a suspended Workflow parked until it is resumed, while other tasks of their key run', async () => {
     await openQueue('resting', mutex);
     const group = [step('resting', 'a', 'first'), ...times(50, step('resting', 'a', 'rest'))];
     await lab.space.create('Workflow', 'resting', { group });
@@ -121,7 +121,7 @@ describe.concurrent('a queue with rules by key', () => {
     expect(lab.calls('rest')).toHaveLength(50);
   });
 
-  test('gives a merged step the result of its survivor, and counts it', async () => {
+  test('gives a duplicate step the result of its primary call, and counts it', async () => {
     await openQueue('merging', { unique: [{ task: 'gate' }] });
     await lab.space.create('Workflow', 'survivor', step('merging', 'a', 'equal'));
     await lab.untilCalled('equal');
@@ -134,7 +134,7 @@ describe.concurrent('a queue with rules by key', () => {
     await soon(async () => expect(await metrics()).toMatch(/^arpeggio_queue_merged_total\{[^}]*"merging"[^}]*\} 1$/m));
   });
 
-  test('gives a merged step the result of a plain call', async () => {
+  test('gives a duplicate step the result of a plain task', async () => {
     await openQueue('plain', { unique: [{ task: 'gate' }] });
     await lab.brokerKeys.lpush('plain', call('by-delay', '["a", "shared"]', '{}', { task: 'gate' }));
     await lab.untilCalled('shared');
@@ -145,7 +145,7 @@ describe.concurrent('a queue with rules by key', () => {
     expect(lab.calls('shared')).toHaveLength(1);
   });
 
-  test('lets a small run pass those of a loud key', async () => {
+  test('lets a worker-driven run overtake the runs of a busy key', async () => {
     await openQueue('small', mutex);
     const site = await canvasClientIn(lab, namespace, lab.connection);
     await site.letWorkersDrive('small');
@@ -164,7 +164,7 @@ describe.concurrent('a queue with rules by key', () => {
     expect(lab.calls('many')).toHaveLength(160);
   });
 
-  test('starts pods only for tasks that can begin, finds the others, and returns them without the rule', async () => {
+  test('starts pods only for tasks that can start, finds parked tasks, and returns them to the queue when the rule is removed', async () => {
     const unique = [{ task: 'calm', debounce: '1h' }];
     await openQueue('cold', { ...mutex, unique }, { autoscaling: { maxReplicas: 4 } });
     const calm = messagesOf(['c', 'c', 'd'], 'calm');
@@ -186,7 +186,7 @@ describe.concurrent('a queue with rules by key', () => {
   test.each([
     { name: 'renamed', spec: { queueName: 'other-name' } },
     { name: 'moved', spec: { connection: 'elsewhere' } },
-  ])('returns its parked tasks to the old place, and names that, when it is $name', async ({ name, spec }) => {
+  ])('returns its parked tasks to the old queue, and reports that, when it is $name', async ({ name, spec }) => {
     if (spec.connection !== undefined) await connect(spec.connection);
     await openQueue(name, mutex);
     const messages = messagesOf(times(250, 'a'));
@@ -226,7 +226,7 @@ describe.concurrent('a queue with rules by key', () => {
     });
   });
 
-  test('warns of workers of 0.4.0, and says that they are too old once the queue has a later option', async () => {
+  test('warns about workers of 0.4.0, and reports them as too old once the queue uses a newer option', async () => {
     await openQueue('first', { unique: [{ task: 'work' }] }, { replicas: 1 });
     await soon(async () => expect(await podUidOf('first')).not.toBe(''));
     const released = unpackProgram('64288eb2', 'worker');
@@ -272,7 +272,7 @@ describe.concurrent('a queue with rules by key', () => {
   });
 });
 
-test('parked tasks are named without a pool, and return when their TaskQueue goes while no operator runs', async () => {
+test('parked tasks are reported without a pool, and return to their queue when the TaskQueue is deleted while no operator runs', async () => {
   const { api } = lab.cluster;
   await connect('lone');
   await lab.space.create('TaskQueue', 'lone', { connection: 'lone', perKey: { key: 'kwargs.tenant' } });

@@ -94,7 +94,7 @@ const kinds: readonly Kind[] = [
   ...inFullRun({ name: 'Celery 5.2 with threads', rows: ofCelery, options: { release: '5.2.7', pool: 'threads' } }),
 ];
 
-describe.each(kinds)('merged calls on $name', (kind) => {
+describe.each(kinds)('deduplicated calls on $name', (kind) => {
   const db = kinds.indexOf(kind);
   const stops: (() => Promise<unknown>)[] = [];
   const connectionOf = () =>
@@ -139,7 +139,7 @@ describe.each(kinds)('merged calls on $name', (kind) => {
 
   if (!kind.hasTypeScript) return;
 
-  test('the TypeScript client finds the survivor, and revokes the call for all callers', async () => {
+  test('the TypeScript client finds the primary call, and revokes it for all callers', async () => {
     const client = new Client(connectionOf());
     onTestFinished(() => client.close());
     const task = client.task('unique', { queue: 'celery' });

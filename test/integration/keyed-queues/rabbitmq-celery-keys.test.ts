@@ -119,9 +119,9 @@ const kinds: readonly (readonly [string, Partial<LaunchOptions>])[] = [
   ['early', { pool: 'threads', settings: { acks: 'Early' } }],
 ];
 
-describe.concurrent('a worker that takes from lines', () => {
+describe.concurrent('a Celery worker on a keyed RabbitMQ queue', () => {
   test.for(kinds)(
-    '%s: keeps turns, order and slots, also over broken connections',
+    'keeps round-robin, order and slots, also across broken connections: %s',
     async ([queue, kind], { expect }) => {
       await setRules(queue, { ...mutex, paused: true });
       const { pod, cuts, book } = await start(`pod-${queue}`, queue, kind);
@@ -159,7 +159,9 @@ describe.concurrent('a worker that takes from lines', () => {
     },
   );
 
-  test('two workers keep a mutex, although one is killed and the other shuts down', async ({ expect }) => {
+  test('shares a per-key mutex with another worker, although one is killed and the other shuts down', async ({
+    expect,
+  }) => {
     await setRules('two', mutex);
     const first = await start('pod-first', 'two');
     const killed = rowOn('two', 'killed', expect);
@@ -209,7 +211,7 @@ describe.concurrent('a worker that takes from lines', () => {
       ({ book, cuts, pod } = await start('pod-main', 'main', { concurrency: 2 }));
     });
 
-    test('a retry finds its way back, and a chord with merged members ends', async ({ expect }) => {
+    test('a retry returns to its keyed queue, and a chord with deduplicated members ends', async ({ expect }) => {
       const { row, begun, areParked } = rowOn('main', 'canvas', expect);
       await setRules('main', { ...rules, paused: true });
       const printed = python(`
@@ -227,7 +229,9 @@ print(chord(members)(app.signature('collect', queue='main')).get(), retried.get(
       ]);
     });
 
-    test('an update during the run is not lost, and all its callers get the outcome', async ({ expect }) => {
+    test('a call that arrives while an equal one runs is not lost, and all its callers get the outcome', async ({
+      expect,
+    }) => {
       const { send, gate, open, haveBegun, areParked, returns } = rowOn('main', 'update', expect);
       await send('a', gate, { task: 'reindex' });
       await haveBegun('a');
@@ -239,7 +243,7 @@ print(chord(members)(app.signature('collect', queue='main')).get(), retried.get(
       await haveBegun('a a199');
     });
 
-    test('an older call runs for those that are expired or revoked, and fails with one that is poison', async ({
+    test('an older duplicate runs instead of expired or revoked calls, and fails together with a poison message', async ({
       expect,
     }) => {
       const [gone, poison] = [rowOn('main', 'gone', expect), rowOn('main', 'poison', expect)];
@@ -273,7 +277,7 @@ print(chord(members)(app.signature('collect', queue='main')).get(), retried.get(
       await until(async () => expect(await client.hlen(book)).toBe(0));
     });
 
-    test('a requeued message goes to the back of its line, and an unreadable one becomes a dead letter', async ({
+    test('a requeued message goes to the back of its per-key queue, and an unreadable one becomes a dead letter', async ({
       expect,
     }) => {
       const { send, haveBegun, areParked } = rowOn('main', 'requeue', expect);
@@ -287,7 +291,7 @@ print(chord(members)(app.signature('collect', queue='main')).get(), retried.get(
       await until(async () => expect(await client.hlen(book)).toBe(0));
     });
 
-    test('a running task is entered again into books that Redis has lost', async ({ expect }) => {
+    test('a running task is recorded as in flight again after Redis has lost the record', async ({ expect }) => {
       const { row, send, gate, open, haveBegun, returns } = rowOn('main', 'lost', expect);
       await send('a1', gate);
       await haveBegun('a1');
@@ -299,14 +303,16 @@ print(chord(members)(app.signature('collect', queue='main')).get(), retried.get(
       await until(async () => expect(await client.hlen(book)).toBe(0));
     });
 
-    test('a message whose answer was lost goes back to its line', async ({ expect }) => {
+    test('a message whose claim got no reply returns to its per-key queue', async ({ expect }) => {
       const { row, haveBegun } = rowOn('main', 'unheard', expect);
       await client.hset(book, 'arp:pod-main.1:main:0', `[${textOf(row, 'a1')}, "", "main"]`);
       cuts[1]?.();
       await haveBegun('a1');
     });
 
-    test('a resting worker parks and takes nothing, and then does not run what was cancelled', async ({ expect }) => {
+    test('a cordoned worker parks and takes nothing, and afterwards does not run a task that was cancelled meanwhile', async ({
+      expect,
+    }) => {
       const { row, send, haveBegun, areParked } = rowOn('main', 'rest', expect);
       await operator.records.cordon(['pod-main'], 600_000);
       await send('a1 a2');
@@ -318,7 +324,9 @@ print(chord(members)(app.signature('collect', queue='main')).get(), retried.get(
       await haveBegun('a2');
     });
 
-    test('a worker listens to RabbitMQ only while the operator does not park', async ({ expect }) => {
+    test("a worker consumes from RabbitMQ only while the operator is not parking the queue's messages", async ({
+      expect,
+    }) => {
       const listeners = async () => (await transport.count(['main'])).get('main')?.listeners;
       await client.set(`${keys.keyQueues('main')}parker`, '');
       await until(async () => expect(await listeners()).toBe(0));
@@ -326,7 +334,9 @@ print(chord(members)(app.signature('collect', queue='main')).get(), retried.get(
       await until(async () => expect(await listeners()).toBe(1));
     });
 
-    test('a rule that comes and goes while messages flow loses, doubles and reorders none', async ({ expect }) => {
+    test('adding and removing a per-key rule under load loses, duplicates and reorders no message', async ({
+      expect,
+    }) => {
       const { row, send, gate, open, begun, areParked } = rowOn('main-plain', 'rule', expect);
       await send('x', gate, { to: 'main' });
       await send('y', gate);
@@ -366,7 +376,7 @@ print(chord(members)(app.signature('collect', queue='main')).get(), retried.get(
       expect(await begun()).toEqual(['a1', 'plain']);
     });
 
-    test('a task that a cold shutdown cuts off is the first of its key again', async ({ expect }) => {
+    test('a task that a cold shutdown interrupts is the first of its key again', async ({ expect }) => {
       const { row, send, gate, haveBegun, areParked } = rowOn('main-plain', 'cold', expect);
       await setRules('main-plain', mutex);
       await send('a1', gate);

@@ -44,7 +44,7 @@ def call(task, id, *args, **options):
 const python = (source: string): Promise<string> =>
   runPython({ app: `${here}client.py`, connection: harness.connection }, `${prelude}${source}`);
 
-test('a mutex holds over two workers, and passes to the task of one that was killed', async () => {
+test('a per-key mutex holds across two workers, and passes to the task of a worker that was killed', async () => {
   const rules = trafficRulesOf({ perKey: { key: 'args[1]', maxInFlight: 1 } });
   await harness.broker.setRules(new Map([['mutex', rules]]));
   const doomed = await work('doomed', 'mutex');
@@ -125,7 +125,7 @@ print(json.dumps({each.id: [each.state, each.result] for each in results}, defau
   }, 240_000);
   afterAll(() => monitor.disconnect());
 
-  test('run once, and each caller, chain and chord gets the result that the survivor itself ignores', () => {
+  test('run once, and each caller, chain and chord gets the result, even if the primary call ignores it', () => {
     expect(runsOf('shared')).toBe('shared-1');
     expect(seen).toMatchObject({
       'shared-2': ['SUCCESS', ['open']],
@@ -147,7 +147,7 @@ print(json.dumps({each.id: [each.state, each.result] for each in results}, defau
     expect([runsOf('retried'), seen['retried-2']]).toEqual(['retried-1', ['SUCCESS', ['open']]]);
   });
 
-  test('see the state that the survivor has set before it raised Ignore', () => {
+  test('see the state that the primary call set before it raised Ignore', () => {
     expect([runsOf('declined'), seen['declined-2']]).toEqual(['declined-1', ['DECLINED', { by: 'open' }]]);
   });
 
@@ -156,7 +156,7 @@ print(json.dumps({each.id: [each.state, each.result] for each in results}, defau
     expect(seen).toMatchObject({ 'update-1': ['SUCCESS', ['update', 1]], 'update-2': ['SUCCESS', ['update', 3]] });
   });
 
-  test.each(['expired', 'revoked'])('run in the place of a survivor that is %s', (how) => {
+  test.each(['expired', 'revoked'])('run instead of a primary call that is %s', (how) => {
     expect(runsOf(how)).toBe(`${how}-2`);
     expect(seen).toMatchObject({
       [`${how}-1`]: ['REVOKED', expect.anything()],
@@ -168,13 +168,13 @@ print(json.dumps({each.id: [each.state, each.result] for each in results}, defau
     ['update-1', 'Ended', 'SUCCESS'],
     ['doomed-1', 'Ended', 'FAILURE'],
     ['expired-1', 'Gone', 'REVOKED'],
-  ])('hear of %s as %s before anybody sees %s', async (id, how, status) => {
+  ])('are settled for %s as %s before any client sees %s', async (id, how, status) => {
     const before = await commandsBeforeResult(id, status);
     expect(before.filter((each) => each.includes(` ${id} ${how} `))).not.toEqual([]);
   });
 
   // A stored revoke removes the survivor in Redis, so no worker has to report it.
-  test('have a new survivor before anybody sees the old one as REVOKED', async () => {
+  test('get a new primary call before any client sees the old one as REVOKED', async () => {
     const before = await commandsBeforeResult('revoked-1', 'REVOKED');
     expect(before).toContainEqual(expect.stringMatching(/^ZADD \S+\$line\$ \d+ revoked-2$/));
   });
