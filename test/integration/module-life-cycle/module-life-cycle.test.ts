@@ -53,7 +53,7 @@ const events = async () =>
 const dropConnections = () =>
   admin.query("SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE usename = 'app'");
 
-test('a worker that stops writes what its threads, processes and inline tasks have buffered', async () => {
+test('a stopping worker flushes what its threads, processes and inline tasks have buffered', async () => {
   const { worker, run } = await start('inline');
   for (const task of ['inline', 'process', 'thread']) await run(task, task);
   expect(await events()).toEqual([]);
