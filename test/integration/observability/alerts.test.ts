@@ -262,7 +262,7 @@ const rows: readonly Row[] = [
   },
 ];
 
-test('each alert fires when it should, and not beside that', () => {
+test('each alert fires on its condition, and stays silent on a similar healthy one', () => {
   expect([...new Set(rows.map(({ alert }) => alert))]).toEqual(readAlerts().map(({ alert }) => alert));
   const leads = { 'arpeggio_leader{instance="0"}': '1x100' };
   const tests = rows.flatMap(({ alert, fires, silent, labels = {} }) =>
@@ -312,7 +312,7 @@ function labelText(labels: Readonly<Record<string, string>>): string {
     .join(',')}}`;
 }
 
-test('Prometheus understands every query of the board', () => {
+test('Prometheus accepts every query of the Grafana dashboard', () => {
   const rules = readBoardQueries().map((expr, index) => ({ record: `query_${index}`, expr }));
   expect(rules.length).toBeGreaterThan(12);
   const judged = promtool('check rules', 'board.yaml', { groups: [{ name: 'board', rules }] });

@@ -69,15 +69,18 @@ test.each([
   { why: 'began with the first TaskQueue', askedAgoMs: 86_400_000, inUseForMs: 5_000, warns: false },
   { why: 'began an hour after the first TaskQueue', askedAgoMs: 86_400_000, inUseForMs: 3_600_000, warns: true },
   { why: 'began late, but before the asked time', askedAgoMs: -1, inUseForMs: 3_600_000, warns: false },
-])('of a record that $why, a list warns: $warns', async ({ askedAgoMs, inUseForMs, warns }) => {
-  const { fold, turns } = openPlace();
-  await fold();
-  const asked = { namespace: 'ml', sinceMs: nowMs - askedAgoMs, inUseSinceMs: nowMs - inUseForMs, nowMs };
-  const expected = warns ? [expect.stringContaining('there is no data on tasks before')] : [];
-  expect(recordWarnings(await turns.peek(), asked)).toEqual(expected);
-});
+])(
+  'a list of attempts warns of missing data ($warns) if the attempt record $why',
+  async ({ askedAgoMs, inUseForMs, warns }) => {
+    const { fold, turns } = openPlace();
+    await fold();
+    const asked = { namespace: 'ml', sinceMs: nowMs - askedAgoMs, inUseSinceMs: nowMs - inUseForMs, nowMs };
+    const expected = warns ? [expect.stringContaining('there is no data on tasks before')] : [];
+    expect(recordWarnings(await turns.peek(), asked)).toEqual(expected);
+  },
+);
 
-test('a turn that a leader left unfinished is counted once by the next', async () => {
+test('attempt events that a leader left half aggregated are counted once by the next leader', async () => {
   const { write, fold, drain, succeeded, warnings } = openPlace();
   await write([noteOf('add')]);
   await expect(fold({ open: () => Promise.reject(new Error('the leader dies')) })).rejects.toThrow('dies');
@@ -88,7 +91,7 @@ test('a turn that a leader left unfinished is counted once by the next', async (
   expect(await warnings()).toEqual([]);
 });
 
-test('costs count once whoever ends a turn, and old runs make room unless they are live', async () => {
+test('costs count once whichever leader finishes the aggregation, and the costs of old runs are evicted unless the runs are live', async () => {
   const { write, fold, kept } = openPlace();
   const runOf = (at: number): string => at.toString(16).padStart(12, '0');
   const stepOf = (at: number): AttemptEvent => {
@@ -120,7 +123,7 @@ test('costs count once whoever ends a turn, and old runs make room unless they a
   ]);
 });
 
-test('records.maxAge shortens attempts, their counts and the costs of ended runs, and lists warn of it', async () => {
+test('records.maxAge limits how long attempts, their counts and the costs of ended runs are kept, and lists warn about it', async () => {
   const { write, fold, kept, turns, client } = openPlace();
   const [maxAgeMs, old, recent] = [600_000, 'a'.repeat(12), 'b'.repeat(12)];
   const cost: CostContext = {
@@ -149,7 +152,7 @@ test('records.maxAge shortens attempts, their counts and the costs of ended runs
   expect(recordWarnings(await turns.peek(), asked)).toEqual([expect.stringContaining('older than records.maxAge')]);
 });
 
-test.each([true, false])('an attempt that was lost and then ends counts once; its pod is there: %s', async (hasPod) => {
+test.each([true, false])('an attempt that was lost and then ends counts once (its pod exists: %s)', async (hasPod) => {
   const { write, fold, kept } = openPlace();
   const slow = noteOf('slow');
   const { endedAtMs: _end, ...begun } = slow;
@@ -167,7 +170,7 @@ test.each([true, false])('an attempt that was lost and then ends counts once; it
   expect(await searchRing(kept, 'succeeded', search)).toContainEqual(expect.objectContaining({ id: slow.id }));
 });
 
-test('a leader that was overtaken writes and reports nothing', async () => {
+test('a leader that has been replaced writes and reports no aggregated attempts', async () => {
   const { write, fold, kept, succeeded } = openPlace();
   await write([noteOf('add')]);
   const overtaken = await fold({
@@ -182,7 +185,7 @@ test('a leader that was overtaken writes and reports nothing', async () => {
   expect(await succeeded('add')).toBe(2);
 });
 
-test('a record that overflowed, and a worker that lost notes, leave gaps that are told', async () => {
+test('gaps are reported when the attempt record overflows or a worker loses attempt events', async () => {
   const { write, drain, warnings, turns } = openPlace();
   await write([noteOf('add')]);
   await drain();
@@ -201,7 +204,7 @@ test('a record that overflowed, and a worker that lost notes, leave gaps that ar
   ]);
 });
 
-test('batches of earlier workers count, and other texts in the record stop nothing', async () => {
+test('batches of attempt events from older workers count, and unreadable entries do not stop the aggregation', async () => {
   const { client, prefix, drain, succeeded, warnings } = openPlace();
   const odd = [null, 7, { attempt: 'Returned', beganAtMs: 'noon' }, { ...noteOf('odd'), id: {}, endedAtMs: 1e300 }];
   await client.lpush(prefix + attemptEventListKey, 'no JSON', JSON.stringify([...odd, noteOf('add')]), '{"notes":7}');
@@ -210,7 +213,7 @@ test('batches of earlier workers count, and other texts in the record stop nothi
   expect(await warnings()).toEqual([expect.stringContaining('task events from workers were unreadable')]);
 });
 
-test('an old failure and its traceback go, though other tasks keep succeeding', async () => {
+test('an old failure and its traceback expire, although other tasks keep succeeding', async () => {
   const { client, kept, write, fold } = openPlace();
   const failed = noteOf('add', { attempt: 'Raised', error: 'E()' });
   const failuresAfter = async (days: number): Promise<readonly unknown[]> => {
@@ -226,7 +229,7 @@ test('an old failure and its traceback go, though other tasks keep succeeding', 
   expect(await failuresAfter(9)).toEqual([0, 0, 0]);
 });
 
-test('a flood is counted whole within bounds, and pushes out neither a failure nor a rare task', async () => {
+test('a flood of attempts is counted in full within storage limits, and evicts neither a failure nor a rare task', async () => {
   const { client, prefix, kept, write, drain, succeeded } = openPlace();
   const [rare, failed] = [
     noteOf('rare', { endedAtMs: nowMs - 1 }),

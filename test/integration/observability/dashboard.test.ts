@@ -75,19 +75,19 @@ async function statusOf(caller: CallerName, path: string, sent?: Sent): Promise<
 
 const workflow = { apiVersion, kind: 'Workflow', metadata: { name: 'new' }, spec: { task: 'add' } };
 
-test("takes the token from OpenShift's proxy, unless the page sends one", async () => {
+test("the dashboard takes the token from OpenShift's proxy, unless the page sends one", async () => {
   const token = Object.values(tokens).at(-1) ?? '';
   const statusWith = (authorization: string): Promise<number> =>
     statusOf('nobody', '/api/session', { headers: { authorization, 'x-forwarded-access-token': token } });
   expect([await statusWith('Basic YTo='), await statusWith('Bearer wrong')]).toEqual([200, 401]);
 });
 
-test('keeps idle connections for longer than the proxies before it', async () => {
+test('the dashboard keeps idle connections open for longer than the proxies in front of it', async () => {
   const { headers } = await call('nobody', '/');
   expect(headers.get('keep-alive')).toBe('timeout=620');
 });
 
-describe('without a token there is only the page; with one, what Kubernetes allows its owner', () => {
+describe('the dashboard serves only its page without a token, and with one what Kubernetes allows its owner', () => {
   test.each<[request: string, expected: readonly number[], body?: object]>([
     ['GET /', [200, 200, 200, 200, 200]],
     ['GET /nothing', [404, 404, 404, 404, 404]],
@@ -133,14 +133,14 @@ describe('without a token there is only the page; with one, what Kubernetes allo
   });
 });
 
-test('a request without a proper address is refused, and harms nobody', async () => {
+test('the dashboard refuses a request with a malformed address, and keeps serving', async () => {
   const refused = once(request(dashboard.url, { method: 'OPTIONS', path: '*:x' }).end(), 'response');
   expect(((await refused) as [IncomingMessage])[0].resume().statusCode).toBe(400);
   expect(await statusOf('nobody', '/')).toBe(200);
 });
 
-describe('the session', () => {
-  test('says who the caller is, where he may look and what he may change', async () => {
+describe("the dashboard's session", () => {
+  test('says who the caller is, and what the caller may read and change', async () => {
     expect(await (await call('editor', '/api/session')).json()).toEqual({
       user: 'system:serviceaccount:shop:editor',
       namespaces: ['shop'],
@@ -180,8 +180,8 @@ describe('the session', () => {
   });
 });
 
-describe('the stream of changes', () => {
-  test('begins with the rows that the caller may see, and goes on with what changes', async () => {
+describe("the dashboard's stream of changes", () => {
+  test('begins with the rows that the caller may see, and continues with their changes', async () => {
     const changes = changesIn(await call('viewer', '/api/changes?topics=workflows'));
     const first = (await changes.next()).value;
     expect(first).toMatchObject({ topic: 'workflows', isWhole: true, gone: [] });
@@ -195,7 +195,7 @@ describe('the stream of changes', () => {
     await changes.return();
   });
 
-  test('two copies of the dashboard show the same', async () => {
+  test('is the same from two replicas of the dashboard', async () => {
     const second = await startTestDashboard(cluster);
     try {
       const headers = headersOf('editor');

@@ -68,7 +68,7 @@ test('the operator counts the tasks of a Workflow by queue and outcome, and prom
   expect(await scrape('/')).toContain('/metrics');
 });
 
-test('the wait and the run of a task that was seen running add up to its whole time', async () => {
+test('the wait time and run time of a task that was seen running add up to its total time', async () => {
   await lab.space.create('Workflow', 'timed', { task: 'gate', args: ['timed'], queue: 'nobody' });
   await lab.untilStatus('timed', ({ running }) => running === 1);
   const worker = await lab.startWorker({ queues: 'nobody' });

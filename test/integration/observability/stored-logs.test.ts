@@ -132,7 +132,7 @@ const kinds: readonly Kind[] = [
 ];
 
 describe.concurrent('a worker', () => {
-  test.each(kinds)('keeps what each attempt wrote that did not succeed, and only that: $name', async (kind) => {
+  test.each(kinds)('stores the log of each attempt that did not succeed, and of no other: $name', async (kind) => {
     const worker = await start(kind);
     const waiting = await send(kind, 'wait');
     await untilKept(kind, waiting, 'Unfinished');
@@ -175,7 +175,7 @@ describe.concurrent('a worker', () => {
     { name: 'lost-thread', end: 'exit' },
     { name: 'lost-child', end: 'die', celery: {} },
   ])(
-    'keeps the log of a thread or child that died, and gives results while Redis refuses logs: $name',
+    'keeps the log of a thread or child process that died, and stores results while Redis refuses logs: $name',
     async (kind) => {
       // All keys but those of logs. The name of Celery's queue for replies is random, and may begin with an `a`.
       const { keyPrefix, resultKeyPrefix } = redis.connection();
@@ -200,7 +200,7 @@ describe.concurrent('a worker', () => {
   test.each<Kind>([
     { name: 'off-typescript', env: keepsNone },
     { name: 'off-celery', env: keepsNone, celery: { pool: 'solo', concurrency: 1 } },
-  ])('keeps nothing if its pool says so: $name', async (kind) => {
+  ])('stores no logs if its pool disables that: $name', async (kind) => {
     const worker = await start(kind);
     await untilResult(await send(kind, 'fail'), 'FAILURE');
     await worker.stop();

@@ -49,7 +49,7 @@ async function withCanvasQueue(queue: string, canvases: object) {
   return lab.connection;
 }
 
-test('a run is one trace: its tasks, what their workers did, and its waits', async () => {
+test("a run is one trace that contains its tasks, their workers' spans and its waits", async () => {
   await lab.space.create('Workflow', 'traced', {
     chain: [
       { task: 'square', args: [3], queue: 'traced' },
