@@ -65,7 +65,7 @@ test.for([
   { how: 'Silent', divides: 'true' },
   ...inFullRun({ how: 'Refuses', divides: 'false' }, { how: 'Fails', divides: 'true' }),
 ] as const)(
-  'a chain goes on while the API server is away ($how), and its status follows afterwards',
+  'a chain continues while the API server is unavailable ($how), and its status catches up afterwards',
   { timeout: 300_000 },
   async ({ how, divides }) => {
     const name = how.toLowerCase();
@@ -107,7 +107,7 @@ test('an operator that is cut off restores no run after Redis lost its data, unt
 });
 
 test.runIf(isFullRun)(
-  'a successor takes over from an operator that alone is cut off, and carries out a cancel',
+  'a new leader takes over when only the old one is cut off, and carries out a cancel',
   async () => {
     await startChain('taken');
     operators.push(await startTestOperator(lab.chart, { environment: { ARPEGGIO_POD_NAME: 'successor' } }));

@@ -51,7 +51,7 @@ afterAll(async () => {
   await Promise.all([cluster.stop(), redis.stop()]);
 });
 
-test('the record of tasks begins before the first task, and no list or search warns', async () => {
+test('on a fresh installation the attempt record begins before the first task, so no list or search warns', async () => {
   await expect.poll(async () => (await new AttemptEventReader(client, 'demo:').peek()).progress).toBeDefined();
   const [doctor, summary, search] = await Promise.all([
     plugin('doctor'),
@@ -71,7 +71,7 @@ test("tasks in Celery's default queue are found without SCAN", async () => {
   expect((await plugin('doctor')).stdout).toContain('in queue celery of connection arpeggio, which has no TaskQueue');
 });
 
-test("any other connection without SCAN warns, until the warning's command is run", async () => {
+test('a connection without SCAN causes a warning, until the suggested command turns the warning off', async () => {
   const patiently = { timeout: 60_000, interval: 1_000 };
   const search = async (): Promise<string> => (await plugin('tasks', '--search', 'astray')).stderr;
   await kubectlOf(cluster)(['annotate', 'secret', 'arpeggio', '-n', 'demo', 'arpeggio.dev/ignore-scan-denied-']);

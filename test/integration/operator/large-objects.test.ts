@@ -58,7 +58,7 @@ test('after a restart, a large run that waits for a signal can be cancelled', as
   expect((await lab.untilState('signalled', 'Cancelled')).waitingFor).toBeUndefined();
 });
 
-test('a large Workflow costs no request while it waits for its queue, and then starts', async () => {
+test('a large Workflow causes no API requests while it waits for its queue, and then starts', async () => {
   await lab.space.create('Workflow', 'early', { ...large('open'), queue: 'late' });
   expect(await lab.untilStatus('early', ({ state }) => state !== undefined)).toMatchObject({ shape: 'fickle' });
   const call = vi.spyOn(KubeClient.prototype, 'call');
@@ -92,7 +92,7 @@ test('a large schedule runs a large template', async () => {
     .toMatchObject({ status: { conditions: [{ reason: 'Valid' }] } });
 });
 
-test('the default TTL yields to that of a Workflow or its template, and spares what Argo CD would run again', async () => {
+test('the default TTL yields to that of a Workflow or its template, and spares Workflows that Argo CD would run again', async () => {
   await lab.space.create('WorkflowTemplate', 'kept', { ...small, ttlAfterFinished: '7d' });
   await create('plain', small, 'Succeeded');
   await create('own', { ...small, ttlAfterFinished: '1h' }, 'Succeeded');

@@ -70,7 +70,7 @@ describe('the operator', () => {
     expect([...first.lines, ...third.lines].filter(({ level }) => level === 'error')).toEqual([]);
   });
 
-  test('names the variable that is wrong and ends', async () => {
+  test('names an invalid environment variable and exits', async () => {
     const child = spawn(process.execPath, ['operator/main.ts'], {
       cwd: REPOSITORY,
       env: {},

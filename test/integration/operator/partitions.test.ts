@@ -107,7 +107,7 @@ async function pass(step: number): Promise<void> {
   for (const name of names) await lab.untilCalled(`${name}${step + 1}`);
 }
 
-test('operators divide nothing while one that does not divide holds the Lease', async () => {
+test('operators form no partitions while an operator without partitioning holds the Lease', async () => {
   await startPlain();
   for (const space of spaces) {
     const chain = steps.map((step) => ({ task: 'gate', args: [`${space.name}${step}`], immutable: true }));
@@ -120,7 +120,7 @@ test('operators divide nothing while one that does not divide holds the Lease', 
   expect(await scraped('arpeggio_workflows')).toEqual({ 'pod-1': '', 'pod-2': '' });
 });
 
-test('two divide the namespaces once it has stopped, and those with one Redis stay together', async () => {
+test('two operators partition the namespaces once the unpartitioned one has stopped, and namespaces that share a Redis stay together', async () => {
   await plain?.stop();
   const sizes = async (): Promise<number[]> =>
     Object.values(await readShares()).map((share) => share.split(' ').filter(Boolean).length);
@@ -129,7 +129,7 @@ test('two divide the namespaces once it has stopped, and those with one Redis st
   await pass(2);
 });
 
-test('the work spreads when two more join, and each operator reports only its own', async () => {
+test('the namespaces are spread when two more operators join, and each operator reports only its own', async () => {
   await startPods('pod-3', 'pod-4');
   await startPlain();
   await expect
@@ -139,7 +139,7 @@ test('the work spreads when two more join, and each operator reports only its ow
     await expect.poll(() => scraped(metric), patiently).toEqual(await readShares());
 });
 
-test('when the holder is killed only its namespaces move, and the one that does not divide stays out', async () => {
+test('when the Lease holder is killed, only its namespaces move, and the unpartitioned operator does not lead', async () => {
   const [before, killed] = [await readShares(), await holder()];
   await endPod(killed, 'SIGKILL');
   let after = before;
@@ -160,7 +160,7 @@ test('each operator keeps the names of its own queues, and leaves those of the o
   await expect.poll(stored, patiently).toEqual(Object.fromEntries(rows));
 });
 
-test('in a rollback the plain one leads only after the last that divides, and every task has run once', async () => {
+test('in a rollback, the unpartitioned operator leads only after the last partitioned one stops, and every task has run once', async () => {
   const [last = '', ...others] = pods.keys();
   for (const name of others) await endPod(name, 'SIGTERM');
   await expect.poll(readShares, patiently).toEqual({ [last]: names.toSorted().join(' ') });

@@ -51,7 +51,7 @@ function watched(
   return { ports: { store, results, unprocessedResultBytes, clock: realTime }, most: () => most };
 }
 
-test('an operator that starts fetches as much of the results that wait for it as it has room for', async () => {
+test('a starting operator fetches only as many pending results as fit into its memory', async () => {
   const world = new RunWorld();
   const first = await world.engine(watched(Promise.resolve()).ports);
   await world.begin(first, spec);

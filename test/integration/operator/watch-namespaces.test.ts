@@ -26,7 +26,7 @@ afterAll(async () => {
   await Promise.all([cluster.stop(), redis.stop()]);
 });
 
-test('serves the namespace it watches, and leaves the others alone', async () => {
+test('the operator serves the namespace that it watches, and ignores the others', async () => {
   for (const namespace of ['team-b', 'team-a']) {
     const path = `/apis/arpeggio.dev/v1alpha1/namespaces/${namespace}`;
     const object = (kind: string, spec: object): object => ({
