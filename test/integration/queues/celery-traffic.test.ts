@@ -58,10 +58,10 @@ const kinds: readonly (readonly ['Redis' | 'RabbitMQ', CeleryRelease, LaunchOpti
   ...inFullRun(['RabbitMQ', '5.2.7', 'threads']),
 ];
 
-describe.each(kinds)('rules of queues on %s, kept by Celery %s with the pool %s', (place, release, pool) => {
+describe.each(kinds)('a worker on %s with Celery %s and the pool %s', (place, release, pool) => {
   const lab = (rules: TrafficRules) => labOn(place, release, pool, rules);
 
-  test('no more than allowed run together, and a paused queue rests while another is served', async () => {
+  test('obeys maxInFlight, and takes nothing from a paused queue while it serves another', async () => {
     const { client, connection, queue, free, setRules, start, send, begun, taken } = await lab({ maxInFlight: 1 });
     await Promise.all([start('pod-a'), start('pod-b')]);
     await send('wait', ['one', 'two', 'three']);
@@ -84,7 +84,7 @@ describe.each(kinds)('rules of queues on %s, kept by Celery %s with the pool %s'
     await until(async () => expect(await taken()).toEqual({ [queue]: '3', [free]: '2' }));
   });
 
-  test('tasks begin no faster than the rate', async () => {
+  test("starts tasks no faster than the queue's rate limit", async () => {
     const everyMs = 500;
     const { setRules, start, send, begun } = await lab({ isPaused: true });
     await Promise.all([start('pod-a'), start('pod-b')]);
@@ -102,7 +102,7 @@ describe.each(kinds)('rules of queues on %s, kept by Celery %s with the pool %s'
   });
 });
 
-test('a copy of an ended task, which RabbitMQ sends after a lost connection, occupies no place', async () => {
+test('a copy of an ended task, which RabbitMQ redelivers after a lost connection, takes no maxInFlight permit', async () => {
   const { client, start, send, begun } = await labOn('RabbitMQ', '5.7.0', 'threads', { maxInFlight: 1 });
   await start('pod-a');
   await send('wait', ['one', 'two']);
@@ -113,7 +113,7 @@ test('a copy of an ended task, which RabbitMQ sends after a lost connection, occ
   await until(async () => expect(await begun()).toEqual(['one', 'two']));
 });
 
-test('a Celery worker begins more tasks of the queue with the higher weight, and not only those', async () => {
+test('a Celery worker starts more tasks from the queue with the higher weight, without starving the other', async () => {
   const { client, free, start, send, begun } = await labOn('Redis', '5.7.0', 'threads', { weight: 9 });
   await client.set('open', '1');
   const ids = (word: string): string[] => Array.from({ length: 60 }, (_, at) => `${word}${at}`);

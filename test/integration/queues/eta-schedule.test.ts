@@ -62,7 +62,7 @@ const kinds: readonly Kind[] = [
 ];
 
 test.each(kinds)(
-  'without an operator, $release with $pool on $broker schedules, lists, revokes and runs',
+  'without an operator, Celery $release with $pool on $broker schedules, lists, revokes and runs tasks with an eta',
   async (kind) => {
     const at = kinds.indexOf(kind) + 1;
     const { client, connection, python, start, call, resultOf } = lab(kind, `alone${at}`, at);
@@ -105,7 +105,7 @@ test('tasks that are due together meet the rate limit of their queue', async () 
     .toEqual([1, 2]);
 });
 
-describe('with an operator', () => {
+describe('the schedule of etas with an operator', () => {
   let cluster: BorrowedCluster;
   let operator: RunningOperator;
   let dataApi: RunningDataApi;
@@ -120,7 +120,7 @@ describe('with an operator', () => {
     await cluster.stop();
   });
 
-  test.each(['redis', 'rabbit'] as const)('and no pod, on %s, no message is stranded', async (broker) => {
+  test.each(['redis', 'rabbit'] as const)('strands no message on %s when no pod runs', async (broker) => {
     const name = `eta-${broker}`;
     const kind = { broker, release: '5.7.0', pool: 'threads' } as const;
     const { connection, python, start, call, resultOf } = lab(kind, name, broker === 'redis' ? 8 : 9);
@@ -182,31 +182,34 @@ describe('with an operator', () => {
     await expect.poll(numbers, within).toEqual([2, 0]);
   });
 
-  test.each(['redis', 'rabbit'] as const)('on %s, a pool starts one pod to sort, and more for work', async (broker) => {
-    const name = `sort-${broker}`;
-    const { connection, python } = lab(
-      { broker, release: '5.7.0', pool: 'threads' },
-      name,
-      broker === 'redis' ? 10 : 11,
-    );
-    const space = await openTestNamespace(cluster.api, name, connection);
-    const send = (count: number, more: string): Promise<string> =>
-      python(`for _ in range(${count}): app.send_task('nap', ['a', 0], queue='${name}', ${more})`);
-    const statusOf = async (kind: 'TaskQueue' | 'WorkerPool') =>
-      (await readObject(cluster.api, kind, name, name)).status;
-    await space.create('TaskQueue', name, {});
-    await expect.poll(() => statusOf('TaskQueue'), within).toMatchObject({ waiting: 0 });
-    await send(20, 'countdown=86400');
-    await expect.poll(() => statusOf('TaskQueue'), within).toMatchObject({ waiting: 20 });
-    // No node has such a disk, so the messages stay unsorted.
-    const pool = { queues: [name], concurrency: 2, autoscaling: { maxReplicas: 3 }, nodeSelector: { disk: 'none' } };
-    await space.create('WorkerPool', name, pool);
-    await expect.poll(() => statusOf('WorkerPool'), within).toMatchObject({ lastDecision: { replicas: 1 } });
-    expect((await statusOf('WorkerPool'))?.['earlierDecisions'] ?? []).not.toContainEqual(
-      expect.objectContaining({ replicas: 3 }),
-    );
-    await send(6, '');
-    await expect.poll(() => statusOf('WorkerPool'), within).toMatchObject({ lastDecision: { replicas: 3 } });
-    await expect.poll(() => statusOf('TaskQueue'), within).toMatchObject({ waiting: 26 });
-  });
+  test.each(['redis', 'rabbit'] as const)(
+    'makes a pool on %s start one pod to schedule the messages, and more when they are due',
+    async (broker) => {
+      const name = `sort-${broker}`;
+      const { connection, python } = lab(
+        { broker, release: '5.7.0', pool: 'threads' },
+        name,
+        broker === 'redis' ? 10 : 11,
+      );
+      const space = await openTestNamespace(cluster.api, name, connection);
+      const send = (count: number, more: string): Promise<string> =>
+        python(`for _ in range(${count}): app.send_task('nap', ['a', 0], queue='${name}', ${more})`);
+      const statusOf = async (kind: 'TaskQueue' | 'WorkerPool') =>
+        (await readObject(cluster.api, kind, name, name)).status;
+      await space.create('TaskQueue', name, {});
+      await expect.poll(() => statusOf('TaskQueue'), within).toMatchObject({ waiting: 0 });
+      await send(20, 'countdown=86400');
+      await expect.poll(() => statusOf('TaskQueue'), within).toMatchObject({ waiting: 20 });
+      // No node has such a disk, so the messages stay unsorted.
+      const pool = { queues: [name], concurrency: 2, autoscaling: { maxReplicas: 3 }, nodeSelector: { disk: 'none' } };
+      await space.create('WorkerPool', name, pool);
+      await expect.poll(() => statusOf('WorkerPool'), within).toMatchObject({ lastDecision: { replicas: 1 } });
+      expect((await statusOf('WorkerPool'))?.['earlierDecisions'] ?? []).not.toContainEqual(
+        expect.objectContaining({ replicas: 3 }),
+      );
+      await send(6, '');
+      await expect.poll(() => statusOf('WorkerPool'), within).toMatchObject({ lastDecision: { replicas: 3 } });
+      await expect.poll(() => statusOf('TaskQueue'), within).toMatchObject({ waiting: 26 });
+    },
+  );
 });

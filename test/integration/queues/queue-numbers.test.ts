@@ -33,7 +33,7 @@ const gates = (gate: string, count: number): object => ({
   group: Array.from({ length: count }, () => ({ task: 'gate', args: [gate] })),
 });
 
-test('tasks that wait for their time are scheduled, and workers that are online count', async () => {
+test("a queue's status counts tasks with an eta as scheduled, and counts online workers", async () => {
   await lab.space.create('Workflow', 'later', {
     group: [
       { task: 'gate', args: ['open'], countdown: '1h' },
@@ -53,7 +53,7 @@ test('tasks that wait for their time are scheduled, and workers that are online 
   await lab.delete('later');
 });
 
-test('what comes and goes is counted, and how long the oldest task waits, also while workflows hold it back', async () => {
+test("a queue's status shows its rates and its oldest wait, including tasks that Workflows hold back", async () => {
   const beganMs = Date.now();
   await lab.space.create('Workflow', 'many', gates('slow', 100));
   await lab.untilCalled('slow', 4);
@@ -68,7 +68,7 @@ test('what comes and goes is counted, and how long the oldest task waits, also w
   await expect.poll(async () => (await shown('default')).oldestSince, within).toBeUndefined();
 });
 
-test('with a worker that nobody counts, rates and the oldest wait are unknown', async () => {
+test("a queue's rates and oldest wait are unknown while a worker that reports no counts serves it", async () => {
   const own = 'nobody';
   await lab.brokerKeys.lpush(own, 'a', 'b');
   await expect.poll(() => shown(own), within).toMatchObject({ waiting: 2, rateOut: '0/m' });
@@ -80,7 +80,7 @@ test('with a worker that nobody counts, rates and the oldest wait are unknown', 
   await lab.brokerKeys.del('unacked', own);
 });
 
-test('they are the same on RabbitMQ', async () => {
+test("a queue's rates and oldest wait are also reported on RabbitMQ", async () => {
   const connection = withBroker(lab.redis.connection(3), rabbit.url);
   const space = await openTestNamespace(lab.cluster.api, 'hare', connection);
   await space.create('TaskQueue', 'default', {});

@@ -30,7 +30,7 @@ const replicasOf = async (pool: string): Promise<number | undefined> => {
   return status === 200 ? (body as { spec: { replicas: number } }).spec.replicas : undefined;
 };
 
-test('a paused queue finishes what runs, takes nothing more and asks for no pods', async () => {
+test('a paused queue lets running tasks finish, starts no others and requests no pods', async () => {
   await lab.space.create('Workflow', 'first', waits('paused'));
   await lab.untilCalled('paused');
   await setRules({ paused: true });
@@ -54,7 +54,7 @@ test('a paused queue finishes what runs, takes nothing more and asks for no pods
   await untilCondition(lab.cluster.api, { ...queue, reason: 'Ready' });
 });
 
-test('maxInFlight holds for all workers together, and when Redis has forgotten it, it is set again', async () => {
+test('maxInFlight applies across all workers, and is restored when Redis has lost it', async () => {
   await setRules({ maxInFlight: 2 });
   const stored = async (): Promise<unknown> => (await lab.brokerKeys.hgetall('arp:traffic'))['default'];
   await until('the workers know', 60_000, async () => (await stored()) === '0 2 0');
@@ -72,7 +72,7 @@ test('maxInFlight holds for all workers together, and when Redis has forgotten i
   await other.stop('SIGTERM');
 });
 
-test('the preferred pool gets the work first, and when it is paused, the next one', async () => {
+test('the preferred pool gets the work first, and the next pool gets it when the preferred one is paused', async () => {
   await lab.space.create('TaskQueue', 'train', {});
   const autoscaling = { maxReplicas: 2, scaleDownDelay: '1s' };
   await lab.space.create('WorkerPool', 'cpu', { queues: ['train'], image: 'none', autoscaling });
@@ -94,7 +94,7 @@ test('the preferred pool gets the work first, and when it is paused, the next on
   await lab.brokerKeys.del('train');
 });
 
-test('the limits of a TaskQueue go with it, also if it was the last one of its connection', async () => {
+test('the limits of a TaskQueue are removed with it, even if it was the last one of its connection', async () => {
   const { api } = lab.cluster;
   const secret = {
     type: 'arpeggio.dev/connection',

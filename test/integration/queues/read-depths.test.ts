@@ -18,8 +18,8 @@ afterAll(async () => {
 });
 beforeEach(() => redis.flushall());
 
-describe('the depth of queues', () => {
-  test('counts the messages of all four priorities, under the prefix alone', async () => {
+describe('reading the depth of queues', () => {
+  test('counts the messages of all four priorities, only under the prefix', async () => {
     for (const [at, key] of queueKeys('gpu').entries()) {
       await redis.lpush(`p:${key}`, ...Array.from({ length: at + 1 }, () => 'x'));
     }
@@ -33,7 +33,7 @@ describe('the depth of queues', () => {
     );
   });
 
-  test('a key that is no list hides no other queue', async () => {
+  test('still reads other queues when one key is not a list', async () => {
     await redis.set('p:other', 'no list');
     await redis.lpush('p:gpu', 'x');
     const { waiting } = await readBrokerDepths(redis, 'p:', { queues: ['other', 'gpu'], podUids: [] });
@@ -43,7 +43,7 @@ describe('the depth of queues', () => {
     ]);
   });
 
-  test('counts taken messages by worker and queue, and none of foreign workers', async () => {
+  test('counts in-flight messages by worker and queue, except those of foreign workers', async () => {
     const uid = '7c9e6679-7425-40de-944b-e07fc1f90ae7';
     const tags = [
       `arp:${uid}.2:gpu:a`,
@@ -71,7 +71,7 @@ describe('the depth of queues', () => {
     expect(servedElsewhere).toEqual(new Set(['busy', 'quiet']));
   });
 
-  test('does not claim to know what is taken when it is too much to look through', async () => {
+  test('reports in-flight messages as unknown when there are too many to scan', async () => {
     const pipeline = redis.pipeline();
     for (let i = 0; i <= 20_000; i += 1) pipeline.hset('unacked', `arp:u.1:q:${String(i)}`, '');
     await pipeline.exec();
@@ -80,14 +80,14 @@ describe('the depth of queues', () => {
     expect(depths.waiting.get('q')).toBe(0);
   });
 
-  test('reads the lease of the newest process in each pod, and none of what is not a lease', async () => {
+  test('reads the lease of the newest process in each pod, and ignores values that are not leases', async () => {
     await redis.mset('arp:i:u1', '2', 'arp:w:u1.1', '{"slots":9,"busy":9}', 'arp:w:u1.2', '{"slots":4,"busy":1}');
     await redis.mset('arp:i:u2', '1', 'arp:i:u3', '1', 'arp:w:u3.1', 'nonsense');
     const { leases } = await readBrokerDepths(redis, '', { queues: [], podUids: ['u1', 'u2', 'u3', 'u4'] });
     expect(leases).toEqual([{ podUid: 'u1', slots: 4, busy: 1 }]);
   });
 
-  test('tells which pods are to rest, and whose workers know of it', async () => {
+  test('reports which pods are cordoned, and which workers support cordons', async () => {
     await new RedisBroker({ client: redis, prefix: 'p:' }).cordon(['u1'], 60_000);
     await redis.mset('p:arp:i:u1', '1', 'p:arp:w:u1.1', '{"slots":4,"busy":1,"canRest":true}');
     const { leases, cordoned } = await readBrokerDepths(redis, 'p:', { queues: [], podUids: ['u1', 'u2'] });
@@ -96,7 +96,7 @@ describe('the depth of queues', () => {
     expect(cordoned.get('u1')).toBeGreaterThan(30_000);
   });
 
-  test('sums what is held over all shards', async () => {
+  test('sums the held tasks of all shards', async () => {
     await redis.hset('arp:q:0:gpu', 'run-a', '3', 'run-b', '4');
     await redis.hset('arp:q:255:gpu', 'run-c', '5');
     expect(await readBacklogCounts(redis, '', ['gpu', 'cpu'])).toEqual(
@@ -107,7 +107,7 @@ describe('the depth of queues', () => {
     );
   });
 
-  test('is read for hundreds of queues at once', async () => {
+  test('handles hundreds of queues at once', async () => {
     const queues = Array.from({ length: 450 }, (_, i) => `q${String(i)}`);
     await redis.lpush('q449', 'x');
     await redis.hset('arp:q:7:q449', 'run', '2');

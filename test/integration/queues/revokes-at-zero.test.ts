@@ -83,70 +83,75 @@ test.each<readonly [string, string]>([
   ['Celery', 'Redis'],
   ...inFullRun(['Celery', 'RabbitMQ'], ['TypeScript', 'Redis']),
   ['TypeScript', 'RabbitMQ'],
-])('a %s worker on %s runs no revoked task, and spends no rate on one', async (runtime, brokerName) => {
-  const connection = withBroker(redis.connection(), brokerName === 'Redis' ? undefined : rabbit.url);
-  const { client: brokerClient } = brokerOf(connection);
-  await brokerClient.flushall();
-  const folder = mkdtempSync(join(tmpdir(), 'arpeggio-revokes-'));
-  onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
-  for (const name of ['open', 'runs', 'signals']) writeFileSync(join(folder, name), '');
-  const linesOf = (name: string): string[] => readFileSync(join(folder, name), 'utf8').split('\n').slice(0, -1);
-  const queues = [`plain${runtime}`, `limited${runtime}`, `keyed${runtime}`] as const;
-  const [, limited, keyed] = queues;
-  const { broker, keys, observe } = await openOperator(connection, queues);
-  for (const queue of queues) await broker.prepare?.({ queue });
-  const unique = [{ task: 'last', keep: 'Last', debounce: '1h' }] as const;
-  const rules = [
-    [limited, trafficRulesOf({ rateLimit: '1/h' })],
-    [keyed, trafficRulesOf({ perKey: { key: 'args[1]', rateLimit: '1/h' }, unique: [...unique] })],
-  ] as const;
-  await broker.records.setRules(new Map(rules));
-  await observe();
+])(
+  'a %s worker on %s runs no revoked task, and does not count one against the rate limit',
+  async (runtime, brokerName) => {
+    const connection = withBroker(redis.connection(), brokerName === 'Redis' ? undefined : rabbit.url);
+    const { client: brokerClient } = brokerOf(connection);
+    await brokerClient.flushall();
+    const folder = mkdtempSync(join(tmpdir(), 'arpeggio-revokes-'));
+    onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
+    for (const name of ['open', 'runs', 'signals']) writeFileSync(join(folder, name), '');
+    const linesOf = (name: string): string[] => readFileSync(join(folder, name), 'utf8').split('\n').slice(0, -1);
+    const queues = [`plain${runtime}`, `limited${runtime}`, `keyed${runtime}`] as const;
+    const [, limited, keyed] = queues;
+    const { broker, keys, observe } = await openOperator(connection, queues);
+    for (const queue of queues) await broker.prepare?.({ queue });
+    const unique = [{ task: 'last', keep: 'Last', debounce: '1h' }] as const;
+    const rules = [
+      [limited, trafficRulesOf({ rateLimit: '1/h' })],
+      [keyed, trafficRulesOf({ perKey: { key: 'args[1]', rateLimit: '1/h' }, unique: [...unique] })],
+    ] as const;
+    await broker.records.setRules(new Map(rules));
+    await observe();
 
-  await runPython({ app, connection: redis.connection() }, client(connection, keys.revoked, queues));
-  const parked = () => broker.maintainKeyQueues(keyed).then(() => brokerClient.hlen(`${keys.keyQueues(keyed)}texts`));
-  await expect.poll(parked, within).toBe(CAMPAIGN + 3);
-  await runPython(
-    { app, connection: redis.connection() },
-    `app.conf.broker_write_url = '${connection.broker}'\napp.control.revoke('debounced')`,
-  );
-  await expect.poll(() => brokerClient.zscore(keys.marked, 'debounced'), within).not.toBeNull();
+    await runPython({ app, connection: redis.connection() }, client(connection, keys.revoked, queues));
+    const parked = () => broker.maintainKeyQueues(keyed).then(() => brokerClient.hlen(`${keys.keyQueues(keyed)}texts`));
+    await expect.poll(parked, within).toBe(CAMPAIGN + 3);
+    await runPython(
+      { app, connection: redis.connection() },
+      `app.conf.broker_write_url = '${connection.broker}'\napp.control.revoke('debounced')`,
+    );
+    await expect.poll(() => brokerClient.zscore(keys.marked, 'debounced'), within).not.toBeNull();
 
-  const env = { ARPEGGIO_TEST_GATES: folder };
-  if (runtime === 'Celery') {
-    const pod = await startLaunched({ app, connection, podUid: 'pod', queues, env });
-    onTestFinished(() => pod.stop(0));
-  } else {
-    const worker = await startWorker({ connection, tasks, queues: queues.join(','), concurrency: 1, env });
-    onTestFinished(async () => {
-      await worker.stop('SIGKILL');
-    });
-  }
+    const env = { ARPEGGIO_TEST_GATES: folder };
+    if (runtime === 'Celery') {
+      const pod = await startLaunched({ app, connection, podUid: 'pod', queues, env });
+      onTestFinished(() => pod.stop(0));
+    } else {
+      const worker = await startWorker({ connection, tasks, queues: queues.join(','), concurrency: 1, env });
+      onTestFinished(async () => {
+        await worker.stop('SIGKILL');
+      });
+    }
 
-  const mails = [limited, keyed].flatMap((queue) => Array.from({ length: CAMPAIGN }, (_, at) => `${queue}-mail-${at}`));
-  const revoked = ['plain', 'stamped', 'tomorrow', 'member', 'debounced', ...mails];
-  const [expired, live] = [
-    [`${limited}-expired`, `${keyed}-expired`],
-    [`live-${keyed}`, `live-${limited}`, 'live-member'],
-  ];
-  const without = async (ids: readonly string[], text: string): Promise<readonly string[]> => {
-    const metas = await redis.resultKeys().mget(ids.map((id) => `celery-task-meta-${id}`));
-    return ids.filter((_id, at) => metas[at]?.includes(text) !== true);
-  };
-  await expect.poll(() => without([...revoked, ...expired], 'TaskRevokedError'), within).toEqual([]);
-  await expect.poll(() => without(live, 'SUCCESS'), within).toEqual([]);
-  await expect.poll(() => without(['body'], 'ChordError'), within).toEqual([]);
-  expect(linesOf('runs').toSorted()).toEqual(live);
-  const signals = [
-    ...revoked.map((id) => `${id} expired=False terminated=False`),
-    ...expired.map((id) => `${id} expired=True terminated=False`),
-  ];
-  await expect
-    .poll(() => linesOf('signals').toSorted(), within)
-    .toEqual(runtime === 'Celery' ? signals.toSorted() : []);
+    const mails = [limited, keyed].flatMap((queue) =>
+      Array.from({ length: CAMPAIGN }, (_, at) => `${queue}-mail-${at}`),
+    );
+    const revoked = ['plain', 'stamped', 'tomorrow', 'member', 'debounced', ...mails];
+    const [expired, live] = [
+      [`${limited}-expired`, `${keyed}-expired`],
+      [`live-${keyed}`, `live-${limited}`, 'live-member'],
+    ];
+    const without = async (ids: readonly string[], text: string): Promise<readonly string[]> => {
+      const metas = await redis.resultKeys().mget(ids.map((id) => `celery-task-meta-${id}`));
+      return ids.filter((_id, at) => metas[at]?.includes(text) !== true);
+    };
+    await expect.poll(() => without([...revoked, ...expired], 'TaskRevokedError'), within).toEqual([]);
+    await expect.poll(() => without(live, 'SUCCESS'), within).toEqual([]);
+    await expect.poll(() => without(['body'], 'ChordError'), within).toEqual([]);
+    expect(linesOf('runs').toSorted()).toEqual(live);
+    const signals = [
+      ...revoked.map((id) => `${id} expired=False terminated=False`),
+      ...expired.map((id) => `${id} expired=True terminated=False`),
+    ];
+    await expect
+      .poll(() => linesOf('signals').toSorted(), within)
+      .toEqual(runtime === 'Celery' ? signals.toSorted() : []);
 
-  // The ids can be used again.
-  const stored = () => observe().then(() => brokerClient.zrange(keys.revoked, '0', '-1'));
-  await expect.poll(stored, within).toEqual(['until the operator listens', '\n["campaign","spring"]']);
-  expect(await brokerClient.exists(keys.marked)).toBe(0);
-});
+    // The ids can be used again.
+    const stored = () => observe().then(() => brokerClient.zrange(keys.revoked, '0', '-1'));
+    await expect.poll(stored, within).toEqual(['until the operator listens', '\n["campaign","spring"]']);
+    expect(await brokerClient.exists(keys.marked)).toBe(0);
+  },
+);

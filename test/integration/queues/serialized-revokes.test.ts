@@ -15,12 +15,14 @@ const within = { timeout: 60_000 };
 test.each<readonly [string, string]>([
   ['pickle', 'RabbitMQ'],
   ...inFullRun(['pickle', 'Redis'], ['msgpack', 'Redis'], ['auth', 'Redis'], ['auth', 'RabbitMQ'], ['secret', 'Redis']),
-])('the first worker obeys earlier revokes in %s on %s, and no shutdown', async (serializer, broker) => {
-  const lab = await openControlLab(
-    withBroker(redis.connection(), broker === 'Redis' ? undefined : rabbit.url),
-    serializer,
-  );
-  await lab.python(`
+])(
+  'the first worker obeys earlier revokes in %s on %s, but not an earlier shutdown command',
+  async (serializer, broker) => {
+    const lab = await openControlLab(
+      withBroker(redis.connection(), broker === 'Redis' ? undefined : rabbit.url),
+      serializer,
+    );
+    await lab.python(`
 work = app.tasks['work']
 work.apply_async(task_id='plain')
 work.apply_async(task_id='tomorrow', countdown=86400)
@@ -31,15 +33,16 @@ app.control.ping(timeout=0.01)
 app.control.revoke('named', destination=['celery@other'])
 app.control.revoke(['plain', 'tomorrow'])
 app.control.revoke_by_stamped_headers({'method': 'ping'})`);
-  await expect.poll(lab.countBroadcasts, within).toBe(serializer === 'secret' ? 5 : 3);
+    await expect.poll(lab.countBroadcasts, within).toBe(serializer === 'secret' ? 5 : 3);
 
-  const pod = await lab.startPod('first');
-  await expect
-    .poll(() => lab.statesOf('plain', 'tomorrow', 'stamped', 'named', 'live'), within)
-    .toEqual(['REVOKED', 'REVOKED', 'REVOKED', 'SUCCESS', 'SUCCESS']);
-  await expect.poll(lab.countBroadcasts, within).toBe(0);
-  expect(pod.child.exitCode).toBeNull();
-});
+    const pod = await lab.startPod('first');
+    await expect
+      .poll(() => lab.statesOf('plain', 'tomorrow', 'stamped', 'named', 'live'), within)
+      .toEqual(['REVOKED', 'REVOKED', 'REVOKED', 'SUCCESS', 'SUCCESS']);
+    await expect.poll(lab.countBroadcasts, within).toBe(0);
+    expect(pod.child.exitCode).toBeNull();
+  },
+);
 
 test('encrypted health checks displace only each other, and why reports the loss', async () => {
   const lab = await openControlLab(redis.connection(), 'secret');

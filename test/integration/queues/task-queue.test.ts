@@ -67,8 +67,8 @@ function queue(name: string): { kind: 'TaskQueue'; namespace: string; name: stri
   return { kind: 'TaskQueue', namespace, name };
 }
 
-describe('a task queue', () => {
-  test('is ready with a connection, and shows how deep it is', async () => {
+describe('a TaskQueue', () => {
+  test('is ready with a connection, and shows its depth', async () => {
     await putSecret({ ...connection, keyPrefix: 'p:', resultKeyPrefix: 'r:' });
     await createQueue('work', { queueName: 'celery' });
     const condition = await untilCondition(cluster.api, { ...queue('work'), reason: 'Ready' });
@@ -85,7 +85,7 @@ describe('a task queue', () => {
     redis.disconnect();
   });
 
-  test('that is paused is named by the workflows that wait in it, though a pool serves it', async () => {
+  test('that is paused is named by the Workflows that wait in it, although a pool serves it', async () => {
     await putSecret(connection);
     await createQueue('closed', { paused: true });
     await create('workerpools', 'WorkerPool', { name: 'all', spec: { queues: ['closed'], replicas: 1 } });
@@ -98,7 +98,7 @@ describe('a task queue', () => {
     );
   });
 
-  test('from which nobody takes anything says that no pool serves it, as its workflows do, until a pool does', async () => {
+  test('without a consumer reports that no pool serves it, as do its Workflows, until a pool does', async () => {
     await putSecret(connection);
     await createQueue('lonely');
     await create('workflows', 'Workflow', { name: 'waits', spec: { task: 'x', queue: 'lonely' } });
@@ -146,7 +146,7 @@ describe('a task queue', () => {
     expect((await read()).metadata.resourceVersion).toBe(before);
   });
 
-  test('whose Secret is missing says so, and is ready soon after it is there', async () => {
+  test('reports a missing Secret, and is ready soon after the Secret is created', async () => {
     await createQueue('missing');
     const condition = await untilCondition(cluster.api, { ...queue('missing'), reason: 'ConnectionNotFound' });
     expect(condition).toMatchObject({
@@ -187,16 +187,19 @@ describe('a task queue', () => {
       reason: 'HostNotAllowed',
       says: /no-such\.localhost/,
     },
-  ])('whose Secret $why says so, and is ready soon after it is mended', async ({ data, reason, says, type }) => {
-    await putSecret({ ...(data as Record<string, string>) }, type);
-    await createQueue('wrong');
-    const condition = await untilCondition(cluster.api, { ...queue('wrong'), reason });
-    expect(condition.message).toMatch(says);
-    await putSecret(connection);
-    await untilCondition(cluster.api, { ...queue('wrong'), reason: 'Ready' });
-  });
+  ])(
+    'reports a Secret that $why, and is ready soon after the Secret is fixed',
+    async ({ data, reason, says, type }) => {
+      await putSecret({ ...(data as Record<string, string>) }, type);
+      await createQueue('wrong');
+      const condition = await untilCondition(cluster.api, { ...queue('wrong'), reason });
+      expect(condition.message).toMatch(says);
+      await putSecret(connection);
+      await untilCondition(cluster.api, { ...queue('wrong'), reason: 'Ready' });
+    },
+  );
 
-  test('whose password is wrong says so without telling it, and is ready soon after it is mended', async () => {
+  test('reports a wrong password without revealing it, and is ready soon after it is fixed', async () => {
     const wrong = guarded.url.replace('open-sesame', 'open-barley');
     await putSecret({ broker: wrong, results: wrong });
     await createQueue('guarded');
@@ -206,13 +209,13 @@ describe('a task queue', () => {
     await untilCondition(cluster.api, { ...queue('guarded'), reason: 'Ready' });
   });
 
-  test('tells apart which of the two servers is away', async () => {
+  test('reports whether the broker or the result store is down', async () => {
     await putSecret({ ...connection, results: `redis://${closedAddress}/0` });
     await createQueue('half');
     await untilCondition(cluster.api, { ...queue('half'), reason: 'ResultsUnreachable' });
   });
 
-  test('whose server is no Redis says so', async () => {
+  test('reports a server that is not Redis', async () => {
     const web: Server = createServer((_request, response) => response.end('hello'));
     await new Promise<void>((resolve) => web.listen(0, '127.0.0.1', resolve));
     const other = `redis://127.0.0.1:${String((web.address() as AddressInfo).port)}/0`;
@@ -222,7 +225,7 @@ describe('a task queue', () => {
     web.close();
   });
 
-  test('says when its server goes away, and is ready soon after it is back', async () => {
+  test('reports when its server goes down, and is ready soon after it is back', async () => {
     const own = await startRedis();
     await putSecret(own.connection());
     await createQueue('breaks');
@@ -237,7 +240,7 @@ describe('a task queue', () => {
     await own.stop();
   });
 
-  test('says when its server takes no writes, as its pool and its workflows do, and when it does again', async () => {
+  test('reports when its server refuses writes and when it recovers, as do its pool and its Workflows', async () => {
     const own = await startRedis();
     const redis = new Redis(own.url);
     onTestFinished(() => redis.disconnect());
@@ -269,7 +272,7 @@ describe('a task queue', () => {
     await own.stop();
   });
 
-  test('of a second namespace may not use a database that is taken', async () => {
+  test('may not use a database that another namespace has claimed', async () => {
     const redis = brokerKeysOf(connection);
     await redis.set('arp:claim', 'someone-else');
     await putSecret(connection);
@@ -297,7 +300,7 @@ describe('a task queue', () => {
     expect(await redis.get('arp:claim')).toBe(namespace);
   });
 
-  test('clashes with another over a route or a name, until one gives way', async () => {
+  test('conflicts with another TaskQueue that has the same route or name, until one of them changes', async () => {
     await putSecret(connection);
     await createQueue('one', { routes: ['train', 'x'] });
     await untilCondition(cluster.api, { ...queue('one'), reason: 'Ready' });
