@@ -69,23 +69,26 @@ const kinds: readonly (readonly [CeleryRelease, LaunchOptions['pool']])[] = [
   ...inFullRun(['5.4.0', 'prefork'], ['5.2.7', 'prefork'], ['5.2.7', 'threads']),
 ];
 
-test.each(kinds)('a pod of %s with the pool %s holds what it runs, and no more', async (release, pool = 'prefork') => {
-  const { client, keys, start, send, begun, read, other } = lab();
-  const pod = await start('pod-a', { release, pool, concurrency: 2 });
-  await send(['wait', 'one'], ['wait', 'two', other], ['wait', 'three']);
-  await until(async () => expect(await begun(), pod.output()).toHaveLength(2));
-  const { taken, leases } = await read('pod-a');
-  expect(taken?.reduce((sum, { count }) => sum + count, 0)).toBe(2);
-  expect(leases).toEqual([expect.objectContaining({ podUid: 'pod-a', slots: 2, busy: 2 })]);
-  await client.set('open', '1');
-  await until(async () => expect(await begun()).toHaveLength(3));
-  await until(async () => expect((await read('pod-a')).taken).toEqual([]));
-  await pod.stop(30_000);
-  expect([pod.child.exitCode, await client.hlen(keys.unackedSets)]).toEqual([0, 0]);
-});
+test.each(kinds)(
+  'a pod of %s with the pool %s holds only the messages that it runs',
+  async (release, pool = 'prefork') => {
+    const { client, keys, start, send, begun, read, other } = lab();
+    const pod = await start('pod-a', { release, pool, concurrency: 2 });
+    await send(['wait', 'one'], ['wait', 'two', other], ['wait', 'three']);
+    await until(async () => expect(await begun(), pod.output()).toHaveLength(2));
+    const { taken, leases } = await read('pod-a');
+    expect(taken?.reduce((sum, { count }) => sum + count, 0)).toBe(2);
+    expect(leases).toEqual([expect.objectContaining({ podUid: 'pod-a', slots: 2, busy: 2 })]);
+    await client.set('open', '1');
+    await until(async () => expect(await begun()).toHaveLength(3));
+    await until(async () => expect((await read('pod-a')).taken).toEqual([]));
+    await pod.stop(30_000);
+    expect([pod.child.exitCode, await client.hlen(keys.unackedSets)]).toEqual([0, 0]);
+  },
+);
 
 test.each<CeleryRelease>(['5.7.0', ...inFullRun('5.2.7')])(
-  'a pod of %s tells that its processes still load',
+  'a pod of %s reports that its processes are still loading',
   async (release) => {
     const { client, start, read } = lab();
     const starting = start('pod-a', { release, env: { SLOW_LOAD: '1' } });
@@ -97,7 +100,7 @@ test.each<CeleryRelease>(['5.7.0', ...inFullRun('5.2.7')])(
   },
 );
 
-test('the task of a gone pod runs in another one, once the operator has closed the books', async () => {
+test("the task of a deleted pod runs in another pod, once the operator has requeued the pod's messages", async () => {
   const { queue, broker, start, send, begun, read } = lab();
   const pod = await start('pod-a');
   await send(['wait', 'one']);
@@ -114,7 +117,7 @@ test('the task of a gone pod runs in another one, once the operator has closed t
   expect((await read()).taken).toEqual([{ podUid: 'pod-b', incarnation: 1, queue, count: 1 }]);
 });
 
-test('a task that kills its container runs alone, and ends after three deaths; its neighbour succeeds', async () => {
+test('a task that kills its container runs alone and fails after three crashes, while the task that ran beside it succeeds', async () => {
   const { keys, queue, client, broker, start, send, begun } = lab();
   await send(['wait', 'good'], ['kill', 'bad']);
   for (let n = 1; (await server.resultKeys().get('celery-task-meta-bad')) === null; n += 1) {
@@ -143,7 +146,7 @@ test('a task that kills its container runs alone, and ends after three deaths; i
   });
 });
 
-test('a resting worker finishes its task and takes no other, until it may again', async () => {
+test('a cordoned worker finishes its task, and takes no other until the cordon is lifted', async () => {
   const { client, broker, start, send, begun, read } = lab();
   await start('pod-a', { concurrency: 2 });
   await send(['wait', 'one']);
@@ -219,7 +222,7 @@ test.each<readonly [CeleryRelease, LaunchOptions['pool']]>([['5.7.0', 'prefork']
 
 // Celery before 5.7 forgets its running tasks when the connection breaks.
 test.each<CeleryRelease>(['5.7.0', ...inFullRun('5.2.7')])(
-  'a task of %s runs once although its connection breaks, and one that runs for long is held by the books alone',
+  'a task of %s runs once although its connection breaks, and a long task is held only by the in-flight record',
   async (release) => {
     const { client, keys, queue, broker, start, send, begun, read } = lab();
     const transport = openAmqp({ address: rabbit.address, name: 'test' });
@@ -249,7 +252,7 @@ test.each<CeleryRelease>(['5.7.0', ...inFullRun('5.2.7')])(
   },
 );
 
-test('a task whose connection broke before it became a long one runs once', async () => {
+test('a long task runs once if its connection broke before it counted as long', async () => {
   const { client, keys, start, send, begun, read } = lab();
   await start('pod-a', { concurrency: 2, settings: { holdSeconds: 6 } });
   await send(['wait', 'long']);
@@ -333,7 +336,7 @@ test('a copy that arrives while its task ends in a thread does not run', async (
   expect(await begun()).toEqual(['one', 'two']);
 });
 
-test('after a fail-over the books say what a pod really has, and a queue with one place goes on', async () => {
+test("after a fail-over the in-flight record matches the pod's tasks again, and a queue with maxInFlight 1 continues", async () => {
   const { client, keys, queue, broker, start, send, begun } = lab();
   const book = keys.unackedSet('here:ml:cpu:pod-a.1').unacked;
   await broker.records.setRules(new Map([[queue, { maxInFlight: 1 }]]));
@@ -354,7 +357,7 @@ test('after a fail-over the books say what a pod really has, and a queue with on
   await until(async () => expect((await begun()).toSorted()).toEqual(['one', 'one', 'three', 'two']));
 });
 
-test('what waits in a busy pod with a higher prefetch goes to another one in time', async () => {
+test('a message that a busy pod has prefetched goes to another pod after a while', async () => {
   const { start, send, begun } = lab();
   await start('pod-a', { settings: { prefetch: 4, hoardSeconds: 1 } });
   await send(['wait', 'one'], ['wait', 'two']);
@@ -363,7 +366,7 @@ test('what waits in a busy pod with a higher prefetch goes to another one in tim
   await until(async () => expect(await begun()).toEqual(['one', 'two']));
 });
 
-test('a pod says before its first task that one which expires in its queue gets no result', async () => {
+test('a pod warns before its first task that a task which expires in its queue gets no result', async () => {
   const { queue, client, start, send, begun } = lab();
   const pod = await start('pod-a');
   await send(['wait', 'one']);
@@ -380,7 +383,7 @@ test('a pod says before its first task that one which expires in its queue gets 
   expect(pod.output()).toMatch(/RabbitMQ deletes a task that expires while it is queued.*PENDING[^]* ready\./);
 });
 
-test('a pod keeps its books where the operator looks, whatever the name of the virtual host', async () => {
+test('a pod keeps its in-flight record where the operator reads it, whatever the name of the virtual host', async () => {
   const { start } = lab();
   const name = encodeURIComponent('50 % *?');
   await rabbit.manage('PUT', `/vhosts/${name}`);

@@ -170,7 +170,7 @@ async function stormOf(queue: string, count: number, { main, second }: StormOpti
   return storm;
 }
 
-test('killed workers and cut connections lose no task, and only those of the killed run twice', async () => {
+test('killed workers and cut connections lose no task, and only the tasks of killed workers run twice', async () => {
   const storm = await stormOf('storm', 300, { second: 'unending' });
   await storm.rage(30);
   expect(await storm.lost()).toEqual([]);
@@ -178,7 +178,7 @@ test('killed workers and cut connections lose no task, and only those of the kil
   expect(storm.calls().length).toBeGreaterThan(300);
 }, 600_000);
 
-test('a worker that acknowledges before it has recorded the message is caught', async () => {
+test('the chaos check detects a worker that acknowledges a message before it has recorded it', async () => {
   const storm = await stormOf('hasty', 20, { main: hastyWorker });
   await storm.dieOnce();
   expect(await storm.lost()).not.toEqual([]);

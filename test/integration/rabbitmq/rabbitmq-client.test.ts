@@ -25,7 +25,7 @@ function python(source: string): Promise<string> {
   return runPython(place, `from celery import chain, chord, signature\n${source}`);
 }
 
-test('a Python client gets the results of our worker over RabbitMQ, also of a chord in a chain, and inspects it', async () => {
+test('a Python client inspects the TypeScript worker over RabbitMQ and gets its results, also of a chord in a chain', async () => {
   const add = (...args: readonly number[]): string => `app.signature('add', args=(${args.join()},))`;
   const header = `[${add(1, 1)}, ${add(2, 2)}]`;
   expect(await python(`print(${add(1, 2)}.delay().get(timeout=90))`)).toBe('3');
@@ -34,7 +34,7 @@ test('a Python client gets the results of our worker over RabbitMQ, also of a ch
   expect(await python('print(list(app.control.inspect(timeout=5, limit=1).active()))')).toBe("['cpu@pod-1']");
 });
 
-test('Flower lists our worker on RabbitMQ as online', async () => {
+test('Flower lists the TypeScript worker on RabbitMQ as online', async () => {
   const flower = await startFlower(withBroker(redis.connection(), rabbit.url));
   const page = async (): Promise<string> => (await fetch(flower.url)).text();
   await expect.poll(page, { timeout: 60_000, interval: 500 }).toContain('pod-1');

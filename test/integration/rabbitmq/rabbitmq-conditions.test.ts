@@ -76,7 +76,7 @@ async function expectHeldByOthers(vhost: string, namespace: string): Promise<voi
   await transport.close();
 }
 
-test('a missing virtual host', async () => {
+test('a TaskQueue reports a missing virtual host, and is ready once it exists', async () => {
   const until = await queueOn('guest:guest', 'shop');
   expect((await until('NotPermitted')).message).toContain('has no virtual host shop');
   await rabbit.manage('PUT', '/vhosts/shop');
@@ -84,7 +84,7 @@ test('a missing virtual host', async () => {
   await until('Ready');
 });
 
-test('a queue that drops messages, if the connection names the management API', async () => {
+test('a TaskQueue reports a RabbitMQ queue that drops messages, if the connection names the management API', async () => {
   await rabbit.manage('PUT', '/vhosts/lossy');
   await allow('guest', 'lossy', '.*');
   await rabbit.manage('PUT', '/policies/lossy/short', { pattern: '.*', definition: { 'max-length': 5 } });
@@ -101,7 +101,7 @@ test('a queue that drops messages, if the connection names the management API', 
   await untilAway('Ready');
 });
 
-test('a full queue, while the operator has messages for it', async () => {
+test('a TaskQueue reports a full RabbitMQ queue while the operator has messages for it', async () => {
   await rabbit.manage('PUT', '/vhosts/full');
   await allow('guest', 'full', '.*');
   await rabbit.manage('PUT', '/policies/full/short', {
@@ -124,7 +124,7 @@ test('a full queue, while the operator has messages for it', async () => {
   await until('NoWorkerPool');
 });
 
-test('a wrong password', async () => {
+test('a TaskQueue reports a wrong RabbitMQ password', async () => {
   await setPassword('ann', 'old');
   await allow('ann', '/', '.*');
   const until = await queueOn('ann:new', '%2F');
@@ -134,7 +134,7 @@ test('a wrong password', async () => {
   await until('Ready');
 });
 
-test('an account without rights, and a queue that somebody deletes', async () => {
+test('a TaskQueue reports an account without permissions, and recreates a deleted queue once it has them', async () => {
   await setPassword('bob', 'pw');
   await rabbit.manage('PUT', '/vhosts/bobs');
   await allow('bob', 'bobs', '^$');
@@ -153,7 +153,7 @@ test('an account without rights, and a queue that somebody deletes', async () =>
   expect(await rabbit.manage('GET', '/queues/bobs/jobs')).toMatchObject({ name: 'jobs' });
 });
 
-describe('what is taken ends, and the rest waits,', () => {
+describe('tasks in flight finish, and the others wait,', () => {
   test.each([
     {
       name: 'while the server has no room on its disk',

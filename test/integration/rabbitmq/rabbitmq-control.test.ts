@@ -34,7 +34,7 @@ function python(source: string): Promise<string> {
   return runPython(place(), `app.conf.broker_write_url = app.conf.broker_read_url = '${rabbit.url}'\n${source}`);
 }
 
-test("a worker of ours obeys and answers Celery's own clients, which hear its events", async () => {
+test("a TypeScript worker obeys and answers Celery's remote control on RabbitMQ, and Celery's clients receive its events", async () => {
   const control = new RabbitControl({ transport });
   const events = new RabbitEvents(transport);
   const asked: string[] = [];
@@ -61,7 +61,7 @@ with app.connection_for_read() as connection:
   await control.close();
 });
 
-test('the operator finds, revokes and misses tasks of Celery workers, and hears who leaves', async () => {
+test('the operator finds and revokes tasks of Celery workers, and detects missing tasks and stopping workers', async () => {
   const left = vi.fn();
   workers.subscribeToShutdowns({ left, missed: () => undefined });
   await redis.client().zadd(keys.marked, 1, 'cancelled before');
@@ -88,7 +88,7 @@ test('the operator finds, revokes and misses tasks of Celery workers, and hears 
   });
 });
 
-test('a canvas waits at RabbitMQ until it is removed, and a revoke of its client is heard', async () => {
+test("a canvas stays in RabbitMQ until the operator removes it, and its client's revoke reaches the operator", async () => {
   const options = { transport, questions: workers.questions, client: redis.client(), prefix: 'books:' };
   const [first, second] = [new RabbitCanvases(options), new RabbitCanvases(options)];
   const revoked = vi.fn();

@@ -40,7 +40,7 @@ describe.each(isFullRun ? rabbitReleases : ['4.2' as const])(
     let transport: AmqpTransport | undefined;
     afterAll(() => transport?.close());
 
-    test('is kept in a quorum queue that no Celery worker has ever served, and once where one has', async () => {
+    test('is delivered once to a quorum queue, whether or not a Celery worker has served the queue before', async () => {
       const python = await celeryPython({});
       transport = openAmqp({ address: rabbit.address, name: 'test' });
       // As after an attempt that lost its connection when the queue was made.

@@ -19,7 +19,7 @@ const redis = redisFixture(() => ({ forOldCelery: true }));
 const rabbit = rabbitFixture();
 const resultOf = (id: string): Promise<string | null> => redis.resultKeys().get(`celery-task-meta-${id}`);
 
-test('a queue is made with the arguments of its TaskQueue, which says when they differ', async () => {
+test('a queue is declared with the arguments of its TaskQueue, which reports when they differ', async () => {
   const cluster = await borrowCluster();
   const operator = await startTestOperator(cluster.chart);
   onTestFinished(async () => {
@@ -54,7 +54,7 @@ test('a queue is made with the arguments of its TaskQueue, which says when they 
 });
 
 test.each(['5.7.0', '5.2.7'] as const)(
-  'a pod of Celery %s uses a queue that its app declares otherwise',
+  'a pod of Celery %s uses a queue that its app declares with other arguments',
   async (release) => {
     const queue = `plain-${release}`;
     await rabbit.manage('PUT', `/queues/VHOST/${queue}`, { durable: true });
@@ -76,26 +76,29 @@ test.each(['5.7.0', '5.2.7'] as const)(
 test.each([
   ['without', false],
   ['with', true],
-])('a full pod loses no task of an auto_delete queue that RabbitMQ has %s that flag', async (word, autoDelete) => {
-  const queue = `previews-${word}`;
-  await rabbit.manage('PUT', `/queues/VHOST/${queue}`, { durable: true, auto_delete: autoDelete });
-  const place = { app, connection: withBroker(redis.connection(), rabbit.url) };
-  const pod = await startLaunched({ ...place, env: { AUTO_DELETE: queue }, queues: [queue], podUid: queue });
-  onTestFinished(() => pod.stop(0));
-  const send = (task: string, args: string, id: string) =>
-    `app.send_task('${task}', ${args}, task_id='${id}', queue='${queue}', declare=[])`;
-  const ids = ['a', 'b', 'c'].map((each) => `${queue}-${each}`);
-  // The first task keeps the only slot for longer than a full pod waits before it cancels its subscription.
-  const sends = [send('wait', `['${queue}']`, queue), ...ids.map((id) => send('add', '[1, 2]', id))];
-  await runPython(
-    place,
-    `import time\n${sends.join('\n')}\ntime.sleep(4)\nfrom pods import notes\nnotes.set('open:${queue}', 1)`,
-  );
-  for (const id of ids) await expect.poll(() => resultOf(id)).toContain('"result": 3');
-  expect(pod.output().includes("auto_delete is 'true' in the app and 'false' in RabbitMQ")).toBe(!autoDelete);
-});
+])(
+  'a full pod loses no task of a queue that its app declares as auto_delete, and that exists in RabbitMQ %s that flag',
+  async (word, autoDelete) => {
+    const queue = `previews-${word}`;
+    await rabbit.manage('PUT', `/queues/VHOST/${queue}`, { durable: true, auto_delete: autoDelete });
+    const place = { app, connection: withBroker(redis.connection(), rabbit.url) };
+    const pod = await startLaunched({ ...place, env: { AUTO_DELETE: queue }, queues: [queue], podUid: queue });
+    onTestFinished(() => pod.stop(0));
+    const send = (task: string, args: string, id: string) =>
+      `app.send_task('${task}', ${args}, task_id='${id}', queue='${queue}', declare=[])`;
+    const ids = ['a', 'b', 'c'].map((each) => `${queue}-${each}`);
+    // The first task keeps the only slot for longer than a full pod waits before it cancels its subscription.
+    const sends = [send('wait', `['${queue}']`, queue), ...ids.map((id) => send('add', '[1, 2]', id))];
+    await runPython(
+      place,
+      `import time\n${sends.join('\n')}\ntime.sleep(4)\nfrom pods import notes\nnotes.set('open:${queue}', 1)`,
+    );
+    for (const id of ids) await expect.poll(() => resultOf(id)).toContain('"result": 3');
+    expect(pod.output().includes("auto_delete is 'true' in the app and 'false' in RabbitMQ")).toBe(!autoDelete);
+  },
+);
 
-test('a pod that only hands a message back does not use up the delivery limit of its queue, and a task does', async () => {
+test('requeuing an unstarted message does not use up the delivery limit of its queue, but running its task does', async () => {
   const deadLetters = { 'x-dead-letter-exchange': '', 'x-dead-letter-routing-key': 'given-up' };
   const args = { 'x-queue-type': 'quorum', 'x-delivery-limit': 1, ...deadLetters };
   await rabbit.manage('PUT', '/queues/VHOST/given-up', { durable: true });

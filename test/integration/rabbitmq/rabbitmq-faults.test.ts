@@ -71,7 +71,7 @@ const called = (): readonly string[] =>
     .split('\n')
     .map((line) => line.split(' ')[0] ?? '');
 
-test('a waiting task that is cancelled runs in no worker that starts later, ours or one of Celery', async () => {
+test('a waiting task that is cancelled runs in no worker that starts later, whether TypeScript or Celery', async () => {
   const queues = ['ours', 'pool', 'plain'];
   for (const queue of queues) {
     await space.create('TaskQueue', queue, {});
@@ -112,7 +112,7 @@ test('a waiting task that is cancelled runs in no worker that starts later, ours
   expect(begun.map((call) => (JSON.parse(call) as { at: string }).at)).toEqual(['wanted', 'wanted']);
 });
 
-test('a run whose Redis loses its data sends the running task again, and says so', async () => {
+test('a run whose Redis loses its data sends the running task again, and reports that', async () => {
   const chain = ['kept', 'next'].map((name) => ({ task: 'gate', args: [name], queue: 'ours' }));
   await space.create('Workflow', 'emptied', { chain });
   await expect.poll(called, within).toContain('kept');

@@ -29,7 +29,7 @@ with Connection(sys.argv[1]) as connection:
 describe.each(isFullRun ? rabbitReleases : ['4.2' as const])('headers from Python over RabbitMQ %s', (release) => {
   const rabbit = rabbitFixture(release);
 
-  test('arrive with every digit, and go back as they came', async () => {
+  test('keep every digit, and are sent on unchanged', async () => {
     const python = await celeryPython({});
     await run(python, ['-c', client, rabbit.url]);
     const transport = openAmqp({ address: rabbit.address, name: 'test' });

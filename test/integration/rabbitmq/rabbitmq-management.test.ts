@@ -12,7 +12,7 @@ import { isFullRun } from '../../support/vitest/full-run.ts';
 
 /** What the operator reads from the management API of an old and a new server. */
 
-describe.each(isFullRun ? rabbitReleases : ['4.2' as const])('RabbitMQ %s', (release) => {
+describe.each(isFullRun ? rabbitReleases : ['4.2' as const])('the management client for RabbitMQ %s', (release) => {
   const rabbit = rabbitFixture(release);
   const addressOf = (url: string): { tls: false; host: string; port: number; path: '' } => {
     const { hostname, port } = new URL(url);
@@ -25,7 +25,7 @@ describe.each(isFullRun ? rabbitReleases : ['4.2' as const])('RabbitMQ %s', (rel
     for (const close of closing) await close();
   });
 
-  test('tells the arguments and the policy of the wanted queues, and what workers hold', async () => {
+  test('reads the arguments and policy of the requested queues, and their unacknowledged messages', async () => {
     await rabbit.manage('PUT', '/queues/VHOST/by-policy', { durable: true });
     await rabbit.manage('PUT', '/queues/VHOST/other', { durable: true });
     await rabbit.manage('PUT', '/queues/VHOST/by-argument', { durable: true, arguments: { 'x-max-length': 3 } });
@@ -68,7 +68,7 @@ describe.each(isFullRun ? rabbitReleases : ['4.2' as const])('RabbitMQ %s', (rel
     expect((await otherQueuesOnRabbit(refused, new Set())).unseen).toContain('rejects the account');
   });
 
-  test('says what is wrong, without a password', async () => {
+  test('reports errors without revealing the password', async () => {
     const address = { ...addressOf(rabbit.managementUrl), username: 'ann', password: 's3cret' };
     const refused = readQueueSettings({ address, broker: rabbit.address }, []);
     await expect(refused).rejects.toThrow('rejects the account: give the account the tag management');

@@ -11,7 +11,7 @@ import { redisFixture } from '../../support/redis/fixture.ts';
 const app = new URL('../celery/pods.py', import.meta.url).pathname;
 const redis = redisFixture(() => ({ forOldCelery: true }));
 
-test('a pod of Celery 5.2 works on a server that refuses old habits, holds messages briefly and has its own authority', async () => {
+test('a pod of Celery 5.2 works on a RabbitMQ with deprecated features disabled, a short consumer_timeout and a private certificate authority', async () => {
   const { ca, certificate, key } = makeCertificate();
   const [port] = await freePorts(1);
   const server = await startRabbit({

@@ -54,7 +54,7 @@ describe.for([
     expect(pod.output()).not.toContain('Traceback');
   });
 
-  test('names a stream once, and then waits until it is gone', async () => {
+  test('reports a stream queue once, and then waits until it is gone', async () => {
     await make(rabbit, 'stream', { 'x-queue-type': 'stream', 'x-max-length-bytes': 1_000_000 });
     const options = { ...place(), queues: ['stream'], podUid: randomUUID(), args: ['--without-mingle'] };
     const first = await launchCelery(options);

@@ -40,7 +40,7 @@ test('an account without a permission on the probe passes the health check', asy
   expect(await transport.findFailure()).toBeUndefined();
 });
 
-test('a forbidden queue hides no depth of another queue, and does not count as missing', async () => {
+test('a forbidden queue does not hide the depth of other queues, and does not count as missing', async () => {
   expect(await transport.count(['other', 'shop'])).toEqual(new Map([['shop', { waiting: 0, listeners: 0 }]]));
   await expect(transport.waiting(['other'])).rejects.toMatchObject({ isForbidden: true });
 });

@@ -21,7 +21,7 @@ afterEach(async () => {
   await Promise.all(workers.splice(0).map((worker) => worker.stop('SIGKILL')));
 });
 
-test('the worker process runs tasks from RabbitMQ, and acknowledges the last one before it ends', async () => {
+test('the worker process runs tasks from RabbitMQ, and acknowledges the last one before it exits', async () => {
   const transport = openAmqp({ address: rabbit.address, name: 'test' });
   await transport.prepare({ queue: 'celery' });
   const worker = await startWorker({ connection: withBroker(redis.connection(), rabbit.url), tasks });
@@ -64,7 +64,7 @@ test('a message waits for its eta in Redis, once, and stays there when its worke
   await transport.close();
 });
 
-test('remote control changes the queues of a worker, which ends what it has of them', async () => {
+test('remote control changes the queues of a worker, which finishes the tasks that it took from removed queues', async () => {
   const transport = openAmqp({ address: rabbit.address, name: 'test' });
   await transport.prepare({ queue: 'first' });
   const names = { ARPEGGIO_POOL: 'ours', ARPEGGIO_POD_NAME: 'p-0' };
@@ -122,7 +122,7 @@ test('remote control changes the queues of a worker, which ends what it has of t
   await transport.close();
 });
 
-test('two workers that somebody starts on one machine, and so with one name, both take tasks', async () => {
+test('two workers that are started on one machine, and so have the same name, both take tasks', async () => {
   const transport = openAmqp({ address: rabbit.address, name: 'test' });
   await transport.prepare({ queue: 'shared' });
   const [argsText, kwargsText] = ['["/nowhere"]' as JsonText, '{}' as JsonText];

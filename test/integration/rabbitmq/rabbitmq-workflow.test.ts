@@ -38,7 +38,7 @@ function exampleSpec(): object {
   return objects.find(({ kind }) => kind === 'Workflow')?.spec ?? {};
 }
 
-test.each(['Redis', 'RabbitMQ'])('an example runs on %s, with another Secret and no other change', async (broker) => {
+test.each(['Redis', 'RabbitMQ'])('an example runs on %s with only its Secret changed', async (broker) => {
   const connection = broker === 'Redis' ? redis.connection(1) : withBroker(redis.connection(2), rabbit.url);
   const space = await openTestNamespace(cluster.api, `on-${broker.toLowerCase()}`, connection);
   await space.create('TaskQueue', 'default', {});
@@ -62,7 +62,7 @@ test('without a worker, a task on RabbitMQ waits no longer than its waitLimit, a
   await expect.poll(() => space.workflowStatus('cancelled')).toMatchObject({ state: 'Cancelled' });
 });
 
-test('a map on RabbitMQ sends batches, and one that is doomed stops sending', async () => {
+test('a map on RabbitMQ sends batches, and stops sending once it exceeds maxFailures', async () => {
   const connection = withBroker(redis.connection(4), rabbit.url);
   const space = await openTestNamespace(cluster.api, 'bounded', connection);
   await space.create('TaskQueue', 'bounded', {});
