@@ -55,7 +55,7 @@ async function untilObject(id: string): Promise<void> {
 }
 
 test.each(runKinds)(
-  'a %s run gives its client progress and result, is in the history, and leaves nothing at the API server',
+  'a %s run gives its client progress and result, is in the history, and creates no Kubernetes object',
   async (kind) => {
     const [gate, { Succeeded }] = [`first-${kind}`, await site.store.counts()];
     const canvas = chain(call('gate', 'open'), call('gate', gate));
@@ -79,7 +79,7 @@ test.each(runKinds)(
 );
 
 test.each(runKinds)(
-  'a %s run whose task takes long gets a Workflow that steers it, and one that waits in a queue gets none',
+  'a %s run with a long task gets a Workflow that controls it, and a run that waits in a queue gets none',
   async (kind) => {
     const [long, after] = [`long-${kind}`, `after-long-${kind}`];
     const waits = await site.send(call('gate', 'open', { queue: 'nobody' }), { queue: 'curious', kind });
@@ -120,28 +120,25 @@ test('a failed run gets its Workflow, whose retry repeats only what failed', asy
   expect((await site.past()).filter(({ summary }) => summary.workflow === nameOf(id))).toHaveLength(1);
 });
 
-test.each(runKinds)(
-  'a %s run is cancelled and retried without an object, and gets one when it is asked for',
-  async (kind) => {
-    const gate = `steered-${kind}`;
-    const id = await site.send(call('gate', gate), { kind });
-    await lab.untilCalled(gate);
-    expect(await site.kindOf(id)).toBe(kind);
-    await site.store.requestChange(nameOf(id), 'Cancel');
-    await site.untilEnd(id, 'REVOKED');
-    lab.open(gate);
-    await site.store.requestChange(nameOf(id), 'Retry');
-    await site.untilEnd(id, 'SUCCESS');
-    await expect.poll(async () => (await site.store.counts()).Live).toBe(0);
-    expect(await lab.isThere(nameOf(id))).toBe(false);
-    await site.store.requestChange(nameOf(id), 'Workflow');
-    await untilObject(id);
-    expect(await lab.space.workflowStatus(nameOf(id))).toMatchObject({ state: 'Succeeded', round: 1, result: gate });
-    expect(lab.calls(gate)).toHaveLength(2);
-  },
-);
+test.each(runKinds)('a %s run is cancelled and retried without a Workflow, and gets one on request', async (kind) => {
+  const gate = `steered-${kind}`;
+  const id = await site.send(call('gate', gate), { kind });
+  await lab.untilCalled(gate);
+  expect(await site.kindOf(id)).toBe(kind);
+  await site.store.requestChange(nameOf(id), 'Cancel');
+  await site.untilEnd(id, 'REVOKED');
+  lab.open(gate);
+  await site.store.requestChange(nameOf(id), 'Retry');
+  await site.untilEnd(id, 'SUCCESS');
+  await expect.poll(async () => (await site.store.counts()).Live).toBe(0);
+  expect(await lab.isThere(nameOf(id))).toBe(false);
+  await site.store.requestChange(nameOf(id), 'Workflow');
+  await untilObject(id);
+  expect(await lab.space.workflowStatus(nameOf(id))).toMatchObject({ state: 'Succeeded', round: 1, result: gate });
+  expect(lab.calls(gate)).toHaveLength(2);
+});
 
-test('a canvas that is too large for an object gets an abridged one at once, and runs on under the next leader', async () => {
+test('a canvas that is too large for a Workflow gets an abridged one at once, and continues under the next leader', async () => {
   await lab.space.create('TaskQueue', 'objects', { canvases: {} });
   const large = { task: 'gate', args: [randomBytes(900_000).toString('hex'), 'open'] };
   const id = await site.send(
@@ -161,7 +158,7 @@ test('a canvas that is too large for an object gets an abridged one at once, and
   await expect.poll(() => site.stored.offloadedUids()).toEqual([]);
 });
 
-test('hidden arguments reach the retry under the next leader, and nothing that a viewer reads', async () => {
+test('hidden arguments reach a retry under the next leader, but appear in nothing that a viewer can read', async () => {
   const hiding = { argsrepr: '(***)' };
   const id = await site.send(chain(call('gate', 'open'), { ...call('fickle', 'sesame', hiding), immutable: true }));
   const quiet = await site.send(call('gate', 'open', hiding), { kind: 'usual' });
@@ -178,7 +175,7 @@ test('hidden arguments reach the retry under the next leader, and nothing that a
   expect(JSON.stringify(specs)).not.toContain('sesame');
 });
 
-test('the next leader goes on with runs, and takes none for a forgotten one', async () => {
+test('the next leader continues CanvasRuns, and mistakes none for an orphaned run', async () => {
   const sendBoth = (canvas: object) => Promise.all(runKinds.map((kind) => site.send(canvas, { kind })));
   const ids = await sendBoth(chain(call('gate', 'across'), call('gate', 'open')));
   const queued = await sendBoth(call('gate', 'open', { queue: 'nobody' }));
@@ -200,7 +197,7 @@ test('the next leader goes on with runs, and takes none for a forgotten one', as
   for (const id of queued) await site.untilEnd(id, 'REVOKED');
 });
 
-test('the next leader completes a hand-over, and no other Workflow gets the run', async () => {
+test('the next leader completes an interrupted promotion, and no other Workflow gets the run', async () => {
   const id = await site.send(call('gate', 'halfway'), { kind: 'usual' });
   await lab.untilCalled('halfway');
   await operator.stop();
@@ -245,7 +242,7 @@ test('the next leader completes the takeover of a worker-driven run that the run
   expect([lab.calls('between').length, lab.calls('after-between').length]).toEqual([1, 1]);
 });
 
-test('a run that its leader knows outlives a loss of all data, and waits for its route', async () => {
+test('a CanvasRun that the leader has loaded survives a loss of all Redis data, and keeps waiting for its TaskQueue', async () => {
   const id = await site.send(call('gate', 'open', { queue: 'late' }));
   const stateOf = async () => (await site.store.read(nameOf(id)))?.status?.state;
   await expect.poll(stateOf).toBe('NoQueue');
@@ -256,7 +253,7 @@ test('a run that its leader knows outlives a loss of all data, and waits for its
   await site.untilEnd(id, 'SUCCESS').finally(() => worker.stop('SIGKILL'));
 });
 
-test('after a loss of data hidden arguments serve their run, but no retry, which ends as Invalid', async () => {
+test('after a data loss, a run still uses its hidden arguments, but its retry ends as Invalid', async () => {
   const hidden = { ...call('fickle', 'lost-secret', { argsrepr: '(***)' }), immutable: true };
   const id = await site.send(chain(call('gate', 'wiped'), hidden), { queue: 'objects' });
   await Promise.all([lab.untilCalled('wiped'), untilObject(id)]);
@@ -270,7 +267,7 @@ test('after a loss of data hidden arguments serve their run, but no retry, which
   expect(JSON.stringify(await lab.untilState(nameOf(id), 'Invalid'))).toContain('send the canvas again');
 });
 
-test('many failures get a bounded number of Workflows, and the others can be found and retried', async () => {
+test('only a limited number of many failed runs get Workflows, and the others can be found and retried', async () => {
   const before = (await site.objects()).length;
   const ids = await Promise.all(Array.from({ length: 250 }, () => site.send(call('fickle', 'flood'))));
   for (const id of ids) await site.untilEnd(id, 'FAILURE');
@@ -284,7 +281,7 @@ test('many failures get a bounded number of Workflows, and the others can be fou
   await site.untilEnd(name.replace('canvas-', ''), 'SUCCESS');
 });
 
-test('runs get their Workflows when the last TaskQueue goes, and end when their namespace goes', async () => {
+test('runs get their Workflows when the last TaskQueue is deleted, and end when their namespace is deleted', async () => {
   const open = async (namespace: string, db: number) => {
     const space = await openTestNamespace(lab.cluster.api, namespace, redis.connection(db));
     await space.create('TaskQueue', 'default', {});

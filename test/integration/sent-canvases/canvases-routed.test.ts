@@ -88,7 +88,7 @@ describe.each([
   });
   afterAll(() => worker?.stop());
 
-  test('the first canvas has a pod started, and goes where the router of the app says', async () => {
+  test("the first canvas starts a pod, and its tasks go to the queues that the app's router chooses", async () => {
     const id = await python("send('plain', 'by_decorator', 'by_function', 'by_pattern')");
     await expect
       .poll(events, patiently)
@@ -98,19 +98,22 @@ describe.each([
     expect(await python(`app.AsyncResult('${id}').get(timeout=90)`)).toBe("['celery', 'heavy', 'heavy', 'heavy']");
   });
 
-  test.runIf(broker === 'Redis')('a queue without a TaskQueue is named, and so is a route in doubt', async () => {
-    await python("send('receipt', 'by_size')");
-    for (const sentence of [
-      'the app routes receipt to the queue mail, which has no TaskQueue',
-      'by_size may be routed to a different queue than Celery would choose, because the router reads the arguments',
-    ])
-      await expect.poll(events, patiently).toContainEqual(expect.stringContaining(sentence));
-    const pools = async () => JSON.stringify(await listed('/apis/arpeggio.dev/v1alpha1', 'workerpools'));
-    await expect.poll(pools, patiently).toContain('the app names the queue mail, which has no TaskQueue');
-  });
+  test.runIf(broker === 'Redis')(
+    'a route to a queue without a TaskQueue is reported, and so is a route that depends on arguments',
+    async () => {
+      await python("send('receipt', 'by_size')");
+      for (const sentence of [
+        'the app routes receipt to the queue mail, which has no TaskQueue',
+        'by_size may be routed to a different queue than Celery would choose, because the router reads the arguments',
+      ])
+        await expect.poll(events, patiently).toContainEqual(expect.stringContaining(sentence));
+      const pools = async () => JSON.stringify(await listed('/apis/arpeggio.dev/v1alpha1', 'workerpools'));
+      await expect.poll(pools, patiently).toContain('the app names the queue mail, which has no TaskQueue');
+    },
+  );
 
   test.runIf(broker === 'Redis')(
-    'the answer outlives worker and operator, and a new image is asked again',
+    "the app's routes are remembered without the worker and across an operator restart, and are read again for a new image",
     async () => {
       await worker?.stop();
       await operator.stop();

@@ -55,7 +55,7 @@ async function countQuestions(url: string, method: string): Promise<() => number
   return () => count;
 }
 
-describe.each(['Redis', ...inFullRun('RabbitMQ')])('on %s', (broker) => {
+describe.each(['Redis', ...inFullRun('RabbitMQ')])('sent canvases on %s', (broker) => {
   let worker: CeleryWorker;
   let space: TestNamespace;
 
@@ -131,7 +131,7 @@ describe.each(['Redis', ...inFullRun('RabbitMQ')])('on %s', (broker) => {
     expect(shown).toEqual(Array.from({ length: 12 }, (_, i) => i * 100));
   });
 
-  test('the queue of @task and of task_routes, which no message carries, is that of the tasks', async () => {
+  test('tasks go to the queues from @task and task_routes, although the canvas message does not name them', async () => {
     const shown = await python([
       "result = app.send_task('arpeggio.run', [chain(load.s(1), heavy.s(), cut.s())], queue='workflows')",
       'show([result.id, result.get(timeout=60)])',
@@ -147,29 +147,32 @@ describe.each(['Redis', ...inFullRun('RabbitMQ')])('on %s', (broker) => {
     });
   });
 
-  test.runIf(broker === 'Redis')('a canvas waits for a worker that is slow to say how its tasks are sent', async () => {
-    await space.create('TaskQueue', 'own', { queueName: 'fresh' });
-    const env = { FURTHER_TASKS: 'fresh' };
-    const slow = await startCeleryWorker({ ...servers(), queues: ['fresh'], concurrency: 1, env });
-    try {
-      // A worker says that it is there before it listens.
-      const workers = new RedisInspector(brokerOf(redis.connection()));
-      const ping = async () => (await workers.inspect([{ method: 'ping', arguments: {} }])).replies.flat();
-      await expect.poll(ping).toHaveLength(2);
-      const questions = await countQuestions(redis.url(), 'registered');
-      process.kill(slow.pid, 'SIGSTOP');
-      const id = await python([
-        "show(app.send_task('arpeggio.run', [app.signature('fresh', (1,))], queue='workflows').id)",
-      ]);
-      await until('the operator asks again', 60_000, () => Promise.resolve(questions() >= 2));
-      process.kill(slow.pid, 'SIGCONT');
-      expect(await python([`show(app.AsyncResult('${String(id)}').get(timeout=60))`])).toBe(1);
-      expect((await workflowOf(String(id))).spec).toMatchObject({ task: 'fresh', queue: 'own', priority: 6 });
-    } finally {
-      process.kill(slow.pid, 'SIGCONT');
-      await slow.stop();
-    }
-  });
+  test.runIf(broker === 'Redis')(
+    'a canvas waits for a worker that is slow to report the routes of its tasks',
+    async () => {
+      await space.create('TaskQueue', 'own', { queueName: 'fresh' });
+      const env = { FURTHER_TASKS: 'fresh' };
+      const slow = await startCeleryWorker({ ...servers(), queues: ['fresh'], concurrency: 1, env });
+      try {
+        // A worker says that it is there before it listens.
+        const workers = new RedisInspector(brokerOf(redis.connection()));
+        const ping = async () => (await workers.inspect([{ method: 'ping', arguments: {} }])).replies.flat();
+        await expect.poll(ping).toHaveLength(2);
+        const questions = await countQuestions(redis.url(), 'registered');
+        process.kill(slow.pid, 'SIGSTOP');
+        const id = await python([
+          "show(app.send_task('arpeggio.run', [app.signature('fresh', (1,))], queue='workflows').id)",
+        ]);
+        await until('the operator asks again', 60_000, () => Promise.resolve(questions() >= 2));
+        process.kill(slow.pid, 'SIGCONT');
+        expect(await python([`show(app.AsyncResult('${String(id)}').get(timeout=60))`])).toBe(1);
+        expect((await workflowOf(String(id))).spec).toMatchObject({ task: 'fresh', queue: 'own', priority: 6 });
+      } finally {
+        process.kill(slow.pid, 'SIGCONT');
+        await slow.stop();
+      }
+    },
+  );
 
   test('a task gets the arguments, headers, stamps and priority that Celery itself would send', async () => {
     const shown = await python([
@@ -214,7 +217,7 @@ describe.each(['Redis', ...inFullRun('RabbitMQ')])('on %s', (broker) => {
     expect(shown).toEqual(['division by zero', 'FAILURE', true]);
   });
 
-  test('what cannot be a Workflow fails with a sentence, and the queue goes on', async () => {
+  test('a canvas that cannot become a Workflow fails with an explanation, and the queue continues', async () => {
     const shown = await python([
       "results = [app.send_task('arpeggio.run', args, queue='workflows') for args in ([chord([load.s(1)])], [], [load.s(1).set(countdown='soon')])]",
       "results.append(app.send_task('other', queue='workflows'))",
@@ -229,7 +232,7 @@ describe.each(['Redis', ...inFullRun('RabbitMQ')])('on %s', (broker) => {
     ]);
   });
 
-  test.runIf(broker === 'Redis')('a message that is no text goes to the dead letters once', async () => {
+  test.runIf(broker === 'Redis')('a message that is not text becomes a dead letter once', async () => {
     const shown = await python([
       'from stored_keys import PREFIX, broker',
       "broker.lpush(PREFIX + 'workflows', b'\\xff')",
@@ -239,7 +242,7 @@ describe.each(['Redis', ...inFullRun('RabbitMQ')])('on %s', (broker) => {
     expect(shown).toEqual([1]);
   });
 
-  test('a Workflow that is deleted while it runs is a revoked canvas for its client', async () => {
+  test('a client sees its canvas as revoked when the running Workflow is deleted', async () => {
     const id = String(
       await python([
         "result = app.send_task('arpeggio.run', [stuck.si('deleted')], queue='workflows')",
@@ -257,8 +260,8 @@ describe.each(['Redis', ...inFullRun('RabbitMQ')])('on %s', (broker) => {
     expect(shown).toEqual(['REVOKED', 'TaskRevokedError']);
   });
 
-  describe('revoke', () => {
-    test('cancels a canvas that runs', async () => {
+  describe("a client's revoke", () => {
+    test('cancels a running canvas', async () => {
       const shown = await python([
         "result = app.send_task('arpeggio.run', [chain(stuck.si('revoked'), load.si(1))], queue='workflows')",
         "until(lambda: notes.exists('test:called:revoked'))",
@@ -276,7 +279,7 @@ describe.each(['Redis', ...inFullRun('RabbitMQ')])('on %s', (broker) => {
       );
     });
 
-    test('keeps one that waits from beginning, and live runs are bounded', async () => {
+    test('keeps a canvas that waits for the limit on live runs from starting', async () => {
       const ids = await python([
         "send = lambda gate: app.send_task('arpeggio.run', [stuck.si(gate)], queue='narrow')",
         "first, second, third = send('one'), send('two'), send('three')",
@@ -298,7 +301,7 @@ describe.each(['Redis', ...inFullRun('RabbitMQ')])('on %s', (broker) => {
       expect(shown).toEqual(['PENDING', 'one', 'three', 'REVOKED', 0]);
     });
 
-    test('that waits for its countdown keeps no other from running', async () => {
+    test('cancels a canvas that waits for its countdown, which blocks no other canvas meanwhile', async () => {
       const shown = await python([
         "later = app.send_task('arpeggio.run', [stuck.si('later')], queue='narrow', countdown=3600)",
         "until(lambda: later.state == 'PROGRESS')",
@@ -311,7 +314,7 @@ describe.each(['Redis', ...inFullRun('RabbitMQ')])('on %s', (broker) => {
       expect(shown).toEqual(['now', 0]);
     });
 
-    test('that comes too late changes nothing: the true state is written again over that of the workers', async () => {
+    test('changes nothing after the canvas has ended, and the true state replaces the REVOKED that workers stored', async () => {
       const shown = await python([
         "result = app.send_task('arpeggio.run', [divide.s(1, 0)], queue='workflows')",
         'result.get(timeout=60, propagate=False)',
@@ -325,7 +328,7 @@ describe.each(['Redis', ...inFullRun('RabbitMQ')])('on %s', (broker) => {
     });
   });
 
-  test('a message that comes twice makes one Workflow, and one that another wrote does not count', async () => {
+  test("a duplicate message creates one Workflow, and a user's Workflow with the same name is not mistaken for it", async () => {
     await space.create('Workflow', 'canvas-11111111-1111-4111-8111-111111111111', { task: 'load', args: [1] });
     const shown = await python([
       "send = lambda id: app.send_task('arpeggio.run', [stuck.si(id)], queue='workflows', task_id=id)",
@@ -342,7 +345,7 @@ describe.each(['Redis', ...inFullRun('RabbitMQ')])('on %s', (broker) => {
     ]);
   });
 
-  test('a WorkerPool that would take the canvases is named', async () => {
+  test('a WorkerPool that would consume the canvas queue is reported', async () => {
     await space.create('TaskQueue', 'served', { canvases: {} });
     await space.create('WorkerPool', 'thief', { queues: ['served'], image: 'none', replicas: 0 });
     const { message } = await untilCondition(cluster.api, {
@@ -355,7 +358,7 @@ describe.each(['Redis', ...inFullRun('RabbitMQ')])('on %s', (broker) => {
     expect(message).toContain('the workers of WorkerPool thief would consume them');
   });
 
-  test('an operator that comes back goes on with canvases that run, takes those that were sent meanwhile, and hears of revokes', async () => {
+  test('a restarted operator continues running canvases, takes those that were sent meanwhile, and obeys revokes', async () => {
     const begun = await python([
       "results = [app.send_task('arpeggio.run', [stuck.si(gate)], queue='workflows') for gate in ('before', 'unwanted')]",
       "until(lambda: notes.exists('test:called:before', 'test:called:unwanted') == 2)",

@@ -99,8 +99,8 @@ describe.each([
   { namespace: 'rabbit', queue: 'classic', changesLeader: true },
   // It returns what an operator has held in an order of its own.
   { namespace: 'rabbit', queue: 'quorum', changesLeader: false },
-])('the only place of the queue $queue', ({ namespace, queue, changesLeader }) => {
-  test('keeps other canvases waiting in their order, and is lent to those that its run sends', async () => {
+])('the only maxRunning permit of the queue $queue', ({ namespace, queue, changesLeader }) => {
+  test('keeps other canvases waiting in order, and is lent to the canvases that its run sends', async () => {
     const { send, read, resultOf, untilState, condition } = clientOf(namespace, queue);
     const gate = (name: string): string => `${queue}-${name}`;
     await send(call(gate('outer')));
@@ -135,7 +135,7 @@ describe.each([
   });
 });
 
-test('small canvases and inner ones begin while the messages of other runs fill their bound', async () => {
+test('worker-driven and nested canvases start while the messages of other runs fill the backpressure limit', async () => {
   const { send, resultOf, untilState, condition } = clientOf('site', 'heavy');
   await send(long('filling'));
   await lab.untilCalled('filling');
@@ -151,7 +151,7 @@ test('small canvases and inner ones begin while the messages of other runs fill 
   lab.open('filling');
 });
 
-describe('behind runs that have all Workflows of their queue', () => {
+describe('when a canvas queue has reached its limit of live Workflows', () => {
   const client = () => clientOf('site', 'plain');
   const waiting: string[] = [];
   const live = async (): Promise<number> => {
@@ -192,7 +192,7 @@ describe('behind runs that have all Workflows of their queue', () => {
     expect(await resultOf(id)).toEqual({});
   });
 
-  test('a run gets its Workflow when a place is free, also from the next leader', async () => {
+  test('a run gets its Workflow when another one ends, also from the next leader', async () => {
     const { send, untilState } = client();
     const [first, second] = [await send(long('first')), await send(call('second'))];
     await Promise.all([lab.untilCalled('first'), lab.untilCalled('second')]);
@@ -222,7 +222,7 @@ describe('behind runs that have all Workflows of their queue', () => {
   });
 });
 
-test('a queue says so while a quota keeps its canvases waiting', async () => {
+test('a canvas queue reports when a quota keeps its canvases waiting', async () => {
   const { send, untilState, condition } = clientOf('rabbit', 'quorum');
   const [quotas, hard] = ['/api/v1/namespaces/rabbit/resourcequotas', { 'count/workflows.arpeggio.dev': '0' }];
   await lab.cluster.api.expect('POST', quotas, { metadata: { name: 'none' }, spec: { hard } });

@@ -49,7 +49,7 @@ describe.each<CeleryRelease>(['5.7.0', '5.4.0', '5.2.7'])('a canvas of a Celery 
     described = printed.split('\n').map((line) => parseLosslessJson(line) as Described);
   });
 
-  test('gives as a Workflow the result that Celery itself gives', async () => {
+  test('has the same result as a Workflow as in native Celery', async () => {
     expect(described.length).toBeGreaterThan(20);
     const results = await Promise.all(
       described.map(async ({ name, canvas }) => {
@@ -72,7 +72,7 @@ describe.each<CeleryRelease>(['5.7.0', '5.4.0', '5.2.7'])('a canvas of a Celery 
   });
 });
 
-test('a random canvas means the same as before it was sent, where Celery has no defect of its own', async () => {
+test('a random canvas keeps its meaning when a Celery client sends it, unless it hits a known Celery defect', async () => {
   const canvases = randomCanvases(11, 300).filter((canvas) => defectsIn(canvas).length === 0);
   expect(canvases.length).toBeGreaterThan(100);
   const source = [

@@ -72,16 +72,19 @@ describe.each<{ release: CeleryRelease; broker: string; db: number }>([
     expect(await storedUnder('é "a" *')).toMatchObject({ status: 'SUCCESS', result: 'é "a" *' });
   });
 
-  test.for(['ignore', 'retry_then_ignore'])('end when the task leaves no result: %s', async (task, { expect }) => {
-    const { summary } = await (await workflows.startPlan(planWithIds({ task, name: task }))).ended;
-    expect(summary.why).toMatchObject({
-      taskId: task,
-      message: expect.stringContaining('the task raised Ignore') as string,
-    });
-    expect(await storedUnder(task)).toMatchObject({ status: 'FAILURE', result: { exc_type: 'NoResult' } });
-  });
+  test.for(['ignore', 'retry_then_ignore'])(
+    'get a final state when the task stores no result: %s',
+    async (task, { expect }) => {
+      const { summary } = await (await workflows.startPlan(planWithIds({ task, name: task }))).ended;
+      expect(summary.why).toMatchObject({
+        taskId: task,
+        message: expect.stringContaining('the task raised Ignore') as string,
+      });
+      expect(await storedUnder(task)).toMatchObject({ status: 'FAILURE', result: { exc_type: 'NoResult' } });
+    },
+  );
 
-  test('go to the end of a replacement, for which the step waits', async ({ expect }) => {
+  test('get the result of the last replacement task, for which the step waits', async ({ expect }) => {
     const { ended, driver } = await workflows.startPlan(planWithIds({ task: 'replaced', name: 'r', args: ['r'] }));
     await expect
       .poll(() => slotStateAt(driver.run.view.state.slots, driver.run.plan.names.get('r') ?? 0))
@@ -90,7 +93,7 @@ describe.each<{ release: CeleryRelease; broker: string; db: number }>([
     expect((await ended).result).toBe('"r"');
   });
 
-  test('are stopped by a cancel', async ({ expect }) => {
+  test('identify the tasks that a cancel stops', async ({ expect }) => {
     const spec = {
       chain: [
         { task: 'at_gate', name: 'c', args: ['c'] },
@@ -107,7 +110,7 @@ describe.each<{ release: CeleryRelease; broker: string; db: number }>([
     ]);
   });
 
-  test('may be forgotten while no operator listens', async ({ expect }) => {
+  test('may be forgotten by the client while no operator runs', async ({ expect }) => {
     const [plan, uid] = [planWithIds({ task: 'at_gate', name: 'f', args: ['f'] }), randomUUID()];
     (await workflows.startPlan(plan, uid)).ended.catch(() => undefined);
     await expect.poll(() => callsOf('f')).toEqual(['f']);

@@ -99,7 +99,7 @@ describe(`${count} random canvases with random task classes, hooks and options (
   test.each([
     ['as Workflows', 'installed'],
     ['with workflowAfter, where workers drive the small ones', 'direct'],
-  ] as const)('show the app the same as without arpeggio_celery, %s', (_, way) => {
+  ] as const)('behave for the app as they do without arpeggio_celery, %s', (_, way) => {
     const lines = canvases.flatMap((canvas, i) => {
       const { native, [way]: ours } = runs[i]!;
       expect(native.facts['canvas raised']).toBeNull();

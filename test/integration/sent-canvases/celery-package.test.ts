@@ -85,7 +85,7 @@ describe.each([
 
   // It comes first, because a new operator would also store the results of runs that other tests have left unfinished.
   test.runIf(isWorkerDriven)(
-    'canvases finish while no operator runs, and its audit leaves the results of Celery',
+    "canvases finish while no operator runs, and the operator's audit keeps Celery's results",
     async () => {
       const results = async (): Promise<readonly string[]> =>
         resultKeysOf(servers().connection).keys('celery-task-meta-*');
@@ -126,7 +126,7 @@ show([values, *(each.get(timeout=100) for each in shapes)])`);
     expect(shown).toEqual([[[2, 0.5], 2, 0.5], [1, 2, 3], [1, 2, [3, 3]], 1, [], [[1, 0.5], [0.25]], [0, 1]]);
   });
 
-  test('the router, a base class and a receiver have their effect on each task', async () => {
+  test('the router, a base class and a signal receiver apply to each task', async () => {
     const shown = await python(`
 @signals.before_task_publish.connect
 def name_tenant(headers, **_):
@@ -142,7 +142,7 @@ show((progress.si('job') | own_state.si().set(task_id='job'))().get(timeout=100)
     expect(shown).toBe('PROGRESS');
   });
 
-  test('every id comes to an end, and errbacks run as in Celery', async () => {
+  test('every task id gets a final state, and errbacks run as in Celery', async () => {
     const shown = await python(`
 failed = chain([chord([invert.s(0), invert.s(1)], echo.s().on_error(told.s('failed')) | group(echo.s(), echo.s()))], app=app)()
 ignored = (skip.s() | echo.s()).on_error(told.s('ignored'))()
@@ -181,7 +181,7 @@ show([last.get(timeout=100) == [last.id, last.parent.id], joined.get(timeout=100
     expect(shown).toEqual([true, true]);
   });
 
-  test('a task gets what kwargsrepr hides and that text, also as a callback', async () => {
+  test('a task gets both the arguments that kwargsrepr hides and the kwargsrepr text, also as a callback', async () => {
     const shown = await python(`
 hiding = lambda **options: log_in.s(password='sesame').set(kwargsrepr='{***}', **options)
 result = (echo.s(1) | hiding()).apply_async(link=hiding(task_id='hiding-callback'))
@@ -218,7 +218,7 @@ show([families(), families(arpeggio=False)])`)) as unknown[][];
     expect(ours).not.toContainEqual([]);
   });
 
-  test('equal callbacks and errbacks in a list run each, as in Celery', async () => {
+  test('equal callbacks and errbacks in a list each run, as in Celery', async () => {
     const [ours, native] = (await python(`
 def calls(**options):
     twice = lambda key: [note.si(f'{key} {options}'), note.si(f'{key} {options}')]
@@ -282,7 +282,7 @@ show([[400 < each <= 600 for each in found[0]], [each if each < 0 else 'a day' f
     ]);
   });
 
-  test.runIf(isWorkerDriven)('the id of a canvas that was sent without the package gets its outcome', async () => {
+  test.runIf(isWorkerDriven)('the id of a canvas that was sent without arpeggio_celery gets its outcome', async () => {
     const shown = await python(`
 good, bad = (app.send_task('arpeggio.run', [invert.s(n) | echo.s()], queue='workflows') for n in (2, 0))
 show([good.get(timeout=100), [each.get(timeout=100) for each in good.children], repr(bad.get(timeout=100, propagate=False))])`);

@@ -87,7 +87,7 @@ show([claims_of(failed), claims_of(joined), errors[0], notes.llen('of chain'), n
     expect(shown).toEqual([['Failed', null], ['Succeeded', 'Failed', 'Succeeded', null], 'ZeroDivisionError', 1, 1]);
   });
 
-  test('each way to end claims its outcome, and only a granted success sends the next step', async () => {
+  test('each way in which a step ends claims its outcome, and only a success whose claim is granted sends the next step', async () => {
     const shown = await python(`
 from datetime import datetime, timezone
 firsts = {how: act.s(how) for how in ('retry', 'replace', 'copy', 'unstorable', 'change', 'clear', 'replace by group', 'ignore', 'reject', 'die')}
@@ -120,7 +120,7 @@ show([{how: [*claims_of(each), each.state] for how, each in results.items()}, re
     ]);
   });
 
-  test('after a takeover a step stores its own result and nothing follows; without a record Celery goes on', async () => {
+  test('after a takeover a step stores its result and sends no next step, and without a run record Celery continues the canvas', async () => {
     const shown = await python(`
 def ends(key, change, error=False):
     result = (held.s(key, error) | echo.s()).on_error(note.s(key))()

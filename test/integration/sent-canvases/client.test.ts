@@ -85,7 +85,7 @@ afterAll(async () => {
   rmSync(folder, { recursive: true });
 });
 
-describe.each(Object.entries(ways))('by %s', (way, options) => {
+describe.each(Object.entries(ways))('the TypeScript client, connected by %s', (way, options) => {
   let app: Client;
   beforeAll(async () => {
     ({ app } = (await import(join(folder, way, 'app.ts'))) as { app: Client });
@@ -111,13 +111,16 @@ describe.each(Object.entries(ways))('by %s', (way, options) => {
   const runnable = snippets.filter(
     ({ code }) => code.includes('// →') && (way !== 'Kubernetes' || !code.includes('need the broker')),
   );
-  test.concurrent.each(runnable)('the manual, $heading: each line gives what it says', async ({ file, code }) => {
-    const { seen } = (await import(join(folder, way, file))) as { seen: [unknown, unknown][] };
-    expect(seen).toHaveLength(code.split('// →').length - 1);
-    expect(seen.map(([given]) => given)).toEqual(seen.map(([, said]) => said));
-  });
+  test.concurrent.each(runnable)(
+    'each line under $heading in the manual gives its documented result',
+    async ({ file, code }) => {
+      const { seen } = (await import(join(folder, way, file))) as { seen: [unknown, unknown][] };
+      expect(seen).toHaveLength(code.split('// →').length - 1);
+      expect(seen.map(([given]) => given)).toEqual(seen.map(([, said]) => said));
+    },
+  );
 
-  test.concurrent('values arrive and come back as they were', async () => {
+  test.concurrent('values reach a task and return unchanged', async () => {
     const value = { z: null, a: [Number.NaN, new Date(5), new Uint8Array([255])], $result: 'x', text: '"\n€' };
     for (const canvas of [echo().s(value).set({ queue: 'default' }), chain(echo().s(value), echo().s())]) {
       const back = await (await canvas.delay()).get();
@@ -146,7 +149,7 @@ describe.each(Object.entries(ways))('by %s', (way, options) => {
     expect(await waiting).toMatchObject({ name: 'TaskFailed', type: 'TaskRevokedError' });
   });
 
-  test.concurrent('an errback is told of the failure', async ({ expect }) => {
+  test.concurrent('an errback receives the failure', async ({ expect }) => {
     const file = join(folder, way, 'told');
     await app.task('divide').s(1, 0).linkError(app.task<typeof own.told>('told').s(file)).delay();
     await expect.poll(() => readFileSync(file, 'utf8')).toBe('divide(1,0) raised RangeError: division by zero');
@@ -168,7 +171,7 @@ describe.each(Object.entries(ways))('by %s', (way, options) => {
 describe.each([
   ['Redis', onRedis],
   ['RabbitMQ', onRabbit],
-] as const)('on %s', (_broker, servers) => {
+] as const)('the TypeScript client on %s', (_broker, servers) => {
   test('tasks wait for a pool at zero, and a revoked or expired one does not run', async () => {
     const echo = clientOf(servers()).task('echo', { queue: 'late' });
     const [kept, revoked] = [await echo.delay(1), await echo.delay(2)];
@@ -188,7 +191,7 @@ describe.each([
   });
 });
 
-test('a wait goes on when its connections break, and ends when its client is closed', async () => {
+test('a client keeps waiting for a result when its connections break, and stops when it is closed', async () => {
   const app = clientOf(onRedis());
   const [ending, endless] = [app.result('given-later').get(), app.result('never').get().catch(String)];
   const admin = redis.client();
@@ -202,14 +205,14 @@ test('a wait goes on when its connections break, and ends when its client is clo
   expect(await endless).toBe('Error: the client is closed');
 });
 
-test('a wrong password is named at once, and is not repeated', async () => {
+test('a client reports a wrong password at once, without revealing it', async () => {
   const url = withAccount(redis.url(0), 'nobody:hunter2');
   const app = clientOf({ broker: url, results: url });
   for (const call of [() => app.connect(), () => app.result('a').get(), () => app.task('a', { queue: 'b' }).delay()])
     expect(await call().catch(String)).toMatch(/^(?!.*hunter2).*the Redis at .*password/);
 });
 
-test('an account that may not read results gets small ones from status, and the way out for others', async () => {
+test('an account that may not read results gets small ones from the status, and advice for larger ones', async () => {
   const [namespace, metadata] = ['/namespaces/client-redis', { name: 'web' }];
   const rbac = `/apis/rbac.authorization.k8s.io/v1${namespace}`;
   const rules = [{ apiGroups: ['arpeggio.dev'], resources: ['workflows'], verbs: ['create', 'get'] }];

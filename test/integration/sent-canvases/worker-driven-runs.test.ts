@@ -83,7 +83,7 @@ async function sendSmall(steps: readonly object[], meanwhile?: () => Promise<unk
   return id;
 }
 
-describe('metrics and traces equal those of a usual run', () => {
+describe('metrics and traces equal those of an operator-driven run', () => {
   async function counts(): Promise<ReadonlyMap<string, number>> {
     const text = await (await fetch(`http://127.0.0.1:${String(operator.metricsPort)}/metrics`)).text();
     const series =
@@ -129,7 +129,7 @@ describe('metrics and traces equal those of a usual run', () => {
     { how: 'succeeds after a retry by its worker', last: 'twice', isPromoted: false },
     { how: 'fails', last: 'doomed', isPromoted: false },
     { how: 'gets its Workflow while a task runs', last: 'gate', isPromoted: true },
-  ])('that $how', async ({ last, isPromoted }) => {
+  ])('for a worker-driven run that $how', async ({ last, isPromoted }) => {
     const usual = await toldOf('usual', last, isPromoted);
     expect(usual.metrics).toMatchObject({ 'arpeggio_task_seconds_count{namespace="small",queue="default"}': 2 });
     expect(await toldOf('small', last, isPromoted)).toEqual(usual);
@@ -159,7 +159,7 @@ describe.concurrent('a worker-driven run', () => {
     expect([lab.calls(gate).length, lab.calls(next).length, await lab.isThere(nameOf(id))]).toEqual([calls, 0, false]);
   });
 
-  test('ends when the client revokes its task that rests', async ({ expect }) => {
+  test('ends when the client revokes a task that waits for its retry', async ({ expect }) => {
     const taskId = randomUUID();
     const id = await site.send(chain(call('later', 'rests', { task_id: taskId }), call('gate', 'after-rest')));
     await expect.poll(() => site.tasksOf(id)).toEqual(['Retrying']);
@@ -176,7 +176,7 @@ describe.concurrent('a worker-driven run', () => {
     await expect.poll(() => site.resultOf(id)).toMatchObject({ status: 'SUCCESS', result: 'open' });
   });
 
-  test('goes to the engine when the TaskQueue of a later step is deleted', async ({ expect }) => {
+  test('is taken over when the TaskQueue of a later step is deleted', async ({ expect }) => {
     const id = await site.send(
       chain(call('gate', 'open', { countdown: 3_600 }), call('gate', 'open', { queue: 'going' })),
     );
@@ -186,7 +186,7 @@ describe.concurrent('a worker-driven run', () => {
     await expect.poll(() => site.kindOf(id)).toBe('usual');
   });
 
-  test('has one successor for a step that is delivered twice', async ({ expect }) => {
+  test('sends the next step once when a step is delivered twice', async ({ expect }) => {
     const id = await sendSmall([call('gate', 'open', { queue: 'crowded', priority: 3 }), call('gate', 'successor')]);
     const list = 'crowded\x06\x163';
     await expect.poll(() => site.brokerKeys.llen(list)).toBe(1);
@@ -219,7 +219,7 @@ describe.concurrent('a worker-driven run', () => {
     await expect.poll(keysOfRun).toEqual([]);
   });
 
-  test('waits for a queue whose key has the wrong type, and holds up no other', async ({ expect }) => {
+  test('waits for a queue whose key has the wrong type, and blocks no other run', async ({ expect }) => {
     const id = await sendSmall([call('gate', 'open', { queue: 'spoiled' })], () =>
       site.brokerKeys.set('spoiled', 'text'),
     );
@@ -257,7 +257,7 @@ test('a run fails when its task is over its time limit', async () => {
     .toMatchObject({ status: 'FAILURE', result: { exc_type: 'TimeLimitExceeded' } });
 });
 
-test('a countdown lasts across a change of leader, and workers keep its run', async () => {
+test('a countdown survives a change of leader, and its run stays worker-driven', async () => {
   const sentAtMs = Date.now();
   const id = await site.send(chain(call('gate', 'open', { countdown: 3 }), call('gate', 'counted')));
   await expect.poll(() => site.kindOf(id)).toBe('small');
@@ -269,7 +269,7 @@ test('a countdown lasts across a change of leader, and workers keep its run', as
   expect(lab.calls('counted')).toHaveLength(1);
 });
 
-test('the next leader finds that a task has begun to rest meanwhile', async () => {
+test('the next leader finds that a task began to wait for its retry while no operator ran', async () => {
   const ids = await Promise.all(
     runKinds.map((kind) => site.send(call('later', 'unheard', { queue: 'nobody' }), { kind })),
   );

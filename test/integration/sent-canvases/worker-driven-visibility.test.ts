@@ -76,7 +76,7 @@ async function sendSmall(canvas: object): Promise<string> {
 }
 
 describe.concurrent('a worker-driven run', () => {
-  test('shows its tasks, its progress and its past as a usual run does, and hides what its client hides', async ({
+  test('shows its tasks, progress and history like an operator-driven run, and hides the arguments that its client hides', async ({
     expect,
   }) => {
     const secret = { task: 'gate', args: ['sesame', 'shown'], options: { argsrepr: '(***)' } };
@@ -130,9 +130,7 @@ describe.concurrent('a worker-driven run', () => {
     expect(await lab.untilState(nameOf(small), 'Succeeded')).toMatchObject({ result: 'open', done: 3 });
   });
 
-  test('shows its tasks at each moment while it goes to the engine, and is cancelled and retried there', async ({
-    expect,
-  }) => {
+  test('shows its tasks throughout a takeover, and can then be cancelled and retried', async ({ expect }) => {
     const id = await sendSmall(chain(call('gate', 'open'), call('gate', 'steered')));
     await lab.untilCalled('steered');
     const cancelled = arpeggio('cancel', id);
@@ -149,7 +147,7 @@ describe.concurrent('a worker-driven run', () => {
   test.for([
     { queue: 'resting', status: { pausedQueue: 'resting' }, says: 'TaskQueue resting is paused' },
     { queue: 'stuck', status: { stuckPool: 'stuck' }, says: 'WorkerPool stuck cannot run its pods' },
-  ])('tells that $says', async ({ queue, status, says }, { expect }) => {
+  ])('reports that $says', async ({ queue, status, says }, { expect }) => {
     const id = await sendSmall(call('gate', 'open', { queue }));
     await expect.poll(async () => (await runOf(id)).status, { interval: 500 }).toMatchObject(status);
     expect((await runOf(id)).status?.conditions?.[0]?.message).toContain(`waiting for a worker: ${says}`);
@@ -157,7 +155,7 @@ describe.concurrent('a worker-driven run', () => {
     expect(await site.kindOf(id)).toBe('small');
   });
 
-  test('names its worker when that has fallen silent', async ({ expect }) => {
+  test('names its worker when that has stopped reporting', async ({ expect }) => {
     const path = '/api/v1/namespaces/shown/pods';
     const podOf = async () =>
       ((await lab.cluster.api.expect('GET', path)) as { items: Workflow[] }).items.find(({ metadata }) =>
@@ -206,7 +204,7 @@ describe.concurrent('a worker-driven run', () => {
         .toMatch(/pod draining .*cut off from Redis .*container mesh .*native sidecar/);
   });
 
-  test('is named by its task and found by its name behind a thousand newer ones', async ({ expect }) => {
+  test('is named after its task, and found by that name behind a thousand newer runs', async ({ expect }) => {
     const id = await sendSmall(chain(call('gate', 'open'), call('gate', 'open', { queue: 'crowded' })));
     await expect.poll(() => site.brokerKeys.llen('crowded')).toBe(1);
     // A list shows any 500 results, and the runs that follow store their progress.
