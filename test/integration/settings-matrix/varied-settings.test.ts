@@ -32,7 +32,7 @@ test('a setting is listed as working only if the matrix gives it a value other t
   expect(namesWith('NotCompared').filter((name) => varied.has(name))).toEqual([]);
 });
 
-test('the configurations have every pair of two settings, a broker and a release', () => {
+test('the matrix covers every pair among settings, brokers and Celery releases', () => {
   const names = ['task_track_started', 'result_extended', 'worker_direct'];
   const rows = pairwiseConfigurations(names.map((name) => [{ values: { [name]: 'True' } }])).map(
     ({ release, broker, settings }) => [release, broker, ...names.map((name) => `${name}=${settings.includes(name)}`)],
