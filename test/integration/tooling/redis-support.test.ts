@@ -3,14 +3,14 @@ import { callRedis } from '../../support/redis/call.ts';
 import { startLocalRedis } from '../../support/redis/server-process.ts';
 import type { RunningRedis } from '../../support/redis.ts';
 
-describe('a Redis of its own from the local binary', () => {
+describe('a test Redis from the local binary', () => {
   let redis: RunningRedis | undefined;
   afterEach(async () => {
     await redis?.stop();
     redis = undefined;
   });
 
-  test('keeps what was written through a kill when it appends to a file', async () => {
+  test('keeps its data through a kill with an append-only file', async () => {
     redis = await startLocalRedis({ appendOnly: true });
     await callRedis(redis.url, 'SET', 'note', 'do');
     await redis.kill();
@@ -19,7 +19,7 @@ describe('a Redis of its own from the local binary', () => {
     expect(await callRedis(redis.url, 'GET', 'note')).toBe('do');
   });
 
-  test('keeps nothing otherwise, and comes back on the same port', async () => {
+  test('loses its data without an append-only file, and restarts on the same port', async () => {
     redis = await startLocalRedis();
     const { port } = redis;
     await callRedis(redis.url, 'SET', 'note', 're');
@@ -28,7 +28,7 @@ describe('a Redis of its own from the local binary', () => {
     expect(await callRedis(redis.url, 'GET', 'note')).toBeNull();
   });
 
-  test('asks for the password it was given, and the url carries it', async () => {
+  test('requires the given password, which its URL contains', async () => {
     redis = await startLocalRedis({ password: 'la si do' });
     expect(await callRedis(redis.url, 'PING')).toBe('PONG');
     await expect(callRedis(`redis://127.0.0.1:${redis.port}`, 'PING')).rejects.toThrow();

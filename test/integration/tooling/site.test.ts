@@ -35,15 +35,19 @@ afterAll(async () => {
 
 const heading = (name: RegExp): Promise<void> => page.getByRole('heading', { level: 1, name }).waitFor();
 
-test('the site begins with README, and its menu and its search lead to the pages', { timeout: 180_000 }, async () => {
-  await page.goto('./', { waitUntil: 'networkidle' });
-  await heading(/^Arpeggio/);
-  await page.locator('.VPSidebar').getByRole('link', { name: 'Concepts' }).click();
-  await heading(/^Concepts/);
-  await page.getByRole('button', { name: 'Search' }).click();
-  await page.getByRole('searchbox').fill('Sentinel');
-  await page.locator('.VPLocalSearchBox a[href*="operate/sentinel"]').first().click();
-  await heading(/Sentinel/);
-  expect(page.url()).toContain(`${base}docs/operate/sentinel.html`);
-  expect(complaints).toEqual([]);
-});
+test(
+  'the documentation site begins with README, and its menu and search lead to the pages',
+  { timeout: 180_000 },
+  async () => {
+    await page.goto('./', { waitUntil: 'networkidle' });
+    await heading(/^Arpeggio/);
+    await page.locator('.VPSidebar').getByRole('link', { name: 'Concepts' }).click();
+    await heading(/^Concepts/);
+    await page.getByRole('button', { name: 'Search' }).click();
+    await page.getByRole('searchbox').fill('Sentinel');
+    await page.locator('.VPLocalSearchBox a[href*="operate/sentinel"]').first().click();
+    await heading(/Sentinel/);
+    expect(page.url()).toContain(`${base}docs/operate/sentinel.html`);
+    expect(complaints).toEqual([]);
+  },
+);

@@ -10,21 +10,21 @@ const isAnswering = await isDockerAvailable();
 /** Where an engine is promised (continuous integration), its silence is a failure and not a reason to pass over. */
 const isRequired = process.env['ARPEGGIO_TEST_DOCKER'] === 'required';
 
-describe.skipIf(!isAnswering && !isRequired)('Redis in a container', () => {
+describe.skipIf(!isAnswering && !isRequired)('a test Redis in a container', () => {
   let redis: RunningRedis | undefined;
   afterEach(async () => {
     await redis?.stop();
     redis = undefined;
   });
 
-  test('is what a test that asks for it gets when a Docker engine answers', async () => {
+  test('is used on request when a Docker engine is available', async () => {
     expect(isAnswering, 'a Docker engine answers at DOCKER_HOST or the default socket').toBe(true);
     redis = await startRedis({ plain: true, inContainer: true });
     expect(redis.kind).toBe(process.env['ARPEGGIO_TEST_REDIS'] ?? 'container');
     expect(await callRedis(redis.url, 'PING')).toBe('PONG');
   });
 
-  test('keeps what was written through a kill when it appends to a file, on the same port', async () => {
+  test('keeps its data and its port through a kill with an append-only file', async () => {
     redis = await startContainerRedis({ appendOnly: true, password: 'fa sol' });
     await callRedis(redis.url, 'SET', 'note', 'mi');
     await redis.kill();
