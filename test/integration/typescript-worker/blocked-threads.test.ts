@@ -47,7 +47,7 @@ describe('code that a task left running', () => {
     expect(noted('innocent')).toBe(1);
   });
 
-  test('gets no more than four threads; further tasks wait for one of them', async () => {
+  test('blocks at most four threads, after which further tasks wait for one of them', async () => {
     const worker = await work();
     const threads: unknown[] = [];
     for (let n = 1; n <= 4; n += 1) {
@@ -82,7 +82,7 @@ describe('a call into native code that outlasts its time limit', () => {
     expect(await worker.stop('SIGTERM')).toBe(0);
   });
 
-  test('makes the worker drain when there are four', async () => {
+  test('makes the worker drain once four such calls are stuck', async () => {
     const worker = await work(16);
     expect(await Promise.all([query(), query(), query(), query()])).toMatchObject(Array(4).fill(timedOut));
     await expect.poll(() => worker.child.exitCode, patiently).toBe(1);

@@ -59,14 +59,14 @@ async function familyOf(id: string): Promise<readonly number[]> {
 }
 
 describe.concurrent('ownProcess', () => {
-  describe('of a task', { concurrent: false }, () => {
+  describe('on a task', { concurrent: false }, () => {
     const { send, run, placeOf, start } = podOf('task', 4);
     let worker: WorkerProcess;
     beforeAll(async () => {
       worker = await start();
     });
 
-    test('gives it a process that is reused, also within a map, and leaves the others in threads', async () => {
+    test('runs the task in a reused process, also within a map, and leaves other tasks in threads', async () => {
       const { task, kwargsText } = mapCall('where_own', '[1]' as JsonText, { unpack: false });
       // A process that stands still for a second counts as blocked, and the call gets another.
       const isReused = async (): Promise<boolean> => {
@@ -78,17 +78,17 @@ describe.concurrent('ownProcess', () => {
       expect(await placeOf('where')).toEqual({ pid: worker.child.pid, isMainThread: false });
     });
 
-    test('lets it retry, log anything, and take and return megabytes', async () => {
+    test('lets the task retry, log anything, and take and return megabytes', async () => {
       const value = 'é🎼'.repeat(300_000);
       expect((await run('echo', [value])).result === value).toBe(true);
     });
 
-    test('tells it of its soft time limit', async () => {
+    test('notifies the task of its soft time limit', async () => {
       const { result } = await run('waits', [newGate().path], { timelimit: [null, 0.1] });
       expect(result).toMatchObject({ exc_type: 'AbortError' });
     });
 
-    test('fails only the task whose process dies, with the cause and all that it wrote', async () => {
+    test('fails only the task whose process dies, with the cause and all its output', async () => {
       const gate = newGate();
       const neighbours = [await send('waits', [gate.path]), await send('waits_in_thread', [gate.path])];
       for (const id of neighbours) await harness.meta(id, /PROGRESS|STARTED/);
@@ -112,7 +112,7 @@ describe.concurrent('ownProcess', () => {
     });
   });
 
-  describe('ends all that a task has started', { concurrent: false }, () => {
+  describe('ends all processes that a task has started', { concurrent: false }, () => {
     const { send, start } = podOf('family', 3);
 
     test('at its time limit, when it is revoked, and when it crashes', async () => {
@@ -146,14 +146,14 @@ describe.concurrent('ownProcess', () => {
     });
   });
 
-  describe('of a pool', { concurrent: false }, () => {
+  describe('on a pool', { concurrent: false }, () => {
     const { send, placeOf, start } = podOf('pool', 1, { ARPEGGIO_OWN_PROCESS: 'true' });
     let worker: WorkerProcess;
     beforeAll(async () => {
       worker = await start();
     });
 
-    test('holds for tasks that do not say otherwise', async () => {
+    test('applies to tasks that do not set it themselves', async () => {
       expect((await placeOf('where')).pid).not.toBe(worker.child.pid);
       expect(await placeOf('where_thread')).toEqual({ pid: worker.child.pid, isMainThread: false });
     });
@@ -176,7 +176,7 @@ describe.concurrent('ownProcess', () => {
       if (pid !== worker.child.pid && (result as Place).pid === pid) await untilGone([pid]);
     });
 
-    test('gives a task another process if the last has left its own blocked, and drains with none left', async () => {
+    test('gives a task a new process if the previous task left its process blocked, and leaves no process after a drain', async () => {
       const [block, done, end] = [newGate(), newGate(), newGate()];
       const blocked = await placeOf('leaves_own', ['block', block.path, done.path]);
       block.open();

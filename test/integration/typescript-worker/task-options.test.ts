@@ -46,8 +46,8 @@ const rows: readonly Row[] = [
     end: ['SUCCESS'],
     gaps: [0, 0],
   },
-  { says: 'other errors are final', task: 'auto', args: ['KeyError'], end: ['FAILURE', 'KeyError'] },
-  { says: 'dont_autoretry_for wins', task: 'all', args: ['KeyError'], end: ['FAILURE', 'KeyError'] },
+  { says: 'errors outside autoretry_for are final', task: 'auto', args: ['KeyError'], end: ['FAILURE', 'KeyError'] },
+  { says: 'dont_autoretry_for overrides autoretry_for', task: 'all', args: ['KeyError'], end: ['FAILURE', 'KeyError'] },
   { says: 'Ignore is no error', task: 'all', args: ['Ignore'], end: undefined },
   {
     says: 'Reject is an error like any other',
@@ -59,7 +59,7 @@ const rows: readonly Row[] = [
   },
   { says: 'Reject is final', only: 'typescript', task: 'all', args: ['Reject'], end: ['FAILURE', 'Reject'] },
   {
-    says: 'max_retries None has no end',
+    says: 'max_retries None retries without limit',
     task: 'endless',
     args: ['ValueError', 5],
     end: ['SUCCESS'],
@@ -79,7 +79,7 @@ const rows: readonly Row[] = [
     gaps: [1, 2, 2],
   },
   {
-    says: 'retry_jitter takes any part of that',
+    says: 'retry_jitter waits a random part of the backoff',
     task: 'jitter',
     end: ['FAILURE', 'ValueError'],
     gaps: [0, 0],
@@ -101,7 +101,7 @@ const rows: readonly Row[] = [
   { says: 'ignore_result stores no result', task: 'ignoring', args: ['ValueError', 0], end: undefined },
   { says: 'ignore_result stores no failure', task: 'ignoring', end: undefined },
   {
-    says: 'unless the message wants it',
+    says: 'ignore_result yields to a message that asks for the result',
     task: 'ignoring',
     args: ['ValueError', 0],
     sent: { ignore_result: false },
@@ -170,7 +170,7 @@ function runsOf(id: string): readonly Run[] {
   return lines.map((line) => JSON.parse(line) as Run);
 }
 
-describe.each(workers)('sent by a worker in %s', (worker) => {
+describe.each(workers)('the priority of a task that is sent by a worker in %s', (worker) => {
   test.each(followers)('%s', async (says, _options, priority) => {
     await harness.meta(`${worker}: ${says}`);
     expect(runsOf(`${worker}: ${says}`)[0]).toMatchObject({ priority });
@@ -220,7 +220,7 @@ test.each(workers)('rate_limit spaces out the runs of a worker in %s', async (wo
   expect(Math.max(...times) - sentAt).toBeGreaterThanOrEqual((limited.length - 1) / 2);
 });
 
-test('what waits for a rate limit is back in its queue when its worker has left', async () => {
+test('a task that waits for a rate limit is requeued when its worker stops', async () => {
   const queue = 'leaving';
   const worker = await harness.addWorker({ queues: queue, podUid: 'pod-2' });
   const sent = [1, 2, 3, 4].map((nth) => harness.send('rare', [folder], { id: `rare-${nth}`, queue }));

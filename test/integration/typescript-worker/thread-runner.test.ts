@@ -24,7 +24,7 @@ const support: CallSupport = {
   onKill: () => undefined,
 };
 
-test('modules that cannot be loaded again lose the call: the log hears of it, and none of their words', async () => {
+test("a call is lost if the task modules cannot be loaded again, and the log reports that without the modules' error text", async () => {
   const folder = await mkdtemp(join(tmpdir(), 'tasks-'));
   try {
     const tasksPath = join(folder, 'tasks.mjs');
@@ -93,7 +93,7 @@ async function threadsOf(limits: ThreadLimits, calls: number): Promise<readonly 
   }
 }
 
-test('a thread is replaced after so many tasks, and none is lost', async () => {
+test('a thread is replaced after its maximum number of tasks, and no task is lost', async () => {
   const [first, second, third, fourth, fifth] = await threadsOf({ tasks: 2, kibibytes: Infinity }, 5);
   expect([first, third]).toEqual([second, fourth]);
   expect(new Set([first, third, fifth]).size).toBe(3);
@@ -106,7 +106,7 @@ test('a thread is replaced when it keeps too much memory', async () => {
   expect(threads[0]).toBe(threads[1]);
 }, 60_000);
 
-test('a burst of calls of a task that is not known yet starts no thread for each', async () => {
+test('a burst of calls of a task that has not run before does not start a thread for each call', async () => {
   const folder = await mkdtemp(join(tmpdir(), 'tasks-'));
   onTestFinished(() => rm(folder, { recursive: true }));
   const tasksPath = join(folder, 'tasks.mjs');
@@ -121,7 +121,7 @@ test('a burst of calls of a task that is not known yet starts no thread for each
   expect(new Set(outcomes.map((outcome) => JSON.stringify(outcome))).size).toBe(1);
 }, 60_000);
 
-test('calls that each wait only briefly for a thread still get one more', async () => {
+test('another thread is started even if each call waits only briefly for one', async () => {
   const folder = await mkdtemp(join(tmpdir(), 'tasks-'));
   onTestFinished(() => rm(folder, { recursive: true }));
   const tasksPath = join(folder, 'tasks.mjs');
@@ -138,7 +138,7 @@ test('calls that each wait only briefly for a thread still get one more', async 
   expect([...threads].join()).not.toContain('Lost');
 }, 60_000);
 
-test('a thread that ran out of memory says so', async () => {
+test('a thread that runs out of memory is reported with that cause', async () => {
   const folder = await mkdtemp(join(tmpdir(), 'threads-'));
   try {
     const path = join(folder, 'thread.mjs');
@@ -175,7 +175,7 @@ const stepSource = `import { appendFileSync, existsSync } from 'node:fs';
     return threadId;
   };`;
 
-describe('quick calls that come together', () => {
+describe('quick calls that arrive together', () => {
   let folder: string;
   let runner: ThreadRunner;
   const step = (args: readonly string[] = [], own: Partial<CallSupport> = {}) => {
@@ -273,7 +273,7 @@ describe('quick calls that come together', () => {
     await expect.poll(ends, { timeout: 50_000 }).toEqual([['Lost', 'Revoked'], ['c']]);
   }, 60_000);
 
-  test('succeed after one that is cut off', async () => {
+  test('succeed after an earlier one is killed', async () => {
     const outcomes = await Promise.all([step(), step(['block'], { onKill: (cut) => cut() }), step(['', 'c'])]);
     expect(outcomes.map(({ kind }) => kind)).toEqual(['Succeeded', 'Lost', 'Succeeded']);
     expect(await calls()).toEqual(['c']);
@@ -293,7 +293,7 @@ const leaveSource = `import { existsSync, writeFileSync } from 'node:fs';
     return threadId;
   };`;
 
-describe('a thread that is blocked by what a call has left', { timeout: 60_000 }, () => {
+describe('a thread that is blocked by code which a call left running', { timeout: 60_000 }, () => {
   let folder: string;
   let runner: ThreadRunner;
   let warnings: string[];

@@ -32,23 +32,26 @@ test.each([
   { where: 'in the main thread', careless: 'forgets_inline', neighbour: 'waits_inline' },
   // There is one thread: the error comes while the next task runs in it.
   { where: 'in a thread', careless: 'forgets', neighbour: 'waits' },
-])('what a task leaves behind $where is blamed on it, and the next one goes on', async ({ careless, neighbour }) => {
-  const worker = await harness.addWorker({ concurrency: 1 });
-  const [bad, end] = [newGate(), newGate()];
-  const id = await harness.send(careless, [bad.path]);
-  expect(await harness.meta(id)).toMatchObject({ status: 'SUCCESS', result: 'done' });
-  const other = await harness.send(neighbour, [end.path]);
-  await harness.meta(other, /STARTED/);
-  bad.open();
-  const line = await told(worker, id);
-  expect(line).toMatchObject({ level: 50, task: careless, type: 'Error', error: 'Error: the audit service is down' });
-  expect(line.msg).toMatch(/^uncaught error from a task that had already finished/);
-  end.open();
-  expect(await harness.meta(other)).toMatchObject({ status: 'SUCCESS', result: 'waited' });
-  expect(worker.child.exitCode).toBeNull();
-});
+])(
+  'an error from code that a task left running $where is attributed to that task, and the next task continues',
+  async ({ careless, neighbour }) => {
+    const worker = await harness.addWorker({ concurrency: 1 });
+    const [bad, end] = [newGate(), newGate()];
+    const id = await harness.send(careless, [bad.path]);
+    expect(await harness.meta(id)).toMatchObject({ status: 'SUCCESS', result: 'done' });
+    const other = await harness.send(neighbour, [end.path]);
+    await harness.meta(other, /STARTED/);
+    bad.open();
+    const line = await told(worker, id);
+    expect(line).toMatchObject({ level: 50, task: careless, type: 'Error', error: 'Error: the audit service is down' });
+    expect(line.msg).toMatch(/^uncaught error from a task that had already finished/);
+    end.open();
+    expect(await harness.meta(other)).toMatchObject({ status: 'SUCCESS', result: 'waited' });
+    expect(worker.child.exitCode).toBeNull();
+  },
+);
 
-test.each(['emits', 'emits_inline'])('%s: an error outside its promise fails a task that runs', async (task) => {
+test.each(['emits', 'emits_inline'])("an error outside a running task's promise fails the task: %s", async (task) => {
   await harness.addWorker({ concurrency: 2 });
   const [bad, end] = [newGate(), newGate()];
   const other = await harness.send('waits_inline', [end.path]);
@@ -63,7 +66,7 @@ test.each(['emits', 'emits_inline'])('%s: an error outside its promise fails a t
   expect(await harness.meta(await harness.send('waits', [end.path]))).toMatchObject({ status: 'SUCCESS' });
 });
 
-test('an error of the worker itself is told, and the worker ends once its tasks have', async () => {
+test('an uncaught error of the worker itself is logged, and the worker exits once its tasks have ended', async () => {
   const fault = "process.on('SIGUSR2', () => { throw new Error('a fault of ours') })";
   const env = { NODE_OPTIONS: `--import data:text/javascript,${encodeURIComponent(fault)}` };
   const worker = await harness.addWorker({ env });

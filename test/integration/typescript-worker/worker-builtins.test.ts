@@ -26,13 +26,13 @@ async function map(task: string, items: string, unpack = false): Promise<StoredM
   return harness.meta(await harness.send(builtIn, [], { kwargsText }));
 }
 
-describe("Celery's built-in maps on our worker", () => {
+describe("Celery's built-in maps on the TypeScript worker", () => {
   test.each([
     { task: 'ident', items: '[1, {"a": [2.5]}, null]', unpack: false, want: [1, { a: [2.5] }, null] },
     { task: 'inline_ident', items: '[1, 2]', unpack: false, want: [1, 2] },
     { task: 'add', items: '[[1, 2], [3, 4]]', unpack: true, want: [3, 7] },
     { task: 'add', items: '[]', unpack: true, want: [] },
-  ])('$task over $items', async ({ task, items, unpack, want }) => {
+  ])('$task over $items returns the result for each item', async ({ task, items, unpack, want }) => {
     expect(await map(task, items, unpack)).toMatchObject({ status: 'SUCCESS', result: want });
   });
 
@@ -59,13 +59,13 @@ describe("Celery's built-in maps on our worker", () => {
     ]);
   });
 
-  test('a hard time limit is that of the map', async () => {
+  test('a hard time limit applies to the whole map', async () => {
     const { task, kwargsText } = mapCall('nap', '[600, 600, 600]' as JsonText, { unpack: false });
     const id = await harness.send(task, [], { kwargsText, timelimit: [1, null] });
     expect((await harness.meta(id)).result).toMatchObject({ exc_type: 'TimeLimitExceeded' });
   });
 
-  test('a Python client gets what it maps, starmaps and chunks', async () => {
+  test('a Python client gets the results of map, starmap and chunks', async () => {
     const said = await runPython(
       { app, connection: harness.connection },
       `
@@ -85,7 +85,7 @@ print(json.dumps([
   });
 });
 
-test("an unmodified Celery worker runs the maps that we send, with its exception's own type", async () => {
+test('an unmodified Celery worker runs the maps that Arpeggio sends, and a failure keeps its exception type', async () => {
   const connection = harness.connection;
   const celery = await startCeleryWorker({ app: `${folder}long.py`, connection, queues: ['python'], concurrency: 1 });
   try {
@@ -103,8 +103,8 @@ test("an unmodified Celery worker runs the maps that we send, with its exception
   }
 }, 300_000);
 
-describe('states on the way', () => {
-  test('a state with its meta is shown while the task runs', async () => {
+describe('intermediate task states', () => {
+  test('are shown with their meta while the task runs', async () => {
     const gate = newGate();
     const id = await harness.send('held', [gate.path]);
     expect(await harness.meta(id, /PROGRESS/)).toMatchObject({ result: { waits: true }, date_done: null });
@@ -112,14 +112,14 @@ describe('states on the way', () => {
     expect((await harness.meta(id)).result).toBe('rested');
   });
 
-  test('states that nobody waited for never replace the result', async () => {
+  test('never replace the result, even if the task did not await them', async () => {
     const ids = await Promise.all(Array.from({ length: 20 }, () => harness.send('chatty', [])));
     for (const id of ids) expect((await harness.meta(id)).result).toMatchObject({ exc_message: ['spent'] });
     await harness.meta(await harness.send('nap', [300]));
     for (const id of ids) expect((await harness.meta(id, /./)).status).toBe('FAILURE');
   });
 
-  test('what a task left behind in its thread has no voice in the next', async () => {
+  test('cannot be set for the next task by code that an earlier task left running', async () => {
     await harness.meta(await harness.send('haunting', []));
     const next = await harness.send('nap', [1_000]);
     expect((await harness.meta(next, /HAUNTED|SUCCESS/)).status).toBe('SUCCESS');
@@ -127,7 +127,7 @@ describe('states on the way', () => {
   });
 });
 
-test('what is most urgent is run first', async () => {
+test('the TypeScript worker runs the task with the highest priority first', async () => {
   const gate = newGate();
   await harness.meta(await harness.send('held', [gate.path]), /PROGRESS/);
   const priorities = [0, 9, 3, 6, 7];

@@ -44,7 +44,7 @@ function python(source: string): Promise<string> {
 }
 
 describe('time limits', () => {
-  test('a thread that cannot be asked is ended; later steps fail and the errback is called once', async () => {
+  test('a thread that ignores the hard limit is terminated, later steps fail, and the errback is called once', async () => {
     await harness.addWorker({ concurrency: 2 });
     const id = await harness.send('stubborn', [], { timelimit: [1, null], ...errback('late-errback') });
     const failed = { exc_type: 'TimeLimitExceeded', exc_message: [1], exc_module: 'billiard.exceptions' };
@@ -55,7 +55,7 @@ describe('time limits', () => {
     await harness.untilNothingHeld();
   });
 
-  test('what an inline task still does after its time has no effect', async () => {
+  test('what an inline task does after its time limit has no effect', async () => {
     await harness.addWorker({ concurrency: 1 });
     const id = await harness.send('deaf', [], { timelimit: [1, null] });
     expect((await harness.meta(id)).result).toMatchObject({ exc_type: 'TimeLimitExceeded' });
@@ -63,7 +63,7 @@ describe('time limits', () => {
     expect((await harness.meta(id, /./)).status).toBe('FAILURE');
   });
 
-  test('the soft limit is told, and fails the task that passes it on, as in Celery', async () => {
+  test('a task is notified of its soft limit, and fails if it rethrows the error, as in Celery', async () => {
     await harness.addWorker({ concurrency: 2 });
     const ids = [
       await harness.send('graceful', [], { timelimit: [30, 1] }),
@@ -101,10 +101,15 @@ describe('revoked tasks', () => {
   });
 
   test.each([
-    { task: 'graceful', how: 'is told to stop, and what it returns is no success', earliestMs: 0, isEnded: false },
+    {
+      task: 'graceful',
+      how: 'is told to stop, and its return value does not count as a success',
+      earliestMs: 0,
+      isEnded: false,
+    },
     { task: 'stubborn', how: 'is ended after five seconds, with its thread', earliestMs: 4_900, isEnded: true },
     { task: 'deaf', how: 'in the main thread is waited for until its code ends', earliestMs: 6_900, isEnded: false },
-  ])('$task, which runs, $how', async ({ task, earliestMs, isEnded }) => {
+  ])('that are running end: $task $how', async ({ task, earliestMs, isEnded }) => {
     await harness.addWorker({ concurrency: 1 });
     const { result: thread } = await harness.meta(await harness.send('thread', []));
     const id = await harness.send(task, []);
@@ -129,7 +134,7 @@ describe('revoked tasks', () => {
     expect(await harness.meta(id)).toMatchObject(revoked('terminated'));
   });
 
-  test('run on when a client revokes them without terminate, as in Celery', async () => {
+  test('keep running when a client revokes them without terminate, as in Celery', async () => {
     await harness.addWorker({ concurrency: 1 });
     const gate = newGate();
     const id = await harness.send('held', [gate.path]);
@@ -142,7 +147,7 @@ describe('revoked tasks', () => {
 });
 
 describe('a Python client', () => {
-  test('revokes, pings and inspects our worker as any other', async () => {
+  test('revokes, pings and inspects the TypeScript worker like a Celery worker', async () => {
     await harness.addWorker({ concurrency: 1, env: { ARPEGGIO_POOL: 'ours', ARPEGGIO_POD_NAME: 'p-0' } });
     const id = await harness.send('graceful', []);
     await harness.meta(id, /BUSY/);
@@ -219,7 +224,7 @@ for method, queue in ${JSON.stringify(steps)}:
     ]);
   });
 
-  test('that it no longer serves keep their messages, and what it has ends well', async () => {
+  test('keep their messages when it stops serving them, while its running task finishes', async () => {
     await harness.addWorker({ concurrency: 2, env: { ARPEGGIO_POOL: 'ours', ARPEGGIO_POD_NAME: 'p-0' } });
     const told = (command: string): Promise<string> =>
       python(`
@@ -242,31 +247,36 @@ print(" ".join(q["name"] for q in app.control.inspect(**one).active_queues()["ou
   });
 });
 
-describe('hello', () => {
-  test.each(['5.7.0', '5.2.7'] as const)('tells a Celery %s worker that starts what was revoked', async (release) => {
-    await harness.addWorker();
-    // A worker hears before it takes.
-    await harness.meta(await harness.send('add', [1, 1]));
-    const id = `before-${release}`;
-    await harness.broker.revoke(new Set([id]));
-    const options = { release, app: `${folder}long.py`, connection: harness.connection, queues: ['greeting'] };
-    const celery = await startCeleryWorker({ ...options, concurrency: 1 });
-    try {
-      const isKnown = async (): Promise<boolean> => {
-        const said = await python('import json; print(json.dumps(app.control.inspect(timeout=3, limit=2).revoked()))');
-        const byWorker = Object.entries(JSON.parse(said) as Readonly<Record<string, readonly string[]>>);
-        return byWorker.some(([name, ids]) => name.startsWith('test-') && ids.includes(id));
-      };
-      await harness.until(async () => ((await isKnown()) ? true : undefined), 'the greeting');
-    } finally {
-      await celery.stop();
-    }
-  });
+describe('the remote control command hello', () => {
+  test.each(['5.7.0', '5.2.7'] as const)(
+    'tells a starting Celery %s worker which tasks are revoked',
+    async (release) => {
+      await harness.addWorker();
+      // A worker hears before it takes.
+      await harness.meta(await harness.send('add', [1, 1]));
+      const id = `before-${release}`;
+      await harness.broker.revoke(new Set([id]));
+      const options = { release, app: `${folder}long.py`, connection: harness.connection, queues: ['greeting'] };
+      const celery = await startCeleryWorker({ ...options, concurrency: 1 });
+      try {
+        const isKnown = async (): Promise<boolean> => {
+          const said = await python(
+            'import json; print(json.dumps(app.control.inspect(timeout=3, limit=2).revoked()))',
+          );
+          const byWorker = Object.entries(JSON.parse(said) as Readonly<Record<string, readonly string[]>>);
+          return byWorker.some(([name, ids]) => name.startsWith('test-') && ids.includes(id));
+        };
+        await harness.until(async () => ((await isKnown()) ? true : undefined), 'the greeting');
+      } finally {
+        await celery.stop();
+      }
+    },
+  );
 
   test.each([
     { by: 'times, as of Celery up to 5.6', revokedIds: '{"greeted-1": 1.0}', id: 'greeted-1' },
     { by: 'a list', revokedIds: '["greeted-2"]', id: 'greeted-2' },
-  ])('tells our worker what is revoked, by $by', async ({ revokedIds, id }) => {
+  ])('tells the TypeScript worker which tasks are revoked, given as $by', async ({ revokedIds, id }) => {
     await harness.addWorker();
     await harness.untilWorkersReply(1);
     await python(`print(app.control.inspect(timeout=40, limit=1).hello("celery@else", ${revokedIds}))`);
@@ -275,14 +285,14 @@ describe('hello', () => {
   });
 });
 
-describe("what we revoke ends in Celery's own workers", () => {
+describe('a task that Arpeggio revokes ends in an unmodified Celery worker', () => {
   test.each([
     { release: '5.7.0', prefix: '' },
     { release: '5.7.0', prefix: 'team:' },
     { release: '5.6.3', prefix: '' },
     { release: '5.2.7', prefix: '' },
   ] as const)(
-    '$release, keys under "$prefix"',
+    'of release $release, with the key prefix "$prefix"',
     async ({ release, prefix }) => {
       const connection = forRelease(release, { ...harness.connection, keyPrefix: prefix });
       const broker = new RedisBroker(brokerOf(connection));
@@ -324,8 +334,8 @@ describe("what we revoke ends in Celery's own workers", () => {
   );
 });
 
-describe('a worker whose pod is to rest', () => {
-  test('gives back what waits, ends what it runs and takes nothing more, until it may again', async () => {
+describe('a worker whose pod is cordoned', () => {
+  test('requeues waiting tasks, finishes running ones, and takes no more until the cordon is lifted', async () => {
     // A Celery worker of an earlier test may have been killed with a message, which the books would still show.
     await harness.brokerKeys.flushall();
     // Without a schedule the worker holds what waits for its eta.

@@ -68,7 +68,7 @@ async function cancelled(name: string): Promise<Record<string, unknown>> {
   return status;
 }
 
-describe('on our workers a Workflow', () => {
+describe('on TypeScript workers, a Workflow', () => {
   test.each([
     {
       name: 'chunks',
@@ -124,11 +124,11 @@ describe('on our workers a Workflow', () => {
       spec: { task: 'graceful', timeLimit: '30s', softTimeLimit: '1s' },
       status: { state: 'Succeeded', result: 'SoftTimeLimitExceeded' },
     },
-  ])('$name', async ({ name, spec, status }) => {
+  ])('ends with the expected status: $name', async ({ name, spec, status }) => {
     expect(await space.run(name, spec)).toMatchObject(status);
   });
 
-  test('that is cancelled ends what runs, asked or not, and takes back what waits', async () => {
+  test('that is cancelled stops its running tasks, whether or not they cooperate, and withdraws the waiting ones', async () => {
     const tasks = ['graceful', 'stubborn', 'deaf', 'ident', 'ident'].map((task) => ({ task, args: [] }));
     await space.create('Workflow', 'stopped', { group: tasks });
     await until('three run', 60_000, async () => (await brokerKeysOf(redis.connection()).hlen('unacked')) === 3);
@@ -140,7 +140,7 @@ describe('on our workers a Workflow', () => {
   });
 });
 
-test('on an unmodified Celery worker a cancelled Workflow ends what runs', async () => {
+test('on an unmodified Celery worker, a cancelled Workflow stops its running tasks', async () => {
   await space.create('Workflow', 'python', {
     chain: [{ task: 'long', args: [600], queue: 'python' }, { task: 'ident' }],
   });

@@ -86,8 +86,8 @@ function embed(errbacks: readonly object[]): Pick<TaskMessageDraft, 'embed'> {
   return { embed: { callbacks: [], errbacks: texts, chain: [], chord: undefined } };
 }
 
-describe('a worker', () => {
-  test('runs what it knows and says what it does not', async () => {
+describe('a TypeScript worker', () => {
+  test('runs registered tasks, and reports unknown ones', async () => {
     await work();
     const ids = [
       await send('add', [1, 2]),
@@ -115,7 +115,7 @@ describe('a worker', () => {
     await until(isNothingHeld, 'the last acknowledgement');
   });
 
-  test('waits for an eta and gives an errback what it takes', async () => {
+  test('waits for an eta, and gives an errback the arguments that it accepts', async () => {
     await work();
     const eta = new Date(Date.now() + 1_500).toISOString();
     const errback = {
@@ -131,7 +131,7 @@ describe('a worker', () => {
     expect(Date.now()).toBeGreaterThanOrEqual(Date.parse(eta));
   });
 
-  test('loses one task with its thread, and no other', async () => {
+  test("loses only one task when that task's thread dies", async () => {
     await work();
     const [lost, spun, after] = [await send('die', []), await send('spin', [300]), await send('add', [1, 1])];
     expect((await metaOf(lost)).result).toMatchObject({ exc_type: 'WorkerLostError' });
@@ -177,7 +177,7 @@ describe('a worker', () => {
     await until(isNothingHeld, 'the end of the task');
   });
 
-  test("a task whose message is in other hands is asked to stop, and its failure is nobody's", async () => {
+  test('stops a task whose message it no longer holds, and stores no failure for it', async () => {
     await work({ concurrency: 1 });
     const id = await send('until_stopped', []);
     await untilBegun(id);
@@ -188,13 +188,13 @@ describe('a worker', () => {
     expect((await metaOf(id, /./)).status).toBe('STARTED');
   });
 
-  test('a task is told when its soft time limit is over', async () => {
+  test('notifies a task when its soft time limit has passed', async () => {
     await work({ concurrency: 1 });
     const id = await send('until_stopped', [], { timelimit: [30, 1] });
     expect((await metaOf(id)).result).toMatchObject({ exc_type: 'Boom', exc_message: ['SoftTimeLimitExceeded'] });
   });
 
-  test('killed in the middle of a task, its next incarnation runs it at once', async () => {
+  test('that is killed during a task runs the task again as soon as it restarts', async () => {
     const first = await work({ podUid: 'killed', concurrency: 1 });
     const gate = newGate();
     const id = await send('waits', [gate.path]);
@@ -207,7 +207,7 @@ describe('a worker', () => {
     await until(isNothingHeld, 'the acknowledgement');
   });
 
-  test('killed in the middle of a task that shall not run twice, its next incarnation says that it was lost', async () => {
+  test('that is killed during a task which must not run twice reports the task as lost when it restarts', async () => {
     const first = await work({ podUid: 'once', concurrency: 1 });
     const headers = new Map([['arpeggio_on_lost', '"Fail"' as JsonText]]);
     const id = await send('spin', [60_000], { headers });
@@ -218,7 +218,7 @@ describe('a worker', () => {
     await until(isNothingHeld, 'the acknowledgement');
   });
 
-  test('killed for good, its task is claimable as soon as the pod is retired', async () => {
+  test('that is killed and never restarts has its task requeued as soon as its pod is retired', async () => {
     const first = await work({ podUid: 'retired', concurrency: 1 });
     const gate = newGate();
     const id = await send('waits', [gate.path]);
@@ -231,7 +231,7 @@ describe('a worker', () => {
     expect((await metaOf(id)).status).toBe('SUCCESS');
   });
 
-  test('killed while it held messages of a queue without a schedule, the next worker holds them, and runs none too early', async () => {
+  test('that is killed with eta messages of a queue without a schedule leaves them to the next worker, which runs none too early', async () => {
     const eta = new Date(Date.now() + 3_600_000).toISOString();
     const areHeld = async (): Promise<true | undefined> => ((await held()) === 2 ? true : undefined);
     await queues.sadd('arp:eta:off', 'celery');
@@ -257,7 +257,7 @@ describe('a worker', () => {
     await until(isNothingHeld, 'the acknowledgements');
   });
 
-  test('a message that was lost three times with its worker is not run again, until somebody sends it again', async () => {
+  test('does not run a message that was lost with its worker three times, until somebody sends it again', async () => {
     await work();
     const id = await send('add', [1, 1], { headers: new Map([['arpeggio_deliveries', '[0, 3]' as JsonText]]) });
     expect((await metaOf(id)).result).toMatchObject({ exc_type: 'PoisonMessage' });
@@ -271,7 +271,7 @@ describe('a worker', () => {
     expect(await metaOf(id, /SUCCESS/)).toMatchObject({ result: 2 });
   });
 
-  test('a message that is tried again elsewhere may kill one worker only, and is no dead letter', async () => {
+  test('fails a task with retry.escalateTo after one worker crash, and makes no dead letter of it', async () => {
     await work();
     const headers = Object.entries({ deliveries: '[0, 1]', deaths: '[0, 1]', most_deaths: '1' });
     const own = headers.map(([name, value]) => [`arpeggio_${name}`, value as JsonText] as const);
@@ -282,7 +282,7 @@ describe('a worker', () => {
     expect(await queues.llen('arp:dead:celery')).toBe(letters);
   });
 
-  test('what cannot be read is put aside, and harms nobody', async () => {
+  test('sets an unreadable message aside, and continues', async () => {
     await work();
     await queues.lpush('celery', 'no json', '{"headers": {"id": "odd"}, "content-type": "application/json"}');
     const id = await send('add', [2, 2]);
@@ -292,8 +292,8 @@ describe('a worker', () => {
   });
 });
 
-describe('a worker that is asked to end', () => {
-  test('finishes what runs, takes nothing more, and leaves what waits for its eta in the schedule', async () => {
+describe('a worker that is asked to stop', () => {
+  test('finishes its running tasks, takes no more, and leaves tasks with an eta in the schedule', async () => {
     const worker = await work({ concurrency: 1 });
     const gate = newGate();
     const later = await send('add', [2, 2], { eta: new Date(Date.now() + 3_600_000).toISOString() });
@@ -312,7 +312,7 @@ describe('a worker that is asked to end', () => {
     expect(await broker.withdraw('celery', new Set([later]))).toEqual(new Set([later]));
   });
 
-  test('hands back what its time to drain does not suffice for', async () => {
+  test('requeues the tasks that do not finish within its drain timeout', async () => {
     const worker = await work({ concurrency: 1, podUid: 'cut', env: { ARPEGGIO_DRAIN_SECONDS: '1' } });
     await untilBegun(await send('spin', [60_000]));
     expect(await worker.stop('SIGTERM')).toBe(0);
@@ -322,8 +322,8 @@ describe('a worker that is asked to end', () => {
   });
 });
 
-describe('when Redis goes away and comes back', () => {
-  test('a task that ended meanwhile is stored, and new ones are run', async () => {
+describe('when Redis goes down and comes back', () => {
+  test('the result of a task that ended meanwhile is stored, and new tasks run', async () => {
     const worker = await work({ concurrency: 1 });
     const gate = newGate();
     const id = await send('waits', [gate.path]);
