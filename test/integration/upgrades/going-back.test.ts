@@ -81,7 +81,7 @@ const listed = [...findRollbacks()[0]!.erased].flatMap(([kind, fields = []]) =>
 const fieldsIn = (objects: readonly { kind: string; spec: object }[]) =>
   objects.flatMap(({ kind, spec }) => pathsIn(spec).map((path) => `${kind} ${path}`));
 
-test('the page has steps for the last release, and the objects of this test have every field that it erases', () => {
+test("the rollback page has steps for the last release, and the test's objects have every field that a rollback erases", () => {
   expect(page).toContain(`**To ${version}`);
   expect(listed.filter((field) => !fieldsIn(manifests).includes(field))).toEqual([]);
 });

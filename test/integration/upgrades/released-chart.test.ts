@@ -96,7 +96,7 @@ describe.each(testedReleases())('the chart of $version', ({ commit }) => {
   const connectionSecret = async () =>
     (await cluster.api.expect('GET', '/api/v1/namespaces/other/secrets/arpeggio')) as V1Secret;
 
-  test('an upgrade takes the same values for the same, and leaves what was made', async () => {
+  test('can be upgraded with the same values, and keeps its settings, objects and password', async () => {
     const [env, names, password] = [await environment(), await made(), await redisPassword()];
     expect(password).toHaveLength(32);
     expect(Object.keys(env).length).toBeGreaterThan(10);
@@ -111,7 +111,7 @@ describe.each(testedReleases())('the chart of $version', ({ commit }) => {
     expect(await redisPassword()).toBe(password);
   });
 
-  test('the same manifests change nothing in what they made, and make it anew', async () => {
+  test('has manifests that apply unchanged after the upgrade, and can be created again', async () => {
     const applied = await kubectl(['apply', '-f', '-'], manifests);
     const lines = applied.trim().split('\n');
     expect(lines).toHaveLength(objects);

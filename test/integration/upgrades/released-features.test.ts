@@ -39,7 +39,7 @@ const patiently = { timeout: 120_000, interval: 250 };
 /** The recorder replaces the host name in a message, which changes its size. */
 const withAnySize = (letter: object): object => ({ ...letter, bytes: expect.any(Number) as unknown });
 
-describe.each(testedRecordings(2))('after $version', ({ commit, programs }) => {
+describe.each(testedRecordings(2))('after an upgrade from $version', ({ commit, programs }) => {
   const rabbit = rabbitFixture();
   let lab: FeatureLab;
   let loaded: LoadedFeatures;
@@ -100,7 +100,7 @@ describe.each(testedRecordings(2))('after $version', ({ commit, programs }) => {
   }
 
   describe('dead letters', () => {
-    test('show all that they showed', () => {
+    test('show the same details as before', () => {
       expect(loaded.shown.deadletters).toHaveLength(3);
       expect(shownAtFirst.deadletters).toMatchObject(loaded.shown.deadletters.map(withAnySize));
     });
@@ -173,7 +173,7 @@ describe.each(testedRecordings(2))('after $version', ({ commit, programs }) => {
       (await begun(name)).filter((each) => each.startsWith(word)).length;
     const open = (word: string): Promise<unknown> => inRedis(name, 'SET', `open:${word}`, '1');
 
-    test('runs the released launcher, and keeps it', async () => {
+    test("runs the older release's launcher, and keeps it", async () => {
       const { template, pod } = pools.get(name)!;
       expect(pod.spec.containers[0].command).toEqual(['python', '-c', ...loaded.launcher]);
       // The second pod shows that the operator has applied the Deployment.
@@ -182,7 +182,7 @@ describe.each(testedRecordings(2))('after $version', ({ commit, programs }) => {
       expect(await templateOf(name)).toEqual(template);
     });
 
-    test('gets the task from the books of a worker that died before the upgrade', async () => {
+    test('gets the in-flight task of a worker that died before the upgrade', async () => {
       // It may wait for the running task, because the task of a dead worker runs alone.
       await open('busy');
       await expect.poll(() => timesBegun('held'), patiently).toBe(2);
@@ -207,7 +207,7 @@ describe.each(testedRecordings(2))('after $version', ({ commit, programs }) => {
       expect(await resultOf(`${name}-new`)).toEqual([3, 7, 0]);
     });
 
-    test('keeps a limit that this operator sets', async () => {
+    test('obeys a limit that the new operator sets', async () => {
       await lab.change('TaskQueue', `${name}-limited`, { maxInFlight: 2 });
       await lab.client(name, `for i in range(3): app.send_task('wait', [f'limited-{i}'], queue='${name}-limited')`);
       await expect.poll(() => timesBegun('limited'), patiently).toBeGreaterThan(1);
@@ -219,7 +219,7 @@ describe.each(testedRecordings(2))('after $version', ({ commit, programs }) => {
       await expect.poll(() => timesBegun('limited'), patiently).toBe(3);
     });
 
-    test('shows this operator what it holds', async () => {
+    test('reports its in-flight tasks to the new operator', async () => {
       const status = async (): Promise<unknown> =>
         ((await lab.cluster.api.expect('GET', objectPath('TaskQueue', namespace, queue))) as { status: unknown })
           .status;
@@ -235,7 +235,7 @@ describe.each(testedRecordings(2))('after $version', ({ commit, programs }) => {
       expect(await templateOf(name)).toEqual(pool.template);
     });
 
-    test("is replaced once the pool is idle, by one with today's launcher", async () => {
+    test('is replaced by a pod with the current launcher once the pool is idle', async () => {
       await open('long');
       expect(await resultOf(`${name}-long`)).toBe('long');
       const celery = { runtime: 'Celery', image: 'registry.example/shop:1', celery: { app: 'pods' } };
@@ -248,7 +248,7 @@ describe.each(testedRecordings(2))('after $version', ({ commit, programs }) => {
   });
 
   describe('past runs', () => {
-    test('in Redis show all that they showed', () => {
+    test('in Redis show the same details as before', () => {
       const names = ['past-succeeded', 'past-failed', 'past-uncopied'];
       expect(loaded.shown.pastworkflows).toEqual(
         expect.arrayContaining(names.map((workflow): unknown => expect.objectContaining({ workflow }))),
@@ -256,7 +256,7 @@ describe.each(testedRecordings(2))('after $version', ({ commit, programs }) => {
       expect(shownAtFirst.pastworkflows).toMatchObject(loaded.shown.pastworkflows);
     });
 
-    test('in PostgreSQL show the same, also those that it lacked', async () => {
+    test('in PostgreSQL show the same details as before, including runs that were not yet archived', async () => {
       const uncopied = () => runSql(lab.postgresUrl, "SELECT FROM arpeggio_past_runs WHERE workflow = 'past-uncopied'");
       await expect.poll(uncopied, patiently).toHaveLength(1);
       await callRedis(lab.redis.url, 'DEL', ...((await callRedis(lab.redis.url, 'KEYS', 'arp:past:*')) as string[]));

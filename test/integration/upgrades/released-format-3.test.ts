@@ -60,7 +60,7 @@ function lasting(kind: string, objects: readonly Shown[] = []): object {
   return withoutFields(stopped, passing[kind]);
 }
 
-describe.each(testedRecordings(3))('after $version', ({ commit, programs }) => {
+describe.each(testedRecordings(3))('after an upgrade from $version', ({ commit, programs }) => {
   const rabbit = rabbitFixture();
   let lab: ConnectionLab;
   let loaded: LoadedConnections;
@@ -114,12 +114,12 @@ describe.each(testedRecordings(3))('after $version', ({ commit, programs }) => {
   const waitingIds = async (): Promise<readonly unknown[]> =>
     (await listedByDataApi(lab, 'queuedtasks')).map(({ taskId }) => taskId);
 
-  test.each(format3.shownPaths)('the data API shows all that it showed of %s', (kind) => {
+  test.each(format3.shownPaths)('the data API shows the same %s as before', (kind) => {
     expect(loaded.shown[kind]).not.toHaveLength(0);
     expect(lasting(kind, shownAtFirst[kind])).toMatchObject(lasting(kind, loaded.shown[kind]));
   });
 
-  test('the operator joins those in the Lease, and takes their namespaces only when they stay silent', async () => {
+  test('the new operator joins the old ones in the Lease, and takes their namespaces only when they stay silent', async () => {
     const sharesIn = ({ metadata }: LeaseObject): string => metadata.annotations?.['arpeggio.dev/shares'] ?? '';
     const recorded = loaded.objectOf('Lease', operatorName);
     expect(sharesIn(firstLease).replace(/^test-operator_\w+:\n/m, '')).toBe(sharesIn(recorded));
@@ -138,13 +138,13 @@ describe.each(testedRecordings(3))('after $version', ({ commit, programs }) => {
     { name: 'templated', ends: { result: ['template', 240, 'small'] } },
     { name: 'cache-running', ends: { result: 'equal', cached: 1 } },
     { name: 'cache-waiting', ends: { result: 'equal', cached: 1 } },
-  ])('the run $name ends as it would have', async ({ name, ends }) => {
+  ])('the run $name ends as it would have without the upgrade', async ({ name, ends }) => {
     const status = await endOf(name);
     expect(status).toMatchObject({ state: 'Succeeded', failed: 0, ...ends });
     expect(status).not.toHaveProperty('lost');
   });
 
-  test('maps within a map go on from the checkpoint in a Redis that lost them', async () => {
+  test('nested maps continue from the checkpoint after Redis has lost their state', async () => {
     expect(await endOf('nested-lost')).toMatchObject({
       state: 'Succeeded',
       result: [[[], []], [[]]],
@@ -154,7 +154,7 @@ describe.each(testedRecordings(3))('after $version', ({ commit, programs }) => {
   });
 
   // A new leader takes no such task for lost in its first ten minutes, so this reads what it would go by.
-  test('the task by which a Celery pod replaced a step is known, in case it vanishes', async () => {
+  test('the task with which a Celery pod replaced a step is still tracked, so that its loss would be noticed', async () => {
     const id = (await lab.space.workflowStatus('vanishing')).steps?.[0]?.taskId ?? '';
     const [field = '', place = ''] = (await callRedis(lab.redis.url, 'HGETALL', openPartsKey + id)) as string[];
     expect(decodeOpenParts(new Map([[field, place]]))).toEqual([{ id, queue: 'nobody', isEndKnown: true }]);
@@ -165,7 +165,7 @@ describe.each(testedRecordings(3))('after $version', ({ commit, programs }) => {
     expect(status).toMatchObject({ state: 'Succeeded', result: [7, 'small', 'changed'] });
   });
 
-  test('the cache answers new runs, also with a large value', async () => {
+  test('new runs get cached results, also a large value', async () => {
     const cache = { ttl: '12h', version: '3' };
     const small = await lab.space.run('small-again', { task: 'gate', args: ['cached'], cache });
     expect(small).toMatchObject({ result: 'cached', steps: [{ cachedFrom: 'cache-small' }] });
@@ -177,8 +177,8 @@ describe.each(testedRecordings(3))('after $version', ({ commit, programs }) => {
     expect(Object.keys(readVolume(lab.volume))).toHaveLength(1);
   });
 
-  describe('a run without an object', () => {
-    test('goes on, and needs none', async () => {
+  describe('a CanvasRun', () => {
+    test('continues without a Workflow', async () => {
       await expect.poll(runOf('live'), patiently).toMatchObject({ status: { state: 'Succeeded', result: 'live' } });
       await expect.poll(resultOf(runIds.live), patiently).toMatchObject({ status: 'SUCCESS', result: 'live' });
       expect(await lab.isThere(`canvas-${runIds.live}`)).toBe(false);
@@ -188,7 +188,7 @@ describe.each(testedRecordings(3))('after $version', ({ commit, programs }) => {
       await expect.poll(runOf('asked'), patiently).toMatchObject({ status: { state: 'Cancelled' } });
     });
 
-    test('that failed goes on under the Workflow that it got', async () => {
+    test('that failed continues under the Workflow that it got', async () => {
       await lab.patch(`canvas-${runIds.mended}`, { retryFailed: 1 });
       const { runUid } = loaded.objectOf('Workflow', `canvas-${runIds.mended}`).status!;
       expect(await lab.untilState(`canvas-${runIds.mended}`, 'Succeeded')).toMatchObject({
@@ -223,7 +223,7 @@ describe.each(testedRecordings(3))('after $version', ({ commit, programs }) => {
     });
   });
 
-  test('a schedule and its backfill go on from their cursors, and no time runs twice', async () => {
+  test('a schedule and its backfill continue from their cursors, and no scheduled time runs twice', async () => {
     const { active = [] } = loaded.objectOf('CronWorkflow', 'often').status!;
     const path = `/apis/arpeggio.dev/v1alpha1/namespaces/${namespace}/workflows?labelSelector=arpeggio.dev/cron-workflow`;
     expect(active).toHaveLength(2);
@@ -274,7 +274,7 @@ describe.each(testedRecordings(3))('after $version', ({ commit, programs }) => {
         .map(({ state }) => String(state))
         .toSorted();
 
-    test('that ran when their pod went are lost, and notes that waited are counted once', async () => {
+    test('that were running when their pod was deleted are lost, and pending attempt events are counted once', async () => {
       const { taskId } = loaded.shown['taskattempts']!.find(({ state }) => state === 'Running')!;
       await expect.poll(statesOf(String(taskId)), patiently).toEqual(['Lost', 'Succeeded']);
       expect(await statesOf('unfolded')()).toEqual(['Succeeded']);
@@ -317,7 +317,7 @@ describe.each(testedRecordings(3))('after $version', ({ commit, programs }) => {
   });
 
   describe('in a program that has installed', () => {
-    test('the released arpeggio_celery, canvases run on both brokers, and ids from before can be revoked', async () => {
+    test('the older arpeggio_celery, canvases run on both brokers, and ids from before the upgrade can be revoked', async () => {
       const { arpeggio, rabbit: onRabbit } = lab.connections;
       const source = `${importOfWheel(programs.commit)}
 from celery import Celery, group
@@ -348,7 +348,7 @@ show(seen)`;
       await expect.poll(waitingIds, patiently).not.toContain('revoked-1');
     });
 
-    test('the released client, canvases run by both brokers and by the Kubernetes API', async () => {
+    test('the older TypeScript client, canvases run through both brokers and through the Kubernetes API', async () => {
       const ways = [
         ['default', lab.connections.arpeggio],
         ['amqp', { ...lab.connections.rabbit, canvasQueue: 'amqp-workflows' }],
@@ -383,7 +383,7 @@ show(seen)`;
     });
   });
 
-  test('each task that was left ran once, and none that had ended', () => {
+  test('each unfinished task ran once, and no finished task ran again', () => {
     expect(Object.fromEntries(gates.map((gate) => [gate, callsOf(gate)[0]]))).toEqual(
       Object.fromEntries(gates.map((gate) => [gate, 1])),
     );

@@ -91,7 +91,7 @@ function reworded(objects: readonly Shown[]): readonly Shown[] {
   return JSON.parse(JSON.stringify(objects).replaceAll('nothing is due', 'no task is due')) as Shown[];
 }
 
-describe.each(testedRecordings(4))('after $version', ({ commit, format, programs }) => {
+describe.each(testedRecordings(4))('after an upgrade from $version', ({ commit, format, programs }) => {
   // 0.4.0 did not store the headers of a survivor, so `running-new`, which has one, must not share the outcome of `running`.
   const [once, never] =
     format === 4 ? [[...runOnce, 'running-new'], neverRun] : [runOnce, [...neverRun, 'running-new']];
@@ -176,7 +176,7 @@ describe.each(testedRecordings(4))('after $version', ({ commit, format, programs
   const queueStatus = (name: string) => async () =>
     (await readObject(lab.cluster.api, 'TaskQueue', namespace, name)).status;
 
-  test.each(shownPaths)('the data API shows all that it showed of %s', (kind) => {
+  test.each(shownPaths)('the data API shows the same %s as before', (kind) => {
     expect(shownByRelease[kind]).not.toHaveLength(0);
     expect(comparable(kind, shownAtFirst[kind]!)).toMatchObject(comparable(kind, reworded(shownByRelease[kind]!)));
   });
@@ -189,13 +189,13 @@ describe.each(testedRecordings(4))('after $version', ({ commit, format, programs
     });
   });
 
-  describe('the cache by item', () => {
-    test('lets a live run join its hits and its miss', async () => {
+  describe('the per-item cache', () => {
+    test('lets a live run combine its cached items with the one that it computes', async () => {
       expect(await resultOfWorkflow('items-live')).toEqual([3, 3]);
       expect((await lab.space.workflowStatus('items-live')).steps?.[0]).toMatchObject({ cachedItems: 2 });
     });
 
-    test('answers a new run, in batches of another size and only for the same image', async () => {
+    test('serves a new run with another batch size, but only for the same image', async () => {
       const over = [2, 5, 3, 1];
       const map = { task: 'make_vectors', over, args: [1], batch: 3, cache: { ...cache, sameImage: true } };
       const status = await lab.space.run('small-again', {
@@ -205,7 +205,7 @@ describe.each(testedRecordings(4))('after $version', ({ commit, format, programs
       expect(status.steps?.[0]).toMatchObject({ cachedItems: 3, cachedFrom: 'items-small' });
     });
 
-    test('answers a new run with items that are on the volume', async () => {
+    test('serves a new run with items that are on the volume', async () => {
       const over = lengths.toReversed();
       const chain = [{ map: { task: 'large', over, chunk: 2, cache } }, { task: 'measure' }];
       const status = await lab.space.run('large-again', { chain, defaultQueue: 'volume' });
@@ -214,7 +214,7 @@ describe.each(testedRecordings(4))('after $version', ({ commit, format, programs
     });
   });
 
-  test('kept logs stay when a worker of today adds one', async () => {
+  test('stored logs remain when a current worker adds one', async () => {
     await lab.serve('arpeggio', 'logging-today', 'new-pod-3', { tasks: loggingTasks.typeScript });
     await lab.client('arpeggio', "app.send_task('talk', ['today', 'fail'], queue='logging-today', task_id='today')");
     const logs = async () =>
@@ -226,7 +226,7 @@ describe.each(testedRecordings(4))('after $version', ({ commit, format, programs
       );
   });
 
-  describe('the released programs', () => {
+  describe('among the programs of the older release', () => {
     const rules = { perKey: { key: 'headers.tenant', maxInFlight: 1 }, unique: [{ task: 'gate' }, { task: 'wait' }] };
 
     /** Each starts a released worker, and returns its task that waits at a gate. */
@@ -264,7 +264,7 @@ describe.each(testedRecordings(4))('after $version', ({ commit, format, programs
         (['typescript', 'celery'] as const).map((runtime) => ({ connection, runtime })),
       ),
     )(
-      'a $runtime worker on $connection keeps the perKey and unique that this operator sets',
+      'a $runtime worker on $connection obeys the perKey and unique that the new operator sets',
       async ({ connection, runtime }) => {
         const named = (name: string): string => `${connection}-${runtime}-${name}`;
         await createQueues(lab, connection, { [named('queue')]: rules });
@@ -315,7 +315,7 @@ describe.each(testedRecordings(4))('after $version', ({ commit, format, programs
     });
   });
 
-  describe('a small run', () => {
+  describe('a worker-driven run', () => {
     test.each([
       { run: 'chain', connection: 'arpeggio', result: 10 },
       { run: 'chord', connection: 'arpeggio', result: [[3, 'small-chord']] },
@@ -323,14 +323,17 @@ describe.each(testedRecordings(4))('after $version', ({ commit, format, programs
       { run: 'unreported', connection: 'arpeggio', result: ['small-unreported'] },
       { run: 'rabbit', connection: 'rabbit', result: ['small-rabbit'] },
       { run: 'ended', connection: 'arpeggio', result: 9 },
-    ] as const)('$run ends as it would have, and needs no Workflow', async ({ run, connection, result }) => {
-      const name = `canvas-${smallRunIds[run]}`;
-      expect(await successOf(connection, smallRunIds[run])).toMatchObject({ result });
-      await expect
-        .poll(() => shownObject(lab, `canvasruns/${name}`), patiently)
-        .toMatchObject({ status: { state: 'Succeeded', result } });
-      expect(await lab.isThere(name)).toBe(false);
-    });
+    ] as const)(
+      'ends as it would have without the upgrade, and needs no Workflow: $run',
+      async ({ run, connection, result }) => {
+        const name = `canvas-${smallRunIds[run]}`;
+        expect(await successOf(connection, smallRunIds[run])).toMatchObject({ result });
+        await expect
+          .poll(() => shownObject(lab, `canvasruns/${name}`), patiently)
+          .toMatchObject({ status: { state: 'Succeeded', result } });
+        expect(await lab.isThere(name)).toBe(false);
+      },
+    );
 
     test('repeats no task', () => {
       expect(['small-chord', 'small-rabbit', 'small-unreported'].map((gate) => lab.calls(gate).length)).toEqual([
@@ -359,7 +362,7 @@ describe.each(testedRecordings(4))('after $version', ({ commit, format, programs
       });
     });
 
-    test('wait for the permits and the survivors that a worker of the release held', () => {
+    test('wait for the permits and primary calls that a worker of the older release held', () => {
       const held = [...mutexOrders.flat(), 'uuid-text', 'step', 'running', 'running-new', 'last-1', 'last-3'];
       expect(ranWithoutOperator[connection]?.filter((name) => held.includes(name))).toEqual([]);
     });
@@ -371,7 +374,7 @@ describe.each(testedRecordings(4))('after $version', ({ commit, format, programs
       expect(ends).toEqual(ends.toSorted((one, other) => one - other));
     });
 
-    test('that were merged get the outcome of their survivor', async () => {
+    test('that were merged get the outcome of their primary call', async () => {
       for (const [merged, survivor] of Object.entries(survivors))
         expect([merged, await resultOf(merged), await resultOf(survivor)]).toEqual([
           merged,
@@ -403,7 +406,7 @@ describe.each(testedRecordings(4))('after $version', ({ commit, format, programs
       for (const name of ['far-1', 'far-2', 'far-3']) expect(await resultOf(name)).toBe(named('far-3'));
     });
 
-    test('each ran once unless it was merged, and nothing stays parked', async () => {
+    test('each ran once unless they were merged, and none stays parked', async () => {
       for (const queue of Object.keys(keyedQueues))
         await expect.poll(queueStatus(named(queue)), patiently).toMatchObject({ waiting: 0, parked: 0, inFlight: 0 });
       const timesOf = (names: readonly string[]) => names.map((name) => [name, lab.calls(named(name)).length]);

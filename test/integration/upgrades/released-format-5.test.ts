@@ -65,7 +65,7 @@ const endingInCelery = { chain: 10, 'python-chord': [3, 4, 5] };
 const runOnce = ['member', 'held', 'not-revoked', 'acme', 'globex', 'scheduled', 'first', 'second'];
 const neverRun = ['by-id', 'by-stamp', 'not-sent', 'acme-merged', 'scheduled-merged'];
 
-describe.each(testedRecordings(5))('after $version', ({ commit, programs }) => {
+describe.each(testedRecordings(5))('after an upgrade from $version', ({ commit, programs }) => {
   const rabbit = rabbitFixture();
   const celeryWorkers: BoundProcess[] = [];
   let lab: ConnectionLab;
@@ -115,7 +115,7 @@ describe.each(testedRecordings(5))('after $version', ({ commit, programs }) => {
     return status;
   }
 
-  test.each(shownPaths)('the data API shows all that it showed of %s', async (kind) => {
+  test.each(shownPaths)('the data API shows the same %s as before', async (kind) => {
     expect(shownByRelease[kind]).not.toHaveLength(0);
     const shown = async () => (await allShown(lab, [kind]))[kind];
     await expect
@@ -137,7 +137,7 @@ describe.each(testedRecordings(5))('after $version', ({ commit, programs }) => {
 
     test.each(
       Object.entries({ ...unaided, ...(connection === 'split' && endingInCelery), chord: [[3, named('member')]] }),
-    )('end the run %s', async (canvas, result) => {
+    )('finish the worker-driven run %s', async (canvas, result) => {
       expect(await resultOf(connection, canvas)).toEqual(result);
     });
 
@@ -152,7 +152,7 @@ describe.each(testedRecordings(5))('after $version', ({ commit, programs }) => {
     });
   });
 
-  describe('with this operator', () => {
+  describe('with the new operator', () => {
     let operator: RunningOperator;
 
     beforeAll(async () => {
@@ -178,7 +178,7 @@ describe.each(testedRecordings(5))('after $version', ({ commit, programs }) => {
       expect(await endOf(name)).toMatchObject({ result: [true, 3], signals: [{ note: 'fine', verified: true }] });
     });
 
-    test('waiting runs take the signals of released clients', async () => {
+    test('waiting runs accept signals from clients of the older release', async () => {
       const signal = "app.send_task('arpeggio.signal', ['by-python', 'go', False], queue='split-canvases')";
       await clients.python('split', `${signal}.get(timeout=90)`);
       await clients.typeScript('split', "await app.signal('by-typescript', 'go', false);");
@@ -260,7 +260,7 @@ describe.each(testedRecordings(5))('after $version', ({ commit, programs }) => {
 
   // The operator has stopped, so only workers can send the steps. It has left the rule for the queues `old`.
   test.each(brokerConnections)(
-    'released clients and workers drive new runs with those of today on %s',
+    'older clients and workers drive new runs together with current ones on %s',
     async (connection) => {
       await Promise.all([
         lab.serve(connection, `${connection}-old`, `old-${connection}`, { main: releasedWorker.main }),

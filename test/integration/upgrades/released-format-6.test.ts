@@ -16,7 +16,7 @@ import { callRedis } from '../../support/redis/call.ts';
 import { startWorker } from '../../support/worker-process.ts';
 import { openWorkflowLab } from '../../support/workflow-lab.ts';
 
-describe.each(testedRecordings(6))('after $version', ({ commit, programs }) => {
+describe.each(testedRecordings(6))('after an upgrade from $version', ({ commit, programs }) => {
   const rabbit = rabbitFixture();
   let lab: ConnectionLab;
   let operator: RunningOperator;
@@ -69,12 +69,12 @@ describe.each(testedRecordings(6))('after $version', ({ commit, programs }) => {
     expect(await lab.client('redis', source)).toBe('[2, 8]');
   });
 
-  test('a retry with its setup goes on without a third run of the setup', async () => {
+  test('a retry that includes its setup continues without running the setup a third time', async () => {
     expect(await lab.untilState('set-up-again', 'Succeeded')).toMatchObject({ result: 'work' });
     expect([lab.calls('setup').length, lab.calls('work').length]).toEqual([0, 1]);
   });
 
-  test('the next attempt uses a kept signal', async () => {
+  test('the next attempt uses a signal that was stored before the upgrade', async () => {
     expect(await lab.untilState('keeping', 'Succeeded')).toMatchObject({ result: 40 });
   });
 });

@@ -13,7 +13,7 @@ import { rabbitFixture } from '../../support/rabbitmq/rabbitmq.ts';
 import { callRedis } from '../../support/redis/call.ts';
 import { openWorkflowLab } from '../../support/workflow-lab.ts';
 
-describe.each(testedRecordings(7))('after $version', ({ commit }) => {
+describe.each(testedRecordings(7))('after an upgrade from $version', ({ commit }) => {
   const rabbit = rabbitFixture();
   let lab: ConnectionLab;
   let loaded: LoadedConnections;

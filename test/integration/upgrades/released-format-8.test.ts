@@ -16,7 +16,7 @@ import { startTestOperator } from '../../support/operator.ts';
 import { rabbitFixture } from '../../support/rabbitmq/rabbitmq.ts';
 import { openWorkflowLab } from '../../support/workflow-lab.ts';
 
-describe.each(testedRecordings(8))('after $version', ({ commit }) => {
+describe.each(testedRecordings(8))('after an upgrade from $version', ({ commit }) => {
   const rabbit = rabbitFixture();
   let lab: ConnectionLab;
   let loaded: LoadedConnections;
@@ -38,7 +38,7 @@ describe.each(testedRecordings(8))('after $version', ({ commit }) => {
     await lab.stop();
   });
 
-  test('a queue that has claimed its keys in another server claims them in the present one', async () => {
+  test('a queue whose key claim is for another server claims its keys in the current server', async () => {
     await untilStatusHas(lab, 'TaskQueue', 'later', new RegExp(`"server":"[^"]*:${new URL(lab.redis.url).port}"`));
     await untilStatusHas(lab, 'TaskQueue', 'later', /"isRefused":false/);
   });

@@ -72,7 +72,7 @@ describe.each(testedReleases(3))('the operator of $version', ({ commit }) => {
     for (const name of names) await lab.untilCalled(`${name}${step}`);
   }
 
-  test('gives this one a namespace, and the runs of both go on', async () => {
+  test('hands a namespace to the current operator, and the runs of both continue', async () => {
     for (const space of spaces) {
       const chain = [1, 2, 3].map((step) => ({ task: 'gate', args: [`${space.name}${step}`] }));
       await space.create('Workflow', 'chain', { chain });
@@ -87,7 +87,7 @@ describe.each(testedReleases(3))('the operator of $version', ({ commit }) => {
     expect(await shareSizes()).toEqual({ released: 1, today: 1 });
   });
 
-  test('leaves the rest to this one when it stops, and no task runs twice', async () => {
+  test('leaves its other namespaces to the current operator when it stops, and no task runs twice', async () => {
     await released.stop(90_000);
     expect(released.child.exitCode).toBe(0);
     expect(released.output()).not.toContain('"level":"error"');
@@ -99,7 +99,7 @@ describe.each(testedReleases(3))('the operator of $version', ({ commit }) => {
     expect(gates.map((gate) => lab.calls(gate).length)).toEqual(gates.map(() => 1));
   });
 
-  test('leaves a run without an object to this one', async () => {
+  test('leaves a CanvasRun to the current operator', async () => {
     await expect.poll(() => site.kindOf(sentId)).toBe('usual');
     lab.open('sent');
     await site.untilEnd(sentId, 'SUCCESS');

@@ -20,7 +20,7 @@ const gates = [
   ...['lost', 'failed'],
 ];
 
-describe.each(testedRecordings(1))('the state of $version', ({ commit }) => {
+describe.each(testedRecordings(1))('with the stored state of $version', ({ commit }) => {
   let lab: WorkflowLab;
   let apart: RunningRedis;
   let operator: RunningOperator;
@@ -53,7 +53,7 @@ describe.each(testedRecordings(1))('the state of $version', ({ commit }) => {
 
   const callsOf = (...names: string[]): readonly number[] => names.map((name) => lab.calls(name).length);
 
-  describe('a run that stood', () => {
+  describe('a run from before the upgrade', () => {
     test.each<{ name: string; asks?: object; ends: Partial<WorkflowStatus> }>([
       { name: 'waiting', ends: { result: [1] } },
       { name: 'in-hand', ends: { result: ['in-hand'] } },
@@ -70,29 +70,29 @@ describe.each(testedRecordings(1))('the state of $version', ({ commit }) => {
       { name: 'bounded', ends: { result: ['bounded'] } },
       { name: 'in-outbox', ends: { result: 1 } },
       { name: 'with-prefix', ends: { result: 1 } },
-    ])('$name ends as it would have', async ({ name, asks, ends }) => {
+    ])('ends as it would have without the upgrade: $name', async ({ name, asks, ends }) => {
       if (asks !== undefined) await lab.patch(name, asks);
       const status = await lab.untilStatus(name, ({ finishedAt }) => finishedAt !== undefined, 120_000);
       expect(status).toMatchObject({ state: 'Succeeded', failed: 0, ...ends });
       expect(status).not.toHaveProperty('lost');
     });
 
-    test('cancelling ends cancelled, and cleans up', async () => {
+    test('that was being cancelled ends as Cancelled, and runs its finally', async () => {
       const status = await lab.untilState('cancelling', 'Cancelled', 120_000);
       expect(status.handlers).toMatchObject([{ kind: 'Finally', state: 'Succeeded' }]);
     });
 
-    test('failed goes on from what failed when it is asked to', async () => {
+    test('that had failed continues from the failed task on retryFailed', async () => {
       await lab.patch('failed', { retryFailed: 1 });
       expect(await lab.untilState('failed', 'Succeeded')).toMatchObject({ round: 1, result: ['failed'] });
     });
 
-    test('in a Redis that lost it goes on from what its status remembers', async () => {
+    test('whose state Redis has lost continues from the checkpoint in its status', async () => {
       const status = await lab.untilState('lost', 'Succeeded', 120_000);
       expect(status).toMatchObject({ result: ['lost'], lost: { times: 1 } });
     });
 
-    test('ended is left as it is, until its time is over', async () => {
+    test('that had ended stays unchanged until its TTL expires', async () => {
       const stored = state.objects.find(({ metadata }) => metadata.name === 'succeeded');
       expect(await lab.space.workflowStatus('succeeded')).toEqual(stored?.status);
       await lab.patch('succeeded', { ttlAfterFinished: '1s' });
@@ -100,14 +100,14 @@ describe.each(testedRecordings(1))('the state of $version', ({ commit }) => {
     });
   });
 
-  test('what had ended did not run again', () => {
+  test('tasks that had ended do not run again', () => {
     expect(callsOf('map-1', 'each-1', 'chord-1', 'suspended', 'second-1')).toEqual([0, 0, 0, 0, 0]);
     // Of what Redis has lost a message may still be there, and is run.
     const once = gates.filter((gate) => gate !== 'lost');
     expect(callsOf(...once)).toEqual(once.map(() => 1));
   });
 
-  test('queues and pools go on, with the Deployments that they had', async () => {
+  test('queues and pools keep working, with their existing Deployments', async () => {
     for (const name of ['default', 'nobody', 'apart', 'prefixed']) {
       await untilCondition(lab.cluster.api, { kind: 'TaskQueue', namespace, name, reason: 'Ready' });
       const pool = await untilCondition(lab.cluster.api, {

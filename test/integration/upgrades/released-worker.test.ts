@@ -7,7 +7,7 @@ import { openWorkflowLab, type WorkflowLab } from '../../support/workflow-lab.ts
 
 /** Images that users built on a released worker go on serving this operator. */
 
-describe.each(testedReleases())('the worker of $version', ({ commit }) => {
+describe.each(testedReleases())('with the worker of $version and the current operator', ({ commit }) => {
   let released: UnpackedProgram;
   let lab: WorkflowLab;
   let operator: RunningOperator;
@@ -31,7 +31,7 @@ describe.each(testedReleases())('the worker of $version', ({ commit }) => {
     return lab.startWorker({ queues: queue, podUid: `pod-of-${queue}`, ...(main === undefined ? {} : { main }) });
   }
 
-  test('a canvas of every kind, with its handlers', async () => {
+  test('a canvas with every kind of element runs, with its handlers', async () => {
     const status = await lab.space.run('canvas', {
       chain: [
         { group: [1, 2, 3].map((x) => ({ task: 'square', args: [x] })) },
@@ -48,7 +48,7 @@ describe.each(testedReleases())('the worker of $version', ({ commit }) => {
     ]);
   });
 
-  test('a task that fails is tried again, and an errback is told of the last failure', async () => {
+  test('a failing task is retried, and an errback receives the last failure', async () => {
     const retry = { maxRetries: 1, backoff: '1s', jitter: false };
     const status = await lab.space.run('retried', {
       chain: [{ task: 'fickle', args: ['retried'], retry }],
@@ -59,7 +59,7 @@ describe.each(testedReleases())('the worker of $version', ({ commit }) => {
     expect(lab.calls('retried')).toHaveLength(2);
   });
 
-  test('a task that runs tells how far it is, and stops when its run is cancelled', async () => {
+  test('a running task reports its progress, and stops when its run is cancelled', async () => {
     await lab.space.create('Workflow', 'cancelled', { chain: [{ task: 'reporting', args: ['cancelled'] }] });
     await lab.untilStatus('cancelled', ({ steps }) => steps?.[0]?.state === 'Running');
     await lab.patch('cancelled', { cancel: true });
@@ -68,7 +68,7 @@ describe.each(testedReleases())('the worker of $version', ({ commit }) => {
     expect(status.steps).toMatchObject([{ state: 'Cancelled' }]);
   });
 
-  test('a task whose worker dies runs again, on the next', async () => {
+  test('a task whose worker dies runs again on the next worker', async () => {
     const first = await serve('dying', released.main);
     await lab.space.create('Workflow', 'dying', { chain: [gate('dying', { queue: 'dying' })] });
     await lab.untilCalled('dying');
@@ -81,7 +81,7 @@ describe.each(testedReleases())('the worker of $version', ({ commit }) => {
     await next.stop('SIGKILL');
   });
 
-  test('a worker that is asked to go finishes what it runs', async () => {
+  test('a worker that is asked to stop finishes its running tasks', async () => {
     const worker = await serve('drained', released.main);
     await lab.space.create('Workflow', 'drained', { chain: [gate('drained', { queue: 'drained' })] });
     await lab.untilCalled('drained');
@@ -92,7 +92,7 @@ describe.each(testedReleases())('the worker of $version', ({ commit }) => {
     expect(lab.calls('drained')).toHaveLength(1);
   });
 
-  test('beside one of today on the same queue: both work, and each hands back to the other', async () => {
+  test('an old and a current worker share a queue, and each runs the tasks that the other requeues', async () => {
     const old = await serve('shared', released.main);
     const own = await lab.startWorker({ queues: 'shared', podUid: 'pod-of-today' });
     const names = Array.from({ length: 8 }, (_, index) => `shared-${index}`);
