@@ -59,54 +59,57 @@ test.each([
   { runtime: 'TypeScript', broker: 'Redis', at: 1 },
   { runtime: 'Celery', broker: 'RabbitMQ', at: 2 },
   ...inFullRun({ runtime: 'TypeScript', broker: 'RabbitMQ', at: 3 }, { runtime: 'Celery', broker: 'Redis', at: 4 }),
-])('a $runtime pod on $broker works off a short backlog alone, also under a new operator', async (row) => {
-  const [isCelery, queue] = [row.runtime === 'Celery', `short${row.at}`];
-  const connection =
-    row.broker === 'Redis' ? server.connection(row.at) : withBroker(server.connection(row.at), rabbit.url);
-  const space = await openTestNamespace(cluster.api, `adaptive-${row.at}`, connection);
-  const runtime = isCelery ? { runtime: 'Celery', image: 'shop:1', celery: { app: 'pods' } } : {};
-  const autoscaling = { policy: 'Adaptive', maxReplicas: 20, targetWait: '1s' };
-  await space.create('TaskQueue', queue, {});
-  await space.create('WorkerPool', 'pool', { queues: [queue], ...runtime, autoscaling });
-  const status = () => statusOf(space, 'pool');
-  const send = (count: number) =>
-    runPython(
-      { app, connection },
-      `app.conf.broker_write_url = ${row.broker === 'Redis' ? 'None' : `'${rabbit.url}'`}\n` +
-        `for _ in range(${count}): app.send_task('add', [1, 2], queue='${queue}')`,
-    );
-  const measuredTasks = async () =>
-    Math.round(decodeCheckpoint((await status()).adaptive?.measurements)?.budget.tasks ?? 0);
-
-  await send(1);
-  await expect.poll(async () => (await status()).lastDecision?.message, patiently).toContain('each task gets a slot');
-  const podUid = await slowPod(space, 'pool', 8_000);
-  const stop = isCelery
-    ? await startLaunched({ app, connection, podUid, queues: [queue], concurrency: 1 }).then(
-        (pod) => () => pod.stop(60_000),
-      )
-    : await startWorker({ connection, tasks, queues: queue, concurrency: 1, podUid }).then(
-        (pod) => () => pod.stop('SIGKILL'),
+])(
+  'an adaptive pool finishes a short backlog with one $runtime pod on $broker, also under a new operator',
+  async (row) => {
+    const [isCelery, queue] = [row.runtime === 'Celery', `short${row.at}`];
+    const connection =
+      row.broker === 'Redis' ? server.connection(row.at) : withBroker(server.connection(row.at), rabbit.url);
+    const space = await openTestNamespace(cluster.api, `adaptive-${row.at}`, connection);
+    const runtime = isCelery ? { runtime: 'Celery', image: 'shop:1', celery: { app: 'pods' } } : {};
+    const autoscaling = { policy: 'Adaptive', maxReplicas: 20, targetWait: '1s' };
+    await space.create('TaskQueue', queue, {});
+    await space.create('WorkerPool', 'pool', { queues: [queue], ...runtime, autoscaling });
+    const status = () => statusOf(space, 'pool');
+    const send = (count: number) =>
+      runPython(
+        { app, connection },
+        `app.conf.broker_write_url = ${row.broker === 'Redis' ? 'None' : `'${rabbit.url}'`}\n` +
+          `for _ in range(${count}): app.send_task('add', [1, 2], queue='${queue}')`,
       );
-  onTestFinished(async () => {
-    await stop();
-  });
-  await expect.poll(async () => (await status()).lastDecision?.inputs.taskTime, patiently).toBeDefined();
-  expect(Number.parseFloat((await status()).adaptive?.p95Wait ?? '')).toBeGreaterThan(7);
+    const measuredTasks = async () =>
+      Math.round(decodeCheckpoint((await status()).adaptive?.measurements)?.budget.tasks ?? 0);
 
-  await operator.stop();
-  const checkpoint = async () => (await status()).adaptive?.measurements;
-  const inherited = await checkpoint();
-  operator = await startTestOperator(cluster.chart);
-  // An operator does not count the tasks that have ended before its first decision.
-  await expect.poll(checkpoint, patiently).not.toBe(inherited);
-  // Even on a loaded machine, these take less time than a pod's start.
-  await send(25);
-  await expect.poll(measuredTasks, patiently).toBeGreaterThan(10);
-  const { lastDecision, earlierDecisions = [], adaptive } = await status();
-  expect(Math.max(...[lastDecision, ...earlierDecisions].map((each) => each?.replicas ?? 0))).toBe(1);
-  expect(adaptive).toMatchObject({ targetWait: '1s', busyPercent: expect.any(Number) as number });
-});
+    await send(1);
+    await expect.poll(async () => (await status()).lastDecision?.message, patiently).toContain('each task gets a slot');
+    const podUid = await slowPod(space, 'pool', 8_000);
+    const stop = isCelery
+      ? await startLaunched({ app, connection, podUid, queues: [queue], concurrency: 1 }).then(
+          (pod) => () => pod.stop(60_000),
+        )
+      : await startWorker({ connection, tasks, queues: queue, concurrency: 1, podUid }).then(
+          (pod) => () => pod.stop('SIGKILL'),
+        );
+    onTestFinished(async () => {
+      await stop();
+    });
+    await expect.poll(async () => (await status()).lastDecision?.inputs.taskTime, patiently).toBeDefined();
+    expect(Number.parseFloat((await status()).adaptive?.p95Wait ?? '')).toBeGreaterThan(7);
+
+    await operator.stop();
+    const checkpoint = async () => (await status()).adaptive?.measurements;
+    const inherited = await checkpoint();
+    operator = await startTestOperator(cluster.chart);
+    // An operator does not count the tasks that have ended before its first decision.
+    await expect.poll(checkpoint, patiently).not.toBe(inherited);
+    // Even on a loaded machine, these take less time than a pod's start.
+    await send(25);
+    await expect.poll(measuredTasks, patiently).toBeGreaterThan(10);
+    const { lastDecision, earlierDecisions = [], adaptive } = await status();
+    expect(Math.max(...[lastDecision, ...earlierDecisions].map((each) => each?.replicas ?? 0))).toBe(1);
+    expect(adaptive).toMatchObject({ targetWait: '1s', busyPercent: expect.any(Number) as number });
+  },
+);
 
 test('a GPU that only the adaptive policy keeps goes to a pool whose task waits for it', async () => {
   const connection = server.connection(5);

@@ -53,19 +53,19 @@ async function failingAfter(story: string, showsErrors = true): Promise<BeatEntr
 
 test.each([
   { story: '1 1✗ 2 2✗ 3', runs: 2, why: 'count, also while the next run waits' },
-  { story: '1 1✗ 2 2✗ 3 3✓', runs: undefined, why: 'are over with a success' },
-  { story: '1 1↻ 1✓ 2 2↻ 2↻', runs: undefined, why: 'are not its retries' },
+  { story: '1 1✗ 2 2✗ 3 3✓', runs: undefined, why: 'are reset by a success' },
+  { story: '1 1↻ 1✓ 2 2↻ 2↻', runs: undefined, why: 'do not include its retries' },
   { story: '1 1↻ 1✗ 2 2↻ 2✗', runs: 2, why: 'count once for a run with retries' },
   { story: '1 2 3 4 1✗ 2✗', runs: 2, why: 'count in a backlog' },
-  { story: '1 1✓+✗✗ 2 2✓+✗✗', runs: undefined, why: 'are not those of other calls' },
+  { story: '1 1✓+✗✗ 2 2✓+✗✗', runs: undefined, why: 'do not include those of other calls' },
   { story: '1 1✗+✓✓ 2 ✓✓ 2✗+✓✓ 3 ✓✓', runs: 2, why: 'are found among many other calls that succeed' },
-  { story: '1 1✗ 2 2✓+✓✓ 3 3✗', runs: 1, why: 'are not in a row if a success may have gone unseen' },
+  { story: '1 1✗ 2 2✓+✓✓ 3 3✗', runs: 1, why: 'do not count as consecutive if a success may have gone unseen' },
   { story: '1 1✗ leader 2 2✗ leader', runs: 2, why: 'count once under each new leader' },
-])('the failures of an entry $why', async ({ story, runs }) => {
+])('the failures of a beat entry $why', async ({ story, runs }) => {
   expect((await failingAfter(story))?.runs).toBe(runs);
 });
 
-test('the message of an error is shown only if results are', async () => {
+test('the error message of a beat entry is shown only if results are shown', async () => {
   expect(await failingAfter('1 1✗')).toEqual({ runs: 1, taskId: '1', error: "KeyError('shop')" });
   expect(await failingAfter('1 1✗', false)).toEqual({ runs: 1, taskId: '1', error: 'KeyError' });
 });

@@ -64,7 +64,7 @@ const setups = [
 const otherPools = inFullRun(['solo', 'RabbitMQ'], ['threads', 'Redis'], ['gevent', 'Redis'], ['asyncio', 'Redis']);
 
 describe.each([...setups, ...otherPools])('a broken %s pod on %s', (runtime, broker) => {
-  test('is ejected and reported, fails no item of a Workflow, and restarts on proof', async () => {
+  test('is ejected and reported, fails no item of a Workflow, and restarts once it is proven broken', async () => {
     const pool = await open(runtime, broker, { replicas: 2, concurrency: 1 });
     const { name, broken } = pool;
     const runMap = async (run: string, range: number) => {

@@ -70,7 +70,7 @@ async function afterMoreRuns(lab: BeatLab): Promise<void> {
   await expect.poll(sentOf(lab, 'often'), patiently).toBeGreaterThan(before + 2);
 }
 
-describe('on Redis', () => {
+describe("a pool's beat on Redis", () => {
   test('an entry that expires reports its queue before its first run', async () => {
     const SETTINGS = JSON.stringify({ task_routes: { 'periodic.*': { queue: 'mail' } } });
     const { lab } = await open({ ENTRIES: 'expiring', SETTINGS });
@@ -80,7 +80,7 @@ describe('on Redis', () => {
   });
 
   test.each(['5.7.0', '5.2.7'] as const)(
-    'with Celery %s, entries that were due while no beat ran are sent once, and the rest counts as missed',
+    'with Celery %s, entries that were due while no beat ran are sent once, and their other runs count as missed',
     async (release) => {
       const python = await celeryPython({ release });
       const { lab, sent } = await open({ ENTRIES: 'daily yearly urgent unfit' }, () => ({ python }));
@@ -118,7 +118,7 @@ describe('on Redis', () => {
     expect((await names()).filter((name) => name === 'daily')).toHaveLength(1);
   });
 
-  test('of two pods one sends, and the other takes over when the first hangs or ends', async () => {
+  test('only one of two beat pods sends, and the other takes over when the first hangs or exits', async () => {
     const { lab, sent } = await open({ ENTRIES: 'often' });
     const pods = new Map(['one', 'two'].map((pod) => [pod, lab.start({ pod })]));
     await afterMoreRuns(lab);
@@ -140,7 +140,7 @@ describe('on Redis', () => {
     expect(Math.min(...spans)).toBeGreaterThan(0.3);
   });
 
-  test('a beat outlasts a Redis that is away and comes back empty', async () => {
+  test('a beat survives a Redis that goes down and comes back empty', async () => {
     const link = await openTcpSwitch(Number(new URL(redis.url()).port));
     onTestFinished(link.close);
     const { lab, client } = await open({ ENTRIES: 'often daily' }, (direct) => ({
@@ -174,7 +174,7 @@ describe('on Redis', () => {
     expect(await names()).toEqual([]);
   });
 
-  test('a scheduler that does not exist is named with the way out', async () => {
+  test('a scheduler that does not exist is reported with the remedy', async () => {
     const { lab } = await open({});
     const beat = lab.start({ scheduler: 'django' });
     await expect.poll(() => beat.child.exitCode, patiently).toBe(78);
@@ -182,7 +182,7 @@ describe('on Redis', () => {
   });
 });
 
-describe('on RabbitMQ', () => {
+describe("a pool's beat on RabbitMQ", () => {
   async function openOnRabbit(queue: string, env: Record<string, string>) {
     return open({ QUEUE: queue, ...env }, (onRedis) => ({ connection: withBroker(onRedis, rabbit.url) }));
   }

@@ -46,7 +46,9 @@ async function beatText(namespace: string): Promise<string> {
   return text;
 }
 
-test('a step that expires in Redis before the first pod is ready counts for its pool', async ({ expect }) => {
+test('a step that expires in Redis before the first pod is ready is counted as expired for its pool', async ({
+  expect,
+}) => {
   const space = await openTestNamespace(cluster.api, 'steps', redis.connection(3));
   for (const queue of ['cpu', 'idle']) {
     await space.create('TaskQueue', queue, {});
@@ -60,7 +62,7 @@ test('a step that expires in Redis before the first pod is ready counts for its 
 });
 
 test.concurrent.for(['redis', 'rabbitmq'])(
-  'on %s, a beat entry that expires is counted, and with a pod ahead it runs, as does a countdown',
+  'on %s, an expired beat entry is counted, and with startBeforeExpiry it runs, as does a task with a countdown',
   { timeout: 400_000 },
   async (name, { expect, onTestFinished }) => {
     const connection = name === 'redis' ? redis.connection(1) : withBroker(redis.connection(2), rabbit.url);

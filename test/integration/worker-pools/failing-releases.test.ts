@@ -59,7 +59,7 @@ async function openReleasedPool(context: Pick<TestContext, 'expect' | 'onTestFin
 }
 
 describe.concurrent('a release that fails its tasks', { timeout: 600_000 }, () => {
-  test('is named and left running, and is undone once the pool asks for that', async (context) => {
+  test("is reported and left running, and is undone once the pool's spec asks for that", async (context) => {
     const { expect } = context;
     const lab = await openReleasedPool(context, {});
     await lab.untilRunning('shop:2');
@@ -136,7 +136,7 @@ describe.concurrent('a release that fails its tasks', { timeout: 600_000 }, () =
     expect(await lab.events('ReleaseResumed')).toContain('bad input or an outage');
   });
 
-  test('is only named if the ReplicaSet of the previous release is gone', async (context) => {
+  test('is reported but not undone if the ReplicaSet of the previous release is gone', async (context) => {
     const { expect } = context;
     const lab = await openReleasedPool(context, { undoFailingRelease: true });
     await lab.untilRunning('shop:2');

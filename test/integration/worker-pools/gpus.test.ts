@@ -149,7 +149,7 @@ const metrics = async () => (await fetch(`http://127.0.0.1:${String(operator.met
 const required = { accelerator: { check: 'Require' } };
 
 describe.each(['prefork', 'TypeScript'] as const)('a %s pool', (runtime) => {
-  test("gets a driver that is only in GKE's folder, and shows the use of the pool and of a step", async () => {
+  test("finds a GPU driver that is only in GKE's folder, and shows the GPU utilization of the pool and of a step", async () => {
     const pool = await open(runtime, { layout: 'GKE', state: { gpus: [{ percent: 60, mebibytes: 3_072 }] } });
     await pool.start();
     const searchPath = `/of/the/image:${driver}/lib64`;

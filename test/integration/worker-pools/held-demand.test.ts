@@ -44,7 +44,7 @@ async function depths(): Promise<{ waiting: unknown; held: unknown }> {
   return { waiting: status?.['waiting'], held: status?.['held'] };
 }
 
-test('what is held back scales a pool from nothing as if it waited, also after a restart, and ends with its run', async () => {
+test('held tasks scale a pool from zero like waiting ones, also after a restart, and stop counting when their run ends', async () => {
   // No node has such a disk: the pods stay away, and with them the slots that would let more be published.
   await namespace.create('WorkerPool', 'scorers', {
     queues: ['work'],

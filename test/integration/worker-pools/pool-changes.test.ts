@@ -398,7 +398,7 @@ describe('the connection Secret', { timeout: 600_000 }, () => {
   });
 
   test.for(testedReleases(7))(
-    'keeps the digest of the operator $version, and the pod that it has restored at a full quota',
+    'keeps the digest that operator $version computed, and the pod that it restored at a full quota',
     async ({ commit }, { expect, onTestFinished }) => {
       const stateOf = async ({ deployment, uids }: Lab) => {
         const annotations = (await deployment()).metadata!.annotations!;
@@ -419,7 +419,7 @@ describe('the connection Secret', { timeout: 600_000 }, () => {
   );
 
   test.for(testedReleases(3))(
-    'replaces no busy pod of the operator $version',
+    'causes no replacement of a busy pod that operator $version created',
     async ({ commit }, { expect, onTestFinished }) => {
       const lab = await underReleasedOperator(commit, async () => {
         const opened = await openPool({ expect, onTestFinished }, { replicas: 1 });

@@ -128,7 +128,7 @@ describe('a release', () => {
   const statusOf = async () => (await readObject(cluster.api, 'WorkerPool', namespace.name, 'cpu')).status;
   const patiently = { timeout: 60_000 };
 
-  test('that cannot start is remembered at zero pods, until one starts', async () => {
+  test('that cannot start is still reported at zero pods, until a pod starts', async () => {
     await namespace.create('WorkerPool', 'cpu', { queues: ['work'], autoscaling });
     await redis.lpush('work', '{}');
     await untilCondition(cluster.api, { ...pool('cpu'), reason: 'Ready' });
@@ -155,7 +155,7 @@ describe('a release', () => {
     await untilCondition(cluster.api, { ...pool('cpu'), reason: 'ScaledToZero' });
   });
 
-  test('whose startup hook raises has that in its status, and with failOnStartupError as its failure', async () => {
+  test("whose startup hook raises shows the error in the pool's status, and fails with failOnStartupError", async () => {
     const spec = { queues: ['work'], runtime: 'Celery', image: 'model:1', celery: { app: 'model' } };
     await namespace.create('WorkerPool', 'cpu', { ...spec, supplementalGroups: [44], mountSharedMemory: false });
     await untilCondition(cluster.api, { ...pool('cpu'), reason: 'Ready' });

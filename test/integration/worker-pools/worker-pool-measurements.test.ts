@@ -80,7 +80,7 @@ function measuredIn({ lastDecision }: WorkerPoolStatus) {
   return { seconds: Number(seconds), begun: Number(begun), tasks: waiting + held + inFlight };
 }
 
-test('a pool with targetWait has as many pods as let each task begin in time', async () => {
+test('a pool with targetWait has enough pods for each task to start in time', async () => {
   await namespace.create('TaskQueue', 'short', {});
   const autoscaling = { maxReplicas: 100, targetWait: '10s', scaleDownDelay: '1s' };
   await namespace.create('WorkerPool', 'short', { queues: ['short'], autoscaling });
@@ -111,7 +111,7 @@ test('a pool with targetWait has as many pods as let each task begin in time', a
   expect(status.lastDecision?.replicas).toBeLessThanOrEqual(Math.ceil(60 / begun) + 1);
 });
 
-test('a pool with GPUs tells for how long they were busy and idle', async () => {
+test('a pool with GPUs reports for how long they were busy and idle', async () => {
   await namespace.create('TaskQueue', 'train', {});
   const autoscaling = { maxReplicas: 1, scaleDownDelay: '1s' };
   await namespace.create('WorkerPool', 'gpu', {
@@ -263,7 +263,9 @@ describe.concurrent('a pool with startAhead', () => {
     await expect.poll(decision, patiently).toMatchObject(ahead(2, 'and 1 more'));
   });
 
-  test('starts a pod for a delayed message, and for a step by the times of an earlier run', async ({ expect }) => {
+  test('starts a pod for a delayed message, and for a step based on the timing of an earlier run', async ({
+    expect,
+  }) => {
     await Promise.all([open('delayed'), open('second'), namespace.create('TaskQueue', 'first', {})]);
     const worker = await startWorker({ connection: server.connection(), tasks, queues: 'first,second,delayed' });
     workers.push(worker);

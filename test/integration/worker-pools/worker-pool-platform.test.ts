@@ -44,7 +44,7 @@ async function podOf(pool: string): Promise<{ metadata: { name: string } } | und
   return (list as { items: { metadata: { name: string } }[] }).items[0];
 }
 
-test('a pod gets labels, side containers, volumes, claims and rules for its node, and stays restricted', async () => {
+test("a pool's pod gets the given labels, sidecars, volumes, claims and node rules, and stays restricted", async () => {
   const spot = { key: 'capacity', operator: 'In', values: ['spot'] };
   const apart = { labelSelector: { matchLabels: { app: 'web' } }, topologyKey: 'kubernetes.io/hostname' };
   const podAntiAffinity = { preferredDuringSchedulingIgnoredDuringExecution: [{ weight: 5, podAffinityTerm: apart }] };
@@ -106,7 +106,7 @@ test.each([
   expect(await podOf(name)).toBeUndefined();
 });
 
-test('the ports and the probe of a pool come and go, beside the port and in place of the probe of its worker', async () => {
+test("a pool's own ports are added to the worker's port, its probe replaces the worker's, and both can be removed", async () => {
   const ports = [{ name: 'metrics', containerPort: 9091, protocol: 'TCP' }];
   const health = { name: 'health', containerPort: 8080, protocol: 'TCP' };
   const path = `/apis/arpeggio.dev/v1alpha1/namespaces/${namespace}/workerpools/probed`;
@@ -127,7 +127,7 @@ test('the ports and the probe of a pool come and go, beside the port and in plac
   await expect.poll(worker).toEqual(before);
 });
 
-test('a pod that Kueue holds back is named as such', async () => {
+test('a pool reports a pod that Kueue holds back', async () => {
   await space.create('WorkerPool', 'gated', { queues: ['work'], replicas: 0 });
   await until('gated', 'ScaledToZero');
   const patch = (path: string, spec: object) =>
@@ -148,7 +148,7 @@ const specOfDeployment = async (name: string) =>
 test.each([
   { labelled: 'template', labels: { 'kueue.x-k8s.io/queue-name': 'default' }, replicas: 0 },
   { labelled: 'pod', labels: { 'kueue.x-k8s.io/managed': 'true' }, replicas: 1 },
-])('old pods free their quota first if Kueue has labelled the $labelled by itself', async (row) => {
+])('old pods free their quota first if Kueue itself has labelled the $labelled', async (row) => {
   const { labelled: name, labels, replicas } = row;
   await space.create('WorkerPool', name, { queues: ['work'], replicas });
   await expect.poll(() => specOfDeployment(name)).toMatchObject({ strategy: { rollingUpdate: { maxSurge: '25%' } } });
@@ -194,7 +194,7 @@ async function dropClaimsOf(pools: readonly string[]): Promise<() => Promise<unk
 }
 const resourceClaims = [{ name: 'gpu', resourceClaimTemplateName: 'one-gpu' }];
 
-test('a pool whose claims the API server drops says so, and runs no pod until it keeps them', async () => {
+test('a pool whose resource claims the API server drops reports that, and runs no pod until they are kept', async () => {
   const switchOn = await dropClaimsOf(['new', 'changed']);
   const poolPath = (name: string): string => objectPath('WorkerPool', namespace, name);
   await space.create('WorkerPool', 'new', { queues: ['work'], replicas: 1, resourceClaims });
@@ -214,7 +214,7 @@ test('a pool whose claims the API server drops says so, and runs no pod until it
       .toMatchObject({ replicas: 1, template: { spec: { resourceClaims } } });
 });
 
-test('an init container that fails is named, with the command for its log', async () => {
+test('a failing init container is reported, with the command for its log', async () => {
   const initContainers = [{ name: 'fetch', image: 'fetch' }];
   await space.create('WorkerPool', 'failing', {
     queues: ['work'],

@@ -89,8 +89,8 @@ function pool(name: string): { kind: 'WorkerPool'; namespace: string; name: stri
   return { kind: 'WorkerPool', namespace: namespace.name, name };
 }
 
-describe('a worker pool', () => {
-  test('has as many pods as the work asks for, at once, and none when there is none', async () => {
+describe('a WorkerPool', () => {
+  test('scales at once to as many pods as its tasks need, and to zero without tasks', async () => {
     const autoscaling = { maxReplicas: 10, tasksPerSlot: 5, scaleDownDelay: '2s' };
     await namespace.create('WorkerPool', 'auto', { queues: ['work'], concurrency: 2, autoscaling });
     await untilCondition(cluster.api, { ...pool('auto'), reason: 'ScaledToZero' });
@@ -120,7 +120,7 @@ describe('a worker pool', () => {
     await untilCondition(cluster.api, { ...pool('auto'), reason: 'ScaledToZero' });
   });
 
-  test('says so when the work asks for more than its bound', async () => {
+  test('reports when its tasks need more than maxReplicas', async () => {
     await namespace.create('WorkerPool', 'bound', { queues: ['work'], autoscaling: { maxReplicas: 2 } });
     await push('work', 3);
     const limited = await untilCondition(cluster.api, {
@@ -134,7 +134,7 @@ describe('a worker pool', () => {
     });
   });
 
-  test('counts as work what its workers have taken', async () => {
+  test('counts in-flight tasks as demand', async () => {
     await namespace.create('WorkerPool', 'taken', {
       queues: ['work'],
       autoscaling: { maxReplicas: 5, scaleDownDelay: '1s' },
@@ -163,9 +163,9 @@ describe('a worker pool', () => {
   });
 
   test.each([
-    { why: 'its work becomes less', scaling: { autoscaling: { maxReplicas: 5, scaleDownDelay: '1s' } } },
+    { why: 'its backlog shrinks', scaling: { autoscaling: { maxReplicas: 5, scaleDownDelay: '1s' } } },
     { why: 'somebody scales it', scaling: { replicas: 5 } },
-  ])('loses the pods that have nothing to do when $why', async ({ scaling }) => {
+  ])('removes its idle pods when $why', async ({ scaling }) => {
     await push('work', 5);
     await namespace.create('WorkerPool', 'idle', { queues: ['work'], ...scaling });
     await until('five pods run', 60_000, async () => (await pods()).length === 5);
@@ -183,7 +183,7 @@ describe('a worker pool', () => {
     });
   });
 
-  test('asks no busy pod to go, but lets those take nothing more that are too many', async () => {
+  test('removes no busy pod, but cordons the surplus ones', async () => {
     const autoscaling = { maxReplicas: 2, scaleDownDelay: '1s' };
     await push('work', 8);
     await namespace.create('WorkerPool', 'full', { queues: ['work'], concurrency: 4, autoscaling });
@@ -207,7 +207,7 @@ describe('a worker pool', () => {
       why: 'has ended for good',
       end: (pod: Pod) => merge(`${podPath(pod)}/status`, { status: { phase: 'Failed', reason: 'Evicted' } }),
     },
-  ])('gives back to the queue what a pod held that $why', async ({ end }) => {
+  ])('requeues the messages of a pod that $why', async ({ end }) => {
     await namespace.create('WorkerPool', 'lost', { queues: ['work'], replicas: 1 });
     await untilCondition(cluster.api, { ...pool('lost'), reason: 'Ready' });
     const [pod] = await pods();
@@ -220,7 +220,7 @@ describe('a worker pool', () => {
     expect(await redis.lindex('work', 0)).toContain('a-task');
   });
 
-  test('gives back what a pod held that went while nobody looked, but not while its worker lives', async () => {
+  test('requeues the messages of a pod that vanished unobserved, but not while its worker is alive', async () => {
     await namespace.create('WorkerPool', 'orphan', { queues: ['work'], replicas: 0 });
     const [dead, alive] = ['5f0c8a52-6f9f-4f43-9a0e-8f9a2f7c1d01', '5f0c8a52-6f9f-4f43-9a0e-8f9a2f7c1d02'];
     await redis.set(`arp:w:${alive}.1`, '{}');
@@ -231,14 +231,14 @@ describe('a worker pool', () => {
     expect(await redis.hkeys('unacked')).toEqual([`arp:${alive}.1:work:1`]);
   });
 
-  test('with a fixed number of pods keeps it, and follows kubectl scale', async () => {
+  test('with fixed replicas keeps that number of pods, and follows kubectl scale', async () => {
     await namespace.create('WorkerPool', 'fixed', { queues: ['work'], replicas: 2 });
     await untilCondition(cluster.api, { ...pool('fixed'), reason: 'Ready' });
     await merge(`${objectPath('WorkerPool', namespace.name, 'fixed')}/scale`, { spec: { replicas: 3 } });
     await until('three pods are asked for', 60_000, async () => (await replicas('fixed')) === 3);
   });
 
-  test('puts back what someone changed in its Deployment, and leaves alone what is not its own', async () => {
+  test('reverts changes to its own fields in its Deployment, and leaves other fields alone', async () => {
     await namespace.create('WorkerPool', 'drift', { queues: ['work'], replicas: 1 });
     await untilCondition(cluster.api, { ...pool('drift'), reason: 'Ready' });
     await merge(deploymentPath('drift'), { spec: { replicas: 7 }, metadata: { annotations: { mine: 'yes' } } });
@@ -246,7 +246,7 @@ describe('a worker pool', () => {
     expect((await deployment('drift')).metadata).toMatchObject({ annotations: { mine: 'yes' } });
   });
 
-  test('replaces its pods when the connection Secret says something else, and not otherwise', async () => {
+  test('replaces its pods only when the data of the connection Secret changes', async () => {
     await namespace.create('WorkerPool', 'rotate', { queues: ['work'], replicas: 1 });
     await untilCondition(cluster.api, { ...pool('rotate'), reason: 'Ready' });
     const before = await deployment('rotate');
@@ -262,7 +262,7 @@ describe('a worker pool', () => {
     });
   });
 
-  test('that can run no pod leaves the work to one that can, and has it again when it can', async () => {
+  test('that can run no pod leaves the work to another pool, and takes it back when it recovers', async () => {
     const autoscaling = { maxReplicas: 3, scaleDownDelay: '1s' };
     const resources = { requests: { memory: '2Gi' } };
     const quota = `/api/v1/namespaces/${namespace.name}/resourcequotas`;
@@ -295,7 +295,7 @@ describe('a worker pool', () => {
     expect((await pods()).map(({ spec }) => spec.nodeName)).toEqual(['gpu-2']);
   });
 
-  test('whose pods cannot be scheduled tells what the scheduler said, and recovers', async () => {
+  test("whose pods cannot be scheduled reports the scheduler's message, and recovers", async () => {
     await namespace.create('WorkerPool', 'nowhere', { queues: ['work'], replicas: 1, nodeSelector: { disk: 'fast' } });
     const condition = await untilCondition(cluster.api, {
       ...pool('nowhere'),
@@ -308,7 +308,7 @@ describe('a worker pool', () => {
     await untilCondition(cluster.api, { ...pool('nowhere'), reason: 'Ready' });
   });
 
-  test('whose image cannot be pulled tells the image and the way out, and recovers', async () => {
+  test('whose image cannot be pulled reports the image and the remedy, and recovers', async () => {
     await namespace.create('WorkerPool', 'image', { queues: ['work'], replicas: 1, image: 'example.invalid/none:1' });
     await until('the Deployment is there', 60_000, async () => (await replicas('image')) === 1);
     const label = { 'test.arpeggio.dev/image-pull': 'fails' };
@@ -323,7 +323,7 @@ describe('a worker pool', () => {
     await untilCondition(cluster.api, { ...pool('image'), reason: 'Ready' });
   });
 
-  test('is not ready while its pods run something else than a worker', async () => {
+  test('is not ready while its pods run something other than a worker', async () => {
     await namespace.create('WorkerPool', 'shop', { queues: ['work'], replicas: 1, image: noWorker });
     await until('Kubernetes calls the pod ready', 60_000, async () => {
       return (await deployment('shop')).status?.readyReplicas === 1;
@@ -343,7 +343,7 @@ describe('a worker pool', () => {
     await untilCondition(cluster.api, { ...pool('early'), reason: 'Ready' });
   });
 
-  test('starts no worker before its connection can be used, and then at once', async () => {
+  test('starts no worker until its connection is usable, and then starts one at once', async () => {
     await namespace.create('TaskQueue', 'elsewhere', { connection: 'other' });
     await namespace.create('WorkerPool', 'waits', { queues: ['elsewhere'], replicas: 2 });
     const condition = await untilCondition(cluster.api, { ...pool('waits'), reason: 'ConnectionNotReady' });
@@ -361,7 +361,7 @@ describe('a worker pool', () => {
     expect(await replicas('waits')).toBe(2);
   });
 
-  test('leaves a Deployment of its name alone that is not its own', async () => {
+  test('leaves alone a Deployment that has its name but another owner', async () => {
     const template = { metadata: { labels: { app: 'x' } }, spec: { containers: [{ name: 'x', image: 'x' }] } };
     const foreign = {
       apiVersion: 'apps/v1',
@@ -395,7 +395,7 @@ describe('a worker pool', () => {
     await expect.poll(() => replicas('restored')).toBe(2);
   });
 
-  test('that the API server refuses tells what it said, and recovers', async () => {
+  test('whose Deployment the API server refuses reports the error, and recovers', async () => {
     const resources = { requests: { memmory: '2Gi' } };
     await namespace.create('WorkerPool', 'refused', { queues: ['work'], replicas: 1, resources });
     const condition = await untilCondition(cluster.api, { ...pool('refused'), reason: 'DeploymentRefused' });
@@ -404,7 +404,7 @@ describe('a worker pool', () => {
     await untilCondition(cluster.api, { ...pool('refused'), reason: 'Ready' });
   });
 
-  test('goes with its Deployment when it is deleted, and its namespace waits for nobody', async () => {
+  test('is deleted together with its Deployment, and does not block the deletion of its namespace', async () => {
     await namespace.create('WorkerPool', 'gone', { queues: ['work'], replicas: 2 });
     await untilCondition(cluster.api, { ...pool('gone'), reason: 'Ready' });
     await cluster.api.expect('DELETE', objectPath('WorkerPool', namespace.name, 'gone'));

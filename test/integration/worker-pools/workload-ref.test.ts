@@ -65,7 +65,7 @@ const specOf = (name: string, fields: object = {}) => ({
 });
 const createPool = (name: string, fields?: object) => space.create('WorkerPool', `${name}-pool`, specOf(name, fields));
 
-test("a root pod with a hostPath becomes a restricted pod with the user's labels, and status says what it lost", async () => {
+test("a followed root pod with a hostPath becomes a restricted pod with the user's labels, and the status lists what was left out", async () => {
   const env = [
     { name: 'TOKEN', value: 'not-for-status' },
     { name: 'CPUS', valueFrom: { resourceFieldRef: { containerName: 'main', resource: 'limits.cpu' } } },
@@ -105,7 +105,7 @@ test("a root pod with a hostPath becomes a restricted pod with the user's labels
   expect((await read('shop')).metadata.generation).toBe(1);
 });
 
-test('a new template is a release of the workers and the beat, and a rollback is the earlier release again', async () => {
+test('a new template in the followed Deployment is a release of the workers and the beat, and a rollback restores the earlier release', async () => {
   await createDeployment('app');
   await createPool('app', { celery: { app: 'shop', beat: {} } });
   const hash = async () => (await statusOf('app'))?.template?.hash;
@@ -168,7 +168,7 @@ test('a privileged release is refused, and the pool keeps scaling with its previ
   expect(await imageOf('risky-pool')()).toBe('shop:1');
 });
 
-test('the condition reports replicas and a new queue of the Deployment, and goes with workloadRef', async () => {
+test("a pool's condition reports the replicas and a new queue of the followed Deployment, and is removed with workloadRef", async () => {
   await createDeployment('drift');
   await createPool('drift');
   await patch(`${deployments}/drift`, { spec: { replicas: 2 } });
@@ -191,7 +191,7 @@ test.each([
   await expect(space.create('WorkerPool', 'refused', spec)).rejects.toThrow(says);
 });
 
-test('only who may update a Deployment may have a pool follow it', async () => {
+test('only a user who may update a Deployment may make a pool follow it', async () => {
   const kubectl = (words: string, input?: string) =>
     kubectlFor(cluster).run([...words.split(' '), '-n', namespace], input);
   await kubectl('create role pools --verb=create --resource=workerpools.arpeggio.dev,pods');
