@@ -86,13 +86,13 @@ describe('while a release is rolling out', () => {
     expect(lab.calls('now')).toEqual([]);
   });
 
-  test('runs of programs, runs with Never and runs on other pools do not wait', async () => {
+  test('runs that programs create, runs that opt out with Never and runs on other pools do not wait', async () => {
     expect(await lab.space.run('program', task)).not.toHaveProperty('releases');
     await kubectl('apply -f -', run('never', { waitForRelease: 'Never' }), run('other', { queue: 'nobody' }));
     await Promise.all([lab.untilState('never', 'Succeeded'), lab.untilState('other', 'Running')]);
   });
 
-  test('a cancel and a deadline end the wait, also of a program that asked for it', async () => {
+  test('a cancel or a deadline ends the wait, also for a run whose program asked to wait', async () => {
     await lab.space.create('Workflow', 'cancelled', { ...task, waitForRelease: 'Preferred' });
     await kubectl('apply -f -', run('late', { deadline: '2s' }));
     await lab.untilState('cancelled', 'WaitingForRelease');
@@ -100,7 +100,7 @@ describe('while a release is rolling out', () => {
     await Promise.all([lab.untilState('cancelled', 'Cancelled'), lab.untilState('late', 'DeadlineExceeded')]);
   });
 
-  test('after ten minutes without progress a run starts and says so, under a new operator too', async () => {
+  test('a run starts after ten minutes without rollout progress and reports that, also under a new operator', async () => {
     await operator.stop();
     const { releases = [] } = await lab.space.workflowStatus('created');
     const progressAt = new Date(Date.now() - 601_000).toISOString().replace(/\.\d+/, '');
@@ -111,7 +111,7 @@ describe('while a release is rolling out', () => {
     expect(await lab.space.workflowStatus('applied')).toMatchObject({ state: 'WaitingForRelease' });
   });
 
-  test('if it is undone, a run starts and says so, unless it requires the release', async () => {
+  test('a run starts and reports it if the release is undone, unless the run requires that release', async () => {
     await changePool({ image: 'shop:1', ...unstuck });
     expect(olderRelease(await lab.untilState('applied', 'Succeeded'))).toMatchObject({
       reason: 'ReleaseUndone',
@@ -137,7 +137,7 @@ test('a release that the operator refuses does not hold a run back', async () =>
   await changePool({ podAnnotations: null });
 });
 
-test('a restart is no release', async () => {
+test('restarting a pool does not count as a release', async () => {
   await rolledOut();
   await kubectl('rollout restart deployment/default');
   await kubectl('create -f -', run('restarted'));
@@ -182,7 +182,7 @@ test('a run whose release is undone after its start says that it may have used o
   }
 });
 
-test('a canvas from a client waits only if it asks for that', async ({ onTestFinished }) => {
+test('a sent canvas waits for a release only if it asks to', async ({ onTestFinished }) => {
   await lab.space.create('TaskQueue', 'workflows', { canvases: { workflowAfter: '1h' } });
   await rolledOut();
   await changePool({ image: 'shop:canvas', ...stuck });
@@ -212,7 +212,7 @@ test('the wait for a release counts towards the deadline of the run', async () =
   await lab.untilState('hurried', 'DeadlineExceeded');
 });
 
-describe('the order within one apply', () => {
+describe('the order of objects within one apply', () => {
   const templateOf = (name: string, value: string): string => {
     lab.open(value);
     return objectOf('WorkflowTemplate', name, { task: 'fickle', args: [value] });

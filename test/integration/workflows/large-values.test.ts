@@ -90,7 +90,7 @@ function objectOf({ result }: WorkflowStatus) {
   return { get: () => store.get({ run, digest }), remove: () => store.removeRun(run) };
 }
 
-test('results that are too large for Redis come to the next tasks, alone and in lists', async () => {
+test('results that are too large for Redis reach the next tasks, alone and in lists', async () => {
   const make = (mebibytes: number): object => ({ task: 'make_text', args: [mebibytes], immutable: true });
   const status = await space.run('passes', {
     chain: [make(4), { task: 'measure' }, { group: [make(2), make(0), make(3)] }, { task: 'measure', args: ['last'] }],
@@ -104,7 +104,7 @@ test('status and the result store show where a large final result is', async () 
   expect((await stored(status))?.length).toBe(2 * MIB + 2);
 });
 
-test('large values go when their Workflow and their results are gone, also if no operator ran then', async () => {
+test('large values are deleted when their Workflow and their results are gone, even if no operator ran then', async () => {
   const readable = await space.run('readable', { task: 'make_text', args: [2] });
   await cluster.api.expect('DELETE', objectPath('Workflow', 'values', 'readable'));
   const one = await space.run('one', { task: 'make_text', args: [2] });
@@ -119,7 +119,7 @@ test('large values go when their Workflow and their results are gone, also if no
   expect(await stored(readable)).toBeDefined();
 });
 
-test('a cached value outlives its Workflow, and goes when neither its entry nor a Workflow needs it', async () => {
+test('a cached value outlives its Workflow, and is deleted when neither its cache entry nor a Workflow needs it', async () => {
   const spec = { task: 'make_text', args: [3], cache: { ttl: '1h' } };
   /** The value of a plain Workflow shows that the operator has looked since. */
   const untilSwept = async (name: string): Promise<void> => {
@@ -145,7 +145,7 @@ test('a cached value outlives its Workflow, and goes when neither its entry nor 
   expect(await stored(again)).toBeDefined();
 });
 
-test('of cached batches in the store, only changed items are computed, and the batches go with their last user', async () => {
+test('with cached batches in the object store, only changed items are computed, and the batches are deleted with their last user', async () => {
   const [count, batch, length] = [200, 10, 5_400];
   const specOf = (items: readonly number[]): object => ({
     defaultQueue: 'small',
@@ -175,7 +175,7 @@ test('of cached batches in the store, only changed items are computed, and the b
   await until('the batches of monday are gone', 60_000, () => Promise.resolve(batches().length === 0));
 }, 900_000);
 
-test('a queue whose store refuses the account says so, until the account is right', async () => {
+test('a TaskQueue reports that its object store refuses the account, until the account is fixed', async () => {
   const wrong = { ...redis.connection(7), ...objects.keys, valuesSecretKey: 'another' };
   const secrets = '/api/v1/namespaces/values/secrets';
   const metadata = { name: 'wrong' };
@@ -193,12 +193,12 @@ test('a queue whose store refuses the account says so, until the account is righ
   await untilCondition(cluster.api, { ...queue, reason: 'Ready' });
 });
 
-test('a queue without largeValues keeps the limits of Redis', async () => {
+test('a queue without largeValues enforces the size limits for Redis', async () => {
   const status = await space.run('refuses', { task: 'make_text', args: [2], queue: 'small' });
   expect(status.failures).toMatchObject([{ type: 'ResultTooLarge' }]);
 });
 
-test('a long list outlives its workers and its operator, and its parts go with the Workflow', async () => {
+test('a long list outlives its workers and its operator, and its parts are deleted with the Workflow', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'arpeggio-deaths-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const each = { queue: 'small', args: [folder] };

@@ -40,7 +40,7 @@ const poll = <T>(read: () => Promise<T>) => expect.poll(read, { timeout: 60_000,
 const read = async (name: string) =>
   (await lab.cluster.api.expect('GET', lab.pathOf(name))) as Workflow & { readonly spec: WorkflowSpec };
 
-describe('a limit', () => {
+describe('a concurrency limit of runs', () => {
   const release = (name: string, tenant: string, more: object = {}) =>
     lab.space.create('Workflow', name, { template: { name: 'release', parameters: { tenant, gate: name } }, ...more });
   const gated = (gate: string, limit: object, more: object = {}) => ({ task: 'gate', args: [gate], limit, ...more });
@@ -51,7 +51,7 @@ describe('a limit', () => {
     await kubectl(applying, template('release', spec));
   });
 
-  test('needs a name without a template', async () => {
+  test('needs a name if the Workflow has no template', async () => {
     expect(await kubectl.refused(applying, workflow('wrong', gated('a', {})))).toContain('limit.name is required');
   });
 
@@ -131,7 +131,7 @@ describe('a limit', () => {
     expect((await read('next-in-turn')).status?.state).toBe('Succeeded');
   });
 
-  test('skips, and replaces once the finally of the holder has ended, but not for an invalid run', async () => {
+  test('skips a new run, or replaces the holder once its finally has ended, but not for an invalid run', async () => {
     const [skip, replace] = ['Skip', 'Replace'].map((overlap) => ({ name: 'sync', overlap })) as [object, object];
     const last = { finally: [{ task: 'gate', immutable: true, args: ['old-finally'] }] };
     await lab.space.create('Workflow', 'old', gated('old', replace, last));

@@ -60,7 +60,7 @@ test('a schedule starts runs, skips those that overlap, and shows both in status
   await lab.cluster.api.expect('DELETE', `${pathOf('CronWorkflow')}/busy`);
 });
 
-test('Replace cancels the run before, and the history limit deletes it', async () => {
+test('a schedule with Replace cancels the previous run, and the history limit deletes it', async () => {
   const workflow = { task: 'gate', args: ['replaced'] };
   await create('CronWorkflow', 'fresh', { every: '2s', overlap: 'Replace', history: { failed: 1 }, workflow });
   await expect.poll(async () => (await statusOf('fresh')).started).toBeGreaterThanOrEqual(3);
@@ -90,7 +90,7 @@ test('a backfill waits for its template, and gives each run its times in the zon
   ]);
 });
 
-test('a Workflow that a stalled operator creates for a settled time is deleted, and its task does not run', async () => {
+test('a Workflow that a stalled operator creates for a scheduled time that is already handled is deleted, and its task does not run', async () => {
   const workflow = { task: 'fickle', args: ['double'] };
   await create('CronWorkflow', 'settled', { ...never, workflow });
   await expect.poll(() => statusOf('settled')).toMatchObject({ state: 'Scheduled' });
@@ -113,7 +113,7 @@ test('a run that the API server refuses waits, and begins when the cause is gone
   await lab.cluster.api.expect('DELETE', `${pathOf('CronWorkflow')}/refused`);
 });
 
-test('mistakes are refused by the API server, or named in the condition Ready', async () => {
+test('mistakes in a schedule are refused by the API server, or reported in the condition Ready', async () => {
   const workflow = { task: 'a' };
   for (const [spec, words] of [
     [{ workflow }, 'exactly one of cron and every'],

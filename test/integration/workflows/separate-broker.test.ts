@@ -50,7 +50,7 @@ const states = [
   { db: 2, what: 'read-only', command: 'REPLICAOF', enter: ['127.0.0.1', '1'], leave: ['NO', 'ONE'] },
 ] as const;
 
-test.each(states)('workflows end while their broker is $what, and nothing of them is run later', async (state) => {
+test.each(states)('Workflows end while their broker is $what, and none of their tasks runs later', async (state) => {
   const name = `apart-${state.what.replaceAll(' ', '-')}`;
   const space = await openTestNamespace(cluster.api, name, results.connection(state.db), {
     broker: broker.connection(state.db).broker,

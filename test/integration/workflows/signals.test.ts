@@ -113,7 +113,7 @@ test('a signal for a run that waits for its limit is kept through a restart', as
   });
 });
 
-test('a signal is kept while the TaskQueue is missing, and visibly refused while the template is', async () => {
+test('a signal is kept while the TaskQueue is missing, and visibly refused while the template is missing', async () => {
   await lab.space.create('Workflow', 'homeless', { chain: [{ task: 'echo', queue: 'late' }, signOff] });
   await lab.space.create('Workflow', 'unknown', { chain: [{ template: { name: 'late' } }, signOff] });
   await Promise.all([lab.untilState('homeless', 'NoQueue'), lab.untilState('unknown', 'TemplateNotFound')]);
@@ -140,7 +140,7 @@ test('a signal is kept while the TaskQueue is missing, and visibly refused while
   await kubectl(['delete', 'taskqueues.arpeggio.dev', 'elsewhere', ...here]);
 });
 
-test('a redelivered message counts only for the pass of its first delivery', async () => {
+test('a redelivered signal counts only for the loop pass of its first delivery', async () => {
   await lab.space.create('Workflow', 'looping', { repeat: { body: signOff, maxTimes: 2 } });
   await lab.untilState('looping', 'WaitingForSignal');
   const [id, redis, listener] = [randomUUID(), redisClient(lab.redis.url), redisClient(lab.redis.url)];
@@ -205,7 +205,7 @@ test('of signals that race a timeout or a cancel, exactly those that were accept
   );
 });
 
-test('earlier results outlive a wait during which every key of the run that can expire does', async () => {
+test('earlier results survive a wait during which all expiring keys of the run expire', async () => {
   const model = { task: 'echo', args: ['weights'], name: 'model' };
   const publish = { task: 'echo', immutable: true, args: [{ $result: 'model' }] };
   await lab.space.create('Workflow', 'lasting', { chain: [model, signOff, publish] });
@@ -224,7 +224,7 @@ test('earlier results outlive a wait during which every key of the run that can 
   expect([JSON.stringify(result), lost]).toEqual([expect.stringContaining('weights'), undefined]);
 });
 
-test('only those with the permission and the group approve, and the past run says who did', async () => {
+test('only users with the permission and the group can approve, and the past run records who did', async () => {
   await lab.space.create('Workflow', 'release', { ...signOff, groups: ['release-managers'] });
   const approving = ['release', 'sign-off', 'true', '--note', 'metrics fine'];
   const manager = '--as-group=release-managers';
@@ -279,7 +279,7 @@ test('retry warns of a finally that has run, and --setup restarts its element wi
   await lab.delete('batch');
 });
 
-test('the dashboard shows who waits and the passes of a loop, and signals as its user', async () => {
+test('the dashboard shows waiting runs and the passes of a loop, and sends signals as its user', async () => {
   const body = { chain: [{ task: 'echo', args: ['draft'], immutable: true }, signOff] };
   const review = { name: 'review', repeat: { body, until: 'result', maxTimes: 5 } };
   await lab.space.create('Workflow', 'article', {

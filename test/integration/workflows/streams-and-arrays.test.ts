@@ -72,13 +72,13 @@ const binary = { binary: true };
 const stream = { stream: true };
 
 describe.each(['numpy', 'old', 'typescript', 'process'] as const)(
-  'a list that no message can carry, in the pool %s',
+  'a list that is too large for a message, in the pool %s',
   (place) => {
     test.each([
       { of: 'single results', map: task('pad', place) },
       { of: 'chunks', map: task('pad', place, { chunk: 3 }) },
       { of: 'batches', map: task('pad_all', place, { batch: 3 }) },
-    ])('of $of arrives whole and in order, as a list and item by item', async ({ map }) => {
+    ])('arrives whole and in order when it consists of $of, as a list and item by item', async ({ map }) => {
       const readers = { group: [task('show', place), task('show', place, stream)] };
       const got = await endOf(place, { map: { ...map, range: 20 } }, readers);
       expect(got).toEqual([[numbers(20)], [{ iterator: numbers(20) }]]);
@@ -86,7 +86,7 @@ describe.each(['numpy', 'old', 'typescript', 'process'] as const)(
   },
 );
 
-describe.each(['numpy', 'old', 'typescript', 'laptop'] as const)('in %s', (place) => {
+describe.each(['numpy', 'old', 'typescript', 'laptop'] as const)('streams and binary values in %s', (place) => {
   test('stream makes iterators of short lists from other steps, and of nothing else', async () => {
     const first = task('show', place, { name: 'first', args: [1, [2]] });
     const own = { args: [[3], { $result: 'first' }, [{ $result: 'first' }]], kwargs: { named: { $result: 'first' } } };
@@ -138,7 +138,7 @@ test('megabytes of bytes leave a task process and reach another unchanged', asyn
   expect(await endOf('process', { map }, task('byte_sums', 'process', stream))).toEqual([1e6, 2e6, 3e6]);
 });
 
-test.each(['numpy', 'laptop'] as const)('every kind of array comes back as what it was in %s', async (place) => {
+test.each(['numpy', 'laptop'] as const)('every kind of array keeps its type on a round trip in %s', async (place) => {
   expect(await endOf(place, task('all_kinds', place, binary), task('differences', place))).toEqual([]);
 });
 
@@ -150,7 +150,7 @@ const matrix = [
 test.each([
   { to: 'typescript', want: { matrix: ['float32 [1,2]', 'float32 [3,4]'], ids: 'uint16 [7]' } },
   { to: 'old', want: { matrix, ids: [7] } },
-] as const)("NumPy's arrays have another form in $to", async ({ to, want }) => {
+] as const)('NumPy arrays are converted to a form that the pool $to can read', async ({ to, want }) => {
   const got = await endOf(to, task('make', 'numpy', { ...binary, args: ['shared'] }), task('show', to));
   expect(got).toEqual([{ ...want, mask: [true, false], raw: 'bytes 00ff', score: 0.5 }]);
 });
@@ -165,10 +165,13 @@ test.each([
   { kind: 'dates', from: 'numpy', to: 'typescript', says: /ValueUnavailable.*M8.*JavaScript does not support/ },
   { kind: 'dates', from: 'numpy', to: 'old', says: /ValueUnavailable.*M8.*add numpy to the image/ },
   { kind: 'shared', from: 'storeless', to: 'numpy', says: /ValueNotStored.*add the values key/ },
-] as const)('an array of the kind $kind from $from to $to fails by name', async ({ kind, from, to, says }) => {
-  const got = await endOf(from, task('make', from, { ...binary, args: [kind] }), task('show', to));
-  expect(JSON.stringify(got)).toMatch(says);
-});
+] as const)(
+  'an array of the kind $kind from $from to $to fails with a specific error',
+  async ({ kind, from, to, says }) => {
+    const got = await endOf(from, task('make', from, { ...binary, args: [kind] }), task('show', to));
+    expect(JSON.stringify(got)).toMatch(says);
+  },
+);
 
 describe.each(['numpy', 'old', 'laptop'] as const)('a Celery task in %s', (place) => {
   test('that retries with headers of its own gets its items again from the first', async () => {

@@ -78,7 +78,7 @@ describe('kubectl apply', () => {
     expect(await kubectl.refused(applying, template('wrong', spec))).toContain(says);
   });
 
-  test('takes a default of every type', async () => {
+  test('accepts a template with a default of every type', async () => {
     const defaults = { string: '', integer: 2, number: 1, boolean: false, array: [1], object: { a: 1 } };
     const parameters = Object.entries(defaults).map(([type, value]) => {
       return { name: type, type, default: value, enum: [value] };
@@ -176,7 +176,7 @@ describe('kubectl arpeggio submit', () => {
   test.each([
     [['train', '-p', 'rows=many'], 'WorkflowTemplate train: parameter rows=many must be an integer, but is text'],
     [['trian'], 'there is no WorkflowTemplate trian in namespace templates; did you mean train?'],
-  ])('makes no Workflow for %j', async (words, says) => {
+  ])('creates no Workflow for %j', async (words, says) => {
     const { code, stderr } = await plugin('submit', ...words, '--name', 'refused', ...here);
     expect([code, stderr]).toEqual([2, `error: ${says}\n`]);
     expect(await lab.isThere('refused')).toBe(false);
@@ -257,7 +257,7 @@ describe('a template as a step', () => {
     expect((await plugin('get', 'nested', ...here)).stdout).toContain('template leaf');
   });
 
-  test("is resubmitted with today's templates, and runs from a schedule and below a limited template", async () => {
+  test('is resubmitted with the current templates, and runs from a schedule and inside a template with a limit', async () => {
     await kubectl(applying, leaf(2));
     await plugin('resubmit', 'nested', '--name', 'nested-again', ...here);
     expect((await lab.untilState('nested-again', 'Succeeded')).result).toEqual([[2, [3]]]);
@@ -326,7 +326,7 @@ test('the form of the dashboard checks the values, starts a run, and shows it', 
   await page.getByRole('region', { name: 'Graph' }).getByText('template leaf').waitFor();
 });
 
-test('the copy of an optional kind without a CRD is complete and empty, and names the way out', async () => {
+test("the operator's cache of an optional kind without a CRD is synced and empty, and names the remedy", async () => {
   const client = new KubeClient(credentialsIn(lab.cluster.kubeconfigPath));
   const scope = { resource: { ...resources.workflowTemplates, plural: 'absentkinds', kind: 'AbsentKind' } };
   const warned: string[] = [];
@@ -343,7 +343,7 @@ test('the copy of an optional kind without a CRD is complete and empty, and name
   expect([reflector.size, warned]).toEqual([0, ['a Kubernetes resource is unavailable; continuing without it']]);
 });
 
-test('an operator that may not read templates serves other Workflows, says so, and needs no restart', async () => {
+test('an operator that may not read templates serves other Workflows, reports the problem, and recovers without a restart', async () => {
   const setResources = (...plurals: string[]) => {
     const patch = JSON.stringify([{ op: 'replace', path: '/rules/0/resources', value: plurals }]);
     return kubectl(['patch', 'clusterrole', 'arpeggio-operator', '--type=json', '-p', patch]);

@@ -20,8 +20,8 @@ const gate = (name: string, more: object = {}) => ({ task: 'gate', args: [name],
 const waiting = (queue: string, count: number): Promise<void> =>
   until(`${count} messages wait in ${queue}`, 60_000, async () => (await lab.brokerKeys.llen(queue)) === count);
 
-describe('suspend', () => {
-  test('sends nothing more, lets what was sent go on, and goes on when it is taken back', async () => {
+describe('suspending a Workflow', () => {
+  test('sends no more tasks until it is resumed, and lets sent tasks continue', async () => {
     await lab.space.create('Workflow', 'held', { chain: [gate('held-1'), gate('held-2')] });
     await lab.untilCalled('held-1');
     await lab.patch('held', { suspend: true });
@@ -37,7 +37,7 @@ describe('suspend', () => {
     await lab.untilEvents('held', ['Normal Resumed', 'Normal SuspendRequested']);
   });
 
-  test('holds everything of a Workflow that is born with it, over a change of operators', async () => {
+  test('at its creation holds all its tasks, also across a change of leader', async () => {
     await lab.space.create('Workflow', 'born', { task: 'add', args: [1, 2], queue: 'nobody', suspend: true });
     await lab.untilState('born', 'Suspended');
     await operator.stop();
@@ -51,8 +51,8 @@ describe('suspend', () => {
   });
 });
 
-describe('cancel', () => {
-  test('withdraws what waits, stops what runs, calls errbacks and finally, and keeps what succeeded', async () => {
+describe('cancelling a Workflow', () => {
+  test('withdraws waiting tasks, stops running ones, calls errbacks and finally, and keeps successful results', async () => {
     await lab.space.create('Workflow', 'stopped', {
       chain: [
         { task: 'add', args: [1] },
@@ -85,7 +85,7 @@ describe('cancel', () => {
     await lab.untilEvents('stopped', ['Normal CancelRequested', 'Warning Cancelled']);
   });
 
-  test('says what would not stop', async () => {
+  test('reports the tasks that did not stop', async () => {
     // Without a pool of ours it is Celery's; here the test takes the message, and hears nothing.
     await lab.space.create('TaskQueue', 'foreign', {});
     const unmoved = { task: 'add', args: [1], queue: 'foreign' };
@@ -100,8 +100,8 @@ describe('cancel', () => {
   });
 });
 
-describe('deadline', () => {
-  test('ends a run that takes longer, and may be put off while it lives', async () => {
+describe('the deadline of a Workflow', () => {
+  test('ends a run that takes longer, and can be extended while the run is live', async () => {
     await lab.space.create('Workflow', 'late', { task: 'add', args: [1], queue: 'nobody', deadline: '1h' });
     await waiting('nobody', 1);
     await lab.patch('late', { deadline: '2s' });
@@ -113,7 +113,7 @@ describe('deadline', () => {
 });
 
 describe('retryFailed', () => {
-  test('runs again what failed and what came after it, in a round of its own', async () => {
+  test('reruns the failed tasks and the steps after them in a new round', async () => {
     await lab.space.create('Workflow', 'again', {
       chain: [gate('again-1'), { task: 'fickle', args: ['again-2'], immutable: true }, gate('again-3')],
       finally: [{ task: 'fickle', args: ['again-4'], immutable: true }],
@@ -133,7 +133,7 @@ describe('retryFailed', () => {
     await lab.untilEvents('again', ['Normal RetryRequested', 'Warning Failed']);
   });
 
-  test('shows a run that goes on as one: no end until the new one', async () => {
+  test('shows the run as Running again, without its earlier end time and result', async () => {
     await lab.space.create('Workflow', 'reopened', {
       chain: [{ task: 'fickle', args: ['reopened'] }, gate('reopened-2')],
     });
@@ -147,7 +147,7 @@ describe('retryFailed', () => {
     expect(await lab.untilState('reopened', 'Succeeded')).toMatchObject({ round: 1, retried: 7 });
   });
 
-  test('goes with taking a cancel back, and under another operator', async () => {
+  test('is required to undo a cancel, and works under a new operator', async () => {
     const spec = { chain: [gate('taken-1'), { task: 'add', args: [5], immutable: true }] };
     await lab.space.create('Workflow', 'taken', spec);
     await lab.untilCalled('taken-1');
@@ -161,7 +161,7 @@ describe('retryFailed', () => {
     expect(await lab.untilState('taken', 'Succeeded')).toMatchObject({ result: 5, round: 1 });
   });
 
-  test('goes by status when Redis has forgotten a run that ended long ago', async () => {
+  test('continues from the status when Redis no longer has a run that ended long ago', async () => {
     const fickle = { task: 'fickle', args: ['old-2'], immutable: true };
     await lab.space.create('Workflow', 'old', { chain: [gate('old-1'), fickle, gate('old-3')] });
     lab.open('old-1');
@@ -174,7 +174,7 @@ describe('retryFailed', () => {
     expect(['old-1', 'old-2', 'old-3'].map((name) => lab.calls(name).length)).toEqual([1, 2, 1]);
   });
 
-  test('begins no round, and says so, of a run that stays cancelled, which is deleted in its time all the same', async () => {
+  test('starts no round for a run that stays cancelled and reports that, and the TTL still deletes the run', async () => {
     await lab.space.create('Workflow', 'still', { task: 'add', args: [1], queue: 'nobody' });
     await waiting('nobody', 1);
     // Asked for while it ran, before anybody thought of a cancel.
@@ -191,7 +191,7 @@ describe('retryFailed', () => {
     await until('it is deleted', 60_000, async () => !(await lab.isThere('still')));
   });
 
-  test('says what to set where no time is left for a further round', async () => {
+  test('says what to set when the deadline leaves no time for another round', async () => {
     await lab.space.create('Workflow', 'brief', { task: 'add', args: [1], queue: 'nobody', deadline: '1h' });
     await waiting('nobody', 1);
     await lab.patch('brief', { deadline: '1s' });
@@ -209,7 +209,7 @@ describe('retryFailed', () => {
     );
   });
 
-  test('has nothing to do in a run that succeeded', async () => {
+  test('has no effect on a run that succeeded', async () => {
     const { finishedAt } = await lab.space.run('fine', { task: 'add', args: [1] });
     await lab.patch('fine', { retryFailed: 1 });
     await lab.space.run('after', { task: 'add', args: [1] });
@@ -220,8 +220,8 @@ describe('retryFailed', () => {
   });
 });
 
-describe('what a run asks of its tasks', () => {
-  test('maxParallel keeps the rest back, and status counts it', async () => {
+describe('in a running Workflow', () => {
+  test('maxParallel holds the other tasks back, and the status counts them', async () => {
     const names = ['p1', 'p2', 'p3', 'p4', 'p5'];
     await lab.space.create('Workflow', 'narrow', { group: names.map((name) => gate(name)), maxParallel: 2 });
     await lab.untilCalled('p2');
@@ -235,7 +235,7 @@ describe('what a run asks of its tasks', () => {
     expect(await lab.untilState('narrow', 'Succeeded')).toMatchObject({ result: names, progress: '5/5' });
   });
 
-  test('priority is kept in the queue', async () => {
+  test('a task keeps its priority in the queue', async () => {
     const spec = { group: [1, 9].map((priority) => ({ task: 'add', args: [priority], queue: 'nobody', priority })) };
     await lab.space.create('Workflow', 'urgent', spec);
     // Kombu's lists on Redis: the most urgent is 0 and has the queue's own name.
@@ -248,7 +248,7 @@ describe('what a run asks of its tasks', () => {
     await lab.untilState('urgent', 'Cancelled');
   });
 
-  test('update_state reaches status: the state and the numbers, nothing else', async () => {
+  test('only the state and the numbers from update_state reach the status', async () => {
     await lab.space.create('Workflow', 'telling', { task: 'reporting', args: ['telling'] });
     await lab.untilCalled('telling');
     const status = await lab.untilStatus('telling', ({ steps }) => steps?.[0]?.report !== undefined);
@@ -262,7 +262,7 @@ describe('what a run asks of its tasks', () => {
     expect(ended).not.toHaveProperty('detailedProgress');
   });
 
-  test('a failed member of a map says which one it is and where it ran, or when it is tried again', async () => {
+  test('a failed member of a map is reported with its index and where it ran, or when it is retried', async () => {
     for (const name of ['member-0', 'member-2']) lab.open(name);
     const map = { task: 'fickle', over: ['member-0', 'member-1', 'member-2'] };
     await lab.space.create('Workflow', 'patient', { map: { ...map, retry: { maxRetries: 1, backoff: '10m' } } });
@@ -281,7 +281,7 @@ describe('what a run asks of its tasks', () => {
     expect(await lab.resultKeys.get(`celery-task-meta-${status.resultTaskId ?? ''}`)).toContain('"result": 4');
   });
 
-  test('a countdown is told while nothing else is waited for', async () => {
+  test('the status shows a countdown while the run waits for nothing else', async () => {
     await lab.space.create('Workflow', 'later', { task: 'add', args: [1], countdown: '1h' });
     const { nextDueAt = '', startedAt = '' } = await lab.untilStatus(
       'later',
@@ -296,8 +296,8 @@ describe('what a run asks of its tasks', () => {
   });
 });
 
-describe('deletion', () => {
-  test('withdraws what waits although nobody led while it happened', async () => {
+describe('deleting a Workflow', () => {
+  test('withdraws its waiting tasks, even if no operator led at the time', async () => {
     await lab.space.create('Workflow', 'forgotten', {
       chain: [{ group: [1, 2, 3].map((x) => ({ task: 'add', args: [x], queue: 'nobody' })) }, { task: 'add' }],
     });
@@ -308,7 +308,7 @@ describe('deletion', () => {
     await waiting('nobody', 0);
   });
 
-  test('withdraws what waits although its Redis was away when it happened', async () => {
+  test('withdraws its waiting tasks, even if its Redis was down at the time', async () => {
     await lab.space.create('Workflow', 'away', { task: 'add', args: [1], queue: 'nobody' });
     await waiting('nobody', 1);
     await lab.redis.kill();

@@ -40,8 +40,8 @@ async function expectTold(name: string, lost: WorkflowStatus['lost']): Promise<v
   await expect.poll(told).toEqual(['Warning DataLost']);
 }
 
-describe('FLUSHALL under a living operator', () => {
-  test('between two steps of a chain: what was done stays done, and what was on its way is sent again', async () => {
+describe('when Redis loses all data while the operator runs', () => {
+  test('a chain between two steps keeps its finished steps, and sends its pending task again', async () => {
     await lab.space.create('Workflow', 'chain', { chain: [gate('c1'), gate('c2'), gate('c3')] });
     lab.open('c1');
     await lab.untilCalled('c2');
@@ -57,7 +57,7 @@ describe('FLUSHALL under a living operator', () => {
     expect(new Set(lab.calls('c2')).size).toBe(2);
   });
 
-  test('in the middle of a chord: the results that are there are not asked for again', async () => {
+  test('a running chord does not repeat members whose results are known', async () => {
     const header = ['h1', 'h2', 'h3'];
     await lab.space.create('Workflow', 'chord', {
       chord: { header: header.map((name) => gate(name)), body: { task: 'echo' } },
@@ -72,7 +72,7 @@ describe('FLUSHALL under a living operator', () => {
     expect(callsOf('h1')).toEqual([1]);
   });
 
-  test('while nothing runs: a countdown is kept, and comes', async () => {
+  test('a run that waits for a countdown keeps it, and then continues', async () => {
     const after = (countdown: string) => ({
       chain: [
         { task: 'add', args: [1] },
@@ -91,7 +91,7 @@ describe('FLUSHALL under a living operator', () => {
     await lab.untilState('timer', 'Cancelled');
   });
 
-  test('of a server that restarts without its data', async () => {
+  test('a run survives a server that restarts empty', async () => {
     await lab.space.create('Workflow', 'restarted', { chain: [gate('r1'), gate('r2')] });
     lab.open('r1');
     await lab.untilCalled('r2');
@@ -106,8 +106,8 @@ describe('FLUSHALL under a living operator', () => {
   });
 });
 
-describe('FLUSHALL while no operator runs', () => {
-  test('status remembers what had ended: only what is needed and gone runs again', async () => {
+describe('when Redis loses all data while no operator runs', () => {
+  test('a run continues from its status, and repeats only tasks whose lost results are needed', async () => {
     const immutable = { immutable: true };
     await lab.space.create('Workflow', 'remembered', {
       chain: [gate('m1'), gate('m2', immutable), gate('m3'), gate('m4'), gate('m5', immutable)],
@@ -128,7 +128,7 @@ describe('FLUSHALL while no operator runs', () => {
     expect(callsOf('m1', 'm2', 'm3', 'm5')).toEqual([1, 2, 2, 1]);
   });
 
-  test('an older copy of the run is taken for what it has', async () => {
+  test('a run continues from an older copy of its state that is restored', async () => {
     await lab.space.create('Workflow', 'older', { chain: [gate('o1'), gate('o2'), gate('o3')] });
     const key = await headOf('older').then((head) => head.slice(0, -1));
     lab.open('o1');
@@ -150,7 +150,7 @@ describe('FLUSHALL while no operator runs', () => {
   });
 });
 
-test('the slots of a run that were evicted alone are noticed while nothing ends, and written back', async () => {
+test("the eviction of only a run's state slots is noticed although no task ends, and the slots are written back", async () => {
   await lab.space.create('Workflow', 'evicted', { chain: [gate('e1'), gate('e2')] });
   const slots = (await headOf('evicted')).replace(/h$/, 's');
   lab.open('e1');
@@ -162,7 +162,7 @@ test('the slots of a run that were evicted alone are noticed while nothing ends,
   expect(callsOf('e1', 'e2')).toEqual([1, 2]);
 });
 
-test('a value that someone removed is made again, within the round', async () => {
+test('a value that someone removed is computed again in the same round', async () => {
   await lab.space.create('Workflow', 'value', { chain: [gate('v1'), gate('v2'), gate('v3')] });
   const kept = (await headOf('value')).replace(/h$/, 'o');
   lab.open('v1');
@@ -181,7 +181,7 @@ test('a value that someone removed is made again, within the round', async () =>
   expect(callsOf('v1', 'v2', 'v3')).toEqual([2, 2, 1]);
 });
 
-describe('results that someone removes under a living operator', () => {
+describe('results that someone removes while the operator runs', () => {
   const three = (name: string): readonly string[] => [1, 2, 3].map((each) => `${name}-${each}`);
 
   test.each([
@@ -222,7 +222,7 @@ describe('results that someone removes under a living operator', () => {
     expect(callsOf(...names)).toEqual([1, 1, 1]);
   });
 
-  test('and that it knows no more are made again where a further round needs them', async () => {
+  test('are computed again for a new round if the operator no longer has them', async () => {
     await lab.space.create('Workflow', 'again', { chain: [gate('again-1'), { task: 'fickle', args: ['again-2'] }] });
     lab.open('again-1');
     await lab.untilState('again', 'Failed');
@@ -234,7 +234,7 @@ describe('results that someone removes under a living operator', () => {
   });
 });
 
-describe('two operators', () => {
+describe('with two operators', () => {
   const children: ChildProcess[] = [];
   afterAll(() => {
     for (const child of children) child.kill('SIGKILL');
@@ -256,7 +256,7 @@ describe('two operators', () => {
     return { child, said: (text) => said.join('').includes(text) };
   }
 
-  test('a leader that slept through its lease wakes up and does no harm', async () => {
+  test('a leader that was paused beyond its lease does no harm when it resumes', async () => {
     await stopOperator();
     const first = startProcess('sleeper');
     await until('the first leads', 60_000, () => Promise.resolve(first.said('"leading"')));
@@ -281,7 +281,7 @@ describe('two operators', () => {
     for (const child of children.splice(0)) child.kill('SIGKILL');
   });
 
-  test('both at work on one run: every task ends once, and the ids tell a repeat', async () => {
+  test('every task of a run that both drive ends once, and a repeated task can be recognised by its id', async () => {
     const names = Array.from({ length: 12 }, (_, index) => `b${index}`);
     await lab.space.create('Workflow', 'both', { chain: names.map((name) => gate(name, { immutable: true })) });
     await lab.untilCalled('b0');

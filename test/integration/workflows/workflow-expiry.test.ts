@@ -29,7 +29,7 @@ describe('ttlAfterFinished', () => {
     expect(Date.now() - Date.parse(finishedAt)).toBeGreaterThanOrEqual(3_000);
   });
 
-  test('may be given, taken back and given again after the end', async () => {
+  test('can be set, removed and set again after the run has ended', async () => {
     await lab.space.run('edited', { task: 'add', args: [1], ttlAfterFinished: '1h' });
     await lab.patch('edited', { ttlAfterFinished: null });
     await lab.space.create('Workflow', 'other', { task: 'add', args: [1], ttlAfterFinished: '0s' });
@@ -39,7 +39,7 @@ describe('ttlAfterFinished', () => {
     await gone('edited');
   });
 
-  test('is kept by an operator that starts after the end', async () => {
+  test('is enforced by an operator that starts after the run has ended', async () => {
     await lab.space.run('left', { task: 'add', args: [1] });
     await operator.stop();
     await lab.patch('left', { ttlAfterFinished: '1s' });
@@ -47,7 +47,7 @@ describe('ttlAfterFinished', () => {
     await gone('left');
   });
 
-  test('deletes one that could never run as well', async () => {
+  test('also deletes a Workflow that could never run', async () => {
     await lab.space.create('Workflow', 'invalid', {
       chain: [{ chain: [{ chain: [{ chain: [{ tsak: 'add' }] }] }] }],
       ttlAfterFinished: '1s',

@@ -16,23 +16,27 @@ afterAll(() => cluster.stop());
 
 const workflow = (name: string, spec: unknown): object => ({ apiVersion, kind: 'Workflow', metadata: { name }, spec });
 
-describe('a Workflow is refused at once when', () => {
+describe("the API server's validation of a Workflow", () => {
   const oneOf = 'give exactly one of task, chain, group, chord, map';
   test.each([
-    { why: 'it says nothing', spec: {}, says: oneOf },
-    { why: 'it says two things', spec: { task: 'a', chain: [{ task: 'b' }] }, says: `spec: Invalid value: ${oneOf}` },
+    { why: 'it has no element', spec: {}, says: oneOf },
     {
-      why: 'an element of a chain says two things',
+      why: 'it has two kinds of element',
+      spec: { task: 'a', chain: [{ task: 'b' }] },
+      says: `spec: Invalid value: ${oneOf}`,
+    },
+    {
+      why: 'an element of a chain has two kinds',
       spec: { chain: [{ task: 'a', group: [] }] },
       says: `spec.chain[0]: Invalid value: ${oneOf}`,
     },
     {
-      why: 'a member of a group says nothing',
+      why: 'a member of a group is empty',
       spec: { group: [{}] },
       says: '"spec.group[0]" must validate one and only one schema',
     },
     {
-      why: 'an element two levels down says two things',
+      why: 'an element two levels down has two kinds',
       spec: { chain: [{ group: [{ task: 'a', chain: [{ task: 'b' }] }] }] },
       says: '"spec.chain[0].group[0]" must validate one and only one schema',
     },
@@ -44,7 +48,7 @@ describe('a Workflow is refused at once when', () => {
       says: 'give either countdown or eta',
     },
     {
-      why: 'a map says nothing',
+      why: 'a map is empty',
       spec: { map: { range: 3 } },
       says: 'spec.map: Invalid value: give exactly one of task, each',
     },
@@ -65,7 +69,7 @@ describe('a Workflow is refused at once when', () => {
     },
     { why: 'the root has a name', spec: { task: 'a', name: 'a' }, says: 'unknown field "spec.name"' },
     {
-      why: 'a name cannot be said',
+      why: 'a name is invalid',
       spec: { chain: [{ task: 'a', name: 'a-b' }] },
       says: 'spec.chain[0].name: Invalid value: "a-b": must contain only letters, digits and _',
     },
@@ -76,22 +80,22 @@ describe('a Workflow is refused at once when', () => {
       says: 'spec.timeLimit: Invalid value: "30": must be a duration like 90s, 1h30m or 7d',
     },
     {
-      why: 'a moment has no offset',
+      why: 'a timestamp has no offset',
       spec: { chain: [{ task: 'a', eta: '2027-01-31T08:00:00' }] },
       says: 'spec.chain[0].eta: Invalid value: "2027-01-31T08:00:00": must be a timestamp like 2027-01-31T08:00:00Z or 2027-01-31T09:00:00+01:00',
     },
     {
-      why: 'an expiry is neither',
+      why: 'an expiry is neither a duration nor a timestamp',
       spec: { task: 'a', link: [{ task: 'b', expires: 'soon' }] },
       says: 'spec.link[0].expires: Invalid value: "soon": must be a duration or a timestamp, like 90s, 1h30m or',
     },
     {
-      why: 'a backoff is told in words',
+      why: 'a backoff is given in words',
       spec: { chain: [{ task: 'a', retry: { backoff: '5 minutes' } }] },
       says: 'spec.chain[0].retry.backoff: Invalid value: "5 minutes": must be a duration like 90s',
     },
     {
-      why: 'a deadline is told in words',
+      why: 'a deadline is given in words',
       spec: { task: 'a', deadline: 'tomorrow' },
       says: 'spec.deadline: Invalid value: "tomorrow": must be a duration like 90s',
     },
@@ -105,7 +109,7 @@ describe('a Workflow is refused at once when', () => {
       spec: { task: 'a', retry: { onLost: 'Ignore' } },
       says: 'supported values: "Retry", "Fail"',
     },
-    { why: 'nothing may run', spec: { task: 'a', maxParallel: 0 }, says: 'spec.maxParallel: Invalid value' },
+    { why: 'its limit lets no task run', spec: { task: 'a', maxParallel: 0 }, says: 'spec.maxParallel: Invalid value' },
     { why: 'a chord has no body', spec: { chord: { header: [] } }, says: 'spec.chord.body: Required value' },
     { why: 'a task is a glob', spec: { task: 'a*' }, says: 'spec.task: Invalid value: "a*"' },
     { why: 'a field is unknown', spec: { task: 'a', timelimit: '1h' }, says: 'unknown field "spec.timelimit"' },
@@ -120,17 +124,17 @@ describe('a Workflow is refused at once when', () => {
       says: 'unknown field "spec.finally[0].chain"',
     },
     { why: 'args are no list', spec: { task: 'a', args: 'x' }, says: 'spec.args: Invalid value' },
-  ])('$why', async ({ spec, says }) => {
+  ])('refuses it when $why', async ({ spec, says }) => {
     expect(await kubectl.refused(['create', '-f', '-'], workflow('bad', spec))).toContain(says);
   });
 
-  test('but what lies below two levels is left to the operator', async () => {
+  test('leaves mistakes below the second level to the operator', async () => {
     const spec = { chain: [{ group: [{ chain: [{ taks: 'a' }] }] }] };
     expect(await kubectl(['create', '-f', '-'], workflow('deep', spec))).toContain('created');
   });
 });
 
-test('a Workflow takes every field, on every level that is looked at', async () => {
+test('a Workflow accepts every field, on every level that the schema validates', async () => {
   const task = {
     task: 'a',
     args: [1],
@@ -192,7 +196,7 @@ test('a Workflow takes every field, on every level that is looked at', async () 
   expect((JSON.parse(served) as { spec: unknown }).spec).toEqual(spec);
 });
 
-describe('a run that is there is asked', () => {
+describe('the API server, for an existing Workflow,', () => {
   const ask = (fields: object): string[] => [
     'patch',
     'awf',
@@ -208,22 +212,22 @@ describe('a run that is there is asked', () => {
   test.each([
     { why: 'for a lower retryFailed', fields: { retryFailed: 0 }, says: 'retryFailed cannot be decreased' },
     {
-      why: 'for no retryFailed any more',
+      why: 'to remove retryFailed',
       fields: { retryFailed: null },
       says: 'retryFailed cannot be decreased',
     },
     { why: 'to take back a cancel', fields: { cancel: false }, says: stays },
-    { why: 'to forget a cancel', fields: { cancel: null }, says: stays },
+    { why: 'to remove cancel', fields: { cancel: null }, says: stays },
     {
       why: 'for another round while it stays cancelled',
       fields: { retryFailed: 2 },
       says: 'retryFailed cannot be changed while cancel is true, because no retry would start; set cancel to false',
     },
-  ])('in vain $why', async ({ fields, says }) => {
+  ])('refuses a request $why', async ({ fields, says }) => {
     expect(await kubectl.refused(ask(fields))).toContain(says);
   });
 
-  test('to go on, with a raised retryFailed', async () => {
+  test('accepts a higher retryFailed', async () => {
     await kubectl(ask({ cancel: null, retryFailed: 2 }));
     await kubectl(ask({ cancel: true }));
     await kubectl(ask({ cancel: true, suspend: true, deadline: '1h' }));

@@ -105,7 +105,7 @@ describe('a Workflow', () => {
       spec: { chain: Array.from({ length: 12 }, () => ({ task: 'slow', args: [200], immutable: true })) },
       least: 3,
     },
-  ])('is written to the API server once a second at most, beside its first and its last, $why', async (row) => {
+  ])('has its status written at most once a second, apart from the first and last write, $why', async (row) => {
     const { name, spec, least } = row;
     const kubeConfig = credentialsIn(chart.kubeconfigPath);
     const client = new KubeClient(kubeConfig);
@@ -215,7 +215,7 @@ describe('a Workflow', () => {
   });
 });
 
-describe('when things are wrong', () => {
+describe('when a Workflow has a problem', () => {
   test.each([
     {
       name: 'unknown-task',
@@ -238,13 +238,13 @@ describe('when things are wrong', () => {
       state: 'Failed',
       message: /spec\.chain\[0\].*ResultTooLarge.*exceeds the limit of 65536.*payloads\.maxResultBytes/,
     },
-  ])('$why is told in the condition', async ({ name, spec, state, message }) => {
+  ])('$why is reported in its condition', async ({ name, spec, state, message }) => {
     const status = await space.run(name, spec);
     expect(status.state).toBe(state);
     expect(status.conditions?.[0]?.message).toMatch(message);
   });
 
-  test('a task that no queue takes waits, says so, ends when it is asked to, and goes on when one does', async () => {
+  test('a task without a TaskQueue waits and is reported, can be cancelled, and runs once a TaskQueue takes it', async () => {
     const lonely = await openTestNamespace(cluster.api, 'lonely', redis.connection(5));
     const waiting = { task: 'add', args: [1] };
     const names = { waits: waiting, stops: waiting, hurries: { ...waiting, deadline: '1s' } };
@@ -278,7 +278,7 @@ describe('when things are wrong', () => {
     );
   });
 
-  test('a missing connection Secret is named, and mended by creating it', async () => {
+  test('a missing connection Secret is reported, and creating it fixes the run', async () => {
     const name = 'secretless';
     const late = await openTestNamespace(cluster.api, name, redis.connection(6));
     const secret = `/api/v1/namespaces/${name}/secrets`;
@@ -313,7 +313,7 @@ describe('when things are wrong', () => {
     expect((await cluster.api.call('GET', objectPath('Workflow', space.name, 'deleted'))).status).toBe(404);
   });
 
-  test('a run that its Redis lost and status does not remember says so, and does not begin a second time', async () => {
+  test('a run that is in neither Redis nor its status is reported as lost, and does not start again', async () => {
     await space.create('TaskQueue', 'idle', {});
     await space.create('Workflow', 'lost', { task: 'add', args: [1], queue: 'idle' });
     const what = { kind: 'Workflow', namespace: space.name, name: 'lost', type: 'Succeeded' } as const;
@@ -332,7 +332,7 @@ describe('when things are wrong', () => {
     expect(await brokerKeysOf(redis.connection()).llen('idle')).toBe(0);
   });
 
-  test('a run survives the Redis being away', async () => {
+  test('a run survives a Redis outage', async () => {
     await space.create('Workflow', 'outlives', {
       chain: [{ task: 'slow', args: [500] }, { task: 'slow', args: [500], immutable: true }, { task: 'echo' }],
     });
