@@ -83,8 +83,10 @@ describe.concurrent.each<{ release: CeleryRelease; broker: string; db: number }>
     await Promise.all([pod.stop(0), stranger.stop(0)]);
   });
 
-  describe('in turn', { concurrent: false }, () => {
-    test('a step waits for its replacement for longer than it takes to give up a silent task', async ({ expect }) => {
+  describe('with one test running at a time', { concurrent: false }, () => {
+    test('a step waits for the tasks that replace it, also beyond the time after which a silent task counts as lost', async ({
+      expect,
+    }) => {
       const runs = await Promise.all(
         ['group', 'chain'].map((shape) => workflows.start({ chain: [{ task: 'replace', args: [shape, shape] }] })),
       );
@@ -138,7 +140,7 @@ describe.concurrent.each<{ release: CeleryRelease; broker: string; db: number }>
       expect([state, result]).toEqual(['Succeeded', '"stored by the task"']);
     });
 
-    test('the record says how each attempt ended, and holds no argument or result', async ({ expect }) => {
+    test('the attempt record has the outcome of each attempt, and no argument or result', async ({ expect }) => {
       const retrying = await workflows.start({ chain: [{ task: 'retry' }] });
       for (const step of [{ task: 'fail', args: ['a secret'] }, { task: 'reject' }])
         expect((await workflows.run({ chain: [step] })).state).toBe('Failed');
@@ -159,7 +161,7 @@ describe.concurrent.each<{ release: CeleryRelease; broker: string; db: number }>
       expect(JSON.stringify(await recordIn(workflows.resultKeys))).not.toMatch(/a secret|xxx/);
     });
 
-    test('a cancel takes the retry of a step out of the schedule', async ({ expect }) => {
+    test('cancelling a run removes the pending retry of its step from the schedule', async ({ expect }) => {
       const scheduled = async (): Promise<number> => {
         const [names] = await workflows.brokerKeys.keys('*arp:eta:names');
         return names === undefined ? 0 : workflows.brokerKeys.zcard(names);
@@ -172,7 +174,7 @@ describe.concurrent.each<{ release: CeleryRelease; broker: string; db: number }>
       await expect.poll(scheduled).toBe(before);
     });
 
-    test('a cancel ends the tasks of a replacement', async ({ expect }) => {
+    test('cancelling a run ends the tasks that replaced its step', async ({ expect }) => {
       const run = await workflows.start({ chain: [{ task: 'replace', args: ['group', 'cancelled'] }] });
       await expect.poll(() => callsOf('cancelled')).toHaveLength(2);
       await expect.poll(() => stateOf(run)).toBe('Running');
@@ -182,7 +184,7 @@ describe.concurrent.each<{ release: CeleryRelease; broker: string; db: number }>
       await expect.poll(async () => (await callsOf('cancelled')).filter(isAlive)).toEqual([]);
     });
 
-    test('a cancel ends a replacement that waits for its eta', async ({ expect }) => {
+    test('cancelling a run ends a replacement task that waits for its eta', async ({ expect }) => {
       const run = await workflows.start({ chain: [{ task: 'replace', args: ['tomorrow', 'tomorrow'] }] });
       const scheduled = async (): Promise<readonly string[]> => {
         const [key = ''] = await workflows.brokerKeys.keys('*arp:eta:entries:celery');
@@ -196,7 +198,7 @@ describe.concurrent.each<{ release: CeleryRelease; broker: string; db: number }>
       expect(await callsOf('tomorrow')).toEqual([]);
     });
 
-    test('a pod that drains still reports, and stops a task that is cancelled', async ({ expect }) => {
+    test('a draining pod still reports attempts, and stops a cancelled task', async ({ expect }) => {
       const draining = await startLaunched({ ...options, podUid: 'pod-b', queues: ['own'] });
       try {
         const run = await workflows.start({ chain: [{ task: 'wait', args: ['drained'], queue: 'own' }] });
@@ -218,7 +220,7 @@ describe.concurrent.each<{ release: CeleryRelease; broker: string; db: number }>
       }
     });
 
-    test('REVOKED from a worker that does not have the task ends nothing', async ({ expect }) => {
+    test('a running step does not end when a worker that does not have its task stores REVOKED', async ({ expect }) => {
       const threads = await startLaunched({ ...options, podUid: 'pod-c', queues: ['own'], pool: 'threads' });
       try {
         const run = await workflows.start({ chain: [{ task: 'wait', args: ['unstoppable'], queue: 'own' }] });
@@ -238,7 +240,7 @@ describe.concurrent.each<{ release: CeleryRelease; broker: string; db: number }>
   });
 });
 
-test('a TypeScript worker writes the same record, and its long tasks are Running without STARTED', async () => {
+test('a TypeScript worker writes the same attempt record as a Celery worker, and its long tasks are Running without STARTED', async () => {
   const connection = redis.connection(4);
   const tasks = new URL('tasks', import.meta.url).pathname;
   const env = { ARPEGGIO_TRACK_STARTED: 'false' };
@@ -266,11 +268,11 @@ test('a TypeScript worker writes the same record, and its long tasks are Running
   }
 });
 
-describe('the record in Redis', () => {
+describe('the attempt record in Redis', () => {
   const note = { attempt: 'Begun', id: 'a', task: 't', queue: 'q', worker: 'w', retries: 0, beganAtMs: 2 } as const;
   const head = { atMs: 2, worker: 'w', namespace: 'ml', podUid: 'u', startedAtMs: 1, serial: 1 };
 
-  test('drops its oldest batches beyond its size', async () => {
+  test('drops its oldest batches when it exceeds its size limit', async () => {
     const client = redis.client();
     const record = new AttemptEventWriter(client, 'full:');
     for (let at = 0; at < 6; at += 1)
@@ -282,7 +284,7 @@ describe('the record in Redis', () => {
     expect(kept.map((batch) => /"id":"(.)/.exec(batch)?.[1])).toEqual(['5', '4', '3']);
   });
 
-  test('keeps the note of the attempt that began last, in whatever order notes arrive', async () => {
+  test('keeps the event of the attempt that began last, in whatever order the events arrive', async () => {
     const client = redis.client();
     const write = async (changed: Partial<AttemptEvent>): Promise<unknown> => {
       await new AttemptEventWriter(client, 'ml').write({

@@ -53,8 +53,8 @@ const monitored = ['enabled', 'serviceMonitor.enabled', 'prometheusRule.enabled'
 );
 const redisValues = ['redis.enabled=true', 'redis.connectionNamespaces={default,other}'];
 
-describe('rendering', () => {
-  test('passes helm lint, with nothing set and with everything on', async () => {
+describe('the Helm chart', () => {
+  test('passes helm lint, with the defaults and with everything enabled', async () => {
     await helm('lint', '--strict', chart);
     const all = [...redisValues, 'rabbitmq.enabled=true', 'networkPolicy.enabled=true', ...monitored];
     await helm('lint', '--strict', chart, ...settings(all));
@@ -85,7 +85,7 @@ describe('rendering', () => {
     expect(stderr).toContain(says);
   });
 
-  test('has monitors, alerts and a board for Prometheus and Grafana only when asked', async () => {
+  test('includes Prometheus monitors, alerts and a Grafana dashboard only when they are enabled', async () => {
     const kinds = ['ServiceMonitor', 'PodMonitor', 'PrometheusRule', 'ConfigMap'];
     expect((await rendered()).filter(({ kind }) => kinds.includes(kind))).toEqual([]);
     const manifests = await rendered(...monitored, 'metrics.prometheusRule.runbookUrl=https://docs/alerts.md');
@@ -111,7 +111,7 @@ describe('rendering', () => {
     expect(spec).toMatchObject({ podMetricsEndpoints: [endpoint] });
   });
 
-  test('carries the CRDs of the repository, kept when the chart goes', async () => {
+  test("includes the repository's CRDs, which are kept on uninstall", async () => {
     const manifests = (await renderedWithCrds()).filter(({ kind }) => kind === 'CustomResourceDefinition');
     expect(manifests).toHaveLength(resourceKinds.length);
     for (const { metadata, spec } of manifests) {
@@ -141,7 +141,7 @@ describe('rendering', () => {
     expect(rightsOf('edit', 'admin')).toEqual(toEveryKind(['create', 'update', 'patch', 'delete', 'deletecollection']));
   });
 
-  test('leaves out what is switched off', async () => {
+  test('leaves out disabled components', async () => {
     const off = [
       'admissionPolicy.enabled=false',
       'rbac.aggregate=false',
@@ -158,21 +158,21 @@ describe('rendering', () => {
     expect(closed.toSorted()).toEqual(['arpeggio-dashboard', 'arpeggio-operator']);
   });
 
-  test('without roles from the chart, has a data API and a dashboard only for who asks for them', async () => {
+  test('includes the data API and the dashboard only on request when it creates no roles', async () => {
     const deployments = async (...set: string[]) => named(await rendered('rbac.create=false', ...set), 'Deployment');
     expect(await deployments()).toEqual(['arpeggio-operator']);
     const all = await deployments('dataApi.enabled=true', 'dashboard.enabled=true');
     expect(all.toSorted()).toEqual(['arpeggio-dashboard', 'arpeggio-data-api', 'arpeggio-operator']);
   });
 
-  test('names the Service of the dashboard by the labels that kubectl arpeggio looks for', async () => {
+  test("gives the dashboard's Service the labels that kubectl arpeggio looks for", async () => {
     const manifests = (await rendered()).filter(({ kind }) => kind === 'Service');
     const service = manifests.find(({ metadata }) => metadata.name === 'arpeggio-dashboard');
     const labels = Object.entries(service?.metadata.labels ?? {}).map(([name, value]) => `${name}=${String(value)}`);
     expect(labels).toEqual(expect.arrayContaining(dashboardLabels.split(',')));
   });
 
-  test('watching some namespaces, gives rights there only', async () => {
+  test('grants permissions only in the watched namespaces, if some are listed', async () => {
     const manifests = await rendered('watchNamespaces={a,b}');
     // The others may ask there who calls and what he may do, and the data API may register itself. They read nothing.
     const ofAll = ['arpeggio-dashboard', 'arpeggio-data-api', 'arpeggio-data-api-registration'];
@@ -185,7 +185,7 @@ describe('rendering', () => {
     expect(bindings.map(({ metadata }) => metadata.namespace).sort()).toEqual(['a', 'a', 'a', 'b', 'b', 'b']);
   });
 
-  test('tells the operator what values may weigh in plain digits, whether set or not', async () => {
+  test('passes size limits to the operator as plain digits, whether they are set or default', async () => {
     const told = async (...values: string[]): Promise<string> =>
       JSON.stringify(operatorIn(await rendered(...values))?.spec);
     const entry = (name: string, value: string): string => JSON.stringify({ name, value });
@@ -205,7 +205,7 @@ describe('rendering', () => {
     },
     { values: ['image.registry=', 'image.repository=operator'], image: /"worker:/ },
     { values: ['image.registry=reg.example', 'workerImage=own/tasks:3'], image: /"own\/tasks:3"/ },
-  ])('with $values, pools without an image run $image', async ({ values, image }) => {
+  ])('makes $image the default image of pools with $values', async ({ values, image }) => {
     expect(JSON.stringify(operatorIn(await rendered(...values))?.spec)).toMatch(image);
   });
 
@@ -213,7 +213,7 @@ describe('rendering', () => {
     { args: [], names: true },
     { args: ['--set', 'podUser=namespace'], names: false },
     { args: ['--api-versions', 'security.openshift.io/v1'], names: false },
-  ])('with $args its pods name a user: $names', async ({ args, names }) => {
+  ])('sets a user id on its pods, or not, with $args (sets one: $names)', async ({ args, names }) => {
     const text = await helm(
       'template',
       'arpeggio',
@@ -229,7 +229,7 @@ describe('rendering', () => {
     expect(text.includes('[deployments]\n    verbs: [delete]')).toBe(args.includes('--api-versions'));
   });
 
-  test('renders the same twice when it is given its password', async () => {
+  test('renders the same output twice when a password is given', async () => {
     const values = [...redisValues, 'rabbitmq.enabled=true'];
     const given = [...values, 'redis.password=0123456789abcdef'];
     const [one, other, unnamed] = await Promise.all([given, given, values].map((each) => renderedWithCrds(...each)));
@@ -250,20 +250,20 @@ describe('rendering', () => {
     expect(/\\nmaxmemory (\d+)\\n/.exec(text)?.[1]).toBe(maxmemory?.toString());
   });
 
-  test("gives the data API another port, the node's network and a budget", async () => {
+  test('can give the data API another port, the host network and a disruption budget', async () => {
     const manifests = await rendered('dataApi.port=10250', 'dataApi.hostNetwork=true', 'dataApi.replicas=2');
     const text = JSON.stringify(manifests.filter(({ metadata }) => metadata.name === 'arpeggio-data-api'));
     for (const part of ['"value":"10250"', '"containerPort":10250', '"hostNetwork":true']) expect(text).toContain(part);
     expect(named(manifests, 'PodDisruptionBudget')).toContain('arpeggio-data-api');
   });
 
-  test('tells the operator how to divide the work', async () => {
+  test('passes the partition settings to the operator', async () => {
     const text = JSON.stringify(await rendered('divideWork=false', 'busyNamespaces={ml,shop}'));
     expect(text).toContain('{"name":"ARPEGGIO_DIVIDE_WORK","value":"false"}');
     expect(text).toContain('{"name":"ARPEGGIO_BUSY_NAMESPACES","value":"ml,shop"}');
   });
 
-  test.each(['eks', 'gke', 'aks'])('takes the values of the page on production for %s', async (cloud) => {
+  test.each(['eks', 'gke', 'aks'])("accepts the values from the manual's production page for %s", async (cloud) => {
     const page = readFileSync(join(REPOSITORY, 'docs/operate/production.md'), 'utf8');
     const files = ['production', cloud].flatMap((name) => {
       const path = join(folder, `${name}.yaml`);

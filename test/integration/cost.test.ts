@@ -154,7 +154,7 @@ async function expectImages(space: TestNamespace): Promise<void> {
   expect((await served<CanvasRun>(space, 'canvasruns/c')).status?.images).toEqual([{ ...ran, steps: [2] }]);
 }
 
-test('runs with and without an object, a run of a moment and a plain task on a TypeScript worker add up to the time of their pod', async () => {
+test('the costs of runs with and without a Workflow, a very short run and a plain task add up to the time of their TypeScript pod', async () => {
   const [connection, beganMs] = [redis.connection(), Date.now()];
   const space = await openTestNamespace(cluster.api, 'typed', connection);
   const slow = (ms: number) => ({ task: 'slow', args: [ms], immutable: true });
@@ -224,7 +224,7 @@ test('runs with and without an object, a run of a moment and a plain task on a T
   expect(Number(counted)).toBeCloseTo(parts.runs, 2);
 });
 
-test('the tasks that replace a step on a Celery worker count for it, and once although the operator restarts', async () => {
+test('the tasks that replace a step on a Celery worker count towards its cost, and only once although the operator restarts', async () => {
   const [connection, client] = [redis.connection(1), redis.client({ db: 1 })];
   const space = await openTestNamespace(cluster.api, 'celery', withBroker(connection, rabbit.url));
   const celery = { runtime: 'Celery', celery: { app: 'attempts' } };

@@ -162,7 +162,7 @@ describe('the package that npm run package makes', () => {
 
   afterAll(() => rmSync(folder, { recursive: true }));
 
-  test('brings nothing with it', () => {
+  test('installs no dependencies', () => {
     expect(readdirSync(join(user, 'node_modules')).filter((name) => !name.startsWith('.'))).toEqual(['arpeggio']);
   });
 
@@ -202,7 +202,7 @@ describe('the package that npm run package makes', () => {
     expect(await redis.client({ db }).llen('sums')).toBe(1);
   });
 
-  test('has types that hold by themselves, for CommonJS and for every snippet of the client in the manual', async () => {
+  test('has self-contained types that work for CommonJS and for every client snippet in the manual', async () => {
     await run(process.execPath, [join(root, 'node_modules/typescript/bin/tsc'), '-p', user], { cwd: user, env });
   });
 
@@ -244,11 +244,11 @@ describe('the package that npm run package makes', () => {
     expect(ended.stdout).toBe('function arpeggio\n');
   });
 
-  test('has classes that instanceof knows, whether require or import loaded them', async () => {
+  test('has classes that work with instanceof, whether require or import loaded them', async () => {
     expect((await run(process.execPath, ['-e', twoCopies], { cwd: user, env })).stdout).toBe('6 []\n');
   });
 
-  test('says what it needs when Node is too old', async () => {
+  test('names the required version when Node is too old', async () => {
     const launcher = join(user, 'node_modules/arpeggio/cli/arpeggio.mjs');
     const pretend = `Object.defineProperty(process, 'versions', { value: { node: '20.19.0' } }); await import(${JSON.stringify(launcher)});`;
     const ended = run(process.execPath, ['--input-type=module', '-e', pretend], { env });

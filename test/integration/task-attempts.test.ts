@@ -139,7 +139,7 @@ test('failures of tasks that store no result are grouped and have their tracebac
   expect((await cluster.api.call('GET', pathOf('shop', `taskattempts/${other}`))).status).toBe(404);
 });
 
-test('view shows figures and workers, but no errors and no other namespace', async () => {
+test('the view role sees counts and workers, but no errors and no other namespace', async () => {
   const viewer = kubectlOf(cluster, await cluster.asServiceAccount('lab', 'viewer'));
   expect(await viewer(['-n', 'lab', 'get', 'tasksummaries,taskworkers'])).toMatch(
     /\/fail +0 +1 [^]*\/lab-1 +cpu +1 +1 +0/,
@@ -149,7 +149,7 @@ test('view shows figures and workers, but no errors and no other namespace', asy
   expect(await viewer.refused(['-n', 'shop', 'get', 'tasksummaries'])).toContain('cannot list');
 });
 
-test('a task is shown while it runs, and the one behind it with how long it waited', async () => {
+test('a running task is listed, and the task behind it shows how long it waited', async () => {
   const first = await send('celery', 'wait', ['first']);
   await expect
     .poll(() => list<TaskWorker>('shop', 'taskworkers'), patiently)
@@ -219,7 +219,7 @@ test('Prometheus gets each attempt by the name of its task', async () => {
   expect(text).toContain('arpeggio_task_record_gaps_total{namespace="shop"} 0\n');
 });
 
-describe.concurrent('the cause of a backlog is', { timeout: 600_000 }, () => {
+describe.concurrent('the diagnosis of a backlog finds', { timeout: 600_000 }, () => {
   const app = new URL('celery/attempts.py', import.meta.url).pathname;
   // A cause needs 20 s of evidence after the worker has started, and each attempt starts the plugin twice.
   const slowly = { timeout: 180_000, interval: 2_000 };
@@ -372,7 +372,7 @@ describe.concurrent('the cause of a backlog is', { timeout: 600_000 }, () => {
   });
 });
 
-test('the next leader counts what ended without one, and a task whose pod went is lost', async () => {
+test('the next leader counts attempts that ended while no operator ran, and marks the task of a deleted pod as Lost', async () => {
   const taskId = await send('lab', 'slow', [600_000]);
   await expect.poll(() => attempts('lab', 'state=Running'), patiently).toMatchObject([{ taskId }]);
   await operator.stop();
@@ -409,7 +409,7 @@ test('the task that a release slowed down comes first, and pages of a list miss 
   operator = await startOperator();
 });
 
-test('a list warns if the record began more than two minutes after the oldest TaskQueue', async () => {
+test('a list warns if the attempt record began more than two minutes after the oldest TaskQueue', async () => {
   await operator.stop();
   const space = await openTestNamespace(cluster.api, 'late', redis.connection(2));
   await space.create('TaskQueue', 'old', {});

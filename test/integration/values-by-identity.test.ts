@@ -41,8 +41,8 @@ function storeOfOperator(env: Readonly<Record<string, string>>, values = objects
   return objectStoreOf({ ref: { namespace: 'team', name: 'arpeggio' }, settings: settings.value }, config)!;
 }
 
-describe.each(['WebIdentity', 'Container'] as const)('with keys from %s', (kind) => {
-  test('the operator keeps its keys until they near their end, and renews them with the newest token', async () => {
+describe.each(['WebIdentity', 'Container'] as const)('with object store credentials from %s', (kind) => {
+  test('the operator keeps its credentials until they are about to expire, and renews them with the newest token', async () => {
     const issuer = await anIssuer();
     issuer.lifeMs = 240_000;
     const store = storeOfOperator(issuer.env[kind]);
@@ -88,7 +88,7 @@ describe.each(['WebIdentity', 'Container'] as const)('with keys from %s', (kind)
   });
 });
 
-test('a role that does not trust the pod is named, and so is a pod without one', async () => {
+test('a role that does not trust the pod is reported, and so is a pod without a role', async () => {
   const { env } = await anIssuer();
   const stranger = storeOfOperator({ ...env.WebIdentity, AWS_ROLE_ARN: 'another' });
   await expect(stranger.removeRun('run')).rejects.toThrow(

@@ -74,7 +74,7 @@ describe.each([
   test.each([
     { maker: 'celery', reader: 'typescript', mebibytes: 4, result: [4 * MIB] },
     { maker: 'typescript', reader: 'celery', mebibytes: 6, result: [[3 * MIB], {}] },
-  ])('$reader reads what $maker left in the cache, and a value that is gone is made again', async (row) => {
+  ])('$reader reads a value that $maker cached, and a missing value is computed again', async (row) => {
     const make = { task: 'make_text', args: [row.mebibytes], queue: row.maker, cache: { ttl: '1h' } };
     const spec = { chain: [make, { task: 'measure', queue: row.reader }] };
     mkdirSync(join(volume, 'team'), { recursive: true });
@@ -125,7 +125,7 @@ describe.each([
   });
 });
 
-test('a task whose worker lacks the volume fails by name', async () => {
+test('a task whose worker lacks the volume fails with an error that says so', async () => {
   const connection = connectionOf(4);
   const nowhere = { ARPEGGIO_VALUES_PATH: join(volume, 'nowhere') };
   const pod = await startLaunched({ app, podUid: 'pod-a', connection, env: nowhere });
@@ -156,7 +156,7 @@ test('a Celery worker reports a full volume, and the failure names it in place o
   }
 });
 
-test('a TypeScript worker reports a volume that does not work, and takes that back when it does', async () => {
+test('a TypeScript worker reports a broken volume, and clears the report when the volume works again', async () => {
   const mountPath = join(volume, 'mounted-later');
   const connection = connectionOf(6);
   const worker = await startWorker({
