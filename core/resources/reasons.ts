@@ -208,10 +208,9 @@ export const workerPoolReadyReasons = {
   Paused: 'spec.paused is true: the pods finish their tasks and are removed.',
   Progressing: 'Pods are being started or replaced.',
   Stuck:
-    'No pod is ready, and one has been unschedulable for a minute or has not started for ten minutes. The ' +
-    'message gives the cause.',
-  PartlyStuck:
-    'Some pods are working, but another has been unschedulable for a minute or has not started for ten minutes.',
+    'No pod is ready, and one has been unschedulable for a minute or has not started for ten minutes, or a node ' +
+    'keeps rejecting them. The message gives the cause.',
+  PartlyStuck: 'Some pods are working, but another is missing for one of the causes of Stuck.',
   TemplateFailed:
     'A pod of the current template could not start, and none has been ready. This lasts until a pod is ready ' +
     'or the template changes, also while the pool has no pods. The message gives the cause.',

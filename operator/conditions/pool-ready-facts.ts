@@ -22,6 +22,14 @@ export function isTemplateRefusal(problem: PoolProblem | undefined): boolean {
   return reasons.some((reason) => reason === problem?.reason);
 }
 
+/** A node whose kubelet keeps rejecting a pool's pods. It says nothing about the pool's template. */
+export interface PodRejection {
+  /** Names the node, the kubelet's error and the remedy. */
+  readonly message: string;
+  /** When the oldest of the rejections stops counting. */
+  readonly recheckAtMs: number;
+}
+
 /** The facts that decide whether a pool matches its spec. */
 export interface PoolReadyFacts {
   readonly namespace: string;
@@ -41,6 +49,7 @@ export interface PoolReadyFacts {
   readonly unresponsive?: string;
   /** Describes the pods that have lost a required GPU. They are not in `pods`. */
   readonly lostGpu?: string;
+  readonly rejection?: PodRejection;
   /** Describes a draining pod that is cut off. It is no replica, so it does not make the pool stuck. */
   readonly cutOff?: string;
   /** The main container of the pods. Default: `worker`. */

@@ -65,6 +65,7 @@ export function judgeStuck(facts: PoolReadyFacts, nowMs: number): StuckVerdict {
   const running = pods.filter(({ isReady }) => isReady).length;
   const later = facts.pods
     .flatMap((pod) => [...verdictChangeTimesMs(pod), restartingUntilMs(pod) ?? 0])
+    .concat(facts.rejection?.recheckAtMs ?? [])
     .filter((atMs) => atMs > nowMs);
   const recheck = later.length === 0 ? {} : { recheckAtMs: Math.min(...later) };
   const found = findStuckCause({ ...facts, pods }, nowMs);
@@ -89,6 +90,8 @@ function findStuckCause(facts: PoolReadyFacts, nowMs: number): Omit<StuckPool, '
   if (facts.unresponsive !== undefined)
     return { condition: 'Ready', reason: 'WorkerUnresponsive', message: facts.unresponsive };
   if (facts.lostGpu !== undefined) return { condition: 'Ready', reason: 'GpuLost', message: facts.lostGpu };
+  if (facts.rejection !== undefined)
+    return { condition: 'Ready', reason: 'Progressing', message: facts.rejection.message };
   const unschedulable = facts.pods.filter(
     ({ unscheduledSinceMs = nowMs }) => nowMs - unscheduledSinceMs >= schedulingTimeoutMs,
   );

@@ -38,6 +38,7 @@ const podFields: FieldMask<Pod> = {
   },
   status: {
     phase: true,
+    startTime: true,
     reason: true,
     message: true,
     conditions: { type: true, status: true, reason: true, message: true, lastTransitionTime: true },

@@ -117,6 +117,23 @@ async function gpuOfPool(name: string): Promise<number> {
   return Number((await id()).split('::')[0]?.at(-1));
 }
 
+/** While a GPU is off the bus, the device plugin fails every allocation, so the kubelet rejects each new pod. */
+async function expectRejectionAndRepair(name: string): Promise<void> {
+  const report = /node gpu rejects the pool's pods: .*GPU is lost.*kubectl cordon gpu/;
+  const ready = async () => conditionOf(await poolNamed(name), 'Ready');
+  await expect
+    .poll(ready, patiently)
+    .toMatchObject({ reason: 'Stuck', message: expect.stringMatching(report) as string });
+  for (const path of [`taskqueues/${name}`, `workflows/${name}-second`])
+    await expect.poll(async () => JSON.stringify(await read(path)), patiently).toMatch(report);
+  for (const output of [await arpeggio('why', `pool/${name}`), await arpeggio('doctor')]) {
+    expect(output).toContain('kubectl cordon gpu');
+    expect(output).not.toContain('kubectl delete pod');
+  }
+  setGpus(busy, busy);
+  await devicePlugin.start(1);
+}
+
 const pools = [
   ['py', 'Celery'],
   ['ts', 'TypeScript'],
@@ -174,6 +191,7 @@ describe('a pool with whole GPUs', () => {
       await expect.poll(() => statusOfRun(`${name}-first`), patiently).toMatchObject({ state: 'Succeeded' });
       expect((await statusOfRun(`${name}-second`))?.state).not.toBe('Succeeded');
       await kubectl('delete', 'pod', pod);
+      if (fault === fallenOffTheBus) await expectRejectionAndRepair(name);
       await expect.poll(() => statusOfRun(`${name}-second`), patiently).toMatchObject({ result: { device: 'cuda' } });
       await expect.poll(reasonOf(name, 'Ready'), patiently).not.toBe('GpuLost');
     }

@@ -155,9 +155,15 @@ function faultsInConditions(pool: Pick<ObservedPool, 'status'>): readonly PoolFa
 /** With these reasons, the message names a pod, and the pool may still be ready. */
 const faultsOfOneWorker: ReadonlySet<string> = new Set(['WorkerUnresponsive', 'WorkerWriteRefused', 'GpuLost']);
 
-/** If pods are unschedulable, `Stuck` only repeats that. */
-function isFault({ status, reason }: Condition, areUnschedulable: boolean): boolean {
-  if (reason === 'Stuck' || reason === 'PartlyStuck') return !areUnschedulable;
+/** The remedy in the message of a pool whose pods a node keeps rejecting. */
+function cordonCommandIn(message: string): string | undefined {
+  return /^node \S+ rejects .* Run (kubectl cordon [-a-z0-9.]+),/.exec(message)?.[1];
+}
+
+/** If pods are unschedulable, `Stuck` only repeats that, unless a node rejects the other pods. */
+function isFault({ status, reason, message }: Condition, areUnschedulable: boolean): boolean {
+  if (reason === 'Stuck' || reason === 'PartlyStuck')
+    return !areUnschedulable || cordonCommandIn(message) !== undefined;
   return faultsOfOneWorker.has(reason) || (status === 'False' && reason !== 'Progressing');
 }
 
@@ -176,6 +182,8 @@ const seenInPods: ReadonlySet<string> = new Set([
 function faultCommand(pool: ObservedPool, fault: PoolFault): string {
   const [{ metadata }, { reason, message }] = [pool, fault];
   if (reason.startsWith('Gpu')) return gpuFaultCommand(pool, message);
+  const cordon = cordonCommandIn(message);
+  if (cordon !== undefined) return cordon;
   if (reason === 'ContainerCrashing') return podsCommand('logs', metadata, '-c worker --previous --tail=50 --prefix');
   const pod = faultsOfOneWorker.has(reason) ? /in pod (\S+)/.exec(message)?.[1] : undefined;
   if (pod !== undefined) return `kubectl logs -n ${metadata.namespace} ${pod} -c worker --tail=50`;

@@ -20,7 +20,8 @@ export const gpuRemedies: Readonly<Record<GpuFaultReason, string>> = {
   DriverUnresponsive: "Check the node's driver with nvidia-smi, and drain the node if that hangs too",
   DevicesMissing:
     'Remove CUDA_VISIBLE_DEVICES and NVIDIA_VISIBLE_DEVICES from spec.env, and check the device plugin on the node',
-  GpuLost: 'Delete the pod, which first finishes its running tasks, and check the node for Xid errors',
+  GpuLost:
+    'Delete the pod, which first finishes its running tasks, and check the node for Xid errors. The node may need cordoning',
 };
 
 /** Errors that have a known cause on the node, for which the remedy of their reason would mislead. */

@@ -6,7 +6,7 @@ import type { AdaptiveMemory } from '#core/scaling/adaptive/adaptive-state.ts';
 import type { ScalingSpec, ScalingVerdict } from '#core/scaling/decide-replicas.ts';
 import type { OtherScaler } from '#core/scaling/other-scaler.ts';
 import type { ScaleInWait } from '#core/scaling/scale-in.ts';
-import type { PoolProblem } from '../../conditions/pool-ready-facts.ts';
+import type { PodRejection, PoolProblem } from '../../conditions/pool-ready-facts.ts';
 import type { Deployment } from '../../observed/observed-objects.ts';
 import type { PoolObservation } from './pool-observation.ts';
 import type { FailureStatus } from './release-guard.ts';
@@ -36,4 +36,5 @@ export interface PoolReconcileResult {
   readonly failures?: FailureStatus;
   readonly image: string;
   readonly problem?: PoolProblem;
+  readonly rejection?: PodRejection;
 }

@@ -178,6 +178,7 @@ export function readyFactsOf(pool: WorkerPool, pass: PoolReconcileResult): PoolR
       cutOff: seen.cutOff,
       unresponsive: seen.unresponsive?.message,
       lostGpu: seen.gpus?.stopped,
+      rejection: pass.rejection,
       refusedWrite: refusedWriteOf(seen),
       templateFailure: pass.template?.failure,
       unsupportedQueue: seen.unsupportedQueue,

@@ -73,7 +73,7 @@ export class TemplateVerifier {
     this.#isUnapplied = isTemplateRefusal(facts.problem) || usesPreviousTemplate(facts.problem);
     const isBlocked = facts.problem !== undefined || deployment === undefined;
     const evidence = isBlocked ? 'Blocked' : this.#evidenceOf(facts, deployment, nowMs);
-    this.#record = judgeTemplate(pool.spec, known, evidence, nowMs);
+    this.#record = judgeTemplate(pool.spec, known, blockedIfRejected(evidence, facts), nowMs);
     const { verifyUntilMs, ...status } = this.#record;
     if (known.failure === undefined && status.failure !== undefined) this.#recordFailure(pool, status.failure);
     return { ...status, ...(verifyUntilMs === undefined ? {} : { verifyUntil: formatConditionTime(verifyUntilMs) }) };
@@ -115,6 +115,15 @@ export class TemplateVerifier {
       message: describeTemplateFailure(failure),
     });
   }
+}
+
+/** While a node rejects the pods, the verification must not time out. The pods of other nodes still count. */
+function blockedIfRejected(
+  evidence: TemplateEvidence | 'Blocked',
+  { rejection }: PoolReadyFacts,
+): TemplateEvidence | 'Blocked' {
+  if (evidence === 'Blocked' || rejection === undefined) return evidence;
+  return evidence.hasReadyPod || evidence.failure !== undefined ? evidence : 'Blocked';
 }
 
 function recordIn(status: TemplateStatus | undefined): TemplateRecord | undefined {

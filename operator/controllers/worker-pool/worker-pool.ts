@@ -13,6 +13,7 @@ import type { Controller, Requeue } from '../../control/controller.ts';
 import { lastRestartOf } from '../../desired/quota-rollout.ts';
 import type { LastTaskTimes } from '../../observed/workers/last-task-times.ts';
 import { findRuntimeConflict } from '../../observed/diagnoses/mixed-runtimes.ts';
+import { findPodRejection } from '../../observed/diagnoses/rejected-pods.ts';
 import { poolsNaming } from '../../observed/serving-pools.ts';
 import type { ControllerDeps } from '../controller-deps.ts';
 import { isAdaptive } from './pool-demand.ts';
@@ -131,7 +132,8 @@ export class WorkerPoolController implements Controller {
     const pods = state.clockSkew.correct(observed.pods, nowMs);
     const online = { ...observed, pods: state.online.correctReadiness({ ...observed, pods }, nowMs) };
     const responsive = withUnresponsivePods(online, { ...this.#deps, pool, tracker: state.unresponsive, nowMs });
-    const seen = withGpus(responsive, pool, this.#deps.reflectors.pods.group(keyOf(pool)));
+    const allPods = this.#deps.reflectors.pods.group(keyOf(pool));
+    const seen = withGpus(responsive, pool, allPods);
     const refused = findRuntimeConflict(
       pool,
       poolsNaming(this.#deps.reflectors, pool.metadata.namespace, pool.spec.queues),
@@ -165,6 +167,7 @@ export class WorkerPoolController implements Controller {
         expiredTasks: this.#deps.expiredTasks.observe(pool, expiryFactsOf(pool, seen, this.#deps.depths), nowMs),
       }),
       ...defined({ ejections: state.ejections.observe(pool, seen, nowMs) }),
+      ...defined({ rejection: findPodRejection(allPods, replicas, nowMs) }),
     };
   }
 

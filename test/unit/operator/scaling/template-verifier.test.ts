@@ -167,3 +167,12 @@ test('only fields that affect the pods of workers make a new pod template', () =
   expect(new Set([{}, ...same, { celery: { app: 'a', beat: {} } }].map(hashOf)).size).toBe(1);
   expect(new Set([{}, one, { env: [{ name: 'A' }] }, { celery: { app: 'b' } }].map(hashOf)).size).toBe(4);
 });
+
+test('a node that rejects the pods does not fail the template, and a ready pod elsewhere verifies it', () => {
+  const spec = { verifyTemplate: true, autoscaling: { maxReplicas: 2 } };
+  const rejected = { spec, rejection: { message: 'node gpu rejects', recheckAtMs: Infinity } };
+  const late = { ...rejected, atMs: 2 * verifyTimeoutMs };
+  const { seen, events } = follow([rejected, late, { ...late, pods: [ready('a')] }]);
+  expect(seen.map(({ state }) => state)).toEqual(['Unverified', 'Unverified', 'Verified']);
+  expect(events).toEqual([]);
+});
