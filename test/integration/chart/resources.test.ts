@@ -402,7 +402,22 @@ describe('the status of a resource', () => {
       ['gpu', 'Ready', '3', '0', age, '12/m', '3/s', age, '7', '2', 'gpu', 'arpeggio', 'm'],
     ]);
     expect(await columns('wp')).toEqual([
-      ['NAME', 'STATE', 'DESIRED', 'READY', 'BUSY', 'FREE', 'WHY', 'AGE', 'QUEUES', 'MIN', 'MAX', 'IMAGE', 'MESSAGE'],
+      [
+        'NAME',
+        'STATE',
+        'DESIRED',
+        'READY',
+        'BUSY',
+        'FREE',
+        'WHY',
+        'AGE',
+        'QUEUES',
+        'MIN',
+        'MAX',
+        'IMAGE',
+        'FOLLOWS',
+        'MESSAGE',
+      ],
       ['gpu', 'Progressing', '2', '1', '1', '0', 'Demand', age, '["gpu","cpu"]', '0', '4', 'a/b:1', 'm'],
     ]);
   });
