@@ -403,20 +403,8 @@ describe('the status of a resource', () => {
     ]);
     expect(await columns('wp')).toEqual([
       [
-        'NAME',
-        'STATE',
-        'DESIRED',
-        'READY',
-        'BUSY',
-        'FREE',
-        'WHY',
-        'AGE',
-        'QUEUES',
-        'MIN',
-        'MAX',
-        'IMAGE',
-        'FOLLOWS',
-        'MESSAGE',
+        ...['NAME', 'STATE', 'DESIRED', 'READY', 'BUSY', 'FREE', 'WHY', 'AGE'],
+        ...['QUEUES', 'MIN', 'MAX', 'IMAGE', 'FOLLOWS', 'MESSAGE'],
       ],
       ['gpu', 'Progressing', '2', '1', '1', '0', 'Demand', age, '["gpu","cpu"]', '0', '4', 'a/b:1', 'm'],
     ]);
