@@ -35,7 +35,7 @@ function historyOf(namespaces: number): { history: HistoryDeps; read: () => numb
 test('listing the past runs of a thousand namespaces does not read all of them before it returns the first', async () => {
   const { history, read } = historyOf(1_000);
   const warnings: string[] = [];
-  for await (const { endedAtMs } of pastRuns(history, { namespace: undefined, hint: undefined }, warnings)) {
+  for await (const { endedAtMs } of pastRuns(history, { namespace: undefined, hint: {} }, warnings)) {
     expect([endedAtMs, warnings]).toEqual([100, []]);
     break;
   }
@@ -46,7 +46,7 @@ test('listing the past runs of a thousand namespaces does not read all of them b
 test('all past runs are listed, the latest first, however small the pages are', async () => {
   const { history } = historyOf(150);
   const ends: number[] = [];
-  for await (const run of pastRuns(history, { namespace: undefined, hint: undefined }, [])) ends.push(run.endedAtMs);
+  for await (const run of pastRuns(history, { namespace: undefined, hint: {} }, [])) ends.push(run.endedAtMs);
   expect(ends).toHaveLength(15_000);
   expect(ends).toEqual(ends.toSorted((one, other) => other - one));
 });
