@@ -156,7 +156,7 @@ const rows: readonly Row[] = [
     silent: {
       [`arpeggio_pool_release_failures{${pool},task="t",release="i:2",failed_before="0 of 9",state="Undone"}`]: '5x10',
     },
-    labels: { ...ofPool, task: 't', release: 'i:2', failed_before: '0 of 9', state: 'Undone' },
+    labels: ofPool,
   },
   {
     alert: 'ArpeggioPodsUnschedulable',

@@ -55,7 +55,7 @@ async function aCluster(waiting = 0) {
     brokerFacts: silent,
     valueStoreProblems: silent,
     appBindings: silent,
-
+    history: { addNow: () => Promise.resolve() },
     timers: processTimers,
     probedPools: silent,
     canvasQueueLimits: silent,
@@ -71,6 +71,7 @@ async function aCluster(waiting = 0) {
     leadership: { isCertain: () => true },
   } as unknown as ControllerDeps;
   for (const copy of [reflectors.taskQueues, reflectors.workflows]) Object.assign(copy, { adopt: () => undefined });
+  Object.assign(reflectors.workflows, { whole: { peek: () => undefined } });
   const wired = (make: typeof createWorkflowController) => {
     const [setup, woken] = [make(deps), [] as string[]];
     setup.wire({ enqueue: (key) => woken.push(key.slice('loud/'.length)), close: () => Promise.resolve() });
