@@ -53,6 +53,7 @@ const podOf = (name: string): object => ({
 });
 const pool = {
   metadata: { name: 'gpu', namespace: 'ml', annotations: { 'arpeggio.dev/log-url': 'https://old.example/{pod}' } },
+  spec: { runtime: 'Celery', queues: ['gpu'] },
 };
 const list = (items: readonly object[]): object => ({ metadata: { resourceVersion: '1' }, items });
 

@@ -1,10 +1,11 @@
 // The check and the measurement of GPUs, with real workers and the stand-in driver. `test/cluster/gpus.test.ts` has real
 // pods and NVIDIA's device plugin.
-import { existsSync, mkdtempSync, rmSync } from 'node:fs';
+import { existsSync, mkdtempSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Client } from 'arpeggio/client';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
+import { costLimits } from '#core/cost/cost-limits.ts';
 import type { GpuSettings } from '#core/gpus/gpu-report.ts';
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
@@ -137,6 +138,12 @@ async function open(runtime: 'TypeScript' | 'prefork' | 'gevent' | 'solo', optio
     condition: async () => conditionOf(await read(), 'GpusUsable'),
     use: async () => (await read()).status?.gpuUse,
     begun: (of: string) => expect.poll(() => existsSync(gate(of)), patiently).toBe(true),
+    /** Ends a task once it has run long enough for its run to show a cost. */
+    finish: async (of: string) => {
+      const heldMs = () => Date.now() - statSync(gate(of)).mtimeMs;
+      await expect.poll(heldMs, patiently).toBeGreaterThan(1.5 * costLimits.minShownMs);
+      rmSync(gate(of));
+    },
     stepsOf: async (run: string) => {
       const cost = async () => ((await readObject(api, 'Workflow', name, run)) as unknown as Workflow).status?.cost;
       await expect.poll(cost, patiently).toMatchObject({ settled: true, steps: expect.any(Array) as unknown });
@@ -160,7 +167,7 @@ describe.each(['prefork', 'TypeScript'] as const)('a %s pool', (runtime) => {
     await pool.begun('a');
     const figures = { meanPercent: 60, peakMemoryBytes: 3 * GIB };
     await expect.poll(pool.use, patiently).toMatchObject({ ...figures, untouchedSeconds: 0 });
-    rmSync(pool.gate('a'));
+    await pool.finish('a');
     expect(await pool.stepsOf('train')).toMatchObject([{ task: 'hold', gpuUse: figures }]);
     expect(formatWhyOnOneLine(whyPool(await pool.read()))).toContain(
       'utilization is 60% and peak GPU memory is 3.0 GiB',
@@ -296,7 +303,7 @@ test('with perTask, each step gets the figures of its own GPU, and without it, s
     await pool.space.create('Workflow', 'both', { defaultQueue: pool.name, group });
     await Promise.all([pool.begun('a'), pool.begun('b')]);
     await expect.poll(pool.use, patiently).toMatchObject({ peakMemoryBytes: 2 * GIB });
-    for (const name of ['a', 'b']) rmSync(pool.gate(name));
+    await Promise.all([pool.finish('a'), pool.finish('b')]);
     const percents = (await pool.stepsOf('both')).map(({ gpuUse }) => gpuUse?.meanPercent).toSorted();
     expect(percents).toEqual('perTask' in accelerator ? [20, 80] : [undefined, undefined]);
   }

@@ -120,9 +120,10 @@ test('mistakes in a schedule are refused by the API server, or reported in the c
     [{ every: '1w', workflow }, 'must be a duration'],
     [{ every: '1h', timeZone: 'UTC', workflow }, 'are valid only with cron'],
     [{ every: '1h', missed: 'All', overlap: 'Skip', workflow }, 'needs overlap: Allow or Wait'],
+    [{ every: '1h', workflow: { template: 5 } }, 'spec.workflow.template in body must be of type object'],
   ] as const)
     expect(JSON.stringify((await post('CronWorkflow', { name: 'wrong' }, spec)).body)).toContain(words);
-  await create('CronWorkflow', 'wrong', { cron: ['0 24 * * *'], workflow: { template: 5 } });
-  const message = expect.stringMatching(/^spec.cron\[0\]: has "24" as its hour.*; spec.workflow.template: /) as string;
+  await create('CronWorkflow', 'wrong', { cron: ['0 24 * * *'], workflow: { chain: 5 } });
+  const message = expect.stringMatching(/^spec.cron\[0\]: has "24" as its hour.*; spec.workflow.chain: /) as string;
   await expect.poll(() => statusOf('wrong')).toMatchObject({ conditions: [{ reason: 'Invalid', message }] });
 });
