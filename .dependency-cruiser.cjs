@@ -78,13 +78,13 @@ module.exports = {
     rule(
       'desired-and-conditions-are-pure',
       { path: '^operator/(desired|conditions)/' },
-      { path: '^(io|operator/(control|controllers|engine|sent-canvases/intake))/' },
+      { path: '^(io|operator/(control|controllers|engine|canvas-intake))/' },
       'Builders and conditions do no IO.',
     ),
     rule(
       'controllers-stand-on-top',
       { path: '^operator/(conditions|connections|maintenance/depths|desired|engine|observed)/' },
-      { path: '^operator/(controllers|sent-canvases/intake|maintenance(?!/depths/))/' },
+      { path: '^operator/(controllers|canvas-intake|maintenance(?!/depths/))/' },
       'Controllers and jobs stand on what is observed, asked and driven, not the other way about.',
     ),
     rule(

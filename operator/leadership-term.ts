@@ -22,7 +22,7 @@ import type { JobDeps } from './maintenance/job.ts';
 import { jobs, jobsWhileCutOff } from './maintenance/jobs.ts';
 import { RememberedQueues } from './maintenance/retention/remembered-queues.ts';
 import { runJobs } from './maintenance/run-jobs.ts';
-import { CanvasRunRegistry } from './sent-canvases/canvas-runs/canvas-run-registry.ts';
+import { CanvasRunRegistry } from './canvas-runs/canvas-run-registry.ts';
 import { QueueImages } from './observed/queue-images.ts';
 import { ProbedPools } from './observed/probed-pools.ts';
 import { CanvasQueueLimits } from './observed/canvas-queue-limits.ts';

@@ -13,7 +13,7 @@ import { engineOnRedis } from './engine/registry/engine-on-redis.ts';
 import { resultsOnRedis } from './engine/registry/results-on-redis.ts';
 import { retentionOnRedis } from './engine/registry/retention-on-redis.ts';
 import type { RunHistoryOptions } from './reporting/history/run-history.ts';
-import { canvasRunStoreOnRedis } from './sent-canvases/canvas-runs/store-on-redis.ts';
+import { canvasRunStoreOnRedis } from './canvas-runs/store-on-redis.ts';
 
 /** The IO dependencies of one leadership term. */
 export interface TermPorts {

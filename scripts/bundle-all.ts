@@ -12,7 +12,7 @@ type Program = { readonly folder: string; readonly entries: Readonly<Record<stri
 /** The operator and the data API, which share an image, and the operator's worker thread. */
 const operatorEntries = {
   main: join(ROOT, 'operator/main.ts'),
-  'canvas-thread': join(ROOT, 'operator/sent-canvases/intake/canvas-thread.ts'),
+  'canvas-thread': join(ROOT, 'operator/canvas-intake/canvas-thread.ts'),
   'data-api': join(ROOT, 'data-api/main.ts'),
 };
 

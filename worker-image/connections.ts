@@ -23,7 +23,7 @@ import { RedisChordCounter } from '#io/results/redis/redis-chord-counter.ts';
 import { RESULT_EXPIRES_SECONDS, RedisResultStore } from '#io/results/redis/redis-result-store.ts';
 import type { JoinCounter } from '#io/values/join-counter.ts';
 import { openValueStore } from '#io/values/open-value-store.ts';
-import { RedisStepClaims } from '#io/sent-canvases/redis/redis-step-claims.ts';
+import { RedisStepClaims } from '#io/worker-driven-runs/redis/redis-step-claims.ts';
 import { RedisJoinCounter } from '#io/values/redis/redis-join-counter.ts';
 import type { ValueStore } from '#io/values/value-store.ts';
 import type { Config } from './config.ts';

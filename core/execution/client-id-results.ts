@@ -3,7 +3,7 @@ import { isLongerThan } from '../base/utf8-length.ts';
 import type { ResultMeta } from '../celery/results/result-meta.ts';
 import { mayRetryHeader, stepIdOf } from '../celery/headers/step-id-header.ts';
 import { onLostHeader, type TaskMessage } from '../celery/task-message.ts';
-import { canvasHeader } from '../sent-canvases/step-claim.ts';
+import { canvasHeader } from '../worker-driven-runs/step-claim.ts';
 import type { EndOutcome } from './outcome.ts';
 
 /**

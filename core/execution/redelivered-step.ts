@@ -1,9 +1,9 @@
 // Recognizes a redelivered step. Before a worker runs one, it asks Redis whether the step has ended meanwhile
-// (`io/sent-canvases/redis/has-ended.lua`). `admission/ended_steps.py` of the launcher has the same rule.
+// (`io/worker-driven-runs/redis/has-ended.lua`). `admission/ended_steps.py` of the launcher has the same rule.
 import { decodeTaskId } from '../base/task-id.ts';
 import { stepIdOf } from '../celery/headers/step-id-header.ts';
 import { keyHeader, resentHeader, type TaskMessage } from '../celery/task-message.ts';
-import { canvasHeader } from '../sent-canvases/step-claim.ts';
+import { canvasHeader } from '../worker-driven-runs/step-claim.ts';
 
 export interface RedeliveredStep {
   /** The encoded id, which no other call has, even if a client reuses its own id. */

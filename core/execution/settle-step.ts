@@ -1,5 +1,5 @@
 // Decides what a worker does after a step of a worker-driven run (a small canvas whose workers send each next step).
-// The worker first requests the sole right to continue from that step (`core/sent-canvases/step-claim.ts`), and the
+// The worker first requests the sole right to continue from that step (`core/worker-driven-runs/step-claim.ts`), and the
 // reply says whether it may publish the next steps or must leave them to the operator.
 import { decodeTaskId, run48Of } from '../base/task-id.ts';
 import { utf8Length } from '../base/utf8-length.ts';
@@ -7,9 +7,9 @@ import { emptyEmbed } from '../celery/embed.ts';
 import type { ResultMeta } from '../celery/results/result-meta.ts';
 import { stepIdOf } from '../celery/headers/step-id-header.ts';
 import type { TaskMessage } from '../celery/task-message.ts';
-import { endsInOneTrip, MAX_ONE_TRIP_RESULT_BYTES } from '../sent-canvases/one-trip-step.ts';
-import { canvasHeader, decodeCanvasHeader } from '../sent-canvases/step-claim.ts';
-import type { CanvasHeader, ClaimVerdict, StepClaim, StepOutcome } from '../sent-canvases/step-claim.ts';
+import { endsInOneTrip, MAX_ONE_TRIP_RESULT_BYTES } from '../worker-driven-runs/one-trip-step.ts';
+import { canvasHeader, decodeCanvasHeader } from '../worker-driven-runs/step-claim.ts';
+import type { CanvasHeader, ClaimVerdict, StepClaim, StepOutcome } from '../worker-driven-runs/step-claim.ts';
 import { taskTuple } from './apply-signature.ts';
 import type { EndOutcome } from './outcome.ts';
 import { settle, type TaskEffects } from './settle.ts';

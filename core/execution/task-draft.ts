@@ -8,7 +8,7 @@ import { celeryPriority } from '../celery/celery-priority.ts';
 import { headerFields } from '../celery/headers/client-headers.ts';
 import { listOption, stringOption, type Signature } from '../celery/signature.ts';
 import type { TaskMessage, TaskMessageDraft } from '../celery/task-message.ts';
-import { preparedOption } from '../sent-canvases/step-claim.ts';
+import { preparedOption } from '../worker-driven-runs/step-claim.ts';
 import { baggageHeader, traceparentHeader, tracestateHeader } from '../telemetry/trace.ts';
 import type { SettleContext } from './settle-context.ts';
 

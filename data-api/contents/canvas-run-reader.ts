@@ -3,9 +3,9 @@
 // the engine drives. A run only ever moves from the records to the engine's store, so the records are always read
 // first.
 import type { StoredCanvasRun } from '#core/resources/sent-canvases/stored-canvas-run.ts';
-import { withSchedule } from '#core/sent-canvases/recorded-state.ts';
-import type { RunRecord } from '#core/sent-canvases/run-record.ts';
-import { statusOfStored } from '#core/sent-canvases/stored-status.ts';
+import { withSchedule } from '#core/worker-driven-runs/recorded-state.ts';
+import type { RunRecord } from '#core/worker-driven-runs/run-record.ts';
+import { statusOfStored } from '#core/worker-driven-runs/stored-status.ts';
 import type { StoredRun } from '#core/workflow/state/advance.ts';
 import { titleHeader } from '#core/resources/workflow/run-title.ts';
 import type { CanvasRunReader } from '#io/canvas-runs/canvas-run-store.ts';
@@ -17,9 +17,14 @@ import type { RedisCanvasRunStore } from '#io/canvas-runs/redis/redis-canvas-run
 import { parseLegacyRunState } from '#io/canvas-runs/legacy-runs.ts';
 import type { ResultStore } from '#io/results/result-store.ts';
 import { showsResult } from '#operator/controllers/workflow/workflow-settings.ts';
-import { finishedStatus, observeSteps, SHOWN_BYTES, stateOfRecord } from '#operator/sent-canvases/translate-record.ts';
-import { translateRecord, type ReadingContext } from '#operator/sent-canvases/translate-record.ts';
-import { titleInMessage } from '#operator/sent-canvases/intake/read-canvas.ts';
+import {
+  finishedStatus,
+  observeSteps,
+  SHOWN_BYTES,
+  stateOfRecord,
+} from '#operator/worker-driven-runs/translate-record.ts';
+import { translateRecord, type ReadingContext } from '#operator/worker-driven-runs/translate-record.ts';
+import { titleInMessage } from '#operator/canvas-intake/read-canvas.ts';
 
 export interface CanvasRunSources extends ReadingContext {
   readonly store: RedisCanvasRunStore;

@@ -3,11 +3,11 @@
 import type { BacklogFields } from '#core/resources/queue-contents/backlog.ts';
 import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
 import { trafficRulesOf } from '#core/resources/task-queue/traffic-rules-of.ts';
-import { CLIENT_CACHE_MS } from '#core/sent-canvases/leaving.ts';
+import { CLIENT_CACHE_MS } from '#core/from-celery/leaving.ts';
 import type { KubeClient } from '#io/kube/client.ts';
 import { resources } from '#io/kube/resource.ts';
 import { readObject } from '#io/kube/verbs.ts';
-import { canvasRunStoreOnRedis } from '#operator/sent-canvases/canvas-runs/store-on-redis.ts';
+import { canvasRunStoreOnRedis } from '#operator/canvas-runs/store-on-redis.ts';
 import type { OpenQueue } from './queue-gateway.ts';
 
 /** How long one request spends on each kind of message. The API server waits only a minute for a response. */

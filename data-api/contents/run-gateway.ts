@@ -20,7 +20,7 @@ import { resources } from '#io/kube/resource.ts';
 import { readObject } from '#io/kube/verbs.ts';
 import { readRevision, readSlots, type RunSlotsSnapshot, type RunLocation } from '#io/runs/redis/read-slots.ts';
 import { hasOffloadedCanvas, withOutlinedSpec, planWorkflow } from '#operator/controllers/workflow/workflow-plan.ts';
-import { largeBytesOf } from '#operator/sent-canvases/intake/canvas-workflow.ts';
+import { largeBytesOf } from '#operator/canvas-intake/canvas-workflow.ts';
 import type { HistoryDeps } from './history-stores.ts';
 import type { CanvasRunGateway } from './canvas-run-gateway.ts';
 import { findPastRun } from './past-runs.ts';

@@ -2,7 +2,7 @@
 // is in one of three lists (live, succeeded, failed). Only the operator writes runs; the data API reads them and leaves
 // requests, such as to cancel.
 import type { StoredCanvasRun } from '#core/resources/sent-canvases/stored-canvas-run.ts';
-import type { RecordStore } from '../sent-canvases/record-store.ts';
+import type { RecordStore } from '../worker-driven-runs/record-store.ts';
 import type { CanvasRunRequest, RunListQuery } from './run-queries.ts';
 import type { LegacyRunStore } from './legacy-runs.ts';
 

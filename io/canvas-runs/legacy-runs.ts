@@ -6,7 +6,7 @@ import { planOf } from '#core/canvas/compile.ts';
 import { planVersion } from '#core/canvas/plan.ts';
 import type { StoredCanvasRun } from '#core/resources/sent-canvases/stored-canvas-run.ts';
 import type { WorkflowSpec } from '#core/resources/workflow/workflow.ts';
-import { firstRoundOf, statusOfStored, type RunDetails } from '#core/sent-canvases/stored-status.ts';
+import { firstRoundOf, statusOfStored, type RunDetails } from '#core/worker-driven-runs/stored-status.ts';
 import type { AttemptReport } from '#core/workflow/decide/observation.ts';
 import type { StoredRun } from '#core/workflow/state/advance.ts';
 import { outlinedSpec, unpackSentCanvas } from '../compression/packed-canvas.ts';

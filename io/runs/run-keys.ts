@@ -45,7 +45,7 @@ export class RunKeys {
     return `${this.#prefix}arp:run-index:${owner}`;
   }
 
-  /** The record of a worker-driven run (`io/sent-canvases/redis/records.lua`). */
+  /** The record of a worker-driven run (`io/worker-driven-runs/redis/records.lua`). */
   record(run48: string): string {
     return `${this.#prefix}arp:canvas:${run48}`;
   }

@@ -23,7 +23,7 @@ import type { RunHistory } from '../reporting/history/run-history.ts';
 import type { EngineRegistry } from '../engine/registry/engine-registry.ts';
 import type { Controller, RunningController } from '../control/controller.ts';
 import type { Leadership } from '../control/leadership.ts';
-import type { CanvasRunRegistry } from '../sent-canvases/canvas-runs/canvas-run-registry.ts';
+import type { CanvasRunRegistry } from '../canvas-runs/canvas-run-registry.ts';
 import type { ProbedPools } from '../observed/probed-pools.ts';
 import type { CanvasQueueLimits } from '../observed/canvas-queue-limits.ts';
 import type { CanvasBursts } from '../observed/canvas-bursts.ts';

@@ -1,6 +1,6 @@
 import { createBeatController } from './beat/beat-setup.ts';
-import { createCanvasQueueController } from '../sent-canvases/intake/canvas-queue-controller.ts';
-import { createCanvasResultController } from '../sent-canvases/intake/canvas-result-setup.ts';
+import { createCanvasQueueController } from '../canvas-intake/canvas-queue-controller.ts';
+import { createCanvasResultController } from '../canvas-intake/canvas-result-setup.ts';
 import type { ControllerDeps, ControllerSetup } from './controller-deps.ts';
 import { createCronWorkflowController } from './cron-workflow/cron-workflow-setup.ts';
 import { createTaskQueueController } from './task-queue/task-queue.ts';

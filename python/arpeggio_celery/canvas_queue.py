@@ -28,7 +28,7 @@ RUN_TASK = 'arpeggio.run'
 # See `core/celery/results/result-expiry.ts`.
 # This is a header because an older operator would reject an unknown run setting.
 EXPIRES_HEADER = 'arpeggio_result_expires'
-# `kubectl arpeggio leave` relies on this (`CLIENT_CACHE_MS` in `core/sent-canvases/leaving.ts`).
+# `kubectl arpeggio leave` relies on this (`CLIENT_CACHE_MS` in `core/from-celery/leaving.ts`).
 CHECK_INTERVAL_SECONDS = 5
 # During a memory or disk alarm, RabbitMQ does not answer a connection that has published.
 ROUTING_CHECK_TIMEOUT_SECONDS = 1

@@ -1,6 +1,6 @@
 """Reads from Redis the rule that lets a client send a canvas straight to its tasks' queues, bypassing the operator.
 
-The operator publishes the rule (`core/sent-canvases/direct-rule.ts`), and `DirectSender` caches it. Without a rule,
+The operator publishes the rule (`core/worker-driven-runs/direct-rule.ts`), and `DirectSender` caches it. Without a rule,
 every canvas goes to the operator. The same hash says whether the TaskQueue has `spec.leaving`.
 """
 

@@ -68,7 +68,7 @@ class DirectSender:
         meta = json.dumps({'uid': uid, 'id': message.id, 'taskQueue': rule.task_queue, 'steps': steps})
         client_ids = [call.options['task_id'] for call in plan.indexes if has_client_id(call)]
         stored, reused = envelope_of(message.body, message.options), json.dumps(client_ids) if client_ids else ''
-        # `io/sent-canvases/redis/add.lua` describes these arguments.
+        # `io/worker-driven-runs/redis/add.lua` describes these arguments.
         args = (*_script_head(rule), message.run_name, uid, len(steps), meta, stored, '', '', reused)
         if isinstance(plan.stages[0], Group) and len(plan.stages) > 1:
             try:

@@ -18,7 +18,7 @@ MAX_TITLE_LENGTH = 120
 MAX_ELEMENTS = 32
 MAX_CANVAS_BYTES = 16384
 MAX_GROUP_SIZE = 20
-_IO_SENT_CANVASES_REDIS_RECORDS_LUA = r"""local function run48Of(uid) return string.sub(uid, 1, 8) .. string.sub(uid, 10, 13) end
+_IO_WORKER_DRIVEN_RUNS_REDIS_RECORDS_LUA = r"""local function run48Of(uid) return string.sub(uid, 1, 8) .. string.sub(uid, 10, 13) end
 local function recordKey(prefix, run48) return prefix .. 'arp:canvas:' .. run48 end
 local function nowMs()
 local time = redis.call('TIME')
@@ -34,7 +34,7 @@ local head = redis.call('GETRANGE', key, 0, 63)
 return string.match(head, '^{%s*"status":%s*"([^"]*)"'), string.byte(head) == 0
 end
 """
-_IO_SENT_CANVASES_REDIS_REMOVE_FROM_INDEXES_LUA = r"""local function callWithAll(command, key, values)
+_IO_WORKER_DRIVEN_RUNS_REDIS_REMOVE_FROM_INDEXES_LUA = r"""local function callWithAll(command, key, values)
 return #values > 0 and redis.call(command, key, unpack(values)) or {}
 end
 local function recordsNamed(prefix, index, names)
@@ -73,7 +73,7 @@ if #keys > 0 then redis.call('DEL', unpack(keys)) end
 return runs
 end
 """
-_IO_SENT_CANVASES_REDIS_ADD_LUA = _IO_SENT_CANVASES_REDIS_RECORDS_LUA + _IO_RESULTS_REDIS_STORED_STATUS_LUA + r"""local prefix, index, ruleOf, results = unpack(ARGV, 1, 4)
+_IO_WORKER_DRIVEN_RUNS_REDIS_ADD_LUA = _IO_WORKER_DRIVEN_RUNS_REDIS_RECORDS_LUA + _IO_RESULTS_REDIS_STORED_STATUS_LUA + r"""local prefix, index, ruleOf, results = unpack(ARGV, 1, 4)
 local verdicts, entries, bytes, total = {}, {}, 0, 0
 local isOpen = ruleOf == '' or redis.call('SISMEMBER', index .. 'direct', ruleOf) == 1
 local free = 234881024 - tonumber(redis.call('HGET', index .. 'counts', 'bytes') or 0)
@@ -126,7 +126,7 @@ end
 return verdicts
 """
 ADD_RECORDS_LUA = r"""
-""" + _IO_SENT_CANVASES_REDIS_RECORDS_LUA + _IO_RESULTS_REDIS_STORED_STATUS_LUA + r"""local prefix, index, ruleOf, results = unpack(ARGV, 1, 4)
+""" + _IO_WORKER_DRIVEN_RUNS_REDIS_RECORDS_LUA + _IO_RESULTS_REDIS_STORED_STATUS_LUA + r"""local prefix, index, ruleOf, results = unpack(ARGV, 1, 4)
 local verdicts, entries, bytes, total = {}, {}, 0, 0
 local isOpen = ruleOf == '' or redis.call('SISMEMBER', index .. 'direct', ruleOf) == 1
 local free = 234881024 - tonumber(redis.call('HGET', index .. 'counts', 'bytes') or 0)
@@ -179,12 +179,12 @@ end
 return verdicts
 """
 REMOVE_RECORDS_LUA = r"""
-""" + _IO_SENT_CANVASES_REDIS_RECORDS_LUA + _IO_SENT_CANVASES_REDIS_REMOVE_FROM_INDEXES_LUA + r"""removeRecords(ARGV[1], ARGV[2], {unpack(ARGV, 3)})
+""" + _IO_WORKER_DRIVEN_RUNS_REDIS_RECORDS_LUA + _IO_WORKER_DRIVEN_RUNS_REDIS_REMOVE_FROM_INDEXES_LUA + r"""removeRecords(ARGV[1], ARGV[2], {unpack(ARGV, 3)})
 return #ARGV - 2
 """
 ADD_AND_PUSH_LUA = r"""
 local function addRecords(ARGV)
-""" + _IO_SENT_CANVASES_REDIS_ADD_LUA + r"""end
+""" + _IO_WORKER_DRIVEN_RUNS_REDIS_ADD_LUA + r"""end
 local verdicts = addRecords({unpack(ARGV, #KEYS + 1)})
 if verdicts[1] == 'Added' then
 for at, list in ipairs(KEYS) do redis.call('LPUSH', list, ARGV[at]) end

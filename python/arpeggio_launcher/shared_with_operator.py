@@ -2403,7 +2403,7 @@ for _, entry in ipairs(old) do drop(entry) end
 return #old
 end
 """
-_IO_SENT_CANVASES_REDIS_RECORDS_LUA = r"""local function run48Of(uid) return string.sub(uid, 1, 8) .. string.sub(uid, 10, 13) end
+_IO_WORKER_DRIVEN_RUNS_REDIS_RECORDS_LUA = r"""local function run48Of(uid) return string.sub(uid, 1, 8) .. string.sub(uid, 10, 13) end
 local function recordKey(prefix, run48) return prefix .. 'arp:canvas:' .. run48 end
 local function nowMs()
 local time = redis.call('TIME')
@@ -2414,7 +2414,7 @@ local seconds = redis.call('TTL', key)
 if seconds ~= -2 and seconds < 604800 / 2 then redis.call('EXPIRE', key, 604800) end
 end
 """
-_IO_SENT_CANVASES_REDIS_RECORD_CLAIM_LUA = r"""local doneByIndex, flagged, now = {}, {}, nil
+_IO_WORKER_DRIVEN_RUNS_REDIS_RECORD_CLAIM_LUA = r"""local doneByIndex, flagged, now = {}, {}, nil
 local function readRun(prefix, uid, step)
 local key = recordKey(prefix, run48Of(uid))
 local index, name, total, done, owner, earlier = unpack(redis.call('HMGET', key, 'index', 'name', 'total', 'done', 'owner', step))
@@ -3146,7 +3146,7 @@ for _, key in ipairs(KEYS) do redis.call('PEXPIRE', key, 604800000) end
 return isFull and 0 or 1
 """
 CLAIM_STEPS_LUA = r"""
-""" + _IO_SENT_CANVASES_REDIS_RECORDS_LUA + _IO_SENT_CANVASES_REDIS_RECORD_CLAIM_LUA + _IO_RESULTS_REDIS_STORED_STATUS_LUA + _IO_REDIS_BOUNDED_WRITES_LUA + r"""local prefix, verdicts = ARGV[1], {}
+""" + _IO_WORKER_DRIVEN_RUNS_REDIS_RECORDS_LUA + _IO_WORKER_DRIVEN_RUNS_REDIS_RECORD_CLAIM_LUA + _IO_RESULTS_REDIS_STORED_STATUS_LUA + _IO_REDIS_BOUNDED_WRITES_LUA + r"""local prefix, verdicts = ARGV[1], {}
 local function hasStoredEnd(resultKey)
 if resultKey == '' then return true end
 local status = storedStatus(resultKey)
@@ -3182,7 +3182,7 @@ updateIndexes()
 return verdicts
 """
 END_STEPS_LUA = r"""
-""" + _IO_SENT_CANVASES_REDIS_RECORDS_LUA + _IO_SENT_CANVASES_REDIS_RECORD_CLAIM_LUA + _IO_BROKERS_REDIS_WAKE_WORKER_LUA + _IO_RESULTS_REDIS_STORED_STATUS_LUA + _IO_REDIS_RESERVE_LUA + r"""local request = cjson.decode(ARGV[1])
+""" + _IO_WORKER_DRIVEN_RUNS_REDIS_RECORDS_LUA + _IO_WORKER_DRIVEN_RUNS_REDIS_RECORD_CLAIM_LUA + _IO_BROKERS_REDIS_WAKE_WORKER_LUA + _IO_RESULTS_REDIS_STORED_STATUS_LUA + _IO_REDIS_RESERVE_LUA + r"""local request = cjson.decode(ARGV[1])
 local brokerDb, resultsDb, selectedDb = request.brokerDb, request.resultsDb, request.brokerDb
 local replies, wakeLists, tags = {}, {}, {}
 local function selectDb(db)
@@ -3246,7 +3246,7 @@ end
 return replies
 """
 HAS_STEP_ENDED_LUA = r"""
-""" + _IO_SENT_CANVASES_REDIS_RECORDS_LUA + _IO_RESULTS_REDIS_STORED_STATUS_LUA + r"""local prefix, stepId, resultKey, step, isChordMember, givenStatus = unpack(ARGV)
+""" + _IO_WORKER_DRIVEN_RUNS_REDIS_RECORDS_LUA + _IO_RESULTS_REDIS_STORED_STATUS_LUA + r"""local prefix, stepId, resultKey, step, isChordMember, givenStatus = unpack(ARGV)
 local run48, status = run48Of(stepId), givenStatus or storedStatus(resultKey)
 local hasOutcome = status == 'SUCCESS' or status == 'FAILURE' or status == 'REVOKED'
 local function hasEnded()

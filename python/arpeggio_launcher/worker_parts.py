@@ -51,9 +51,9 @@ from .results.one_trip_results import OneTripResults
 from .results.second_result_store import SecondResultStore
 from .results.step_claims import Claims
 from .sending.retrying_publisher import RetryingPublisher
-from .sent_canvases.one_trip_steps import OneTripSteps
-from .sent_canvases.prepared_sending import PreparedSending
-from .sent_canvases.step_endings import StepEndings
+from .worker_driven_runs.one_trip_steps import OneTripSteps
+from .worker_driven_runs.prepared_sending import PreparedSending
+from .worker_driven_runs.step_endings import StepEndings
 from .settings.app_settings import AppSettings
 from .shared_with_operator import VOLUME_PATH
 from .startup.hooks import StartupHooks

@@ -13,7 +13,7 @@ from celery.backends.redis import RedisBackend
 from arpeggio_launcher.connections.servers import Servers
 from arpeggio_launcher.replacing import wrapping
 from arpeggio_launcher.results.one_trip_results import OneTripResults
-from arpeggio_launcher.sent_canvases.one_trip_steps import OneTripSteps
+from arpeggio_launcher.worker_driven_runs.one_trip_steps import OneTripSteps
 
 CASES = json.loads((Path(__file__).parents[2] / 'test/support/fixtures/one-trip-steps.json').read_text())
 RESULTS = 'redis://127.0.0.1:1/1'

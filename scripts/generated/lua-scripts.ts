@@ -63,9 +63,9 @@ const shared: Readonly<Record<string, string>> = {
   revokeUnique: 'io/brokers/keyed-queues/revoke-unique.lua',
   countJoined: 'io/values/redis/count-joined.lua',
   writeLogs: 'io/logs/write-logs.lua',
-  claimSteps: 'io/sent-canvases/redis/claim.lua',
-  endSteps: 'io/sent-canvases/redis/end-steps.lua',
-  hasStepEnded: 'io/sent-canvases/redis/has-ended.lua',
+  claimSteps: 'io/worker-driven-runs/redis/claim.lua',
+  endSteps: 'io/worker-driven-runs/redis/end-steps.lua',
+  hasStepEnded: 'io/worker-driven-runs/redis/has-ended.lua',
   runCommands: 'io/redis/run-commands.lua',
   readClusterTime: 'io/redis/read-cluster-time.lua',
   reportHealth: 'io/brokers/ejection/report-health.lua',
@@ -77,8 +77,8 @@ const shared: Readonly<Record<string, string>> = {
 
 /** The scripts that the clients of both runtimes call. */
 const ofClients: Readonly<Record<string, string>> = {
-  addRecords: 'io/sent-canvases/redis/add.lua',
-  removeRecords: 'io/sent-canvases/redis/remove.lua',
+  addRecords: 'io/worker-driven-runs/redis/add.lua',
+  removeRecords: 'io/worker-driven-runs/redis/remove.lua',
 };
 
 /** What only TypeScript needs. */
@@ -157,12 +157,12 @@ const ofTypeScript: Readonly<Record<string, string>> = {
   releaseReferences: 'io/runs/redis/retention/release-references.lua',
   replaceCopies: 'io/runs/redis/retention/replace-copies.lua',
   timesToLive: 'io/runs/redis/retention/times-to-live.lua',
-  deferRecord: 'io/sent-canvases/redis/defer.lua',
-  finishRecords: 'io/sent-canvases/redis/finish.lua',
-  freezeRecord: 'io/sent-canvases/redis/freeze.lua',
-  pollRecords: 'io/sent-canvases/redis/poll.lua',
-  readRecords: 'io/sent-canvases/redis/read.lua',
-  requestOfRecord: 'io/sent-canvases/redis/request.lua',
+  deferRecord: 'io/worker-driven-runs/redis/defer.lua',
+  finishRecords: 'io/worker-driven-runs/redis/finish.lua',
+  freezeRecord: 'io/worker-driven-runs/redis/freeze.lua',
+  pollRecords: 'io/worker-driven-runs/redis/poll.lua',
+  readRecords: 'io/worker-driven-runs/redis/read.lua',
+  requestOfRecord: 'io/worker-driven-runs/redis/request.lua',
   appendTrendMinute: 'io/trends/append-minute.lua',
 };
 
@@ -175,7 +175,7 @@ const ofLauncher: Readonly<Record<string, string>> = {
 
 /** What only `arpeggio_celery` needs. */
 const ofPackage: Readonly<Record<string, string>> = {
-  addAndPush: 'io/sent-canvases/redis/add-and-push.lua',
+  addAndPush: 'io/worker-driven-runs/redis/add-and-push.lua',
 };
 
 const keys = new BrokerKeys('');

@@ -9,12 +9,12 @@ import { randomUUID } from 'node:crypto';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
 import type { TaskMessageDraft } from '#core/celery/task-message.ts';
 import type { Connection } from '#core/connection/connection.ts';
-import { RULE_CACHE_MS, type DirectRoutes, type DirectRule } from '#core/sent-canvases/direct-rule.ts';
-import { DirectPlanner } from '#core/sent-canvases/direct-planner.ts';
-import { canvasRunUidOf, workflowNameOf } from '#io/sent-canvases/run-names.ts';
+import { RULE_CACHE_MS, type DirectRoutes, type DirectRule } from '#core/worker-driven-runs/direct-rule.ts';
+import { DirectPlanner } from '#core/worker-driven-runs/direct-planner.ts';
+import { canvasRunUidOf, workflowNameOf } from '#io/worker-driven-runs/run-names.ts';
 import { takesCanvases } from '#core/traffic/traffic-rules.ts';
 import { BrokerKeys } from '#io/brokers/broker-keys.ts';
-import { RecordWriter } from '#io/sent-canvases/redis/record-writer.ts';
+import { RecordWriter } from '#io/worker-driven-runs/redis/record-writer.ts';
 import type { ClientMessage } from './client-message.ts';
 import type { ClientRedis } from './client-redis.ts';
 

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { stringifyJson } from '#core/base/json-text.ts';
 import type { Workflow, WorkflowSpec } from '#core/resources/workflow/workflow.ts';
 import { stepsByClientId } from '#cli/kubectl/logs/client-id-steps.ts';
-import { readCanvas } from '#operator/sent-canvases/intake/read-canvas.ts';
+import { readCanvas } from '#operator/canvas-intake/read-canvas.ts';
 import { withOutlinedSpec, planWorkflow } from '#operator/controllers/workflow/workflow-plan.ts';
 import { settingsOf } from '#operator/controllers/workflow/workflow-settings.ts';
 import { canvasParseContext, chain, chord, group, runMessage, sig, workflowOf } from '../support/runs/sent-canvas.ts';

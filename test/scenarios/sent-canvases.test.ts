@@ -7,8 +7,8 @@ import type { TaskMessage, TaskMessageDraft } from '#core/celery/task-message.ts
 import { resolveTemplate } from '#core/resources/templates/resolve-template.ts';
 import type { Workflow, WorkflowSpec } from '#core/resources/workflow/workflow.ts';
 import { followsHeaderOf } from '#core/workflow/publish/follows-header.ts';
-import { CanvasReader } from '#operator/sent-canvases/intake/canvas-reader.ts';
-import { clientIdsOfMessage, readCanvas } from '#operator/sent-canvases/intake/read-canvas.ts';
+import { CanvasReader } from '#operator/canvas-intake/canvas-reader.ts';
+import { clientIdsOfMessage, readCanvas } from '#operator/canvas-intake/read-canvas.ts';
 import type { Route } from '#operator/engine/ports/route.ts';
 import type { RunEngine } from '#operator/engine/run-engine.ts';
 import { settle } from '../support/fixtures/manual-clock.ts';

@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { Redis } from 'ioredis';
-import type { DirectRule } from '#core/sent-canvases/direct-rule.ts';
+import type { DirectRule } from '#core/worker-driven-runs/direct-rule.ts';
 import { takesCanvases } from '#core/traffic/traffic-rules.ts';
 import { BrokerKeys } from '#io/brokers/broker-keys.ts';
 import type { KubeObject } from '#io/kube/object.ts';
@@ -37,7 +37,9 @@ export async function withCanvasQueue<T>(
       takesCanvases((await redis.hget(keys.traffic, name)) ?? ''),
     );
     const isWorkerDriven = 'workflowAfter' in canvases && !('driver' in canvases && canvases.driver === 'Operator');
-    const isDirect = isWorkerDriven && existsSync(join(options.checkout, 'operator/sent-canvases'));
+    // The first folder is that of 0.5.0 to 0.8.0. Earlier releases have no direct sending.
+    const folders = ['operator/sent-canvases', 'operator/worker-driven-runs'];
+    const isDirect = isWorkerDriven && folders.some((folder) => existsSync(join(options.checkout, folder)));
     const expected = isDirect ? await queuesWithWorkers(target) : [];
     await until(`clients of ${name} may send to the workers`, rowTimeoutMs(options), async () => {
       const { queues = {} } = JSON.parse(

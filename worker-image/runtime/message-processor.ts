@@ -11,7 +11,7 @@ import type { Outcome } from '#core/execution/outcome.ts';
 import { redeliveredStepOf, type RedeliveredStep } from '#core/execution/redelivered-step.ts';
 import { settle, type TaskEffects } from '#core/execution/settle.ts';
 import { oneTripEffectsOf, stepEndOf, type StepEnd } from '#core/execution/settle-step.ts';
-import type { ClaimVerdict } from '#core/sent-canvases/step-claim.ts';
+import type { ClaimVerdict } from '#core/worker-driven-runs/step-claim.ts';
 import type { SettleContext } from '#core/execution/settle-context.ts';
 import type { Delivery } from '#io/brokers/broker.ts';
 import { messagePriority } from '#io/brokers/message-text.ts';

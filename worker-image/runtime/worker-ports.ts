@@ -13,7 +13,7 @@ import type { HealthReport, HealthVerdict } from '#io/brokers/ejection/pod-healt
 import type { QueryTaskLocation } from '#io/brokers/task-locations.ts';
 import type { ChordCounter } from '#io/results/chord-counter.ts';
 import type { ResultStore } from '#io/results/result-store.ts';
-import type { StepClaims } from '#io/sent-canvases/record-store.ts';
+import type { StepClaims } from '#io/worker-driven-runs/record-store.ts';
 import type { Tracing } from '#core/telemetry/trace.ts';
 import type { JoinCounter } from '#io/values/join-counter.ts';
 import type { ValueStore } from '#io/values/value-store.ts';

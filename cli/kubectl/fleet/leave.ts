@@ -7,7 +7,7 @@ import type { BacklogFields } from '#core/resources/queue-contents/backlog.ts';
 import { dataApiGroupVersion, dataApiRegistration } from '#core/resources/queue-contents/data-api-group.ts';
 import type { CronWorkflow } from '#core/resources/schedules/cron-workflow.ts';
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
-import { CLIENT_CACHE_MS } from '#core/sent-canvases/leaving.ts';
+import { CLIENT_CACHE_MS } from '#core/from-celery/leaving.ts';
 import { unfinishedInQueue, uninstallEffects, type LeavingQueue } from '#core/why/queues/leaving.ts';
 import { isRetryRequested } from '#core/why/runs/why-workflow.ts';
 import { pluginCommand } from '#core/why/suggested-commands.ts';

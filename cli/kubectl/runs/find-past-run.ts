@@ -5,7 +5,7 @@ import { isKubeError } from '#io/kube/kube-error.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import { collectionPath, type Resource } from '#io/kube/resource.ts';
 import { readObject } from '#io/kube/verbs.ts';
-import { workflowNameOf } from '#io/sent-canvases/run-names.ts';
+import { workflowNameOf } from '#io/worker-driven-runs/run-names.ts';
 import { Unusable } from '../../exit-code.ts';
 import { formatCommandError } from '../format-error.ts';
 import type { Invocation } from '../invocation.ts';

@@ -4,7 +4,7 @@ import type { BacklogFields } from '#core/resources/queue-contents/backlog.ts';
 import type { CronWorkflow } from '#core/resources/schedules/cron-workflow.ts';
 import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
-import { CLIENT_CACHE_MS } from '#core/sent-canvases/leaving.ts';
+import { CLIENT_CACHE_MS } from '#core/from-celery/leaving.ts';
 import { doctorCommand, patchCommand, pluginCommand } from '../suggested-commands.ts';
 import { pluralize, type ObjectIdentity, type ObservedQueue, type Trouble, type Why } from '../why.ts';
 

@@ -8,7 +8,7 @@ import * as lua from '../../brokers/lua-scripts.ts';
 import { withBrokerErrors } from '../../brokers/redis/broker-errors.ts';
 import { redisScript, type RedisScript, type ScriptArgument } from '../../redis/redis-script.ts';
 import { endedRunTtlSeconds, RunKeys } from '../../runs/run-keys.ts';
-import { RedisRecordStore, type RuleLocation } from '../../sent-canvases/redis/redis-record-store.ts';
+import { RedisRecordStore, type RuleLocation } from '../../worker-driven-runs/redis/redis-record-store.ts';
 import {
   trimBatchSize,
   endListOf,

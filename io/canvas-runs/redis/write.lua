@@ -7,8 +7,8 @@
 -- Returns `Outdated`, or the indexes of the refused writes.
 --include keys.lua
 --include ../../redis/reserve.lua
---include ../../sent-canvases/redis/records.lua
---include ../../sent-canvases/redis/remove-from-indexes.lua
+--include ../../worker-driven-runs/redis/records.lua
+--include ../../worker-driven-runs/redis/remove-from-indexes.lua
 local index = string.sub(heads, 1, -#'heads' - 1)
 
 -- Whether workers have sent a step that has neither succeeded nor failed.

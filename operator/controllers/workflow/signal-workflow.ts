@@ -15,7 +15,7 @@ import { isRedisFull } from '#io/redis/full-redis.ts';
 import { deliverSignal } from '#io/runs/deliver-signal.ts';
 import { RedisRunStore } from '#io/runs/redis/redis-run-store.ts';
 import { RunStoreUnavailable } from '#io/runs/run-store.ts';
-import { workflowNameOf } from '#io/sent-canvases/run-names.ts';
+import { workflowNameOf } from '#io/worker-driven-runs/run-names.ts';
 import type { ConnectionRef, OpenConnection } from '../../connections/connection-state.ts';
 import { runOwnerOf } from '../../engine/registry/retention-on-redis.ts';
 import { planWorkflow, withOutlinedSpec, type PlannedWorkflow } from './workflow-plan.ts';

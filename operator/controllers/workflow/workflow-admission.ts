@@ -9,7 +9,7 @@ import { typicalCachedWorkflowBytes, estimateWorkflowMemory } from '#core/workfl
 import { isTrimmed, trimmedFactsOf } from '#core/resources/trimmed.ts';
 import { keyOf } from '#io/kube/object.ts';
 import type { RunEngine } from '../../engine/run-engine.ts';
-import { isChildCanvas, largeBytesOf, sentCanvasOf } from '../../sent-canvases/intake/canvas-workflow.ts';
+import { isChildCanvas, largeBytesOf, sentCanvasOf } from '../../canvas-intake/canvas-workflow.ts';
 import type { ControllerDeps } from '../controller-deps.ts';
 import type { StartDelay } from './workflow-home.ts';
 import { isLive } from './workflow-settings.ts';

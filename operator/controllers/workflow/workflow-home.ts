@@ -12,7 +12,7 @@ import {
 } from '../../connections/connection-state.ts';
 import type { Router } from '../../engine/ports/route.ts';
 import type { RunEngine } from '../../engine/run-engine.ts';
-import { sentCanvasOf } from '../../sent-canvases/intake/canvas-workflow.ts';
+import { sentCanvasOf } from '../../canvas-intake/canvas-workflow.ts';
 import type { ControllerDeps } from '../controller-deps.ts';
 import type { PlannedWorkflow } from './workflow-plan.ts';
 import { runRouter, type Routes } from './workflow-router.ts';

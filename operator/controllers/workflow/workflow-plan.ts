@@ -15,8 +15,8 @@ import { frozenSpecText } from '#core/workflow/publish/digest.ts';
 import { lateEtaError } from '#core/workflow/decide/late-eta.ts';
 import { isTrimmed } from '#core/resources/trimmed.ts';
 import { canvasOfSpec, isReference, outlinedSpec } from '#io/compression/packed-canvas.ts';
-import { resultExpiryOf, sentCanvasOf } from '../../sent-canvases/intake/canvas-workflow.ts';
-import { callerOf } from '../../sent-canvases/intake/template-caller.ts';
+import { resultExpiryOf, sentCanvasOf } from '../../canvas-intake/canvas-workflow.ts';
+import { callerOf } from '../../canvas-intake/template-caller.ts';
 
 /** A valid Workflow with its compiled plan. */
 export interface PlannedWorkflow {

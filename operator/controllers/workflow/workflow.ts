@@ -31,7 +31,7 @@ import { isUnlisted } from './scheduled-runs.ts';
 import { dataLostFailure, runFromStatus } from './run-from-status.ts';
 import type { WorkflowAdmission } from './workflow-admission.ts';
 import { WorkflowEvents } from './workflow-events.ts';
-import { queueKeyOf } from '../../sent-canvases/intake/canvas-run-counts.ts';
+import { queueKeyOf } from '../../canvas-intake/canvas-run-counts.ts';
 import { expireIfDue } from './workflow-expiry.ts';
 import { homeOf, routerFor, type FoundHome, type HomeDeps, type StartDelay } from './workflow-home.ts';
 import { planWithOffloadedCanvas } from './plan-offloaded-workflow.ts';

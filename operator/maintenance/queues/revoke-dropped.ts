@@ -19,7 +19,7 @@ import { decompressedText } from '#io/compression/decompress.ts';
 import { reportChordPart } from '#io/results/chord-report.ts';
 import { RedisChordCounter } from '#io/results/redis/redis-chord-counter.ts';
 import type { OpenConnection } from '../../connections/connection-state.ts';
-import { clientIdsOfMessage } from '../../sent-canvases/intake/read-canvas.ts';
+import { clientIdsOfMessage } from '../../canvas-intake/read-canvas.ts';
 import { resultsOnRedis } from '../../engine/registry/results-on-redis.ts';
 import { finalResultBatchSize, requestCopies } from '../../engine/client-ids/store-final-results.ts';
 

@@ -8,7 +8,7 @@ import { canvasAnnotations } from '#core/resources/sent-canvases/canvas-annotati
 import { nameOf } from '#io/kube/object.ts';
 import { droppedRunSeconds } from '#io/runs/run-keys.ts';
 import type { EndedRunStatus, RunRetention } from '#io/runs/redis/retention/run-retention.ts';
-import { ignoredResultsOf, ignoresResult, sentCanvasOf } from '../../sent-canvases/intake/canvas-workflow.ts';
+import { ignoredResultsOf, ignoresResult, sentCanvasOf } from '../../canvas-intake/canvas-workflow.ts';
 import { isLive } from '../../controllers/workflow/workflow-settings.ts';
 import type { Job, JobDeps, JobScope } from '../job.ts';
 

@@ -16,7 +16,7 @@ import type { WorkflowStatus } from '#core/resources/workflow/workflow-status.ts
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import { nameOf } from '#io/kube/object.ts';
 import type { Change } from '#io/kube/object-store.ts';
-import type { CanvasRunRegistry } from '../../sent-canvases/canvas-runs/canvas-run-registry.ts';
+import type { CanvasRunRegistry } from '../../canvas-runs/canvas-run-registry.ts';
 import type { Reflectors } from '../../observed/reflectors.ts';
 import { RunBursts, isCheapBurst, type RunBurst } from './run-bursts.ts';
 

@@ -33,7 +33,7 @@ if TYPE_CHECKING:
     from ..kept_logs.manager import LogManager
     from ..liveness.ejection import Ejection
     from ..liveness.work_done import WorkDone
-    from ..sent_canvases.step_endings import StepEndings
+    from ..worker_driven_runs.step_endings import StepEndings
     from ..unique.primary_calls import PrimaryCalls
     from .final_hooks import FinalHooks
     from .requeues import Requeues

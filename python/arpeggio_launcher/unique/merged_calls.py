@@ -30,7 +30,7 @@ from ..user_app.app_locks import release_singleton_lock
 from .outcome import NOT_SHARED_BASES, Outcome, OutcomeNotShared, outcome_in
 
 if TYPE_CHECKING:
-    from ..sent_canvases.step_endings import StepEndings
+    from ..worker_driven_runs.step_endings import StepEndings
     from .primary_calls import PrimaryCalls
 
 

@@ -4,12 +4,18 @@ import { expect, test } from 'vitest';
 import { run48Of } from '#core/base/task-id.ts';
 import { apiVersion } from '#core/resources/api-group.ts';
 import type { StoredCanvasRun } from '#core/resources/sent-canvases/stored-canvas-run.ts';
-import { encodedIdOf } from '#core/sent-canvases/run-record.ts';
-import type { StepOutcome } from '#core/sent-canvases/step-claim.ts';
+import { encodedIdOf } from '#core/worker-driven-runs/run-record.ts';
+import type { StepOutcome } from '#core/worker-driven-runs/step-claim.ts';
 import type { CanvasRunStore, CanvasRunWrite } from '#io/canvas-runs/canvas-run-store.ts';
 import type { MemoryChordCounter } from '#io/results/memory/memory-chord-counter.ts';
-import { HEADS_BATCH_SIZE } from '#io/sent-canvases/record-store.ts';
-import type { AddVerdict, NewRecord, PollRequest, StepClaims, StoredRule } from '#io/sent-canvases/record-store.ts';
+import { HEADS_BATCH_SIZE } from '#io/worker-driven-runs/record-store.ts';
+import type {
+  AddVerdict,
+  NewRecord,
+  PollRequest,
+  StepClaims,
+  StoredRule,
+} from '#io/worker-driven-runs/record-store.ts';
 
 export interface RecordPlace {
   readonly store: CanvasRunStore;

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { encodeTaskId, run48Of } from '#core/base/task-id.ts';
 import { RedisRunStore } from '#io/runs/redis/redis-run-store.ts';
 import { RunKeys } from '#io/runs/run-keys.ts';
-import { RedisStepClaims } from '#io/sent-canvases/redis/redis-step-claims.ts';
+import { RedisStepClaims } from '#io/worker-driven-runs/redis/redis-step-claims.ts';
 import { resultsOf } from '../../support/redis/clients.ts';
 import { redisFixture } from '../../support/redis/fixture.ts';
 

@@ -8,7 +8,7 @@ import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
 import { markLost } from '#core/celery/headers/redelivery.ts';
 import { openRedisConsumer } from '#io/brokers/redis/redis-consumer.ts';
 import { RedisResultStore } from '#io/results/redis/redis-result-store.ts';
-import { RedisStepClaims } from '#io/sent-canvases/redis/redis-step-claims.ts';
+import { RedisStepClaims } from '#io/worker-driven-runs/redis/redis-step-claims.ts';
 import { systemClock } from '#io/system-clock.ts';
 import { InlineRunner } from '#worker/runtime/runners/inline-runner.ts';
 import { TaskWorker } from '#worker/runtime/worker.ts';

@@ -13,8 +13,8 @@ import { canvasRunKey, RedisCanvasRunStore } from '#io/canvas-runs/redis/redis-c
 import { MemoryChordCounter } from '#io/results/memory/memory-chord-counter.ts';
 import { RedisChordCounter } from '#io/results/redis/redis-chord-counter.ts';
 import { RunKeys } from '#io/runs/run-keys.ts';
-import { RecordWriter, currentResultKeyPrefix } from '#io/sent-canvases/redis/record-writer.ts';
-import { RedisStepClaims } from '#io/sent-canvases/redis/redis-step-claims.ts';
+import { RecordWriter, currentResultKeyPrefix } from '#io/worker-driven-runs/redis/record-writer.ts';
+import { RedisStepClaims } from '#io/worker-driven-runs/redis/redis-step-claims.ts';
 import { MemoryCanvasRunStore } from '../../../tools/simulation/stores/memory-canvas-run-store.ts';
 import { redisFixture } from '../../support/redis/fixture.ts';
 import { recordSuite, type RecordPlace } from '../run-store/worker-driven-record-suite.ts';

@@ -10,7 +10,7 @@ import { buildPlugin, pluginOf, type Plugin } from '../../support/kubernetes/kub
 import { startWorker } from '../../support/worker-process.ts';
 import { startPageLab, type PageLab } from './page-lab.ts';
 
-/** A pod has run a step twice and a small run, and is gone. The account `edit` has lost the right to read logs of pods. */
+/** A pod has run a step twice and a worker-driven run, and is gone. The account `edit` may no longer read pod logs. */
 
 const pod = 'cpu-5d8f-kf57d';
 const patiently = { timeout: 60_000, interval: 250 };

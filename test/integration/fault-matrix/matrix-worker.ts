@@ -1,13 +1,13 @@
 // One worker of a row: its container, its queue and its workload. It also does the two jobs of the operator on which plain
 // tasks depend, so that the matrix needs no API server.
 import { join } from 'node:path';
-import type { RecordMeta } from '#core/sent-canvases/run-record.ts';
+import type { RecordMeta } from '#core/worker-driven-runs/run-record.ts';
 import { BrokerKeys } from '#io/brokers/broker-keys.ts';
 import type { OperatorBroker } from '#io/brokers/operator-broker.ts';
 import { openAmqp, type AmqpTransport } from '#io/brokers/rabbitmq/amqp/amqp-transport.ts';
 import { republishPending } from '#io/brokers/rabbitmq/republish.ts';
 import { operatorBrokerOnRedis } from '#io/brokers/redis/redis-operator-broker.ts';
-import { RecordWriter } from '#io/sent-canvases/redis/record-writer.ts';
+import { RecordWriter } from '#io/worker-driven-runs/redis/record-writer.ts';
 import { forRelease } from '../../support/celery/celery.ts';
 import type { TestConnection } from '../../support/connection.ts';
 import { brokerAddressOf, type RedisLocation } from '../../support/redis/clients.ts';

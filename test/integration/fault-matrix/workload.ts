@@ -8,9 +8,9 @@ import { emptyEmbed } from '#core/celery/embed.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
 import { stepIdHeader } from '#core/celery/headers/step-id-header.ts';
 import { keyHeader, type TaskMessageDraft } from '#core/celery/task-message.ts';
-import { encodedIdOf, type RecordMeta } from '#core/sent-canvases/run-record.ts';
-import { canvasHeader, preparedOption } from '#core/sent-canvases/step-claim.ts';
-import { newCanvasRunUid } from '#operator/sent-canvases/canvas-runs/canvas-run-uid.ts';
+import { encodedIdOf, type RecordMeta } from '#core/worker-driven-runs/run-record.ts';
+import { canvasHeader, preparedOption } from '#core/worker-driven-runs/step-claim.ts';
+import { newCanvasRunUid } from '#operator/canvas-runs/canvas-run-uid.ts';
 import type { TaskRecord } from './judge.ts';
 
 export const QUEUE = 'celery';

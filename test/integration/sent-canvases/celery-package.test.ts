@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { inFullRun } from '../../support/vitest/full-run.ts';
-import { workflowNameOf } from '#io/sent-canvases/run-names.ts';
+import { workflowNameOf } from '#io/worker-driven-runs/run-names.ts';
 import type { RunningOperator } from '#operator/operator.ts';
 import { REPOSITORY } from '../../../tools/cluster/folders.ts';
 import { until } from '../../../tools/cluster/kube-api.ts';

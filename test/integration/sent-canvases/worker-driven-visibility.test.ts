@@ -71,7 +71,7 @@ function alike(shown: unknown): unknown {
 
 async function sendSmall(canvas: object): Promise<string> {
   const id = await site.send(canvas);
-  await until(`${id} is a small run`, 90_000, async () => (await site.kindOf(id)) === 'small');
+  await until(`${id} is a worker-driven run`, 90_000, async () => (await site.kindOf(id)) === 'small');
   return id;
 }
 

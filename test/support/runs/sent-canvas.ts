@@ -5,7 +5,7 @@ import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
 import type { TaskMessageDraft } from '#core/celery/task-message.ts';
 import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
-import type { CanvasParseContext, ParsedCanvas } from '#operator/sent-canvases/intake/read-canvas.ts';
+import type { CanvasParseContext, ParsedCanvas } from '#operator/canvas-intake/read-canvas.ts';
 
 /** Signatures as Celery serialises them. */
 export const sig = (task: string, args: readonly unknown[] = [], more: object = {}) => ({ task, args, ...more });

@@ -7,18 +7,18 @@ import type { TaskMessage, TaskMessageDraft } from '#core/celery/task-message.ts
 import type { EndOutcome } from '#core/execution/outcome.ts';
 import { celeryError, settle } from '#core/execution/settle.ts';
 import { stepEndOf } from '#core/execution/settle-step.ts';
-import { auditRecord } from '#core/sent-canvases/audit-verdict.ts';
-import { chooseDriver, type WorkerDrivenRoute } from '#core/sent-canvases/choose-driver.ts';
-import { nativeRunOf } from '#core/sent-canvases/native-messages.ts';
-import { stateFromRecord } from '#core/sent-canvases/recorded-state.ts';
-import { encodedIdOf, type RunRecord } from '#core/sent-canvases/run-record.ts';
-import type { ClaimVerdict, StepOutcome } from '#core/sent-canvases/step-claim.ts';
+import { auditRecord } from '#core/worker-driven-runs/audit-verdict.ts';
+import { chooseDriver, type WorkerDrivenRoute } from '#core/worker-driven-runs/choose-driver.ts';
+import { nativeRunOf } from '#core/worker-driven-runs/native-messages.ts';
+import { stateFromRecord } from '#core/worker-driven-runs/recorded-state.ts';
+import { encodedIdOf, type RunRecord } from '#core/worker-driven-runs/run-record.ts';
+import type { ClaimVerdict, StepOutcome } from '#core/worker-driven-runs/step-claim.ts';
 import type { Observation } from '#core/workflow/decide/observation.ts';
 import { engineFailure } from '#core/workflow/state/failure.ts';
 import { readSlot, slotStateAt, ticksSince } from '#core/workflow/state/slots.ts';
-import { workerDrivenQueuesOf } from '#operator/sent-canvases/worker-driven-queues.ts';
-import { readCanvas } from '#operator/sent-canvases/intake/read-canvas.ts';
-import { ENDING, EngineCapacity } from '#operator/sent-canvases/engine-capacity.ts';
+import { workerDrivenQueuesOf } from '#operator/worker-driven-runs/worker-driven-queues.ts';
+import { readCanvas } from '#operator/canvas-intake/read-canvas.ts';
+import { ENDING, EngineCapacity } from '#operator/worker-driven-runs/engine-capacity.ts';
 import { canvasParseContext, chain, chord, group, runMessage, sig } from '../../support/runs/sent-canvas.ts';
 
 const uid = '11111111-2222-8a7e-8333-444455555555';

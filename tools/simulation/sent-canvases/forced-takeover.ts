@@ -2,7 +2,7 @@
 // forces the engine to take it over at a chosen point, together with one fault.
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import { objectPath, resources } from '#io/kube/resource.ts';
-import { RunAudit } from '#operator/sent-canvases/run-audit.ts';
+import { RunAudit } from '#operator/worker-driven-runs/run-audit.ts';
 import { faultFreeConfig } from '../runner/exhaustive.ts';
 import { Actor } from '../kernel/actor.ts';
 import { defaultQueueName } from '../queue-names.ts';

@@ -1,7 +1,7 @@
 // Draws the configuration of a simulated world in which a Celery client sends canvases, instead of a user submitting
 // Workflows.
 import { canvasDefaults } from '#core/resources/task-queue/queue-canvases.ts';
-import { EngineCapacity } from '#operator/sent-canvases/engine-capacity.ts';
+import { EngineCapacity } from '#operator/worker-driven-runs/engine-capacity.ts';
 import type { SeededRandom } from '../kernel/seeded-random.ts';
 import type { FaultKind } from '../kernel/faults.ts';
 import { epochMs } from '../kernel/timeline.ts';

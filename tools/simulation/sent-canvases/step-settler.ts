@@ -11,7 +11,7 @@ import type { TaskMessage } from '#core/celery/task-message.ts';
 import type { EndOutcome } from '#core/execution/outcome.ts';
 import { settle } from '#core/execution/settle.ts';
 import { oneTripEffectsOf, stepEndOf, type StepEnd } from '#core/execution/settle-step.ts';
-import { canvasHeader, type ClaimVerdict, type StepClaim } from '#core/sent-canvases/step-claim.ts';
+import { canvasHeader, type ClaimVerdict, type StepClaim } from '#core/worker-driven-runs/step-claim.ts';
 import type { Delivery, Settlement } from '#io/brokers/broker.ts';
 import type { ChordCounter } from '#io/results/chord-counter.ts';
 import { applyEffects, settlementOf, type ApplyEffectsPorts } from '#worker/runtime/apply-effects.ts';

@@ -1,7 +1,7 @@
 // Planted bugs, which the simulation must detect, in how workers claim the steps of worker-driven runs, and in how the
 // engine takes such a run over.
 import type { RunPorts } from '#operator/engine/ports/run-ports.ts';
-import { RunInspector } from '#operator/sent-canvases/run-inspector.ts';
+import { RunInspector } from '#operator/worker-driven-runs/run-inspector.ts';
 import { MemoryRecordStore } from '../stores/memory-record-store.ts';
 import type { PlantedBug } from '../bugs/planted-bug.ts';
 import { patchMethod } from '../bugs/patch-method.ts';

@@ -1,12 +1,12 @@
 // An in-memory store of the records of worker-driven runs and their claims, for the simulation and tests. It behaves
-// like the scripts in `io/sent-canvases/redis/`, except that live records do not expire.
+// like the scripts in `io/worker-driven-runs/redis/`, except that live records do not expire.
 import { limits } from '#core/base/limits.ts';
 import { decodeTaskId, run48Of } from '#core/base/task-id.ts';
 import { statusOf } from '#core/celery/results/result-meta.ts';
-import { isRecordComplete, type RunRecord } from '#core/sent-canvases/run-record.ts';
-import type { ClaimVerdict, StepClaim } from '#core/sent-canvases/step-claim.ts';
+import { isRecordComplete, type RunRecord } from '#core/worker-driven-runs/run-record.ts';
+import type { ClaimVerdict, StepClaim } from '#core/worker-driven-runs/step-claim.ts';
 import { oldestFirst, type CanvasRunRequest, type RunListCursor } from '#io/canvas-runs/run-queries.ts';
-import { ATTENTION_BATCH_SIZE, HEADS_BATCH_SIZE } from '#io/sent-canvases/record-store.ts';
+import { ATTENTION_BATCH_SIZE, HEADS_BATCH_SIZE } from '#io/worker-driven-runs/record-store.ts';
 import type {
   AddVerdict,
   BacklogEntry,
@@ -14,8 +14,8 @@ import type {
   NewRecord,
   RecordPoll,
   PollRequest,
-} from '#io/sent-canvases/record-store.ts';
-import type { RecordStore, StepClaims } from '#io/sent-canvases/record-store.ts';
+} from '#io/worker-driven-runs/record-store.ts';
+import type { RecordStore, StepClaims } from '#io/worker-driven-runs/record-store.ts';
 import type { CanvasRunData } from './canvas-run-data.ts';
 import { findEntry, removeEntry, type RecordData, type RecordEntry } from './record-data.ts';
 

@@ -1,8 +1,8 @@
-// The data of the in-memory store of worker-driven runs. `io/sent-canvases/redis/records.lua` describes the same data
+// The data of the in-memory store of worker-driven runs. `io/worker-driven-runs/redis/records.lua` describes the same data
 // in Redis.
 import { run48Of } from '#core/base/task-id.ts';
-import type { RunRecord } from '#core/sent-canvases/run-record.ts';
-import type { BacklogEntry, StoredRule } from '#io/sent-canvases/record-store.ts';
+import type { RunRecord } from '#core/worker-driven-runs/run-record.ts';
+import type { BacklogEntry, StoredRule } from '#io/worker-driven-runs/record-store.ts';
 
 export interface RecordEntry {
   /** Each change replaces it, so a reader may keep it. */

@@ -2,11 +2,11 @@ import { expect, test } from 'vitest';
 import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
 import { WorkflowController, type WorkflowControllerDeps } from '#operator/controllers/workflow/workflow.ts';
 import { CanvasBursts } from '#operator/observed/canvas-bursts.ts';
-import { CanvasIntake } from '#operator/sent-canvases/intake/canvas-intake.ts';
-import type { CanvasPorts } from '#operator/sent-canvases/intake/canvas-ports.ts';
-import { emptyRunCounts } from '#operator/sent-canvases/intake/canvas-queue-capacity.ts';
-import { CanvasRunCounts } from '#operator/sent-canvases/intake/canvas-run-counts.ts';
-import { readCanvas } from '#operator/sent-canvases/intake/read-canvas.ts';
+import { CanvasIntake } from '#operator/canvas-intake/canvas-intake.ts';
+import type { CanvasPorts } from '#operator/canvas-intake/canvas-ports.ts';
+import { emptyRunCounts } from '#operator/canvas-intake/canvas-queue-capacity.ts';
+import { CanvasRunCounts } from '#operator/canvas-intake/canvas-run-counts.ts';
+import { readCanvas } from '#operator/canvas-intake/read-canvas.ts';
 import { canvasParseContext, runMessage, sig, workflowOf } from '../../../support/runs/sent-canvas.ts';
 
 /** The intake of one canvas queue, and the controller of a new Workflow from that queue. */

@@ -4,9 +4,9 @@ import type { CanvasBroker, CanvasSearchOptions } from '#io/brokers/canvas-broke
 import type { AmqpDelivery, AmqpFeed } from '#io/brokers/rabbitmq/amqp/amqp-transport.ts';
 import { PrefetchedCanvases } from '#io/brokers/rabbitmq/prefetched-canvases.ts';
 import { judgeTakesCanvases } from '#operator/conditions/takes-canvases.ts';
-import { emptyRunCounts, capacityOf, type RunCounts } from '#operator/sent-canvases/intake/canvas-queue-capacity.ts';
-import { ChildCanvasSearch } from '#operator/sent-canvases/intake/child-canvas-search.ts';
-import { PermitLoans } from '#operator/sent-canvases/intake/permit-loans.ts';
+import { emptyRunCounts, capacityOf, type RunCounts } from '#operator/canvas-intake/canvas-queue-capacity.ts';
+import { ChildCanvasSearch } from '#operator/canvas-intake/child-canvas-search.ts';
+import { PermitLoans } from '#operator/canvas-intake/permit-loans.ts';
 import { canvasParseContext } from '../../../support/runs/sent-canvas.ts';
 
 const queueWith = (canvases: object): TaskQueue => ({

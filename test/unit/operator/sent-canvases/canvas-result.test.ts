@@ -2,11 +2,11 @@ import { describe, expect, test } from 'vitest';
 import { statusOf } from '#core/celery/results/result-meta.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import { MemoryResultStore } from '#io/results/memory/memory-result-store.ts';
-import { workflowNameOf } from '#io/sent-canvases/run-names.ts';
+import { workflowNameOf } from '#io/worker-driven-runs/run-names.ts';
 import {
   CanvasResultController,
   type CanvasResultDeps,
-} from '../../../../operator/sent-canvases/intake/canvas-result-controller.ts';
+} from '../../../../operator/canvas-intake/canvas-result-controller.ts';
 
 const id = 'of-the-client';
 const key = `team/${workflowNameOf(id)}`;

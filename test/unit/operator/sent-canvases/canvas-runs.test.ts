@@ -3,11 +3,11 @@ import { afterEach, expect, test } from 'vitest';
 import { promotedRunAnnotation } from '#core/resources/sent-canvases/stored-canvas-run.ts';
 import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
 import { processTimers } from '#io/process-timers.ts';
-import { TokenBucket } from '#operator/sent-canvases/canvas-runs/token-bucket.ts';
-import { LiveCanvasRuns } from '#operator/sent-canvases/canvas-runs/live-canvas-runs.ts';
-import type { CanvasRunOptions } from '#operator/sent-canvases/canvas-runs/canvas-run-options.ts';
-import { CanvasRunRegistry } from '#operator/sent-canvases/canvas-runs/canvas-run-registry.ts';
-import { newCanvasRunUid, connectionTagOf } from '#operator/sent-canvases/canvas-runs/canvas-run-uid.ts';
+import { TokenBucket } from '#operator/canvas-runs/token-bucket.ts';
+import { LiveCanvasRuns } from '#operator/canvas-runs/live-canvas-runs.ts';
+import type { CanvasRunOptions } from '#operator/canvas-runs/canvas-run-options.ts';
+import { CanvasRunRegistry } from '#operator/canvas-runs/canvas-run-registry.ts';
+import { newCanvasRunUid, connectionTagOf } from '#operator/canvas-runs/canvas-run-uid.ts';
 import { MemoryCanvasRunStore } from '../../../../tools/simulation/stores/memory-canvas-run-store.ts';
 import { emptyCanvasRunData } from '../../../../tools/simulation/stores/canvas-run-data.ts';
 

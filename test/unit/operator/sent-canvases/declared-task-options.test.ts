@@ -4,7 +4,7 @@ import {
   workerReplyTimeoutMs,
   DeclaredTaskOptions,
   type ReadWithOptions,
-} from '#operator/sent-canvases/intake/declared-task-options.ts';
+} from '#operator/canvas-intake/declared-task-options.ts';
 
 /** What was read: the tasks that the workers had not named. */
 type Reading = ReadWithOptions<{ readonly undeclared: readonly string[] }> | undefined;

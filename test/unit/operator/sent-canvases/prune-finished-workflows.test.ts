@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
-import { workflowsToPrune } from '#operator/sent-canvases/intake/prune-finished-workflows.ts';
+import { workflowsToPrune } from '#operator/canvas-intake/prune-finished-workflows.ts';
 
 const ended = (name: string, second: number, spec: object = { ttlAfterFinished: '24h' }): Workflow =>
   ({

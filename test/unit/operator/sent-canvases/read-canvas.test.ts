@@ -3,7 +3,7 @@ import type { JsonText } from '#core/base/json-text.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
 import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
 import type { KubeObject } from '#io/kube/object.ts';
-import { readCanvas, type CanvasParseContext } from '#operator/sent-canvases/intake/read-canvas.ts';
+import { readCanvas, type CanvasParseContext } from '#operator/canvas-intake/read-canvas.ts';
 
 const surroundings: CanvasParseContext = {
   queue: {

@@ -5,8 +5,8 @@ import {
   probeRetryIntervalMs,
   podStartTimeoutMs,
   type UnreportedPool,
-} from '#operator/sent-canvases/intake/routing-probes.ts';
-import { workerReplyTimeoutMs } from '#operator/sent-canvases/intake/declared-task-options.ts';
+} from '#operator/canvas-intake/routing-probes.ts';
+import { workerReplyTimeoutMs } from '#operator/canvas-intake/declared-task-options.ts';
 
 function silent(name: string, spec: object = {}, facts: Partial<UnreportedPool> = {}): UnreportedPool {
   const pool = { metadata: { name, uid: name }, spec } as WorkerPool;

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
-import { asChildCanvas, buildWorkflow } from '#operator/sent-canvases/intake/canvas-workflow.ts';
+import { asChildCanvas, buildWorkflow } from '#operator/canvas-intake/canvas-workflow.ts';
 import { WorkflowAdmission } from '#operator/controllers/workflow/workflow-admission.ts';
 import { planWorkflow } from '#operator/controllers/workflow/workflow-plan.ts';
 import { CountingReflector } from '../../../support/fixtures/fake-reflectors.ts';

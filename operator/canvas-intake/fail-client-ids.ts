@@ -1,0 +1,115 @@
+// When a sent canvas is rejected, revoked or fails without its tasks getting results, this stores FAILURE or REVOKED
+// under the task ids that its Celery client chose. Otherwise a client that waits on one of those ids would wait
+// forever.
+import { randomUUID } from 'node:crypto';
+import { chunksOf } from '#core/base/chunks.ts';
+import { nullText } from '#core/base/json-text.ts';
+import { encodeException } from '#core/celery/results/exception.ts';
+import { copyResultToId } from '#core/celery/results/result-copy.ts';
+import { decodeResultMeta } from '#core/celery/results/result-meta.ts';
+import type { IdsInCanvas } from '#core/from-celery/ids-in-canvas.ts';
+import type { Workflow } from '#core/resources/workflow/workflow.ts';
+import { forEachClientId } from '#core/workflow/publish/client-id.ts';
+import { queuesOf, wireNameOf } from '../observed/task-queues.ts';
+import { queuesWithOwnResults } from '../observed/app-result-backend.ts';
+import {
+  finalResultBatchSize,
+  failureText,
+  requestCopies,
+  storeFinalResults,
+  type ClientIdResult,
+  type Unsuccessful,
+} from '../engine/client-ids/store-final-results.ts';
+import type { ControllerDeps } from '../controllers/controller-deps.ts';
+import { planWithOffloadedCanvas } from '../controllers/workflow/plan-offloaded-workflow.ts';
+import { withOutlinedSpec } from '../controllers/workflow/workflow-plan.ts';
+import type { CanvasPorts } from './canvas-ports.ts';
+import { clientIdsOfMessage, resultExpiryIn, type CanvasRejection } from './read-canvas.ts';
+
+type ExpiringOutcome = Unsuccessful & Pick<ClientIdResult, 'expiry'>;
+
+interface FailIdsContext {
+  readonly ports: CanvasPorts;
+  readonly deps: Pick<ControllerDeps, 'reflectors' | 'canvasRuns' | 'nowMs'>;
+}
+
+/**
+ * Stores the outcome of a canvas that never starts under the client ids of its tasks. `text` is the canvas's message.
+ */
+export async function failClientIdsOfMessage(
+  text: string,
+  { status, exception, clientIds }: CanvasRejection,
+  context: FailIdsContext,
+): Promise<void> {
+  const failure = { exc: encodeException(exception), traceback: nullText };
+  await failClientIds(
+    clientIds ?? clientIdsOfMessage(text),
+    { status, failure, expiry: resultExpiryIn(text) },
+    context,
+  );
+}
+
+/**
+ * Stores the outcome of a Workflow, as its client gets it, under the client ids of its tasks that have no result yet.
+ */
+export async function failClientIdsOfWorkflow(
+  workflow: Workflow,
+  endText: string,
+  context: FailIdsContext,
+): Promise<void> {
+  const [planned, stored] = [
+    await planWithOffloadedCanvas(withOutlinedSpec(workflow), context.deps),
+    decodeResultMeta(endText),
+  ];
+  if (!planned.ok || !stored.ok) return;
+  const { plan } = planned.value;
+  const status = stored.value.status === 'REVOKED' ? 'REVOKED' : 'FAILURE';
+  const end = { status, failure: { exc: stored.value.resultText, traceback: nullText } } as const;
+  const [ids, taskQueues] = [new Set<string>(), new Set<string | undefined>()];
+  forEachClientId(plan, (id, { role, queue }) => {
+    if (role !== 'LinkError') ids.add(id);
+    taskQueues.add(queue);
+  });
+  const all = queuesOf(context.deps.reflectors, context.ports.connection.ref);
+  const queues = all.filter(({ metadata }) => taskQueues.has(metadata.name)).map(wireNameOf);
+  await failClientIds({ ids: [...ids], queues }, { ...end, expiry: plan.resultExpiry }, context);
+}
+
+async function failClientIds(
+  { ids, queues }: IdsInCanvas,
+  end: ExpiringOutcome,
+  context: FailIdsContext,
+): Promise<void> {
+  const { results, connection } = context.ports;
+  const queue = ids.length === 0 ? undefined : queueForResultCopies(queues, context);
+  // A result that is meant for the app's own result backend must not expire before a pool has copied it there.
+  const expiry = queue === undefined ? end.expiry : undefined;
+  for (const batch of chunksOf(ids, finalResultBatchSize)) {
+    const textOf = (id: string): string => copyResultToId(id, failureText(id, end, context.deps.nowMs()));
+    await storeFinalResults(
+      batch.map((id) => ({ id, text: textOf(id), replaces: false, expiry })),
+      results,
+    );
+    if (queue === undefined) continue;
+    await requestCopies(
+      batch,
+      { broker: connection.ref.name, queue },
+      { broker: connection.broker, newTag: randomUUID },
+    );
+  }
+}
+
+/**
+ * A queue whose pool can write to the app's own result backend. Any such queue, if the canvas names none that exists.
+ */
+function queueForResultCopies(
+  named: readonly string[],
+  { ports, deps: { reflectors } }: FailIdsContext,
+): string | undefined {
+  const { ref } = ports.connection;
+  const withOwnResults = queuesWithOwnResults(reflectors.workerPools.group(ref.namespace));
+  const all = queuesOf(reflectors, ref);
+  const used = all.filter((queue) => named.includes(wireNameOf(queue)));
+  const found = (used.length > 0 ? used : all).find(({ metadata }) => withOwnResults.has(metadata.name));
+  return found && wireNameOf(found);
+}

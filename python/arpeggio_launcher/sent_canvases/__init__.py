@@ -1,3 +1,0 @@
-"""Continues worker-driven runs: small canvases whose workers send each next step, as in Celery
-(`core/sent-canvases/`).
-"""
