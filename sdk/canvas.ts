@@ -1,7 +1,9 @@
 // The client's `Canvas` and `Signature` classes, which correspond to Celery's signatures. A canvas can be composed,
 // given callbacks, sent, or exported as a Workflow.
+import { randomUUID } from 'node:crypto';
+import { arrayOf } from '#core/base/json-span.ts';
 import { formatValue } from '#worker/tasks/option-values.ts';
-import type { AsyncResult } from './async-result.ts';
+import { AsyncResult } from './async-result.ts';
 import {
   checkedCall,
   checkedFinally,
@@ -12,9 +14,15 @@ import {
 } from './call-options.ts';
 import { encodeArguments, encodeNamed, hasOption, nodeOf, type CanvasNode } from './canvas-node.ts';
 import type { ErrbackArguments, FromParents, OutputOf, Step, Takes } from './canvas-types.ts';
-import { emptyGroupResult } from './empty-group.ts';
-import type { Sending } from './transport.ts';
+import type { Sending, Results } from './transport.ts';
 import { workflowOf, yamlOf, type WorkflowObject, type WorkflowOptions } from './workflow-object.ts';
+
+const emptyListResults: Results = {
+  read: () => Promise.resolve({ state: 'SUCCESS', valueText: arrayOf([]), children: [] }),
+  listen: () => () => undefined,
+  revoke: () => Promise.resolve(),
+  forget: () => Promise.resolve(),
+};
 
 /** The send function of one client. */
 export type Sender = (sending: Omit<Sending, 'id'>, id: string | undefined) => Promise<AsyncResult>;
@@ -198,4 +206,12 @@ export class Signature<Input extends unknown[] = [], Output = unknown> extends C
   kwargs(named: Readonly<Record<string, unknown>>): this {
     return this.change(({ kwargs }) => ({ kwargs: new Map([...kwargs, ...encodeNamed(named)]) }));
   }
+}
+
+/**
+ * Sends a group without members. As in Celery, nothing is sent, and its result is immediately an empty list. This
+ * replaces a client's send function, because an empty group has no task from which it could get a client.
+ */
+function emptyGroupResult(_sending: unknown, id: string = randomUUID()): Promise<AsyncResult> {
+  return Promise.resolve(new AsyncResult(id, () => Promise.resolve(emptyListResults)));
 }

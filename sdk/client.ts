@@ -1,13 +1,16 @@
 // The `Client` class of `arpeggio/client`, which corresponds to a Celery app on the sending side. It creates typed
 // handles for tasks, and sends through the broker or the Kubernetes API.
 import { randomUUID } from 'node:crypto';
+import type { ContextManager, TextMapPropagator } from '@opentelemetry/api';
 import { defined } from '#core/base/defined.ts';
 import { strictJson } from '#core/base/python-json.ts';
+import { isClientHeader } from '#core/celery/headers/client-headers.ts';
+import { traceHeadersOf, traceparentHeader } from '#core/telemetry/trace.ts';
 import { encodeValue } from '#worker/tasks/values/encode-value.ts';
 import { exportedFunctionsOf } from '#worker/tasks/exported-functions.ts';
 import { formatValue } from '#worker/tasks/option-values.ts';
+import { runningTaskHeaders } from '#worker/tasks/running-task-headers.ts';
 import { taskMetadataOf } from '#worker/tasks/task.ts';
-import { traceHeadersForCall } from './caller-trace.ts';
 import { AsyncResult } from './async-result.ts';
 import { checkedCall, checkedRun, type CallOptions, type RunOptions, type SendOptions } from './call-options.ts';
 import { contentsOf, sendWith, type Sender } from './canvas.ts';
@@ -17,6 +20,13 @@ import type { ClientOptions } from './client-options.ts';
 import { RemoteTask, type AnyFunction, type RemoteTaskOf, type RemoteTasks } from './remote-task.ts';
 import { sendSignal, type SignalOptions } from './send-signal.ts';
 import type { SignalReceipt, Transport } from './transport.ts';
+
+/**
+ * Every copy of `@opentelemetry/api` finds the program's SDK under this global. A copy in our bundle would ignore an
+ * SDK that was registered through an older one.
+ */
+const key = Symbol.for('opentelemetry.js.api.1');
+const shared = globalThis as { [key]?: { context?: ContextManager; propagation?: TextMapPropagator } };
 
 /** The default options for every call of a task. They exclude `taskId`, which identifies a single call. */
 type TaskDefaults = Omit<CallOptions, 'taskId'>;
@@ -139,4 +149,28 @@ async function openTransport(options: ClientOptions | undefined): Promise<Transp
 function assertNonEmptyString(value: unknown, what: string): void {
   if (typeof value !== 'string' || value === '')
     throw new TypeError(`${what} is ${formatValue(value)}; give a non-empty string`);
+}
+
+type Headers = Readonly<Record<string, unknown>>;
+
+/**
+ * Returns the OpenTelemetry trace headers of a call. They come from its own headers, or else from the caller's active
+ * span, or else from the task that makes the call.
+ */
+export function traceHeadersForCall(given: Headers = {}): Headers {
+  if (traceparentHeader in given) return traceHeadersOf((name) => given[name]);
+  const active = activeHeaders();
+  if (traceparentHeader in active) return active;
+  const taskHeaders = runningTaskHeaders();
+  return taskHeaders === undefined ? active : { ...traceHeadersOf((name) => taskHeaders[name]), ...active };
+}
+
+function activeHeaders(): Headers {
+  const { context, propagation } = shared[key] ?? {};
+  const headers: Record<string, string> = {};
+  const set = (_carrier: unknown, name: string, value: string): void => {
+    if (isClientHeader(name)) headers[name] = value;
+  };
+  if (context !== undefined) propagation?.inject(context.active(), headers, { set });
+  return headers;
 }

@@ -3,8 +3,10 @@
 import { existsSync, writeFileSync } from 'node:fs';
 import { basename, relative, resolve } from 'node:path';
 import { taskQueueName } from '#core/from-celery/app/task-queue-name.ts';
+import { formatTaskNames } from '../check/check-tasks.ts';
 import { exitCodes, Unusable, type ExitCode } from '../exit-code.ts';
 import { readTaskNames, taskModulesIn } from '../local/task-modules.ts';
+import { formatObjectYaml, resourcesSection, verifySection } from '../manifest/commented-yaml.ts';
 import type { InitCommand } from '../parse-command.ts';
 import type { Terminal } from '../show/terminal.ts';
 import { version } from '../version.ts';
@@ -12,7 +14,6 @@ import { buildSecretsOf, secretOptions, type BuildSecrets } from './build-secret
 import { dockerfileText, generatedHeader } from './dockerfile.ts';
 import { contextIgnoreFiles, ignoreFileText, inheritanceReport, inheritedFiles, isIgnored } from './ignore-file.ts';
 import { imageWarnings } from './image-warnings.ts';
-import { poolsYaml, workflowYaml } from './project-manifests.ts';
 import { readIfPresent, readProject, relativePath, type Project } from './project.ts';
 
 const testFolder = /(^|\/)(tests?|fixtures|examples)\//;
@@ -111,4 +112,31 @@ function nextCommands(project: Project, dockerfile: string, image: string, secre
   const commands = [...imageCommands, 'kubectl apply -f pools.yaml', 'kubectl arpeggio submit workflow.yaml --wait'];
   const intro = 'Check the lines marked CHOOSE. Then run these commands, in a namespace that has a connection:';
   return `\n${intro}\n\n${commands.map((line) => `  ${line}\n`).join('')}`;
+}
+
+/** Generates the project's TaskQueue and WorkerPool. */
+function poolsYaml(name: string, image: string): string {
+  const pool = formatObjectYaml('WorkerPool', name, [
+    { comments: ['Give each build a new tag, and write it here.'], fields: { queues: [name], image } },
+    {
+      comments: ["If this Secret exists, its keys become the tasks' environment variables."],
+      fields: { envFrom: [{ secretRef: { name: `${name}-env`, optional: true } }] },
+    },
+    {
+      comments: ['CHOOSE: how many tasks one pod runs at once, and the most pods. An idle pool scales to zero.'],
+      fields: { concurrency: 2, autoscaling: { policy: 'Adaptive', maxReplicas: 4 } },
+    },
+    resourcesSection,
+    verifySection,
+  ]);
+  return `${formatObjectYaml('TaskQueue', name, [])}---\n${pool}`;
+}
+
+function workflowYaml(name: string, tasks: ReadonlySet<string>): string {
+  const [task] = tasks;
+  const comment = `CHOOSE: the task to run, and its arguments. The project has ${formatTaskNames(tasks)}.`;
+  return formatObjectYaml('Workflow', name, [
+    { fields: { defaultQueue: name } },
+    { comments: [comment], fields: { task, args: [] } },
+  ]);
 }

@@ -3,6 +3,8 @@
 import { defaultPayloadLimits } from '#core/base/payload-limits.ts';
 import { celeryPriority } from '#core/celery/celery-priority.ts';
 import type { Destination } from '#core/workflow/state/destination.ts';
+import type { Publication } from '#io/brokers/broker.ts';
+import { MemoryBroker } from '#io/brokers/memory/memory-broker.ts';
 import { MemoryChordCounter } from '#io/results/memory/memory-chord-counter.ts';
 import { MemoryResultStore } from '#io/results/memory/memory-result-store.ts';
 import { MemoryRunStore } from '#io/runs/memory/memory-run-store.ts';
@@ -11,7 +13,6 @@ import { MemoryValueStore } from '#io/values/memory/memory-value-store.ts';
 import { RunEngine } from '#operator/engine/run-engine.ts';
 import type { Clock, RunLog } from '#operator/engine/ports/run-ports.ts';
 import { MemoryCacheStore } from '#io/cache/memory/memory-cache-store.ts';
-import { LocalBroker } from './local-broker.ts';
 import { emptyCache, type LocalCache } from './local-cache.ts';
 
 export interface LocalEngineOptions {
@@ -81,4 +82,48 @@ export async function openLocalEngine(options: LocalEngineOptions): Promise<Loca
   await engine.open();
   const [values, joins] = [new MemoryValueStore(cache.values), new MemoryJoinCounter(store)];
   return { engine, store, broker, results, chords: new MemoryChordCounter(), values, joins };
+}
+
+/**
+ * The in-memory broker of a local run. TypeScript and Python tasks may share a queue, so messages for Python go to a
+ * second broker, from which the Python worker consumes.
+ */
+class LocalBroker extends MemoryBroker {
+  readonly python = new MemoryBroker();
+  readonly #isForPython: (text: string) => boolean;
+
+  constructor(isForPython: (text: string) => boolean = () => false) {
+    super();
+    this.#isForPython = isForPython;
+  }
+
+  /** Returns the number of waiting messages in each queue, for both languages together. */
+  depths(queues: readonly string[]): ReadonlyMap<string, number> {
+    return new Map(queues.map((queue) => [queue, this.count(queue) + this.python.count(queue)]));
+  }
+
+  override publish(publications: readonly Publication[]): Promise<void> {
+    const { python = [], others = [] } = Object.groupBy(publications, ({ text }) =>
+      this.#isForPython(text) ? 'python' : 'others',
+    );
+    if (python.length > 0) void this.python.publish(python);
+    return super.publish(others);
+  }
+
+  override async find(queue: string, ids: ReadonlySet<string>): Promise<ReadonlySet<string>> {
+    return unionOf(await Promise.all([super.find(queue, ids), this.python.find(queue, ids)]));
+  }
+
+  override async withdraw(queue: string, ids: ReadonlySet<string>): Promise<ReadonlySet<string>> {
+    return unionOf(await Promise.all([super.withdraw(queue, ids), this.python.withdraw(queue, ids)]));
+  }
+
+  override revoke(ids: ReadonlySet<string>, terminate = true): Promise<void> {
+    void this.python.revoke(ids, terminate);
+    return super.revoke(ids, terminate);
+  }
+}
+
+function unionOf(sets: readonly ReadonlySet<string>[]): ReadonlySet<string> {
+  return new Set(sets.flatMap((ids) => [...ids]));
 }

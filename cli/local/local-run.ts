@@ -1,30 +1,43 @@
 // Starts one Workflow on the in-process engine, and exposes its status, result and failures to `arpeggio run` and the
 // test APIs.
 import { randomUUID } from 'node:crypto';
-import { nthIn } from '#core/workflow/state/map-instance.ts';
+import { nthIn, mapInstancesOf } from '#core/workflow/state/map-instance.ts';
 import { decodeTaskId } from '#core/base/task-id.ts';
 import type { JsonText } from '#core/base/json-text.ts';
 import { planOf } from '#core/canvas/compile.ts';
+import { type Plan, type PlanStep, itemMapOf } from '#core/canvas/plan.ts';
 import { copyCanvasWithoutClientIds } from '#core/from-celery/spec/canvas-of-spec.ts';
 import { canvasOfSpec } from '#io/compression/packed-canvas.ts';
-import { decodeResultMeta } from '#core/celery/results/result-meta.ts';
+import { decodeResultMeta, type StoredResult } from '#core/celery/results/result-meta.ts';
+import { toRunStateText } from '#core/celery/values/large-value.ts';
+import { resolveReferences } from '#core/celery/values/list-parts.ts';
 import type { WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
+import { isOver, type ElementState } from '#core/workflow/evaluate/element-state.ts';
+import { failureAt } from '#core/workflow/evaluate/failed-member.ts';
+import type { RunView } from '#core/workflow/evaluate/run-view.ts';
 import { rootIdOf } from '#core/workflow/publish/message.ts';
 import { statusOf } from '#core/workflow/status/status.ts';
 import type { SignalReply } from '#core/workflow/signals/accept-signal.ts';
 import { localRequestOf, type SignalContent } from '#core/workflow/signals/signal-request.ts';
+import { readFailure } from '#core/workflow/state/failure.ts';
+import { forEachSlot } from '#core/workflow/state/layout.ts';
+import { forEachCurrentSlotOf, distanceFromCurrentPass } from '#core/workflow/state/passes.ts';
+import { hasEnded, slotStateAt } from '#core/workflow/state/slots.ts';
+import { itemPathOf } from '#core/workflow/status/item-path.ts';
+import { itemsWithoutValues, itemsWithValues, type InMap } from '#core/workflow/status/member-items.ts';
+import { stateOfAll, displayState } from '#core/workflow/status/step-rows.ts';
+import { isUnavailable } from '#core/workflow/values/value-failure.ts';
 import { deliverSignal } from '#io/runs/deliver-signal.ts';
 import type { RunDriver } from '#operator/engine/driver/run-driver.ts';
 import type { RunSettings } from '#operator/engine/ports/run-settings.ts';
 import { reportOf } from '#operator/engine/driver/run-report.ts';
 import { runSettingsOf } from '#operator/engine/ports/run-settings-of.ts';
+import { storedValueAsJson } from '#worker/tasks/values/tensors.ts';
 import type { CheckedWorkflow } from '../check/check-manifests.ts';
-import type { FailureRow } from '../show/failure-rows.ts';
-import { localFailures } from './local-failures.ts';
-import { elementRows, type ElementRow } from './element-rows.ts';
+import { Unusable } from '../exit-code.ts';
+import { failureRows, type FailureRow } from '../show/failure-rows.ts';
 import type { LocalEngine } from './local-engine.ts';
 import type { LocalQueues } from './local-queues.ts';
-import { resolveRunResult } from './resolve-result.ts';
 
 export interface LocalRunOptions {
   readonly local: LocalEngine;
@@ -151,5 +164,110 @@ export class LocalRun {
     const [text] = await this.#options.local.results.read([id]);
     const decoded = text === undefined ? undefined : decodeResultMeta(text);
     return decoded?.ok === true ? decoded.value : undefined;
+  }
+}
+
+/**
+ * The state of one element. For an element within a map, this is the combined state of all members, and `progress` says
+ * how many have ended.
+ */
+interface ElementRow {
+  readonly state: ElementState;
+  readonly progress?: string;
+}
+
+/** Returns the state and progress of every element of a plan, including handlers, keyed by its path in the spec. */
+export function elementRows(plan: Plan, view: RunView): ReadonlyMap<string, ElementRow> {
+  const rows = new Map<string, ElementRow>();
+  for (const step of plan.steps) {
+    // An element with `retry` shares its path with the loop around it, whose state covers all attempts.
+    if (rows.has(step.path)) continue;
+    const row = itemMapOf(plan, step) === undefined ? { state: stateOfAll(view, step) } : membersRow(plan, view, step);
+    rows.set(step.path, row);
+    // A map over a single task can be written with `task` or with `each`, so its row is stored under both paths.
+    if (step.map !== -1 && step.path.endsWith('.map')) rows.set(`${step.path}.each`, row);
+  }
+  return rows;
+}
+
+function membersRow(plan: Plan, view: RunView, step: PlanStep): ElementRow {
+  const { maps } = view.state;
+  if (mapInstancesOf(plan, maps, step.map).length === 0) return { state: stateOfAll(view, step) };
+  let [ended, members] = [0, 0];
+  forEachCurrentSlotOf(plan, view.state, step, (_step, _member, slot) => {
+    const state = stateAt(view, slot);
+    members += 1;
+    if (isOver(state) && state !== 'Skipped') ended += 1;
+  });
+  return { state: stateOfAll(view, step), progress: `${ended}/${members}` };
+}
+
+function stateAt({ evaluation }: RunView, slot: number): ElementState {
+  return evaluation.states[slot] ?? 'Waiting';
+}
+
+/**
+ * Lists every failed step and map item of a local run, in the format of `kubectl arpeggio failures`. The list is never
+ * truncated.
+ */
+function localFailures(view: RunView): readonly FailureRow[] {
+  const { plan, state, evaluation } = view;
+  const rows: FailureRow[][] = [];
+  forEachSlot(plan, state.maps, (step, member, at) => {
+    const [elementState, slotState] = [evaluation.states[at], slotStateAt(state.slots, at)];
+    if ((elementState !== 'Failed' && elementState !== 'Continued') || !hasEnded(slotState)) return;
+    const position = { step: step.index, member };
+    if (distanceFromCurrentPass(plan, state, position) !== 0) return;
+    const { type: errorType, message: errorMessage } = readFailure(failureAt(view, position));
+    rows.push(
+      failureRows({
+        path: step.path,
+        state: displayState(elementState, slotState),
+        errorType,
+        errorMessage,
+        ...(step.kind === 'Task' ? { task: step.task } : {}),
+        ...(itemMapOf(plan, step) === undefined
+          ? {}
+          : { failedItems: itemsOf(view, { step, member }), ...itemPathOf(view, position) }),
+      }),
+    );
+  });
+  return rows.flat();
+}
+
+function itemsOf(view: RunView, inMap: InMap) {
+  try {
+    return itemsWithValues(view, inMap, Infinity);
+  } catch (error) {
+    if (!isUnavailable(error)) throw error;
+    return itemsWithoutValues(view, inMap);
+  }
+}
+
+/**
+ * Returns the complete result of a local run as JSON. The stored result has only references to large values and long
+ * lists, which this replaces with their contents.
+ */
+async function resolveRunResult(
+  { resultText, isReference }: StoredResult,
+  uid: string,
+  { values, joins }: Pick<LocalEngine, 'values' | 'joins'>,
+): Promise<JsonText> {
+  // A task's result is flagged as a reference by `isReference`. In the lists that the engine builds, references are
+  // already marked.
+  const kept = isReference ? toRunStateText(resultText, true) : resultText;
+  try {
+    return await resolveReferences(kept, {
+      kept: async (fields) => (await joins.readRetained(uid, fields)).map((text) => text ?? ('null' as JsonText)),
+      stored: async ({ url }) => {
+        const [run = '', digest = ''] = url.split('/').slice(-2);
+        return storedValueAsJson((await values.get({ run, digest })) ?? Buffer.from('null'));
+      },
+    });
+  } catch (error) {
+    if (!(error instanceof RangeError)) throw error;
+    throw new Unusable(
+      'the Workflow succeeded, but its result is too long to be shown; end it with a task that saves it',
+    );
   }
 }

@@ -3,10 +3,14 @@
 import { randomUUID } from 'node:crypto';
 import { setTimeout as after } from 'node:timers/promises';
 import { formatDuration } from '#core/base/format-duration.ts';
+import type { JsonText } from '#core/base/json-text.ts';
 import { decodeTaskId } from '#core/base/task-id.ts';
 import { mappedTask } from '#core/celery/map-call.ts';
+import type { Outcome } from '#core/execution/outcome.ts';
 import { decodeMessage } from '#worker/runtime/intake/decode-message.ts';
+import type { CallRunner, CallSupport } from '#worker/runtime/runners/call-runner.ts';
 import type { TaskWorker } from '#worker/runtime/worker.ts';
+import type { TaskCall } from '#worker/tasks/calls/call.ts';
 import { isMap } from '#worker/tasks/calls/run-map.ts';
 import { Unusable } from '../exit-code.ts';
 import type { LocalCache } from './local-cache.ts';
@@ -15,7 +19,6 @@ import { openLocalWorker } from './local-worker.ts';
 import { stepMemberKey, type ParsedPulledRun } from './pulled-run.ts';
 import type { PythonTarget } from './python/select-python.ts';
 import { PythonTasks, type PythonTasksOptions } from './python/python-tasks.ts';
-import { ReplayRunner } from './replay-runner.ts';
 import type { TaskModules } from './task-modules.ts';
 
 /**
@@ -138,4 +141,30 @@ function withReplay(modules: TaskModules, results: ParsedPulledRun['results'] | 
   if (results === undefined) return modules;
   const { threads, inline } = modules;
   return { ...modules, threads: new ReplayRunner(threads, results), inline: new ReplayRunner(inline, results) };
+}
+
+/**
+ * A task runner for `arpeggio run --from`. For a task that already succeeded on a cluster, it returns the pulled result
+ * instead of running the task. All other tasks go to the wrapped runner.
+ */
+class ReplayRunner implements CallRunner {
+  readonly #runner: CallRunner;
+  readonly #results: ReadonlyMap<string, JsonText>;
+
+  constructor(runner: CallRunner, results: ReadonlyMap<string, JsonText>) {
+    this.#runner = runner;
+    this.#results = results;
+  }
+
+  run(call: TaskCall, support: CallSupport): Promise<Outcome> {
+    const decodedId = decodeTaskId(call.request.id);
+    const resultText = decodedId === undefined ? undefined : this.#results.get(stepMemberKey(decodedId));
+    if (resultText === undefined) return this.#runner.run(call, support);
+    support.begin();
+    return Promise.resolve({ kind: 'Succeeded', resultText });
+  }
+
+  close(): Promise<void> {
+    return this.#runner.close();
+  }
 }

@@ -10,13 +10,15 @@ import { systemClock } from '#io/system-clock.ts';
 import type { RunCommand } from '../parse-command.ts';
 import { exitCodes, Unusable, type ExitCode } from '../exit-code.ts';
 import { graphOf } from '#core/canvas/graph-element.ts';
+import type { WorkerLog } from '#worker/runtime/worker-ports.ts';
+import { current } from '#worker/tasks/context.ts';
 import { errorsWithRelatedWarnings, hasErrors, sortFindings } from '../manifest/finding.ts';
 import type { Manifest } from '../manifest/manifest.ts';
 import { parseManifests } from '../manifest/parse-manifests.ts';
 import { maxPulledRunBytes } from '../manifest/file-sizes.ts';
 import { readSource } from '../manifest/read-source.ts';
 import { LineDisplay } from '../show/line-display.ts';
-import { formatLogLine } from '../show/log-line.ts';
+import { formatLogLine, type LogEntry } from '../show/log-line.ts';
 import { quietDisplay } from '../show/quiet-display.ts';
 import type { RunDisplay, RunSnapshot } from '../show/run-display.ts';
 import { shownStates } from '../show/shown-state.ts';
@@ -40,7 +42,6 @@ import { reportRunOutcome } from './run-report.ts';
 import { RunSignals } from './run-signals.ts';
 import { assertValidAnswers } from './local-signals.ts';
 import { openTaskModules } from './task-modules.ts';
-import { taskLog } from './task-log.ts';
 import { withCacheFile, type LocalCache } from './local-cache.ts';
 
 const realServicesWarning =
@@ -258,4 +259,40 @@ function createRunDisplay(
 function snapshotOf(run: LocalRun): RunSnapshot {
   const status = run.status();
   return { status, states: shownStates(run.elementRows(), status) };
+}
+
+type Write = (fields: object, message: string) => void;
+
+/**
+ * Creates the logger of the local worker, which labels each entry with the task that wrote it and that task's path in
+ * the spec. For a task in a thread, the worker passes the task's name and id as fields. For an inline task they come
+ * from the task context.
+ */
+function taskLog(
+  onEntry: (entry: LogEntry) => void,
+  pathOf: (taskId: string) => string | undefined,
+): Record<'debug' | 'info' | 'warn' | 'error', Write> & WorkerLog {
+  const write =
+    (level: LogEntry['level']): Write =>
+    (given, message) => {
+      const { task, taskId, ...fields } = { ...inlineTask(), ...(given as Record<string, unknown>) };
+      const path = typeof taskId === 'string' ? pathOf(taskId) : undefined;
+      onEntry({
+        level,
+        message,
+        fields: typeof taskId === 'string' && task === undefined ? { taskId, ...fields } : fields,
+        ...(typeof task === 'string' ? { task } : {}),
+        ...(path === undefined ? {} : { path }),
+      });
+    };
+  return { debug: () => undefined, info: write('info'), warn: write('warn'), error: write('error') };
+}
+
+function inlineTask(): { readonly task?: string; readonly taskId?: string } {
+  try {
+    const { task, id } = current().request;
+    return { task, taskId: id };
+  } catch {
+    return {};
+  }
 }

@@ -11,7 +11,6 @@ import type { WorkerLog } from '#worker/runtime/worker-ports.ts';
 import { describeError, type BackgroundError } from '#worker/tasks/errors/background-error.ts';
 import { loadTasks } from '#worker/tasks/load-tasks.ts';
 import { traceImports, type TaskImport } from '#worker/tasks/prepare/trace-imports.ts';
-import { logBackgroundError } from './log-background-error.ts';
 import { captureOutput, type OutputStream } from './captured-output.ts';
 import { Unusable } from '../exit-code.ts';
 
@@ -118,4 +117,17 @@ function unusable(error: unknown): Unusable {
   if (error instanceof Unusable) return error;
   const message = errorText(error);
   return new Unusable(`--tasks: ${message.replace(/^ARPEGGIO_TASKS: /, '')}`);
+}
+
+/**
+ * Logs an uncaught error that fails no task, because it came from a task module or from a task that had already ended.
+ * The entry has the error's message and where it was thrown.
+ */
+function logBackgroundError(log: WorkerLog, error: BackgroundError): void {
+  const { request, traceback, isInShutdown } = error;
+  const [frame] = /^\s+at .*$/m.exec(traceback ?? '') ?? [];
+  const at = frame === undefined ? {} : { at: frame.trim().slice('at '.length) };
+  const taskFields = request === undefined ? {} : { task: request.task, taskId: request.id };
+  const when = request === undefined ? 'uncaught error in a task module' : 'uncaught error after the task had ended';
+  log.error({ ...taskFields, ...at }, `${isInShutdown ? 'a shutdown hook failed' : when}: ${describeError(error)}`);
 }

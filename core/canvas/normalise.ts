@@ -3,14 +3,19 @@
 import { defined } from '#core/base/defined.ts';
 import { parseDurationMs } from '#core/base/duration.ts';
 import { msOf } from '#core/base/iso-date.ts';
-import { isRawNumber, plainNumber, type JsonText } from '#core/base/json-text.ts';
+import { isRawNumber, plainNumber, stringifyJson, type JsonText } from '#core/base/json-text.ts';
 import type { Element as SpecElement, MapSpec, RepeatSpec } from '#core/resources/workflow/element.ts';
-import { isNamedResult, resultReferenceOf } from '#core/resources/workflow/named-result.ts';
+import {
+  isNamedResult,
+  resultReferenceOf,
+  findNamedResults,
+  namedResultKey,
+  type ResultReference,
+} from '#core/resources/workflow/named-result.ts';
 import { retryDefaults } from '#core/resources/workflow/retry-defaults.ts';
 import type { StepSignature, Signature } from '#core/resources/workflow/signature.ts';
 import type { WorkflowSpec } from '#core/resources/workflow/workflow.ts';
-import { stringifyWithFloats } from '#core/resources/workflow/float.ts';
-import { argumentText } from './argument-text.ts';
+import { stringifyWithFloats, floatTextOf } from '#core/resources/workflow/float.ts';
 import type {
   CachePolicy,
   Canvas,
@@ -22,6 +27,7 @@ import type {
   TaskElement,
   TaskOptions,
   Loop,
+  ArgumentText,
 } from './element.ts';
 
 const noKwargs = '{}' as JsonText;
@@ -193,4 +199,48 @@ export function retryOf(retry: NonNullable<Signature['retry']>): RetryPolicy {
 
 function msOfDuration(text: string | undefined): number | undefined {
   return text === undefined ? undefined : parseDurationMs(text);
+}
+
+/**
+ * The JSON text of a task's argument. If it contains `{$result: name}`, a list of text fragments and references
+ * instead, so that the engine can substitute the results later.
+ */
+export function argumentText(value: unknown): ArgumentText {
+  if (findNamedResults(value).length === 0) return stringifyWithFloats(value);
+  const parts: (string | ResultReference)[] = [];
+  addValue(value, parts);
+  return parts;
+}
+
+function addValue(value: unknown, parts: (string | ResultReference)[]): void {
+  if (typeof value !== 'object' || value === null || isRawNumber(value) || floatTextOf(value) !== undefined) {
+    addText(stringifyWithFloats(value), parts);
+  } else if (Array.isArray(value)) {
+    addText('[', parts);
+    value.forEach((item: unknown, index) => {
+      if (index > 0) addText(',', parts);
+      addValue(item, parts);
+    });
+    addText(']', parts);
+  } else addObject(value as Readonly<Record<string, unknown>>, parts);
+}
+
+function addObject(value: Readonly<Record<string, unknown>>, parts: (string | ResultReference)[]): void {
+  const name = value[namedResultKey];
+  if (typeof name === 'string') {
+    parts.push(resultReferenceOf(name));
+    return;
+  }
+  Object.entries(value).forEach(([key, item], index) => {
+    addText(`${index === 0 ? '{' : ','}${stringifyJson(key)}:`, parts);
+    addValue(item, parts);
+  });
+  addText(Object.keys(value).length === 0 ? '{}' : '}', parts);
+}
+
+/** Appends text, merging it with a preceding text fragment. */
+function addText(text: JsonText | string, parts: (string | ResultReference)[]): void {
+  const last = parts.at(-1);
+  if (typeof last === 'string') parts[parts.length - 1] = last + text;
+  else parts.push(text);
 }

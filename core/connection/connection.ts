@@ -1,5 +1,6 @@
 // Parses and validates a connection Secret, which says where the broker, the result store and the value store are.
 // Errors name the invalid key, and never repeat its value.
+import { defined } from '#core/base/defined.ts';
 import { fail, ok, type Result } from '#core/base/result.ts';
 import type { PriorityLists } from '#core/celery/queue-key.ts';
 import { checkRedisAddressAllowed } from './allowed-hosts.ts';
@@ -7,7 +8,6 @@ import type { AmqpAddress } from './amqp-address.ts';
 import { inFlightKeyPrefix, parseAmqpBroker, type AmqpBroker } from './amqp-broker.ts';
 import type { HostRules } from './host-search.ts';
 import type { ManagementAddress } from './management-address.ts';
-import { parsePriorityLists } from './priority-lists.ts';
 import { parseRedisAddress, type RedisAddress } from './redis-address.ts';
 import { parseSentinelKeys, sentinelKeys } from './sentinel-keys.ts';
 import { parseValueAddress, valueKeys, type ValueAddress } from './value-address.ts';
@@ -39,6 +39,8 @@ export const connectionKeys = {
   'ca.crt':
     'Optional certificate authority (PEM) that signed the certificates of servers. The public authorities are trusted as well.',
 } as const;
+
+const steps = /^\[?\s*0(\s*,\s*[1-9])*\s*\]?$/;
 
 /**
  * The content of a connection Secret. Contains passwords: never log it, never put it into a message.
@@ -191,4 +193,32 @@ function parseOptionalKeys(
 
 function refuse(key: string, message: string): { readonly ok: false; readonly error: ConnectionError } {
   return fail({ key, message: `key ${key} ${message}` });
+}
+
+/**
+ * Parses the keys `prioritySeparator` and `prioritySteps` of a connection Secret, which say how Celery apps split a
+ * Redis queue into one list per priority. Undefined if neither is set. An error names the key and the expected value.
+ */
+function parsePriorityLists({
+  prioritySeparator,
+  prioritySteps,
+}: Readonly<Record<string, string | undefined>>): Result<
+  Partial<PriorityLists> | undefined,
+  readonly [key: string, error: string]
+> {
+  if (prioritySeparator === undefined && prioritySteps === undefined) return ok(undefined);
+  if (prioritySeparator !== undefined && !/^[^\r\n]{1,16}$/.test(prioritySeparator))
+    return fail([
+      'prioritySeparator',
+      "is empty, has a line feed or more than 16 characters; give Celery's sep, such as :",
+    ]);
+  if (prioritySteps === undefined) return ok(defined({ separator: prioritySeparator }));
+  const numbers = prioritySteps.match(/\d+/g)?.map(Number) ?? [];
+  const isAscending = numbers.every((step, index) => index === 0 || step > (numbers[index - 1] ?? 0));
+  if (!steps.test(prioritySteps.trim()) || !isAscending)
+    return fail([
+      'prioritySteps',
+      'must be a list of ascending numbers from 0 to 9 that begins with 0, such as 0,3,6,9',
+    ]);
+  return ok(defined({ separator: prioritySeparator, steps: numbers }));
 }

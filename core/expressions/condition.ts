@@ -1,10 +1,11 @@
 // Parses and evaluates the `when` condition of a step: a CEL expression over the incoming value, the results and states
 // of earlier steps, and the run's name.
-import type { JsonText } from '#core/base/json-text.ts';
+import { isRawNumber, parseJson, type JsonText } from '#core/base/json-text.ts';
 import { limits } from '#core/base/limits.ts';
+import { parsePythonJson, type SourceReviver } from '#core/base/python-json.ts';
 import { fail, ok, type Result } from '#core/base/result.ts';
 import { isLongerThan } from '#core/base/utf8-length.ts';
-import { expressionValueOf } from './expression-value.ts';
+import { isOmitted } from '#core/celery/values/preview.ts';
 import {
   evaluateToBoolean,
   newCelEnvironment,
@@ -14,6 +15,28 @@ import {
   type Program,
 } from './read-expression.ts';
 import type { SyntaxNode } from './syntax.ts';
+
+/**
+ * Integers of up to this many characters are exact. A longer one becomes a double, as does every number with a point or
+ * an exponent.
+ */
+const exactDigits = 64;
+
+/**
+ * Stands for a part of a binary result that its preview omits. CEL has no such type, so a condition that uses the part
+ * fails, instead of deciding by a wrong value.
+ */
+const unreadable = Symbol('omitted');
+
+/**
+ * Slower than `convert`, but needed for text with Python's `NaN` or `Infinity`. It receives the source text of each
+ * number.
+ */
+const revive: SourceReviver = (_key, value, { source }) => {
+  if (typeof value === 'number') return isExact(source) ? BigInt(source) : value;
+  if (isOmitted(value)) return unreadable;
+  return typeof value === 'object' && value !== null && !Array.isArray(value) ? new Map(Object.entries(value)) : value;
+};
 
 /** The data that a condition can read. */
 export interface ConditionScope {
@@ -112,4 +135,32 @@ function valueOf(text: JsonText, name: string): Result<unknown, string> {
   } catch {
     return fail(`${name} is not valid JSON, or is nested too deeply for a condition`);
   }
+}
+
+/**
+ * Converts JSON text to a value for CEL. Integers become `bigint`, which is CEL's int, and other numbers doubles.
+ * Objects become Maps, so that no key is confused with a property of JavaScript objects. Throws SyntaxError for text
+ * that is not JSON even as Python writes it, and RangeError when the nesting is deeper than the stack.
+ */
+export function expressionValueOf(text: JsonText): unknown {
+  try {
+    return convert(parseJson(text));
+  } catch (error) {
+    if (!(error instanceof SyntaxError)) throw error;
+    return parsePythonJson(text, revive);
+  }
+}
+
+function convert(value: unknown): unknown {
+  // `parseJson` returns a RawNumber for every number whose text matters, so a plain number loses nothing here.
+  if (typeof value === 'number') return Number.isInteger(value) ? BigInt(value) : value;
+  if (isRawNumber(value)) return isExact(value.rawJSON) ? BigInt(value.rawJSON) : Number(value.rawJSON);
+  if (typeof value !== 'object' || value === null) return value;
+  if (Array.isArray(value)) return value.map(convert);
+  if (isOmitted(value)) return unreadable;
+  return new Map(Object.entries(value).map(([key, item]) => [key, convert(item)]));
+}
+
+function isExact(source: string | undefined): source is string {
+  return source !== undefined && source.length <= exactDigits && /^-?[0-9]+$/.test(source);
 }

@@ -3,11 +3,12 @@
 import { Environment, type ParseResult } from '@marcbachmann/cel-js';
 import { limits } from '#core/base/limits.ts';
 import { fail, ok, type Result } from '#core/base/result.ts';
-import { describeEvaluationError, describeValueType, describeParseError } from './evaluation-failure.ts';
 import { syntaxHintFor } from './syntax-hints.ts';
 import { budgetExceeded, meterExpression, type Meter } from './meter.ts';
 import { collectReferences, type ExpressionReferences, type Vocabulary } from './expression-references.ts';
 import type { SyntaxNode } from './syntax.ts';
+
+const maxExcerptLength = 80;
 
 /**
  * Evaluates an expression with these values of its variables. Throws the errors of the library, and always throws when
@@ -132,4 +133,58 @@ export function evaluateToBoolean(
   } catch (error) {
     return fail(describeEvaluationError(error, text));
   }
+}
+
+/** The fields that all errors of the CEL library have. `message` may contain values; `code` and `node` do not. */
+interface LibraryError {
+  readonly code: string;
+  readonly summary: string;
+  readonly node?: { readonly start: number; readonly end: number };
+}
+
+/**
+ * Explains why an evaluation failed: the kind of failure and the part of the expression. The message never contains a
+ * value that the condition read, which may be sensitive.
+ */
+function describeEvaluationError(error: unknown, text: string): string {
+  if (error === budgetExceeded)
+    return (
+      `evaluating the condition with these values exceeds the limit of ${limits.conditionWork} operations; ` +
+      'simplify the condition, or decide in a task'
+    );
+  if (!isLibraryError(error)) return 'the condition cannot be evaluated: its values are nested too deeply';
+  const { code, node } = error;
+  const part = node === undefined ? text : text.slice(node.start, node.end);
+  if (code === 'unsupported_type')
+    return (
+      `the condition cannot be evaluated: ${shorten(part)} is only in the value store; a condition can read the ` +
+      'small fields of a binary result, if a worker of 0.9.0 or later has stored it, but not its arrays or long fields'
+    );
+  return `the condition cannot be evaluated: ${code.replaceAll('_', ' ')} at ${shorten(part)}`;
+}
+
+/**
+ * Explains why an expression is invalid. It was not evaluated, so the library's message can contain only the author's
+ * own text.
+ */
+function describeParseError(error: unknown): string {
+  if (!isLibraryError(error)) return 'the expression is nested too deeply';
+  const { summary, node } = error;
+  return node === undefined ? summary : `${summary}, at character ${node.start + 1}`;
+}
+
+function isLibraryError(error: unknown): error is LibraryError {
+  return error instanceof Error && 'code' in error && 'summary' in error;
+}
+
+/** The type of a value, for an error message. */
+function describeValueType(value: unknown): string {
+  if (value === null) return 'null';
+  if (Array.isArray(value)) return 'a list';
+  if (typeof value === 'bigint' || typeof value === 'number') return 'a number';
+  return typeof value === 'string' ? 'text' : 'a map';
+}
+
+function shorten(part: string): string {
+  return part.length <= maxExcerptLength ? part : `${part.slice(0, maxExcerptLength)}…`;
 }

@@ -6,17 +6,18 @@ import { JsonPart, parseLosslessJson } from '#core/base/json-part.ts';
 import { arrayOf, objectOf } from '#core/base/json-span.ts';
 import { parseJson, stringifyJson } from '#core/base/json-text.ts';
 import { msOf } from '#core/base/iso-date.ts';
+import { fail, ok, type Result } from '#core/base/result.ts';
 import { utf8Length } from '#core/base/utf8-length.ts';
 import type { Canvas } from '#core/canvas/element.ts';
 import type { SentRun, TemplateCaller } from '#core/canvas/sent-options.ts';
 import { isClientHeader } from '#core/celery/headers/client-headers.ts';
 import { celeryException, type CeleryException } from '#core/celery/results/exception.ts';
 import type { TaskMessage } from '#core/celery/task-message.ts';
-import type { TemplateCall } from '#core/resources/templates/resolve-template.ts';
+import { problemsOfCall, type TemplateCall } from '#core/resources/templates/resolve-template.ts';
+import { summariseProblems } from '#core/resources/validation/spec-problem.ts';
 import { readRunArguments } from './options/run-arguments.ts';
 import { headerSizeCheck } from './options/message-options.ts';
 import { signalCallOf, signalRefused, signalTask, type SignalCall } from './signal-call.ts';
-import { templateCallOf } from './template-call.ts';
 import { translateCanvas, type TranslateOptions, type Translation } from './translate-canvas.ts';
 import { Untranslatable } from './untranslatable.ts';
 import type { Fields } from './wire-signature.ts';
@@ -145,4 +146,34 @@ function refused(reason: string): CanvasVerdict {
 /** The exception for a canvas that cannot be translated. Celery clients create the class dynamically. */
 export function canvasError(reason: string): CeleryException {
   return { type: 'CanvasError', module: 'arpeggio', messageText: stringifyJson([reason]) };
+}
+
+/**
+ * Parses a call that starts a WorkflowTemplate by name, `send_task('arpeggio.run', ['train'], {'parameters': {…}})`,
+ * into the spec of a Workflow. The error is a message for the client.
+ */
+function templateCallOf(name: string, message: TaskMessage, nowMs: number): Result<TemplateCall, string> {
+  const { embed, eta, kwargsText } = message;
+  if (embed.callbacks.length + embed.errbacks.length > 0)
+    return fail(
+      'link and link_error cannot be used when starting a WorkflowTemplate; set link and linkError in the template',
+    );
+  if (eta !== null && msOf(eta) > nowMs)
+    return fail(
+      'eta and countdown cannot be used when starting a WorkflowTemplate; make them a parameter of its first task',
+    );
+  try {
+    const { parameters, ...run } = parseJson(kwargsText) as Fields;
+    const call = {
+      ...readRunArguments(run, 'parameters'),
+      template: { name, parameters: parameters ?? {} },
+    } as TemplateCall;
+    const problems = problemsOfCall(call);
+    return problems.length === 0 ? ok(call) : fail(summariseProblems(problems));
+  } catch (error) {
+    if (error instanceof Untranslatable) return fail(error.message);
+    if (error instanceof SyntaxError)
+      return fail('a parameter contains NaN or Infinity, which a Workflow cannot store');
+    throw error;
+  }
 }

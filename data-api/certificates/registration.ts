@@ -1,15 +1,19 @@
 // Registers the data API with the Kubernetes API server by creating its APIService object, keeps the CA bundle in it
 // up to date, and removes it when no pod will serve it.
+import { setTimeout as sleep } from 'node:timers/promises';
 import { dataApiGroup, dataApiRegistration, dataApiVersion } from '#core/resources/queue-contents/data-api-group.ts';
 import type { Log } from '#core/base/log.ts';
 import { deleteApiService, unreachableSince, type ApiService } from '#io/kube/api-service.ts';
 import type { KubeClient } from '#io/kube/client.ts';
-import type { KubeObject } from '#io/kube/object.ts';
+import { listObjects } from '#io/kube/list.ts';
+import type { KubeObject, ObjectName } from '#io/kube/object.ts';
 import { apiVersionOf, collectionPath, resources } from '#io/kube/resource.ts';
 import { readClusterObject } from '#io/kube/verbs.ts';
 import { abortableSleep, processTimers } from '#io/process-timers.ts';
 import { namespaceDeletedAt } from '#operator/observed/namespace-deletion.ts';
-import { isLastPod } from './last-pod.ts';
+
+/** Kubernetes gets about three seconds to create and schedule the replacement of a deleted pod. */
+const [CHECKS, CHECK_INTERVAL_MS] = [4, 1_000];
 
 export interface RegistrationOptions {
   readonly client: KubeClient;
@@ -179,4 +183,33 @@ function isOfYoungerRelease({ metadata }: ApiService, role: KubeObject | undefin
   return (
     Date.parse(metadata.annotations?.[installedAtAnnotation] ?? '') > Date.parse(role?.metadata.creationTimestamp ?? '')
   );
+}
+
+interface DataApiPod extends KubeObject {
+  readonly spec?: { readonly nodeName?: string };
+  readonly status?: { readonly phase?: string };
+}
+
+/**
+ * Whether no other pod will serve the data API after this one has stopped. Only the last pod removes the APIService.
+ * False if this process is not in a pod.
+ */
+async function isLastPod(client: KubeClient, { namespace, name }: ObjectName): Promise<boolean> {
+  const labelSelector = 'app.kubernetes.io/name=arpeggio,app.kubernetes.io/component=data-api';
+  for (let check = 0; check < CHECKS; check += 1) {
+    if (check > 0) await sleep(CHECK_INTERVAL_MS);
+    const { objects } = await listObjects<DataApiPod>(client, { resource: resources.pods, namespace, labelSelector });
+    const own = objects.find(({ metadata }) => metadata.name === name);
+    if (own === undefined || objects.some((pod) => pod !== own && isSuccessor(pod, own))) return false;
+  }
+  return true;
+}
+
+/** Whether a pod serves, or is about to serve, in place of `own`. */
+export function isSuccessor({ metadata, spec, status }: DataApiPod, own: DataApiPod): boolean {
+  const hasSame = (label: string): boolean => metadata.labels?.[label] === own.metadata.labels?.[label];
+  const isEnding = metadata.deletionTimestamp !== undefined || ['Succeeded', 'Failed'].includes(status?.phase ?? '');
+  if (isEnding || !hasSame('app.kubernetes.io/instance')) return false;
+  // In a rollout with hostNetwork, the new pod may get a node only after the old one has freed its ports.
+  return spec?.nodeName !== undefined || !hasSame('pod-template-hash');
 }

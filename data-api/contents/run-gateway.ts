@@ -1,6 +1,7 @@
 // The data API's read-only access to the state of a run. It finds the Workflow, CanvasRun (a run without a Workflow
 // object) or past run with a given name, compiles its plan, and reads the state of its tasks from its Redis. Snapshots
 // are cached for paging.
+import { getHeapStatistics } from 'node:v8';
 import { defaultPayloadLimits } from '#core/base/payload-limits.ts';
 import { fail, ok, type Result } from '#core/base/result.ts';
 import { run48Of } from '#core/base/task-id.ts';
@@ -12,9 +13,10 @@ import type { Workflow, WorkflowSpec } from '#core/resources/workflow/workflow.t
 import { evaluate } from '#core/workflow/evaluate/evaluate.ts';
 import { initialState } from '#core/workflow/state/initial-state.ts';
 import type { RunState } from '#core/workflow/state/run-state.ts';
-import { ticksSince } from '#core/workflow/state/slots.ts';
+import { ticksSince, slotBytes } from '#core/workflow/state/slots.ts';
 import { TaskTimes } from '#core/workflow/status/task-times.ts';
 import { heapBytesOf } from '#core/base/heap-bytes.ts';
+import type { ShownRun } from '#core/queue-contents/find-tasks.ts';
 import type { KubeClient } from '#io/kube/client.ts';
 import { resources } from '#io/kube/resource.ts';
 import { readObject } from '#io/kube/verbs.ts';
@@ -26,8 +28,14 @@ import type { CanvasRunGateway } from './canvas-run-gateway.ts';
 import { findPastRun } from './past-runs.ts';
 import type { QueueGateway } from './queue-gateway.ts';
 import { redisClockOffset } from './redis-clock-offset.ts';
-import { RunSnapshots, type RunSnapshot } from './run-snapshots.ts';
 import type { ObjectRef } from './served-resource.ts';
+
+/** The memory budget of the cache. The newest run is cached whatever its size. */
+const MAX_BYTES = Math.min(100_000_000, getHeapStatistics().heap_size_limit / 4);
+const [STEP_BYTES, SLOT_BYTES] = [1_000, 16];
+
+/** How long a snapshot stays in the cache. */
+const IDLE_MS = 60_000;
 
 /** A run whose tasks can be read. */
 export interface OpenRun {
@@ -220,4 +228,48 @@ function missingStateMessage({ metadata: { name }, status }: Workflow): string {
     `the tasks of Workflow ${name} are no longer available: it ended at ${status.finishedAt}, and Redis keeps ` +
     `the tasks of a run for seven days, or until its Workflow is deleted; ${advice}`
   );
+}
+
+/** A run as it was at one revision. */
+export interface RunSnapshot extends ShownRun {
+  readonly rev: number;
+  readonly times: TaskTimes;
+  readonly readAtMs: number;
+  /** The heap size of the spec, whose arguments the plan retains. */
+  readonly specBytes: number;
+  /** The connection whose Redis has the run. Undefined for a run that has not begun. */
+  readonly home: string | undefined;
+  /** The TaskQueue that the spec names for tasks without a route. */
+  readonly defaultQueue: string | undefined;
+}
+
+/**
+ * A size-limited cache of the runs that the data API has read last, because users page through the tasks of a run and
+ * each page needs its plan and state. Evicts the oldest snapshots first.
+ */
+export class RunSnapshots {
+  readonly #runs = new Map<string, RunSnapshot>();
+
+  /** Returns the run of the Workflow that has, or had, this name. */
+  get(namespace: string, workflow: string): RunSnapshot | undefined {
+    for (const [key, { readAtMs }] of this.#runs) if (Date.now() - readAtMs > IDLE_MS) this.#runs.delete(key);
+    return this.#runs.get(`${namespace}/${workflow}`);
+  }
+
+  add(snapshot: RunSnapshot): void {
+    const added = `${snapshot.namespace}/${snapshot.workflow}`;
+    this.#runs.delete(added);
+    this.#runs.set(added, snapshot);
+    let size = 0;
+    for (const run of this.#runs.values()) size += sizeOf(run);
+    for (const [key, run] of this.#runs) {
+      if (size <= MAX_BYTES || key === added) return;
+      size -= sizeOf(run);
+      this.#runs.delete(key);
+    }
+  }
+}
+
+function sizeOf({ view: { plan, state }, specBytes }: RunSnapshot): number {
+  return specBytes + plan.steps.length * STEP_BYTES + (state.slots.length / slotBytes) * SLOT_BYTES;
 }

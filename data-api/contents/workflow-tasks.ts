@@ -2,6 +2,7 @@
 // built on request from the run's state in Redis, and paginated across runs.
 import { chunksOf } from '#core/base/chunks.ts';
 import { findTasks, type TaskCursor } from '#core/queue-contents/find-tasks.ts';
+import type { Requirement } from '#core/queue-contents/selector.ts';
 import { workflowTaskColumns, type WorkflowTask } from '#core/queue-contents/show-workflow-task.ts';
 import { parseWorkflowTaskName, taskPathName } from '#core/queue-contents/workflow-task-name.ts';
 import { toOpenApiSchema } from '#core/resources/crd/open-api-schema.ts';
@@ -10,17 +11,12 @@ import { memberOf } from '#core/workflow/state/map-instance.ts';
 import { slotOf } from '#core/workflow/state/layout.ts';
 import type { TaskSlot } from '#core/workflow/status/step-rows.ts';
 import { ApiFailure, type FailureReason } from '../serving/api-failure.ts';
+import { decodeToken, encodeToken, invalidToken } from '../serving/continue-token.ts';
 import type { ListedWorkflows } from './listed-workflows.ts';
 import type { QueueGateway } from './queue-gateway.ts';
 import type { OpenRun, RunGateway } from './run-gateway.ts';
 import type { ObjectRef, Page, Selection, ServedResource } from './served-resource.ts';
 import { TaskDetailsLoader, type WithStarts } from './task-details.ts';
-import {
-  workflowTaskSelectionOf,
-  encodeTaskCursor,
-  type WorkflowTaskCursor,
-  type WorkflowTaskSelection,
-} from './workflow-task-selection.ts';
 
 /** The maximum page size, which also applies to requests without a limit. */
 const MAX_PAGE_SIZE = 10_000;
@@ -33,6 +29,10 @@ const OPEN_CONCURRENCY = 8;
 
 /** The cursor after the last task of a Workflow. */
 const endOfRun: TaskCursor = { pass: 2, step: 0, member: 0 };
+
+const liveStates: ReadonlySet<string> = new Set(['Waiting', 'Scheduled', 'Held', 'Queued', 'Running', 'Retrying']);
+
+const fields = ['workflow', 'state', 'task', 'member', 'pass', 'path', 'name', 'metadata.name', 'metadata.namespace'];
 
 export interface WorkflowTasksOptions {
   readonly gateway: Pick<QueueGateway, 'list' | 'mayShow'>;
@@ -171,4 +171,55 @@ function taskAt({ run: { view } }: OpenRun, pathName: string): TaskSlot | undefi
     return member === undefined ? undefined : { step, member, at: slotOf(plan, state.maps, step.index, member) };
   }
   return undefined;
+}
+
+/** The parsed parameters of a list request. */
+interface WorkflowTaskSelection {
+  readonly wanted: readonly Requirement[];
+  readonly failedFirst: boolean;
+  /** The Workflows that the selectors name. Undefined if they name none. */
+  readonly workflows: readonly string[] | undefined;
+  /** Whether only unfinished tasks can match, so that ended Workflows can be skipped. */
+  readonly isLive: boolean;
+  readonly after: WorkflowTaskCursor | undefined;
+}
+
+/** Where a page ended: in which Workflow, and after which of its tasks. */
+interface WorkflowTaskCursor extends TaskCursor, ObjectRef {}
+
+/**
+ * Parses the selectors of a list request. `order` is not a field of a task, but selects another sort order. Throws
+ * `BadRequest`.
+ */
+function workflowTaskSelectionOf({ labels, fields: requested, after }: Selection): WorkflowTaskSelection {
+  const orders = requested.filter(({ key }) => key === 'order');
+  const others = requested.filter(({ key }) => key !== 'order');
+  const unknown = others.find(({ key }) => !fields.includes(key));
+  if (unknown !== undefined)
+    throw new ApiFailure(
+      'BadRequest',
+      `cannot select by field ${unknown.key}; the supported fields are ${fields.join(', ')}`,
+    );
+  if (orders.some(({ operator, values }) => operator !== 'In' || values.join() !== 'FailedFirst'))
+    throw new ApiFailure('BadRequest', 'order can only be FailedFirst; omit it to list tasks in the order of the spec');
+  const wanted = [...labels, ...others];
+  const named = wanted.find(({ key, operator }) => key === 'workflow' && operator === 'In');
+  const isLive = wanted.some(
+    ({ key, operator, values }) => key === 'state' && operator === 'In' && values.every((each) => liveStates.has(each)),
+  );
+  return { wanted, failedFirst: orders.length > 0, workflows: named?.values, isLive, after: decodeTaskCursor(after) };
+}
+
+export function encodeTaskCursor(cursor: WorkflowTaskCursor): string {
+  return encodeToken(cursor);
+}
+
+function decodeTaskCursor(text: string | undefined): WorkflowTaskCursor | undefined {
+  if (text === undefined) return undefined;
+  const { namespace, name, ...at } = decodeToken(text) as WorkflowTaskCursor;
+  const { pass, step, member } = at;
+  const isValid = [pass, step, member].every((each) => Number.isSafeInteger(each) && each >= -1);
+  if (isValid && typeof namespace === 'string' && typeof name === 'string')
+    return { namespace, name, pass, step, member };
+  throw invalidToken();
 }

@@ -1,13 +1,12 @@
 // Routes the requests of the data API. Discovery and OpenAPI documents are served directly, and requests for objects go
 // to their resource after the caller's RBAC rights have been checked.
-import { dataApiGroup, dataApiGroupVersion } from '#core/resources/queue-contents/data-api-group.ts';
+import { dataApiGroup, dataApiGroupVersion, dataApiVersion } from '#core/resources/queue-contents/data-api-group.ts';
 import type { KubeClient } from '#io/kube/client.ts';
 import { requireAccess, requirePodLogs } from '../callers/access.ts';
 import type { ServedResource } from '../contents/served-resource.ts';
 import { handleResourceRequest } from './resource-handler.ts';
 import { ApiFailure } from './api-failure.ts';
 import { targetOf } from './api-path.ts';
-import { apiGroup, resourceList } from './discovery.ts';
 import { openApiDocument, openApiIndex, openApiPath, openApiV2 } from './open-api.ts';
 import type { ApiResponse, ApiRequest } from './respond.ts';
 
@@ -36,4 +35,21 @@ export function routerFor(
     if (resource.showsPodLogs === true) await requirePodLogs(client, caller, target);
     return handleResourceRequest(request, target, resource);
   };
+}
+
+/** Builds the `APIResourceList`, from which kubectl and controllers learn the resources, short names and verbs. */
+function resourceList(served: readonly ServedResource[]): object {
+  return {
+    kind: 'APIResourceList',
+    apiVersion: 'v1',
+    groupVersion: dataApiGroupVersion,
+    resources: served.map(({ plural, singular, kind, shortNames, verbs }) => {
+      return { name: plural, singularName: singular, namespaced: true, kind, shortNames, verbs };
+    }),
+  };
+}
+
+function apiGroup(): object {
+  const version = { groupVersion: dataApiGroupVersion, version: dataApiVersion };
+  return { kind: 'APIGroup', apiVersion: 'v1', name: dataApiGroup, versions: [version], preferredVersion: version };
 }

@@ -1,5 +1,6 @@
 // Lists, searches or drops the waiting tasks of queues for the data API, one time-limited page per request. A search
 // that finds nothing but could not see everything fails, because an empty list would claim that there is no such task.
+import { z } from 'zod';
 import { showQueuedTask, type QueuedTask } from '#core/queue-contents/show-queued-task.ts';
 import { waitingFilterOf, type WaitingFilter } from '#core/queue-contents/waiting/waiting-filter.ts';
 import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
@@ -11,9 +12,27 @@ import type { OpenQueue, QueueGateway } from '../contents/queue-gateway.ts';
 import type { Page, Selection } from '../contents/served-resource.ts';
 import { argumentsInList } from '../contents/shown-arguments.ts';
 import { ApiFailure } from '../serving/api-failure.ts';
+import { decodeToken, encodeToken, invalidToken } from '../serving/continue-token.ts';
 import { searchGapsOf, MAX_LISTED_PER_QUEUE, notDroppedText } from './search-gaps.ts';
-import { decodeSearchToken, encodeSearchToken, type SearchToken } from './search-token.ts';
 import { findStrayQueues, type StrayQueue } from './stray-queues.ts';
+
+const count = z.int().min(0);
+const trail = z.object({
+  list: z.string(),
+  cursor: z.tuple([count, z.string()]),
+  names: z.array(z.object({ task: z.string(), count })),
+});
+
+const tokenSchema = z.object({
+  /** `<namespace>/<name>` of the TaskQueue in which the next page begins. */
+  queue: z.string(),
+  place: z.object({ stage: count, done: z.array(z.string()), trails: z.array(trail) }),
+  /** How many tasks of that queue were on earlier pages. */
+  shown: count,
+  hasFound: z.boolean(),
+  /** The first thing that earlier pages could not search. */
+  gap: z.string().optional(),
+});
 
 /** Stores the outcomes of messages that were dropped from a queue. */
 export type EndDrop = (drop: Drop, queue: OpenQueue, taskQueue: TaskQueue) => Promise<void>;
@@ -189,3 +208,17 @@ class WaitingPage {
 }
 
 const incompleteWarning = 'this list is incomplete; repeat the request with the token in metadata.continue';
+
+/** Where a page of waiting tasks ended: the `continue` of Kubernetes' lists. */
+type SearchToken = z.output<typeof tokenSchema>;
+
+/** Encodes the continue token, which records where in which queue a page ended. */
+function encodeSearchToken(token: Readonly<Record<keyof SearchToken, unknown>>): string {
+  return encodeToken(token);
+}
+
+function decodeSearchToken(text: string): SearchToken {
+  const token = tokenSchema.safeParse(decodeToken(text));
+  if (!token.success) throw invalidToken();
+  return token.data;
+}

@@ -2,7 +2,7 @@ import { inflateRawSync } from 'node:zlib';
 import { describe, expect, test } from 'vitest';
 import { stringifyJson } from '#core/base/json-text.ts';
 import type { Workflow, WorkflowSpec } from '#core/resources/workflow/workflow.ts';
-import { stepsByClientId } from '#cli/kubectl/logs/client-id-steps.ts';
+import { stepsByClientId } from '#cli/kubectl/logs/log-selection.ts';
 import { readCanvas } from '#operator/canvas-intake/read-canvas.ts';
 import { withOutlinedSpec, planWorkflow } from '#operator/controllers/workflow/workflow-plan.ts';
 import { settingsOf } from '#operator/controllers/workflow/workflow-settings.ts';

@@ -2,7 +2,6 @@
 import { resourcesSection, verifySection, type SpecSection } from '../../manifest/commented-yaml.ts';
 import { priorityKeysOf, type AppDescription } from './app-description.ts';
 import type { Batching } from './batching.ts';
-import { beatSection } from './beat-section.ts';
 import type { InitOptions } from './init-options.ts';
 import { beatProbesOf, policyComments } from './policy-fields.ts';
 import {
@@ -28,6 +27,16 @@ const workerOptionsComment =
 const customStartComment =
   'CHOOSE: a pool imports the app as celery -A does. If you start your worker with another command, such as ' +
   'nautobot-server, set celery.app to a module that does the same initialization.';
+
+const singleBeatComment =
+  'CHOOSE: the app has a beat schedule, so the pool runs Celery beat in an extra pod. Stop your existing ' +
+  'celery beat, or each periodic task is sent twice.';
+const djangoBeatComment =
+  'CHOOSE: the app has django-celery-beat and sets no beat_scheduler. Remove the scheduler field if you ' +
+  'currently start beat without -S django.';
+const redBeatComment =
+  'CHOOSE: the app has a beat schedule, but a pool cannot run RedBeat. Keep running your own beat, or let the ' +
+  'pool run beat_schedule with beat: { scheduler: "celery.beat:PersistentScheduler" }.';
 
 /** Returns the spec of a pool that serves these TaskQueues. */
 export function imagePoolSections(
@@ -145,4 +154,22 @@ function gpuComments(modules: readonly string[]): readonly string[] {
     `CHOOSE: the app imports ${modules.join(' and ')}. If these tasks need a GPU, add`,
     'accelerator: { count: 1, check: Require }',
   ];
+}
+
+interface BeatSection {
+  /** The value of `celery.beat`. Absent if the pool gets none. */
+  readonly beat?: { readonly scheduler?: string };
+  readonly comments: readonly string[];
+}
+
+/**
+ * Decides the `celery.beat` setting of the WorkerPool that `kubectl arpeggio init` generates, and the YAML comments
+ * that explain it. Returns no `beat` if the app has no periodic schedule, or uses RedBeat, which a pool cannot run.
+ */
+function beatSection({ hasSchedule, beatScheduler, hasDjangoBeat }: AppDescription): BeatSection {
+  if (!hasSchedule) return { comments: [] };
+  if (beatScheduler?.startsWith('redbeat') === true) return { comments: [redBeatComment] };
+  if (hasDjangoBeat && beatScheduler === null)
+    return { beat: { scheduler: 'django' }, comments: [singleBeatComment, djangoBeatComment] };
+  return { beat: {}, comments: [singleBeatComment] };
 }

@@ -1,13 +1,17 @@
 // Resolves the arguments of `kubectl arpeggio logs NAME [STEP] [--failed]` to the tasks whose lines are shown, using
 // the data API and the status of the Workflow.
 import { decodeTaskId, run48Of } from '#core/base/task-id.ts';
+import { planOf } from '#core/canvas/compile.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import { positionsInSpec } from '#core/canvas/spec-positions.ts';
+import { parseWorkflowSpec } from '#core/resources/validation/parse-workflow-spec.ts';
+import { forEachClientId } from '#core/workflow/publish/client-id.ts';
+import { canvasOfSpec, outlinedSpec } from '#io/compression/packed-canvas.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
+import { fieldsOf } from '../../manifest/manifest.ts';
 import { isSet, type Invocation } from '../invocation.ts';
 import { taskPages, type WorkflowTask } from '../runs/read-run.ts';
 import { matchesStep, noSuchStep, stepTasks } from '../runs/step-tasks.ts';
-import { stepsByClientId } from './client-id-steps.ts';
 import { stepOfTaskId, type TaskLogFilter } from './task-log-parser.ts';
 
 /** The fields of a run's task that `logs` needs. */
@@ -119,4 +123,20 @@ function withStatus(listed: readonly LoggedTask[], { status }: Workflow, step: s
 function isStatusComplete({ status = {} }: Workflow, step: string | undefined, onlyFailed: boolean): boolean {
   const { steps = [], failures = [], failed = 0, total = 0 } = status;
   return onlyFailed ? failures.length >= failed : step === undefined || steps.length >= total;
+}
+
+/**
+ * Maps each task id that a Celery client chose to its step, including tasks that have not started. `kubectl arpeggio
+ * logs` needs this because workers log these ids, which do not identify their run. Empty if the Workflow does not
+ * contain its canvas.
+ */
+export function stepsByClientId({ spec, metadata }: Workflow): Map<string, number> {
+  const steps = new Map<string, number>();
+  const parsed = fieldsOf(spec)['celeryCanvas'] === undefined ? undefined : parseWorkflowSpec(outlinedSpec(spec));
+  const canvas = parsed?.ok === true ? canvasOfSpec(parsed.value) : undefined;
+  // A copy of the Workflow runs without the client's ids.
+  if (canvas?.ok !== true || canvas.value.sent?.id !== metadata.annotations?.['arpeggio.dev/celery-task-id'])
+    return steps;
+  forEachClientId(planOf(canvas.value), (id, { index }) => steps.set(id, index));
+  return steps;
 }

@@ -2,18 +2,18 @@
 // pods.
 import { setTimeout as pause } from 'node:timers/promises';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
+import { isKubeError } from '#io/kube/kube-error.ts';
 import { formatLogLine } from '../../show/log-line.ts';
+import type { Cluster } from '../cluster.ts';
 import { isSet, type Invocation } from '../invocation.ts';
 import { findWorkflow } from '../find-objects.ts';
 import { pluginExitCodes } from '../plugin-exit-codes.ts';
 import { followRun } from '../runs/follow-run.ts';
 import { finishWatching } from '../runs/watch-run.ts';
 import { printMissingLogs } from './missing-logs.ts';
-import { PodFollower } from './follow-pods.ts';
-import { LogBuffer } from './log-buffer.ts';
 import { PrintedTasks, storedLogsOf, printStoredLog } from './stored-logs.ts';
 import { selectLogs, type LogSelection } from './log-selection.ts';
-import { readLogs, listWorkerPods, type LogScope } from './pod-logs.ts';
+import { readLogs, listWorkerPods, podLines, type LogScope } from './pod-logs.ts';
 import type { TaskLogLine, TaskLogFilter } from './task-log-parser.ts';
 
 export async function showLogs(call: Invocation): Promise<number> {
@@ -131,4 +131,95 @@ function print({ terminal }: Invocation, { pathOf }: LogSelection, line: TaskLog
   printed.record(line);
   const path = taskId === undefined ? undefined : pathOf(taskId);
   terminal.out(`${formatLogLine(path === undefined ? entry : { ...entry, path }, terminal)}\n`);
+}
+
+/**
+ * Streams the logs of all worker pods for `kubectl arpeggio logs -f`, including pods that start later. Servers and
+ * proxies close a log stream that is idle for long. It is then reopened after the last line that was read, so that no
+ * line is repeated.
+ */
+export class PodFollower {
+  readonly #cluster: Cluster;
+  readonly #scope: LogScope;
+  readonly #onLine: (line: TaskLogLine) => void;
+  readonly #open = new Map<string, Promise<void>>();
+  readonly #lastAt = new Map<string, string>();
+  #failure: unknown;
+
+  constructor(cluster: Cluster, scope: LogScope, onLine: (line: TaskLogLine) => void) {
+    this.#cluster = cluster;
+    this.#scope = scope;
+    this.#onLine = onLine;
+  }
+
+  /**
+   * Lists the pods, and opens the logs that are not open. Throws permanent API errors, such as a missing permission.
+   */
+  async poll(): Promise<void> {
+    if (this.#failure !== undefined) throw this.#failure as Error;
+    const pods = await listWorkerPods(this.#cluster, this.#scope.namespace).catch((error: unknown) => {
+      // The next poll lists the pods again.
+      if (isKubeError(error) && error.retryable) return [];
+      throw error;
+    });
+    for (const { name: pod } of pods) if (!this.#open.has(pod)) this.#open.set(pod, this.#follow(pod));
+  }
+
+  /** Resolves when all logs are closed. Aborting the scope's signal closes them. */
+  async closed(): Promise<void> {
+    await Promise.all(this.#open.values());
+  }
+
+  async #follow(pod: string): Promise<void> {
+    const lastReadAt = this.#lastAt.get(pod);
+    try {
+      const readUpTo = (at: string): void => {
+        if (at > (this.#lastAt.get(pod) ?? '')) this.#lastAt.set(pod, at);
+      };
+      const scope = { ...this.#scope, since: lastReadAt ?? this.#scope.since, readUpTo };
+      for await (const line of podLines(this.#cluster, pod, scope)) {
+        // `sinceTime` has a resolution of one second, so the server repeats some lines.
+        if (lastReadAt === undefined || line.at > lastReadAt) this.#onLine(line);
+      }
+    } catch (error) {
+      if (!isKubeError(error) || !error.retryable) this.#failure = error;
+    }
+    this.#open.delete(pod);
+  }
+}
+
+/**
+ * Buffers log lines for `kubectl arpeggio logs --failed -f`. A task writes its lines before it is known to fail, so
+ * they are printed only once `release` names the task.
+ */
+export class LogBuffer {
+  readonly #show: (line: TaskLogLine) => void;
+  readonly #maxLines: number;
+  readonly #released = new Set<string>();
+  #buffered: TaskLogLine[] = [];
+  #hasDropped = false;
+
+  /** A run may last for days, so only the last `maxLines` lines are guaranteed to be kept. */
+  constructor(show: (line: TaskLogLine) => void, maxLines = 100_000) {
+    this.#show = show;
+    this.#maxLines = maxLines;
+  }
+
+  get hasDropped(): boolean {
+    return this.#hasDropped;
+  }
+
+  add(line: TaskLogLine): void {
+    if (line.taskId === undefined || this.#released.has(line.taskId)) this.#show(line);
+    else this.#buffered.push(line);
+    if (this.#buffered.length < 2 * this.#maxLines) return;
+    this.#buffered = this.#buffered.slice(this.#maxLines);
+    this.#hasDropped = true;
+  }
+
+  /** Prints the buffered lines of these tasks, and their future lines as they arrive. */
+  release(taskIds: Iterable<string>): void {
+    for (const id of taskIds) this.#released.add(id);
+    for (const line of this.#buffered.splice(0)) this.add(line);
+  }
 }

@@ -1,4 +1,5 @@
 import { errorText } from '#core/base/error-text.ts';
+import { formatDuration } from '#core/base/format-duration.ts';
 import { plainLine } from '#core/base/plain-text.ts';
 import { taskNotFoundText } from '#core/why/queues/why-unqueued-task.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
@@ -7,24 +8,26 @@ import { whyWorkflow } from '#core/why/runs/why-workflow.ts';
 import type { WhyContext } from '#core/why/why.ts';
 import { abbreviateShape } from '#core/canvas/plan-shape.ts';
 import { describeRun } from '#core/resources/workflow/run-title.ts';
+import type { WaitingFor } from '#core/resources/workflow/workflow-status.ts';
+import { signalTitleOf } from '#core/why/runs/why-signal.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import { resources, type Resource } from '#io/kube/resource.ts';
 import { Unusable } from '../../exit-code.ts';
 import { isSet, textOption, type Invocation } from '../invocation.ts';
 import { ageOf } from '../fleet/queues.ts';
-import { printObjectList } from '../fleet/list-objects.ts';
-import { findWorkflow } from '../find-objects.ts';
+import { printObjectList, withNamespaceColumn } from '../fleet/list-objects.ts';
+import { findWorkflow, listRuns } from '../find-objects.ts';
 import { pluginExitCodes } from '../plugin-exit-codes.ts';
 import { outputFormatOf, printObjects } from '../print-objects.ts';
-import type { Column } from '../table.ts';
+import { printTable, type Column } from '../table.ts';
 import { findJob, printJob, type Job } from '../tasks/show-job.ts';
 import { isPastRun, pastRunOf, pastWorkflows, type PastRun } from './find-past-run.ts';
 import { printPastRun } from './past-run.ts';
 import { dataResources, readRunDetails } from './read-run.ts';
 import { lookUpOneTask } from '../tasks/why-waiting.ts';
+import type { Run } from './canvas-runs.ts';
 import { renderRunView, formatRunDuration } from './run-view.ts';
 import { reportNoRuns, searchRuns, showShapes } from './search-runs.ts';
-import { showWaitingRuns } from './waiting-runs.ts';
 
 /**
  * The `kubectl arpeggio get` command: shows each named run as a tree, or a table of all runs with what they wait for.
@@ -123,4 +126,36 @@ const maxShapeLengthInTable = 60;
 function titleCellOf(workflow: Workflow): string {
   const { title, shape = '' } = describeRun(workflow);
   return title ?? abbreviateShape(shape, maxShapeLengthInTable);
+}
+
+type Row = Run & { readonly awaited: WaitingFor };
+
+/** `kubectl arpeggio get --waiting`: lists the runs that wait for a signal, with a row for each step that waits. */
+async function showWaitingRuns(call: Invocation): Promise<number> {
+  const objects = (await readRuns(call)).filter(({ status }) => (status?.waitingFor?.length ?? 0) > 0);
+  if (printObjects(call, resources.workflows, { objects, isOne: false })) return pluginExitCodes.Succeeded;
+  const rows = objects.flatMap((run) => (run.status?.waitingFor ?? []).map((awaited) => ({ ...run, awaited })));
+  const isAllNamespaces = isSet(call, 'allNamespaces');
+  const scope = isAllNamespaces ? 'in this cluster' : `in namespace ${call.cluster.namespace}`;
+  const columns = withNamespaceColumn(columnsAt(Date.now()), isAllNamespaces);
+  if (rows.length === 0) call.terminal.err(`no run waits for a signal ${scope}\n`);
+  else printTable(rows, columns, { terminal: call.terminal, isWide: outputFormatOf(call) === 'wide' });
+  return pluginExitCodes.Succeeded;
+}
+
+async function readRuns(call: Invocation): Promise<readonly Run[]> {
+  if (call.words.length > 0) return Promise.all(call.words.map((name) => findWorkflow(call, name)));
+  return (await listRuns(call, { maxRuns: Infinity, fieldSelector: 'state=WaitingForSignal' })).runs;
+}
+
+function columnsAt(nowMs: number): readonly Column<Row>[] {
+  const timeLeftOf = ({ awaited: { expiresAt } }: Row): string | undefined =>
+    expiresAt === undefined ? undefined : formatDuration(Math.max(0, Date.parse(expiresAt) - nowMs));
+  return [
+    { title: 'NAME', of: ({ metadata }) => metadata.name },
+    { title: 'SIGNAL', of: ({ awaited }) => signalTitleOf(awaited) },
+    { title: 'TYPE', of: ({ awaited }) => awaited.type ?? 'any' },
+    { title: 'WAITED', of: ({ awaited }) => ageOf(awaited.since, nowMs) },
+    { title: 'FAILS IN', of: timeLeftOf },
+  ];
 }

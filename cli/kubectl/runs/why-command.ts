@@ -15,23 +15,40 @@ import { whyQueue } from '#core/why/queues/why-queue.ts';
 import { whyLimited } from '#core/why/runs/why-limit.ts';
 import { contenderOf } from '#core/workflow/admission/limit-queue.ts';
 import type { WhyContext, Why } from '#core/why/why.ts';
-import type { KubeObject } from '#io/kube/object.ts';
+import type { KubeObject, ObjectName } from '#io/kube/object.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
 import { readObject } from '#io/kube/verbs.ts';
 import { plainLine } from '#core/base/plain-text.ts';
+import { decodeTaskId, run48Of } from '#core/base/task-id.ts';
+import { truncateText } from '#core/base/truncate.ts';
+import type { TaskAttemptFields } from '#core/resources/queue-contents/task-attempt.ts';
+import type { TaskResultFields } from '#core/resources/queue-contents/task-result.ts';
 import { describeRun, headingOf } from '#core/resources/workflow/run-title.ts';
+import { collectionPath } from '#io/kube/resource.ts';
 import type { Invocation } from '../invocation.ts';
 import { findObject, kinds, listAll, readWhyContext, type Kind } from '../find-objects.ts';
 import { pluginExitCodes } from '../plugin-exit-codes.ts';
 import { printValue } from '../print-objects.ts';
 import { withErrorTexts } from '../tasks/diagnosis-errors.ts';
-import { whyIfTask, whyStrayQueue, whyTask, withKeyDetails, withWaitingNames } from '../tasks/why-waiting.ts';
+import {
+  whyIfTask,
+  whyStrayQueue,
+  whyTask,
+  withKeyDetails,
+  withWaitingNames,
+  whyWithStep,
+} from '../tasks/why-waiting.ts';
 import { withClusterFlags } from '../suggested-commands.ts';
 import { Unusable } from '../../exit-code.ts';
+import { taskViews } from '../tasks/task-views.ts';
 import { parseObjectReference } from './control-commands.ts';
 import { OnlyPastRun } from './find-past-run.ts';
 import { whyPastRun } from './past-run.ts';
-import { whyRun } from './why-run.ts';
+import { dataResources } from './read-run.ts';
+import { stoppingPodsOf } from './stopping-pods.ts';
+
+const maxResultCharacters = 200;
+const maxAttemptsRead = 500;
 
 /** Runs `why`: prints every cause, each with a suggested command. */
 export async function showWhy(call: Invocation): Promise<number> {
@@ -147,4 +164,49 @@ function withCanvasLimitHint(error: unknown, { queues = [] }: WhyContext): unkno
   return new Unusable(
     `${error.message}; the canvas may still be waiting in its queue: ${plainLine(limitMessages.join('; '))}`,
   );
+}
+
+/**
+ * Explains a run for `kubectl arpeggio why`, with what its status leaves out: the pods of a map's members, and results.
+ */
+async function whyRun(call: Invocation, workflow: Workflow, context: WhyContext): Promise<Why> {
+  const memberPods = await readMemberPods(call, workflow);
+  const stoppingPods = await stoppingPodsOf(call, workflow, memberPods);
+  const why = await whyWithStep(call, workflow, { ...context, stoppingPods, memberPods });
+  return { ...why, sentence: why.sentence + (await describeLastPass(call, workflow)) };
+}
+
+/** Empty if the user may not list attempts, or the data API does not respond. */
+async function readMemberPods(
+  { cluster, signal }: Invocation,
+  { metadata, status = {} }: Workflow,
+): Promise<readonly string[]> {
+  const { steps = [] } = status;
+  if (!steps.some(({ state, worker }) => state === 'Running' && worker === undefined)) return [];
+  const run = status.run ?? run48Of(metadata.uid);
+  const path = collectionPath(taskViews.list.resource, metadata.namespace);
+  const query = { fieldSelector: 'state=Running', limit: maxAttemptsRead };
+  const text = await cluster.client.call({ method: 'GET', path, query, signal }).catch(() => '{}');
+  const { items = [] } = JSON.parse(text) as { readonly items?: readonly TaskAttemptFields[] };
+  return [...new Set(items.flatMap(({ taskId, pod }) => (decodeTaskId(taskId)?.run48 === run ? (pod ?? []) : [])))];
+}
+
+/** Empty unless a `repeat` has run out of passes, and the user may read the result of its last task. */
+async function describeLastPass({ cluster }: Invocation, { metadata, status = {} }: Workflow): Promise<string> {
+  const { failures: [failure] = [], steps = [] } = status;
+  if (failure?.type !== 'TooManyRepeats') return '';
+  const last = steps.findLast(
+    ({ path, state }) => path.startsWith(`${failure.path}.repeat.body`) && state === 'Succeeded',
+  );
+  if (last?.taskId === undefined) return '';
+  const result = await readResultText(cluster, { namespace: metadata.namespace, name: last.taskId });
+  return result === undefined ? '' : `; in the last pass, ${last.name ?? last.task} returned ${result}`;
+}
+
+/** The text is not parsed, because it may be truncated or contain Python's NaN. */
+async function readResultText({ client }: Invocation['cluster'], ref: ObjectName): Promise<string | undefined> {
+  const found = await readObject<TaskResultFields & KubeObject>(client, dataResources.taskResults, ref).catch(
+    () => undefined,
+  );
+  return found?.result === undefined ? undefined : truncateText(found.result, maxResultCharacters);
 }

@@ -6,7 +6,7 @@ import type { LocalCost } from '../local-cost.ts';
 import type { LocalEngine } from '../local-engine.ts';
 import type { LocalQueues } from '../local-queues.ts';
 import type { RunClock } from '../run-clock.ts';
-import { logLineForJobEnd, formatFailureDetails } from './failure-messages.ts';
+import { userPythonFrames } from './filter-traceback.ts';
 import type { RequestHandlers, PythonRequest } from './link-server.ts';
 import type { PythonTarget } from './select-python.ts';
 import type { JobBegin, JobEnd } from './python-job.ts';
@@ -14,10 +14,14 @@ import { PythonProgram } from './python-program.ts';
 import { PythonWorker } from './python-worker.ts';
 import { createStoreHandlers } from './store-handlers.ts';
 import { ProcessPool } from './process-pool.ts';
-import { TerminalMutex } from './terminal-mutex.ts';
 
 /** The time allowed for the app's `worker_shutdown` receivers and exit handlers. */
 const shutdownGraceMs = 5_000;
+
+const workerLostPattern = /^WorkerLostError\(.Worker exited prematurely: (.*)\..\)$/;
+const notJsonAdvice =
+  "The task's result must be JSON-serializable: return lists, dictionaries, strings and numbers. For NumPy " +
+  'arrays, set binary: true on the step.';
 
 export interface PythonTasksOptions {
   readonly choice: PythonTarget;
@@ -150,5 +154,81 @@ export class PythonTasks {
     if (state === 'Raised' || state === 'Broken') this.#failureDetails.set(taskId, formatFailureDetails(end));
     const line = logLineForJobEnd(end);
     if (line !== undefined && line.level !== 'debug') log[line.level]({ task, taskId }, line.message);
+  }
+}
+
+/**
+ * Returns the user's frames of a failed task's traceback, plus advice if they do not show the cause. Returns an empty
+ * string if nothing is known.
+ */
+function formatFailureDetails({ error, traceback }: JobEnd): string {
+  // If the process exited, its traceback is followed by that of the WorkerLostError, which repeats it. Only the first
+  // is kept.
+  const [first = ''] = (traceback ?? '').split(/(?<!exception:|occurred:)\n\n(?=Traceback \(most)/);
+  const frames = userPythonFrames(first);
+  if (frames === '' && error?.startsWith('EncodeError') === true) return notJsonAdvice;
+  const [, how] = workerLostPattern.exec(error ?? '') ?? [];
+  return [frames, how === undefined ? '' : adviceForExit(how, frames)].filter((text) => text !== '').join('\n');
+}
+
+function adviceForExit(how: string, frames: string): string {
+  if (frames === '' && how.includes('SIGKILL'))
+    return (
+      'SIGKILL usually means that the system ran out of memory: lower --concurrency, or make the task use less ' +
+      'memory.'
+    );
+  if (how.startsWith('signal'))
+    return 'The process crashed in this call. Put breakpoint() before it to inspect its arguments.';
+  return 'A task must not exit its process: raise an exception instead of calling sys.exit() or os._exit().';
+}
+
+/**
+ * Returns a log line for the end of a task, if there is something to report that the Workflow's progress does not show.
+ */
+function logLineForJobEnd(end: JobEnd): Pick<LogEntry, 'level' | 'message'> | undefined {
+  const { state, isOfWorkflow } = end;
+  const error = end.error ?? '';
+  const [, how] = workerLostPattern.exec(error) ?? [];
+  if (state === 'Retrying') return { level: 'warn', message: `will be retried after this error: ${error}` };
+  if (isOfWorkflow && state !== 'Broken')
+    return how === undefined ? undefined : { level: 'error', message: `the task's process exited: ${how}` };
+  if (error === 'NotRegistered')
+    return { level: 'warn', message: 'was sent by another task, but did not run: the app has no task of this name' };
+  if (!['Raised', 'Broken', 'Rejected'].includes(state)) return undefined;
+  return {
+    level: 'error',
+    message: `was sent by another task and failed: ${error}\n${formatFailureDetails(end)}`.trimEnd(),
+  };
+}
+
+/** Hands the terminal to the debugger in a process. Resolves to a function that takes it back. */
+type YieldTerminal = (pid: number) => Promise<() => void>;
+
+/**
+ * A mutex for the terminal, so that only one Python task of a local run shows a debugger prompt at a time. Grants the
+ * terminal in the order of requests. The other processes wait at their breakpoints.
+ */
+class TerminalMutex {
+  readonly #yieldTo: YieldTerminal;
+  readonly #releasers = new Map<number, () => void>();
+  #last: Promise<unknown> = Promise.resolve();
+
+  constructor(yieldTo: YieldTerminal) {
+    this.#yieldTo = yieldTo;
+  }
+
+  /** Resolves when this process has the terminal. */
+  acquire(pid: number): Promise<void> {
+    // The mutex is reentrant, because a process that a task has forked uses the pid of the task.
+    if (this.#releasers.has(pid)) return Promise.resolve();
+    const released = new Promise<void>((resolve) => this.#releasers.set(pid, resolve));
+    const taken = this.#last.then(() => (this.#releasers.has(pid) ? this.#yieldTo(pid) : undefined));
+    this.#last = Promise.all([taken, released]).then(([takeBack]) => takeBack?.());
+    return taken.then(() => undefined);
+  }
+
+  release(pid: number): void {
+    this.#releasers.get(pid)?.();
+    this.#releasers.delete(pid);
   }
 }

@@ -1,12 +1,23 @@
 // The tokenizer of the CLI's YAML reader. It follows libyaml, so that `arpeggio check` reads a manifest exactly as
 // kubectl does. `parser.ts` builds a syntax tree from the tokens.
 import { blockToken } from './block-token.ts';
-import { Cursor, end, isBlank, isBreak } from './cursor.ts';
-import { indicatorAt, unknownStart, type Indicator } from './indicator.ts';
+import { Cursor, end, isBlank, isBreak, isGap } from './cursor.ts';
 import { Refused } from './yaml-error.ts';
 import { plainToken, quotedToken } from './scalar-token.ts';
-import { anchorToken, tagToken } from './property-token.ts';
 import type { Token, TokenKind } from './token.ts';
+
+const everywhere = new Set(['[', ']', '{', '}', ',', '*', '&', '!', "'", '"']);
+/** These are indicators if whitespace follows. Otherwise they start a plain scalar. */
+const beforeBlank = new Set(['-', '?', ':']);
+const blocks = new Set(['|', '>']);
+/** A plain scalar cannot start with these. */
+const reserved = new Set(['#', '%', '@', '`', '|', '>', '\t']);
+
+const anchorPattern = /[&*]([\w-]+)(?=[\s\0\x85?:,\]}%@`])/y;
+
+const tagPattern =
+  /!(?:<([^>\s]+)>|!([\w;/?:@&=+$,.!~*'()[\]%-]+)|((?![\w-]+!)[\w;/?:@&=+$,.!~*'()[\]%-]*))(?=[\s\0\x85])/y;
+const standard = 'tag:yaml.org,2002:';
 
 /** A token that becomes a mapping key if a colon follows on the same line, within `maxKeyLength` characters. */
 interface PossibleKey {
@@ -254,3 +265,51 @@ export class Scanner {
 const missingColonMessage =
   'expected a key followed by a colon, or a continuation of the previous value; check the colon and the ' +
   'indentation';
+
+/** The character that starts a token, or `plain` for an unquoted scalar. */
+type Indicator = '[' | ']' | '{' | '}' | ',' | '-' | '?' | ':' | '*' | '&' | '!' | '|' | '>' | "'" | '"' | 'plain';
+
+/** Returns the indicator at the cursor, or undefined if no token can start with that character. */
+function indicatorAt(cursor: Cursor, isInFlow: boolean): Indicator | undefined {
+  const character = cursor.text.charAt(cursor.at);
+  const isAlone = isGap(cursor.code(1)) || (isInFlow && character !== '-');
+  const isIndicator =
+    everywhere.has(character) || (beforeBlank.has(character) && isAlone) || (blocks.has(character) && !isInFlow);
+  if (isIndicator) return character as Indicator;
+  return reserved.has(character) ? undefined : 'plain';
+}
+
+/** The error message for a character that cannot start a token. */
+function unknownStart(character: string): string {
+  if (character === '\t') return 'a tab is used for indentation; use spaces';
+  if (character === '%')
+    return 'kubectl does not accept YAML directives, or unquoted strings that start with %; quote the string';
+  return `an unquoted string cannot start with ${character}; put it in quotes`;
+}
+
+/** Scans `&name` or `*name`. */
+function anchorToken(cursor: Cursor, kind: 'Alias' | 'Anchor'): Token {
+  const start = cursor.at;
+  const name = cursor.take(anchorPattern)?.[1];
+  if (name === undefined)
+    throw new Refused(
+      start,
+      `${kind === 'Anchor' ? '&' : '*'} must be followed by an anchor name of letters, digits, _ and -; if ` +
+        'this is a string, quote it',
+    );
+  return { kind, start, end: cursor.at, text: name };
+}
+
+/** Scans `!!str`, `!mine` or `!<tag:…>`. A standard tag is returned in its short form. */
+function tagToken(cursor: Cursor): Token {
+  const start = cursor.at;
+  const found = cursor.take(tagPattern);
+  if (found === undefined)
+    throw new Refused(
+      start,
+      '! starts a tag such as !!str, which must be followed by a space; if this is a string, quote it',
+    );
+  const [, whole, short, own = ''] = found;
+  const text = short === undefined ? (whole?.replace(standard, '!!') ?? `!${own}`) : `!!${short}`;
+  return { kind: 'Tag', start, end: cursor.at, text };
+}

@@ -4,18 +4,42 @@ import { apiGroup, apiVersionName, resourceNames, type ResourceKind } from '../a
 import { cronWorkflowNameRule, cronWorkflowSpecSchema } from '../schedules/cron-workflow.ts';
 import { cronWorkflowStatusSchema } from '../schedules/cron-workflow-status.ts';
 import { taskQueueSpecSchema, taskQueueStatusSchema } from '../task-queue/task-queue.ts';
-import { workflowTemplateStatusSchema } from '../templates/workflow-template.ts';
+import { parameterFields } from '../templates/parameter-fields.ts';
+import { workflowTemplateStatusSchema, perRunKeys, parametersSchema } from '../templates/workflow-template.ts';
 import { workerPoolNameRule, workerPoolSpecSchema, workerPoolStatusSchema } from '../worker-pool/worker-pool.ts';
 import { workloadNameRule } from '../worker-pool/workload-ref.ts';
+import { elementRules } from '../workflow/element-rules.ts';
 import { workflowStatusSchema } from '../workflow/workflow-status.ts';
-import { deduplicateDescriptions } from './deduplicate-descriptions.ts';
-import { withFieldSummaries, withRestoredDescriptions } from './restored-descriptions.ts';
-import { withNullableKeys } from './nullable-keys.ts';
+import { deduplicateDescriptions, firstSentence } from './deduplicate-descriptions.ts';
 import { mapProperties, toOpenApiSchema, type OpenApiSchema, type ValidationRule } from './open-api-schema.ts';
 import { printerColumns, type PrinterColumn } from './printer-columns.ts';
-import { buildTemplateSpecSchema } from './template-schema.ts';
 import { withPatternMessages } from './pattern-messages.ts';
 import { buildWorkflowSpecSchema, withWorkflowFields } from './workflow-schema.ts';
+
+/**
+ * Maps the path at which each field is usually written to the path that has its full description. The size limit of the
+ * CRD allows only a few more.
+ */
+const fullDescriptionPaths: Readonly<Record<string, string>> = {
+  'chain.map.batch': 'map.batch',
+  'chain.map.cache': 'cache',
+  'chain.map.maxFailures': 'map.maxFailures',
+  'chain.map.maxParallel': 'map.maxParallel',
+  'chain.chord.maxFailures': 'chord.maxFailures',
+  'chain.group.dependsOn': 'chain.dependsOn',
+  'chord.header.dependsOn': 'chain.dependsOn',
+  'map.each.map': 'map',
+};
+
+/** The objects of a typical pipeline. Each has a pointer to the full descriptions, so its fields need none. */
+const summarisedPaths = ['chain.retry', 'chain.cache', 'chain.map', 'chain.chord', 'chain.group'];
+
+const description =
+  'The spec of a Workflow, and its parameters. Each run replaces the placeholder {$parameter: name} with the ' +
+  'value of that parameter. A placeholder is allowed inside `args`, `kwargs` and `map.over`, and as the value ' +
+  'of options such as `queue`, `timeLimit` and `maxParallel`. These fields have no type in the schema, so that ' +
+  'they accept it. The API server validates only the first two levels of nested elements. The operator ' +
+  "validates the rest, and reports mistakes in the template's Ready condition.";
 
 /** A CustomResourceDefinition, with types for the fields that we read. */
 export interface CustomResourceDefinition {
@@ -163,5 +187,101 @@ export function buildObjectSchema(kind: ResourceKind): OpenApiSchema {
       spec: withNullableKeys(spec(), scale === undefined ? [] : ['replicas']),
       status: status(),
     },
+  };
+}
+
+/**
+ * Marks every optional key of a CRD schema as nullable, so that a template can leave a key empty. The API server treats
+ * null as absent on create, but not in a server-side apply.
+ *
+ * Keys with a default are unchanged, because for them it always does. Keys of a `oneOf` are unchanged, because null
+ * would count as present.
+ */
+function withNullableKeys(schema: OpenApiSchema, nonNullableKeys: readonly string[] = []): OpenApiSchema {
+  const { properties, items, required = [], oneOf = [] } = schema;
+  const excluded = new Set([...nonNullableKeys, ...required, ...oneOf.flatMap((choice) => choice.required ?? [])]);
+  const makeNullable = (key: string, field: OpenApiSchema): OpenApiSchema => {
+    const inner = withNullableKeys(field);
+    const isUnchanged = excluded.has(key) || 'default' in field || field.enum !== undefined || field.type === undefined;
+    return isUnchanged ? inner : { ...inner, nullable: true };
+  };
+  return {
+    ...schema,
+    ...(properties === undefined
+      ? {}
+      : {
+          properties: Object.fromEntries(
+            Object.entries(properties).map(([key, field]) => [key, makeNullable(key, field)]),
+          ),
+        }),
+    ...(items === undefined ? {} : { items: withNullableKeys(items) }),
+  };
+}
+
+/**
+ * Nested fields lose their description when repeated descriptions are removed. This gives those that users are likely
+ * to look up with `kubectl explain` the first sentence of it, and a pointer to the rest.
+ */
+function withRestoredDescriptions(spec: OpenApiSchema, path: string): OpenApiSchema {
+  return Object.entries(fullDescriptionPaths).reduce((schema, [nestedPath, fullPath]) => {
+    const field = fieldAt(spec, fullPath);
+    return describedAt(
+      schema,
+      nestedPath.split('.'),
+      `${firstSentence(field)} See kubectl explain ${path}.${fullPath}.`,
+    );
+  }, spec);
+}
+
+/** Gives each undescribed field of these objects the first sentence of its description in the `full` spec. */
+function withFieldSummaries(spec: OpenApiSchema, full: OpenApiSchema): OpenApiSchema {
+  return summarisedPaths
+    .flatMap((path) => Object.keys(fieldsIn(fieldAt(spec, path))).map((name) => `${path}.${name}`))
+    .filter((path) => fieldAt(spec, path).description === undefined)
+    .reduce((schema, path) => describedAt(schema, path.split('.'), firstSentence(fieldAt(full, path))), spec);
+}
+
+function fieldsIn(schema: OpenApiSchema): Readonly<Record<string, OpenApiSchema>> {
+  return (schema.items ?? schema).properties ?? {};
+}
+
+function fieldAt(spec: OpenApiSchema, path: string): OpenApiSchema {
+  return path.split('.').reduce((each, name) => fieldsIn(each)[name] ?? {}, spec);
+}
+
+function describedAt(schema: OpenApiSchema, names: readonly string[], description: string): OpenApiSchema {
+  if (names.length === 0) return { ...schema, description };
+  if (schema.items !== undefined) return { ...schema, items: describedAt(schema.items, names, description) };
+  return mapProperties(schema, (field, name) =>
+    name === names[0] ? describedAt(field, names.slice(1), description) : field,
+  );
+}
+
+/**
+ * Derives the CRD schema of a WorkflowTemplate's spec from that of a Workflow. It adds `parameters`, and removes the
+ * type of each field that may contain a `{$parameter: name}` placeholder.
+ */
+function buildTemplateSpecSchema(): OpenApiSchema {
+  const spec = allowParameters({ ...buildWorkflowSpecSchema(), 'x-kubernetes-validations': elementRules });
+  const fields = Object.entries(spec.properties ?? {}).filter(([key]) => !perRunKeys.includes(key));
+  const parameters = withPatternMessages(toOpenApiSchema(parametersSchema));
+  return { ...spec, description, properties: { parameters, ...Object.fromEntries(fields) } };
+}
+
+/**
+ * Lets the fields that may be parameters hold any value. CEL cannot read such a field, so the rules that use it are
+ * removed.
+ */
+function allowParameters(schema: OpenApiSchema): OpenApiSchema {
+  const { 'x-kubernetes-validations': rules = [], items, ...rest } = schema;
+  const kept = rules.filter(({ rule }) => ![...parameterFields.keys()].some((key) => rule.includes(`self.${key})`)));
+  return {
+    ...mapProperties(rest, (field, key) =>
+      parameterFields.has(key)
+        ? { description: field.description ?? '', 'x-kubernetes-preserve-unknown-fields': true }
+        : allowParameters(field),
+    ),
+    ...(items === undefined ? {} : { items: allowParameters(items) }),
+    ...(kept.length === 0 ? {} : { 'x-kubernetes-validations': kept }),
   };
 }

@@ -1,23 +1,81 @@
 // The schemas and types of a TaskQueue: a Celery queue in a broker, with the tasks that are routed to it and its
 // limits. The CRD and the reference documentation are generated from these schemas.
 import { z } from 'zod';
+import { limits } from '#core/base/limits.ts';
 import type { apiVersion } from '../api-group.ts';
 import { conditionsSchema, observedGeneration } from '../condition.ts';
-import { deadLettersSchema } from './dead-letters.ts';
 import { diagnosesSchema } from './diagnoses.ts';
 import { queueClaimSchema } from './queue-claim.ts';
 import { redisServersSchema } from './redis-servers.ts';
 import { keyedStatusFields, maxParkedSchema, perKeySchema, rateLimit, uniqueSchema } from './key-fields.ts';
 import { largeValuesSchema } from './large-values.ts';
-import { count, objectName, timestamp } from '../scalar-schemas.ts';
+import { count, objectName, timestamp, positiveDuration } from '../scalar-schemas.ts';
 import { queueArgumentsSchema } from './queue-arguments.ts';
 import { canvasesSchema } from './queue-canvases.ts';
-import { queueName } from './queue-name.ts';
 import { queueRetrySchema } from '../workflow/retry.ts';
 import type { ObjectMetadata } from '../object-metadata.ts';
 
 /** The name of the connection Secret that is used when a TaskQueue names none. */
 export const defaultConnectionName = 'arpeggio';
+
+/**
+ * The characters that a name must not contain. Commas separate the queues of a worker, and a leading `-` would begin
+ * one of its options. Kubernetes expands `$` in a pod's variables. `*` and `?` are wildcards. Lua scripts find the name
+ * in JSON by its quotes.
+ */
+const forbiddenCharacters = String.raw`\x00-\x20\x7f,*?$"\\`;
+const namePattern = new RegExp(`^[^${forbiddenCharacters}-]( *[^${forbiddenCharacters}])*$`);
+
+/** On Redis a queue is a key, so its name must not collide with the keys of Arpeggio and kombu. */
+const reservedPrefix = /^(arp|unacked|unacked_index|unacked_mutex):/;
+const reservedPrefixMessage =
+  "must not start with a prefix of the workers' Redis keys (arp:, unacked:, unacked_index:, unacked_mutex:); " +
+  'choose another name';
+
+/** The name of a queue in the broker. */
+const queueName = () =>
+  z
+    .string()
+    .min(1)
+    .max(200)
+    .regex(
+      namePattern,
+      'is not a valid queue name: it must not contain any of , * ? $ " \\, start or end with whitespace, or ' +
+        'start with -',
+    )
+    .refine((name) => !reservedPrefix.test(name), reservedPrefixMessage)
+    .meta({
+      'x-kubernetes-validations': [
+        { rule: `!self.matches('${reservedPrefix.source}')`, message: reservedPrefixMessage },
+      ],
+    });
+
+/** The schema of a TaskQueue's `deadLetters` field: which dead letters it retains, how many, and for how long. */
+const deadLettersSchema = z
+  .strictObject({
+    keepFailed: z
+      .boolean()
+      .exactOptional()
+      .describe(
+        'If true, the message of a task that fails permanently becomes a dead letter with the reason Failed, so ' +
+          'that it can be sent again. Tasks of Workflows are excluded, because spec.retryFailed of the Workflow ' +
+          'runs them again.',
+      ),
+    maxKept: z
+      .int()
+      .min(1)
+      .max(limits.deadLetters)
+      .exactOptional()
+      .describe(`How many of the newest dead letters are kept. The default is ${limits.deadLetters}.`),
+    ttl: positiveDuration()
+      .exactOptional()
+      .describe('How long a dead letter is kept, such as 7d. Without this field, only maxKept limits retention.'),
+  })
+  .describe(
+    'Settings for dead letters: messages that are set aside so that you can inspect them and send them again. ' +
+      'Messages that no worker could handle always become dead letters. Dead letters that exceed maxKept or ttl ' +
+      'are deleted within a minute.',
+  );
 
 const taskOrGlob = () =>
   z

@@ -2,13 +2,14 @@
 // levels of nesting, so a spec must pass here before it is compiled into a plan.
 import { limits } from '#core/base/limits.ts';
 import { fail, ok, type Result } from '#core/base/result.ts';
+import { planOf } from '#core/canvas/compile.ts';
+import { normalise } from '#core/canvas/normalise.ts';
+import { tasksReadByConditions, tasksSplitByOperator } from '#core/canvas/read-values.ts';
 import { handlerKinds } from '#core/resources/workflow/element.ts';
-import { checkBinaryResults } from './check-binary.ts';
 import { checkLeaves, checkTask, memberFieldNames, taskFieldNames } from './check-fields.ts';
 import { checkDependsOn, hasParents, type Sibling } from './check-depends-on.ts';
 import { checkElementRetry, checkRepeat } from './check-loop.ts';
 import { checkMap } from './check-map.ts';
-import { checkMaxFailures } from './check-max-failures.ts';
 import { missingLimitName, type Limit } from '../workflow/limit.ts';
 import { isNamedResult } from '../workflow/named-result.ts';
 import { checkReferences } from './check-references.ts';
@@ -41,6 +42,17 @@ import {
 } from './spec-walk.ts';
 import { finallyOrder, handlerOrder, runPosition, childPosition, type TreePosition } from './tree-position.ts';
 import { runFields, type WorkflowSpec } from '../workflow/workflow.ts';
+
+const misplacedMessages: Readonly<Record<Exclude<ElementKind, 'group'>, string>> = {
+  task: 'is valid only for a map, group or chord; on a task, use retry or onFailure: Continue',
+  chain:
+    'is valid only for a map, group or chord; in a chain, set onFailure: Continue on the steps that are allowed ' +
+    'to fail',
+  chord: 'belongs within chord, beside header; move it one level down',
+  map: 'belongs within map; move it one level down',
+  repeat: 'is valid only for a map, group or chord; set onFailure: Continue on the body if a pass may fail',
+  wait: 'is valid only for a map, group or chord; on a wait, use onFailure: Continue',
+};
 
 const elementKeys = Object.keys(elementSchema.shape);
 const runKeys = Object.keys(runFields);
@@ -346,4 +358,33 @@ function checkSignatures(value: unknown, path: string, { walk, spot }: Pick<Elem
     refuseMemberFields(fields, inner, walk);
     checkTask(fields, inner, { walk, spot });
   }
+}
+
+/**
+ * Validates `binary` in a Workflow spec. Only workers can decode a binary result, so a map cannot take its items from
+ * one. A condition reads its preview, which the list of a batch or chunk lacks. The spec must be valid otherwise.
+ */
+function checkBinaryResults(spec: WorkflowSpec, walk: SpecWalk): void {
+  const plan = planOf(normalise(spec));
+  const remedy = 'remove binary, or have a separate task return the value that is needed';
+  for (const step of plan.steps.filter((each) => each.kind === 'Task' && each.binary === true)) {
+    const parent = plan.steps[step.parent];
+    const isOfBatch = parent?.kind === 'Map' && parent.chunk !== undefined;
+    const refuse = (reader: string): void =>
+      addProblem(walk, `${step.path}.binary`, `is set on a task whose result ${reader}; ${remedy}`);
+    if (isOfBatch && tasksReadByConditions(plan).has(step.index))
+      refuse('a condition reads, but only tasks can read a binary result of a batch or chunk');
+    else if (tasksSplitByOperator(plan).has(step.index))
+      refuse('a map reads for its items, but only tasks can read a binary result');
+  }
+}
+
+/**
+ * Checks a `maxFailures` that is a sibling of the element's kind key. That is valid only for a group, which is a list
+ * and so cannot contain the field.
+ */
+function checkMaxFailures(fields: Fields, path: string, kind: ElementKind | undefined, walk: SpecWalk): void {
+  if (fields['maxFailures'] === undefined || kind === undefined) return;
+  if (kind === 'group') checkLeaves(fields, path, { walk, keys: ['maxFailures'] });
+  else addProblem(walk, `${path}.maxFailures`, misplacedMessages[kind]);
 }

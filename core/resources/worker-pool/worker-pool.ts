@@ -2,6 +2,7 @@
 // or autoscaling. The CRD and the reference documentation are generated from these schemas.
 import { z } from 'zod';
 import { limits } from '#core/base/limits.ts';
+import { keepLogsModes } from '../../logs/stored-log.ts';
 import type { apiVersion } from '../api-group.ts';
 import { adaptiveStatusSchema, policySchema, unusedPodsSchema } from './adaptive.ts';
 import { beatStatusSchema } from './beat-status.ts';
@@ -12,7 +13,6 @@ import { deviceTimeSchema } from './device-time.ts';
 import { ejectionSchema, ejectionsSchema } from './ejection.ts';
 import { gpuFaultsSchema, gpuUseStatusSchema } from './gpus.ts';
 import { wrongClocksSchema } from './wrong-clocks.ts';
-import { keepLogsSchema } from './keep-logs.ts';
 import { maxHoursRule, count, duration, objectName } from '../scalar-schemas.ts';
 import type { ObjectMetadata } from '../object-metadata.ts';
 import { portRules } from './pod-ports-and-probe.ts';
@@ -32,6 +32,19 @@ import { templateStatusSchema } from './template-status.ts';
 import { workloadRefRule, workloadRefSchema, workloadStatusSchema } from './workload-ref.ts';
 
 const noPodsMessage = 'must be 1 or more; to stop all pods of the pool, set spec.paused: true';
+
+/**
+ * The schema of the `keepLogs` field, which selects the task attempts whose logs are stored in Redis and so outlive
+ * their pod.
+ */
+const keepLogsSchema = z
+  .enum(keepLogsModes)
+  .exactOptional()
+  .describe(
+    'Which task logs are stored to outlive the pod. Failures, the default, stores the last 16 KiB of each ' +
+      'unsuccessful attempt in the Redis that holds task results. All also stores those of successful attempts. ' +
+      'None stores no logs.',
+  );
 
 const autoscalingSchema = z
   .strictObject({

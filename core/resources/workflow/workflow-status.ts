@@ -7,7 +7,6 @@ import { statusCostSchema } from './cost.ts';
 import { ticketSchema } from './limit.ts';
 import { awaitedReleasesSchema, runImagesSchema } from './releases.ts';
 import { count, timestamp } from '../scalar-schemas.ts';
-import { unresponsiveWorkerSchema } from './unresponsive-worker-schema.ts';
 import {
   handlerStatusSchema,
   notStoppedSchema,
@@ -19,6 +18,28 @@ import {
   maxWaitRows,
   signalStatusSchema,
 } from './workflow-status-rows.ts';
+
+/**
+ * The schema of the entry in a Workflow's status for an unresponsive worker: one that holds a task of the run, but has
+ * stopped reporting that it is alive.
+ */
+const unresponsiveWorkerSchema = z.strictObject({
+  path: z.string().max(512).describe("The path of the task's element in spec."),
+  pod: z.string().max(253).describe('The pod of the worker.'),
+  node: z.string().max(253).describe('The node of the worker.'),
+  since: timestamp().describe('When the worker last reported that it is alive.'),
+  stoppedContainer: z
+    .string()
+    .max(63)
+    .exactOptional()
+    .describe('An injected container, such as a mesh proxy, that was told to stop while the worker drains.'),
+  againAt: timestamp()
+    .exactOptional()
+    .describe(
+      "When the worker's tasks are requeued, unless the worker or its node responds before then. Absent while " +
+        'the node is responding.',
+    ),
+});
 
 const objectName = () => z.string().max(253);
 

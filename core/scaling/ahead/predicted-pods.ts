@@ -1,13 +1,22 @@
 // The stage of `decidePoolSize` for `autoscaling.startAhead` and for work that expires: it adds the pods of the
 // predictions that `planAhead` makes, so that they are ready when their work arrives.
-import type { AheadStatus } from '../../resources/worker-pool/start-ahead.ts';
+import { defined } from '../../base/defined.ts';
+import { parseDurationMs } from '../../base/duration.ts';
+import { msOf } from '../../base/iso-date.ts';
+import { plainLine } from '../../base/plain-text.ts';
+import { truncateText } from '../../base/truncate.ts';
+import {
+  maxPredictionTextLength,
+  type AheadStatus,
+  type PredictionStatus,
+} from '../../resources/worker-pool/start-ahead.ts';
+import { utcText } from '../../schedules/time-text.ts';
 import type { ScalingVerdict } from '../decide-replicas.ts';
 import { sumDemand } from '../demand.ts';
 import type { SizeFacts } from '../size-facts.ts';
 import type { ExpectedWork } from './expected-work.ts';
 import { expiringWorkIn } from './expiring-work.ts';
 import { planAhead, type AheadPlan } from './plan-ahead.ts';
-import { predictionFromStatus, predictionToStatus } from './prediction-status.ts';
 import type { Prediction } from './prediction.ts';
 
 export interface AheadMemory {
@@ -95,4 +104,41 @@ function isEmpty({ pods, predictions }: AheadMemory): boolean {
 
 function podsOf(all: readonly { readonly pods: number }[]): number {
   return all.reduce((sum, { pods }) => sum + pods, 0);
+}
+
+/**
+ * Converts a prediction to an entry of `status.ahead.guesses`, from which the next leader restores it. Times are
+ * rounded so that the next operator never has more of the `startAhead` budget left than this one.
+ */
+function predictionToStatus(prediction: Prediction): PredictionStatus {
+  const { id, work, workflow, source, expectedAtMs, pods, sinceMs, isKept, spentMs } = prediction;
+  return {
+    id,
+    work: truncateText(plainLine(work), maxPredictionTextLength),
+    source,
+    expectedAt: utcText(expectedAtMs),
+    pods,
+    ...defined({ workflow, since: sinceMs === undefined ? undefined : utcText(sinceMs) }),
+    ...(isKept ? { kept: true } : {}),
+    ...(spentMs > 0 ? { spent: `${Math.ceil(spentMs / 1_000)}s` } : {}),
+  };
+}
+
+/**
+ * Inverse of `predictionToStatus`. A time in the future was written by an operator whose clock is ahead, and counts as
+ * now.
+ */
+function predictionFromStatus(shown: PredictionStatus, nowMs: number): Prediction {
+  const { id, work, workflow, source, expectedAt, pods, since = '', kept = false, spent = '' } = shown;
+  return {
+    id,
+    work,
+    source,
+    pods,
+    isKept: kept,
+    ...defined({ workflow }),
+    expectedAtMs: msOf(expectedAt) || nowMs,
+    sinceMs: pods === 0 ? undefined : Math.min(nowMs, msOf(since) || nowMs),
+    spentMs: parseDurationMs(spent) ?? 0,
+  };
 }

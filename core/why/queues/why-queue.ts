@@ -1,9 +1,10 @@
 // Implements `kubectl arpeggio why` for a TaskQueue: explains why its tasks wait, or says that none does, and lists the
 // problems of the queue and its connection.
 import type { MessagesKeptReason, TaskQueueReason } from '#core/resources/reasons.ts';
+import { secondsToDrain } from '../../queue-contents/waiting/expected-wait.ts';
+import { waitText } from '../../queue-contents/waiting/waiting-messages.ts';
 import { explainBacklog } from '../backlog/explain-backlog.ts';
 import { shortTtlTroubles } from '../pools/expired-tasks.ts';
-import { withBacklogWait } from './backlog-wait.ts';
 import { canvasLimitCause } from './canvas-limit.ts';
 import { leavingTroubles } from './leaving.ts';
 import { constraintOf, queueBlockersOf, queueCauseOf, poolFaultsOfQueue } from './queue-cause.ts';
@@ -13,7 +14,7 @@ import { connectionRoot, troubleOf } from '../doctor/root-cause.ts';
 import { combineWhys, warningsOf, combineSeriousTroubles } from '../combine-explanations.ts';
 import { isStale, unknownWithoutOperator } from '../stale-status.ts';
 import { ignoreHeaderCommand, missingKeyWarning } from './why-keys.ts';
-import { withCause, conditionOf, pluralize, tasksWait, waitingIn } from '../why.ts';
+import { withCause, conditionOf, pluralize, tasksWait, waitingIn, isBlockingCause } from '../why.ts';
 import type { Cause, CauseName, ObservedQueue, WhyContext, Trouble, Why } from '../why.ts';
 
 const causesEvenWhenEmpty: ReadonlySet<CauseName> = new Set([
@@ -192,4 +193,14 @@ function describeEmptyQueue({ metadata, status = {} }: ObservedQueue): Why {
   ];
   const command = dead === 0 ? {} : { command: `kubectl arpeggio dead list ${metadata.name} -n ${metadata.namespace}` };
   return { sentence: parts.join('; '), ...command };
+}
+
+/** Appends an estimate of when the queue's last waiting task will start, if workers are taking tasks from it. */
+export function withBacklogWait(why: Why, queue: ObservedQueue): Why {
+  // Under per-key limits there is no estimate, because each key advances at its own rate.
+  const isOpenEnded = isBlockingCause(why) || why.cause === 'KeyLimit' || why.cause === 'EqualCall';
+  const seconds = isOpenEnded ? undefined : secondsToDrain(waitingIn(queue) ?? 0, queue);
+  return seconds === undefined
+    ? why
+    : { ...why, sentence: `${why.sentence}; the last waiting task starts in ${waitText(seconds)}` };
 }

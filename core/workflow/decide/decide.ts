@@ -1,16 +1,30 @@
 // The decision step of the workflow engine: applies new observations (task results, and workers' reports of starts and
 // ends) to the state of a run, and returns the changes to its state slots (the stored state of each task) and the tasks
 // that are now due. It does no I/O. `operator/engine` calls it once in each cycle over the run.
-import type { Plan } from '#core/canvas/plan.ts';
+import type { JsonText } from '#core/base/json-text.ts';
+import { limits } from '#core/base/limits.ts';
+import { truncateText } from '#core/base/truncate.ts';
+import { continuationOf } from '#core/canvas/continuation.ts';
+import { maxFailuresOf } from '#core/canvas/counted-members.ts';
+import { stepAt, type Plan, type PlanStep, type TaskStep } from '#core/canvas/plan.ts';
+import { itemCount } from '#core/celery/values/list-parts.ts';
+import { allowedFailures } from '#core/resources/workflow/max-failures.ts';
+import { hasBegun } from '#core/workflow/state/has-begun.ts';
+import { failedAs } from '../evaluate/element-state.ts';
 import type { SlotRecord, Expansion } from '../state/advance.ts';
 import type { EvaluationCache } from '../evaluate/evaluation-cache.ts';
 import { evaluate } from '../evaluate/evaluate.ts';
-import type { Change, Evaluation } from '../evaluate/evaluation.ts';
-import { briefFailure, decodeFailure, encodeFailure, engineFailure, isEngineFailure } from '../state/failure.ts';
-import { checkedBatch } from './batch-result.ts';
+import type { Change, Evaluation, FailureExcess } from '../evaluate/evaluation.ts';
+import { failedWithin, failureAt } from '../evaluate/failed-member.ts';
+import {
+  briefFailure,
+  decodeFailure,
+  encodeFailure,
+  engineFailure,
+  isEngineFailure,
+  readFailure,
+} from '../state/failure.ts';
 import { expandMaps, type ExpansionContext } from './expand-maps.ts';
-import { clearedByTask } from './cleared-by-task.ts';
-import { abortRecord } from './abort-record.ts';
 import { conditionEvaluatorOf, type RunFacts } from './evaluate-conditions.ts';
 import type { Observation } from './observation.ts';
 import { overflowRecord, trackListLength, type LongList } from './list-overflow.ts';
@@ -18,6 +32,9 @@ import { recordOf, type QueueRetry } from './task-transitions.ts';
 import type { ResultLimits } from './result-limit.ts';
 import { TextsLeft, type RetainedText, type UnfetchedTexts } from '../state/unfetched-texts.ts';
 import type { MissingInput } from '../evaluate/missing-input.ts';
+import type { RunView } from '../evaluate/run-view.ts';
+import { abortedSlot } from '../state/aborted.ts';
+import type { StepMember } from '../state/expanded-map.ts';
 import type { RetainedTextLookup, RunState } from '../state/run-state.ts';
 import {
   isInFlight,
@@ -29,7 +46,11 @@ import {
   type Slot,
   type Slots,
 } from '../state/slots.ts';
-import { slotCount } from '../state/layout.ts';
+import { slotCount, slotOf } from '../state/layout.ts';
+import { membersAt } from '../state/map-instance.ts';
+import { describeJsonType } from '../values/describe-json-type.ts';
+import { failureOfValue } from '../values/value-failure.ts';
+import { itemsOfMember, mapAt } from '../values/value.ts';
 import { type PassContext, testPass } from './test-pass.ts';
 
 export interface DecisionContext extends Moment, ExpansionContext {
@@ -262,4 +283,104 @@ function expand(draft: Draft, plan: Plan, slots: readonly number[], context: Exp
   for (const { step } of expansions) draft.blocks?.touch(step, maps);
   for (const record of failed) write(draft, record);
   return expansions.length + failed.length > 0;
+}
+
+type View = Pick<RunView, 'plan' | 'state' | 'evaluation'>;
+
+/**
+ * Returns the failure with which a group, chord or map aborts when more of its members have failed than `maxFailures`
+ * allows. Its message quotes the error of the first member that failed.
+ */
+function abortRecord(view: View, excess: FailureExcess, nowTicks: number): SlotRecord {
+  const { plan, state } = view;
+  const step = stepAt(plan, excess.step);
+  const first = failedWithin(view, firstFailed(view, step, excess));
+  const { type, message } = readFailure(failureAt(view, first));
+  const cause = `${nameOf(stepAt(plan, first.step))} failed with ${truncateText(type, limits.classNameCharacters)}`;
+  const quoted = message === '' ? '' : `: ${truncateText(message, limits.shownErrorCharacters)}`;
+  const failure = engineFailure('TooManyFailures', `${step.path}: ${describeExcess(step, excess)}; ${cause}`, quoted);
+  const at = slotOf(plan, state.maps, excess.step, excess.member);
+  return { at, slot: abortedSlot(failedAs(step), nowTicks), keep: encodeFailure(failure) };
+}
+
+function describeExcess(step: PlanStep, { failed, members, items }: FailureExcess): string {
+  const maxFailures = maxFailuresOf(step) ?? 0;
+  const percentage = String(maxFailures).includes('%') ? ` (${maxFailures})` : '';
+  const counts = items === undefined ? `${failed} of ${members} members` : `${items.failed} of ${items.all} items`;
+  return `${counts} failed, and maxFailures allows ${allowedFailures(maxFailures, items?.all ?? members)}${percentage}`;
+}
+
+function nameOf(step: PlanStep): string {
+  return step.kind === 'Task' ? `task ${step.task}` : step.path;
+}
+
+function firstFailed(
+  { plan, state, evaluation }: View,
+  step: PlanStep,
+  { member, members }: FailureExcess,
+): StepMember {
+  const inner = membersAt(plan, state.maps, { step: step.index, member });
+  for (let nth = 0; nth < members; nth += 1) {
+    const at = inner.at(nth);
+    const memberState = evaluation.states[slotOf(plan, state.maps, at.step, at.member)];
+    if (memberState === 'Continued' && stepAt(plan, at.step).isCounted === true) return at;
+  }
+  throw new RangeError(`${step.path}: aborted, although none of its members has failed`);
+}
+
+/**
+ * A task in a map with `batch` gets a list of items. This turns its success into a failure unless it has one result for
+ * each. Other records are returned unchanged. Returns `TextsLeft` if the items must be fetched and counted first.
+ */
+function checkedBatch(plan: Plan, state: RunState, seen: Observation, record: SlotRecord): SlotRecord | TextsLeft {
+  const step = plan.steps[seen.step];
+  if (step?.kind !== 'Task' || step.batch === undefined) return record;
+  if (seen.seen !== 'Succeeded' || record.slot.state !== 'Succeeded') return record;
+  const items = itemsSent(plan, state, step, seen.member);
+  if (items instanceof TextsLeft) return items;
+  const wrong = mismatch(seen.result, items);
+  if (wrong === undefined) return record;
+  const message = `${step.path}: ${wrong}; with batch, the task must return a list with one result for each item, in their order`;
+  const keep = encodeFailure(engineFailure('BatchMismatch', message));
+  return { at: record.at, slot: { ...record.slot, state: failedAs(step) }, keep };
+}
+
+/** Returns how many items the batch was sent, or undefined if Redis has lost the list. */
+function itemsSent(plan: Plan, state: RunState, step: TaskStep, member: number): number | TextsLeft | undefined {
+  try {
+    return itemsOfMember(plan, state, mapAt(plan, step.map), member);
+  } catch (error) {
+    if (error instanceof TextsLeft) return error;
+    if (failureOfValue(error) === undefined) throw error;
+    return undefined;
+  }
+}
+
+function mismatch(result: JsonText, items: number | undefined): string | undefined {
+  const results = itemCount(result);
+  if (results === undefined) return `the task returned ${describeJsonType(result)} instead of a list`;
+  if (items === undefined || results === items) return undefined;
+  return `the task received ${items} ${items === 1 ? 'item' : 'items'} and returned a list of ${results}`;
+}
+
+type SlotsAndMaps = Pick<RunState, 'slots' | 'maps'>;
+
+/**
+ * Handles a task that stops what follows it, as Celery allows: by clearing `self.request.chain` or
+ * `self.request.callbacks`. The cleared steps are marked PassedOver. Returns the state changes that mark the cleared
+ * steps. They are written together with the task's success, so no copy of the run's state has the success without the
+ * marks.
+ */
+function clearedByTask(plan: Plan, state: SlotsAndMaps, seen: Observation, success: SlotRecord): readonly SlotRecord[] {
+  if (seen.seen !== 'Succeeded' || seen.cleared === undefined || success.slot.state !== 'Succeeded') return [];
+  const { rest, links, laterLinks } = continuationOf(plan, stepAt(plan, seen.step));
+  // Celery attaches the callbacks of a chain to its last task, so they are cleared with it.
+  const ofChain = plan.sent?.asCelery === true ? [...rest, ...laterLinks] : rest;
+  const cleared = seen.cleared.flatMap((what) => (what === 'chain' ? ofChain : links));
+  // A task whose result was lost runs again. By then it is too late to stop what followed its first run.
+  if (cleared.some((step) => hasBegun(plan, state, step, seen.member))) return [];
+  return cleared.map((step) => {
+    const at = slotOf(plan, state.maps, step, seen.member);
+    return { at, slot: { ...readSlot(state.slots, at), state: 'PassedOver', atTicks: success.slot.atTicks } };
+  });
 }

@@ -3,6 +3,7 @@
 import { routingRepresentativesOf } from '#core/canvas/routing-representatives.ts';
 import { membersOf, handlersOf } from '#core/canvas/members.ts';
 import { stepAt, type ChainStep, type ChordStep, type GroupStep, type Plan, type PlanStep } from '#core/canvas/plan.ts';
+import { hasBegun } from '#core/workflow/state/has-begun.ts';
 import { readinessAfter, readinessAfterAll, readinessOfCallbacks, emptyState, type Readiness } from './readiness.ts';
 import { DueTasks } from './due-tasks.ts';
 import {
@@ -16,19 +17,26 @@ import {
   type ElementState,
   type MemberSummary,
 } from './element-state.ts';
-import { readinessOfErrbacks } from './errback-readiness.ts';
 import type { Evaluation, EvaluationContext } from './evaluation.ts';
 import { countedState, exceedsInGroup, stateAsParent, stoppedState, visitAborted } from './failure-limit.ts';
 import { hasAborted } from '../state/aborted.ts';
+import type { StepMember } from '../state/expanded-map.ts';
+import { isEngineFailure, readError } from '../state/failure.ts';
 import { slotCount } from '../state/layout.ts';
 import type { RunState } from '../state/run-state.ts';
 import { hasEnded, slotStateAt } from '../state/slots.ts';
-import { visitFinally } from './visit-finally.ts';
+import { failureAt, reportedWithin } from './failed-member.ts';
 import { visitMap } from './visit-map.ts';
 import { isPlain, visitTask } from './visit-task.ts';
 import { containsMap, visitParallelMembers, type ParallelMembers } from './visit-parallel-members.ts';
 import { visitWait } from './visit-wait.ts';
-import { maxChangesPerEvaluation, maxFetchesPerEvaluation, type MemberPosition, type EvaluationWalk } from './walk.ts';
+import {
+  maxChangesPerEvaluation,
+  maxFetchesPerEvaluation,
+  type MemberPosition,
+  type EvaluationWalk,
+  type VisitElement,
+} from './walk.ts';
 
 const outsideMaps: MemberPosition = { offset: 0, member: 0, stride: 1 };
 
@@ -257,4 +265,68 @@ function visitParallel(
       ? visitParallelMembers(walk, row, admission)
       : row.evaluateRange(walk, 0, row.count, Infinity);
   return combinedState(memberSummary);
+}
+
+/**
+ * Decides whether the errbacks (`linkError`) of an element run. For a canvas that a Celery client sent, it can follow
+ * Celery's narrower rules. Errbacks run for elements that failed or were cancelled, never for those skipped because
+ * another one failed.
+ */
+function readinessOfErrbacks(walk: EvaluationWalk, element: StepMember, state: ElementState): Readiness {
+  if (state !== 'Failed' && state !== 'Continued' && state !== 'Cancelled') return isOver(state) ? 'Barred' : 'Closed';
+  return walk.plan.sent?.asCelery !== true || celeryCallsErrbacks(walk, element, state) ? 'Open' : 'Barred';
+}
+
+/**
+ * Celery calls no errback of a task that raised `Ignore`, was revoked or expired. But a revoked or expired member does
+ * fail its chord, and Celery then calls the errbacks of the chord's body (celery/backends/base.py, 5.7.0). Celery has
+ * no deadline for a run, so an exceeded deadline counts as an ordinary failure.
+ */
+function celeryCallsErrbacks(
+  { plan, state, states }: EvaluationWalk,
+  element: StepMember,
+  elementState: ElementState,
+): boolean {
+  const view = { plan, state, evaluation: { states } };
+  const failed = reportedWithin(view, element);
+  if (failed === undefined) return false;
+  if (stepAt(plan, element.step).kind !== 'Task') return true;
+  if (elementState === 'Cancelled') return state.cancelled === 'DeadlineExceeded';
+  const failure = failureAt(view, failed);
+  return !isEngineFailure(failure) || readError(failure.exc).type !== 'Expired';
+}
+
+interface FinallyVisit {
+  readonly spot: MemberPosition;
+  /** The state of the element itself. */
+  readonly state: ElementState;
+  /** Whether callbacks or errbacks within the element have not ended. They come first, as they do for the whole run. */
+  readonly hasOpenHandlers: boolean;
+  readonly visit: VisitElement;
+}
+
+/**
+ * Evaluates the `finally` tasks of an element. Returns the state of the element as the steps around it see it: it is
+ * active until its `finally` tasks have ended. Their own failures change nothing. They run even within an element that
+ * aborted, as they do after a cancel.
+ */
+function visitFinally(walk: EvaluationWalk, step: PlanStep, found: FinallyVisit): ElementState {
+  const { abortedStep } = walk;
+  const { spot, state, visit } = found;
+  const readiness = readinessOfFinally(walk, step, found);
+  walk.abortedStep = undefined;
+  const states = (step.finally ?? []).map((task) => visit(walk, task, spot, readiness));
+  walk.abortedStep = abortedStep;
+  return isOver(state) && !states.every(isOver) ? 'Active' : state;
+}
+
+/** An element that never began has nothing to clean up. */
+function readinessOfFinally(
+  walk: EvaluationWalk,
+  { index }: PlanStep,
+  { spot, state, hasOpenHandlers }: FinallyVisit,
+): Readiness {
+  if (state === 'Skipped' || state === 'PassedOver') return 'Barred';
+  if (state === 'Cancelled' && !hasBegun(walk.plan, walk.state, index, spot.member)) return 'Barred';
+  return isOver(state) && !hasOpenHandlers ? 'Open' : 'Closed';
 }

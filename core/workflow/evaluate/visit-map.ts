@@ -3,11 +3,11 @@
 import { stepAt, type MapStep, isLoop } from '#core/canvas/plan.ts';
 import { memberOffset, type ExpandedMap } from '../state/expanded-map.ts';
 import { emptyState, type Readiness } from './readiness.ts';
-import { admitInOrder, type MemberRange } from './admit-in-order.ts';
 import {
   addToSummary,
   combinedState,
   newMemberSummary,
+  mergeSummary,
   type ElementState,
   type MemberSummary,
 } from './element-state.ts';
@@ -80,5 +80,35 @@ function visitItems(
     };
     addToSummary(summary, visit(walk, step.each, memberPosition, admission));
   }
+  return summary;
+}
+
+/** The members of a map from `first` up to, not including, `end`. */
+interface MemberRange {
+  readonly first: number;
+  readonly end: number;
+  readonly admission: Readiness;
+}
+
+/**
+ * Enforces `maxParallel`: evaluates a range of members with `evaluateRange`, and lets at most `permits` of them be in
+ * progress. The later members are evaluated as `Closed`: they are not due, and pools do not scale for them. Members
+ * start in order, so a member that has started is never closed.
+ */
+function admitInOrder(
+  items: MemberRange,
+  permits: number,
+  evaluateRange: (items: MemberRange) => MemberSummary,
+): MemberSummary {
+  const { end, admission } = items;
+  if (admission !== 'Open' || permits >= end - items.first) return evaluateRange(items);
+  const summary = newMemberSummary();
+  let { first } = items;
+  while (first < end && summary.unfinished < permits) {
+    const next = Math.min(end, first + permits - summary.unfinished);
+    mergeSummary(summary, evaluateRange({ first, end: next, admission }));
+    first = next;
+  }
+  if (first < end) mergeSummary(summary, evaluateRange({ first, end, admission: 'Closed' }));
   return summary;
 }

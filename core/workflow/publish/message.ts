@@ -2,10 +2,12 @@
 // attempts. An encoded id contains the run, its round (one try of the run), and the step, member and attempt, so that a
 // result can be traced back to the stored state of its task.
 import { isoOf } from '#core/base/iso-date.ts';
+import { entries } from '#core/base/json-span.ts';
 import { stringifyJson, type JsonText } from '#core/base/json-text.ts';
 import { encodeTaskId, type TaskId } from '#core/base/task-id.ts';
 import { isLoneErrback } from '#core/canvas/members.ts';
-import { sentMessageOf, type Plan, type TaskStep } from '#core/canvas/plan.ts';
+import { sentMessageOf, type Plan, type TaskStep, type Argument } from '#core/canvas/plan.ts';
+import { hasBinaryStep } from '#core/canvas/read-values.ts';
 import { celeryPriority } from '#core/celery/celery-priority.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
 import type { Join } from '#core/celery/values/join-header.ts';
@@ -13,6 +15,8 @@ import { hasReference, withMarkedValues } from '#core/celery/values/large-value.
 import { encodeStepIdHeader, mayRetryHeader, stepIdHeader } from '#core/celery/headers/step-id-header.ts';
 import { argsReprOf, kwargsReprOf } from '#core/celery/headers/shown-arguments.ts';
 import type { TaskMessageDraft } from '#core/celery/task-message.ts';
+import { binaryHeader } from '#core/celery/values/binary-value.ts';
+import { streamHeader } from '#core/celery/values/streamed-arguments.ts';
 import type { Call, DueCall } from './call.ts';
 import type { TraceHeaders } from '#core/telemetry/trace.ts';
 import { carriedErrback, listText, plainErrback, type Errback } from './errback-message.ts';
@@ -21,13 +25,18 @@ import { followsHeaderOf } from './follows-header.ts';
 import { clientIdOf } from './client-id.ts';
 import { senderOf, sentRootIdOf } from './lineage.ts';
 import { headersOf } from './headers.ts';
-import { needsNewWorker, valueHeadersOf } from './value-headers.ts';
 import type { RunView } from '../evaluate/run-view.ts';
 import { isEngineFailure, type Failure } from '../state/failure.ts';
 import { slotOf } from '../state/layout.ts';
 import { hasEnded, readSlot, tickMs, type Slot, type SlotState } from '../state/slots.ts';
 import type { StepMember } from '../state/expanded-map.ts';
 import { clusterStartOf } from '../state/run-state.ts';
+
+/**
+ * A placeholder for a `$result` reference. It is unambiguous, because no JSON from a user has a tab outside its
+ * strings.
+ */
+const resultPlaceholder = '[\t]';
 
 /** Identifies a run in the ids and headers of its messages. */
 export interface RunIdentity {
@@ -326,4 +335,45 @@ function sentParentOf(run: RunIdentity, view: Pick<RunView, 'plan' | 'state'>, a
   if (sender === undefined) return sentMessageOf(plan, at)?.parentId ?? plan.sent?.parentId ?? null;
   const slot = readSlot(state.slots, slotOf(plan, state.maps, sender.step, sender.member));
   return clientIdOf(plan, sender) ?? endedTaskId(run, sender, slot);
+}
+
+/**
+ * Builds the headers for a task with `stream` (receive lists item by item) or `binary` (return bytes and arrays in
+ * binary). Returns no headers for a task that has neither option.
+ */
+function valueHeadersOf(plan: Plan, step: TaskStep, call: Call): readonly (readonly [string, JsonText])[] {
+  const headers: [string, JsonText][] = [];
+  const map = plan.steps[step.parent];
+  const isList = map?.kind === 'Map' && map.chunk !== undefined && map.each === step.index;
+  if (step.binary === true) headers.push([binaryHeader, stringifyJson({ isList })]);
+  if (step.stream === true) headers.push([streamHeader, stringifyJson(streamedArguments(plan, step, call))]);
+  return headers;
+}
+
+/** Whether workers of 0.3.0 would ignore these headers, or might read a binary value as text. */
+function needsNewWorker(plan: Plan, step: TaskStep, { args, kwargs }: Call): boolean {
+  if (step.stream === true || step.binary === true) return true;
+  return hasBinaryStep(plan) && [kwargs, ...args].some(hasReference);
+}
+
+/**
+ * Returns the positions and names of the streamed arguments: the input, unless it is unpacked, and each argument that
+ * consists of one `$result`.
+ */
+function streamedArguments(plan: Plan, step: TaskStep, call: Call): readonly (number | string)[] {
+  const { input, args, kwargs, immutable, byMember } = step;
+  const map = input.from === 'Item' ? plan.steps[input.map] : undefined;
+  const hasInput = !immutable && input.from !== 'Nothing' && !(map?.kind === 'Map' && map.unpack);
+  const firstOwn = call.args.length - args.length;
+  const named = [...(entries(withPlaceholders(kwargs)) ?? [])];
+  return [
+    ...(hasInput && (byMember !== undefined || firstOwn > 0) ? [0] : []),
+    ...args.flatMap((argument, at) => (withPlaceholders(argument) === resultPlaceholder ? [firstOwn + at] : [])),
+    ...named.flatMap(([name, text]) => (text === resultPlaceholder ? [name] : [])),
+  ];
+}
+
+function withPlaceholders(argument: Argument): string {
+  if (typeof argument === 'string') return '{}';
+  return argument.map((part) => (typeof part === 'string' ? part : resultPlaceholder)).join('');
 }

@@ -1,16 +1,18 @@
 // Finds the attempts of a run that have exceeded a time limit (`waitLimit`, `expires`, `timeLimit`, or the timeout of
 // handlers), and when the next limit is reached. The operator then withdraws or fails them.
 import { limits } from '#core/base/limits.ts';
-import type { TaskStep } from '#core/canvas/plan.ts';
+import type { TaskStep, Plan } from '#core/canvas/plan.ts';
 import type { FailureType } from '#core/resources/reasons.ts';
 import type { BlockDeadlines } from '../evaluate/evaluation-cache.ts';
-import { timeLimitedRows, type RowSlice } from './time-limited-tasks.ts';
 import { isCancelledOrAborted } from '../state/aborted.ts';
 import { clusterStartOf, type RunState } from '../state/run-state.ts';
 import { expiresAtMs } from '../publish/expiry.ts';
 import type { RunView } from '../evaluate/run-view.ts';
 import { dueTicks, isInFlight, maxRunDays, maxTicks, readSlot, tickMs, ticksAfter, type Slot } from '../state/slots.ts';
-import type { StepMember } from '../state/expanded-map.ts';
+import { memberOffset, type StepMember, type ExpandedMaps } from '../state/expanded-map.ts';
+import { mapInstancesOf, memberAt } from '../state/map-instance.ts';
+
+const stepsByPlan = new WeakMap<Plan, TimeLimitedSteps>();
 
 /**
  * An attempt that has waited or run for too long. `Withdraw`: it ends only if its message can be withdrawn, since
@@ -164,4 +166,58 @@ function handlerDeadline({ path, waitLimitMs, timeLimitMs }: TaskStep, slot: Slo
 /** Not capped at `maxTicks`: that would fail every handler at once when the run's clock has ended. */
 function later(slot: Slot, ms: number): number {
   return slot.atTicks + Math.ceil(ms / tickMs);
+}
+
+/** A sequence of tasks with a time limit, in the order of their state slots. */
+interface TimeLimitedRow {
+  readonly count: number;
+  readonly taskAt: (ordinal: number) => { readonly step: TaskStep; readonly member: number; readonly at: number };
+}
+
+/** The tasks of a row from `first` up to, not including, `end`. */
+interface RowSlice {
+  readonly row: TimeLimitedRow;
+  readonly first: number;
+  readonly end: number;
+}
+
+/**
+ * Enumerates the tasks that have a time limit (`waitLimit`, `expires` or `timeLimit`, and all handlers), so that the
+ * others need no scan. Returns one row for all tasks outside maps, and one for each task step within an expanded map.
+ */
+function timeLimitedRows(plan: Plan, maps: ExpandedMaps): readonly TimeLimitedRow[] {
+  const { literal, inMaps } = timeLimitedSteps(plan);
+  const rows = inMaps.flatMap((step) =>
+    mapInstancesOf(plan, maps, step.map).map((instance) => {
+      const { count, width } = instance;
+      const firstAt = step.index + memberOffset(step.map, instance, 0);
+      return { count, taskAt: (nth: number) => ({ step, member: memberAt(instance, nth), at: firstAt + nth * width }) };
+    }),
+  );
+  const taskAt = (ordinal: number) => {
+    const step = literal[ordinal];
+    if (step === undefined)
+      throw new RangeError(`index ${ordinal} is out of range for ${literal.length} tasks with time limits`);
+    return { step, member: 0, at: step.index };
+  };
+  return [{ count: literal.length, taskAt }, ...rows];
+}
+
+interface TimeLimitedSteps {
+  readonly literal: readonly TaskStep[];
+  /** Tasks within maps. */
+  readonly inMaps: readonly TaskStep[];
+}
+
+function timeLimitedSteps(plan: Plan): TimeLimitedSteps {
+  const found = stepsByPlan.get(plan);
+  if (found !== undefined) return found;
+  const limited = plan.steps.filter((step) => step.kind === 'Task').filter(hasTimeLimit);
+  const steps = { literal: limited.filter(({ map }) => map === -1), inMaps: limited.filter(({ map }) => map !== -1) };
+  stepsByPlan.set(plan, steps);
+  return steps;
+}
+
+function hasTimeLimit({ role, waitLimitMs, expires, timeLimitMs }: TaskStep): boolean {
+  return role !== 'Member' || waitLimitMs !== undefined || expires !== undefined || timeLimitMs !== undefined;
 }

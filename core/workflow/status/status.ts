@@ -20,18 +20,19 @@ import { planShapeOf } from '#core/canvas/plan-shape.ts';
 import { positionsInPlan } from '#core/canvas/step-position.ts';
 import type { RunView } from '../evaluate/run-view.ts';
 import { awaitedIdOf, rootIdOf, type RunIdentity } from '../publish/message.ts';
-import { describeNextAttempt } from './next-attempt.ts';
 import { readSlot, tickMs } from '../state/slots.ts';
-import { detailedProgress } from './detailed-progress.ts';
 import type { LastErrors, Reports } from '../decide/observation.ts';
 import { displayErrorText } from '../state/display-error.ts';
+import { stepMemberOfSlot } from '../state/expanded-map.ts';
+import { forEachTaskSlot } from '../state/layout.ts';
 import { waitingRowsOf, signalRowsOf } from './signal-rows.ts';
-import { rowSlotOf } from './step-rows.ts';
+import { rowSlotOf, type TaskSlot } from './step-rows.ts';
 import { waitingTaskSlots } from './waiting-tasks.ts';
-import { resultForStatus, summarise, type Summary } from './summary.ts';
+import { resultForStatus, summarise, itemsAt, type Summary } from './summary.ts';
 import { verdictOf, type Verdict, type VerdictInput } from './verdict.ts';
 import { withTaskLocations, type LocationSource } from './task-locations.ts';
 import { clusterStartOf } from '../state/run-state.ts';
+import { describeFailedElement } from './failure-text.ts';
 
 /** Everything from which the status of a run is computed. */
 export interface RunReport {
@@ -253,4 +254,63 @@ const terminalReasons: ReadonlySet<WorkflowReason> = new Set(['Invalid', 'SpecCh
 /** Returns the verdict on a Workflow without a run: it cannot be run, or waits for something before it can begin. */
 export function waitingVerdict(reason: WorkflowReason, message: string): Verdict {
   return { status: terminalReasons.has(reason) ? 'False' : 'Unknown', reason, message };
+}
+
+/**
+ * Formats a Workflow's `status.detailedProgress`, such as `3/8 40%`: how many of all tasks are finished, and the mean
+ * progress that running tasks report with `update_state`. Returns undefined if none does.
+ */
+export function detailedProgress(
+  { done, total }: Pick<Summary, 'done' | 'total'>,
+  view: RunView,
+  reports: Reports,
+): string | undefined {
+  const parts = [...reports].flatMap(([at, report]) =>
+    report.done === undefined || !report.total || !isRunning(view, at, report.attempt)
+      ? []
+      : [Math.min(1, report.done / report.total)],
+  );
+  if (parts.length === 0) return undefined;
+  const mean = parts.reduce((sum, part) => sum + part, 0) / parts.length;
+  return `${done}/${total} ${Math.floor(mean * 100)}%`;
+}
+
+/** Handlers do not count, as in the task counts. */
+function isRunning({ plan, state, evaluation }: RunView, at: number, attempt: number): boolean {
+  const slot = readSlot(state.slots, at);
+  if (slot.state !== 'Running' || slot.attempt !== attempt || evaluation.states[at] !== 'Active') return false;
+  return plan.steps[stepMemberOfSlot(state.maps, at).step]?.role === 'Member';
+}
+
+/**
+ * Builds the status message of a run that is only awaiting the retry of a task: which task failed, with what error, and
+ * when it is retried. Returns undefined if the run waits for something else.
+ */
+function describeNextAttempt(
+  view: RunDisplayView,
+  dueAt: string | undefined,
+  lastErrors: LastErrors | undefined,
+): string | undefined {
+  const next = dueAt === undefined ? undefined : nextAttempt(view);
+  if (next === undefined) return undefined;
+  const { step, member, at } = next;
+  const { attempt } = readSlot(view.state.slots, at);
+  const { path, name, task } = step;
+  const named = name === undefined ? {} : { name };
+  const items = step.map === -1 ? {} : itemsAt(view, step, member);
+  const element = describeFailedElement({ path, ...named, task, ...items }, positionsInPlan(view.plan));
+  const last = lastErrors?.get(at);
+  const how = last?.attempt === attempt - 1 ? ` failed with ${displayErrorText(last.failure, view)}, and` : '';
+  return `${element}${how} will be retried at ${dueAt} (attempt ${attempt + 1})`;
+}
+
+function nextAttempt({ plan, state, evaluation }: RunDisplayView): TaskSlot | undefined {
+  let found: TaskSlot | undefined;
+  forEachTaskSlot(plan, state.maps, (step, member, at) => {
+    if (found !== undefined || evaluation.states[at] !== 'Active') return;
+    const slot = readSlot(state.slots, at);
+    const isNext = slot.state === 'Scheduled' && slot.attempt > 0 && slot.atTicks === evaluation.nextDueTicks;
+    if (isNext) found = { step, member, at };
+  });
+  return found;
 }

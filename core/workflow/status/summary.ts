@@ -5,18 +5,19 @@ import { isLongerThan } from '#core/base/utf8-length.ts';
 import { strictJson } from '#core/base/python-json.ts';
 import { parseJson } from '#core/base/json-text.ts';
 import { limits } from '#core/base/limits.ts';
-import { stepAt, type PlanStep, itemMapOf } from '#core/canvas/plan.ts';
+import { continuationOf } from '#core/canvas/continuation.ts';
+import { stepAt, type PlanStep, itemMapOf, type Plan } from '#core/canvas/plan.ts';
+import { positionOrPath, positionsInPlan } from '#core/canvas/step-position.ts';
 import { neutralizeReferences } from '#core/celery/values/large-value.ts';
 import { positionsOf } from '#core/workflow/state/map-instance.ts';
 import { forEachCurrentSlotOf } from '#core/workflow/state/passes.ts';
-import { describeEndedChains } from './ended-chains.ts';
 import type { HandlerStatus, NotStopped, StepFailure, StepStatus } from '#core/resources/workflow/workflow-status.ts';
 import type { RunView, RunDisplayView } from '../evaluate/run-view.ts';
 import { isDone, isOver, type ElementState } from '../evaluate/element-state.ts';
 import { readError } from '../state/failure.ts';
 import { failedWithin, failureAt } from '../evaluate/failed-member.ts';
 import { hasAborted, isCancelledOrAborted } from '../state/aborted.ts';
-import { forEachSlotOf, slotOf } from '../state/layout.ts';
+import { forEachSlotOf, slotOf, forEachTaskSlot } from '../state/layout.ts';
 import { displayedTaskIdOf, type RunIdentity } from '../publish/message.ts';
 import type { Reports } from '../decide/observation.ts';
 import { isInFlight, readSlot, slotStateAt } from '../state/slots.ts';
@@ -285,4 +286,41 @@ export function resultForStatus({ plan, state, evaluation }: RunView): { readonl
     if (isUnavailable(error) || error instanceof SyntaxError) return undefined;
     throw error;
   }
+}
+
+/**
+ * Describes, for a Workflow's status, which tasks ended their chain early or cleared their callbacks, as Celery allows
+ * through `self.request`. Returns undefined if none did. It is derived from the state slots (the stored state of each
+ * task): an element without `when` can be PassedOver only by such a task.
+ */
+export function describeEndedChains({ plan, state, evaluation }: RunView): string | undefined {
+  if (!evaluation.states.includes('PassedOver')) return undefined;
+  const isCleared = (steps: readonly number[], member: number): boolean =>
+    steps.length > 0 &&
+    steps.every((step) => slotStateAt(state.slots, slotOf(plan, state.maps, step, member)) === 'PassedOver') &&
+    hasUnconditional(plan, steps);
+  let first: string | undefined;
+  let count = 0;
+  forEachTaskSlot(plan, state.maps, (step, member, at) => {
+    if (slotStateAt(state.slots, at) !== 'Succeeded') return;
+    const { rest, links } = continuationOf(plan, step);
+    const did = isCleared(rest, member)
+      ? 'ended its chain early'
+      : isCleared(links, member)
+        ? 'cleared its callbacks'
+        : '';
+    if (did === '') return;
+    count += 1;
+    first ??= `task ${step.task} (${formatPath(plan, step, member)}) ${did}`;
+  });
+  return first === undefined || count === 1 ? first : `${first}, and so did ${count - 1} more`;
+}
+
+function hasUnconditional(plan: Plan, steps: readonly number[]): boolean {
+  return steps.some((step) => stepAt(plan, step).when === undefined);
+}
+
+function formatPath(plan: Plan, { path, map }: PlanStep, member: number): string {
+  const position = positionOrPath(path, positionsInPlan(plan));
+  return map === -1 ? position : `${position}, member ${member}`;
 }

@@ -11,6 +11,7 @@ import {
   type PlanStep,
   isLoop,
 } from '#core/canvas/plan.ts';
+import { itemCount } from '#core/celery/values/list-parts.ts';
 import { referredAt, currentMemberOf, inputAt, previousTestOf } from '#core/workflow/state/passes.ts';
 import { mayAddToChord, withoutAdded } from './added-members.ts';
 import { SizeLimitedList } from './size-limited-list.ts';
@@ -20,6 +21,7 @@ import {
   itemsOfMembers,
   itemsOfText,
   literalItems,
+  NotAList,
   type ItemLocator,
   type MapItems,
   type MapInput,
@@ -27,10 +29,8 @@ import {
 import { mapInstanceAt, nthIn } from '../state/map-instance.ts';
 import { groupingOf } from '../state/item-groups.ts';
 import { slotOf } from '../state/layout.ts';
-import { requireText, type TextOrUnfetched } from '../state/unfetched-texts.ts';
-import { retainedSourceOf } from './retained-source.ts';
+import { requireText, TextsLeft, type TextOrUnfetched } from '../state/unfetched-texts.ts';
 import { ReferenceList } from './reference-list.ts';
-import { areCounted, countItems } from './list-counts.ts';
 import { collectedInputOf, collectedItemsOf, collectedListOf, type CollectedList } from './collected-list.ts';
 import { PartCutter, partsOf } from './list-parts.ts';
 import type { RunState } from '../state/run-state.ts';
@@ -39,6 +39,12 @@ import type { StepMember } from '../state/expanded-map.ts';
 import { ResultLost } from '../state/value-errors.ts';
 import { resolveField } from './named-field.ts';
 import { hasValue, hasToleratedFailure } from './completeness.ts';
+
+/**
+ * The lengths of the lists that were counted so far, by the state slot of their map. The key is the run's `items`, so
+ * an entry lives as long as that cache.
+ */
+const counted = new WeakMap<RunState['items'], Map<number, number[]>>();
 
 /**
  * Returns the value of a finished element: a task's result as it was stored, a chain's last value, the value of a
@@ -235,4 +241,83 @@ function locateItems(
 function textOfItems(plan: Plan, state: RunState, map: MapStep, member: number): JsonText | undefined {
   const [named, at] = [namedListOf(map), { step: map.index, member }];
   return named === undefined ? inputOf(plan, state, at) : namedValueOf(plan, state, named, at);
+}
+
+/** Whether counting has begun for this map. If so, all its lists were found, and together they are not too long. */
+function areCounted(known: RunState['items'], slot: number): boolean {
+  return counted.get(known)?.has(slot) === true;
+}
+
+/**
+ * Returns the number of items in each of the lists that a map with `chunk` or `batch` has returned. Together they may
+ * not fit in memory, so lists in the store are fetched in portions, and a list that was counted is not read again.
+ * Throws `TextsLeft`, `NotAList`.
+ */
+function countItems(
+  known: RunState['items'],
+  { slot: map, path }: { readonly slot: number; readonly path: string },
+  lists: { readonly count: number; readonly at: (index: number) => TextOrUnfetched },
+): readonly number[] {
+  const byMap = counted.get(known) ?? new Map<number, number[]>();
+  counted.set(known, byMap);
+  const counts = byMap.get(map) ?? [];
+  byMap.set(map, counts);
+  const slots: number[] = [];
+  let length = 0;
+  for (let index = counts.length; index < lists.count && length < limits.fetchedBytes; index += 1) {
+    const list = lists.at(index);
+    if (typeof list !== 'string') {
+      slots.push(...list.slots);
+      length += list.length;
+    } else if (slots.length === 0) counts.push(countOf(list, path));
+  }
+  if (slots.length > 0) throw new TextsLeft({ slots, length });
+  return counts;
+}
+
+function countOf(list: string, path: string): number {
+  const count = itemCount(list);
+  if (count === undefined) throw new NotAList(`${path}: the input is not a list of lists`);
+  return count;
+}
+
+/** A result that a run retains: its state slot and its approximate length. */
+interface RetainedSource {
+  readonly slot: number;
+  readonly length: number;
+}
+
+/**
+ * A long list of results is passed to a worker as references to the results that the run stores in Redis. Returns the
+ * retained result that is, unchanged, the value of a finished element within such a list, without reading it. Undefined
+ * if there is none.
+ */
+function retainedSourceOf(
+  plan: Plan,
+  state: RunState,
+  { step: index, member }: StepMember,
+): RetainedSource | undefined {
+  for (let step = plan.steps[index]; step !== undefined;) {
+    const slot = slotOf(plan, state.maps, step.index, member);
+    const own = slotStateAt(state.slots, slot);
+    if (own === 'PassedOver') step = step.index === index ? undefined : inputStep(plan, step);
+    else if (own === 'Continued' || hasToleratedFailure(plan, state, step, member)) return undefined;
+    else if (step.kind === 'Task') return sourceAt(state, slot);
+    else step = lastStep(plan, step);
+  }
+  return undefined;
+}
+
+function sourceAt({ kept }: RunState, slot: number): RetainedSource | undefined {
+  const text = kept.get(slot);
+  return text === undefined ? undefined : { slot, length: typeof text === 'number' ? text : text.length };
+}
+
+function inputStep(plan: Plan, { input }: PlanStep): PlanStep | undefined {
+  return input.from === 'Step' ? stepAt(plan, input.step) : undefined;
+}
+
+function lastStep(plan: Plan, step: PlanStep): PlanStep | undefined {
+  if (step.kind === 'Chord') return stepAt(plan, step.body);
+  return step.kind === 'Chain' ? plan.steps[step.members.at(-1) ?? -1] : undefined;
 }

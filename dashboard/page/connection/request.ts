@@ -2,9 +2,11 @@
 // that the server proxies to the Kubernetes API and the data API.
 import { parseWarningHeader } from '#core/base/http-warnings.ts';
 import { parseJson } from '#core/base/json-text.ts';
-import { fetchWithDeadline } from './fetch-with-deadline.ts';
 import { Problem, problemOf } from './problem.ts';
 import { token } from './token.ts';
+
+/** Longer than the dashboard's server waits for the Kubernetes API. */
+const SILENCE_TIMEOUT_MS = 45_000;
 
 /** Sends a request to the dashboard's server with the user's token. Throws a Problem unless it succeeds. */
 export async function request(path: string, init: RequestInit = {}): Promise<Response> {
@@ -121,4 +123,25 @@ export function arpeggioPath(resource: string, namespace: string, name: string):
 export function dataPath(resource: string, namespace: string, name?: string): string {
   const list = `k8s/apis/data.arpeggio.dev/v1alpha1/namespaces/${encode(namespace)}/${resource}`;
   return name === undefined ? list : `${list}/${encode(name)}`;
+}
+
+/**
+ * A `fetch` that gives up on a silent server. Browsers wait for minutes, during which a page would stop refreshing. The
+ * deadline also applies between the parts of a JSON body. Logs and event streams may be silent for longer.
+ */
+async function fetchWithDeadline(path: string, init: RequestInit): Promise<Response> {
+  const silence = new AbortController();
+  const signal = AbortSignal.any([silence.signal, ...(init.signal ? [init.signal] : [])]);
+  const within = <T>(step: Promise<T>): Promise<T> => {
+    const fail = (): void => silence.abort(new Error('The dashboard does not respond.'));
+    const timer = setTimeout(fail, SILENCE_TIMEOUT_MS);
+    return step.finally(() => clearTimeout(timer));
+  };
+  const response = await within(fetch(path, { ...init, signal }));
+  if (response.body === null || response.headers.get('content-type')?.startsWith('application/json') !== true)
+    return response;
+  const reader = response.body.getReader();
+  const parts: BlobPart[] = [];
+  for (let part = await within(reader.read()); !part.done; part = await within(reader.read())) parts.push(part.value);
+  return new Response(new Blob(parts), response);
 }

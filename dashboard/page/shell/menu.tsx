@@ -1,6 +1,12 @@
 // The dashboard's navigation menu: its groups of pages, their titles, and their badges.
+import { useContext, useMemo } from 'react';
 import { pageHref, type PageName } from '../address/routes.ts';
-import { useBadges, type Badge } from './badges.ts';
+import { DefinitionsContext } from '../connection/definitions.tsx';
+import { lists } from '../connection/live-lists.ts';
+import { useObservable } from '../connection/observable.ts';
+import { useMinute } from '../connection/use-now.ts';
+import { attentionItemsOf } from '../rows/attention.ts';
+import { runCategoryOf } from '../rows/workflow-filter.ts';
 
 const overview = { page: 'overview', title: 'Overview' } as const;
 
@@ -87,4 +93,30 @@ function CountBadge({ badge }: { readonly badge: Badge | undefined }) {
       <span className="unseen"> {badge.label}</span>
     </span>
   );
+}
+
+interface Badge {
+  readonly count: number;
+  readonly label: string;
+  readonly tone: 'bad' | 'busy';
+}
+
+/**
+ * The count next to each entry of the menu: problems that need attention, running Workflows and dead letters. A count
+ * of 0 gets no badge.
+ */
+function useBadges(): Partial<Record<PageName, Badge>> {
+  const liveLists = useObservable(lists);
+  const definitions = useContext(DefinitionsContext);
+  const minute = useMinute();
+  return useMemo(() => {
+    const troubles = attentionItemsOf({ ...liveLists, ...definitions }, minute).length;
+    const running = (liveLists.workflows ?? []).filter((row) => runCategoryOf(row) === 'running').length;
+    const dead = (liveLists.queues ?? []).reduce((sum, queue) => sum + (queue.dead ?? 0), 0);
+    return {
+      ...(troubles === 0 ? {} : { overview: { count: troubles, label: 'need attention', tone: 'bad' } as const }),
+      ...(running === 0 ? {} : { workflows: { count: running, label: 'running', tone: 'busy' } as const }),
+      ...(dead === 0 ? {} : { letters: { count: dead, label: 'kept', tone: 'busy' } as const }),
+    };
+  }, [liveLists, definitions, minute]);
 }

@@ -1,16 +1,29 @@
 // The layout around every page of the dashboard: a sidebar with the menu, the namespace and theme selectors, the
 // connection state and the signed-in user.
 import { useEffect, useRef, type ReactNode } from 'react';
+import {
+  describeMissingOperator,
+  heartbeatSelector,
+  presencesOf,
+  type Heartbeat,
+} from '#core/resources/operator-heartbeat.ts';
 import type { Session } from '../../messages.ts';
 import { pageHref, type Route } from '../address/routes.ts';
 import { replaceQuery } from '../address/use-route.ts';
+import { connection, isOperatorMissing, lists } from '../connection/live-lists.ts';
 import { useObservable } from '../connection/observable.ts';
+import { request } from '../connection/request.ts';
 import { storeToken, token } from '../connection/token.ts';
-import { ConnectionState, DisconnectedBanner } from './connection-state.tsx';
+import { useNow } from '../connection/use-now.ts';
+import { useRemote } from '../connection/use-remote.ts';
+import { formatTimeAgo } from '../text/format-time.ts';
 import { Logo } from './logo.tsx';
 import { Menu, pageTitleOf } from './menu.tsx';
-import { OperatorBanner } from './operator-banner.tsx';
 import { chooseTheme, theme, themes } from './theme.ts';
+
+const STALE_AFTER_MS = 20_000;
+
+const REFRESH_INTERVAL_MS = 10_000;
 
 interface ShellProps {
   readonly session: Session;
@@ -112,4 +125,61 @@ function CurrentUser({ session }: { readonly session: Session }) {
       )}
     </p>
   );
+}
+
+/** Shows "Live" while the server sends updates, or else how long ago the last data arrived. */
+function ConnectionState() {
+  const { phase, heardAtMs } = useObservable(connection);
+  const now = useNow();
+  const isStale = heardAtMs !== undefined && now - heardAtMs > STALE_AFTER_MS;
+  const lastUpdate = heardAtMs === undefined ? '' : `Last update ${formatTimeAgo(now - heardAtMs)}`;
+  const text =
+    phase === 'Live'
+      ? isStale
+        ? lastUpdate
+        : 'Live'
+      : phase === 'Connecting'
+        ? 'Connecting…'
+        : lastUpdate || 'Not connected';
+  return <span className={`connection connection-${phase === 'Live' && !isStale ? 'live' : 'off'}`}>{text}</span>;
+}
+
+/** A banner above the page, which warns that its data may be stale and says why. */
+function DisconnectedBanner() {
+  const { phase, heardAtMs, problem } = useObservable(connection);
+  const now = useNow();
+  if (phase !== 'Lost') return null;
+  return (
+    <p className="lost" role="status">
+      <strong>Not connected.</strong> {problem?.message}{' '}
+      {heardAtMs === undefined ? null : `The data on this page is from ${formatTimeAgo(now - heardAtMs)}.`}
+    </p>
+  );
+}
+
+/**
+ * A banner above every page of the dashboard while no operator is running, because the status on the page is then old.
+ * Operators take over each other's namespaces within seconds, so the heartbeat of one namespace stands for all.
+ */
+function OperatorBanner() {
+  const namespace = useObservable(lists).queues?.[0]?.namespace;
+  const { value } = useRemote(namespace, (signal) => readNotice(namespace ?? '', signal), {
+    everyMs: REFRESH_INTERVAL_MS,
+  });
+  useEffect(() => isOperatorMissing.set(value !== undefined), [value]);
+  if (value === undefined) return null;
+  return (
+    <p className="lost" role="alert">
+      <strong>Not up to date:</strong> {value}.
+    </p>
+  );
+}
+
+/** Takes the time from the response, because the browser's clock may be wrong. */
+async function readNotice(namespace: string, signal: AbortSignal): Promise<string | undefined> {
+  const query = new URLSearchParams({ fieldSelector: heartbeatSelector }).toString();
+  const path = `k8s/apis/coordination.k8s.io/v1/namespaces/${encodeURIComponent(namespace)}/leases?${query}`;
+  const response = await request(path, { signal });
+  const { items } = (await response.json()) as { readonly items: readonly Heartbeat[] };
+  return describeMissingOperator(presencesOf(items, Date.parse(response.headers.get('date') ?? '') || Date.now()));
 }

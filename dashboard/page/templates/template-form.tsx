@@ -3,13 +3,18 @@
 import { useId, useState, type SyntheticEvent } from 'react';
 import { stringifyJson } from '#core/base/json-text.ts';
 import { apiVersion } from '#core/resources/api-group.ts';
-import { changeOfValue, textOfValue, valueOfText, type Parameter } from '#core/resources/templates/parameters.ts';
+import {
+  changeOfValue,
+  textOfValue,
+  valueOfText,
+  problemOfValue,
+  type Parameter,
+} from '#core/resources/templates/parameters.ts';
 import type { WorkflowTemplate } from '#core/resources/templates/workflow-template.ts';
 import { pageHref } from '../address/routes.ts';
 import { asProblem } from '../connection/problem.ts';
 import { listPath, request } from '../connection/request.ts';
 import { CopyCommand } from '../parts/copy-command.tsx';
-import { overriddenParameters, validateField, fieldTextOf, submitCommand, type FieldEdits } from './form-values.ts';
 import { parametersOf } from './template-accessors.ts';
 
 export function TemplateForm({ template }: { readonly template: WorkflowTemplate }) {
@@ -123,4 +128,40 @@ function Control({ parameter, control }: { readonly parameter: Parameter; readon
   const isLong =
     type === 'array' || type === 'object' || (typeof defaultValue === 'string' && defaultValue.includes('\n'));
   return isLong ? <textarea rows={3} spellCheck={false} {...control} /> : <input autoComplete="off" {...control} />;
+}
+
+/** The text of each field that the user has edited, by parameter name. */
+type FieldEdits = ReadonlyMap<string, string>;
+
+/** The text of a field. A field that the user has not edited shows the default. */
+function fieldTextOf({ name, default: defaultValue }: Parameter, edits: FieldEdits): string {
+  return edits.get(name) ?? (defaultValue === undefined ? '' : textOfValue(defaultValue));
+}
+
+/** The parameters whose field differs from the default. */
+function overriddenParameters(parameters: readonly Parameter[], edits: FieldEdits): readonly Parameter[] {
+  return parameters.filter((each) => fieldTextOf(each, edits) !== fieldTextOf(each, new Map()));
+}
+
+function validateField(parameter: Parameter, edits: FieldEdits): string | undefined {
+  const text = fieldTextOf(parameter, edits);
+  if (text === '' && parameter.default === undefined) return 'needs a value';
+  const value = valueOfText(parameter, text);
+  const isJson = parameter.type === 'array' || parameter.type === 'object';
+  if (isJson && value === text) return `must be JSON, such as ${parameter.type === 'array' ? '[1, "a"]' : '{"a": 1}'}`;
+  return problemOfValue(parameter, value);
+}
+
+/** The shell command that starts the same run. */
+function submitCommand(
+  { name, namespace }: { readonly name: string; readonly namespace: string },
+  overridden: readonly Parameter[],
+  edits: FieldEdits,
+): string {
+  const values = overridden.map((each) => ` -p ${shellQuote(`${each.name}=${fieldTextOf(each, edits)}`)}`);
+  return `kubectl arpeggio submit template/${name} -n ${namespace}${values.join('')}`;
+}
+
+function shellQuote(text: string): string {
+  return /^[\w=.,:/@+-]+$/.test(text) ? text : `'${text.replaceAll("'", String.raw`'\''`)}'`;
 }

@@ -4,19 +4,25 @@ import { isCanvasRun } from '#core/resources/queue-contents/is-canvas-run.ts';
 import type { WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import { describeRun, headingOf } from '#core/resources/workflow/run-title.ts';
+import { isRunBlocked } from '#core/why/runs/cause-in-status.ts';
+import { whyInterrupted } from '#core/why/runs/interruptions.ts';
+import { whyWorkflow } from '#core/why/runs/why-workflow.ts';
 import type { WorkflowRow } from '../../messages.ts';
 import { ActionButtons } from '../actions/action-buttons.tsx';
 import { workflowActions } from '../actions/workflow-actions.ts';
 import { pageHref } from '../address/routes.ts';
+import { lists } from '../connection/live-lists.ts';
+import { useObservable } from '../connection/observable.ts';
 import { useMayChange } from '../connection/session.ts';
+import { Diagnosis } from '../parts/diagnosis.tsx';
 import { RelativeTime } from '../parts/relative-time.tsx';
 import { ProgressBar } from '../parts/progress-bar.tsx';
 import { formatProgress } from '../text/counts.ts';
 import { StateLabel } from '../parts/state-icon.tsx';
 import { ElapsedTime } from '../parts/elapsed-time.tsx';
-import { hasEnded, displayStateOf } from '../text/state-styles.ts';
+import { diagnosisContextIn } from '../rows/queue-pool-health.ts';
+import { hasEnded, displayStateOf, stateStyleOf } from '../text/state-styles.ts';
 import { failedAndCancelledOf } from './graph/element-statuses.ts';
-import { RunDiagnosis } from './run-diagnosis.tsx';
 import { ReleaseWarnings } from './run-images.tsx';
 import { ExpectedEnd } from './history/expected-end.tsx';
 
@@ -90,4 +96,29 @@ function countListedCancelled({ steps = [] }: WorkflowStatus): number {
 
 function countsOf({ done = 0, total = 0, running = 0, failed = 0 }: WorkflowStatus) {
   return { done, total, running, failed };
+}
+
+/**
+ * The box at the top of a run's page that says what the run is doing or waiting for, with a command that helps if it is
+ * blocked.
+ */
+function RunDiagnosis({ workflow }: { readonly workflow: Workflow }) {
+  const { status = {}, metadata } = workflow;
+  const state = status.state ?? 'Pending';
+  const liveLists = useObservable(lists);
+  const why = isOutcomeShown(status)
+    ? whyInterrupted(workflow)
+    : whyWorkflow(workflow, diagnosisContextIn(metadata.namespace, liveLists));
+  if (why === undefined) return null;
+  const tone = why.cause !== undefined || isRunBlocked(status) ? 'held' : stateStyleOf(state).tone;
+  return (
+    <div className={`why why-${tone}`}>
+      <Diagnosis why={why} />
+    </div>
+  );
+}
+
+/** The page lists the failures below, in more detail than a sentence has. */
+function isOutcomeShown({ state = 'Pending', failures = [] }: NonNullable<Workflow['status']>): boolean {
+  return state === 'Succeeded' || (hasEnded(state) && failures.length > 0);
 }

@@ -1,5 +1,6 @@
 // The dashboard server's handler for `GET /api/changes`. It validates the requested topics and namespace, and then
 // streams rows as Server-Sent Events.
+import { once } from 'node:events';
 import type { ServerResponse } from 'node:http';
 import type { Timers } from '#core/base/timers.ts';
 import { ApiFailure } from '#io/kube/api-failure.ts';
@@ -7,8 +8,11 @@ import type { Topic } from '../../messages.ts';
 import { type Authorizer, listPermissionOf } from '../callers/authorizer.ts';
 import type { AuthenticatedUser, Authenticator } from '../callers/authenticator.ts';
 import { allTopics, type ClusterRows } from './cluster-rows.ts';
-import { EventWriter } from './event-writer.ts';
 import { RowStream } from './row-stream.ts';
+
+/** A client that reads nothing for this long is disconnected, even if its connection is still open. */
+const drainTimeoutMs = 60_000;
+const heartbeatIntervalMs = 15_000;
 
 export interface ChangeStreamContext {
   readonly signIn: Pick<Authenticator, 'isTokenStillValid'>;
@@ -58,4 +62,42 @@ function parseTopics(text: string): readonly Topic[] {
     'BadRequest',
     `topics is "${text}"; it must be a comma-separated list of these values: ${allTopics.join(', ')}`,
   );
+}
+
+/** Writes Server-Sent Events to one browser, with heartbeats, and no faster than the browser reads them. */
+class EventWriter {
+  readonly #response: ServerResponse;
+  readonly #closed: AbortSignal;
+  readonly #heartbeat: NodeJS.Timeout;
+
+  /** `closed` is aborted when the connection closes. */
+  constructor(response: ServerResponse, closed: AbortSignal) {
+    this.#response = response;
+    this.#closed = closed;
+    response.writeHead(200, {
+      'content-type': 'text/event-stream; charset=utf-8',
+      // Proxies would otherwise buffer the events.
+      'x-accel-buffering': 'no',
+    });
+    response.write(': this stream never ends by itself\n\n');
+    this.#heartbeat = setInterval(() => {
+      if (!response.writableNeedDrain) response.write(': still here\n\n');
+    }, heartbeatIntervalMs);
+  }
+
+  /** Resolves when the response can take more data. Rejects if the client has disconnected. */
+  async send(data: string): Promise<void> {
+    if (this.#response.write(`data: ${data}\n\n`)) return;
+    const timeout = setTimeout(() => this.#response.destroy(), drainTimeoutMs);
+    try {
+      await once(this.#response, 'drain', { signal: this.#closed });
+    } finally {
+      clearTimeout(timeout);
+    }
+  }
+
+  end(): void {
+    clearInterval(this.#heartbeat);
+    this.#response.end();
+  }
 }

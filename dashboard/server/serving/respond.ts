@@ -5,8 +5,30 @@ import type { Log } from '#core/base/log.ts';
 import { ApiFailure } from '#io/kube/api-failure.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
 import { route, type ServerContext } from './routes.ts';
-import { securityHeaders } from './security-headers.ts';
 import { sendJson } from './send-json.ts';
+
+const policy = [
+  "default-src 'none'",
+  "script-src 'self'",
+  "style-src 'self'",
+  "connect-src 'self'",
+  "img-src 'self' data:",
+  "frame-ancestors 'none'",
+  "base-uri 'none'",
+  "form-action 'self'",
+  "require-trusted-types-for 'script'",
+];
+
+/** Set on every response, so that browsers run only the page's own scripts, and do not sniff content types. */
+const securityHeaders: Readonly<Record<string, string>> = {
+  'content-security-policy': policy.join('; '),
+  'x-content-type-options': 'nosniff',
+  'x-frame-options': 'DENY',
+  'referrer-policy': 'no-referrer',
+  'cross-origin-opener-policy': 'same-origin',
+  'cross-origin-resource-policy': 'same-origin',
+  'cache-control': 'no-store',
+};
 
 /** Handles one request, and never rejects. */
 export async function respond(

@@ -14,7 +14,7 @@ import {
   type StoredRun,
 } from '#core/workflow/state/advance.ts';
 import type { RestoreResponse, RestoreRequest } from '#core/workflow/recovery/restore.ts';
-import type { ExpandedMaps } from '#core/workflow/state/expanded-map.ts';
+import { isInnerMap, type ExpandedMaps } from '#core/workflow/state/expanded-map.ts';
 import { retainedField } from '#core/workflow/state/retained-field.ts';
 import { addressesOf } from '../../brokers/redis/queue-address.ts';
 import { QueueLists } from '../../brokers/redis/queue-lists.ts';
@@ -41,10 +41,18 @@ import {
   type StoredFence,
 } from '../run-store.ts';
 import { advanceArguments, type AdvanceContext } from './advance-arguments.ts';
-import { restoreArguments } from './restore-arguments.ts';
 import { releaseReferences } from './retention/references.ts';
 import { watchServer } from './watch-server.ts';
-import { decodeRun48, decodeStoredRun, unfetchedFailureSlots, signalField, unstartedRunOf } from './decode-run.ts';
+import {
+  decodeRun48,
+  decodeStoredRun,
+  unfetchedFailureSlots,
+  signalField,
+  unstartedRunOf,
+  groupsField,
+  mapField,
+  groupedPlanSuffix,
+} from './decode-run.ts';
 
 const revisionBatchSize = 1_000;
 const textBatchSize = 1_000;
@@ -306,4 +314,51 @@ async function wrapRunStoreErrors<T>(call: () => Promise<T>): Promise<T> {
     if (error instanceof RunStoreUnavailable) throw error;
     throw new RunStoreUnavailable(errorText(error), { cause: error });
   }
+}
+
+/**
+ * Encodes the complete state of a run as the arguments of the Lua script in `restore.lua`, which writes the run back
+ * after Redis has lost data.
+ */
+function restoreArguments(
+  run: RunKey,
+  { fence, head, slots, kept, maps, backlogCounts, outbox, signals }: RestoreRequest,
+  backlogKeyPrefix: string,
+): ScriptArgument[] {
+  const headFields = headFieldsOf(run, { head, maps, backlogCounts });
+  for (const [key, signal] of signals ?? []) headFields.push(signalField(key), JSON.stringify(signal));
+  const texts: ScriptArgument[] = [];
+  const unchangedFields: string[] = [];
+  for (const [at, text] of kept) {
+    if (typeof text === 'string') texts.push(retainedField(maps, at), text);
+    else unchangedFields.push(retainedField(maps, at));
+  }
+  const args: ScriptArgument[] = [fence, head.rev, run.uid, run.run48, Buffer.from(slots), backlogKeyPrefix];
+  args.push(headFields.length, texts.length, outbox.length, backlogCounts.size * 2, unchangedFields.length);
+  for (const each of [headFields, texts, outbox]) for (const argument of each) args.push(argument);
+  for (const [queue, held] of backlogCounts) args.push(queue, held);
+  for (const field of unchangedFields) args.push(field);
+  return args;
+}
+
+function headFieldsOf(
+  run: RunKey,
+  { head, maps, backlogCounts }: Pick<RestoreRequest, 'head' | 'maps' | 'backlogCounts'>,
+): ScriptArgument[] {
+  const grouped = [...maps].flatMap(([map, { groups }]) => (groups === undefined ? [] : [groupsField(map), groups]));
+  // A restored run is live, so it retains results again.
+  const { isFinal: _, ...fields } = head;
+  const headFields: ScriptArgument[] = Object.entries({
+    ...fields,
+    planVersion: grouped.length === 0 ? head.planVersion : `${head.planVersion}${groupedPlanSuffix}`,
+    roundsAt: head.roundsAt.join(' '),
+    run48: run.run48,
+  })
+    .flat()
+    .concat(grouped);
+  if (maps.size > 0) headFields.push('maps', 1);
+  for (const [map, { base, count, width }] of maps)
+    headFields.push(mapField(map, isInnerMap(maps, map)), `${base} ${count} ${width}`);
+  for (const [queue, held] of backlogCounts) headFields.push(`q:${queue}`, held);
+  return headFields;
 }

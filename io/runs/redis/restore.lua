@@ -3,7 +3,7 @@
 --
 -- KEYS: the run's head (metadata), state slots (8 bytes per task), retained results and outbox; the fencing token
 -- (fence); the registry of live runs; the index of the namespace's runs.
--- ARGV, as `restore-arguments.ts` writes it: fence, revision, uid, 48-bit run id, state slots, the key prefix of
+-- ARGV, as `redis-run-store.ts` writes it: fence, revision, uid, 48-bit run id, state slots, the key prefix of
 -- backlog counts (of tasks that the operator holds back). Then the sizes of five sections, and the sections: head,
 -- retained results, outbox, backlog counts, and the fields of the stored results to keep as they are. The head must
 -- have a field for each queue that has a backlog count.

@@ -4,7 +4,7 @@ import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
-import { openBrowser } from '#cli/kubectl/dashboard/open-browser.ts';
+import { openBrowser } from '#cli/kubectl/dashboard/open-dashboard.ts';
 import { tryCommand } from '../../../tools/cluster/command.ts';
 import { buildPlugin } from '../../support/kubernetes/kubectl-plugin.ts';
 import { startStubApi, type StubApi } from '../../support/kubernetes/stub-api.ts';

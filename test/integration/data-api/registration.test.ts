@@ -2,8 +2,7 @@
 // same on real pods.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, afterEach, beforeAll, expect, onTestFinished, test } from 'vitest';
-import { isSuccessor } from '#data-api/certificates/last-pod.ts';
-import { ApiServiceRegistration } from '#data-api/certificates/registration.ts';
+import { ApiServiceRegistration, isSuccessor } from '#data-api/certificates/registration.ts';
 import type { ApiService } from '#io/kube/api-service.ts';
 import { KubeClient } from '#io/kube/client.ts';
 import { credentialsIn } from '#io/kube/kubeconfig/load-kubeconfig.ts';

@@ -2,8 +2,7 @@ import { Environment } from '@marcbachmann/cel-js';
 import { describe, expect, test } from 'vitest';
 import type { JsonText } from '#core/base/json-text.ts';
 import { limits } from '#core/base/limits.ts';
-import { evaluateCondition, parseCondition } from '#core/expressions/condition.ts';
-import { expressionValueOf } from '#core/expressions/expression-value.ts';
+import { evaluateCondition, parseCondition, expressionValueOf } from '#core/expressions/condition.ts';
 import { meterExpression, weightOf } from '#core/expressions/meter.ts';
 import type { SyntaxNode } from '#core/expressions/syntax.ts';
 

@@ -1,6 +1,6 @@
 import { execFileSync } from 'node:child_process';
 import { describe, expect, test } from 'vitest';
-import { unbzip2 } from '#io/compression/unbzip2.ts';
+import { unbzip2 } from '#io/compression/decompress.ts';
 import { unxz } from '#io/compression/unxz.ts';
 
 /** Prints one text for each case, and each of them as Python compresses it, all in base64. */

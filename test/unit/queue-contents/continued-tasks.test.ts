@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest';
 import { fail } from '#core/base/result.ts';
-import { encodeTaskCursor } from '#data-api/contents/workflow-task-selection.ts';
-import { WorkflowTasks } from '#data-api/contents/workflow-tasks.ts';
+import { WorkflowTasks, encodeTaskCursor } from '#data-api/contents/workflow-tasks.ts';
 
 test.each([
   ['cannot be opened', fail('Redis is away'), 503],

@@ -5,7 +5,7 @@ import { NameCounts } from '#core/queue-contents/waiting/name-counts.ts';
 import { waitingFilterOf } from '#core/queue-contents/waiting/waiting-filter.ts';
 import { namesText, waitText } from '#core/queue-contents/waiting/waiting-messages.ts';
 import { recordFlowReading, ratesOf, takenRateOf, type QueueFlow } from '#core/traffic/queue-flow.ts';
-import { withBacklogWait } from '#core/why/queues/backlog-wait.ts';
+import { withBacklogWait } from '#core/why/queues/why-queue.ts';
 
 const nowMs = Date.parse('2027-01-01T00:00:00Z');
 const [inAnHour, anHourAgo] = ['2027-01-01T01:00:00+00:00', '2026-12-31T23:00:00+00:00'];

@@ -11,7 +11,7 @@ import {
   traceIdOf,
   traceRatioOf,
 } from '#core/telemetry/trace.ts';
-import { traceHeadersForCall } from '../../../sdk/caller-trace.ts';
+import { traceHeadersForCall } from '../../../sdk/client.ts';
 import { traceContextFor } from '#worker/tasks/calls/trace-context.ts';
 
 const traceId = '0af7651916cd43dd8448eb211c80319c';

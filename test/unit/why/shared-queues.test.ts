@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { warnOfSharedQueues } from '#cli/kubectl/init/shared-queue-warnings.ts';
+import { warnOfSharedQueues } from '#cli/kubectl/init/init.ts';
 import { findTroubles } from '#core/why/doctor/troubles.ts';
 import { poolRow } from '../../../dashboard/server/rows/pool-row.ts';
 import { pool, queue } from '../../support/fixtures/why-objects.ts';

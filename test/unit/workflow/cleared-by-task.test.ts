@@ -3,7 +3,7 @@ import type { JsonText } from '#core/base/json-text.ts';
 import type { Clearable } from '#core/celery/headers/continuation-placeholders.ts';
 import { decide } from '#core/workflow/decide/decide.ts';
 import type { RunView } from '#core/workflow/evaluate/run-view.ts';
-import { describeEndedChains } from '#core/workflow/status/ended-chains.ts';
+import { describeEndedChains } from '#core/workflow/status/summary.ts';
 import { valueOf } from '#core/workflow/values/value.ts';
 import { aRunView } from '../../support/runs/run-view.ts';
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { AttemptReport } from '#core/workflow/decide/observation.ts';
-import { detailedProgress } from '#core/workflow/status/detailed-progress.ts';
+import { detailedProgress } from '#core/workflow/status/status.ts';
 import { summarise } from '#core/workflow/status/summary.ts';
 import { aRunView } from '../../support/runs/run-view.ts';
 

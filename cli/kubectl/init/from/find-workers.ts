@@ -1,12 +1,11 @@
 // Decides which containers of an app are Celery workers, and which are its beat.
 import { celeryCommandsOf, optionVariables, type CeleryCommand } from '#core/celery/command-line/celery-command.ts';
-import type { Variables } from '#core/celery/command-line/shell-commands.ts';
+import type { Variables, Variable } from '#core/celery/command-line/shell-commands.ts';
 import { Unusable } from '../../../exit-code.ts';
 import { fieldsOf } from '../../../manifest/manifest.ts';
 import { decision, remark, type Notice } from './notices.ts';
 import type { Source } from './read-objects.ts';
 import { celeryProcessesOf, type Running, type RunningContainer } from './running-workers.ts';
-import { variablesOf } from './variables.ts';
 import { titleOf, workloadsOf, type Container, type SourceObject, type Workload } from './workload.ts';
 
 /** A container, and one of the commands that it runs. */
@@ -183,4 +182,29 @@ function guessRole(process: Process, all: readonly Process[]): CeleryCommand['ro
 function runsOtherCommand({ container, command }: Process, all: readonly Process[]): boolean {
   const isWrittenOut = (each: Process): boolean => each.command.role === 'worker' && each.command.script === undefined;
   return command.script !== '' && all.some((each) => each.container.image === container.image && isWrittenOut(each));
+}
+
+/** Resolves the environment of a container, as far as its ConfigMaps and Secrets are known. */
+function variablesOf({ env, envFrom }: Container, objects: readonly SourceObject[]): Variables {
+  const imported = envFrom.flatMap(({ prefix = '', secretRef, configMapRef }) => {
+    const from = { kind: secretRef ? 'Secret' : 'ConfigMap', name: (secretRef ?? configMapRef)?.name ?? '' } as const;
+    return [...dataOf(from, objects)].map(([key, value]) => [prefix + key, { value, from: { ...from, key } }] as const);
+  });
+  const own = env.map(({ name, value = '', valueFrom }): [string, Variable] => {
+    if (valueFrom === undefined) return [name, { value }];
+    const reference = valueFrom.secretKeyRef ?? valueFrom.configMapKeyRef;
+    if (reference === undefined) return [name, { value: undefined }];
+    const from = { ...reference, kind: valueFrom.secretKeyRef ? 'Secret' : 'ConfigMap' } as const;
+    return [name, { value: dataOf(from, objects).get(from.key), from }];
+  });
+  return new Map<string, Variable>([...imported, ...own]);
+}
+
+function dataOf({ kind, name }: { kind: string; name: string }, objects: readonly SourceObject[]): Map<string, string> {
+  const { data, stringData } = fieldsOf(objects.find((each) => each.kind === kind && each.metadata.name === name));
+  const decoded = (values: unknown, encoding: BufferEncoding) =>
+    Object.entries(fieldsOf(values)).map(
+      ([key, value]) => [key, Buffer.from(String(value), encoding).toString()] as const,
+    );
+  return new Map([...decoded(data, kind === 'Secret' ? 'base64' : 'utf8'), ...decoded(stringData, 'utf8')]);
 }

@@ -8,13 +8,13 @@ import { imagesOfStep } from '#core/releases/run-images.ts';
 import { RelativeTime } from '../../parts/relative-time.tsx';
 import { DetailList, type Detail } from '../../parts/detail-list.tsx';
 import { StateLabel } from '../../parts/state-icon.tsx';
+import { AttemptOutput } from '../logs/attempt-output.tsx';
 import { SidePanel } from '../side-panel.tsx';
 import { imageDetail } from '../run-images.tsx';
 import type { RunTask } from '../tasks/run-task.ts';
-import { useStepTasks } from '../tasks/run-tasks.ts';
+import { useStepTasks, useRunTasks } from '../tasks/run-tasks.ts';
 import { argumentDetails } from '../spec-view.tsx';
 import type { ElementStatus } from './element-statuses.ts';
-import { StepOutput } from './step-output.tsx';
 import { useTimingDetails } from '../tasks/task-times.tsx';
 import { useIsRunFinal } from '../use-is-run-final.ts';
 import { StepPosition } from '../step-position.tsx';
@@ -79,4 +79,51 @@ function executionDetailsOf(row: StepStatus): readonly Detail[] {
     ['Worker', worker],
     ['Task id', taskId],
   ];
+}
+
+interface StepRef {
+  readonly namespace: string;
+  readonly workflow: string;
+  readonly path: string;
+}
+
+/**
+ * Shows the result or traceback and the log of a step's latest attempt, in the side panel of a run's graph. Uses the
+ * task id from status if there is one. Status has it for at most a hundred steps, and never for a handler.
+ */
+function StepOutput({ row, ...step }: StepRef & { readonly row: StepStatus | undefined }) {
+  if (row?.taskId === undefined) return <UnlistedStepOutput {...step} />;
+  return (
+    <AttemptOutput
+      key={row.taskId}
+      namespace={step.namespace}
+      taskId={row.taskId}
+      worker={row.worker}
+      queue={row.queue}
+      state={row.state}
+      about={{ workflow: step.workflow }}
+      isOpen
+    />
+  );
+}
+
+/** Looks the task up in the data API, which knows every task of the run. */
+function UnlistedStepOutput({ namespace, workflow, path }: StepRef) {
+  const { value, problem } = useRunTasks({ namespace, workflow, path, isFailedFirst: true, limit: 2 }, undefined);
+  if (value === undefined) return <p className="faint">{problem?.message ?? 'Looking for its task…'}</p>;
+  const [task, ...others] = value.tasks;
+  if (others.length > 0)
+    return <p className="faint">This step runs once for each item of a map. The Tasks tab lists them all.</p>;
+  return (
+    <AttemptOutput
+      key={task?.taskId}
+      namespace={namespace}
+      taskId={task?.taskId}
+      worker={task?.worker}
+      queue={task?.queue}
+      state={task?.state}
+      about={{ workflow }}
+      isOpen
+    />
+  );
 }

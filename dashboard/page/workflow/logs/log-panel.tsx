@@ -1,18 +1,24 @@
 // Shows the log of a task attempt. It reads the log of the worker's pod, or searches the candidate pods if the pod is
 // unknown, and adds the stored logs of attempts that the pods no longer have.
-import type { LogLinkContext } from '#core/logs/log-link.ts';
-import { addsToPodLog, describeMissingLog } from '#core/logs/log-captions.ts';
+import {
+  logLink,
+  logUrlTemplateFor,
+  poolOfAttempt,
+  type LogLinkContext,
+  type LoggingPool,
+} from '#core/logs/log-link.ts';
+import { addsToPodLog, describeMissingLog, storedLogHeading } from '#core/logs/log-captions.ts';
 import type { TaskLogFields } from '#core/resources/queue-contents/task-log.ts';
 import { Fragment, useState } from 'react';
+import { stepSelector } from '#core/logs/id-ranges.ts';
 import { useObservable } from '../../connection/observable.ts';
 import { lists } from '../../connection/live-lists.ts';
 import { asProblem, type Problem } from '../../connection/problem.ts';
-import { request } from '../../connection/request.ts';
+import { request, dataPath, listPath, readJson, readPage } from '../../connection/request.ts';
 import { useRemote } from '../../connection/use-remote.ts';
 import { CopyCommand } from '../../parts/copy-command.tsx';
 import { isUnfinishedState } from '../../text/result-labels.ts';
 import { logCommand } from '../../text/task-commands.ts';
-import { StoredLogs, LogStoreLink, readStoredTaskLogs } from './stored-logs.tsx';
 import { describeEmptySearch, podsServing, searchLogs, type LogSearch, type PodLog } from './log-search.ts';
 import { linesOfTask } from './task-log-lines.ts';
 import { readLogContainingTask, formatLogLine } from './pod-log.ts';
@@ -194,5 +200,43 @@ function LogLines({ pod, log, taskId, shownTraceback }: PodLog & Pick<LogRequest
         The whole log of {pod}
       </label>
     </>
+  );
+}
+
+/** Reads the stored logs of all attempts of a task, oldest first. They outlive their pods. */
+async function readStoredTaskLogs(
+  namespace: string,
+  taskId: string,
+  signal: AbortSignal,
+): Promise<readonly TaskLogFields[]> {
+  const query = new URLSearchParams({ fieldSelector: stepSelector([taskId]) });
+  const { items } = await readPage<TaskLogFields>(`${dataPath('tasklogs', namespace)}?${String(query)}`, signal);
+  return items.toReversed();
+}
+
+function StoredLogs({ logs }: { readonly logs: readonly TaskLogFields[] }) {
+  return logs.map((log) => (
+    <Fragment key={`${log.taskId} ${log.startTime}`}>
+      <p className="faint">{storedLogHeading(log)}</p>
+      <pre tabIndex={0}>{log.text}</pre>
+    </Fragment>
+  ));
+}
+
+/** The link to the team's external log store, if the pool configures one. */
+function LogStoreLink({ context }: { readonly context: LogLinkContext }) {
+  const path = listPath('workerpools', context.namespace);
+  const { value } = useRemote(path, (signal) => readJson<{ readonly items: readonly LoggingPool[] }>(path, signal));
+  const pools = value?.items ?? [];
+  const template = logUrlTemplateFor(pools, context);
+  // Allow only HTTP(S) URLs, so that a user who can annotate a pool cannot run a script in this page.
+  if (template === undefined || !/^https?:\/\//i.test(template)) return null;
+  const href = logLink(template, { ...context, pool: poolOfAttempt(pools, context)?.metadata.name }, Date.now());
+  return (
+    <p>
+      <a href={href} target="_blank" rel="noreferrer">
+        Open in the log store
+      </a>
+    </p>
   );
 }

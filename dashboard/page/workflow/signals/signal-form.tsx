@@ -13,8 +13,12 @@ import { asProblem } from '../../connection/problem.ts';
 import { dataPath, request } from '../../connection/request.ts';
 import { CopyCommand } from '../../parts/copy-command.tsx';
 import { ParameterField } from '../../templates/template-form.tsx';
-import { specPartAt } from '../spec-text.ts';
-import { ResultBeforeWait } from './result-before-wait.tsx';
+import { ResultSection } from '../logs/attempt-output.tsx';
+import { specPartAt, taskPathsBefore } from '../spec-text.ts';
+import { useRunTasks } from '../tasks/run-tasks.ts';
+
+const MAX_SHOWN = 3;
+const MAX_ITEMS = 5_000;
 
 interface SignalFormProps {
   readonly workflow: Workflow;
@@ -91,4 +95,44 @@ async function postSignal({ metadata }: Workflow, { signal, item, pass }: Waitin
     headers: { 'content-type': 'application/json' },
     body: JSON.stringify({ workflow, uid, signal, item, pass, ...answer }),
   });
+}
+
+interface Props {
+  readonly workflow: Workflow;
+  readonly awaited: WaitingFor;
+}
+
+/** Shows the results of the steps that a wait follows, so that the sender of a signal sees what it is about. */
+function ResultBeforeWait(props: Props) {
+  const paths = taskPathsBefore(props.workflow.spec, props.awaited.path);
+  return (
+    <div className="evidence">
+      {paths.slice(0, MAX_SHOWN).map((path) => (
+        <StepResult key={path} path={path} {...props} />
+      ))}
+      {paths.length > MAX_SHOWN ? <p className="faint">The Tasks tab has the results of the other steps.</p> : null}
+    </div>
+  );
+}
+
+function StepResult({ workflow, awaited: { item = [] }, path }: Props & { readonly path: string }) {
+  const { namespace, name } = workflow.metadata;
+  const { value, problem } = useRunTasks(
+    { namespace, workflow: name, path, limit: item.length === 0 ? 2 : MAX_ITEMS },
+    undefined,
+  );
+  const [task, ...others] = (value?.tasks ?? []).filter(({ itemPath, member }) =>
+    item.every((index, depth) => ((itemPath ?? [member])[depth] ?? index) === index),
+  );
+  if (task?.taskId === undefined)
+    return problem && <p className="faint">The result before this step cannot be shown: {problem.message}</p>;
+  return (
+    <>
+      <p className="faint">
+        Result of {task.name ?? task.task}
+        {others.length === 0 ? '' : ', for its first item. The Tasks tab has the others'}
+      </p>
+      <ResultSection namespace={namespace} taskId={task.taskId} state={task.state} isWhole={false} />
+    </>
+  );
 }

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Cluster } from '#cli/kubectl/cluster.ts';
-import { PodFollower } from '#cli/kubectl/logs/follow-pods.ts';
+import { PodFollower } from '#cli/kubectl/logs/logs.ts';
 import { encodeTaskId } from '#core/base/task-id.ts';
 
 const run = '0123456789ab';

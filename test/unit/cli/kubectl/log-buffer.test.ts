@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { LogBuffer } from '#cli/kubectl/logs/log-buffer.ts';
+import { LogBuffer } from '#cli/kubectl/logs/logs.ts';
 
 test('a full log buffer drops its oldest lines, and records that it did', () => {
   const shown: string[] = [];

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { combineStates } from '#cli/kubectl/runs/element-states.ts';
 import { renderRunView } from '#cli/kubectl/runs/run-view.ts';
-import { elementRows } from '#cli/local/element-rows.ts';
+import { elementRows } from '#cli/local/local-run.ts';
 import type { WorkflowTaskFields } from '#core/resources/queue-contents/workflow-task.ts';
 import type { WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { RunSnapshots, type RunSnapshot } from '#data-api/contents/run-snapshots.ts';
+import { RunSnapshots, type RunSnapshot } from '#data-api/contents/run-gateway.ts';
 
 /** Only its size matters. */
 function aRun(workflow: string, steps: number): RunSnapshot {
