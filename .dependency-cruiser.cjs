@@ -77,13 +77,13 @@ module.exports = {
     ),
     rule(
       'desired-and-conditions-are-pure',
-      { path: '^operator/(desired|conditions)/' },
+      { path: '^operator/(desired/|conditions/|compat/(outdated-workers|unprobed-pods))' },
       { path: '^(io|operator/(control|controllers|engine|canvas-intake))/' },
       'Builders and conditions do no IO.',
     ),
     rule(
       'controllers-stand-on-top',
-      { path: '^operator/(conditions|connections|maintenance/depths|desired|engine|observed)/' },
+      { path: '^operator/(compat|conditions|connections|maintenance/depths|desired|engine|observed)/', pathNot: 'adopt-legacy-runs' },
       { path: '^operator/(controllers|canvas-intake|maintenance(?!/depths/))/' },
       'Controllers and jobs stand on what is observed, asked and driven, not the other way about.',
     ),

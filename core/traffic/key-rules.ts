@@ -37,13 +37,6 @@ export interface KeyRules {
   readonly parkedBytes: number;
 }
 
-/** Whether workers of 0.4.0 would violate these rules. To them, such a queue looks paused. */
-export function needsCurrentWorkers(rules: KeyRules): boolean {
-  const fields = [rules.fallbackKeys, rules.strictOrder];
-  const uniqueFields = Object.values(rules.unique).flatMap((rule) => [rule.fallbackKeys, rule.includeScheduled]);
-  return [...fields, ...uniqueFields].some((field) => field !== undefined);
-}
-
 const step = String.raw`\.[^.\[\]\s]+|\[-?[0-9]{1,4}\]`;
 export const keyPathShape: RegExp = new RegExp(
   String.raw`^(task|(args\[-?[0-9]{1,4}\]|(kwargs|headers)\.[^.\[\]\s]+)(${step})*)$`,

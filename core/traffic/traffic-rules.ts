@@ -1,7 +1,8 @@
 // The cluster-wide limits on a queue (pause, `maxInFlight`, rate limit, weight), the arithmetic of its rate limiter,
 // and the text in which the rules are stored in Redis. Older workers read that text too, so its format must stay
 // compatible.
-import { encodeKeyRules, needsCurrentWorkers, parseKeyRules, type KeyRules } from './key-rules.ts';
+import { needsCurrentWorkers } from '../compat/key-rules-version.ts';
+import { encodeKeyRules, parseKeyRules, type KeyRules } from './key-rules.ts';
 
 /** The limits apply to all workers of the cluster together. */
 export interface TrafficRules {

@@ -14,7 +14,7 @@ import type { CanvasRunList, ListedCanvasRun } from '#io/canvas-runs/canvas-run-
 import type { RunListCursor, RunListQuery } from '#io/canvas-runs/run-queries.ts';
 import { withMutableSpecOnly } from '#io/canvas-runs/canvas-run-codec.ts';
 import type { RedisCanvasRunStore } from '#io/canvas-runs/redis/redis-canvas-run-store.ts';
-import { parseLegacyRunState } from '#io/canvas-runs/legacy-runs.ts';
+import { parseLegacyRunState } from '#io/compat/legacy-runs.ts';
 import type { ResultStore } from '#io/results/result-store.ts';
 import { showsResult } from '#operator/controllers/workflow/workflow-settings.ts';
 import {

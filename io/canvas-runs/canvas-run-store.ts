@@ -4,7 +4,7 @@
 import type { StoredCanvasRun } from '#core/resources/sent-canvases/stored-canvas-run.ts';
 import type { RecordStore } from '../worker-driven-runs/record-store.ts';
 import type { CanvasRunRequest, RunListQuery } from './run-queries.ts';
-import type { LegacyRunStore } from './legacy-runs.ts';
+import type { LegacyRunStore } from '../compat/legacy-runs.ts';
 
 /** `Failed` holds every outcome other than success. */
 export const canvasRunLists = ['Live', 'Succeeded', 'Failed'] as const;

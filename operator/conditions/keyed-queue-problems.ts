@@ -3,10 +3,10 @@
 import { truncateText } from '#core/base/truncate.ts';
 import { plainLine } from '#core/base/plain-text.ts';
 import { isKeyed } from '#core/queue-contents/waiting/expected-wait.ts';
-import { keyRulesOf, type KeyedSpec } from '#core/resources/task-queue/key-rules-of.ts';
+import type { KeyedSpec } from '#core/resources/task-queue/key-rules-of.ts';
 import type { TaskQueueReason } from '#core/resources/reasons.ts';
 import type { TaskQueueStatus } from '#core/resources/task-queue/task-queue.ts';
-import { needsCurrentWorkers } from '#core/traffic/key-rules.ts';
+import { warnOfIgnoredHeaders } from '../compat/outdated-workers.ts';
 
 /** Minimum number of messages without the key before `perKey.key` is reported as wrong. */
 const MIN_KEYLESS_MESSAGES = 20;
@@ -74,14 +74,7 @@ export function findHeaderWarnings(
   keyQueues: HeaderFacts | undefined,
   outdatedPool: string | undefined,
 ): readonly KeyRulesProblem[] {
-  const warnings: KeyRulesProblem[] = [];
-  if (outdatedPool !== undefined && dependsOnHeaders(spec)) {
-    const message =
-      `WorkerPool ${outdatedPool} has workers of version 0.4.0, which merge equal calls even if their headers ` +
-      `differ, so a caller may get another tenant's result: rebuild its image FROM the worker image of 0.5.0 or ` +
-      'later. Pods of a Celery pool are replaced automatically';
-    warnings.push({ reason: 'WorkersIgnoreHeaders', message });
-  }
+  const warnings: KeyRulesProblem[] = [...warnOfIgnoredHeaders(spec, outdatedPool)];
   const [first, ...others] = separatedTasks(spec.unique ?? [], keyQueues);
   if (first !== undefined) {
     const more = others.length === 0 ? '' : ' (status.separatedByHeader lists more tasks)';
@@ -92,16 +85,6 @@ export function findHeaderWarnings(
     warnings.push({ reason: 'HeaderPreventsMerging', message });
   }
   return warnings;
-}
-
-/**
- * False for a queue that uses options added after 0.4.0: such workers take nothing from it, and their pool reports
- * that.
- */
-function dependsOnHeaders(spec: KeyedSpec): boolean {
-  const rules = keyRulesOf(spec);
-  if (rules === undefined || needsCurrentWorkers(rules)) return false;
-  return Object.values(rules.unique).some(({ ignoreHeaders = [] }) => !ignoreHeaders.includes('*'));
 }
 
 const withoutPool: KeyRulesProblem = {

@@ -2,12 +2,12 @@
 // failed image pull or a crash loop, and reports the first one with advice.
 import { adviceForPolicy } from '#core/why/pools/policy-advice.ts';
 import { truncateText } from '#core/base/truncate.ts';
-import { keyRulesVersions } from '#core/resources/task-queue/key-rules-version.ts';
 import type { WorkerPoolReadyReason } from '#core/resources/reasons.ts';
 import type { TemplateFailure } from '#core/resources/worker-pool/template-status.ts';
 import { crashMessageOf } from '#core/why/pools/crash-message.ts';
 import { usesPreviousTemplate } from '#core/why/pools/previous-template.ts';
 import { pluralize } from '#core/why/why.ts';
+import { workersAreTooOld } from '../compat/outdated-workers.ts';
 import { adviceForMissingResources } from '../observed/diagnoses/quota-refusal.ts';
 import type { Verdict } from './condition-list.ts';
 import type { PodFacts } from './pod-facts.ts';
@@ -185,25 +185,6 @@ function runtimeAdvice({ lastEnd }: PodFacts, { runtime }: PoolReadyFacts): stri
   return runtime === 'TypeScript' && lastEnd?.exitCode === 0 && lastEnd.message === ''
     ? '. If the image has a Celery app, set spec.runtime: Celery and spec.celery.app'
     : '';
-}
-
-function workersAreTooOld({
-  unsupportedQueue,
-  keyRulesVersion,
-  runtime,
-  image,
-}: PoolReadyFacts): PoolProblem | undefined {
-  if (unsupportedQueue === undefined) return undefined;
-  const advice =
-    runtime === 'Celery'
-      ? "The pool's pods are being replaced with up-to-date ones, and finish their running tasks first"
-      : `Rebuild ${image} FROM the worker image of 0.5.0 or later, or remove those fields from the TaskQueue`;
-  const mismatch =
-    keyRulesVersion === keyRulesVersions.first
-      ? 'uses strictOrder, includeScheduled or alternative key paths, which workers of version 0.4.0 do not support'
-      : 'uses perKey or unique, which workers older than version 0.4.0 do not support';
-  const message = `the queue ${unsupportedQueue} ${mismatch}, so this pool's workers consume no tasks from it. ${advice}`;
-  return { reason: 'WorkersTooOld', message };
 }
 
 /** The exit codes of a worker that was told to stop, or was then killed. */

@@ -4,10 +4,10 @@ import { defined } from '#core/base/defined.ts';
 import { canonicalJson } from '#core/base/json-text.ts';
 import { compactLauncherProtocol, launcherProtocol } from '#core/celery/launcher-protocol.ts';
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
+import { unprobedAnnotation } from '../compat/unprobed-pods.ts';
 import type { Deployment } from '../observed/observed-objects.ts';
 import { connectionVersionAnnotation, type DesiredDeployment } from './deployment.ts';
 import { digestOf } from './digest.ts';
-import { unprobedAnnotation } from './readiness-probe.ts';
 
 /**
  * An annotation on the Deployments of pools: digests of the operator that last applied it, of its chart values, of the

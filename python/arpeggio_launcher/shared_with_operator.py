@@ -508,7 +508,7 @@ allowBoundedWrites(key)
 return true
 end
 """
-_IO_BROKERS_RABBITMQ_IN_FLIGHT_OLDER_WORKERS_LUA = r"""local older = {}
+_IO_COMPAT_RABBITMQ_OLDER_WORKERS_LUA = r"""local older = {}
 if worker.olderFormat == 'Attempts' then
 local attempts, retried, RETRIED_SECONDS = prefix .. 'arp:attempts', prefix .. 'arp:retried', 3600
 local function namesOf(message)
@@ -637,7 +637,7 @@ if not state.isHeld then return nil end
 if redis.call('HEXISTS', state.inFlight, state.tag) == 1 then return hasFlag(state, 'bookReturns') and 'Book' or 'RabbitMQ' end
 return redis.call('HEXISTS', state.inFlight, state.tag .. RELEASED) == 1 and 'Book' or nil
 end
-""" + _IO_BROKERS_RABBITMQ_IN_FLIGHT_OLDER_WORKERS_LUA + r"""local function heldTextOf(message)
+""" + _IO_COMPAT_RABBITMQ_OLDER_WORKERS_LUA + r"""local function heldTextOf(message)
 return ((worker.bookReturns or message.isLined) and 'Held bookReturns ' or 'Held ')
 .. (worker.resultIsLast and 'resultIsLast ' or '') .. markOf(message.queue) .. '\n' .. inFlight .. '\n' .. message.tag
 end

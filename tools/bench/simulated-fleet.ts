@@ -2,7 +2,7 @@
 // and the operator reads: leases, in-flight records and confirmations of cordons.
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Redis } from 'ioredis';
-import { keyRulesVersions } from '#core/resources/task-queue/key-rules-version.ts';
+import { keyRulesVersions } from '#core/compat/key-rules-version.ts';
 import { poolLabel } from '#core/resources/worker-pool/worker-labels.ts';
 import type { KubeClient } from '#io/kube/client.ts';
 import { Reflector } from '#io/kube/reflector.ts';

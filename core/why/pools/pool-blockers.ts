@@ -4,7 +4,7 @@
 import { defined } from '#core/base/defined.ts';
 import type { Condition } from '#core/resources/condition.ts';
 import { keyRulesOf } from '#core/resources/task-queue/key-rules-of.ts';
-import { keyRulesVersions, requiredKeyRulesVersion } from '#core/resources/task-queue/key-rules-version.ts';
+import { keyRulesVersions, requiredKeyRulesVersion } from '#core/compat/key-rules-version.ts';
 import {
   createQueueCommand,
   describeCommand,

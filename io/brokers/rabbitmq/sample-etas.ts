@@ -85,7 +85,7 @@ async function hasRun(
   const callKey = new BrokerKeys(prefix).call(callOf(text, id).call);
   const found = await Promise.all([
     client.exists(resultKeyPrefixesOf(resultPrefix)[0] + resultKeyPrefix + id, callKey, `${callKey}@${queue}`),
-    // The keys of older workers (`in-flight/older-workers.lua`).
+    // The keys of older workers (`io/compat/rabbitmq/older-workers.lua`).
     client.zscore(`${prefix}arp:retried`, attempt),
     client.zscore(`${prefix}arp:done`, `${id}.${attempt.split('.', 1).join('')}`),
   ]).catch(() => [true]);

@@ -3,7 +3,7 @@
 import type { Redis } from 'ioredis';
 import type { StartupReport } from '#core/execution/startup-report.ts';
 import type { GpuReport } from '#core/gpus/gpu-report.ts';
-import { keyRulesVersions } from '#core/resources/task-queue/key-rules-version.ts';
+import { keyRulesVersions } from '#core/compat/key-rules-version.ts';
 import { redisScript } from '../../redis/redis-script.ts';
 import { renewLeaseLua } from '../lua-scripts.ts';
 import { BrokerKeys } from '../broker-keys.ts';

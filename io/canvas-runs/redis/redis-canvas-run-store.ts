@@ -30,7 +30,8 @@ import {
   type RunListQuery,
 } from '../run-queries.ts';
 import { withMutableSpecOnly, headText, parseCanvasRun, specText } from '../canvas-run-codec.ts';
-import { legacyRunAsCanvasRun, legacyHeadPrefix, type LegacyRunStore, type LegacyRunRecord } from '../legacy-runs.ts';
+import { redisLegacyRuns } from '../../compat/redis/redis-legacy-runs.ts';
+import { asLegacyRecord, legacyRunAsCanvasRun, legacyHeadPrefix, type LegacyRunStore, type LegacyRunRecord } from '../../compat/legacy-runs.ts';
 import { readListPage } from './read-list-page.ts';
 
 /** The suffixes of the store's keys, in the order in which each script gets them. They must never change. */
@@ -93,11 +94,7 @@ export async function forgetRunNames(location: CanvasRunStoreLocation, beforeMs:
 export class RedisCanvasRunStore implements CanvasRunStore {
   readonly namespaceUid: string;
   readonly records: RedisRecordStore;
-  readonly released: LegacyRunStore = {
-    scanLegacy: (offset, count) => this.#scanLegacy(offset, count),
-    readLegacy: async (name) => (await this.#readBatch([name])).map(asLegacyRecord)[0],
-    clearLegacyBacklogCounts: () => this.#clearLegacyBacklogCounts(),
-  };
+  readonly released: LegacyRunStore;
   readonly #client: Redis;
   readonly #key: (name: Parameters<typeof canvasRunKey>[1]) => string;
   readonly #keys: readonly string[];
@@ -113,6 +110,8 @@ export class RedisCanvasRunStore implements CanvasRunStore {
     this.#runKeys = new RunKeys(prefix);
     this.#prefix = prefix;
     this.records = new RedisRecordStore({ client, prefix, indexPrefix: canvasRunKey(location, '') }, rules);
+    const readBatch = (names: readonly string[]) => this.#readBatch(names);
+    this.released = redisLegacyRuns({ client, runKeys: this.#runKeys, key: this.#key, readBatch });
   }
 
   async list(list: CanvasRunList, query: RunListQuery): Promise<readonly ListedCanvasRun[]> {
@@ -222,20 +221,6 @@ export class RedisCanvasRunStore implements CanvasRunStore {
     return readListPage(this.#client, this.#key(order), page);
   }
 
-  async #scanLegacy(offset: number, count: number): Promise<readonly LegacyRunRecord[]> {
-    const names = await withBrokerErrors(this.#client.zrange(this.#key('small'), offset, String(offset + count - 1)));
-    return (await this.#readBatch(names)).flatMap((texts) => asLegacyRecord(texts) ?? []);
-  }
-
-  async #clearLegacyBacklogCounts(): Promise<void> {
-    const [client, backlogKey] = [this.#client, this.#key('small-ledger')];
-    const queues = await withBrokerErrors(client.hkeys(backlogKey));
-    await withBrokerErrors(
-      Promise.all(queues.map((queue) => client.hdel(this.#runKeys.backlogCounts(0, queue), this.#key('small')))),
-    );
-    await withBrokerErrors(client.del(backlogKey));
-  }
-
   /**
    * Reads runs for a list. The head is enough, except for a legacy run, whose status is computed from its canvas.
    */
@@ -269,12 +254,6 @@ export class RedisCanvasRunStore implements CanvasRunStore {
   #run(script: RedisScript, args: readonly ScriptArgument[]): Promise<unknown> {
     return withBrokerErrors(script.run(this.#client, this.#keys, args));
   }
-}
-
-function asLegacyRecord(texts: LegacyRunRecord): LegacyRunRecord | undefined {
-  return texts.head.startsWith(legacyHeadPrefix)
-    ? { ...texts, head: texts.head.slice(legacyHeadPrefix.length) }
-    : undefined;
 }
 
 function parseRecord(texts: LegacyRunRecord): StoredCanvasRun | undefined {

@@ -26,7 +26,7 @@ import { isLive, isOlder, queuesOnWire, routedQueueOf, wireNameOf } from '../../
 import { poolsNaming } from '../../observed/serving-pools.ts';
 import { servingWorkers } from '../../observed/workers/serving-workers.ts';
 import { causeOfStall } from '../../observed/diagnoses/stall-cause.ts';
-import { hasFirstVersionWorker } from '../../observed/workers/worker-capabilities.ts';
+import { hasFirstVersionWorker } from '../../compat/worker-capabilities.ts';
 import { isServedByPool } from '../../observed/diagnoses/unserved-queues.ts';
 import { recountIntervalMs, findFormerLocations, type FormerLocation } from './former-locations.ts';
 import { claimQueue } from './queue-claim.ts';

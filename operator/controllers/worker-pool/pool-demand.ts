@@ -5,7 +5,7 @@ import { parseDurationMs } from '#core/base/duration.ts';
 import { cancelledQueues } from '#core/celery/control/pool-command.ts';
 import type { RemoteControlStatus } from '#core/resources/worker-pool/remote-control.ts';
 import { defaultTargetWait } from '#core/resources/worker-pool/adaptive.ts';
-import { requiredKeyRulesVersion } from '#core/resources/task-queue/key-rules-version.ts';
+import { requiredKeyRulesVersion } from '#core/compat/key-rules-version.ts';
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
 import type { QueueCapacity } from '#core/scaling/ahead/expected-load.ts';
 import { queueKey } from '#core/scaling/ahead/expected-work.ts';

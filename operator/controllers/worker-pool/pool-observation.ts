@@ -3,7 +3,7 @@
 import { isEjected, type StoredEjection } from '#core/attempts/ejection.ts';
 import { defined } from '#core/base/defined.ts';
 import { fail, type Result } from '#core/base/result.ts';
-import { keyRulesVersions } from '#core/resources/task-queue/key-rules-version.ts';
+import { keyRulesVersions } from '#core/compat/key-rules-version.ts';
 import type { RemoteControlStatus } from '#core/resources/worker-pool/remote-control.ts';
 import type { StartupStatus } from '#core/resources/worker-pool/startup-status.ts';
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
@@ -33,7 +33,7 @@ import type { Deployment, Pod } from '../../observed/observed-objects.ts';
 import { isLivePod, podFactsOf } from '../../observed/workers/pod-facts.ts';
 import { queuesOf as taskQueuesOf, routedQueueOf, wireNameOf } from '../../observed/task-queues.ts';
 import type { TaskTimes } from '../../observed/workers/task-times.ts';
-import { continuesCanvases, keyRulesVersionOf } from '../../observed/workers/worker-capabilities.ts';
+import { continuesCanvases, keyRulesVersionOf } from '../../compat/worker-capabilities.ts';
 import { workerPodsOf, type WorkerPod } from '../../observed/workers/worker-pods.ts';
 import {
   findDemand,

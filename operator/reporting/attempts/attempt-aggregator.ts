@@ -16,7 +16,7 @@ import { CostAggregator, costScopesOf, type CostAggregatorDeps } from '../cost/c
 import type { ExpiredTasks } from '../../observed/diagnoses/expired-tasks.ts';
 import type { PoolOutcomes } from '../../observed/releases/pool-outcomes.ts';
 import { readNamespaceUid } from '../../observed/namespace-uids.ts';
-import { NonReportingWorkers } from './non-reporting-workers.ts';
+import { NonReportingWorkers } from '../../compat/non-reporting-workers.ts';
 import { QueueDiagnoser, type QueueDiagnoserDeps } from './queue-diagnoser.ts';
 import type { AttemptClusterFacts } from './attempt-cluster-facts.ts';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { NonReportingWorkers } from '#operator/reporting/attempts/non-reporting-workers.ts';
+import { NonReportingWorkers } from '#operator/compat/non-reporting-workers.ts';
 
 /** What each look finds, ten seconds apart. `undefined` stands for a pod of which the record has notes. */
 function looksAt(endedSoFar: readonly (number | undefined)[]): readonly (number | undefined)[] {

@@ -1,7 +1,7 @@
 // Simulates what Kubernetes does with the Deployment of a pool, as its controllers and kubelets would: pods start, roll
 // out, are asked to stop and are killed after their grace period. It also injects evictions, preemptions and lost
 // nodes.
-import { keyRulesVersions } from '#core/resources/task-queue/key-rules-version.ts';
+import { keyRulesVersions } from '#core/compat/key-rules-version.ts';
 import { createHash } from 'node:crypto';
 import type { KubeRequest } from '#io/kube/client.ts';
 import type { KubeObject } from '#io/kube/object.ts';

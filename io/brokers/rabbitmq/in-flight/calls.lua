@@ -109,7 +109,7 @@ local function requeueSourceOf(state)
   return redis.call('HEXISTS', state.inFlight, state.tag .. RELEASED) == 1 and 'Book' or nil
 end
 
---include older-workers.lua
+--include ../../../compat/rabbitmq/older-workers.lua
 
 local function heldTextOf(message)
   -- A message that was parked exists only in the in-flight record, no longer in RabbitMQ.

@@ -4,7 +4,7 @@ import { defined } from '#core/base/defined.ts';
 import { parseGpuReport } from '#core/gpus/gpu-report.ts';
 import { refusalReport } from '#core/execution/refused-write.ts';
 import type { StartupReport } from '#core/execution/startup-report.ts';
-import { keyRulesVersions } from '#core/resources/task-queue/key-rules-version.ts';
+import { keyRulesVersions } from '#core/compat/key-rules-version.ts';
 import type { InFlightCount, WorkerLease } from '../../broker-depths.ts';
 import { parseTag } from '../../delivery-tag.ts';
 

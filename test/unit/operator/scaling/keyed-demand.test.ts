@@ -11,7 +11,7 @@ import type { JobDeps, JobScope } from '#operator/maintenance/job.ts';
 import { maintainKeyedQueues } from '#operator/maintenance/queues/maintain-keyed-queues.ts';
 import { queueNameGroup } from '#operator/observed/object-groups.ts';
 import type { Pod } from '#operator/observed/observed-objects.ts';
-import { hasFirstVersionWorker, keyRulesVersionOf } from '#operator/observed/workers/worker-capabilities.ts';
+import { hasFirstVersionWorker, keyRulesVersionOf } from '#operator/compat/worker-capabilities.ts';
 
 const ref = { namespace: 'ml', name: 'arpeggio' };
 const mutex = { perKey: { key: 'task', maxInFlight: 1 } };

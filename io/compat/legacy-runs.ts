@@ -10,7 +10,7 @@ import { firstRoundOf, statusOfStored, type RunDetails } from '#core/worker-driv
 import type { AttemptReport } from '#core/workflow/decide/observation.ts';
 import type { StoredRun } from '#core/workflow/state/advance.ts';
 import { outlinedSpec, unpackSentCanvas } from '../compression/packed-canvas.ts';
-import { parseCanvasRun } from './canvas-run-codec.ts';
+import { parseCanvasRun } from '../canvas-runs/canvas-run-codec.ts';
 
 /** The prefix of such a run's stored head. */
 export const legacyHeadPrefix = 'small ';
@@ -104,4 +104,11 @@ export function legacyRunAsCanvasRun(record: LegacyRunRecord, nowMs: number): St
   } catch {
     return undefined;
   }
+}
+
+/** Returns the record without the prefix of its head, or undefined if it is not a legacy one. */
+export function asLegacyRecord(texts: LegacyRunRecord): LegacyRunRecord | undefined {
+  return texts.head.startsWith(legacyHeadPrefix)
+    ? { ...texts, head: texts.head.slice(legacyHeadPrefix.length) }
+    : undefined;
 }

@@ -14,11 +14,11 @@ import {
   type LegacyRunStore,
   type LegacyRunRecord,
   type LegacyRunState,
-} from '#io/canvas-runs/legacy-runs.ts';
+} from '#io/compat/legacy-runs.ts';
 import { sentPlanOf } from '../controllers/workflow/workflow-plan.ts';
-import type { AuditScope } from './audit-scope.ts';
-import type { EngineCapacity } from './engine-capacity.ts';
-import { storeLive, type RunChange } from './take-over.ts';
+import type { AuditScope } from '../worker-driven-runs/audit-scope.ts';
+import type { EngineCapacity } from '../worker-driven-runs/engine-capacity.ts';
+import { storeLive, type RunChange } from '../worker-driven-runs/take-over.ts';
 
 const SCAN_BATCH_SIZE = 250;
 

@@ -1,11 +1,11 @@
 // Determines from their leases what the workers of a pool support: which version of the key rules (`perKey`, `unique`),
 // and worker-driven runs (small canvases whose workers send each next step). Workers may be older than the operator.
-import { keyRulesVersions } from '#core/resources/task-queue/key-rules-version.ts';
+import { keyRulesVersions } from '#core/compat/key-rules-version.ts';
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
 import { conditionOf } from '#core/why/why.ts';
 import type { WorkerLease } from '#io/brokers/broker-depths.ts';
-import type { Pod } from '../observed-objects.ts';
-import { isLivePod } from './pod-facts.ts';
+import type { Pod } from '../observed/observed-objects.ts';
+import { isLivePod } from '../observed/workers/pod-facts.ts';
 
 /** The version that the newest workers of a pool support. */
 export function keyRulesVersionOf(pool: WorkerPool, pods: readonly Pod[], leases: readonly WorkerLease[]): number {
