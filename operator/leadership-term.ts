@@ -1,7 +1,7 @@
 // Everything that the operator runs while it is the leader. `runTerm` creates the connections, engines, controllers and
 // background jobs when leadership is won, and shuts all of them down when it is lost.
 import { forceGc } from '#io/process/force-gc.ts';
-import type { Workflow } from '#core/resources/workflow/workflow.ts';
+import type { CachedWorkflow } from '#core/resources/trimmed.ts';
 import type { WorkerDrivenCounts } from '#core/telemetry/cluster-gauges.ts';
 import type { Tracing } from '#core/telemetry/trace.ts';
 import { ConnectionFindings } from './connections/connection-findings.ts';
@@ -65,7 +65,7 @@ export interface TermFacts {
   /** The controllers by name. */
   readonly loops: ReadonlyMap<string, ControllerLoop>;
   /** The Workflow objects, and the live CanvasRuns. */
-  readonly workflows: () => Workflow[];
+  readonly workflows: () => CachedWorkflow[];
   /** Counts of the live worker-driven runs, which `workflows` does not include. */
   readonly workerDriven: () => readonly WorkerDrivenCounts[];
   readonly redisMemory: Pick<ControllerDeps['redisMemory'], 'get'>;
@@ -99,7 +99,7 @@ export async function runTerm(
     return { setup, running };
   });
   const loops = new Map(controllers.map(({ setup, running }) => [setup.controller.name, running]));
-  const workflows = (): Workflow[] => [...reflectors.workflows.list(), ...canvasRuns.list()];
+  const workflows = (): CachedWorkflow[] => [...reflectors.workflows.list(), ...canvasRuns.list()];
   onTerm?.({
     loops,
     partition,

@@ -1,5 +1,6 @@
 // The accumulated cost of one run, in time of worker slots and GPUs per step: how new charges are added, how it is
 // encoded for Redis, and how it is shown in `status.cost`.
+import type { KeptStatus } from '../resources/trimmed.ts';
 import { truncateText } from '../base/truncate.ts';
 import { defined } from '../base/defined.ts';
 import { parseDurationMs } from '../base/duration.ts';
@@ -176,7 +177,7 @@ export function costNumbersOf(cost: StatusCost | undefined): CostReport | undefi
  * Whether the cost of an ended run may be written to its status. Numbers that the status already shows are always
  * updated.
  */
-export function mayShowCost({ cost, duration = '' }: WorkflowStatus): boolean {
+export function mayShowCost({ cost, duration = '' }: KeptStatus): boolean {
   if (cost?.slotSeconds !== undefined || cost?.settled === false) return true;
   return (parseDurationMs(duration) ?? Infinity) >= costLimits.minShownMs;
 }

@@ -10,7 +10,7 @@ import type { PastFailure, PastStep, PastWorkflowFields } from '../resources/que
 import { runUidOf } from '../resources/sent-canvases/run-uid.ts';
 import { storedValueOf, type Parameter } from '../resources/templates/parameters.ts';
 import { stringifyWithFloats } from '../resources/workflow/float.ts';
-import { isTrimmed } from '../resources/trimmed.ts';
+import { isTrimmed, keptSpecOf, type CachedWorkflow } from '../resources/trimmed.ts';
 import type { WorkflowStatus } from '../resources/workflow/workflow-status.ts';
 import type { Workflow } from '../resources/workflow/workflow.ts';
 import { scheduleLabel } from '../schedules/scheduled-run.ts';
@@ -73,7 +73,7 @@ export interface RunFacts {
 }
 
 export interface EndedRun {
-  readonly workflow: Workflow;
+  readonly workflow: CachedWorkflow;
   /** The final status of the run. */
   readonly status: WorkflowStatus;
   /** Absent if the run never began, or was not loaded when its Workflow was deleted. */
@@ -87,8 +87,11 @@ export function pastSummary({ workflow, status, facts }: EndedRun): PastSummary 
   return {
     uid: runUidOf(workflow),
     workflow: name,
-    ...defined({ template: stringOf(templateOf(workflow)['name']), schedule: labels[scheduleLabel] }),
-    ...defined({ title: describeRun(workflow).title, shape: status.shape }),
+    ...defined({
+      template: stringOf(fieldsOf(keptSpecOf(workflow).template)['name']),
+      schedule: labels[scheduleLabel],
+    }),
+    ...defined({ title: describeRun({ metadata: workflow.metadata }).title, shape: status.shape }),
     state,
     message: truncateText(message, recordLimits.messageCharacters),
     ...defined({ startedAt, duration, run: status.run === run48Of(runUidOf(workflow)) ? undefined : status.run }),
@@ -157,9 +160,9 @@ export function runIdOfSummary({ uid, run }: PastSummary): string {
 }
 
 export function pastDetails({ workflow, status, facts }: EndedRun): PastDetails {
-  const isWhole = !isTrimmed(workflow) && workflow.spec !== undefined;
+  const spec = isTrimmed(workflow) ? undefined : workflow.spec;
   const isShort = (facts?.view.plan.steps.length ?? 0) <= maxStepsOfStoredSpec;
-  const keepsSpec = isWhole && isShort && jsonLengthOf(workflow.spec) <= recordLimits.specCharacters;
+  const keepsSpec = spec !== undefined && isShort && jsonLengthOf(spec) <= recordLimits.specCharacters;
   const failures = (status.failures ?? []).slice(0, recordLimits.failures);
   return {
     failures: failures.map(({ path, name, task, member, taskId, type, message, pool, worker }) => {
@@ -168,7 +171,7 @@ export function pastDetails({ workflow, status, facts }: EndedRun): PastDetails 
     steps: facts === undefined ? [] : stepDurations(facts.view, facts.times),
     ...defined({ signals: status.signals }),
     ...defined({ resultTaskId: status.state === 'Succeeded' ? status.resultTaskId : undefined }),
-    ...(keepsSpec && { spec: workflow.spec }),
+    ...(keepsSpec && { spec }),
   };
 }
 

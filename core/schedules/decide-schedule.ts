@@ -4,6 +4,7 @@
 import { truncateText } from '#core/base/truncate.ts';
 import { defined } from '#core/base/defined.ts';
 import { msOf } from '#core/base/iso-date.ts';
+import type { CachedWorkflow } from '#core/resources/trimmed.ts';
 import type { CronWorkflow } from '#core/resources/schedules/cron-workflow.ts';
 import type { CronWorkflowStatus } from '#core/resources/schedules/cron-workflow-status.ts';
 import { scheduleLimits } from '#core/resources/schedules/schedule-limits.ts';
@@ -99,14 +100,14 @@ function decideFirst(
 }
 
 /** Returns why the run for this time must wait for other runs, or undefined if it may start. */
-function overlapState(time: string, running: readonly Workflow[], overlap = 'Allow'): ScheduleState | undefined {
+function overlapState(time: string, running: readonly CachedWorkflow[], overlap = 'Allow'): ScheduleState | undefined {
   const mayOverlap = overlap === 'Allow';
   if (running.length < (mayOverlap ? scheduleLimits.running : 1)) return undefined;
   const message = `the run scheduled for ${time} is waiting for ${namesOf(running)} to end`;
   return { reason: mayOverlap ? 'TooManyRunning' : 'Waiting', message };
 }
 
-function namesOf(workflows: readonly Workflow[]): string {
+function namesOf(workflows: readonly CachedWorkflow[]): string {
   const [first = ''] = workflows.map(({ metadata }) => metadata.name).toSorted();
   return workflows.length === 1 ? first : `${first} or one of ${workflows.length - 1} others`;
 }

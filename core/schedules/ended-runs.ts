@@ -1,23 +1,23 @@
 // Records in the status of a CronWorkflow how its runs ended. Also determines which of its Workflows still count as
 // running for `overlap`, and which exceed the history limits and are to be deleted.
 import { truncateText } from '#core/base/truncate.ts';
+import type { CachedWorkflow } from '#core/resources/trimmed.ts';
 import type { CronWorkflow } from '#core/resources/schedules/cron-workflow.ts';
 import type { ActiveRun, CronWorkflowStatus } from '#core/resources/schedules/cron-workflow-status.ts';
 import { scheduleDefaults, scheduleLimits } from '#core/resources/schedules/schedule-limits.ts';
-import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import { conditionOf } from '#core/why/why.ts';
 import { scheduledRunOf, type ScheduledRunIdentity } from './scheduled-run.ts';
 
 /** The Workflows of one schedule. */
 export interface OwnedRuns {
   /** The existing Workflows. A run in `status.active` that is not among them has been deleted. */
-  readonly present: readonly Workflow[];
+  readonly present: readonly CachedWorkflow[];
   /** Deleted Workflows, as they were last seen. */
-  readonly deleted: readonly Workflow[];
+  readonly deleted: readonly CachedWorkflow[];
 }
 
 /** The state in which a Workflow ended. Undefined while it runs. */
-function outcomeOf({ metadata, status }: Workflow): string | undefined {
+function outcomeOf({ metadata, status }: CachedWorkflow): string | undefined {
   if (status?.finishedAt !== undefined) return status.state;
   return metadata.deletionTimestamp === undefined ? undefined : 'Deleted';
 }
@@ -56,7 +56,7 @@ function withFailure(status: CronWorkflowStatus, run: ActiveRun, state: string, 
 }
 
 /** `retryFailed` can give an ended run another outcome. */
-function withRetriedOutcome(status: CronWorkflowStatus, present: readonly Workflow[]): CronWorkflowStatus {
+function withRetriedOutcome(status: CronWorkflowStatus, present: readonly CachedWorkflow[]): CronWorkflowStatus {
   const { lastOutcome } = status;
   if (lastOutcome === undefined) return status;
   const { finishedAt, state } = present.find(({ metadata }) => metadata.name === lastOutcome.workflow)?.status ?? {};
@@ -86,8 +86,8 @@ function withBackfillOutcome(status: CronWorkflowStatus, run: ActiveRun, state: 
  */
 export function overlappingRunsOf(
   { active = [] }: CronWorkflowStatus,
-  present: readonly Workflow[],
-): readonly Workflow[] {
+  present: readonly CachedWorkflow[],
+): readonly CachedWorkflow[] {
   const listed = new Set(active.map(({ uid }) => uid));
   return present.filter(
     (workflow) =>
@@ -101,12 +101,15 @@ export function overlappingRunsOf(
  * Returns the Workflows to delete: ended ones beyond the history limits, and those that never began because the cursor
  * has passed their time. The status of `schedule` must be one that the API server has stored.
  */
-export function surplusRuns({ spec, status = {} }: CronWorkflow, present: readonly Workflow[]): readonly Workflow[] {
+export function surplusRuns(
+  { spec, status = {} }: CronWorkflow,
+  present: readonly CachedWorkflow[],
+): readonly CachedWorkflow[] {
   const listed = new Set(status.active?.map(({ uid }) => uid));
   const others = present.filter(
     ({ metadata }) => !listed.has(metadata.uid) && metadata.deletionTimestamp === undefined,
   );
-  const sortKeyOf = ({ metadata, status: runStatus }: Workflow): string =>
+  const sortKeyOf = ({ metadata, status: runStatus }: CachedWorkflow): string =>
     `${runStatus?.finishedAt ?? ''} ${metadata.name}`;
   const ended = others
     .filter((workflow) => outcomeOf(workflow) !== undefined)

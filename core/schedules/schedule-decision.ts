@@ -1,9 +1,9 @@
 // The input and output types of `decideSchedule`, the pure function that decides what the CronWorkflow controller does
 // in one reconcile.
+import type { CachedWorkflow } from '#core/resources/trimmed.ts';
 import type { CronWorkflow } from '#core/resources/schedules/cron-workflow.ts';
 import type { CronWorkflowStatus } from '#core/resources/schedules/cron-workflow-status.ts';
 import type { CronWorkflowReason } from '#core/resources/schedules/schedule-reasons.ts';
-import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import type { OwnedRuns } from './ended-runs.ts';
 import type { ValidatedSchedule } from './validate-schedule.ts';
 import type { ScheduledRunIdentity } from './scheduled-run.ts';
@@ -34,9 +34,9 @@ export interface ScheduleDecision {
   readonly state?: ScheduleState;
   /** At most one run per pass, so that schedules are served round-robin. */
   readonly start?: ScheduledRunRequest;
-  readonly cancel?: readonly Workflow[];
+  readonly cancel?: readonly CachedWorkflow[];
   /** The running Workflows because of which a time is skipped. */
-  readonly skipsFor?: readonly Workflow[];
+  readonly skipsFor?: readonly CachedWorkflow[];
   /** When to decide again, unless something changes earlier. */
   readonly wakeAtMs: number;
 }

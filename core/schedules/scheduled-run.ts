@@ -3,6 +3,7 @@
 import { hashFraction } from '#core/base/hash-fraction.ts';
 import { defined } from '#core/base/defined.ts';
 import { apiVersion } from '#core/resources/api-group.ts';
+import type { CachedSchedule, CachedWorkflow } from '#core/resources/trimmed.ts';
 import type { CronWorkflow } from '#core/resources/schedules/cron-workflow.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
 
@@ -59,7 +60,10 @@ export function scheduledRunOf({ metadata }: Pick<Workflow, 'metadata'>): Schedu
  * may be deleted, and a stalled operator may then create it again. So it begins only when the status of its schedule
  * lists its UID. The write that lists it also advances the cursor, and the API server accepts only one such write.
  */
-export function awaitsItsSchedule(workflow: Workflow, scheduleAt: (key: string) => CronWorkflow | undefined): boolean {
+export function awaitsItsSchedule(
+  workflow: CachedWorkflow,
+  scheduleAt: (key: string) => CachedSchedule | undefined,
+): boolean {
   const run = workflow.status === undefined ? scheduledRunOf(workflow) : undefined;
   if (run === undefined) return false;
   const { namespace, uid } = workflow.metadata;

@@ -6,7 +6,7 @@ import { msOf } from '../base/iso-date.ts';
 import type { Condition } from '../resources/condition.ts';
 import type { TaskQueue } from '../resources/task-queue/task-queue.ts';
 import type { WorkerPool } from '../resources/worker-pool/worker-pool.ts';
-import type { Workflow } from '../resources/workflow/workflow.ts';
+import type { CachedWorkflow, KeptStatus } from '../resources/trimmed.ts';
 import { typicalStartMs } from '../scaling/pod-start-time.ts';
 import { failingNodesOf } from '../why/pools/ejected-pods.ts';
 import type { LabelsOf, MetricOf } from './metrics.ts';
@@ -21,7 +21,7 @@ export type SetGauge = <Name extends MetricOf<'Gauge'>>(
 export interface ClusterObjects {
   readonly taskQueues: readonly TaskQueue[];
   readonly workerPools: readonly WorkerPool[];
-  readonly workflows: readonly Workflow[];
+  readonly workflows: readonly CachedWorkflow[];
   /** Default: none. */
   readonly workerDriven?: readonly WorkerDrivenCounts[];
 }
@@ -40,7 +40,7 @@ export interface WorkerDrivenCounts {
 interface RunsWithStatus {
   readonly namespace: string;
   readonly runs: number;
-  readonly status: Workflow['status'];
+  readonly status: KeptStatus | undefined;
 }
 
 /** Sets the gauges of all objects in the cluster. */

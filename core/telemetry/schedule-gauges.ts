@@ -1,10 +1,10 @@
 // Computes the Prometheus gauges of CronWorkflows: their states, overdue and skipped runs, and last success. The values
 // come from status, so they survive a change of leader.
 import { msOf } from '../base/iso-date.ts';
-import type { CronWorkflow } from '../resources/schedules/cron-workflow.ts';
+import type { CachedSchedule } from '../resources/trimmed.ts';
 import type { SetGauge } from './cluster-gauges.ts';
 
-export function setScheduleGauges(schedules: readonly CronWorkflow[], nowMs: number, set: SetGauge): void {
+export function setScheduleGauges(schedules: readonly CachedSchedule[], nowMs: number, set: SetGauge): void {
   for (const [namespace, all] of Map.groupBy(schedules, ({ metadata }) => metadata.namespace)) {
     for (const [state, some] of Map.groupBy(all, ({ status }) => status?.state ?? 'Pending'))
       set('arpeggio_schedules', { namespace, state }, some.length);
@@ -14,7 +14,7 @@ export function setScheduleGauges(schedules: readonly CronWorkflow[], nowMs: num
   for (const schedule of schedules) setGaugesOfOne(schedule, set);
 }
 
-function setGaugesOfOne({ metadata, status = {} }: CronWorkflow, set: SetGauge): void {
+function setGaugesOfOne({ metadata, status = {} }: CachedSchedule, set: SetGauge): void {
   const of = { namespace: metadata.namespace, schedule: metadata.name };
   const { lastSuccess, skips = [] } = status;
   if (lastSuccess !== undefined) set('arpeggio_schedule_last_success_timestamp_seconds', of, msOf(lastSuccess) / 1_000);

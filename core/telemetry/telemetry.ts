@@ -1,5 +1,6 @@
 // The interface through which the operator's code reports events for metrics, such as a task that ended or a pool that
 // was scaled, without depending on Prometheus. Also has a no-op implementation.
+import type { KeptStatus } from '../resources/trimmed.ts';
 import type { EndedAttempt } from '../attempts/aggregate/recorded-attempt.ts';
 import type { Charges } from '../cost/charges.ts';
 import type { WorkflowStatus } from '../resources/workflow/workflow-status.ts';
@@ -39,7 +40,7 @@ export interface Telemetry {
   costCharged(namespace: string, charges: Charges): void;
   cacheUsed(namespace: string, use: CacheUsage): void;
   /** The status of a Workflow was written. `earlier` is the status that it replaced, if any. */
-  statusWritten(namespace: string, status: WorkflowStatus, earlier: WorkflowStatus | undefined): void;
+  statusWritten(namespace: string, status: WorkflowStatus, earlier: KeptStatus | undefined): void;
   /** The depths of the queues of one connection were read. */
   depthsRead(namespace: string, seconds: number): void;
   /** `count` calls in a TaskQueue were merged as duplicates of others. */

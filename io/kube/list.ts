@@ -39,28 +39,28 @@ const pageCharacters = 8_000_000;
  * Lists a consistent snapshot of all objects. `refine` transforms them page by page, so that of ten thousand large
  * objects only the parts that it keeps are in memory at once.
  */
-export async function listObjects<T extends KubeObject>(
+export async function listObjects<T extends KubeObject, R = T>(
   client: KubeClient,
   scope: ListScope,
   signal?: AbortSignal,
-  refine: (object: T) => T = (object) => object,
-): Promise<ObjectList<T>> {
+  refine = (object: T): T | R => object,
+): Promise<ObjectList<T | R>> {
   try {
-    return await listPages<T>(client, scope, { signal, refine });
+    return await listPages<T, R>(client, scope, { signal, refine });
   } catch (error) {
     // The server no longer has the version of the first page. Start again: a list without pages may not fit in memory.
     if (!isKubeError(error, 'Expired')) throw error;
-    return await listPages<T>(client, scope, { signal, refine });
+    return await listPages<T, R>(client, scope, { signal, refine });
   }
 }
 
-async function listPages<T extends KubeObject>(
+async function listPages<T extends KubeObject, R>(
   client: KubeClient,
   scope: ListScope,
-  options: { signal: AbortSignal | undefined; refine: (object: T) => T },
-): Promise<ObjectList<T>> {
+  options: { signal: AbortSignal | undefined; refine: (object: T) => T | R },
+): Promise<ObjectList<T | R>> {
   const { labelSelector, fieldSelector } = scope;
-  const objects: T[] = [];
+  const objects: (T | R)[] = [];
   let token: string | undefined;
   const { pageSize = defaultPageSize } = scope.resource;
   let limit = pageSize;

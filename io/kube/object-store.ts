@@ -6,12 +6,12 @@ import { isLaterVersion, keyOf, type KubeObject } from './object.ts';
  * A change of one object. Without `object` it was deleted. Without `previous` it is new; it may have the name of a
  * deleted object, but has another uid.
  */
-export interface Change<T> {
+export interface Change<T, Whole = T> {
   readonly key: string;
   readonly object?: T;
   readonly previous?: T;
   /** The deleted object, if `previous` is trimmed and a watch has reported the deletion. */
-  readonly whole?: T;
+  readonly whole?: Whole;
 }
 
 /**
@@ -46,7 +46,7 @@ export class ObjectStore<T extends KubeObject> {
   }
 
   /** Stores an object from a list or watch. Returns no change when the known version is at least as new. */
-  put(object: T): Change<T>[] {
+  put(object: T): Change<T, never>[] {
     const key = keyOf(object);
     const known = this.#objects.get(key);
     if (known !== undefined && isSame(known, object) && !isLater(object, known)) return [];
@@ -64,13 +64,13 @@ export class ObjectStore<T extends KubeObject> {
   /**
    * Stores the response to our own write. Does nothing when the object has been reported as deleted in the meantime.
    */
-  adopt(object: T): Change<T>[] {
+  adopt(object: T): Change<T, never>[] {
     const known = this.#objects.get(keyOf(object));
     return known !== undefined && isSame(known, object) ? this.put(object) : [];
   }
 
   /** Removes an object after its deletion was reported. Does nothing when a new object already has its name. */
-  remove(object: T): Change<T>[] {
+  remove(object: T): Change<T, never>[] {
     const key = keyOf(object);
     const known = this.#objects.get(key);
     if (known === undefined || !isSame(known, object)) return [];
@@ -79,7 +79,7 @@ export class ObjectStore<T extends KubeObject> {
   }
 
   /** Stores a complete list of one namespace, or of all. Removes known objects that are not in the list. */
-  replace(objects: readonly T[], namespace?: string): Change<T>[] {
+  replace(objects: readonly T[], namespace?: string): Change<T, never>[] {
     const listed = new Set(objects.map(keyOf));
     const missing = this.list().filter((known) => {
       const isInScope = namespace === undefined || known.metadata.namespace === namespace;

@@ -4,7 +4,7 @@ import { backoffMs } from '#core/base/backoff.ts';
 import type { Log } from '#core/base/log.ts';
 import type { Timers } from '#core/base/timers.ts';
 import { noTelemetry, type Telemetry } from '#core/telemetry/telemetry.ts';
-import { isTrimmed } from '#core/resources/trimmed.ts';
+import { isTrimmed, type Trimmed } from '#core/resources/trimmed.ts';
 import { processTimers, abortableSleep } from '../process-timers.ts';
 import type { KubeClient } from './client.ts';
 import { ExpectedObjects } from './expected-objects.ts';
@@ -18,13 +18,13 @@ import { startWatchdog } from './watch-watchdog.ts';
 import { watchObjects, type WatchEvent } from './watch.ts';
 import { WholeObjects, type Trimming } from './whole-objects.ts';
 
-export interface ReflectorOptions<T extends KubeObject> {
+export interface ReflectorOptions<T extends KubeObject, S = never> {
   readonly client: KubeClient;
   readonly scope: Omit<ListScope, 'namespace'>;
   /** The namespaces to watch, each with a watch of its own. Empty means one watch for all namespaces. */
   readonly namespaces: readonly string[];
   readonly log: Log;
-  readonly indexKeysOf?: (object: T) => readonly string[];
+  readonly indexKeysOf?: (object: T | S) => readonly string[];
   /**
    * Whether the cluster may lack the resource, or refuse to list it. The cache is then empty and counts as synced,
    * until a retry succeeds.
@@ -33,7 +33,7 @@ export interface ReflectorOptions<T extends KubeObject> {
   /** Transforms an object before it is stored. */
   readonly refine?: (object: T) => T;
   /** Default: all objects are stored whole. */
-  readonly trimming?: Trimming<T>;
+  readonly trimming?: Trimming<T, S>;
   /**
    * A watch is reopened after this time without any event, because its connection may be dead. That is no failure: the
    * server usually sends a bookmark every minute, but need not. Default: 90 s.
@@ -55,26 +55,28 @@ const maxPageShares = 5;
  * continues with a new watch wherever the last one ended. It retries every failure forever, and relists only when it
  * cannot continue from its position. Listeners should only record a change, and do the work later. When a listener
  * throws, the error is logged and the other listeners are not affected.
+ *
+ * `T` is the type of a whole object, and `S` that of a trimmed one.
  */
-export class Reflector<T extends KubeObject> {
+export class Reflector<T extends KubeObject, S extends KubeObject & Trimmed = never> {
   /** For objects that we have just created. `adopt` would ignore them, because it cannot tell new from deleted. */
-  readonly expected: ExpectedObjects<T>;
-  readonly whole: WholeObjects<T>;
-  readonly #options: ReflectorOptions<T>;
+  readonly expected: ExpectedObjects<T | S>;
+  readonly whole: WholeObjects<T, S>;
+  readonly #options: ReflectorOptions<T, S>;
   readonly #timers: Timers;
-  readonly #store: ObjectStore<T>;
+  readonly #store: ObjectStore<T | S>;
   readonly #lag: WatchLag;
-  readonly #listeners = new Set<(change: Change<T>) => void>();
-  readonly #unfilteredListeners = new Set<(change: Change<T>) => void>();
+  readonly #listeners = new Set<(change: Change<T | S, T>) => void>();
+  readonly #unfilteredListeners = new Set<(change: Change<T | S, T>) => void>();
   #namespaceFilter: ((namespace: string) => boolean) | undefined;
   readonly #unsynced = new Set<string | undefined>();
   readonly #unavailable = new Map<string | undefined, string>();
   readonly #synced = Promise.withResolvers<undefined>();
 
-  constructor(options: ReflectorOptions<T>) {
+  constructor(options: ReflectorOptions<T, S>) {
     this.#options = options;
     this.#timers = options.timers ?? processTimers;
-    this.#store = new ObjectStore<T>(options.indexKeysOf);
+    this.#store = new ObjectStore<T | S>(options.indexKeysOf);
     this.expected = new ExpectedObjects(this.#store);
     const { scope, trimming, refine = (object: T): T => object } = options;
     const nowMs = (): number => this.#timers.nowMs();
@@ -86,16 +88,16 @@ export class Reflector<T extends KubeObject> {
   }
 
   /** `key` is `namespace/name`. */
-  get(key: string): T | undefined {
+  get(key: string): T | S | undefined {
     return this.#store.get(key);
   }
 
-  list(): T[] {
+  list(): (T | S)[] {
     return this.#store.list();
   }
 
   /** The objects to which `indexKeysOf` gives this index key. */
-  group(indexKey: string): T[] {
+  group(indexKey: string): (T | S)[] {
     return this.#store.group(indexKey);
   }
 
@@ -107,7 +109,7 @@ export class Reflector<T extends KubeObject> {
    * Lists all objects, or those of some namespaces, directly from the API server, for decisions that must not depend on
    * a stale cache. Throws `KubeError`.
    */
-  async listUncached(namespaces = this.#options.namespaces): Promise<readonly T[]> {
+  async listUncached(namespaces = this.#options.namespaces): Promise<readonly (T | S)[]> {
     const { client } = this.#options;
     const lists = scopesOf(namespaces).map((namespace) => this.#read(client, namespace));
     return (await Promise.all(lists)).flatMap(({ objects }) => objects);
@@ -132,7 +134,7 @@ export class Reflector<T extends KubeObject> {
   }
 
   /** Adds a listener and reports all known objects to it at once. The returned function removes the listener. */
-  subscribe(listener: (change: Change<T>) => void): () => void {
+  subscribe(listener: (change: Change<T | S, T>) => void): () => void {
     this.#listeners.add(listener);
     this.#notify(this.#filtered(this.list().map(asNew)), listener);
     return () => this.#listeners.delete(listener);
@@ -147,7 +149,7 @@ export class Reflector<T extends KubeObject> {
   }
 
   /** Like `subscribe`, but ignores the namespace filter, and cannot be unsubscribed. */
-  subscribeToAll(listener: (change: Change<T>) => void): void {
+  subscribeToAll(listener: (change: Change<T | S, T>) => void): void {
     this.#unfilteredListeners.add(listener);
     this.#notify(this.list().map(asNew), listener);
   }
@@ -159,7 +161,7 @@ export class Reflector<T extends KubeObject> {
   }
 
   /** Stores the response to our own change of a known object, so that the next read of the cache includes it. */
-  adopt(object: T): void {
+  adopt(object: T | S): void {
     const changes = this.#store.adopt(this.#refined(object));
     this.#lag.wrote(object, changes.length > 0);
     this.#notifyAll(changes);
@@ -287,11 +289,12 @@ export class Reflector<T extends KubeObject> {
     await abortableSleep(this.#timers, waitMs, signal).catch(() => undefined);
   }
 
-  #read(client: KubeClient, namespace: string | undefined, signal?: AbortSignal): Promise<ObjectList<T>> {
-    return listObjects<T>(client, this.#scope(namespace), signal, (object) => this.#refined(object));
+  #read(client: KubeClient, namespace: string | undefined, signal?: AbortSignal): Promise<ObjectList<T | S>> {
+    return listObjects<T, S>(client, this.#scope(namespace), signal, (object) => this.#refined(object));
   }
 
-  #refined(object: T): T {
+  #refined(object: T | S): T | S {
+    if (isTrimmed(object)) return object;
     return this.whole.trim(this.#options.refine?.(object) ?? object);
   }
 
@@ -305,7 +308,7 @@ export class Reflector<T extends KubeObject> {
     return { ...scope, namespace, resource: { ...scope.resource, pageSize: share } };
   }
 
-  #notifyAll(changes: readonly Change<T>[]): void {
+  #notifyAll(changes: readonly Change<T | S, T>[]): void {
     for (const listener of this.#unfilteredListeners) this.#notify(changes, listener);
     const filtered = this.#filtered(changes);
     for (const listener of this.#listeners) this.#notify(filtered, listener);
@@ -313,12 +316,12 @@ export class Reflector<T extends KubeObject> {
       if (object === undefined && previous !== undefined) this.whole.forget(previous);
   }
 
-  #filtered(changes: readonly Change<T>[]): readonly Change<T>[] {
+  #filtered(changes: readonly Change<T | S, T>[]): readonly Change<T | S, T>[] {
     const isIncluded = this.#namespaceFilter;
     return isIncluded === undefined ? changes : changes.filter(({ key }) => isIncluded(nameOf(key).namespace));
   }
 
-  #notify(changes: readonly Change<T>[], listener: (change: Change<T>) => void): void {
+  #notify(changes: readonly Change<T | S, T>[], listener: (change: Change<T | S, T>) => void): void {
     for (const change of changes) {
       try {
         listener(change);
@@ -336,11 +339,11 @@ interface Position {
 }
 
 /** Listeners cannot read a deleted object later. */
-function withWhole<T extends KubeObject>(deletion: Change<T>, whole: T): Change<T> {
+function withWhole<T, C extends KubeObject>(deletion: Change<C, never>, whole: T): Change<C, T> {
   return isTrimmed(deletion.previous ?? {}) ? { ...deletion, whole } : deletion;
 }
 
-function asNew<T extends KubeObject>(object: T): Change<T> {
+function asNew<T extends KubeObject>(object: T): Change<T, never> {
   return { key: keyOf(object), object };
 }
 

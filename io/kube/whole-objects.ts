@@ -1,6 +1,6 @@
 // Gives the whole object for one that a `Reflector` stores trimmed: from a size-limited cache of those that were seen
 // last, or else from the API server.
-import { isTrimmed, largeObjectBytes, trimmedFactsOf } from '#core/resources/trimmed.ts';
+import { isTrimmed, largeObjectBytes, trimmedFactsOf, type Trimmed } from '#core/resources/trimmed.ts';
 import { CallLimiter } from './call-limiter.ts';
 import type { KubeClient } from './client.ts';
 import { KubeError } from './kube-error.ts';
@@ -8,34 +8,34 @@ import { isLaterVersion, keyOf, nameOf, type KubeObject } from './object.ts';
 import { collectionPath, type Resource } from './resource.ts';
 import { readObject } from './verbs.ts';
 
-export interface Trimming<T> {
+export interface Trimming<T, S> {
   /** Returns the object itself if it is to be stored whole. */
-  readonly trim: (object: T) => T;
+  readonly trim: (object: T) => T | S;
   /** Whether the whole object is needed only for the work that follows its latest change. Default: no. */
   readonly hasEnded?: (object: T) => boolean;
   /** The size of the cache for objects in use. Ended and large ones get half as much, for a short time. */
   readonly cacheBytes: number;
 }
 
-interface Options<T> {
+interface Options<T, S> {
   readonly resource: Resource;
-  readonly trimming: Trimming<T> | undefined;
+  readonly trimming: Trimming<T, S> | undefined;
   readonly refine: (object: T) => T;
-  readonly reflector: { get(key: string): T | undefined; adopt(object: T): void };
+  readonly reflector: { get(key: string): T | S | undefined; adopt(object: T): void };
   readonly nowMs: () => number;
 }
 
 /** Controllers have usually reacted to a change by then. */
 const briefMs = 10_000;
 
-export class WholeObjects<T extends KubeObject> {
-  readonly #options: Options<T>;
+export class WholeObjects<T extends KubeObject, S extends KubeObject & Trimmed> {
+  readonly #options: Options<T, S>;
   /** Two caches, so that a few large objects cannot evict thousands that are in use. */
   readonly #inUse: ObjectCache<T>;
   readonly #brief: ObjectCache<T>;
   readonly #largeWork = new CallLimiter(1);
 
-  constructor(options: Options<T>) {
+  constructor(options: Options<T, S>) {
     const { cacheBytes = 0 } = options.trimming ?? {};
     this.#options = options;
     this.#inUse = new ObjectCache(cacheBytes);
@@ -43,14 +43,14 @@ export class WholeObjects<T extends KubeObject> {
   }
 
   /** The whole object at the version of `stored`, if it is in memory. */
-  peek(stored: T): T | undefined {
+  peek(stored: T | S): T | undefined {
     if (!isTrimmed(stored)) return stored;
     const whole = this.#find(stored);
     return isSameVersion(stored, whole) ? whole : undefined;
   }
 
   /** Throws `KubeError`, with `Conflict` if the object has changed or was deleted. The reflector reports that change. */
-  async read(stored: T, client: KubeClient): Promise<T> {
+  async read(stored: T | S, client: KubeClient): Promise<T> {
     const { resource, refine, reflector } = this.#options;
     const [key, known] = [keyOf(stored), this.peek(stored)];
     if (known !== undefined) return known;
@@ -62,30 +62,30 @@ export class WholeObjects<T extends KubeObject> {
   }
 
   /** Like `read`, for callers that run concurrently. Only one large object of a namespace is in use at a time. */
-  use<R>(stored: T, client: KubeClient, work: (whole: T) => Promise<R>): Promise<R> {
+  use<R>(stored: T | S, client: KubeClient, work: (whole: T) => Promise<R>): Promise<R> {
     return isTrimmed(stored) ? this.limit([stored], async () => work(await this.read(stored, client))) : work(stored);
   }
 
   /** The limit of `use`, for work that reads these objects of one namespace by itself. */
-  limit<R>(stored: readonly T[], work: () => Promise<R>): Promise<R> {
+  limit<R>(stored: readonly (T | S)[], work: () => Promise<R>): Promise<R> {
     const bytes = stored.reduce((sum, each) => sum + (trimmedFactsOf(each)?.bytes ?? 0), 0);
     if (bytes < largeObjectBytes) return work();
     return this.#largeWork.run(collectionPath(this.#options.resource, stored[0]?.metadata.namespace), work);
   }
 
   /** Returns what the reflector stores of an object, and caches the whole if that is less. */
-  trim(object: T): T {
+  trim(object: T): T | S {
     const stored = this.#options.trimming?.trim(object) ?? object;
     const known = this.#find(object);
     const isOlder = known && isLaterVersion(known.metadata.resourceVersion, object.metadata.resourceVersion);
-    if (isTrimmed(object) || isOlder === true) return stored;
+    if (isOlder === true) return stored;
     if (known !== undefined) this.forget(known);
     const facts = trimmedFactsOf(stored);
     if (facts !== undefined) this.#cache(object, facts.bytes);
     return stored;
   }
 
-  forget(object: T): void {
+  forget(object: KubeObject): void {
     this.#inUse.delete(object);
     this.#brief.delete(object);
   }
@@ -101,12 +101,12 @@ export class WholeObjects<T extends KubeObject> {
     (isBrief ? this.#brief : this.#inUse).add({ object, bytes, atMs: nowMs() });
   }
 
-  #find(object: T): T | undefined {
+  #find(object: KubeObject): T | undefined {
     return this.#inUse.get(object) ?? this.#brief.get(object);
   }
 }
 
-function isSameVersion<T extends KubeObject>({ metadata }: T, other: T | undefined): other is T {
+function isSameVersion<T extends KubeObject>({ metadata }: KubeObject, other: T | undefined): other is T {
   return other !== undefined && other.metadata.resourceVersion === metadata.resourceVersion;
 }
 
@@ -125,7 +125,7 @@ class ObjectCache<T extends KubeObject> {
     this.#freeBytes = maxBytes;
   }
 
-  get({ metadata }: T): T | undefined {
+  get({ metadata }: KubeObject): T | undefined {
     return this.#entries.get(metadata.uid)?.object;
   }
 
@@ -135,7 +135,7 @@ class ObjectCache<T extends KubeObject> {
     this.evict(-Infinity);
   }
 
-  delete({ metadata }: T): void {
+  delete({ metadata }: KubeObject): void {
     this.#freeBytes += this.#entries.get(metadata.uid)?.bytes ?? 0;
     this.#entries.delete(metadata.uid);
   }

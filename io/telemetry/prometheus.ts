@@ -1,5 +1,6 @@
 // The operator's Prometheus metrics: implements `Telemetry` with counters and histograms, and renders them for a scrape
 // together with gauges that are computed at that moment.
+import type { KeptStatus } from '#core/resources/trimmed.ts';
 import { collectDefaultMetrics, Counter, Gauge, Histogram, Registry } from 'prom-client';
 import type { EndedAttempt } from '#core/attempts/aggregate/recorded-attempt.ts';
 import { countedOutcomeOf, countedOutcomes } from '#core/attempts/aggregate/tally.ts';
@@ -149,7 +150,7 @@ export class PrometheusMetrics implements Telemetry {
       this.#count('arpeggio_cache_entries_total', { namespace, outcome }, use[outcome]);
   }
 
-  statusWritten(namespace: string, status: WorkflowStatus, earlier: WorkflowStatus | undefined): void {
+  statusWritten(namespace: string, status: WorkflowStatus, earlier: KeptStatus | undefined): void {
     this.#observe('arpeggio_engine_status_bytes', {}, Buffer.byteLength(JSON.stringify(status)));
     const increase = (key: keyof NonNullable<WorkflowStatus['lost']>): number =>
       Math.max(0, (status.lost?.[key] ?? 0) - (earlier?.lost?.[key] ?? 0));

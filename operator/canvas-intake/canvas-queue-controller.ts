@@ -2,7 +2,7 @@
 // clients. It turns each message into a run through `CanvasIntake`, and keeps the rule for direct sending up to date.
 import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
-import type { Workflow } from '#core/resources/workflow/workflow.ts';
+import type { CachedWorkflow } from '#core/resources/trimmed.ts';
 import { keyOf, nameOf } from '#io/kube/object.ts';
 import { queueRefusalOf, type ConnectionRef } from '../connections/connection-state.ts';
 import type { Requeue, RunningController } from '../control/controller.ts';
@@ -103,7 +103,7 @@ function subscribeToChanges(
         [isRunning, isLive].some((is) => is(previous) && (object === undefined || !is(object)));
       for (const each of [object, previous]) recount(queueKeyOf(each), hasEnded || changesAdmission(object, previous));
     }),
-    workflows.expected.subscribe((deleted: Workflow) => recount(queueKeyOf(deleted), true)),
+    workflows.expected.subscribe((deleted: CachedWorkflow) => recount(queueKeyOf(deleted), true)),
     canvasRuns.onLoaded(wakeAllOf),
     // The rule for direct sending depends on the other queues, and on what the workers of their pools support.
     taskQueues.subscribe(({ key, object, previous }) => {
@@ -128,7 +128,7 @@ function workerSupportOf(pool: WorkerPool | undefined): string {
   return [pool?.metadata.generation, observedGeneration, continuesCanvases, readyReplicas > 0].join();
 }
 
-function changesAdmission(...versions: readonly (Workflow | undefined)[]): boolean {
+function changesAdmission(...versions: readonly (CachedWorkflow | undefined)[]): boolean {
   return versions.filter((each) => each !== undefined && waitsForMemory(each)).length === 1;
 }
 

@@ -8,8 +8,7 @@ import { statusOf } from '#core/celery/results/result-meta.ts';
 import { encodeCanvasOutcome, encodeCanvasProgress } from '#core/from-celery/canvas-state.ts';
 import { isStoredCanvasRun } from '#core/resources/sent-canvases/stored-canvas-run.ts';
 import { restoredState } from '#core/resources/workflow/restored-workflow.ts';
-import type { Workflow } from '#core/resources/workflow/workflow.ts';
-import { isTrimmed } from '#core/resources/trimmed.ts';
+import { knownStatusOf, isTrimmed, type CachedWorkflow } from '#core/resources/trimmed.ts';
 import { keyOf } from '#io/kube/object.ts';
 import { resources } from '#io/kube/resource.ts';
 import { patchSpec } from '#io/kube/verbs.ts';
@@ -18,7 +17,7 @@ import type { Controller, Requeue } from '../control/controller.ts';
 import type { ControllerDeps } from '../controllers/controller-deps.ts';
 import { withOutlinedSpec, planWorkflow } from '../controllers/workflow/workflow-plan.ts';
 import { emptyStatus } from '../controllers/workflow/workflow-status.ts';
-import { isLive, settingsOf } from '../controllers/workflow/workflow-settings.ts';
+import { isLive, keptSettingsOf } from '../controllers/workflow/workflow-settings.ts';
 import type { CanvasPorts, CanvasPortsRegistry } from './canvas-ports.ts';
 import { ignoresResult, resultExpiryOf, sentCanvasOf, type SentCanvas } from './canvas-workflow.ts';
 import { failClientIdsOfWorkflow } from './fail-client-ids.ts';
@@ -50,10 +49,10 @@ export class CanvasResultController implements Controller {
   /** The revisions of outcomes that were stored before their runs were promoted to Workflows. */
   readonly #storedRevs = new Map<string, number>();
   /** The trimmed Workflows whose result is up to date, so that they need not be read again. */
-  readonly #synced = new WeakSet<Workflow>();
+  readonly #synced = new WeakSet<CachedWorkflow>();
   readonly #revokeRaceUntilMs = new Map<string, number>();
   /** Deleted Workflows whose client may not have got an outcome yet. */
-  readonly #deleted = new Map<string, { readonly workflow: Workflow; readonly untilMs: number }>();
+  readonly #deleted = new Map<string, { readonly workflow: CachedWorkflow; readonly untilMs: number }>();
 
   constructor(deps: CanvasResultDeps) {
     this.#deps = deps;
@@ -68,13 +67,13 @@ export class CanvasResultController implements Controller {
   }
 
   /** Call it when this Workflow was deleted. Its client still waits for an outcome. */
-  markDeleted(cached: Workflow, workflow = cached): void {
+  markDeleted(cached: CachedWorkflow, workflow = cached): void {
     if (!isLive(cached) && this.#synced.has(cached)) return;
     this.#deleted.set(keyOf(workflow), { workflow, untilMs: this.#deps.nowMs() + connectionWaitMs });
   }
 
   /** The deleted Workflows whose outcome is not stored yet. Reconcile them when their connection changes. */
-  listDeleted(): readonly Workflow[] {
+  listDeleted(): readonly CachedWorkflow[] {
     return [...this.#deleted.values()].map(({ workflow }) => workflow);
   }
 
@@ -95,15 +94,15 @@ export class CanvasResultController implements Controller {
     return undefined;
   }
 
-  async #syncCached(key: string, cached: Workflow): Promise<Requeue | undefined> {
+  async #syncCached(key: string, cached: CachedWorkflow): Promise<Requeue | undefined> {
     if (!isTrimmed(cached)) return this.#syncResult(key, cached);
     const { reflectors, client, nowMs } = this.#deps;
     const canvas = sentCanvasOf(cached);
     const isConnected = (): boolean => canvas !== undefined && this.#portsOf(cached, canvas) !== undefined;
     if (!isConnected() || (this.#synced.has(cached) && !this.#revokeRaceUntilMs.has(key))) return undefined;
-    const sync = async (whole: Workflow): Promise<Requeue | undefined> => {
+    const sync = async (workflow: CachedWorkflow): Promise<Requeue | undefined> => {
       if (!isConnected()) return undefined;
-      const requeue = await this.#syncResult(key, whole);
+      const requeue = await this.#syncResult(key, workflow);
       this.#synced.add(cached);
       return requeue;
     };
@@ -111,13 +110,13 @@ export class CanvasResultController implements Controller {
   }
 
   /** Returns a deleted Workflow as if it had been cancelled, unless it had already ended. */
-  #asCancelled(workflow: Workflow): Workflow {
+  #asCancelled(workflow: CachedWorkflow): CachedWorkflow {
     if (!isLive(workflow)) return workflow;
     const finishedAt = new Date(this.#deps.nowMs()).toISOString();
-    return { ...workflow, status: { ...workflow.status, state: 'Cancelled', finishedAt } };
+    return { ...workflow, status: { ...knownStatusOf(workflow), state: 'Cancelled', finishedAt } };
   }
 
-  async #syncResult(key: string, workflow: Workflow): Promise<Requeue | undefined> {
+  async #syncResult(key: string, workflow: CachedWorkflow): Promise<Requeue | undefined> {
     const canvas = sentCanvasOf(workflow);
     // The client of a Workflow restored from a backup keeps the result that it got before the backup.
     if (canvas === undefined || restoredState(workflow) !== undefined) return undefined;
@@ -136,7 +135,7 @@ export class CanvasResultController implements Controller {
    * Whether nothing should be stored. A run that is promoted after it ended does not store its outcome again, because
    * the client may have called `forget()`.
    */
-  #skipsStoring(key: string, workflow: Workflow): boolean {
+  #skipsStoring(key: string, workflow: CachedWorkflow): boolean {
     const toldRev = isStoredCanvasRun(workflow) ? workflow.objectless.toldRev : undefined;
     if (toldRev !== undefined) this.#storedRevs.set(key, toldRev);
     const wasStored = !isLive(workflow) && (this.#storedRevs.get(key) ?? -1) === workflow.status?.rev;
@@ -144,7 +143,7 @@ export class CanvasResultController implements Controller {
   }
 
   async #storeResult(
-    workflow: Workflow,
+    workflow: CachedWorkflow,
     { id, text }: { readonly id: string; readonly text: string },
     { results }: CanvasPorts,
   ): Promise<Requeue | undefined> {
@@ -163,7 +162,7 @@ export class CanvasResultController implements Controller {
    * Uses the connection of the TaskQueue through which the canvas was sent, or the run's home if that TaskQueue was
    * deleted.
    */
-  #portsOf(workflow: Workflow, { queue }: SentCanvas): CanvasPorts | undefined {
+  #portsOf(workflow: CachedWorkflow, { queue }: SentCanvas): CanvasPorts | undefined {
     const { reflectors, ports } = this.#deps;
     const { namespace } = workflow.metadata;
     const name = isStoredCanvasRun(workflow)
@@ -172,15 +171,19 @@ export class CanvasResultController implements Controller {
     return name === undefined ? undefined : ports.get({ namespace, name });
   }
 
-  async #cancelIfRevoked(workflow: Workflow, { taskId }: SentCanvas): Promise<void> {
+  async #cancelIfRevoked(workflow: CachedWorkflow, { taskId }: SentCanvas): Promise<void> {
     const { client, revoked, canvasRuns } = this.#deps;
-    if (!revoked.has(taskId) || !isLive(workflow) || settingsOf(workflow).cancel) return;
+    if (!revoked.has(taskId) || !isLive(workflow) || keptSettingsOf(workflow).cancel) return;
     if (isStoredCanvasRun(workflow)) await canvasRuns.patchSpec(workflow, { cancel: true });
     else await patchSpec(client, resources.workflows, workflow, { cancel: true });
   }
 
-  async #resultTextOf(workflow: Workflow, { taskId }: SentCanvas, ports: CanvasPorts): Promise<string | undefined> {
-    const { status = {} } = workflow;
+  async #resultTextOf(
+    workflow: CachedWorkflow,
+    { taskId }: SentCanvas,
+    ports: CanvasPorts,
+  ): Promise<string | undefined> {
+    const status = knownStatusOf(workflow) ?? {};
     if (isLive(workflow))
       return encodeCanvasProgress(taskId, { status, total: status.total ?? this.#totalOf(workflow) });
     const ageMs = this.#deps.nowMs() - Date.parse(status.finishedAt ?? '');
@@ -199,12 +202,13 @@ export class CanvasResultController implements Controller {
   }
 
   /** The number of tasks of a Workflow whose run has not started. */
-  #totalOf(workflow: Workflow): number {
+  #totalOf(workflow: CachedWorkflow): number {
+    if (isTrimmed(workflow)) return 0;
     const planned = planWorkflow(withOutlinedSpec(workflow));
     return planned.ok ? (emptyStatus(workflow, planned.value.plan, this.#deps).total ?? 0) : 0;
   }
 
-  async #resultOf({ metadata: { namespace }, status = {} }: Workflow): Promise<string | undefined> {
+  async #resultOf({ metadata: { namespace }, status = {} }: CachedWorkflow): Promise<string | undefined> {
     const { home, resultTaskId, state } = status;
     if (home === undefined || resultTaskId === undefined) return undefined;
     const ports = this.#deps.ports.get({ namespace, name: home.connection });
@@ -216,7 +220,7 @@ export class CanvasResultController implements Controller {
   }
 }
 
-function isOutcomeTooOld(workflow: Workflow, nowMs: number): boolean {
+function isOutcomeTooOld(workflow: CachedWorkflow, nowMs: number): boolean {
   return !isLive(workflow) && nowMs - Date.parse(workflow.status?.finishedAt ?? '') > outcomeAgeLimitMs(workflow);
 }
 
@@ -224,13 +228,13 @@ function isOutcomeTooOld(workflow: Workflow, nowMs: number): boolean {
  * Maximum age of an outcome that is still stored. If no run ever started, nothing else stores results for the ids of
  * its tasks, so the longest time applies.
  */
-function outcomeAgeLimitMs(workflow: Workflow): number {
+function outcomeAgeLimitMs(workflow: CachedWorkflow): number {
   if (workflow.status?.resultTaskId === undefined) return maxOutcomeAgeMs;
   return Math.min(Math.max(resultRetentionMs(workflow), minOutcomeAgeMs), maxOutcomeAgeMs);
 }
 
 /** How long all results of a run stay in the result store. */
-function resultRetentionMs(workflow: Workflow): number {
+function resultRetentionMs(workflow: CachedWorkflow): number {
   const { seconds = 0, failureSeconds = 0 } = resultExpiryOf(workflow) ?? {};
   return Math.min(seconds || Infinity, failureSeconds || Infinity) * 1_000;
 }
@@ -239,13 +243,13 @@ function resultRetentionMs(workflow: Workflow): number {
  * Whether client ids may still lack a result, given that the run has no outcome in the store. If that outcome has
  * merely expired, so have the results of the tasks that succeeded, and they must not get the run's failure.
  */
-function mayLackTaskResults(workflow: Workflow, ageMs: number): boolean {
+function mayLackTaskResults(workflow: CachedWorkflow, ageMs: number): boolean {
   const { state, resultTaskId } = workflow.status ?? {};
   return state !== 'Succeeded' && (resultTaskId === undefined || ageMs < resultRetentionMs(workflow) / 2);
 }
 
-function endNumberFor(workflow: Workflow): number {
-  return settingsOf(workflow).retryFailed + 1;
+function endNumberFor(workflow: CachedWorkflow): number {
+  return keptSettingsOf(workflow).retryFailed + 1;
 }
 
 /**
@@ -253,20 +257,20 @@ function endNumberFor(workflow: Workflow): number {
  * the run has ended, and its update would hide the outcome forever. Only an outcome from before a retry may be
  * overwritten, and what workers store for a revoked id.
  */
-function firstEndToKeep(workflow: Workflow, mayBeOverwritten: boolean): number | undefined {
+function firstEndToKeep(workflow: CachedWorkflow, mayBeOverwritten: boolean): number | undefined {
   if (!isLive(workflow)) return undefined;
-  return mayBeOverwritten || settingsOf(workflow).retryFailed > 0 ? endNumberFor(workflow) : 0;
+  return mayBeOverwritten || keptSettingsOf(workflow).retryFailed > 0 ? endNumberFor(workflow) : 0;
 }
 
 /** A new CanvasRun gets its first status shortly. Counting its tasks before that would plan it twice. */
-function isNewCanvasRun(workflow: Workflow): boolean {
+function isNewCanvasRun(workflow: CachedWorkflow): boolean {
   return isStoredCanvasRun(workflow) && workflow.status === undefined;
 }
 
 /**
  * With `ignore_result`, only a failure or cancellation is stored, because the ids of its tasks may need that outcome.
  */
-function isResultIgnored(workflow: Workflow): boolean {
+function isResultIgnored(workflow: CachedWorkflow): boolean {
   return ignoresResult(workflow) && (isLive(workflow) || workflow.status?.state === 'Succeeded');
 }
 

@@ -3,7 +3,7 @@
 // number of others.
 import type { StoredCanvasRun } from '#core/resources/sent-canvases/stored-canvas-run.ts';
 import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
-import type { Workflow } from '#core/resources/workflow/workflow.ts';
+import type { CachedWorkflow } from '#core/resources/trimmed.ts';
 import { keyOf } from '#io/kube/object.ts';
 import type { Change } from '#io/kube/object-store.ts';
 import { isRunning } from '../canvas-runs/workflow-limits.ts';
@@ -68,7 +68,7 @@ export class CanvasRunCounts {
 
   async #countWorkflows(queue: TaskQueue): Promise<RunCounts> {
     const key = keyOf(queue);
-    const belongsToQueue = (workflow: Workflow): boolean => queueKeyOf(workflow) === key;
+    const belongsToQueue = (workflow: CachedWorkflow): boolean => queueKeyOf(workflow) === key;
     void this.#pruneFinished(queue, belongsToQueue);
     const live = (await this.workflows.in(queue.metadata.namespace)).filter(belongsToQueue).filter(isLive);
     const largeBytes = live.reduce((sum, each) => sum + largeBytesOf(each), 0);
@@ -80,7 +80,7 @@ export class CanvasRunCounts {
    * Runs in the background, so that canvases do not wait for it. Each deletion triggers a recount, which calls it
    * again.
    */
-  async #pruneFinished(queue: TaskQueue, belongsToQueue: (workflow: Workflow) => boolean): Promise<void> {
+  async #pruneFinished(queue: TaskQueue, belongsToQueue: (workflow: CachedWorkflow) => boolean): Promise<void> {
     const [key, { reflectors, log, term }] = [keyOf(queue), this.#deps];
     const isBusy = this.#deleting.has(key);
     this.#deleting.set(key, 'Again');
@@ -100,7 +100,7 @@ export class CanvasRunCounts {
 }
 
 /** The key of the TaskQueue through which the canvas of a Workflow was sent. */
-export function queueKeyOf(workflow: Workflow | undefined): string | undefined {
+export function queueKeyOf(workflow: CachedWorkflow | undefined): string | undefined {
   const canvas = workflow && sentCanvasOf(workflow);
   return canvas && `${workflow.metadata.namespace}/${canvas.queue}`;
 }
@@ -110,6 +110,6 @@ function promotionStateOf({ objectless }: StoredCanvasRun): 'wanted' | 'owed' | 
   return objectless.isOwed === true ? 'owed' : undefined;
 }
 
-export function waitsForMemory({ status }: Workflow): boolean {
+export function waitsForMemory({ status }: CachedWorkflow): boolean {
   return status?.state === 'OperatorFull';
 }

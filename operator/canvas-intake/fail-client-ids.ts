@@ -8,7 +8,7 @@ import { encodeException } from '#core/celery/results/exception.ts';
 import { copyResultToId } from '#core/celery/results/result-copy.ts';
 import { decodeResultMeta } from '#core/celery/results/result-meta.ts';
 import type { IdsInCanvas } from '#core/from-celery/ids-in-canvas.ts';
-import type { Workflow } from '#core/resources/workflow/workflow.ts';
+import { isTrimmed, type CachedWorkflow } from '#core/resources/trimmed.ts';
 import { forEachClientId } from '#core/workflow/publish/client-id.ts';
 import { queuesOf, wireNameOf } from '../observed/task-queues.ts';
 import { queuesWithOwnResults } from '../observed/app-result-backend.ts';
@@ -53,10 +53,12 @@ export async function failClientIdsOfMessage(
  * Stores the outcome of a Workflow, as its client gets it, under the client ids of its tasks that have no result yet.
  */
 export async function failClientIdsOfWorkflow(
-  workflow: Workflow,
+  workflow: CachedWorkflow,
   endText: string,
   context: FailIdsContext,
 ): Promise<void> {
+  // A deleted Workflow may be known only in its trimmed form, which lacks the ids.
+  if (isTrimmed(workflow)) return;
   const [planned, stored] = [
     await planWithOffloadedCanvas(withOutlinedSpec(workflow), context.deps),
     decodeResultMeta(endText),

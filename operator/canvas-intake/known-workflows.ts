@@ -1,21 +1,22 @@
 // Lists the Workflows of a namespace, including those that were just created and that the watch has not reported yet.
 // Those must count toward the limits of a canvas queue (a TaskQueue to which Celery clients send whole canvases) too.
+import type { CachedWorkflow, TrimmedWorkflow } from '#core/resources/trimmed.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import type { Reflector } from '#io/kube/reflector.ts';
 
 /** The watch cache of Workflows, plus the ones that it is expected to report. */
 export class KnownWorkflows {
-  readonly #workflows: Reflector<Workflow>;
+  readonly #workflows: Reflector<Workflow, TrimmedWorkflow>;
   readonly #listed = new Map<string, Promise<void>>();
 
-  constructor(workflows: Reflector<Workflow>) {
+  constructor(workflows: Reflector<Workflow, TrimmedWorkflow>) {
     this.#workflows = workflows;
   }
 
   /**
    * The first call for a namespace lists from the API server, because the previous leader may have just created some.
    */
-  async in(namespace: string): Promise<readonly Workflow[]> {
+  async in(namespace: string): Promise<readonly CachedWorkflow[]> {
     const listed = this.#listed.get(namespace) ?? this.#listFromApiServer(namespace);
     this.#listed.set(namespace, listed);
     await listed.catch((error: unknown) => {

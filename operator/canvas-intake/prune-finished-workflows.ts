@@ -2,7 +2,7 @@
 // clients sent to it.
 import { canvasDefaults } from '#core/resources/task-queue/queue-canvases.ts';
 import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
-import type { Workflow } from '#core/resources/workflow/workflow.ts';
+import type { CachedWorkflow } from '#core/resources/trimmed.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
 import { resources } from '#io/kube/resource.ts';
 import { deleteObject } from '#io/kube/verbs.ts';
@@ -15,7 +15,7 @@ import { isLive, ttlMsOf } from '../controllers/workflow/workflow-settings.ts';
  */
 export async function pruneFinishedWorkflows(
   { spec }: TaskQueue,
-  workflows: readonly Workflow[],
+  workflows: readonly CachedWorkflow[],
   { client }: Pick<ControllerDeps, 'client'>,
 ): Promise<void> {
   const { maxFinished = canvasDefaults.maxFinished } = spec.canvases ?? {};
@@ -31,8 +31,8 @@ export async function pruneFinishedWorkflows(
   }
 }
 
-export function workflowsToPrune(workflows: readonly Workflow[], maxFinished: number): readonly Workflow[] {
-  const endOf = ({ status }: Workflow): number => Date.parse(status?.finishedAt ?? '');
+export function workflowsToPrune(workflows: readonly CachedWorkflow[], maxFinished: number): readonly CachedWorkflow[] {
+  const endOf = ({ status }: CachedWorkflow): number => Date.parse(status?.finishedAt ?? '');
   const ended = workflows.filter(
     (each) => !isLive(each) && ttlMsOf(each) !== undefined && each.metadata.deletionTimestamp === undefined,
   );

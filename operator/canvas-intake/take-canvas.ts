@@ -13,6 +13,7 @@ import { encodeResultMeta } from '#core/celery/results/result-meta.ts';
 import { signalTask } from '#core/from-celery/signal-call.ts';
 import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
 import type { TemplateCall } from '#core/resources/templates/resolve-template.ts';
+import { hasLimit } from '#core/resources/trimmed.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import { chooseStorage, usesWorkflowQuota } from '#core/from-celery/choose-storage.ts';
 import { limitOf } from '#core/workflow/admission/limit-queue.ts';
@@ -119,7 +120,8 @@ function mayHaveLimit(reading: ParsedCanvas | undefined, { metadata }: TaskQueue
   if (reading?.is !== 'Workflow') return false;
   const { wanted, call } = reading;
   const template = call && deps.reflectors.workflowTemplates.get(`${metadata.namespace}/${call.template.name}`);
-  return [(wanted as Workflow).spec, call, template?.spec].some((spec) => Object.hasOwn(spec ?? {}, 'limit'));
+  if (template !== undefined && hasLimit(template)) return true;
+  return [(wanted as Workflow).spec, call].some((spec) => Object.hasOwn(spec ?? {}, 'limit'));
 }
 
 type ParsedWithoutSignal = Exclude<ParsedCanvas, { is: 'Signal' }>;

@@ -15,7 +15,7 @@ import type { SignalReceipt } from '#core/resources/queue-contents/signal.ts';
 import { runUidOf } from '#core/resources/sent-canvases/run-uid.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import type { SignalReply } from '#core/workflow/signals/accept-signal.ts';
-import { isTrimmed } from '#core/resources/trimmed.ts';
+import { isTrimmed, type CachedWorkflow } from '#core/resources/trimmed.ts';
 import type { WaitingMessage } from '#io/brokers/canvas-broker.ts';
 import { keyOf } from '#io/kube/object.ts';
 import { resources } from '#io/kube/resource.ts';
@@ -116,7 +116,7 @@ async function deliver(
 function senderOf(given: string | undefined, { message, ports, deps }: SignalContext): string {
   const uid = textHeaderIn(message.text, keyHeader)?.split('/')[0];
   if (uid === undefined) return given ?? textHeaderIn(message.text, 'origin') ?? 'unknown';
-  const isSender = (run: Workflow): boolean =>
+  const isSender = (run: CachedWorkflow): boolean =>
     runUidOf(run) === uid && run.metadata.namespace === ports.connection.ref.namespace;
   const run = deps.reflectors.workflows.list().find(isSender) ?? deps.canvasRuns.list().find(isSender);
   return `workflow/${run?.metadata.name ?? uid}`;

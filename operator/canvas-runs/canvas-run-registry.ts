@@ -9,6 +9,7 @@ import {
 } from '#core/resources/sent-canvases/stored-canvas-run.ts';
 import { runUidOf } from '#core/resources/sent-canvases/run-uid.ts';
 import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
+import type { CachedWorkflow } from '#core/resources/trimmed.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import type { WorkerDrivenCounts } from '#core/telemetry/cluster-gauges.ts';
 import { KubeError } from '#io/kube/kube-error.ts';
@@ -67,7 +68,7 @@ export class CanvasRunRegistry {
    * The Workflow or CanvasRun with this key. Also undefined while it is not yet known which of the two is
    * authoritative.
    */
-  workflowAt(key: string): Workflow | undefined {
+  workflowAt(key: string): CachedWorkflow | undefined {
     const connectionRuns = this.#connectionByRun.get(key);
     const run = connectionRuns?.liveRuns.runs.get(nameOf(key).name);
     if (run !== undefined && connectionRuns?.promotions.isPromoted(run) === false) return run;
@@ -188,7 +189,7 @@ export class CanvasRunRegistry {
    * Call it once the run's outcome is stored for its client. Until then the run stays live, so that the next leader can
    * still store the outcome.
    */
-  async settle(workflow: Workflow): Promise<void> {
+  async settle(workflow: CachedWorkflow): Promise<void> {
     if (isStoredCanvasRun(workflow)) await this.#connectionByRun.get(keyOf(workflow))?.settle(workflow.metadata.name);
   }
 
@@ -262,7 +263,7 @@ export class CanvasRunRegistry {
   }
 
   /** Whether another leader may have created this Workflow for a CanvasRun, and not yet transferred the run to it. */
-  #mayAwaitRun(object: Workflow): boolean {
+  #mayAwaitRun(object: CachedWorkflow): boolean {
     const origin = object.status === undefined ? promotionOriginOf(object) : undefined;
     if (origin === undefined) return false;
     const ref = { namespace: object.metadata.namespace, name: origin.connection };

@@ -1,9 +1,9 @@
 // Pure functions that return an updated copy of a CanvasRun. A CanvasRun has the shape of a Workflow object but is
 // stored in Redis, so these functions do the versioning that the API server would do.
 import type { StoredCanvasRun } from '#core/resources/sent-canvases/stored-canvas-run.ts';
-import type { Workflow } from '#core/resources/workflow/workflow.ts';
+import type { CachedWorkflow } from '#core/resources/trimmed.ts';
 import type { CanvasRunRequest } from '#io/canvas-runs/run-queries.ts';
-import { isLive, settingsOf } from '../controllers/workflow/workflow-settings.ts';
+import { isLive, isRetryable, keptSettingsOf } from '../controllers/workflow/workflow-settings.ts';
 
 /**
  * As for a Kubernetes object, each change increments `resourceVersion`, and a change of the spec increments
@@ -44,12 +44,12 @@ export function withRefusal(run: StoredCanvasRun, why: string): StoredCanvasRun 
 
 /** The spec patch that carries out a cancel or retry request. Undefined if there is nothing to do. */
 export function specPatchForRequest(
-  workflow: Workflow,
+  workflow: CachedWorkflow,
   request: Exclude<CanvasRunRequest, 'Workflow'>,
 ): object | undefined {
-  const { cancel, retryFailed } = settingsOf(workflow);
+  const { cancel, retryFailed } = keptSettingsOf(workflow);
   if (request === 'Cancel') return isLive(workflow) && !cancel ? { cancel: true } : undefined;
   const again = { cancel: false, retryFailed: retryFailed + 1 };
-  const helps = !isLive(workflow) && isLive({ ...workflow, spec: { ...(workflow.spec as object), ...again } });
+  const helps = !isLive(workflow) && isRetryable(workflow) && again.retryFailed > (workflow.status?.retried ?? 0);
   return helps ? again : undefined;
 }

@@ -3,7 +3,7 @@
 import { limits } from '#core/base/limits.ts';
 import { canvasDefaults } from '#core/resources/task-queue/queue-canvases.ts';
 import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
-import type { Workflow } from '#core/resources/workflow/workflow.ts';
+import type { CachedWorkflow } from '#core/resources/trimmed.ts';
 import { isLive } from '../controllers/workflow/workflow-settings.ts';
 
 /** How many Workflows of a canvas queue are live, and how many of those are not just waiting for a countdown or eta. */
@@ -13,7 +13,7 @@ export interface LiveWorkflowCounts {
 }
 
 /** A run that only waits for a countdown, an eta, its `limit`, a release or a signal needs no worker, so it does not count as running. */
-export function isRunning(workflow: Workflow): boolean {
+export function isRunning(workflow: CachedWorkflow): boolean {
   const { nextDueAt, state } = workflow.status ?? {};
   return (
     isLive(workflow) &&

@@ -24,7 +24,7 @@ type WithStatus = KubeObject & { readonly status?: object };
 export interface StatusWriterOptions<T extends WithStatus> {
   readonly client: KubeClient;
   readonly resource: Resource;
-  readonly reflector: Reflector<T>;
+  readonly reflector: Pick<Reflector<T>, 'adopt'>;
   /** Minimum interval between two writes if only numbers changed. A changed condition waits less. */
   readonly quietMs: number;
   /** Default: the timers of the process. */

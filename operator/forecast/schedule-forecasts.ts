@@ -9,6 +9,7 @@ import { planOf } from '#core/canvas/compile.ts';
 import { normalise } from '#core/canvas/normalise.ts';
 import type { Plan } from '#core/canvas/plan.ts';
 import { stepTimesIn, type PastTimes } from '#core/history/expected-end.ts';
+import type { CachedSchedule } from '#core/resources/trimmed.ts';
 import type { CronWorkflow } from '#core/resources/schedules/cron-workflow.ts';
 import { runnableSpec } from '#core/resources/templates/template-steps.ts';
 import type { WorkflowSpec } from '#core/resources/workflow/workflow.ts';
@@ -50,7 +51,7 @@ interface Sources {
 }
 
 interface CachedForecast {
-  readonly schedule: CronWorkflow;
+  readonly schedule: CachedSchedule;
   forecast: Forecast;
   readonly madeAtMs: number;
 }
@@ -150,12 +151,12 @@ export class ScheduleForecasts {
   }
 }
 
-function isFresh(known: CachedForecast | undefined, schedule: CronWorkflow, nowMs: number): boolean {
+function isFresh(known: CachedForecast | undefined, schedule: CachedSchedule, nowMs: number): boolean {
   return known?.schedule === schedule && nowMs - known.madeAtMs <= maxAgeMs;
 }
 
 /** Returns when the next run is due. `Infinity` if it may be skipped, or may have to wait for an earlier run. */
-export function dueAtOf({ spec, status = {} }: CronWorkflow): number {
+export function dueAtOf({ spec, status = {} }: CachedSchedule): number {
   const { state, nextRun = '', running = 0 } = status;
   const mayWait = running > 0 && (spec.overlap === 'Skip' || spec.overlap === 'Wait');
   const begins = state === 'Scheduled' || state === 'Failing';

@@ -1,6 +1,6 @@
 // Records the namespaces that were found to be terminating while tasks still ran there. The Workflow controller treats
 // their Workflows as deleted, so that their tasks are stopped.
-import type { Workflow } from '#core/resources/workflow/workflow.ts';
+import type { CachedWorkflow } from '#core/resources/trimmed.ts';
 
 /** The deletion time of each terminating namespace. */
 export class DeletedNamespaces {
@@ -11,7 +11,7 @@ export class DeletedNamespaces {
    * Whether the Workflow is being deleted with its namespace. Nothing can be created in a terminating namespace, so a
    * younger Workflow belongs to a new namespace of the same name.
    */
-  isTerminating({ metadata: { namespace, creationTimestamp } }: Workflow): boolean {
+  isTerminating({ metadata: { namespace, creationTimestamp } }: CachedWorkflow): boolean {
     const deletedAt = this.#deletedAt.get(namespace);
     return deletedAt !== undefined && Date.parse(creationTimestamp) <= Date.parse(deletedAt);
   }

@@ -4,17 +4,15 @@
 // Each namespace is a group under its own name. The names of all other groups contain a colon, which no namespace does.
 import { databaseNamesOf } from '#core/connection/key-overlaps.ts';
 import { promotionOriginOf } from '#core/resources/sent-canvases/stored-canvas-run.ts';
-import type { CronWorkflow } from '#core/resources/schedules/cron-workflow.ts';
+import { awaitedTemplatesOf, type CachedSchedule, type CachedWorkflow } from '#core/resources/trimmed.ts';
 import type { KeyLocation } from '#core/resources/task-queue/queue-claim.ts';
 import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
-import { awaitsTemplates } from '#core/resources/templates/template-steps.ts';
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
-import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import { conflictKeyOf } from '#core/routing/route-conflicts.ts';
 import { contenderOf, limitIdOf } from '#core/workflow/admission/limit-queue.ts';
 import type { ConnectionRef } from '../connections/connection-state.ts';
 
-export function workflowGroups(workflow: Workflow): readonly string[] {
+export function workflowGroups(workflow: CachedWorkflow): readonly string[] {
   const { metadata, status } = workflow;
   // A canvas that is too large for its object is stored on the connection through which it was sent.
   const origin = promotionOriginOf(workflow)?.connection;
@@ -74,8 +72,9 @@ export function movedGroup(namespace: string): string {
   return `moved:${namespace}`;
 }
 
-export function scheduleGroups({ metadata: { namespace }, spec }: CronWorkflow): readonly string[] {
-  return awaitsTemplates(spec.workflow) ? [namespace, templateGroup(namespace)] : [namespace];
+export function scheduleGroups(schedule: CachedSchedule): readonly string[] {
+  const { namespace } = schedule.metadata;
+  return awaitedTemplatesOf(schedule) === undefined ? [namespace] : [namespace, templateGroup(namespace)];
 }
 
 /** The CronWorkflows of a namespace that use a WorkflowTemplate, and through it perhaps any other. */

@@ -7,6 +7,7 @@ import { withoutEmptyKeys } from '#core/resources/validation/empty-keys.ts';
 import type { CronWorkflow } from '#core/resources/schedules/cron-workflow.ts';
 import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
 import type { WorkflowTemplate } from '#core/resources/templates/workflow-template.ts';
+import type { TrimmedSchedule, TrimmedTemplate, TrimmedWorkflow } from '#core/resources/trimmed.ts';
 import { poolLabel, workerSelector } from '#core/resources/worker-pool/worker-labels.ts';
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
 import { withWorkload } from '#core/resources/worker-pool/workload-ref.ts';
@@ -24,9 +25,9 @@ import { trimSchedule, trimTemplate, trimWorkflow } from './trim-objects.ts';
 
 /** The watch caches of the cluster's objects. They are synced before any controller starts. */
 export interface Reflectors {
-  readonly workflows: Reflector<Workflow>;
-  readonly workflowTemplates: Reflector<WorkflowTemplate>;
-  readonly cronWorkflows: Reflector<CronWorkflow>;
+  readonly workflows: Reflector<Workflow, TrimmedWorkflow>;
+  readonly workflowTemplates: Reflector<WorkflowTemplate, TrimmedTemplate>;
+  readonly cronWorkflows: Reflector<CronWorkflow, TrimmedSchedule>;
   readonly taskQueues: Reflector<TaskQueue>;
   readonly workerPools: Reflector<WorkerPool>;
   readonly deployments: Reflector<Deployment>;
@@ -68,20 +69,20 @@ export function openReflectors(
   const base = { client, namespaces: config.watchNamespaces, log, ...defined({ timers, telemetry }) };
   const customResource = { ...base, refine: withoutEmptySpecKeys };
   const reflectors: Reflectors = {
-    workflows: new Reflector<Workflow>({
+    workflows: new Reflector<Workflow, TrimmedWorkflow>({
       ...customResource,
       scope: { resource: resources.workflows },
       indexKeysOf: workflowGroups,
       trimming: trimmingFor(config).workflows,
     }),
-    workflowTemplates: new Reflector<WorkflowTemplate>({
+    workflowTemplates: new Reflector<WorkflowTemplate, TrimmedTemplate>({
       ...base,
       isOptional: true,
       scope: { resource: resources.workflowTemplates },
       indexKeysOf: ({ metadata }) => [metadata.namespace],
       trimming: trimmingFor(config).templates,
     }),
-    cronWorkflows: new Reflector<CronWorkflow>({
+    cronWorkflows: new Reflector<CronWorkflow, TrimmedSchedule>({
       ...customResource,
       isOptional: true,
       indexKeysOf: scheduleGroups,

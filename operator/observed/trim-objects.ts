@@ -8,14 +8,29 @@ import type { ObjectMetadata } from '#core/resources/object-metadata.ts';
 import type { CronWorkflow } from '#core/resources/schedules/cron-workflow.ts';
 import { scheduleLimits } from '#core/resources/schedules/schedule-limits.ts';
 import { promotedRunAnnotation } from '#core/resources/sent-canvases/stored-canvas-run.ts';
-import { templateNamesIn } from '#core/resources/templates/template-steps.ts';
 import type { WorkflowTemplate } from '#core/resources/templates/workflow-template.ts';
-import { trimmedFactsOf, type TrimmedFacts } from '#core/resources/trimmed.ts';
+import {
+  awaitedTemplatesOf,
+  hasDueWaits,
+  hasLimit,
+  hasSentCanvas,
+  keptSpecKeys,
+  keptSpecOf,
+  keptStatusKeys,
+  type CachedSchedule,
+  type CachedTemplate,
+  type CachedWorkflow,
+  type TrimmedFacts,
+  type TrimmedSchedule,
+  type TrimmedTemplate,
+  type TrimmedWorkflow,
+} from '#core/resources/trimmed.ts';
 import { parseWorkflowSpec } from '#core/resources/validation/parse-workflow-spec.ts';
 import { gitopsKeys } from '#core/resources/gitops-owner.ts';
 import { ranAnnotation, restoreLabel } from '#core/resources/workflow/restored-workflow.ts';
+import type { StatusCost } from '#core/resources/workflow/cost.ts';
 import { olderReleaseCondition } from '#core/resources/workflow/releases.ts';
-import { mutableSpecKeys, type Workflow, type WorkflowSpec } from '#core/resources/workflow/workflow.ts';
+import type { Workflow, WorkflowSpec } from '#core/resources/workflow/workflow.ts';
 import type { WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
 import { backfillAnnotation, scheduledForAnnotation } from '#core/schedules/scheduled-run.ts';
 import { hasStarted, limitOf } from '#core/workflow/admission/limit-queue.ts';
@@ -28,11 +43,15 @@ const maxTemplateNames = 4;
 /** Measured from the start of the run. With the current time, a restart would keep all overdue runs whole at once. */
 const distantTimerMs = 600_000;
 
-const metadataKeys = 'name namespace uid resourceVersion generation creationTimestamp deletionTimestamp'.split(' ');
-const statusKeys = [
-  'observedGeneration state blockedBy done total running failed held nextDueAt startedAt finishedAt duration',
-  'resultTaskId ticket home run runUid round retried rev lost releases',
-].flatMap((line) => line.split(' '));
+const metadataKeys = [
+  'name',
+  'namespace',
+  'uid',
+  'resourceVersion',
+  'generation',
+  'creationTimestamp',
+  'deletionTimestamp',
+] as const;
 const labelKeys = [restoreLabel, ...gitopsKeys];
 const annotationKeys = [
   ranAnnotation,
@@ -44,40 +63,55 @@ const annotationKeys = [
 ];
 
 /** A Workflow that runs stays whole. Admission limits those, and they must continue without the API server. */
-export function trimWorkflow(workflow: Workflow): Workflow {
-  const facts = trimmedFactsOf(workflow) ?? (isRunning(workflow) ? undefined : factsOfWorkflow(workflow));
-  if (facts === undefined) return workflow;
-  const { template, celeryCanvas } = workflow.spec as WorkflowSpec;
-  const spec = {
-    ...pick(workflow.spec as object, [...mutableSpecKeys, 'limit', 'waitForRelease']),
-    ...templateUsesOf(workflow.spec),
-    template: template && { name: template.name, resolved: template.resolved && {} },
-    celeryCanvas: celeryCanvas && '',
-  };
-  return trimmed(workflow, facts, { spec, status: workflow.status && trimStatus(workflow.status) });
+export function trimWorkflow(workflow: Workflow): CachedWorkflow {
+  if (isRunning(workflow)) return workflow;
+  const bytes = heapBytesOf(workflow);
+  if (bytes <= maxWholeBytes) return workflow;
+  const spec = keptSpecOf(workflow);
+  return copyOf<TrimmedWorkflow>({
+    ...headOf(workflow),
+    ...defined({ status: workflow.status && trimStatus(workflow.status) }),
+    trimmed: {
+      ...factsOf(workflow, bytes),
+      keptSpec: { ...pick(spec, keptSpecKeys), template: spec.template && { name: spec.template.name } },
+      ...(hasSentCanvas(workflow) && { hasSentCanvas: true }),
+      ...(hasDueWaits(workflow) && { hasDueWaits: true }),
+      ...(isInvalidContender(workflow) && { isInvalid: true }),
+    },
+  });
 }
 
-export function trimTemplate(template: WorkflowTemplate): WorkflowTemplate {
-  const [bytes, { spec, status }] = [heapBytesOf(template), template];
+export function trimTemplate(template: WorkflowTemplate): CachedTemplate {
+  const [bytes, { status }] = [heapBytesOf(template), template];
   if (bytes <= maxWholeBytes) return template;
-  const limit = Object.hasOwn(spec as object, 'limit') ? {} : undefined;
-  const kept = status && { ...status, parameters: undefined, conditions: trimConditions(status.conditions) };
-  return trimmed(template, { bytes }, { spec: { ...templateUsesOf(spec), limit }, status: kept });
+  const conditions = trimConditions(status?.conditions);
+  return copyOf<TrimmedTemplate>({
+    ...headOf(template),
+    ...(status && { status: { ...pick(status, ['observedGeneration']), ...defined({ conditions }) } }),
+    trimmed: { ...factsOf(template, bytes), ...(hasLimit(template) && { hasLimit: true }) },
+  });
 }
 
 /** The status stays whole, because it lists the runs that may start. It grows only with their number. */
-export function trimSchedule(schedule: CronWorkflow): CronWorkflow {
+export function trimSchedule(schedule: CronWorkflow): CachedSchedule {
   const { metadata, spec, status } = schedule;
   const bytes = heapBytesOf([metadata, spec]);
   if (bytes <= maxWholeBytes) return schedule;
-  const kept = { ...spec, workflowLabels: undefined, workflow: templateUsesOf(spec.workflow) };
-  return trimmed(schedule, { bytes: bytes + heapBytesOf(status) }, { spec: kept, status });
+  const { workflow: _workflow, workflowLabels: _labels, ...kept } = spec;
+  const trimmed = factsOf(schedule, bytes + heapBytesOf(status));
+  return copyOf<TrimmedSchedule>({ ...headOf(schedule), spec: kept, ...defined({ status }), trimmed });
 }
 
 export function trimStatus(status: WorkflowStatus): WorkflowStatus {
-  const { conditions, cost, waitingFor } = status;
-  const lists = { conditions: trimConditions(conditions), waitingFor: waitingFor && [] };
-  return { ...pick(status, statusKeys), ...defined({ ...lists, cost: cost && { ...cost, steps: [] } }) };
+  const conditions = trimConditions(status.conditions);
+  return {
+    ...pick(status, keptStatusKeys),
+    ...defined({ conditions, cost: status.cost && withoutSteps(status.cost) }),
+  };
+}
+
+function withoutSteps({ steps: _steps, ...totals }: StatusCost): StatusCost {
+  return totals;
 }
 
 /** A run that waits for a signal shows `ConnectionNotReady` while its Redis is down. */
@@ -95,17 +129,13 @@ function isSuspendedOrDelayed({ spec, status = {} }: Workflow): boolean {
   return suspend === true || state === 'Suspended' || Date.parse(nextDueAt) - Date.parse(startedAt) > distantTimerMs;
 }
 
-function factsOfWorkflow(workflow: Workflow): TrimmedFacts | undefined {
-  const bytes = heapBytesOf(workflow);
-  if (bytes <= maxWholeBytes) return undefined;
+function isInvalidContender(workflow: Workflow): boolean {
   const needsCheck = limitOf(workflow) !== undefined && workflow.status?.home === undefined;
-  return needsCheck && !parseWorkflowSpec(workflow.spec).ok ? { bytes, isInvalid: true } : { bytes };
+  return needsCheck && !parseWorkflowSpec(workflow.spec).ok;
 }
 
-/** Steps that stand for the first templates that a spec uses, so that `awaitsTemplates` gives the same answer. */
-function templateUsesOf(spec: unknown): object {
-  const names = templateNamesIn(spec).slice(0, maxTemplateNames);
-  return names.length === 0 ? {} : { group: names.map((name) => ({ template: { name } })) };
+function factsOf(object: Workflow | WorkflowTemplate | CronWorkflow, bytes: number): TrimmedFacts {
+  return { bytes, ...defined({ awaitedTemplates: awaitedTemplatesOf(object)?.slice(0, maxTemplateNames) }) };
 }
 
 /** A schedule copies this much of the message of a failed run. */
@@ -115,7 +145,9 @@ function trimConditions(conditions: WorkflowStatus['conditions']): WorkflowStatu
     .map((each) => ({ ...each, message: truncateText(each.message, scheduleLimits.failureCharacters) }));
 }
 
-function trimmed<T extends { readonly metadata: ObjectMetadata }>(object: T, facts: TrimmedFacts, parts: object): T {
+function headOf<T extends Workflow | WorkflowTemplate | CronWorkflow>(
+  object: T,
+): Pick<T, 'apiVersion' | 'kind' | 'metadata'> {
   const { labels, annotations, ownerReferences } = object.metadata;
   const schedule = ownerReferences?.find(({ kind }) => kind === 'CronWorkflow');
   const metadata = {
@@ -124,12 +156,16 @@ function trimmed<T extends { readonly metadata: ObjectMetadata }>(object: T, fac
     annotations: annotations && trimEntries(annotations, annotationKeys),
     ownerReferences: schedule && [trimEntries(schedule, ['kind', 'name', 'uid'])],
   };
-  // The copy drops undefined fields, and the references that V8 keeps from a truncated string to the whole one.
-  return parseJson(stringifyJson({ ...object, ...parts, metadata, trimmed: facts })) as T;
+  return { apiVersion: object.apiVersion, kind: object.kind, metadata: metadata as ObjectMetadata };
+}
+
+/** The copy drops undefined fields, and the references that V8 keeps from a truncated string to the whole one. */
+function copyOf<T extends object>(object: T): T {
+  return parseJson(stringifyJson(object)) as T;
 }
 
 /** The longest values become empty if not all fit. */
-function trimEntries(entries: object, keys: readonly string[]): object {
+function trimEntries<T extends object>(entries: T, keys: readonly (keyof T)[]): object {
   let freeBytes = maxEntriesBytes;
   const sorted = Object.entries(pick(entries, keys)).sort(
     ([, one], [, other]) => heapBytesOf(one) - heapBytesOf(other),
@@ -137,6 +173,6 @@ function trimEntries(entries: object, keys: readonly string[]): object {
   return Object.fromEntries(sorted.map(([key, value]) => [key, (freeBytes -= heapBytesOf(value)) < 0 ? '' : value]));
 }
 
-function pick(object: object, keys: readonly string[]): Record<string, unknown> {
-  return Object.fromEntries(Object.entries(object).filter(([key]) => keys.includes(key)));
+function pick<T extends object, K extends keyof T>(object: T, keys: readonly K[]): Pick<T, K> {
+  return Object.fromEntries(Object.entries(object).filter(([key]) => keys.includes(key as K))) as Pick<T, K>;
 }

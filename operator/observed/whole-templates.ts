@@ -1,7 +1,18 @@
 // Loads the whole WorkflowTemplates that a spec uses, within a limit on their total size.
 import { heapBytesOf } from '#core/base/heap-bytes.ts';
 import { fail, ok, type Result } from '#core/base/result.ts';
-import { loadTemplates, type TemplateSource } from '#core/resources/templates/template-lookup.ts';
+import {
+  followTemplates,
+  loadTemplates,
+  type FoundTemplates,
+  type TemplateSource,
+} from '#core/resources/templates/template-lookup.ts';
+import {
+  awaitedTemplatesOf,
+  type CachedSchedule,
+  type CachedTemplate,
+  type CachedWorkflow,
+} from '#core/resources/trimmed.ts';
 import type { WorkflowTemplate } from '#core/resources/templates/workflow-template.ts';
 import type { KubeClient } from '#io/kube/client.ts';
 import type { Reflectors } from './reflectors.ts';
@@ -27,6 +38,15 @@ export async function loadTemplatesWithinLimit(
     return bytes > maxTemplatesBytes ? undefined : template;
   });
   return bytes > maxTemplatesBytes ? fail(templatesTooLarge) : ok(loaded);
+}
+
+/** Like `findTemplates`, in the watch cache. It sends no request. */
+export function findCachedTemplates(
+  user: CachedWorkflow | CachedSchedule,
+  { workflowTemplates }: Pick<Reflectors, 'workflowTemplates'>,
+): FoundTemplates<CachedTemplate> {
+  const namesIn = (object: typeof user | CachedTemplate): readonly string[] => awaitedTemplatesOf(object) ?? [];
+  return followTemplates(namesIn(user), (name) => workflowTemplates.get(`${user.metadata.namespace}/${name}`), namesIn);
 }
 
 /** The templates at the versions that the watch cache has. Throws `KubeError`. */

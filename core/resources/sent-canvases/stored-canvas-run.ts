@@ -1,5 +1,6 @@
 // The stored form of a CanvasRun: the run of a canvas that a Celery client sent, which lives in Redis and has no
 // Workflow object in Kubernetes. A CanvasRun can later be promoted, which creates its Workflow.
+import type { CachedWorkflow } from '../trimmed.ts';
 import type { Workflow } from '../workflow/workflow.ts';
 
 /**
@@ -36,7 +37,7 @@ export interface StoredCanvasRun extends Workflow {
   };
 }
 
-export function isStoredCanvasRun(workflow: Workflow): workflow is StoredCanvasRun {
+export function isStoredCanvasRun(workflow: CachedWorkflow): workflow is StoredCanvasRun {
   return 'objectless' in workflow;
 }
 

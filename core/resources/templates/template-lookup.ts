@@ -17,18 +17,29 @@ export function missingTemplate(name: string): string {
 }
 
 /** The templates that a spec needs and that exist, and the first one that does not. */
-export function findTemplates<T extends TemplateSource>(
-  spec: unknown,
-  lookup: TemplateLookup<T>,
-): { readonly found: readonly T[]; readonly missing: string | undefined } {
-  const [names, found] = [new Set(templateNamesIn(spec)), [] as T[]];
+export function findTemplates<T extends TemplateSource>(spec: unknown, lookup: TemplateLookup<T>): FoundTemplates<T> {
+  return followTemplates(templateNamesIn(spec), lookup, (template) => templateNamesIn(template.spec));
+}
+
+export interface FoundTemplates<T> {
+  readonly found: readonly T[];
+  readonly missing: string | undefined;
+}
+
+/** Like `findTemplates`, from the names of the first templates. `namesIn` gives those that a template uses. */
+export function followTemplates<T>(
+  first: readonly string[],
+  lookup: (name: string) => T | undefined,
+  namesIn: (template: T) => readonly string[],
+): FoundTemplates<T> {
+  const [names, found] = [new Set(first), [] as T[]];
   let missing: string | undefined;
   // The loop also visits the names that it adds.
   for (const name of names) {
     const template = lookup(name);
     if (template === undefined) missing ??= name;
     else found.push(template);
-    for (const inner of templateNamesIn(template?.spec)) names.add(inner);
+    for (const inner of template === undefined ? [] : namesIn(template)) names.add(inner);
   }
   return { found, missing };
 }

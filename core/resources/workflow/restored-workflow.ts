@@ -2,6 +2,7 @@
 // annotations, but drops UID and status. The operator therefore marks each Workflow that has run with an annotation,
 // and a marker with another UID reveals a restore.
 import { msOf } from '#core/base/iso-date.ts';
+import type { CachedWorkflow } from '../trimmed.ts';
 import type { Workflow } from './workflow.ts';
 
 /**
@@ -26,7 +27,7 @@ const markEndAfterMs = 5_000;
 const runningState = 'Running';
 
 /** Returns the marker that a Workflow should have now. */
-export function ranMarkerOf({ metadata: { name, uid }, status }: Workflow): string {
+export function ranMarkerOf({ metadata: { name, uid }, status }: CachedWorkflow): string {
   return `${name} ${uid} ${status?.finishedAt === undefined ? runningState : (status.state ?? runningState)}`;
 }
 
@@ -40,14 +41,14 @@ export function ranMarkerDueAtMs({ metadata, status }: Workflow): number {
  * Returns the state that a restored Workflow had in the backup, which is empty if unknown. Returns undefined if the
  * Workflow was not restored.
  */
-export function restoredState({ metadata, status }: Workflow): string | undefined {
+export function restoredState({ metadata, status }: CachedWorkflow): string | undefined {
   if (status?.home !== undefined) return undefined;
   const marker = metadata.annotations?.[ranAnnotation];
   if (marker !== undefined) return stateIn(marker, metadata);
   return metadata.labels?.[restoreLabel] === undefined ? undefined : '';
 }
 
-export function hadEndedInBackup(workflow: Workflow): boolean {
+export function hadEndedInBackup(workflow: CachedWorkflow): boolean {
   return ![undefined, '', runningState].includes(restoredState(workflow));
 }
 

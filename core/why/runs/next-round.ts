@@ -2,6 +2,7 @@
 // run). It raises `spec.retryFailed`, and resets the fields that would end that round immediately.
 import { parseDurationMs } from '#core/base/duration.ts';
 import { msOf } from '#core/base/iso-date.ts';
+import { keptSpecOf, type TrimmedWorkflow } from '#core/resources/trimmed.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
 
 /** The changes of `spec`, which must be applied in one patch. */
@@ -21,9 +22,10 @@ export interface RetryPatch {
 const retryableStates: ReadonlySet<string | undefined> = new Set(['Failed', 'Cancelled', 'DeadlineExceeded']);
 
 /** Whether a run has ended in a state in which raising `retryFailed` starts another round. */
-export function mayRunAgain({ spec, status: { state, failed = 0 } = {} }: Pick<Workflow, 'spec' | 'status'>): boolean {
+export function mayRunAgain(workflow: Pick<Workflow, 'spec' | 'status'> | TrimmedWorkflow): boolean {
+  const { state, failed = 0 } = workflow.status ?? {};
   if (state !== 'Succeeded') return retryableStates.has(state);
-  return failed > 0 && (spec as { readonly retryItems?: boolean }).retryItems === true;
+  return failed > 0 && keptSpecOf(workflow).retryItems === true;
 }
 
 export function retryPatchOf(

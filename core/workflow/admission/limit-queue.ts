@@ -2,7 +2,8 @@
 // shows that it has started and not ended, so none can leak. The operator acts on these decisions, and the kubectl
 // plugin shows them.
 import type { Limit, Ticket } from '#core/resources/workflow/limit.ts';
-import type { Workflow, WorkflowSpec } from '#core/resources/workflow/workflow.ts';
+import { keptSpecOf, type CachedWorkflow, type TrimmedWorkflow } from '#core/resources/trimmed.ts';
+import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import { mayRunAgain } from '#core/why/runs/next-round.ts';
 
 /** A run's limit with its defaults. A limit without a key has the empty one. */
@@ -24,15 +25,15 @@ export interface Contender {
 export type LimitVerdict = { readonly is: 'Run' | 'Wait' } | { readonly is: 'Skip' | 'Cancel'; readonly by: string };
 
 /** Undefined for a run without a limit. */
-export function limitOf({ spec }: Pick<Workflow, 'spec'>): RunLimit | undefined {
-  const { limit, template } = (spec ?? {}) as Partial<WorkflowSpec>;
+export function limitOf(workflow: Pick<Workflow, 'spec'> | TrimmedWorkflow): RunLimit | undefined {
+  const { limit, template } = keptSpecOf(workflow);
   const name = limit?.name ?? template?.name;
   if (!limit || name === undefined) return undefined;
   return { name, key: String(limit.key ?? ''), maxRunning: limit.maxRunning ?? 1, overlap: limit.overlap ?? 'Wait' };
 }
 
 /** Identifies the runs that share permits. Undefined for a run without a limit. */
-export function limitIdOf(workflow: Pick<Workflow, 'metadata' | 'spec'>): string | undefined {
+export function limitIdOf(workflow: Pick<Workflow, 'metadata' | 'spec'> | TrimmedWorkflow): string | undefined {
   const limit = limitOf(workflow);
   return limit && `limit:${workflow.metadata.namespace}/${limit.name}/${limit.key}`;
 }
@@ -62,26 +63,27 @@ export function describeLimit({ name, key }: RunLimit): string {
  * The run's position among those that wait: the version that its Workflow had when it began to wait. A watch reports
  * changes in this order, so a cache that shows one run also shows all that came before it.
  */
-export function ticketOf({ metadata, spec, status = {} }: Workflow): Ticket {
-  const { retryFailed = 0 } = spec as Partial<WorkflowSpec>;
+export function ticketOf(workflow: CachedWorkflow): Ticket {
+  const { metadata, status = {} } = workflow;
+  const { retryFailed = 0 } = keptSpecOf(workflow);
   const { ticket, finishedAt } = status;
   const isCurrent = ticket !== undefined && (finishedAt === undefined || ticket.retryFailed === retryFailed);
   return isCurrent ? ticket : { resourceVersion: metadata.resourceVersion, retryFailed };
 }
 
 /** The `order` of a run. */
-export function orderOf(workflow: Workflow): string {
+export function orderOf(workflow: CachedWorkflow): string {
   return hasStarted(workflow)
     ? `0 ${workflow.status?.startedAt ?? ''}`
     : `1 ${ticketOf(workflow).resourceVersion.padStart(32, '0')}`;
 }
 
-export function hasStarted({ status }: Workflow): boolean {
+export function hasStarted({ status }: CachedWorkflow): boolean {
   return status?.home !== undefined && status.finishedAt === undefined;
 }
 
 /** Undefined for a run that has no limit, has ended for good, or is being deleted. */
-export function contenderOf(workflow: Workflow): Contender | undefined {
+export function contenderOf(workflow: CachedWorkflow): Contender | undefined {
   const limit = limitOf(workflow);
   const isRetry = workflow.status?.finishedAt !== undefined;
   if (limit === undefined || workflow.metadata.deletionTimestamp !== undefined) return undefined;
@@ -91,13 +93,13 @@ export function contenderOf(workflow: Workflow): Contender | undefined {
     // Whoever retries a run wants it to run, and does not want to cancel a newer one.
     limit: isRetry ? { ...limit, overlap: 'Wait' } : limit,
     isHolder: hasStarted(workflow),
-    isCancelled: (workflow.spec as WorkflowSpec).cancel === true,
+    isCancelled: keptSpecOf(workflow).cancel === true,
     order: orderOf(workflow),
   };
 }
 
-function wantsAnotherRound(workflow: Workflow): boolean {
-  const { retryFailed = 0, cancel = false } = workflow.spec as WorkflowSpec;
+function wantsAnotherRound(workflow: CachedWorkflow): boolean {
+  const { retryFailed = 0, cancel = false } = keptSpecOf(workflow);
   const { retried = 0, home, state } = workflow.status ?? {};
   return !cancel && retryFailed > retried && mayRunAgain(workflow) && (home !== undefined || state !== 'Failed');
 }

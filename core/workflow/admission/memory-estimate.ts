@@ -1,8 +1,7 @@
 // Estimates how much of the operator's heap a Workflow takes: for its cached object, and for its run. Admission control
 // (`run-admission.ts`) uses the estimate to decide which runs may start.
-import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import { heapBytesOf, jsonBytes } from '#core/base/heap-bytes.ts';
-import { largeObjectBytes, trimmedFactsOf } from '#core/resources/trimmed.ts';
+import { keptSpecOf, largeObjectBytes, trimmedFactsOf, type CachedWorkflow } from '#core/resources/trimmed.ts';
 import type { RunOutline } from './run-outline.ts';
 
 /** Heap bytes per unit, measured on Node 24 after a full garbage collection and rounded up. */
@@ -36,11 +35,11 @@ export interface WorkflowMemoryEstimate {
  * is the size of a canvas that is compressed or offloaded.
  */
 export function estimateWorkflowMemory(
-  workflow: Workflow,
+  workflow: CachedWorkflow,
   outline?: RunOutline,
   canvasBytes = 0,
 ): WorkflowMemoryEstimate {
-  const cachedSpecBytes = heapBytesOf(workflow.spec);
+  const cachedSpecBytes = heapBytesOf(keptSpecOf(workflow));
   const missingBytes = missingBytesOf(workflow);
   const specBytes = cachedSpecBytes + missingBytes;
   const tasks = Math.max(workflow.status?.total ?? 0, outline?.mapTasks ?? 0);
@@ -59,6 +58,6 @@ function stateBytes(tasks: number, outline: RunOutline | undefined): number {
 }
 
 /** A trimmed Workflow becomes whole when it runs. */
-function missingBytesOf(workflow: Workflow): number {
+function missingBytesOf(workflow: CachedWorkflow): number {
   return trimmedFactsOf(workflow)?.bytes ?? 0;
 }

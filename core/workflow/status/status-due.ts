@@ -1,6 +1,7 @@
 // Throttles the writes of a Workflow's status to spare the API server. It compares the last written status with the
 // current one, and decides whether to write now, later or not at all. The more important a change is, the sooner it is
 // written.
+import type { KeptStatus } from '#core/resources/trimmed.ts';
 import { msOf } from '#core/base/iso-date.ts';
 import { limits } from '#core/base/limits.ts';
 import type { WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
@@ -104,7 +105,7 @@ function reportedProgressOf({ steps = [] }: WorkflowStatus = {}): string {
 const progressStates: ReadonlySet<string | undefined> = new Set(['Running', 'Suspended', 'Cancelling', 'Finalizing']);
 
 /** Whether a status is the first one of its state and round. */
-export function isStateTransition(shown: WorkflowStatus | undefined, next: WorkflowStatus): boolean {
+export function isStateTransition(shown: KeptStatus | undefined, next: WorkflowStatus): boolean {
   return shown?.state !== next.state || shown?.round !== next.round;
 }
 

@@ -1,5 +1,6 @@
 // Builds a Workflow's `status` from a snapshot of its run: the `Succeeded` condition, task counts, steps, failures and
 // the result. It is pure; the Workflow controller writes the status.
+import type { KeptStatus } from '#core/resources/trimmed.ts';
 import { defined } from '#core/base/defined.ts';
 import { plainLine, plainText } from '#core/base/plain-text.ts';
 import { formatDuration } from '#core/base/format-duration.ts';
@@ -71,6 +72,11 @@ export interface StatusContext {
   readonly previous?: WorkflowStatus | undefined;
   /** Whether to show what tasks return, report and raise. If not, only the types of errors are shown. */
   readonly showResult: boolean;
+}
+
+/** A status without a run needs only those fields of the previous one that a trimmed Workflow has. */
+export interface VerdictContext extends Omit<StatusContext, 'previous'> {
+  readonly previous?: KeptStatus | undefined;
 }
 
 const noReports: Reports = new Map();
@@ -227,7 +233,11 @@ function nextStartTicksOf({ plan, state, evaluation }: RunView): number | undefi
 }
 
 /** Returns the status fields that give a Workflow's overall state, with or without a run. */
-export function verdictStatus(verdict: Verdict, context: StatusContext, begunAtMs: number | undefined): WorkflowStatus {
+export function verdictStatus(
+  verdict: Verdict,
+  context: VerdictContext,
+  begunAtMs: number | undefined,
+): WorkflowStatus {
   const { nowMs, timeText, generation } = context;
   const hasEnded = verdict.status !== 'Unknown';
   const older = context.previous?.conditions?.filter(({ type }) => type === olderReleaseCondition) ?? [];
@@ -240,7 +250,7 @@ export function verdictStatus(verdict: Verdict, context: StatusContext, begunAtM
   };
 }
 
-function conditionOf(verdict: Verdict, { previous, nowMs, timeText, generation }: StatusContext): Condition {
+function conditionOf(verdict: Verdict, { previous, nowMs, timeText, generation }: VerdictContext): Condition {
   const before = previous?.conditions?.find(({ type }) => type === 'Succeeded');
   const { status, reason } = verdict;
   const message = plainText(verdict.message);

@@ -1,7 +1,7 @@
 // The CronWorkflow controller. Each reconcile creates the Workflow that is due, writes status, cancels runs that are
 // replaced and deletes those beyond the history limits. `decideSchedule` makes the decisions.
+import { keptSpecOf, type CachedWorkflow } from '#core/resources/trimmed.ts';
 import type { CronWorkflow } from '#core/resources/schedules/cron-workflow.ts';
-import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import { decideSchedule, withStarted } from '#core/schedules/decide-schedule.ts';
 import type { ScheduleDecision } from '#core/schedules/schedule-decision.ts';
 import { surplusRuns, type OwnedRuns } from '#core/schedules/ended-runs.ts';
@@ -84,8 +84,8 @@ export class CronWorkflowController implements Controller {
     return { ...waiting, wakeAtMs: Math.min(waiting.wakeAtMs, facts.nowMs + createRetryIntervalMs) };
   }
 
-  async #cancel(workflow: Workflow): Promise<void> {
-    if ((workflow.spec as { readonly cancel?: unknown }).cancel === true) return;
+  async #cancel(workflow: CachedWorkflow): Promise<void> {
+    if (keptSpecOf(workflow).cancel === true) return;
     try {
       await patchSpec(this.#deps.client, resources.workflows, workflow, { cancel: true });
     } catch (error) {

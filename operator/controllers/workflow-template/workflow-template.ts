@@ -4,8 +4,8 @@ import { truncateText } from '#core/base/truncate.ts';
 import { summariseProblems } from '#core/resources/validation/spec-problem.ts';
 import { problemsOfSteps } from '#core/resources/templates/expand-steps.ts';
 import { missingTemplate } from '#core/resources/templates/template-lookup.ts';
-import { awaitsTemplates } from '#core/resources/templates/template-steps.ts';
 import { parseTemplate } from '#core/resources/templates/parse-template.ts';
+import { awaitedTemplatesOf } from '#core/resources/trimmed.ts';
 import type { WorkflowTemplate } from '#core/resources/templates/workflow-template.ts';
 import { keyOf, nameOf } from '#io/kube/object.ts';
 import { resources } from '#io/kube/resource.ts';
@@ -40,7 +40,7 @@ export function createWorkflowTemplateController(deps: ControllerDeps): Controll
     wire: (running) => {
       const users = new GroupWaker((namespace) => {
         const templates = reflector.group(namespace);
-        for (const each of templates) if (awaitsTemplates(each.spec)) running.enqueue(keyOf(each));
+        for (const each of templates) if (awaitedTemplatesOf(each) !== undefined) running.enqueue(keyOf(each));
         return templates.length;
       }, timers);
       const stop = reflector.subscribe(({ key, object, previous }) => {

@@ -1,6 +1,7 @@
 // Tracks the runs that the Workflow controller has started or resumed since this operator became the leader, and stops
 // them when their Workflow ends, is deleted or is replaced by another of the same name.
 import { runUidOf } from '#core/resources/sent-canvases/run-uid.ts';
+import type { CachedWorkflow } from '#core/resources/trimmed.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import type { LostStatus } from '#core/resources/workflow/workflow-status.ts';
 import type { RunKey } from '#io/runs/run-store.ts';
@@ -86,7 +87,7 @@ export class ActiveRuns {
    * Withdraws the run of an earlier Workflow with this key, if that was deleted or replaced by another of the same
    * name.
    */
-  async dropPredecessor(key: string, workflow: Workflow | undefined): Promise<void> {
+  async dropPredecessor(key: string, workflow: CachedWorkflow | undefined): Promise<void> {
     const active = this.#active.get(key);
     const isDeletedOrReplaced =
       workflow === undefined ||

@@ -4,9 +4,9 @@ import { stringifyJson } from '#core/base/json-text.ts';
 import { summariseProblems } from '#core/resources/validation/spec-problem.ts';
 import type { Fields } from '#core/resources/validation/spec-walk.ts';
 import { resolveSpec } from '#core/resources/templates/resolve-template.ts';
-import { findTemplates } from '#core/resources/templates/template-lookup.ts';
 import { unresolvedTemplateOf } from '#core/resources/templates/template-reference.ts';
 import { templateNamesIn } from '#core/resources/templates/template-steps.ts';
+import type { CachedWorkflow } from '#core/resources/trimmed.ts';
 import type { Workflow, WorkflowSpec } from '#core/resources/workflow/workflow.ts';
 import { ticketOf } from '#core/workflow/admission/limit-queue.ts';
 import { fieldManager } from '#io/kube/apply.ts';
@@ -16,7 +16,7 @@ import { objectPath, resources } from '#io/kube/resource.ts';
 import { parseObject } from '#io/kube/verbs.ts';
 import type { ControllerDeps } from '../controller-deps.ts';
 import { readTemplates } from '../workflow-template/read-template.ts';
-import { templatesTooLarge } from '../../observed/whole-templates.ts';
+import { findCachedTemplates, templatesTooLarge } from '../../observed/whole-templates.ts';
 
 /** Why the template could not be copied. */
 export interface TemplateCopyFailure {
@@ -54,15 +54,12 @@ export async function copyTemplate(workflow: Workflow, deps: ControllerDeps): Pr
  * A Workflow that already waits for its template costs no request, because the watch cache shows when the template
  * appears.
  */
-export function stillMissing(
-  { metadata, spec, status }: Workflow,
-  deps: ControllerDeps,
-): TemplateCopyFailure | undefined {
+export function stillMissing(workflow: CachedWorkflow, deps: ControllerDeps): TemplateCopyFailure | undefined {
   const { workflowTemplates } = deps.reflectors;
-  const { namespace } = metadata;
-  const shown = status?.conditions?.find(({ reason }) => reason === 'TemplateNotFound');
+  const { namespace } = workflow.metadata;
+  const shown = workflow.status?.conditions?.find(({ reason }) => reason === 'TemplateNotFound');
   if (shown === undefined || workflowTemplates.unavailable(namespace) !== undefined) return undefined;
-  const { missing } = findTemplates(spec, (name) => workflowTemplates.get(`${namespace}/${name}`));
+  const { missing } = findCachedTemplates(workflow, deps.reflectors);
   const isMissing = missing !== undefined && shown.message.includes(`WorkflowTemplate ${missing} `);
   return isMissing ? { reason: 'TemplateNotFound', message: shown.message } : undefined;
 }

@@ -4,6 +4,7 @@ import { stringifyJson } from '#core/base/json-text.ts';
 import { gitopsOwnerOf } from '#core/resources/gitops-owner.ts';
 import { isStoredCanvasRun } from '#core/resources/sent-canvases/stored-canvas-run.ts';
 import { restoredState } from '#core/resources/workflow/restored-workflow.ts';
+import type { CachedWorkflow } from '#core/resources/trimmed.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import { limitOf } from '#core/workflow/admission/limit-queue.ts';
 import { fieldManager } from '#io/kube/apply.ts';
@@ -16,7 +17,7 @@ import { withTicket } from './copy-template.ts';
 import { ttlMsOf } from './workflow-settings.ts';
 
 /** Argo CD and Flux would create a deleted Workflow again, and so run it again. */
-export function needsDefaultTtl(workflow: Workflow, { config }: Pick<ControllerDeps, 'config'>): boolean {
+export function needsDefaultTtl(workflow: CachedWorkflow, { config }: Pick<ControllerDeps, 'config'>): boolean {
   if (config.defaultTtl === undefined || ttlMsOf(workflow) !== undefined || isStoredCanvasRun(workflow)) return false;
   const isNew = (workflow.status?.state ?? 'TemplateNotFound') === 'TemplateNotFound';
   return isNew && restoredState(workflow) === undefined && gitopsOwnerOf(workflow.metadata) === undefined;

@@ -5,6 +5,7 @@ import { secondsTimeOf } from '#core/base/iso-date.ts';
 import { deletedState } from '#core/history/past-run.ts';
 import { apiVersion } from '#core/resources/api-group.ts';
 import { runUidOf } from '#core/resources/sent-canvases/run-uid.ts';
+import { knownStatusOf, type CachedWorkflow } from '#core/resources/trimmed.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import type { WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
 import type { Change } from '#io/kube/object-store.ts';
@@ -16,17 +17,20 @@ import { isUnlisted } from './scheduled-runs.ts';
 import { runStatus } from './workflow-status.ts';
 
 /** Call it with each change of a Workflow as it is reported, while the run is still loaded. */
-export function recordIfDeleted({ object, previous, whole }: Change<Workflow>, deps: ControllerDeps): void {
+export function recordIfDeleted(
+  { object, previous, whole }: Change<CachedWorkflow, Workflow>,
+  deps: ControllerDeps,
+): void {
   const isDeleted = object === undefined || object.metadata.deletionTimestamp !== undefined;
   if (!isDeleted || previous === undefined || !wasOpen(previous, deps)) return;
   recordDeleted(whole ?? deps.reflectors.workflows.whole.peek(previous) ?? previous, deps);
 }
 
-function recordDeleted(workflow: Workflow, deps: ControllerDeps): void {
+function recordDeleted(workflow: CachedWorkflow, deps: ControllerDeps): void {
   const { engines, history, nowMs } = deps;
   const [driver] = [...engines.engines()].flatMap((engine) => engine.find(runUidOf(workflow)) ?? []);
   // The status that was written last may be seconds old.
-  const last = { ...workflow.status, ...(driver && runStatus(workflow, driver, undefined, deps)) };
+  const last = { ...knownStatusOf(workflow), ...(driver && runStatus(workflow, driver, undefined, deps)) };
   const hasEnded = last.finishedAt !== undefined;
   const status = hasEnded ? last : deletedStatus(last, nowMs(), `while it was ${last.state ?? 'Pending'}`);
   // The run may have been recorded as ended just before. Only in a later round is an existing record outdated.
@@ -34,7 +38,7 @@ function recordDeleted(workflow: Workflow, deps: ControllerDeps): void {
 }
 
 /** A Workflow that its schedule never listed is a duplicate, and the runs of a deleted namespace cannot be read. */
-function wasOpen(workflow: Workflow, { reflectors, deletedNamespaces }: ControllerDeps): boolean {
+function wasOpen(workflow: CachedWorkflow, { reflectors, deletedNamespaces }: ControllerDeps): boolean {
   if (workflow.status?.finishedAt !== undefined || workflow.metadata.deletionTimestamp !== undefined) return false;
   return !isUnlisted(workflow, reflectors) && !deletedNamespaces.isTerminating(workflow);
 }

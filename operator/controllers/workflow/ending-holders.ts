@@ -3,7 +3,7 @@
 import { mayHaveEnded } from '#core/celery/results/result-meta.ts';
 import type { ResultPreview } from '#io/results/result-store.ts';
 import { runUidOf } from '#core/resources/sent-canvases/run-uid.ts';
-import type { Workflow } from '#core/resources/workflow/workflow.ts';
+import type { CachedWorkflow } from '#core/resources/trimmed.ts';
 import { hasStarted, limitIdOf } from '#core/workflow/admission/limit-queue.ts';
 import { outstandingOf } from '../../engine/run/outstanding.ts';
 import type { ControllerDeps } from '../controller-deps.ts';
@@ -17,14 +17,14 @@ type Deps = Pick<ControllerDeps, 'engines' | 'reflectors' | 'nowMs'>;
 
 export class EndingHolders {
   readonly #deps: Deps;
-  readonly #delayedAtMs = new WeakMap<Workflow, number>();
+  readonly #delayedAtMs = new WeakMap<CachedWorkflow, number>();
 
   constructor(deps: Deps) {
     this.#deps = deps;
   }
 
   /** For a run with the verdict `Skip`: whether a holder may have ended, so that the verdict may not last. */
-  async delaysSkipOf(workflow: Workflow): Promise<boolean> {
+  async delaysSkipOf(workflow: CachedWorkflow): Promise<boolean> {
     const { reflectors, nowMs } = this.#deps;
     const sinceMs = this.#delayedAtMs.get(workflow) ?? nowMs();
     this.#delayedAtMs.set(workflow, sinceMs);

@@ -3,6 +3,7 @@
 // results if Redis loses them. The others are unloaded until something wakes them.
 
 import { runUidOf } from '#core/resources/sent-canvases/run-uid.ts';
+import type { CachedWorkflow } from '#core/resources/trimmed.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import { tickMs } from '#core/workflow/state/slots.ts';
 import { overdueAttempts } from '#core/workflow/status/overdue.ts';
@@ -52,7 +53,7 @@ export class IdleRuns {
   }
 
   /** Call it first in each reconciliation. Returns when to come back if the run stays unloaded. */
-  staysUnloaded(key: string, workflow: Workflow | undefined): Requeue | undefined {
+  staysUnloaded(key: string, workflow: CachedWorkflow | undefined): Requeue | undefined {
     const run = this.#unloaded.get(key);
     if (run !== undefined && workflow !== undefined && isUnchanged(run, workflow)) {
       const requeueAfterMs = this.#msUntilCheck(run, workflow);
@@ -96,7 +97,7 @@ export class IdleRuns {
   }
 
   /** Zero or less if the run must be loaded. Pools start pods ahead only for the tasks of loaded runs. */
-  #msUntilCheck({ wakeAtMs, dueAtMs }: UnloadedRun, { metadata }: Workflow): number {
+  #msUntilCheck({ wakeAtMs, dueAtMs }: UnloadedRun, { metadata }: CachedWorkflow): number {
     const nowMs = this.#deps.nowMs();
     if (dueAtMs === undefined) return wakeAtMs - nowMs;
     const pools = this.#deps.reflectors.workerPools.group(metadata.namespace);
@@ -105,7 +106,7 @@ export class IdleRuns {
   }
 }
 
-function isUnchanged({ uid, generation, engine }: UnloadedRun, workflow: Workflow): boolean {
+function isUnchanged({ uid, generation, engine }: UnloadedRun, workflow: CachedWorkflow): boolean {
   const { metadata } = workflow;
   return (
     uid === runUidOf(workflow) &&

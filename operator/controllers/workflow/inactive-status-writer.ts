@@ -3,11 +3,10 @@
 import { defined } from '#core/base/defined.ts';
 import { runUidOf } from '#core/resources/sent-canvases/run-uid.ts';
 import { hadEndedInBackup } from '#core/resources/workflow/restored-workflow.ts';
-import type { Workflow, WorkflowSpec } from '#core/resources/workflow/workflow.ts';
 import type { WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
 import type { Plan } from '#core/canvas/plan.ts';
 import { planShapeOf } from '#core/canvas/plan-shape.ts';
-import { isTrimmed } from '#core/resources/trimmed.ts';
+import { hasSentCanvas, isTrimmed, type CachedWorkflow } from '#core/resources/trimmed.ts';
 import { keyOf } from '#io/kube/object.ts';
 import type { Requeue } from '../../control/controller.ts';
 import type { ControllerDeps } from '../controller-deps.ts';
@@ -39,7 +38,7 @@ export class InactiveStatusWriter {
    * Drops the writer's state for an earlier Workflow with this key, if that was deleted or replaced by another of the
    * same name.
    */
-  forgetPredecessor(key: string, workflow: Workflow | undefined): void {
+  forgetPredecessor(key: string, workflow: CachedWorkflow | undefined): void {
     const uid = this.#shownUids.get(key);
     if (uid === undefined || (workflow !== undefined && runUidOf(workflow) === uid)) return;
     this.#deps.writer.forget(uid);
@@ -47,7 +46,7 @@ export class InactiveStatusWriter {
   }
 
   /** Writes the final status of a Workflow that gets no run or has lost its run. */
-  async finish(workflow: Workflow, status: WorkflowStatus): Promise<undefined> {
+  async finish(workflow: CachedWorkflow, status: WorkflowStatus): Promise<undefined> {
     this.#shownUids.set(keyOf(workflow), runUidOf(workflow));
     const cost = this.#deps.runCosts.statusCostOf(workflow, status);
     await this.#record(workflow, status);
@@ -60,7 +59,7 @@ export class InactiveStatusWriter {
    * The record comes before the status, so that a crash in between cannot lose it. A Workflow that had already ended
    * when it was backed up is no new run, and would hide the record of the real one.
    */
-  async #record(workflow: Workflow, status: WorkflowStatus): Promise<void> {
+  async #record(workflow: CachedWorkflow, status: WorkflowStatus): Promise<void> {
     const { history, reflectors, client } = this.#deps;
     if (hadEndedInBackup(workflow)) return;
     await reflectors.workflows.whole.use(workflow, client, (whole) =>
@@ -69,16 +68,16 @@ export class InactiveStatusWriter {
   }
 
   /** With a `plan`, status also shows the tasks that the run is going to have. */
-  async wait(workflow: Workflow, why: StartDelay, plan?: Plan): Promise<Requeue | undefined> {
+  async wait(workflow: CachedWorkflow, why: StartDelay, plan?: Plan): Promise<Requeue | undefined> {
     this.#deps.admission.release(keyOf(workflow));
     const { finishedAt } = workflow.status ?? {};
     if (finishedAt !== undefined && why.reason === 'OperatorFull') this.#events.recordRoundWaits(workflow, why.message);
     if (keepsStatus(workflow, why)) return { requeueAfterMs: why.againMs };
-    const isSent = (plan === undefined ? (workflow.spec as WorkflowSpec).celeryCanvas : plan.sent) !== undefined;
+    const isSent = plan === undefined ? hasSentCanvas(workflow) : plan.sent !== undefined;
     return this.#writeWaiting(workflow, isSent ? withoutSpecPath(why) : why, plan);
   }
 
-  async #writeWaiting(workflow: Workflow, why: StartDelay, plan: Plan | undefined): Promise<Requeue | undefined> {
+  async #writeWaiting(workflow: CachedWorkflow, why: StartDelay, plan: Plan | undefined): Promise<Requeue | undefined> {
     const { state, home } = workflow.status ?? {};
     const end = home === undefined ? neverStartedStatus(workflow, why, this.#deps) : undefined;
     const shape = plan && planShapeOf(plan);
@@ -96,7 +95,7 @@ export class InactiveStatusWriter {
  * A connection that is just being opened does not justify a write. A run that waits for memory to resume, or to start
  * another round, keeps its status until then.
  */
-function keepsStatus(workflow: Workflow, { reason }: StartDelay): boolean {
+function keepsStatus(workflow: CachedWorkflow, { reason }: StartDelay): boolean {
   const { finishedAt, home } = workflow.status ?? {};
   if (finishedAt !== undefined) return true;
   return reason === 'OperatorFull' ? home !== undefined : reason === 'Pending' && !showsObstacle(workflow);
@@ -108,6 +107,6 @@ function withoutSpecPath(why: StartDelay): StartDelay {
 }
 
 /** Whether status gives a reason for not starting that is outdated once the connection is being opened. */
-function showsObstacle({ status }: Workflow): boolean {
+function showsObstacle({ status }: CachedWorkflow): boolean {
   return status?.state !== undefined && status.state !== 'OperatorFull' && status.home === undefined;
 }

@@ -4,7 +4,7 @@ import { limits } from '#core/base/limits.ts';
 import { isSameJson } from '#core/base/same-json.ts';
 import { isStoredCanvasRun } from '#core/resources/sent-canvases/stored-canvas-run.ts';
 import { runUidOf } from '#core/resources/sent-canvases/run-uid.ts';
-import type { Workflow } from '#core/resources/workflow/workflow.ts';
+import type { CachedWorkflow } from '#core/resources/trimmed.ts';
 import { listNames } from '#core/why/runs/why-limit.ts';
 import { pluralize } from '#core/why/why.ts';
 import { describeLimit, ticketOf, type RunLimit } from '#core/workflow/admission/limit-queue.ts';
@@ -40,7 +40,7 @@ export interface LimitGateDeps extends Pick<ControllerDeps, 'client' | 'config' 
 
 /** Returns `Passed` if the run holds a permit. Anything else is the result of the reconcile. */
 export async function passLimit(
-  workflow: Workflow,
+  workflow: CachedWorkflow,
   limit: RunLimit,
   deps: LimitGateDeps,
 ): Promise<'Passed' | Requeue | undefined> {
@@ -55,7 +55,7 @@ export async function passLimit(
   return deps.inactive.finish(workflow, waitingStatus(workflow, { reason: 'Skipped', message }, deps));
 }
 
-async function awaitVerdict(workflow: Workflow, deps: LimitGateDeps): Promise<Requeue | undefined> {
+async function awaitVerdict(workflow: CachedWorkflow, deps: LimitGateDeps): Promise<Requeue | undefined> {
   const isRefused = isStoredCanvasRun(workflow) && !workflow.objectless.isWanted && !workflow.objectless.isOwed;
   if (!isRefused) return { requeueAfterMs: recheckMs };
   const message =
@@ -66,7 +66,7 @@ async function awaitVerdict(workflow: Workflow, deps: LimitGateDeps): Promise<Re
 
 /** A run that has been given the permit of a deleted one waits for the tasks of that run. */
 async function passDeleted(
-  workflow: Workflow,
+  workflow: CachedWorkflow,
   limit: RunLimit,
   deps: LimitGateDeps,
 ): Promise<'Passed' | Requeue | undefined> {
@@ -79,13 +79,13 @@ async function passDeleted(
   return showWaiting(workflow, { message, againMs: recheckMs }, deps);
 }
 
-function awaitPermit(workflow: Workflow, limit: RunLimit, deps: LimitGateDeps): Promise<Requeue | undefined> {
+function awaitPermit(workflow: CachedWorkflow, limit: RunLimit, deps: LimitGateDeps): Promise<Requeue | undefined> {
   const message = `the run waits for a permit of ${describeLimit(limit)}, which allows ${pluralize(limit.maxRunning, 'run')} at a time`;
   return showWaiting(workflow, { message, againMs: fallbackPollMs }, deps);
 }
 
 async function showWaiting(
-  workflow: Workflow,
+  workflow: CachedWorkflow,
   { message, againMs }: { readonly message: string; readonly againMs: number },
   deps: LimitGateDeps,
 ): Promise<Requeue | undefined> {
@@ -103,7 +103,7 @@ async function showWaiting(
 }
 
 /** The watch reports the change, and the Workflow is then reconciled like any other that was cancelled. */
-async function cancel(workflow: Workflow, message: string, deps: LimitGateDeps): Promise<undefined> {
+async function cancel(workflow: CachedWorkflow, message: string, deps: LimitGateDeps): Promise<undefined> {
   try {
     await patchSpec(deps.client, resources.workflows, workflow, { cancel: true });
     deps.workflowEvents.recordLimit(workflow, 'Replaced', message);

@@ -1,6 +1,6 @@
 // Detects that a Workflow's tasks are stranded because their TaskQueue changed its connection or queue name after they
 // were sent. The result is the status reason `QueueMoved`.
-import type { Workflow } from '#core/resources/workflow/workflow.ts';
+import type { CachedWorkflow } from '#core/resources/trimmed.ts';
 import { leftBehindText } from '#core/why/queues/left-behind.ts';
 import { readSlot, slotBytes, slotStateAt, tickMs } from '#core/workflow/state/slots.ts';
 import type { RunReport } from '#core/workflow/status/status.ts';
@@ -16,7 +16,7 @@ const secondMs = 1_000;
  * Returns the error if the run sent tasks to a TaskQueue before it moved, and tasks still wait in the former location.
  */
 export function movedQueueOf(
-  { metadata, status }: Workflow,
+  { metadata, status }: CachedWorkflow,
   { run }: RunDriver,
   { reflectors }: Pick<ControllerDeps, 'reflectors'>,
 ): RunReport['error'] {

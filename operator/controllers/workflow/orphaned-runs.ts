@@ -1,7 +1,7 @@
 // Cleans up orphaned runs: those that are still registered in Redis although they have no live Workflow, because it was
 // deleted or marked as ended while no operator was watching.
 import { runUidOf } from '#core/resources/sent-canvases/run-uid.ts';
-import type { Workflow } from '#core/resources/workflow/workflow.ts';
+import type { CachedWorkflow } from '#core/resources/trimmed.ts';
 import type { RunKey } from '#io/runs/run-store.ts';
 import type { ConnectionRef } from '../../connections/connection-state.ts';
 import type { RunEngine } from '../../engine/run-engine.ts';
@@ -86,7 +86,7 @@ export class OrphanedRuns {
   }
 }
 
-function missingFrom(workflows: readonly Workflow[], runs: readonly RunKey[]): readonly RunKey[] {
+function missingFrom(workflows: readonly CachedWorkflow[], runs: readonly RunKey[]): readonly RunKey[] {
   const live = new Set(
     workflows.filter((each) => isLive(each) && each.metadata.deletionTimestamp === undefined).map(runUidOf),
   );

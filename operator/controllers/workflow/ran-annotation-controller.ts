@@ -1,6 +1,7 @@
 // A controller that annotates each Workflow that has run. A restore from a backup drops status but keeps annotations,
 // so this keeps a restored Workflow from running again.
 import { ranAnnotation, ranMarkerDueAtMs, ranMarkerOf } from '#core/resources/workflow/restored-workflow.ts';
+import type { CachedWorkflow } from '#core/resources/trimmed.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import { annotateObject } from '#io/kube/annotate.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
@@ -28,12 +29,12 @@ export function createRanAnnotationController(deps: ControllerDeps): ControllerS
 }
 
 /** A Workflow without a home has run nothing. */
-function needsAnnotation(workflow: Workflow | undefined): workflow is Workflow {
+function needsAnnotation(workflow: CachedWorkflow | undefined): workflow is Workflow {
   if (workflow?.status?.home === undefined) return false;
   return workflow.metadata.annotations?.[ranAnnotation] !== ranMarkerOf(workflow);
 }
 
-async function annotate(workflow: Workflow | undefined, deps: ControllerDeps): Promise<Requeue | undefined> {
+async function annotate(workflow: CachedWorkflow | undefined, deps: ControllerDeps): Promise<Requeue | undefined> {
   if (!needsAnnotation(workflow)) return undefined;
   const { client, reflectors, log, nowMs } = deps;
   const remainingMs = ranMarkerDueAtMs(workflow) - nowMs();

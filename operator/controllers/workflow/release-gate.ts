@@ -9,6 +9,7 @@ import { awaitsTemplates } from '#core/resources/templates/template-steps.ts';
 import { withoutEmptyKeys } from '#core/resources/validation/empty-keys.ts';
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
 import { olderReleaseCondition, type WaitForRelease } from '#core/resources/workflow/releases.ts';
+import { keptSpecOf, type CachedWorkflow } from '#core/resources/trimmed.ts';
 import type { Workflow, WorkflowSpec } from '#core/resources/workflow/workflow.ts';
 import type { WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
 import { resources } from '#io/kube/resource.ts';
@@ -57,7 +58,7 @@ export class ReleaseGate {
   }
 
   /** Why a Workflow that already waits for a release goes on waiting. It needs no plan and no request. */
-  knownDelayOf(workflow: Workflow): StartDelay | undefined {
+  knownDelayOf(workflow: CachedWorkflow): StartDelay | undefined {
     const { state, home, releases = [] } = workflow.status ?? {};
     if (state !== 'WaitingForRelease' || home !== undefined) return undefined;
     // A trimmed Workflow lacks its managers, and one that waits has a policy other than `Never`.
@@ -131,7 +132,7 @@ export class ReleaseGate {
     return older?.reason === 'ReleaseStalled' ? undefined : older;
   }
 
-  #judge({ metadata }: Workflow, releases: ReleaseVerdict['awaited'], policy: WaitForRelease): ReleaseVerdict {
+  #judge({ metadata }: CachedWorkflow, releases: ReleaseVerdict['awaited'], policy: WaitForRelease): ReleaseVerdict {
     const { reflectors, nowMs } = this.#deps;
     const poolNamed = (name: string) => {
       const pool = reflectors.workerPools.get(`${metadata.namespace}/${name}`);
@@ -176,8 +177,8 @@ function releasesOfLiveRun({ status = {} }: Workflow): WorkflowStatus['releases'
   return status.finishedAt === undefined ? status.releases : undefined;
 }
 
-export function policyOf(workflow: Workflow): WaitForRelease {
-  const { waitForRelease } = workflow.spec as Partial<WorkflowSpec>;
+export function policyOf(workflow: CachedWorkflow): WaitForRelease {
+  const { waitForRelease } = keptSpecOf(workflow);
   return waitForRelease ?? (senderOf(workflow) === undefined ? 'Never' : 'Preferred');
 }
 

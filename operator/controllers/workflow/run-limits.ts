@@ -3,10 +3,8 @@
 // for the permits of runs whose status does not show their start yet.
 import { isSameJson } from '#core/base/same-json.ts';
 import { isStoredCanvasRun } from '#core/resources/sent-canvases/stored-canvas-run.ts';
-import { awaitsTemplates } from '#core/resources/templates/template-steps.ts';
 import { parseWorkflowSpec } from '#core/resources/validation/parse-workflow-spec.ts';
 import { restoredState } from '#core/resources/workflow/restored-workflow.ts';
-import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import {
   contenderOf,
   decideLimit,
@@ -18,7 +16,7 @@ import {
   type Contender,
   type LimitVerdict,
 } from '#core/workflow/admission/limit-queue.ts';
-import { trimmedFactsOf } from '#core/resources/trimmed.ts';
+import { awaitedTemplatesOf, isTrimmed, type CachedWorkflow } from '#core/resources/trimmed.ts';
 import { keyOf } from '#io/kube/object.ts';
 import type { Change } from '#io/kube/object-store.ts';
 import { GroupWaker } from '../../control/group-waker.ts';
@@ -52,7 +50,7 @@ export class RunLimits {
     this.#waker = new GroupWaker((id) => this.#verdictsOf(id).size, deps.timers);
   }
 
-  onWorkflowChange({ key, object, previous }: Change<Workflow>): void {
+  onWorkflowChange({ key, object, previous }: Change<CachedWorkflow>): void {
     const known = object ?? previous;
     const id = known && limitIdOf(known);
     if (id === undefined) return;
@@ -74,7 +72,7 @@ export class RunLimits {
    * Returns what a live run with a limit does now. After `Run` it holds a permit. Undefined if that cannot be decided
    * yet. Throws `KubeError`.
    */
-  async verdictOf(workflow: Workflow): Promise<LimitVerdict | undefined> {
+  async verdictOf(workflow: CachedWorkflow): Promise<LimitVerdict | undefined> {
     // Only Workflow objects hold permits, because they outlast Redis. This run is about to get one.
     if (isStoredCanvasRun(workflow)) return undefined;
     const [id = '', key, run] = [limitIdOf(workflow), keyOf(workflow), this.#contenderOf(workflow)];
@@ -92,14 +90,14 @@ export class RunLimits {
    * For a run with the verdict `Run`: the names of the deleted Workflows whose tasks must stop before it starts.
    * Undefined if that is not known yet. Throws `RunStoreUnavailable`.
    */
-  async deletedAheadOf(workflow: Workflow): Promise<readonly string[] | undefined> {
+  async deletedAheadOf(workflow: CachedWorkflow): Promise<readonly string[] | undefined> {
     const [id = '', run] = [limitIdOf(workflow), this.#contenderOf(workflow)];
     if (run === undefined || hasStarted(workflow)) return [];
     const names = await this.#deleted.namesOf(workflow.metadata.namespace, id);
     return names && fitsBesideDeleted(run, this.#verdictsOf(id), names.length) ? [] : names;
   }
 
-  isReplaced(workflow: Workflow): boolean {
+  isReplaced(workflow: CachedWorkflow): boolean {
     const id = limitIdOf(workflow);
     return id !== undefined && this.#verdictsOf(id).get(workflow.metadata.name)?.is === 'Cancel';
   }
@@ -108,7 +106,7 @@ export class RunLimits {
     this.#waker.close();
   }
 
-  #grant(workflow: Workflow, id: string): LimitVerdict | undefined {
+  #grant(workflow: CachedWorkflow, id: string): LimitVerdict | undefined {
     if (this.#mayBePreceded(workflow, id)) return undefined;
     this.#grants.set(keyOf(workflow), startOf(workflow));
     this.#invalidate(id);
@@ -134,7 +132,7 @@ export class RunLimits {
   }
 
   /** A Workflow that will never run is no contender, so that it cannot replace or skip another. */
-  #contenderOf(workflow: Workflow): Contender | undefined {
+  #contenderOf(workflow: CachedWorkflow): Contender | undefined {
     const run = contenderOf(workflow);
     if (run === undefined || run.isHolder) return run;
     if (this.#grants.get(keyOf(workflow)) === startOf(workflow)) return { ...run, isHolder: true };
@@ -142,16 +140,16 @@ export class RunLimits {
     return mayRun && this.#isValid(workflow) ? run : undefined;
   }
 
-  #isValid(workflow: Workflow): boolean {
-    const [spec, trimmed] = [workflow.spec as object, trimmedFactsOf(workflow)];
-    if (trimmed !== undefined) return trimmed.isInvalid !== true;
+  #isValid(workflow: CachedWorkflow): boolean {
+    if (isTrimmed(workflow)) return workflow.trimmed.isInvalid !== true;
+    const spec = workflow.spec as object;
     const isValid = this.#validity.get(spec) ?? parseWorkflowSpec(spec).ok;
     this.#validity.set(spec, isValid);
     return isValid;
   }
 
   /** Whether an earlier run may need the permit: the cache lacks it, or its template is still being copied. */
-  #mayBePreceded(workflow: Workflow, id: string): boolean {
+  #mayBePreceded(workflow: CachedWorkflow, id: string): boolean {
     const { workflows } = this.#deps.reflectors;
     // The reply to a write of the operator can bring a retry into the cache before the watch has reported earlier runs.
     // The Workflow's own version counts too, because a ticket that was restored from a backup may never be reached.
@@ -161,7 +159,7 @@ export class RunLimits {
     const unresolved = workflows
       .group(homeGroup(workflow.metadata.namespace))
       .filter(({ metadata, status }) => status?.state === undefined && metadata.deletionTimestamp === undefined)
-      .filter(({ spec }) => awaitsTemplates(spec));
+      .filter((each) => awaitedTemplatesOf(each) !== undefined);
     return [...unseen, ...unresolved].some((each) => orderOf(each) < orderOf(workflow));
   }
 
@@ -185,6 +183,6 @@ export class RunLimits {
 }
 
 /** Identifies one start of a run: its first, or the retry after one of its ends. */
-function startOf({ metadata, status }: Workflow): string {
+function startOf({ metadata, status }: CachedWorkflow): string {
   return `${metadata.uid} ${status?.finishedAt ?? ''} ${status?.retried ?? 0}`;
 }

@@ -1,6 +1,6 @@
 // A Workflow that a CronWorkflow has created may start only once the CronWorkflow's status lists it as active. These
 // helpers let the Workflow controller check for that and wait for it.
-import type { Workflow } from '#core/resources/workflow/workflow.ts';
+import type { CachedWorkflow } from '#core/resources/trimmed.ts';
 import { awaitsItsSchedule } from '#core/schedules/scheduled-run.ts';
 import type { Reflectors } from '../../observed/reflectors.ts';
 
@@ -9,7 +9,7 @@ type Schedules = Pick<Reflectors, 'cronWorkflows'>;
 /**
  * Whether a CronWorkflow has created this Workflow and does not list it yet. Nothing may be done with it until then.
  */
-export function isUnlisted(workflow: Workflow, { cronWorkflows }: Schedules): boolean {
+export function isUnlisted(workflow: CachedWorkflow, { cronWorkflows }: Schedules): boolean {
   return awaitsItsSchedule(workflow, (key) => cronWorkflows.get(key));
 }
 

@@ -1,6 +1,6 @@
 // Explains, for the status of a Workflow, why no worker takes its tasks from their queue: for example, no WorkerPool
 // serves the queue, or the pool is stuck.
-import type { Workflow } from '#core/resources/workflow/workflow.ts';
+import { knownStatusOf, type CachedWorkflow } from '#core/resources/trimmed.ts';
 import { causeFields, isRunBlocked, type QueueCause } from '#core/why/runs/cause-in-status.ts';
 import { causeOfStall } from '../../observed/diagnoses/stall-cause.ts';
 import type { Route } from '../../engine/ports/route.ts';
@@ -13,10 +13,11 @@ import type { ControllerDeps } from '../controller-deps.ts';
  * observed the queue long enough.
  */
 export function stallCauseOf(
-  { metadata: { namespace }, status = {} }: Workflow,
+  workflow: CachedWorkflow,
   { run }: RunDriver,
   deps: Pick<ControllerDeps, 'stalled' | 'reflectors' | 'stuckPools'>,
 ): ((slot: number) => QueueCause | undefined) | undefined {
+  const [{ namespace }, status] = [workflow.metadata, knownStatusOf(workflow) ?? {}];
   const name = status.home?.connection;
   if (name === undefined || (!isRunBlocked(status) && deps.stalled.in(namespace).length === 0)) return undefined;
   const wasReported = (cause: QueueCause): boolean =>

@@ -1,4 +1,4 @@
-import type { Workflow } from '#core/resources/workflow/workflow.ts';
+import type { CachedWorkflow } from '#core/resources/trimmed.ts';
 import type { WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
 import { defined } from '#core/base/defined.ts';
 import { decodeTaskId } from '#core/base/task-id.ts';
@@ -11,7 +11,7 @@ import type { ControllerDeps } from '../controller-deps.ts';
  * its lease.
  */
 export function unresponsiveWorkerOf(
-  { metadata: { namespace } }: Workflow,
+  { metadata: { namespace } }: CachedWorkflow,
   { run: { identity, plan } }: RunDriver,
   unresponsive: ControllerDeps['silent'],
 ): WorkflowStatus['silentWorker'] {

@@ -2,11 +2,11 @@
 // with the reason `OperatorFull` while the memory budget is used up. A run that has started is never stopped.
 import { isStoredCanvasRun } from '#core/resources/sent-canvases/stored-canvas-run.ts';
 import { runUidOf } from '#core/resources/sent-canvases/run-uid.ts';
-import type { Workflow, WorkflowSpec } from '#core/resources/workflow/workflow.ts';
+import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import { RunAdmission, runMemoryBudgetOf, type AdmissionRequest } from '#core/workflow/admission/run-admission.ts';
 import type { RunOutline } from '#core/workflow/admission/run-outline.ts';
 import { typicalCachedWorkflowBytes, estimateWorkflowMemory } from '#core/workflow/admission/memory-estimate.ts';
-import { isTrimmed, trimmedFactsOf } from '#core/resources/trimmed.ts';
+import { hasDueWaits, isTrimmed, keptSpecOf, trimmedFactsOf, type CachedWorkflow } from '#core/resources/trimmed.ts';
 import { keyOf } from '#io/kube/object.ts';
 import type { RunEngine } from '../../engine/run-engine.ts';
 import { isChildCanvas, largeBytesOf, sentCanvasOf } from '../../canvas-intake/canvas-workflow.ts';
@@ -65,7 +65,7 @@ export class WorkflowAdmission {
   }
 
   /** The cached outline of a Workflow that waits to start, unless the Workflow has changed since. */
-  waitingOutlineOf(workflow: Workflow): RunOutline | undefined {
+  waitingOutlineOf(workflow: CachedWorkflow): RunOutline | undefined {
     const key = keyOf(workflow);
     const { uid, planned } = this.#estimates.get(key) ?? {};
     const isCurrent = uid === runUidOf(workflow) && planned?.generation === workflow.metadata.generation;
@@ -79,7 +79,7 @@ export class WorkflowAdmission {
   }
 
   /** Requests admission. Returns undefined if the run may start. */
-  waitOf(workflow: Workflow, outline: RunOutline, engine: Pick<RunEngine, 'has'>): StartDelay | undefined {
+  waitOf(workflow: CachedWorkflow, outline: RunOutline, engine: Pick<RunEngine, 'has'>): StartDelay | undefined {
     const key = keyOf(workflow);
     const claim = this.#estimate(key, { generation: workflow.metadata.generation, outline });
     // The Workflow ended or was deleted while it was being planned.
@@ -148,7 +148,7 @@ export class WorkflowAdmission {
     if (estimate?.isObject === true) this.#objects += sign;
   }
 
-  #count(key: string, workflow: Workflow, planned: Planned | undefined): AdmissionRequest | undefined {
+  #count(key: string, workflow: CachedWorkflow, planned: Planned | undefined): AdmissionRequest | undefined {
     const { copyBytes, runBytes } = estimateWorkflowMemory(workflow, planned?.outline, largeBytesOf(workflow));
     const estimate = { uid: runUidOf(workflow), isObject: !isStoredCanvasRun(workflow), copyBytes, planned };
     this.#estimates.set(key, estimate);
@@ -162,7 +162,7 @@ export class WorkflowAdmission {
     return claim;
   }
 
-  #usesMemory(key: string, workflow: Workflow): boolean {
+  #usesMemory(key: string, workflow: CachedWorkflow): boolean {
     return (
       hasStarted(workflow) && !this.#idle.has(key) && (!resumesByAdmission(workflow) || this.#runs.isAdmitted(key))
     );
@@ -170,12 +170,12 @@ export class WorkflowAdmission {
 }
 
 /** A new leader must not load all large idle runs at once, nor may a timer that many smaller ones share. */
-function resumesByAdmission(workflow: Workflow): boolean {
-  const maxBytes = workflow.status?.waitingFor === undefined ? 0 : maxResumedAtOnceBytes;
+function resumesByAdmission(workflow: CachedWorkflow): boolean {
+  const maxBytes = hasDueWaits(workflow) ? maxResumedAtOnceBytes : 0;
   return hasStarted(workflow) && (trimmedFactsOf(workflow)?.bytes ?? 0) > maxBytes;
 }
 
-function hasStarted({ status }: Workflow): boolean {
+function hasStarted({ status }: CachedWorkflow): boolean {
   return status?.home !== undefined && status.finishedAt === undefined;
 }
 
@@ -184,9 +184,9 @@ function hasStarted({ status }: Workflow): boolean {
  * cancelled ones, which only have handlers to run, and sent canvases, which a running task may be waiting for. For the
  * same reason, child canvases do not wait behind other sent canvases. Nor do runs that resume wait behind new ones.
  */
-function admissionQueueOf(workflow: Workflow): string {
+function admissionQueueOf(workflow: CachedWorkflow): string {
   const { namespace } = workflow.metadata;
-  if ((workflow.spec as Partial<WorkflowSpec> | undefined)?.cancel === true) return `${namespace}/cancelled`;
+  if (keptSpecOf(workflow).cancel === true) return `${namespace}/cancelled`;
   if (resumesByAdmission(workflow)) return `${namespace}/resumed`;
   if (sentCanvasOf(workflow) === undefined) return namespace;
   return `${namespace}/${isChildCanvas(workflow) ? 'inner' : 'sent'}`;

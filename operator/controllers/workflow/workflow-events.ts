@@ -5,6 +5,7 @@ import { isStoredCanvasRun } from '#core/resources/sent-canvases/stored-canvas-r
 import { gitopsOwnerOf } from '#core/resources/gitops-owner.ts';
 import type { WorkflowEventReason, WorkflowReason } from '#core/resources/reasons.ts';
 import { olderReleaseCondition } from '#core/resources/workflow/releases.ts';
+import { knownStatusOf, isTrimmed, keptSpecOf, type CachedWorkflow } from '#core/resources/trimmed.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import type { StepFailure, WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
 import type { Evaluation } from '#core/workflow/evaluate/evaluation.ts';
@@ -17,7 +18,7 @@ import { positionsInSpec } from '#core/canvas/spec-positions.ts';
 import { nameTaskAt, type PositionOf } from '#core/canvas/step-position.ts';
 import type { EventRecorder } from '#io/kube/event-recorder.ts';
 import { resources } from '#io/kube/resource.ts';
-import { settingsOf, ttlMsOf } from './workflow-settings.ts';
+import { keptSettingsOf, ttlMsOf } from './workflow-settings.ts';
 
 interface WorkflowEvent {
   readonly type: 'Normal' | 'Warning';
@@ -32,7 +33,7 @@ interface WorkflowEvent {
 const eventRules: readonly ((
   previous: WorkflowStatus,
   next: WorkflowStatus,
-  workflow: Workflow,
+  workflow: CachedWorkflow,
 ) => WorkflowEvent | undefined)[] = [
   (previous, next) =>
     next.state === 'Suspended' && previous.state !== 'Suspended'
@@ -44,7 +45,7 @@ const eventRules: readonly ((
       : undefined,
   (previous, next, workflow) =>
     // Cancelling a suspended Workflow also ends the state `Suspended`, but does not resume it.
-    previous.state === 'Suspended' && !settingsOf(workflow).suspended && !wasStopped(next)
+    previous.state === 'Suspended' && keptSpecOf(workflow).suspend !== true && !wasStopped(next)
       ? { type: 'Normal', reason: 'Resumed', message: `the run was resumed at progress ${next.progress ?? ''}` }
       : undefined,
   (previous, { retried = 0, round = 0 }) =>
@@ -67,12 +68,12 @@ const eventRules: readonly ((
     state === 'QueueMoved' && previous.state !== state
       ? { type: 'Warning', reason: state, message: conditions?.find(({ type }) => type === 'Succeeded')?.message ?? '' }
       : undefined,
-  ({ silentWorker: previous }, { silentWorker }, { spec }) =>
+  ({ silentWorker: previous }, { silentWorker }, workflow) =>
     silentWorker !== undefined && silentWorker.pod !== previous?.pod
       ? {
           type: 'Warning',
           reason: 'WorkerSilent',
-          message: describeUnresponsiveWorker(silentWorker, positionsInSpec(spec)),
+          message: describeUnresponsiveWorker(silentWorker, positionsIn(workflow)),
         }
       : undefined,
   (previous, { lost }) =>
@@ -96,12 +97,12 @@ const eventRules: readonly ((
       : undefined;
   },
   // One event for all failed handlers. Status shows how many there are.
-  ({ failedHandler: previous }, next, { spec }) =>
+  ({ failedHandler: previous }, next, workflow) =>
     next.failedHandler !== undefined && previous === undefined
       ? {
           type: 'Warning',
           reason: 'HandlerFailed',
-          message: describeFailedHandlers(next.handlers, positionsInSpec(spec)) ?? next.failedHandler,
+          message: describeFailedHandlers(next.handlers, positionsIn(workflow)) ?? next.failedHandler,
         }
       : undefined,
   (previous, next) => {
@@ -112,6 +113,11 @@ const eventRules: readonly ((
       : undefined;
   },
 ];
+
+/** The status that is written for a trimmed Workflow comes from no run, so it names no task. */
+function positionsIn(workflow: CachedWorkflow): PositionOf {
+  return positionsInSpec(isTrimmed(workflow) ? undefined : workflow.spec);
+}
 
 function describeUnservedQueue(queue: string): string {
   return `tasks wait in TaskQueue ${queue}, which no WorkerPool serves: ${unservedQueueAdvice}`;
@@ -144,18 +150,18 @@ function lostTasks({ failures = [] }: WorkflowStatus): number {
 export class WorkflowEvents {
   readonly #recorder: Pick<EventRecorder, 'recordEvent'>;
   /** The versions of Workflow objects whose refused `retryFailed` has already been reported. */
-  readonly #reportedRefusedRetries = new WeakSet<Workflow>();
+  readonly #reportedRefusedRetries = new WeakSet<CachedWorkflow>();
   /** The versions of Workflow objects whose wait for admission of a new round has already been reported. */
-  readonly #reportedRoundWaits = new WeakSet<Workflow>();
+  readonly #reportedRoundWaits = new WeakSet<CachedWorkflow>();
 
   constructor(recorder: Pick<EventRecorder, 'recordEvent'>) {
     this.#recorder = recorder;
   }
 
   /** Reports the changes between the Workflow's old status and `next`, which was just written. */
-  recordChange(workflow: Workflow, next: WorkflowStatus): void {
+  recordChange(workflow: CachedWorkflow, next: WorkflowStatus): void {
     for (const rule of eventRules) {
-      const event = rule(workflow.status ?? {}, next, workflow);
+      const event = rule(knownStatusOf(workflow) ?? {}, next, workflow);
       if (event !== undefined) this.#record(workflow, event);
     }
     this.#recordFailure(workflow, next);
@@ -173,13 +179,13 @@ export class WorkflowEvents {
   /**
    * Reports that a new round waits for admission. Status cannot say so, because it still shows the previous outcome.
    */
-  recordRoundWaits(workflow: Workflow, message: string): void {
+  recordRoundWaits(workflow: CachedWorkflow, message: string): void {
     if (this.#reportedRoundWaits.has(workflow)) return;
     this.#reportedRoundWaits.add(workflow);
     this.#record(workflow, { type: 'Warning', reason: 'OperatorFull', message });
   }
 
-  recordLimit(workflow: Workflow, reason: 'WaitingForLimit' | 'Replaced', message: string): void {
+  recordLimit(workflow: CachedWorkflow, reason: 'WaitingForLimit' | 'Replaced', message: string): void {
     this.#record(workflow, { type: 'Normal', reason, message });
   }
 
@@ -190,27 +196,27 @@ export class WorkflowEvents {
   }
 
   /** Reports that `retryFailed` was raised without clearing `cancel`. */
-  recordRetryRefused(workflow: Workflow): void {
+  recordRetryRefused(workflow: CachedWorkflow): void {
     if (this.#reportedRefusedRetries.has(workflow)) return;
     this.#reportedRefusedRetries.add(workflow);
-    const { retryFailed } = settingsOf(workflow);
+    const { retryFailed } = keptSettingsOf(workflow);
     const message =
       `spec.cancel is true, so retryFailed: ${retryFailed} starts no retry; set cancel to false and retryFailed ` +
       `to ${retryFailed + 1} in one change`;
     this.#record(workflow, { type: 'Warning', reason: 'RetryRefused', message });
   }
 
-  #recordFailure(workflow: Workflow, next: WorkflowStatus): void {
+  #recordFailure(workflow: CachedWorkflow, next: WorkflowStatus): void {
     const condition = next.conditions?.find(({ type }) => type === 'Succeeded');
     if (condition?.status !== 'False') return;
     this.#record(workflow, {
       type: condition.reason === 'Skipped' ? 'Normal' : 'Warning',
       reason: condition.reason as WorkflowReason,
-      message: describeFailure(next, positionsInSpec(workflow.spec)),
+      message: describeFailure(next, positionsIn(workflow)),
     });
   }
 
-  #record(regarding: Workflow, event: WorkflowEvent): void {
+  #record(regarding: CachedWorkflow, event: WorkflowEvent): void {
     if (isStoredCanvasRun(regarding)) return;
     this.#recorder.recordEvent({ resource: resources.workflows, regarding, action: 'Run', ...event });
   }

@@ -1,5 +1,5 @@
 // Implements `ttlAfterFinished` of Workflows.
-import type { Workflow } from '#core/resources/workflow/workflow.ts';
+import type { CachedWorkflow } from '#core/resources/trimmed.ts';
 import { resources } from '#io/kube/resource.ts';
 import { deleteObject } from '#io/kube/verbs.ts';
 import type { Requeue } from '../../control/controller.ts';
@@ -11,7 +11,7 @@ import { ttlMsOf } from './workflow-settings.ts';
  * `Conflict` if somebody has changed the Workflow since it was read, for example to keep it or to run it again.
  */
 export async function expireIfDue(
-  workflow: Workflow,
+  workflow: CachedWorkflow,
   { client, nowMs }: Pick<ControllerDeps, 'client' | 'nowMs'>,
 ): Promise<Requeue | undefined> {
   const remainingMs = timeLeftMs(workflow, nowMs());
@@ -31,7 +31,7 @@ export async function expireIfDue(
  * The time left until the deletion; undefined if the Workflow stays. `finishedAt` has whole seconds, so this may be up
  * to a second short.
  */
-function timeLeftMs(workflow: Workflow, nowMs: number): number | undefined {
+function timeLeftMs(workflow: CachedWorkflow, nowMs: number): number | undefined {
   const ttlMs = ttlMsOf(workflow);
   const finishedAtMs = Date.parse(workflow.status?.finishedAt ?? '');
   return ttlMs === undefined || Number.isNaN(finishedAtMs) ? undefined : finishedAtMs + ttlMs - nowMs;

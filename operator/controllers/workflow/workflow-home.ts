@@ -1,6 +1,7 @@
 // Finds the home of a Workflow's run: the connection whose Redis stores the run's state, and the engine that drives it.
 // If there is none yet, it says why the Workflow waits.
 import type { WorkflowReason } from '#core/resources/reasons.ts';
+import type { CachedWorkflow } from '#core/resources/trimmed.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import type { WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
 import type { RunOutline } from '#core/workflow/admission/run-outline.ts';
@@ -43,7 +44,7 @@ export interface HomeDeps extends Pick<ControllerDeps, 'connections' | 'engines'
  * Returns the home that status names, which never changes. A run that has not started gets the connection of its first
  * task's queue.
  */
-export function homeOf(workflow: Workflow, outline: RunOutline, deps: HomeDeps): FoundHome {
+export function homeOf(workflow: CachedWorkflow, outline: RunOutline, deps: HomeDeps): FoundHome {
   const { namespace } = workflow.metadata;
   const name = workflow.status?.home?.connection ?? firstConnection(namespace, outline, deps);
   if (typeof name !== 'string') return { ...name, againMs: waitingRecheckMs };
@@ -69,7 +70,7 @@ function homeError(name: string, state: ConnectionState): HomeError | undefined 
 }
 
 /** The memory reserve of a full Redis is for existing work: runs that have started, and canvases from its queues. */
-function mayUseReserve(workflow: Workflow, state: ConnectionState): boolean {
+function mayUseReserve(workflow: CachedWorkflow, state: ConnectionState): boolean {
   return hasReserve(state) && (workflow.status?.home !== undefined || sentCanvasOf(workflow) !== undefined);
 }
 

@@ -13,7 +13,6 @@ import type { Workflow, WorkflowSpec } from '#core/resources/workflow/workflow.t
 import { outlineOf, type RunOutline } from '#core/workflow/admission/run-outline.ts';
 import { frozenSpecText } from '#core/workflow/publish/digest.ts';
 import { lateEtaError } from '#core/workflow/decide/late-eta.ts';
-import { isTrimmed } from '#core/resources/trimmed.ts';
 import { canvasOfSpec, isReference, outlinedSpec } from '#io/compression/packed-canvas.ts';
 import { resultExpiryOf, sentCanvasOf } from '../../canvas-intake/canvas-workflow.ts';
 import { callerOf } from '../../canvas-intake/template-caller.ts';
@@ -45,7 +44,6 @@ export function withOutlinedSpec(workflow: Workflow): Workflow {
  * packed canvas, if the Workflow `hasOffloadedCanvas`.
  */
 export function planWorkflow(workflow: Workflow, offloaded?: string): Result<PlannedWorkflow, string> {
-  if (isTrimmed(workflow)) return fail('the spec of the Workflow has not been read');
   const template = unresolvedTemplateOf(workflow.spec);
   if (template !== undefined)
     return fail(`the steps of WorkflowTemplate ${template.name} have not been copied into the Workflow`);

@@ -16,7 +16,7 @@ import {
   type StatusDue,
 } from '#core/workflow/status/status-due.ts';
 import { heapBytesOf } from '#core/base/heap-bytes.ts';
-import { largeObjectBytes, trimmedFactsOf } from '#core/resources/trimmed.ts';
+import { knownStatusOf, isTrimmed, largeObjectBytes, type CachedWorkflow } from '#core/resources/trimmed.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
 import { objectPath, resources } from '#io/kube/resource.ts';
 import { patchStatus } from '#io/kube/patch-status.ts';
@@ -92,7 +92,7 @@ export class WorkflowStatusWriter {
    * continue before the write. Throws `KubeError`, with `Conflict` if the Workflow has changed since it was read.
    */
   async writeIfDue(
-    workflow: Workflow,
+    workflow: CachedWorkflow,
     next: WorkflowStatus,
     complete: () => WorkflowStatus,
     { ranMs, isAwaited = false }: { readonly ranMs?: number; readonly isAwaited?: boolean } = {},
@@ -108,10 +108,10 @@ export class WorkflowStatusWriter {
       nowMs,
       wasTransition: this.#transitioned.has(uid),
     };
-    const due = this.#expediteProgress(workflow, next, statusDue(workflow.status, next, { ...times, isAwaited }));
-    if (due.write === 'Later')
-      return { written: false, isPostponed: true, ...nextRequeue(workflow.status, due, nowMs) };
-    if (due.write === 'No') return { written: false, ...nextRequeue(workflow.status, due, nowMs) };
+    const shown = knownStatusOf(workflow);
+    const due = this.#expediteProgress(workflow, next, statusDue(shown, next, { ...times, isAwaited }));
+    if (due.write === 'Later') return { written: false, isPostponed: true, ...nextRequeue(shown, due, nowMs) };
+    if (due.write === 'No') return { written: false, ...nextRequeue(shown, due, nowMs) };
     await this.write(workflow, complete(), ranMs);
     return { written: true, ...nextRequeue(next, due, nowMs) };
   }
@@ -119,9 +119,9 @@ export class WorkflowStatusWriter {
   /**
    * Writes the progress that tasks report sooner than other changes, within a rate limit for all Workflows together.
    */
-  #expediteProgress(workflow: Workflow, next: WorkflowStatus, due: StatusDue): StatusDue {
+  #expediteProgress(workflow: CachedWorkflow, next: WorkflowStatus, due: StatusDue): StatusDue {
     const uid = runUidOf(workflow);
-    const pauseMs = reportDueMs(workflow.status, next);
+    const pauseMs = reportDueMs(knownStatusOf(workflow), next);
     if (pauseMs === undefined || due.write === 'Now') return due;
     const nowMs = this.#deps.nowMs();
     const remainingMs = pauseMs - (nowMs - (this.#writtenAtMs.get(uid) ?? 0));
@@ -153,13 +153,13 @@ export class WorkflowStatusWriter {
   }
 
   /** The additional delay for a large Workflow. A write for which the run or a change of the spec waits has none. */
-  sizeDelayMs(workflow: Workflow, { awaitsStatus }: { readonly awaitsStatus: boolean }): number {
+  sizeDelayMs(workflow: CachedWorkflow, { awaitsStatus }: { readonly awaitsStatus: boolean }): number {
     if (awaitsStatus || workflow.status?.observedGeneration !== workflow.metadata.generation) return 0;
     return (this.#pausedUntilMs.get(runUidOf(workflow)) ?? 0) - this.#deps.nowMs();
   }
 
   /** The additional delay for a CanvasRun, which grows with the number of live CanvasRuns. */
-  canvasRunDelayMs(workflow: Workflow): number {
+  canvasRunDelayMs(workflow: CachedWorkflow): number {
     if (!isStoredCanvasRun(workflow)) return 0;
     const { canvasRuns, nowMs } = this.#deps;
     const { uid } = workflow.metadata;
@@ -170,10 +170,10 @@ export class WorkflowStatusWriter {
   /**
    * Writes immediately. `ranMs` is the time since the run started, which status has only roughly. Throws `KubeError`.
    */
-  async write(workflow: Workflow, next: WorkflowStatus, ranMs?: number): Promise<void> {
+  async write(workflow: CachedWorkflow, next: WorkflowStatus, ranMs?: number): Promise<void> {
     const { nowMs, telemetry = noTelemetry } = this.#deps;
     const [uid, { namespace }] = [runUidOf(workflow), workflow.metadata];
-    await this.#store(workflow, { ...removedFields(workflow.status, next), ...next });
+    await this.#store(workflow, { ...removedFields(workflow, next), ...next });
     this.#writtenAtMs.set(uid, nowMs());
     telemetry.statusWritten(namespace, next, workflow.status);
     if (next.finishedAt !== undefined && workflow.status?.finishedAt === undefined)
@@ -203,11 +203,11 @@ export class WorkflowStatusWriter {
     this.#progressRateLimiter.forget(uid);
   }
 
-  async #store(workflow: Workflow, patch: object): Promise<void> {
+  async #store(workflow: CachedWorkflow, patch: object): Promise<void> {
     const { client, reflectors, canvasRuns, nowMs } = this.#deps;
     if (isStoredCanvasRun(workflow)) return canvasRuns.patchStatus(workflow, patch);
     const write = async (): Promise<void> => reflectors.workflows.adopt(await this.#patch(client, workflow, patch));
-    const bytes = trimmedFactsOf(workflow)?.bytes ?? heapBytesOf(workflow.spec);
+    const bytes = isTrimmed(workflow) ? workflow.trimmed.bytes : heapBytesOf(workflow.spec);
     if (bytes < largeObjectBytes) return write();
     await this.#largeWrites.run(objectPath(resources.workflows, workflow.metadata), write);
     const pauseMs = Math.min(largeThrottle.mostMs, Math.round(bytes * largeThrottle.msPerByte));
@@ -215,7 +215,11 @@ export class WorkflowStatusWriter {
   }
 
   /** If the API server rejects the `result` field, the rest of the status is written without it. */
-  async #patch(client: ControllerDeps['client'], workflow: Workflow, patch: WorkflowStatus): Promise<Workflow> {
+  async #patch(
+    client: ControllerDeps['client'],
+    workflow: CachedWorkflow,
+    patch: WorkflowStatus,
+  ): Promise<CachedWorkflow> {
     const next = { ...patch, ...defined({ conditions: patch.conditions && withGitOpsCondition(patch.conditions) }) };
     try {
       return await patchStatus(client, resources.workflows, workflow, next);
@@ -247,12 +251,13 @@ function nextRequeue(current: WorkflowStatus | undefined, due: StatusDue, nowMs:
  * The fields to remove, as `null`. A status without a revision does not come from a run, so it keeps what the run
  * wrote. If it ends the Workflow, it removes `liveRunFields`.
  */
-function removedFields(current: WorkflowStatus | undefined, next: WorkflowStatus): object {
-  if (current === undefined) return {};
+function removedFields(workflow: CachedWorkflow, next: WorkflowStatus): object {
+  if (workflow.status === undefined) return {};
+  const mayHave = (key: keyof WorkflowStatus): boolean => isTrimmed(workflow) || workflow.status?.[key] !== undefined;
   // `blockedBy` would hide the new state in `kubectl get`.
   const withoutRun = next.finishedAt === undefined ? (['blockedBy'] as const) : liveRunFields;
   const removable = next.rev === undefined ? withoutRun : transientFields;
   return Object.fromEntries(
-    removable.filter((key) => current[key] !== undefined && next[key] === undefined).map((key) => [key, null]),
+    removable.filter((key) => mayHave(key) && next[key] === undefined).map((key) => [key, null]),
   );
 }

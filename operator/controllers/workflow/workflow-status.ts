@@ -4,6 +4,7 @@ import { secondsTimeOf } from '#core/base/iso-date.ts';
 import type { Plan } from '#core/canvas/plan.ts';
 import type { WorkflowReason } from '#core/resources/reasons.ts';
 import { restoredState, describeRestore } from '#core/resources/workflow/restored-workflow.ts';
+import { knownStatusOf, type CachedWorkflow } from '#core/resources/trimmed.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import type { LostStatus, WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
 import { contenderOf, ticketOf } from '#core/workflow/admission/limit-queue.ts';
@@ -16,7 +17,7 @@ import {
   verdictStatus,
   waitingVerdict,
   type RunReport,
-  type StatusContext,
+  type VerdictContext,
 } from '#core/workflow/status/status.ts';
 import { endNeverStarted } from '#core/workflow/status/never-started.ts';
 import { hasReserve } from '../../connections/connection-state.ts';
@@ -27,7 +28,7 @@ import { movedQueueOf } from './moved-queue.ts';
 import { unresponsiveWorkerOf } from './unresponsive-worker-status.ts';
 import { stallCauseOf } from './stalled-tasks.ts';
 import { sendingError, type StartDelay } from './workflow-home.ts';
-import { settingsOf, showsResult } from './workflow-settings.ts';
+import { keptSettingsOf, showsResult } from './workflow-settings.ts';
 
 type ReportDeps = Pick<ControllerDeps, 'nowMs' | 'config'>;
 type RunReportDeps = ReportDeps &
@@ -35,7 +36,7 @@ type RunReportDeps = ReportDeps &
 
 /** The current status of a run. `lostBefore` has the data losses from before this driver resumed the run. */
 export function runStatus(
-  workflow: Workflow,
+  workflow: CachedWorkflow,
   driver: RunDriver,
   lostBefore: LostStatus | undefined,
   deps: RunReportDeps,
@@ -46,14 +47,17 @@ export function runStatus(
     causeOf: stallCauseOf(workflow, driver, deps),
     silentWorker: unresponsiveWorkerOf(workflow, driver, deps.silent),
   };
-  return statusOf({ ...report, error, ...waits }, contextOf(workflow, deps));
+  return statusOf({ ...report, error, ...waits }, { ...contextOf(workflow, deps), previous: knownStatusOf(workflow) });
 }
 
 /**
  * The problem of the home connection, as the connection reports it. The driver would notice it only with its next
  * write, which may be much later. An unavailable broker does not stop tasks that are already running.
  */
-function homeConnectionErrorOf({ metadata, status }: Workflow, { connections }: RunReportDeps): RunReport['error'] {
+function homeConnectionErrorOf(
+  { metadata, status }: CachedWorkflow,
+  { connections }: RunReportDeps,
+): RunReport['error'] {
   const name = status?.home?.connection;
   if (name === undefined) return undefined;
   const state = connections.get({ namespace: metadata.namespace, name });
@@ -84,7 +88,7 @@ export function withCheckpoint(status: WorkflowStatus, { run }: RunDriver): Work
 
 /** The status of a Workflow without a run: it waits to start, or it never will. */
 export function waitingStatus(
-  workflow: Workflow,
+  workflow: CachedWorkflow,
   { reason, message }: { readonly reason: WorkflowReason; readonly message: string },
   deps: ReportDeps,
 ): WorkflowStatus {
@@ -106,12 +110,12 @@ export function restoredStatus(workflow: Workflow, deps: ReportDeps): WorkflowSt
 
 /** The status of a Workflow that ends before it could start. Undefined while it may still start. */
 export function neverStartedStatus(
-  workflow: Workflow,
+  workflow: CachedWorkflow,
   why: Omit<StartDelay, 'againMs'>,
   deps: ReportDeps,
 ): WorkflowStatus | undefined {
   const ageMs = deps.nowMs() - (why.sinceMs ?? Date.parse(workflow.metadata.creationTimestamp));
-  const { cancel, deadlineMs } = settingsOf(workflow);
+  const { cancel, deadlineMs } = keptSettingsOf(workflow);
   const verdict = endNeverStarted({ why, cancel, deadlineMs, ageMs });
   return verdict === undefined ? undefined : verdictStatus(verdict, contextOf(workflow, deps), undefined);
 }
@@ -128,11 +132,15 @@ export function emptyStatus(workflow: Workflow, plan: Plan, deps: ReportDeps): W
   const identity = { uid, run48: noRun48, round: 0, roundsAt: [] };
   const view = { plan, state, evaluation, payloadLimits };
   const report = { identity, view, rev: 0, begunAtMs, suspended: false, reports: new Map<number, never>() };
-  const { run: _run, resultTaskId: _id, ...status } = statusOf(report, contextOf(workflow, deps));
+  const {
+    run: _run,
+    resultTaskId: _id,
+    ...status
+  } = statusOf(report, { ...contextOf(workflow, deps), previous: workflow.status });
   return status;
 }
 
-function contextOf(workflow: Workflow, { nowMs, config }: ReportDeps): StatusContext {
+function contextOf(workflow: CachedWorkflow, { nowMs, config }: ReportDeps): VerdictContext {
   return {
     generation: workflow.metadata.generation,
     nowMs: nowMs(),

@@ -1,6 +1,6 @@
 // Helpers that enqueue all live Workflows and CanvasRuns (runs without a Workflow object) of a namespace or a
 // connection for reconciliation, after a change that may affect them all.
-import type { Workflow } from '#core/resources/workflow/workflow.ts';
+import type { CachedWorkflow } from '#core/resources/trimmed.ts';
 import { keyOf } from '#io/kube/object.ts';
 import type { ConnectionRef } from '../../connections/connection-state.ts';
 import { GroupWaker } from '../../control/group-waker.ts';
@@ -41,7 +41,7 @@ export function workflowWakers(deps: ControllerDeps, enqueue: (key: string) => v
   };
 }
 
-function liveIn(group: string, { reflectors, canvasRuns }: ControllerDeps): readonly Workflow[] {
+function liveIn(group: string, { reflectors, canvasRuns }: ControllerDeps): readonly CachedWorkflow[] {
   const runsInGroup = canvasRuns.list().filter((each) => workflowGroups(each).includes(group));
   return [...reflectors.workflows.group(group), ...runsInGroup].filter(isLive);
 }

@@ -10,14 +10,14 @@ import type { WorkflowStatus } from '#core/resources/workflow/workflow-status.ts
 import type { RunOutline } from '#core/workflow/admission/run-outline.ts';
 import { limitOf, permitOf } from '#core/workflow/admission/limit-queue.ts';
 import { slotBytes, tickMs } from '#core/workflow/state/slots.ts';
-import { isTrimmed } from '#core/resources/trimmed.ts';
-import { findTemplates } from '#core/resources/templates/template-lookup.ts';
+import { awaitedTemplatesOf, isTrimmed, type CachedWorkflow } from '#core/resources/trimmed.ts';
 import type { OpenConnection } from '../../connections/connection-state.ts';
 import type { Controller, Requeue } from '../../control/controller.ts';
 import { cutOffError } from '../../control/leadership.ts';
 import { NotBegun } from '../../engine/recovery/not-begun.ts';
 import type { RunDriver } from '../../engine/driver/run-driver.ts';
 import type { RunEngine } from '../../engine/run-engine.ts';
+import { findCachedTemplates } from '../../observed/whole-templates.ts';
 import { ActiveRuns } from './active-runs.ts';
 import { EndingHolders } from './ending-holders.ts';
 import { IdleRuns } from './idle-runs.ts';
@@ -103,7 +103,7 @@ export class WorkflowController implements Controller {
     return this.#idleRuns.staysUnloaded(key, isReplaced ? undefined : workflow) ?? this.#reconcile(key, workflow);
   }
 
-  async #reconcile(key: string, workflow: Workflow | undefined): Promise<Requeue | undefined> {
+  async #reconcile(key: string, workflow: CachedWorkflow | undefined): Promise<Requeue | undefined> {
     await this.#activeRuns.dropPredecessor(key, workflow);
     this.#inactive.forgetPredecessor(key, workflow);
     const isDeleted = workflow === undefined || workflow.metadata.deletionTimestamp !== undefined;
@@ -114,10 +114,10 @@ export class WorkflowController implements Controller {
     return isLive(workflow) ? this.#reconcileLive(key, workflow) : this.#cleanUp(key, workflow);
   }
 
-  async #reconcileLive(key: string, workflow: Workflow): Promise<Requeue | undefined> {
+  async #reconcileLive(key: string, workflow: CachedWorkflow): Promise<Requeue | undefined> {
     if (workflow.status?.home === undefined) this.#requireApiServerFor(workflow);
     // A template may have a TTL of its own.
-    const needsTtl = needsDefaultTtl(workflow, this.#deps) && !awaitsTemplates(workflow.spec);
+    const needsTtl = needsDefaultTtl(workflow, this.#deps) && awaitedTemplatesOf(workflow) === undefined;
     if (needsTtl && (await this.#withWhole(workflow, (whole) => setDefaultTtl(whole, this.#deps)))) return undefined;
     const limit = limitOf(workflow);
     const passed = limit === undefined ? 'Passed' : await passLimit(workflow, limit, this.#gateDeps);
@@ -125,11 +125,11 @@ export class WorkflowController implements Controller {
   }
 
   /** Postpones the reconciliation of a Workflow object while the operator is cut off from the API server. */
-  #requireApiServerFor(workflow: Workflow): void {
+  #requireApiServerFor(workflow: CachedWorkflow): void {
     if (!isStoredCanvasRun(workflow) && !this.#deps.leadership.isCertain()) throw cutOffError();
   }
 
-  #drive(key: string, workflow: Workflow): Promise<Requeue | undefined> {
+  #drive(key: string, workflow: CachedWorkflow): Promise<Requeue | undefined> {
     if (isTrimmed(workflow)) return this.#driveTrimmed(key, workflow);
     this.#activeRuns.forgetIfOutdated(workflow);
     const driver = this.#activeRuns.driverOf(runUidOf(workflow))?.driver;
@@ -138,7 +138,7 @@ export class WorkflowController implements Controller {
   }
 
   /** A Workflow may wait for days, so it is read only when the reason for that has changed. */
-  async #driveTrimmed(key: string, workflow: Workflow): Promise<Requeue | undefined> {
+  async #driveTrimmed(key: string, workflow: CachedWorkflow): Promise<Requeue | undefined> {
     if (this.#waitsForBurst(workflow)) return { requeueAfterMs: burstRecheckMs };
     const why = this.#activeRuns.driverOf(runUidOf(workflow)) === undefined ? this.#knownDelayOf(workflow) : undefined;
     return why !== undefined && !needsPlanToWait(workflow, why)
@@ -150,7 +150,7 @@ export class WorkflowController implements Controller {
    * Why a Workflow waits, if that is known without planning it: a change of one queue wakes all waiting Workflows, and
    * planning a thousand steps takes 14 ms.
    */
-  #knownDelayOf(workflow: Workflow): StartDelay | undefined {
+  #knownDelayOf(workflow: CachedWorkflow): StartDelay | undefined {
     const forRelease = this.#releases.knownDelayOf(workflow);
     if (forRelease !== undefined) return forRelease;
     const outline = this.#deps.admission.waitingOutlineOf(workflow);
@@ -160,17 +160,17 @@ export class WorkflowController implements Controller {
     return home !== undefined && 'reason' in home ? home : undefined;
   }
 
-  #withWhole<R>(workflow: Workflow, work: (whole: Workflow) => Promise<R>): Promise<R> {
+  #withWhole<R>(workflow: CachedWorkflow, work: (whole: Workflow) => Promise<R>): Promise<R> {
     return this.#deps.reflectors.workflows.whole.use(workflow, this.#deps.client, work);
   }
 
   /** A Workflow counts as deleted as soon as its namespace is being deleted. */
-  #workflowAt(key: string): Workflow | undefined {
+  #workflowAt(key: string): CachedWorkflow | undefined {
     const workflow = this.#deps.canvasRuns.workflowAt(key);
     return workflow !== undefined && this.#deps.deletedNamespaces.isTerminating(workflow) ? undefined : workflow;
   }
 
-  async #cleanUp(key: string, workflow: Workflow): Promise<Requeue | undefined> {
+  async #cleanUp(key: string, workflow: CachedWorkflow): Promise<Requeue | undefined> {
     const isNewGeneration = workflow.status?.observedGeneration !== workflow.metadata.generation;
     if (isNewGeneration && isRetryBlockedByCancel(workflow)) this.#events.recordRetryRefused(workflow);
     if (isNewGeneration) await this.#withWhole(workflow, (whole) => this.#deps.writer.markGenerationObserved(whole));
@@ -192,14 +192,14 @@ export class WorkflowController implements Controller {
       : this.#planAndStart(key, workflow);
   }
 
-  #waitsForBurst(workflow: Workflow): boolean {
+  #waitsForBurst(workflow: CachedWorkflow): boolean {
     if (workflow.status?.home !== undefined || isStoredCanvasRun(workflow)) return false;
     const queue = queueKeyOf(workflow);
     return queue !== undefined && this.#deps.canvasBursts.delaysStarts(queue, this.#deps.timers.nowMs());
   }
 
   /** Returns the run's home if the run is admitted, or why it waits. */
-  #admittedHomeOf(workflow: Workflow, outline: RunOutline): FoundHome {
+  #admittedHomeOf(workflow: CachedWorkflow, outline: RunOutline): FoundHome {
     const home = homeOf(workflow, outline, this.#deps);
     return 'reason' in home ? home : (this.#deps.admission.waitOf(workflow, outline, home.engine) ?? home);
   }
@@ -238,9 +238,8 @@ export class WorkflowController implements Controller {
 
   /** A small Workflow may use a large template. Each namespace copies one of those at a time. */
   #copyTemplate(workflow: Workflow): ReturnType<typeof copyTemplate> {
-    const { namespace } = workflow.metadata;
     const { workflowTemplates } = this.#deps.reflectors;
-    const { found } = findTemplates(workflow.spec, (name) => workflowTemplates.get(`${namespace}/${name}`));
+    const { found } = findCachedTemplates(workflow, this.#deps.reflectors);
     return workflowTemplates.whole.limit(found, () => copyTemplate(workflow, this.#deps));
   }
 
@@ -385,7 +384,7 @@ export class WorkflowController implements Controller {
 }
 
 /** The watch cache trims a large Workflow that is suspended or waits for a distant timer. */
-function mayBeIdle({ state }: WorkflowStatus, cached: Workflow): boolean {
+function mayBeIdle({ state }: WorkflowStatus, cached: CachedWorkflow): boolean {
   return state === 'WaitingForSignal' || ((state === 'Running' || state === 'Suspended') && isTrimmed(cached));
 }
 
@@ -395,7 +394,7 @@ function hasEnded(driver: RunDriver): boolean {
 }
 
 /** The first status for a reason shows the run's tasks. `Pending` is not written, nor is the wait of a retry. */
-function needsPlanToWait({ status = {} }: Workflow, { reason }: StartDelay): boolean {
+function needsPlanToWait({ status = {} }: CachedWorkflow, { reason }: StartDelay): boolean {
   return (
     reason !== 'Pending' && reason !== status.state && status.home === undefined && status.finishedAt === undefined
   );

@@ -3,7 +3,7 @@
 // also finds what was deleted while no operator ran. Thousands of runs may wait for days, so in a namespace with many
 // Workflows most passes read only the entries that may need work.
 import { runUidOf } from '#core/resources/sent-canvases/run-uid.ts';
-import type { Workflow } from '#core/resources/workflow/workflow.ts';
+import type { CachedWorkflow } from '#core/resources/trimmed.ts';
 import { canvasAnnotations } from '#core/resources/sent-canvases/canvas-annotations.ts';
 import { nameOf } from '#io/kube/object.ts';
 import { droppedRunSeconds } from '#io/runs/run-keys.ts';
@@ -73,11 +73,11 @@ class RunCollector {
     this.#deps = deps;
   }
 
-  onWorkflowEnded(workflow: Workflow): void {
+  onWorkflowEnded(workflow: CachedWorkflow): void {
     this.#pending.add(runUidOf(workflow));
   }
 
-  onWorkflowDeleted(workflow: Workflow): void {
+  onWorkflowDeleted(workflow: CachedWorkflow): void {
     this.#deletedSinceMs.set(runUidOf(workflow), this.#deps.timers.nowMs());
     const isUnread = ignoresResult(workflow) && workflow.status?.state === 'Succeeded';
     const resultId = isUnread ? undefined : sentCanvasOf(workflow)?.taskId;
@@ -85,7 +85,7 @@ class RunCollector {
     this.#scope.runWithin(2 * graceMs);
   }
 
-  onCanvasRunSettled(run: Workflow): void {
+  onCanvasRunSettled(run: CachedWorkflow): void {
     this.#pending.add(runUidOf(run));
     const end = this.#endOf(run);
     if (end !== undefined) this.#settled.set(runUidOf(run), end);
@@ -158,10 +158,10 @@ class RunCollector {
     if (deleted.length > 0) this.#scope.runWithin(2 * graceMs);
   }
 
-  async #compact(workflows: readonly Workflow[], index: ReadonlyMap<string, string>): Promise<void> {
+  async #compact(workflows: readonly CachedWorkflow[], index: ReadonlyMap<string, string>): Promise<void> {
     const ends = new Map(this.#settled);
     this.#settled.clear();
-    const trimmed = new Map<string, Workflow>();
+    const trimmed = new Map<string, CachedWorkflow>();
     for (const workflow of workflows) {
       const end = this.#endOf(workflow);
       if (end !== undefined && index.get(runUidOf(workflow)) !== String(end.rev)) ends.set(runUidOf(workflow), end);
@@ -180,7 +180,7 @@ class RunCollector {
   }
 
   /** Undefined unless the run has ended, and its home is this connection. */
-  #endOf(workflow: Workflow): EndedRunStatus | undefined {
+  #endOf(workflow: CachedWorkflow): EndedRunStatus | undefined {
     const { home, rev, state } = workflow.status ?? {};
     if (isLive(workflow) || rev === undefined || home?.connection !== this.#scope.connection.ref.name) return undefined;
     return { rev, hasSucceeded: state === 'Succeeded', ignoredIds: ignoredResultsOf(workflow) };

@@ -2,7 +2,7 @@
 // run or cache entry needs them.
 import { errorText } from '#core/base/error-text.ts';
 import { runUidOf } from '#core/resources/sent-canvases/run-uid.ts';
-import type { Workflow } from '#core/resources/workflow/workflow.ts';
+import type { CachedWorkflow } from '#core/resources/trimmed.ts';
 import { isCacheFolder, runOfFolder } from '#core/celery/values/large-value.ts';
 import { nameOf } from '#io/kube/object.ts';
 import { endedRunTtlSeconds } from '#io/runs/run-keys.ts';
@@ -107,8 +107,8 @@ async function withoutListedOwner(
   return [...(await canvasRuns.selectUnknownUids(notNeededBy(reflectors.workflows.list(), runs, nowMs()), 'Any'))];
 }
 
-function notNeededBy(workflows: readonly Workflow[], runs: readonly string[], nowMs: number): readonly string[] {
-  const isNeeded = (workflow: Workflow): boolean =>
+function notNeededBy(workflows: readonly CachedWorkflow[], runs: readonly string[], nowMs: number): readonly string[] {
+  const isNeeded = (workflow: CachedWorkflow): boolean =>
     isLive(workflow) || !(nowMs - Date.parse(workflow.status?.finishedAt ?? '') > endedRunTtlSeconds * 1_000);
   const needed = new Set(workflows.filter(isNeeded).map(runUidOf));
   return runs.filter((run) => !needed.has(run));

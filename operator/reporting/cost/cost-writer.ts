@@ -7,8 +7,7 @@ import { isCostWorthShowing, mayShowCost, showRunCost, type RunCost } from '#cor
 import { mergeImages, mixedPoolsOf, storedImages } from '#core/releases/run-images.ts';
 import type { StatusCost } from '#core/resources/workflow/cost.ts';
 import type { WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
-import { isTrimmed } from '#core/resources/trimmed.ts';
-import type { Workflow } from '#core/resources/workflow/workflow.ts';
+import { isTrimmed, type CachedWorkflow } from '#core/resources/trimmed.ts';
 import type { CostStore } from '#io/cost/cost-store.ts';
 import type { KubeClient } from '#io/kube/client.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
@@ -81,7 +80,12 @@ export class CostWriter {
     }
   }
 
-  async #patchCost(workflow: Workflow, run: CostedRun, cost: RunCost | undefined, readAtMs: number): Promise<void> {
+  async #patchCost(
+    workflow: CachedWorkflow,
+    run: CostedRun,
+    cost: RunCost | undefined,
+    readAtMs: number,
+  ): Promise<void> {
     const [{ client, reflectors }, remembered] = [this.#deps, run.cost];
     await reflectors.workflows.whole.use(workflow, client, async (whole) => {
       const next = patchOf(whole.status ?? {}, cost);

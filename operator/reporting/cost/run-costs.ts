@@ -13,7 +13,7 @@ import { shapeOf } from '#core/history/run-shape.ts';
 import { mixedPoolsOf } from '#core/releases/run-images.ts';
 import type { CostReport, StatusCost } from '#core/resources/workflow/cost.ts';
 import type { WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
-import type { Workflow } from '#core/resources/workflow/workflow.ts';
+import { knownStatusOf, type CachedWorkflow, type KeptStatus } from '#core/resources/trimmed.ts';
 import { nameOf } from '#io/kube/object.ts';
 import type { Change } from '#io/kube/object-store.ts';
 import type { CanvasRunRegistry } from '../../canvas-runs/canvas-run-registry.ts';
@@ -99,12 +99,8 @@ export class RunCosts {
    * Returns the cost for `next`, a status that is being written anyway. If that status ends the run and the cost is not
    * settled, `CostWriter` settles it later.
    */
-  statusCostOf(
-    { metadata, status = {} }: Workflow,
-    next: WorkflowStatus,
-    facts?: EngineRunFacts,
-  ): StatusCost | undefined {
-    const { namespace } = metadata;
+  statusCostOf(workflow: CachedWorkflow, next: WorkflowStatus, facts?: EngineRunFacts): StatusCost | undefined {
+    const [{ namespace }, status] = [workflow.metadata, knownStatusOf(workflow) ?? {}];
     const known = status.run === undefined ? undefined : this.get(namespace, status.run);
     const numbers = numbersOf(known, status);
     if (next.finishedAt === undefined) return (numbers ?? status.cost) && { ...numbers, settled: false };
@@ -169,7 +165,7 @@ export class RunCosts {
     return this.#charged.has(namespace) || this.#deps.hasPods(namespace);
   }
 
-  #onChange({ key, object, previous }: Change<Workflow>, isObject: boolean): void {
+  #onChange({ key, object, previous }: Change<CachedWorkflow>, isObject: boolean): void {
     const [before, status] = [previous?.status, object?.status];
     const run = status?.run;
     if (previous !== undefined && before?.run !== run) this.#onRemoved(previous, isObject);
@@ -180,7 +176,7 @@ export class RunCosts {
     this.#update(namespace, known, status, before);
   }
 
-  #entryOf(namespace: string, run: string, { home, startedAt = '' }: WorkflowStatus): CostedRun {
+  #entryOf(namespace: string, run: string, { home, startedAt = '' }: KeptStatus): CostedRun {
     const id = `${namespace}/${run}`;
     let known = this.#runs.get(id);
     if (known === undefined) {
@@ -192,7 +188,7 @@ export class RunCosts {
     return known;
   }
 
-  #update(namespace: string, known: CostedRun, status: WorkflowStatus, before: WorkflowStatus | undefined): void {
+  #update(namespace: string, known: CostedRun, status: KeptStatus, before: KeptStatus | undefined): void {
     if (status.finishedAt === undefined) {
       known.endedAtMs = undefined;
       return;
@@ -207,7 +203,7 @@ export class RunCosts {
    * Handles the removal of a run from its store. A promoted run disappears from the CanvasRuns, but continues as a
    * Workflow.
    */
-  #onRemoved({ metadata: { namespace }, status }: Workflow, isObject: boolean): void {
+  #onRemoved({ metadata: { namespace }, status }: CachedWorkflow, isObject: boolean): void {
     const id = `${namespace}/${status?.run ?? ''}`;
     const known = this.#runs.get(id);
     if (known === undefined || (!isObject && known.key !== undefined)) return;

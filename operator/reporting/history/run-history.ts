@@ -17,6 +17,7 @@ import { isStoredCanvasRun } from '#core/resources/sent-canvases/stored-canvas-r
 import { runUidOf } from '#core/resources/sent-canvases/run-uid.ts';
 import type { Parameter } from '#core/resources/templates/parameters.ts';
 import type { WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
+import type { CachedWorkflow } from '#core/resources/trimmed.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import type { RunIdentity } from '#core/workflow/publish/message.ts';
 import { tickMs } from '#core/workflow/state/slots.ts';
@@ -63,7 +64,7 @@ interface LoadedRun extends Omit<RunFacts, 'times'> {
 }
 
 export interface EndedWorkflow extends LoadedRun {
-  readonly workflow: Workflow;
+  readonly workflow: CachedWorkflow;
   /** The final status of the run. */
   readonly status: WorkflowStatus;
 }
@@ -176,7 +177,7 @@ export class RunHistory {
    * rejects.
    */
   async addNow(
-    workflow: Workflow,
+    workflow: CachedWorkflow,
     status: WorkflowStatus,
     { driver, keepsRecord = false }: { readonly driver?: RunDriver | undefined; readonly keepsRecord?: boolean } = {},
   ): Promise<void> {
@@ -244,13 +245,13 @@ export class RunHistory {
     await this.#store(ref, records);
   }
 
-  async #declaredOf(workflow: Workflow): Promise<readonly Parameter[] | undefined> {
+  async #declaredOf(workflow: CachedWorkflow): Promise<readonly Parameter[] | undefined> {
     if (!this.#options.keepsValues) return undefined;
     return this.#declared.get(runUidOf(workflow)) ?? readDeclaredParameters(workflow, this.#options);
   }
 
   /** Undefined if no past runs are kept. Never rejects, because a run must end even without a record. */
-  async #recordOf(workflow: Workflow, status: WorkflowStatus, run?: LoadedRun): Promise<NewPastRun | undefined> {
+  async #recordOf(workflow: CachedWorkflow, status: WorkflowStatus, run?: LoadedRun): Promise<NewPastRun | undefined> {
     const { bounds, areCopied, log } = this.#options;
     if (bounds.maxRuns === 0 && !areCopied) return undefined;
     return this.#buildRecord(workflow, status, run).catch((err: unknown) => {
@@ -260,7 +261,11 @@ export class RunHistory {
     });
   }
 
-  async #buildRecord(workflow: Workflow, status: WorkflowStatus, run: LoadedRun | undefined): Promise<NewPastRun> {
+  async #buildRecord(
+    workflow: CachedWorkflow,
+    status: WorkflowStatus,
+    run: LoadedRun | undefined,
+  ): Promise<NewPastRun> {
     const { keepsValues, nowMs } = this.#options;
     const facts = run && { ...run, times: new TaskTimes(run.view.plan, run.view.state, run.identity.roundsAt) };
     const ended = { workflow, status, facts };

@@ -1,7 +1,7 @@
 // Finds the parameters that a run's template declares. The Workflow's spec has neither their defaults nor their types.
 import { fieldsOf } from '#core/base/json-fields.ts';
 import type { Parameter } from '#core/resources/templates/parameters.ts';
-import type { Workflow } from '#core/resources/workflow/workflow.ts';
+import { isTrimmed, type CachedWorkflow } from '#core/resources/trimmed.ts';
 import type { KubeClient } from '#io/kube/client.ts';
 import type { Reflectors } from '../../observed/reflectors.ts';
 
@@ -12,9 +12,11 @@ interface Deps {
 
 /** Undefined without a template, and if the template has changed since it was copied or cannot be read. */
 export async function readDeclaredParameters(
-  { metadata, spec }: Workflow,
+  workflow: CachedWorkflow,
   { reflectors: { workflowTemplates: templates }, client }: Deps,
 ): Promise<readonly Parameter[] | undefined> {
+  if (isTrimmed(workflow)) return undefined;
+  const { metadata, spec } = workflow;
   const { name, resolved } = fieldsOf(fieldsOf(spec)['template']);
   if (typeof name !== 'string') return undefined;
   const stored = templates.get(`${metadata.namespace}/${name}`);

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import type { CachedWorkflow } from '#core/resources/trimmed.ts';
 import type { CronWorkflow, CronWorkflowSpec } from '#core/resources/schedules/cron-workflow.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import { decideSchedule, withStarted } from '#core/schedules/decide-schedule.ts';
@@ -16,7 +17,7 @@ class Played {
   schedule: CronWorkflow;
   workflows: Workflow[] = [];
   readonly started: string[] = [];
-  cancelled: readonly Workflow[] = [];
+  cancelled: readonly CachedWorkflow[] = [];
   obstacle: ScheduleState | undefined;
 
   constructor(spec: Partial<CronWorkflowSpec>, labels: Record<string, string> = {}) {
@@ -251,7 +252,7 @@ describe('a backfill', () => {
 });
 
 describe('the Workflows of a schedule', () => {
-  const names = (workflows: readonly Workflow[]) => workflows.map(({ metadata }) => metadata.name.slice(0, -7));
+  const names = (workflows: readonly CachedWorkflow[]) => workflows.map(({ metadata }) => metadata.name.slice(0, -7));
 
   test('are pruned to the latest ones of each outcome', () => {
     const played = new Played({ history: { succeeded: 1, failed: 2 } });

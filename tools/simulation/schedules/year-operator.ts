@@ -1,6 +1,7 @@
 // An operator process for the simulated year of CronWorkflows. It runs the real CronWorkflow controller without a
 // Lease, so two of them may act at the same time.
 import type { Log } from '#core/base/log.ts';
+import type { Trimmed, TrimmedSchedule, TrimmedTemplate, TrimmedWorkflow } from '#core/resources/trimmed.ts';
 import type { CronWorkflow } from '#core/resources/schedules/cron-workflow.ts';
 import type { WorkflowTemplate } from '#core/resources/templates/workflow-template.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
@@ -33,12 +34,12 @@ export function startYearOperator(options: YearOperatorOptions): void {
   };
   const log: Log = { debug: () => undefined, info: () => undefined, warn: checkLogEntry, error: checkLogEntry };
   const client = Object.assign(linkedKubeClient(options), { watch: (request: KubeRequest) => watch(request, options) });
-  const reflectorOf = <T extends KubeObject>(resource: Resource) =>
-    new Reflector<T>({ client, scope: { resource }, namespaces: [], log, timers, inactivityMs: 1e11 });
+  const reflectorOf = <T extends KubeObject, S extends KubeObject & Trimmed>(resource: Resource) =>
+    new Reflector<T, S>({ client, scope: { resource }, namespaces: [], log, timers, inactivityMs: 1e11 });
   const reflectors = {
-    cronWorkflows: reflectorOf<CronWorkflow>(resources.cronWorkflows),
-    workflows: reflectorOf<Workflow>(resources.workflows),
-    workflowTemplates: reflectorOf<WorkflowTemplate>(resources.workflowTemplates),
+    cronWorkflows: reflectorOf<CronWorkflow, TrimmedSchedule>(resources.cronWorkflows),
+    workflows: reflectorOf<Workflow, TrimmedWorkflow>(resources.workflows),
+    workflowTemplates: reflectorOf<WorkflowTemplate, TrimmedTemplate>(resources.workflowTemplates),
   };
   const caches = Object.values(reflectors);
   for (const cache of caches) void cache.run(signal);

@@ -1,17 +1,18 @@
-import { expect, test } from 'vitest';
+import { expect, expectTypeOf, test } from 'vitest';
 import { heapBytesOf } from '#core/base/heap-bytes.ts';
 import { gitopsOwnerOf } from '#core/resources/gitops-owner.ts';
 import type { CronWorkflow } from '#core/resources/schedules/cron-workflow.ts';
-import { templateNamesIn } from '#core/resources/templates/template-steps.ts';
 import type { WorkflowTemplate } from '#core/resources/templates/workflow-template.ts';
-import { trimmedFactsOf } from '#core/resources/trimmed.ts';
-import type { Workflow } from '#core/resources/workflow/workflow.ts';
+import { awaitedTemplatesOf, hasDueWaits, hasSentCanvas, isTrimmed, type KeptSpec } from '#core/resources/trimmed.ts';
+import type { Workflow, WorkflowSpec } from '#core/resources/workflow/workflow.ts';
+import type { WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
 import { runMetadata, scheduledRunOf } from '#core/schedules/scheduled-run.ts';
 import { contenderOf } from '#core/workflow/admission/limit-queue.ts';
 import { WorkflowAdmission } from '#operator/controllers/workflow/workflow-admission.ts';
-import { isLive, ttlMsOf } from '#operator/controllers/workflow/workflow-settings.ts';
+import { isLive, showsResult, ttlMsOf } from '#operator/controllers/workflow/workflow-settings.ts';
 import { WorkflowStatusWriter } from '#operator/controllers/workflow/workflow-status-writer.ts';
 import { trimSchedule, trimTemplate, trimWorkflow } from '#operator/observed/trim-objects.ts';
+import type { Reflectors } from '#operator/observed/reflectors.ts';
 import { loadTemplatesWithinLimit, templatesTooLarge } from '#operator/observed/whole-templates.ts';
 
 const text = '€'.padEnd(900_000, 'x');
@@ -50,7 +51,6 @@ test.for(
 )('a Workflow that does not run is small in the cache, despite %s', ([, parts]) => {
   const cached = trimWorkflow(workflowWith(parts));
   expect(JSON.stringify(cached).length).toBeLessThan(1_500);
-  expect(trimWorkflow(cached)).toEqual(cached);
 });
 
 test('small Workflows and running Workflows are cached in full', () => {
@@ -78,17 +78,56 @@ test('a trimmed Workflow keeps its retry, limit, TTL, schedule and GitOps owner'
   expect(scheduledRunOf(cached)?.schedule.uid).toBe('uid');
 });
 
+test('a trimmed Workflow keeps showResult, which hides its error messages from the history', () => {
+  expect(showsResult(trimWorkflow(workflowWith({ spec: { ...large, showResult: false } })))).toBe(false);
+});
+
+test('a trimmed Workflow has the same facts as the whole one', () => {
+  const whole = workflowWith({
+    spec: { celeryCanvas: text, template: { name: 'report' } },
+    status: { home, state: 'WaitingForSignal', waitingFor: [many] },
+  });
+  expect(isTrimmed(trimWorkflow(whole))).toBe(true);
+  for (const each of [whole, trimWorkflow(whole)])
+    expect([hasSentCanvas(each), hasDueWaits(each), awaitedTemplatesOf(each)]).toEqual([true, true, ['report']]);
+});
+
+// The type check of `npm run check` judges this test.
+test('the type of a cached object has no field that trimming drops', () => {
+  type Cached<Name extends keyof Reflectors> = NonNullable<ReturnType<Reflectors[Name]['get']>>;
+  type Status<Name extends 'workflows' | 'workflowTemplates'> = NonNullable<Cached<Name>['status']>;
+  expectTypeOf<Cached<'workflows'>>().not.toExtend<Workflow>();
+  expectTypeOf<Status<'workflows'>>().not.toExtend<WorkflowStatus>();
+  expectTypeOf<KeptSpec>().not.toExtend<WorkflowSpec>();
+  expectTypeOf<Status<'workflows'>['state']>().toEqualTypeOf<WorkflowStatus['state']>();
+  // @ts-expect-error only `keptSpecOf` reads the spec
+  expectTypeOf<Cached<'workflows'>['spec']>();
+  // @ts-expect-error the tasks are dropped
+  expectTypeOf<KeptSpec['chain']>();
+  // @ts-expect-error the steps are dropped
+  expectTypeOf<Status<'workflows'>['steps']>();
+  // @ts-expect-error the spec is dropped
+  expectTypeOf<Cached<'workflowTemplates'>['spec']>();
+  // @ts-expect-error the parameters are dropped
+  expectTypeOf<Status<'workflowTemplates'>['parameters']>();
+  // @ts-expect-error the spec of the runs is dropped
+  expectTypeOf<Cached<'cronWorkflows'>['spec']['workflow']>();
+});
+
 test('an invalid Workflow with a limit is still known as invalid', () => {
   const whole = workflowWith({ spec: { ...large, limit: { name: 'a' }, chain: [] } });
-  expect(trimmedFactsOf(trimWorkflow(whole))?.isInvalid).toBe(true);
+  expect(trimWorkflow(whole)).toMatchObject({ trimmed: { isInvalid: true } });
 });
 
 test('large templates and schedules keep the names of the templates that they use', () => {
   const spec = { chain: [{ task: 'count', ...large }, { template: { name: 'report' } }] };
   const template = trimTemplate(workflowWith({ spec }) as unknown as WorkflowTemplate);
-  const schedule = trimSchedule(workflowWith({ spec: { workflow: spec } }) as unknown as CronWorkflow);
+  const schedule = trimSchedule({
+    ...workflowWith({ spec: { workflow: spec } }),
+    kind: 'CronWorkflow',
+  } as unknown as CronWorkflow);
   expect(heapBytesOf([template, schedule])).toBeLessThan(2_000);
-  expect([template.spec, schedule.spec.workflow].flatMap(templateNamesIn)).toEqual(['report', 'report']);
+  expect([template, schedule].flatMap(awaitedTemplatesOf)).toEqual(['report', 'report']);
 });
 
 test('a spec cannot make the operator load hundreds of large templates', async () => {
