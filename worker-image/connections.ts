@@ -1,6 +1,7 @@
 // Opens the worker's connections to the broker, the results Redis and the store for large values, and builds the
 // clients that the worker's runtime gets as dependencies.
 import type { Redis } from 'ioredis';
+import { limits } from '#core/base/limits.ts';
 import { LogicalClock } from '#core/celery/control/logical-clock.ts';
 import { formatRedisServer } from '#core/connection/redis-address.ts';
 import { RedisLocation } from '#core/connection/redis-location.ts';
@@ -15,6 +16,7 @@ import { openConsumer, type WorkerBroker } from '#io/brokers/open-consumer.ts';
 import type { ResultsLocation } from '#io/brokers/redis/redis-settlements.ts';
 import { queryTaskLocation } from '#io/brokers/redis/unknown-tasks.ts';
 import type { QueryTaskLocation } from '#io/brokers/task-locations.ts';
+import { isCredentialError } from '#io/credential-rotation.ts';
 import { TaskLogStore } from '#io/logs/log-store.ts';
 import { systemClock } from '#io/system-clock.ts';
 import { ClusterClock } from '#io/redis/cluster-clock.ts';
@@ -27,7 +29,6 @@ import { RedisStepClaims } from '#io/worker-driven-runs/redis/redis-step-claims.
 import { RedisJoinCounter } from '#io/values/redis/redis-join-counter.ts';
 import type { ValueStore } from '#io/values/value-store.ts';
 import type { Config } from './config.ts';
-import { whenLockedOut } from './locked-out.ts';
 import { amqpCredentialReloader, redisCredentialReloader } from './mounted-connection.ts';
 import { tryUntilStored } from './runtime/try-until-stored.ts';
 import type { EjectionPorts, PublishEvents, WorkerLog } from './runtime/worker-ports.ts';
@@ -163,4 +164,21 @@ function resultsLocationOf({ connection }: Config, store: RedisResultStore): Res
   const { broker, results, resultKeyPrefix: prefix } = connection;
   if (!RedisLocation.ofAddress(broker).sharesServerWith(RedisLocation.ofAddress(results))) return { store };
   return { db: results.db, prefix, expiresSeconds: RESULT_EXPIRES_SECONDS, store };
+}
+
+/**
+ * Calls `onLockedOut` when Redis has rejected a client's credentials for `limits.lockedOutMs`, so that a draining
+ * worker can exit. The kubelet no longer updates the Secret of a terminating pod, so such a worker may never learn a
+ * new password.
+ */
+function whenLockedOut(client: Redis, onLockedOut: (error: string) => void): void {
+  let sinceMs: number | undefined;
+  client.on('ready', () => {
+    sinceMs = undefined;
+  });
+  client.on('error', (error: Error) => {
+    if (!isCredentialError(error)) return;
+    sinceMs ??= performance.now();
+    if (performance.now() - sinceMs >= limits.lockedOutMs) onLockedOut(error.message);
+  });
 }

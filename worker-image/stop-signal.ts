@@ -2,7 +2,9 @@
 // signal is not missed.
 import { existsSync, rmSync } from 'node:fs';
 import { gpuSettingsOf, useGkeDriver } from './gpus/driver-library.ts';
-import { restartBelowShell } from './init-process.ts';
+
+const shell = '/bin/sh';
+const script = `trap 'kill $!' TERM INT; "$@" & while wait $!; code=$?; kill -0 $! 2>&-; do :; done; exit $code`;
 
 // Both replace the process, which would lose a signal that a listener has not handled yet.
 const gpus = gpuSettingsOf(process.env);
@@ -27,4 +29,19 @@ if (marker !== undefined) void stopSignal.then(() => rmSync(marker, { force: tru
 /** Makes this process stop as if the kubelet had asked it to. */
 export function requestShutdown(): void {
   process.kill(process.pid, 'SIGTERM');
+}
+
+/**
+ * Node waits only for the processes that it started, so as process 1 it would leave orphans as zombies. A shell reaps
+ * them all. If this is process 1 and the image has a shell, replaces it with one that starts the worker as its child.
+ */
+function restartBelowShell(): void {
+  const { ARPEGGIO_SAVED_VARIABLES: saved = '{}' } = process.env;
+  Object.assign(process.env, JSON.parse(saved));
+  if (process.pid !== 1 || !existsSync(shell)) return;
+  // A shell may drop variables with names such as log.level.
+  const unusual = Object.fromEntries(Object.entries(process.env).filter(([name]) => /^\d|\W/.test(name)));
+  const worker = [process.execPath, ...process.execArgv, ...process.argv.slice(1)];
+  const environment = { ...process.env, ARPEGGIO_SAVED_VARIABLES: JSON.stringify(unusual) };
+  process.execve?.(shell, [shell, '-c', script, shell, ...worker], environment);
 }

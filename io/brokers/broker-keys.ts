@@ -261,7 +261,7 @@ export class BrokerKeys {
     return `${this.#prefix}arp:early:${unackedSet}`;
   }
 
-  /** The key prefix for the Celery beats of pools. The name of the app follows (`redis/read-beat.ts`). */
+  /** The key prefix for the Celery beats of pools. The name of the app follows (`redis/redis-operator-broker.ts`). */
   get beat(): string {
     return `${this.#prefix}arp:beat:`;
   }

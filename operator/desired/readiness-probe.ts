@@ -30,4 +30,3 @@ export function withReadinessProbe(desired: DesiredDeployment, existing: Deploym
   const containers = (spec.template.spec?.containers ?? []).map((worker) => ({ ...worker, readinessProbe }));
   return { metadata, spec: { ...spec, template: { ...spec.template, spec: { ...spec.template.spec, containers } } } };
 }
-

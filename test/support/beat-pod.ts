@@ -7,7 +7,7 @@ import type { Redis } from 'ioredis';
 import { beatEntriesOf, type BeatEntry } from '#core/resources/worker-pool/beat-status.ts';
 import type { WorkerPoolSpec } from '#core/resources/worker-pool/worker-pool.ts';
 import { BrokerKeys } from '#io/brokers/broker-keys.ts';
-import { readBeat } from '#io/brokers/redis/read-beat.ts';
+import { readBeat } from '#io/brokers/redis/redis-operator-broker.ts';
 import { beatCommand } from '#operator/desired/runtimes/celery.ts';
 import { mountLauncher } from './celery/mount-launcher.ts';
 import { REPOSITORY } from '../../tools/cluster/folders.ts';

@@ -1,9 +1,7 @@
 // Subscribes the TypeScript worker to Celery's remote control (`celery inspect` and `celery control`), and dispatches
-// each command to its handler.
+// each command to its handler. The commands that change limits and queues are handled here.
 import { revokeUniqueCommand } from '#core/celery/headers/running-primary.ts';
 import { unknownMethodError } from '#core/celery/control/inspection.ts';
-import { addConsumer, cancelConsumer } from './change-queues.ts';
-import { rateLimit, timeLimit } from './change-limits.ts';
 import type { ControlCommand, ControlledWorker, ControlPorts } from './controlled-worker.ts';
 import { active, queryTask, scheduled } from './inspect-tasks.ts';
 import { activeQueues, clock, conf, memorySample, registered, report, stats } from './inspect-worker.ts';
@@ -18,6 +16,51 @@ import {
   shutdown,
   terminate,
 } from './control-commands.ts';
+
+const unknownTask = { error: 'unknown task' };
+
+const missingQueueName = { error: 'the name of the queue is missing' };
+
+/** Consumes from one more queue until this worker exits, as Celery's workers do. */
+const addConsumer: ControlCommand = ({ arguments: args }, { queues }) => {
+  const { queue, exchange, routing_key: routingKey } = args;
+  if (typeof queue !== 'string' || queue === '') return missingQueueName;
+  // A client that does not set them sends null.
+  if ([exchange, routingKey].some((name) => typeof name === 'string' && name !== queue))
+    return {
+      error:
+        `this worker supports only queue names, not exchanges or routing keys: bind ${queue} in the broker, and ` +
+        'leave out the exchange',
+    };
+  queues.add(queue);
+  return { ok: `add consumer ${queue}` };
+};
+
+/** Stops consuming from a queue. Tasks that this worker has already claimed run to completion. */
+const cancelConsumer: ControlCommand = ({ arguments: args }, { queues }) => {
+  const { queue } = args;
+  if (typeof queue !== 'string' || queue === '') return missingQueueName;
+  queues.cancel(queue);
+  return { ok: `no longer consuming from ${queue}` };
+};
+
+/** Changes the rate limit of a task in this worker: `5/m`, or 0 for none. */
+const rateLimit: ControlCommand = ({ arguments: args }, worker) => {
+  const { task_name: task, rate_limit: given } = args;
+  if (typeof task !== 'string' || !worker.tasks.has(task)) return unknownTask;
+  const text = typeof given === 'string' || typeof given === 'number' ? String(given) : '0';
+  if (!worker.rateLimits.change(task, text))
+    return { error: `Invalid rate limit string: ${text}; write 10/s, 5/m or 1/h` };
+  return { ok: Number.parseFloat(text) === 0 ? 'rate limit disabled successfully' : 'new rate limit set successfully' };
+};
+
+/** Changes the time limits of a task in this worker. A limit that is left out is removed, as in Celery. */
+const timeLimit: ControlCommand = ({ arguments: args }, worker) => {
+  const { task_name: task, hard, soft } = args;
+  if (typeof task !== 'string' || !worker.tasks.has(task)) return unknownTask;
+  worker.setTimeLimits(task, { timeLimit: secondsOf(hard), softTimeLimit: secondsOf(soft) });
+  return { ok: 'time limits set successfully' };
+};
 
 /** Always empty: every message that this worker holds is either running or scheduled. */
 const reserved: ControlCommand = () => [];
@@ -76,4 +119,8 @@ export async function serveRemoteControl(worker: ControlledWorker, ports: Contro
       'this worker cannot receive remote control commands, so it will not be notified of revoked tasks',
     );
   }
+}
+
+function secondsOf(value: unknown): number | undefined {
+  return typeof value === 'number' && value > 0 ? value : undefined;
 }

@@ -2,6 +2,7 @@
 // always, if the pool says so), and periodically while it runs. After a crash it recovers the output from the journal
 // file (`journal.ts`).
 import { ChurnMap } from '#core/base/churn-map.ts';
+import { truncateStart } from '#core/base/truncate.ts';
 import type { Outcome } from '#core/execution/outcome.ts';
 import { logLimits, type StoredLog, type LogState } from '#core/logs/stored-log.ts';
 import { logTaskFailure } from '../runtime/reporting/log-failure.ts';
@@ -11,7 +12,8 @@ import type { CallLogging, LogLevel } from '../tasks/calls/call.ts';
 import { journalEnd, type LoggedAttempt, type RecoveredLog } from './journal.ts';
 import { formatLogLine } from './format-log-line.ts';
 import { LogSender, type LogSenderPorts } from './log-sender.ts';
-import { LogTail } from './log-tail.ts';
+
+const maxBytes = logLimits.attemptBytes;
 
 export interface AttemptLogsOptions extends WorkerClock, Pick<LogSenderPorts, 'write' | 'log'> {
   readonly pod: string;
@@ -156,4 +158,22 @@ const states: Readonly<Record<Outcome['kind'], LogState>> = {
 
 function stateOf(outcome: Outcome, retries: number): LogState {
   return outcome.kind === 'Retried' && retries >= (outcome.maxRetries ?? Infinity) ? 'Failed' : states[outcome.kind];
+}
+
+/** A bounded buffer that retains the last bytes of one task attempt's log output. */
+class LogTail {
+  #text = '';
+
+  add(text: string): void {
+    this.#text += text;
+    // Slightly more than fits is retained, so that `read` detects the truncation.
+    if (this.#text.length > 2 * maxBytes) this.#text = truncateStart(this.#text, maxBytes + 2);
+  }
+
+  read(): Pick<StoredLog, 'text' | 'isCut'> {
+    const bytes = Buffer.from(this.#text);
+    if (bytes.length <= maxBytes) return { text: bytes.toString(), isCut: false };
+    // The cut may fall within a character.
+    return { text: bytes.toString('utf8', bytes.length - maxBytes).replace(/^\uFFFD+/, ''), isCut: true };
+  }
 }

@@ -4,15 +4,17 @@ import { revokeRequest } from '#core/celery/control/control-message.ts';
 import { inspectRequest } from '#core/celery/control/inspection.ts';
 import { queueKey, queueKeys } from '#core/celery/queue-key.ts';
 import { markLost, type Loss } from '#core/celery/headers/redelivery.ts';
-import { suspicionIn } from '#core/celery/headers/suspicion.ts';
+import { suspicionIn, type Suspicion } from '#core/celery/headers/suspicion.ts';
 import type { TrafficRules } from '#core/traffic/traffic-rules.ts';
 import type { Broker, ControlHandler, DeadLetter, Delivery, Publication, WorkerEnd } from '../broker.ts';
 import { findTaskHolders, type TaskHolders } from '../task-holders.ts';
 import { parseTag } from '../delivery-tag.ts';
 import { lossOf, hadStarted } from '../lost-messages.ts';
 import { messageId, messagePriority } from '../message-text.ts';
-import { MemoryDeaths } from './memory-deaths.ts';
 import { MemoryTraffic } from './memory-traffic.ts';
+
+/** How long one worker remains the one that frees slots for a death's suspects. The same time as in Redis. */
+const freeSlotsMs = 10_000;
 
 interface ControlSubscriber {
   readonly nodename: string;
@@ -243,5 +245,51 @@ export class MemoryBroker implements Broker {
 
   #wakeWorkers(): void {
     for (const call of this.#wakeListeners) queueMicrotask(call);
+  }
+}
+
+/**
+ * Tracks worker deaths under investigation for the in-memory broker, like the key `arp:deaths` in Redis. When a worker
+ * dies while running several tasks, each is a suspect and reruns in isolation until the cause is known.
+ */
+class MemoryDeaths {
+  /** The number of remaining suspects, by death. */
+  readonly #suspectCounts = new Map<string, number>();
+  readonly #freeingWorkers = new Map<string, { readonly incarnation: string; readonly untilMs: number }>();
+
+  get areOpen(): boolean {
+    return this.#suspectCounts.size > 0;
+  }
+
+  open(death: string, suspects: number): void {
+    this.#suspectCounts.set(death, suspects);
+  }
+
+  close(death: string): void {
+    this.#suspectCounts.delete(death);
+    this.#freeingWorkers.delete(death);
+  }
+
+  /** Clears one suspect of a death, because its task ended without killing the worker. */
+  clear(death: string): void {
+    const remaining = (this.#suspectCounts.get(death) ?? 0) - 1;
+    if (remaining > 0) this.#suspectCounts.set(death, remaining);
+    else this.close(death);
+  }
+
+  /** Why a message is a suspect. Undefined once the investigation is over. */
+  suspicionOf(text: string): Suspicion | undefined {
+    const suspicion = this.areOpen ? suspicionIn(text) : undefined;
+    return suspicion !== undefined && this.#suspectCounts.has(suspicion.death) ? suspicion : undefined;
+  }
+
+  /**
+   * Whether this busy worker must stop claiming, so that it can run the suspects of a death. One worker at a time does.
+   */
+  mustFreeSlots(incarnation: string, death: string, nowMs: number): boolean {
+    const other = this.#freeingWorkers.get(death);
+    if (other !== undefined && other.incarnation !== incarnation && other.untilMs > nowMs) return false;
+    this.#freeingWorkers.set(death, { incarnation, untilMs: nowMs + freeSlotsMs });
+    return true;
   }
 }

@@ -1,31 +1,57 @@
 // The `OperatorBroker` for RabbitMQ. RabbitMQ carries the messages and remote control. Everything about workers and
 // their in-flight messages is delegated to a Redis broker (`redisBroker`), because RabbitMQ cannot report it.
 import type { Redis } from 'ioredis';
+import { isRevoke } from '#core/celery/control/control-message.ts';
 import type { QueueFacts } from '#core/resources/task-queue/queue-facts.ts';
 import { processTimers } from '../../process-timers.ts';
-import { BrokerKeys } from '../broker-keys.ts';
+import { redisScript } from '../../redis/redis-script.ts';
+import { BrokerKeys, MARKED_SECONDS } from '../broker-keys.ts';
 import type { BrokerDepths, DepthsRequest } from '../broker-depths.ts';
+import type { Broker } from '../broker.ts';
+import { markWithdrawnLua } from '../lua-scripts.ts';
 import type { BrokerTraits, OperatorBroker, QueueDeclaration } from '../operator-broker.ts';
 import type { OutboxEntry } from '../outbox-entry.ts';
 import { messagePriority } from '../message-text.ts';
+import type { OtherQueues } from '../queue-contents.ts';
 import { withBrokerErrors } from '../redis/broker-errors.ts';
 import { QueueLists } from '../redis/queue-lists.ts';
 import { readOldest } from '../redis/read-oldest.ts';
-import { AbsentMessages } from './absent-messages.ts';
+import { RedisSchedule, type RedisScheduleOptions } from '../redis/redis-schedule.ts';
+import { revokesOnRedis } from '../revokes/redis-revokes.ts';
+import type { OperatorSchedule } from '../schedule.ts';
 import type { AmqpTransport } from './amqp/amqp-transport.ts';
-import { readQueueSettings, type ManagementOptions } from './declarations/management-api.ts';
-import { otherQueuesOnRabbit } from './other-queues.ts';
+import { RabbitControl } from './control/rabbit-control.ts';
+import {
+  readQueueSettings,
+  listDurableQueues,
+  ManagementUnavailable,
+  type ManagementOptions,
+} from './declarations/management-api.ts';
 import { OperatorParking } from './parking/operator-parking.ts';
 import { asBeforeParking, queuesToUnpark } from './parking/unparked-messages.ts';
 import { factsOf } from './declarations/queue-settings.ts';
 import { RabbitCanvases } from './rabbit-canvases.ts';
 import { contentsOnRabbit } from './rabbit-contents.ts';
-import { scheduleOnRabbit } from './rabbit-schedule.ts';
-import { openRabbitWorkers } from './control/rabbit-workers.ts';
+import { openRabbitWorkers, type RabbitWorkers } from './control/rabbit-workers.ts';
 import { Republisher } from './republish.ts';
 import { ReliableSender, type OutgoingMessage } from './reliable-sender.ts';
 import { DeclaredQueues } from './declarations/declared-queues.ts';
-import { withdrawWaiting } from './withdraw-waiting.ts';
+import { sampleEtasOnRabbit } from './sample-etas.ts';
+import { dueMessagePublisher } from './send-due.ts';
+
+/**
+ * RabbitMQ does not report which messages it has delivered, and a worker whose process is busy records such a message
+ * late. If the worker hangs, RabbitMQ closes its connection well within this time, and requeues the message.
+ */
+const LOST_AFTER_MS = 60_000;
+const FORGOTTEN_AFTER_MS = 10 * LOST_AFTER_MS;
+
+const MAX_QUEUES = 500;
+
+const markAll = redisScript(markWithdrawnLua);
+
+/** The queues of Celery's remote control, events and delayed delivery. */
+const notForTasks = /(^|\.)pidbox$|^celeryev(\.|$)|^celery_delayed_\d+$/;
 
 export interface RabbitOperatorBrokerOptions {
   readonly transport: AmqpTransport;
@@ -207,4 +233,117 @@ async function sendLists(
     }
   }
   return sent;
+}
+
+/**
+ * Tracks since when each message has been missing, to give it a grace period before the operator treats it as lost. It
+ * may have been delivered to a worker that has not recorded it in Redis yet.
+ */
+class AbsentMessages {
+  /** When each id was first missed, the oldest first. */
+  readonly #sinceMs = new Map<string, number>();
+
+  /** Returns `found` plus the ids that have been missing only briefly, and so are probably on their way to a worker. */
+  withRecent(found: ReadonlySet<string>, ids: ReadonlySet<string>, nowMs: number): ReadonlySet<string> {
+    for (const [id, sinceMs] of this.#sinceMs) {
+      if (nowMs - sinceMs < FORGOTTEN_AFTER_MS) break;
+      this.#sinceMs.delete(id);
+    }
+    const present = [...ids].filter((id) => {
+      if (found.has(id)) {
+        this.#sinceMs.delete(id);
+        return true;
+      }
+      const sinceMs = this.#sinceMs.get(id) ?? nowMs;
+      this.#sinceMs.set(id, sinceMs);
+      return nowMs - sinceMs < LOST_AFTER_MS;
+    });
+    return new Set(present);
+  }
+}
+
+/**
+ * Finds the queues of the virtual host that have waiting messages, other than the known ones, the longest first. AMQP
+ * cannot list queues, so this needs the management API.
+ */
+export async function otherQueuesOnRabbit(
+  management: ManagementOptions,
+  known: ReadonlySet<string>,
+): Promise<OtherQueues> {
+  try {
+    const others = (await listDurableQueues(management))
+      .filter(({ name, waiting }) => waiting > 0 && !known.has(name) && !notForTasks.test(name))
+      .sort((one, other) => other.waiting - one.waiting);
+    const gap = others.length > MAX_QUEUES ? { unseen: 'RabbitMQ has too many queues' } : {};
+    return { queues: others.slice(0, MAX_QUEUES), ...gap };
+  } catch (error) {
+    if (!(error instanceof ManagementUnavailable)) throw error;
+    return { queues: [], unseen: error.message };
+  }
+}
+
+interface RabbitScheduleOptions extends Omit<RedisScheduleOptions, 'sendDue'> {
+  readonly transport: Pick<AmqpTransport, 'channel' | 'tap' | 'publish'>;
+  readonly lists: QueueLists;
+  readonly resultPrefix?: string | undefined;
+  /** Publishes messages, and declares a missing queue as its TaskQueue specifies. */
+  readonly queues: Pick<AmqpTransport, 'publish' | 'prepare'>;
+}
+
+/**
+ * The operator's schedule of messages with a countdown or eta, when the broker is RabbitMQ. The schedule itself is in
+ * the Redis of the results. Due messages are published to RabbitMQ, and revokes are received from there.
+ */
+function scheduleOnRabbit({ transport, queues, ...redis }: RabbitScheduleOptions): OperatorSchedule {
+  const schedule = new RedisSchedule({ ...redis, sendDue: dueMessagePublisher(queues) });
+  return {
+    releaseAll: () => schedule.releaseAll(),
+    ...revokesOnRedis(schedule, redis),
+    sampleEtas: (queue) => sampleEtasOnRabbit({ ...redis, transport }, queue),
+    upcoming: (queue, withinMs) => schedule.upcoming(queue, withinMs),
+    expiring: (queue, withinMs) => schedule.expiring(queue, withinMs),
+    setEnabled: (queue, isOn) => schedule.setEnabled(queue, isOn),
+    subscribeToRevokes: (onRevoke, onMessage) => {
+      const control = new RabbitControl({ transport, isUnnamed: true, onMessage });
+      // If the account may not subscribe, only workers record revokes.
+      control
+        .listen('operator@arpeggio', (request) => {
+          if (isRevoke(request)) onRevoke(request);
+        })
+        .catch(() => undefined);
+      return () => void control.close();
+    },
+  };
+}
+
+interface WithdrawWaitingOptions {
+  readonly redisBroker: Pick<Broker, 'withdraw' | 'find'>;
+  readonly workers: Pick<RabbitWorkers, 'queryConnectedWorkers' | 'revoke' | 'questions'>;
+  readonly client: Redis;
+  readonly keys: BrokerKeys;
+}
+
+/**
+ * Withdraws waiting tasks when the broker is RabbitMQ, from which a waiting message cannot be removed. Their ids are
+ * marked in Redis instead, and from then on no worker starts them. Returns the ids that no worker holds, since those
+ * are as good as removed from their queue.
+ */
+async function withdrawWaiting(
+  { redisBroker, workers, client, keys }: WithdrawWaitingOptions,
+  queue: string,
+  ids: ReadonlySet<string>,
+): Promise<ReadonlySet<string>> {
+  const withdrawn = await redisBroker.withdraw(queue, ids);
+  if (withdrawn.size === ids.size) return withdrawn;
+  // A worker of a pool may terminate a task that is marked, so those that have started get no mark.
+  const started = await redisBroker.find(queue, ids);
+  const remaining = new Set([...ids].filter((id) => !withdrawn.has(id) && !started.has(id)));
+  if (remaining.size === 0) return withdrawn;
+  await withBrokerErrors(markAll.run(client, [keys.marked], [MARKED_SECONDS, ...remaining]));
+  await workers.revoke(remaining, false);
+  const { holders, workers: uptimes } = await workers.queryConnectedWorkers(remaining);
+  const isKnown = uptimes.ok || (await workers.questions.inspect([{ method: 'ping', arguments: {} }])).recipients === 0;
+  if (!isKnown) return withdrawn;
+  const held = await redisBroker.find(queue, remaining);
+  return new Set([...ids].filter((id) => !started.has(id) && !holders.has(id) && !held.has(id)));
 }

@@ -2,12 +2,16 @@
 // uses it, to track which worker holds which message, and for messages that wait for their eta.
 import type { Redis } from 'ioredis';
 import type { PriorityLists } from '#core/celery/queue-key.ts';
+import type { StoredBeatState } from '#core/resources/worker-pool/beat-status.ts';
 import { SOON_MS } from '#core/scaling/starting-soon.ts';
+import { redisScript } from '../../redis/redis-script.ts';
 import type { BrokerDepths } from '../broker-depths.ts';
 import { BrokerKeys } from '../broker-keys.ts';
 import type { BrokerRecords } from '../broker-records.ts';
 import { ownsUnackedSet } from '../unacked-set.ts';
 import { RedisKeyQueues } from '../keyed-queues/redis-key-queues.ts';
+import { moveMessagesLua, sampleEtasLua } from '../lua-scripts.ts';
+import { messagePriority } from '../message-text.ts';
 import type { BrokerTraits, OperatorBroker } from '../operator-broker.ts';
 import { revokesOnRedis } from '../revokes/redis-revokes.ts';
 import type { OperatorSchedule } from '../schedule.ts';
@@ -18,20 +22,25 @@ import { DeathCauses } from './in-flight/death-causes.ts';
 import { heldIds, heldMessage } from './in-flight/pod-in-flight.ts';
 import { addressesOf, pushedMessage } from './queue-address.ts';
 import { QueueLists, type QueueListsOptions } from './queue-lists.ts';
-import { readBeat } from './read-beat.ts';
 import { readBrokerDepths, type UnackedSetTags } from './depths/read-depths.ts';
-import { readdress } from './readdress.ts';
 import { RedisBroker } from './redis-broker.ts';
 import { RedisCanvases } from './canvases/redis-canvases.ts';
 import { contentsOnRedis } from './waiting/redis-contents.ts';
 import { RedisControl } from './control/redis-control.ts';
 import { RedisSchedule } from './redis-schedule.ts';
 import { subscribeToShutdownNotices } from './control/redis-shutdown-notices.ts';
-import { sampleEtasIn } from './sample-etas.ts';
 import { storeTaskLocations } from './unknown-tasks.ts';
 import { mergeCeleryDepths } from './depths/merge-celery-depths.ts';
+import { readOldest } from './read-oldest.ts';
 import { findUnfinishedDrops } from './waiting/drops.ts';
 import { otherQueuesOnRedis } from './waiting/other-queues.ts';
+
+/** How many messages of one list are moved at a time. The rest follow when the queue is next checked. */
+const BATCH_SIZE = 500;
+
+const sample = redisScript(sampleEtasLua);
+
+const moveAll = redisScript(moveMessagesLua);
 
 export interface RedisOperatorBrokerOptions {
   /** A client that is never used for blocking commands. */
@@ -197,4 +206,40 @@ function scheduleOnRedis(
       return () => control.close();
     },
   };
+}
+
+/**
+ * Reads the state of a pool's Celery beat from Redis: which pod sends the periodic tasks, and how far each schedule has
+ * got. `python/arpeggio_launcher/beat/state_store.py` writes it. Throws `BrokerUnavailable`.
+ */
+export async function readBeat(client: Redis, keys: BrokerKeys, app: string): Promise<StoredBeatState> {
+  const [{ pod, pool = '', trouble = '' }, cursors] = await withBrokerErrors(
+    Promise.all([client.hgetall(`${keys.beat}${app}:lease`), client.hgetall(`${keys.beat}${app}:cursors`)]),
+  );
+  return { cursors, ...(pod === undefined ? {} : { sender: { pod, pool, trouble } }) };
+}
+
+/**
+ * Rescues messages from Redis priority lists that the queue's Celery workers never read, because their app names those
+ * lists differently (`priority_steps`, `sep`). The operator moves the messages to the lists that the workers do read.
+ * Moves the oldest messages first, and resolves to their number. Throws `BrokerUnavailable`.
+ */
+export async function readdress(client: Redis, lists: QueueLists, queue: string): Promise<number> {
+  let moved = 0;
+  for (const list of await lists.filledListsOf(queue)) {
+    if (lists.isReadByCelery(queue, list)) continue;
+    for (let seen = 0; seen < BATCH_SIZE;) {
+      const texts = await readOldest(client, list);
+      if (texts.length === 0) break;
+      const args = texts.flatMap((text) => [lists.listForCelery(queue, messagePriority(text)), text]);
+      moved += Number(await withBrokerErrors(moveAll.run(client, [list], args)));
+      seen += texts.length;
+    }
+  }
+  return moved;
+}
+
+/** Samples the etas of the messages in these lists, so that the operator can tell whether a backlog is not due yet. */
+async function sampleEtasIn(client: Redis, lists: readonly string[]): Promise<readonly string[]> {
+  return lists.length === 0 ? [] : ((await withBrokerErrors(sample.run(client, lists, []))) as readonly string[]);
 }

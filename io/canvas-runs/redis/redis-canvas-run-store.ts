@@ -31,7 +31,13 @@ import {
 } from '../run-queries.ts';
 import { withMutableSpecOnly, headText, parseCanvasRun, specText } from '../canvas-run-codec.ts';
 import { redisLegacyRuns } from '../../compat/redis/redis-legacy-runs.ts';
-import { asLegacyRecord, legacyRunAsCanvasRun, legacyHeadPrefix, type LegacyRunStore, type LegacyRunRecord } from '../../compat/legacy-runs.ts';
+import {
+  asLegacyRecord,
+  legacyRunAsCanvasRun,
+  legacyHeadPrefix,
+  type LegacyRunStore,
+  type LegacyRunRecord,
+} from '../../compat/legacy-runs.ts';
 import { readListPage } from './read-list-page.ts';
 
 /** The suffixes of the store's keys, in the order in which each script gets them. They must never change. */

@@ -1,17 +1,19 @@
 // Finds the Kubernetes cluster and credentials as kubectl does: from flags and kubeconfig files, or else from the pod's
 // ServiceAccount. This is the entry point of the folder, for the kubectl plugin, the SDK and the programs in the
 // cluster.
+import { existsSync, readFileSync } from 'node:fs';
+import { isIPv6, BlockList, isIP } from 'node:net';
+import { join } from 'node:path';
+import { withoutBrackets } from '../connector.ts';
 import type { CredentialSource } from '../credentials.ts';
 import { validateContext } from './validate-context.ts';
 import { chooseContext, type SelectedContext, type KubectlFlags } from './choose-context.ts';
-import { environmentProxy } from './environment-proxy.ts';
 import { execLogin } from './exec-login.ts';
 import { KubeconfigError } from './kubeconfig-error.ts';
-import { withoutEmpty } from './kubeconfig-file.ts';
+import { withoutEmpty, type ClusterEntry, type UserEntry } from './kubeconfig-file.ts';
 import type { Login, LoginContext } from './login.ts';
 import { mergeFiles } from './merge-files.ts';
 import { oidcLogin } from './oidc-login.ts';
-import { inClusterConfig, type InClusterConfig } from './in-cluster-config.ts';
 import { UserCredentials } from './user-credentials.ts';
 
 /** The cluster and user that kubectl would use with the same flags and environment. */
@@ -140,4 +142,72 @@ function loginOf(
 
 function argumentsOf(flags: KubectlFlags): readonly string[] {
   return Object.entries(flags).flatMap(([name, value]) => [value].flat().map((each) => `--${name}=${String(each)}`));
+}
+
+/** The configuration in the form of kubeconfig entries. */
+interface InClusterConfig {
+  readonly cluster: ClusterEntry;
+  readonly user: UserEntry;
+  readonly namespace: string | undefined;
+}
+
+/**
+ * The in-cluster configuration: the API server address and ServiceAccount files that Kubernetes gives to a pod. It is
+ * the fallback when no kubeconfig names a cluster. Returns undefined outside a pod, and in a pod without a
+ * ServiceAccount token.
+ */
+function inClusterConfig(
+  env: NodeJS.ProcessEnv,
+  folder = '/var/run/secrets/kubernetes.io/serviceaccount',
+): InClusterConfig | undefined {
+  const { KUBERNETES_SERVICE_HOST: host, KUBERNETES_SERVICE_PORT: port, POD_NAMESPACE: namespace } = env;
+  const [tokenFile, namespaceFile] = [join(folder, 'token'), join(folder, 'namespace')];
+  if (!host || !port || !existsSync(tokenFile)) return undefined;
+  const server = `https://${isIPv6(host) ? `[${host}]` : host}:${port}`;
+  return {
+    cluster: { server, 'certificate-authority': join(folder, 'ca.crt') },
+    user: { tokenFile },
+    namespace: [namespace, existsSync(namespaceFile) ? readFileSync(namespaceFile, 'utf8').trim() : ''].find(Boolean),
+  };
+}
+
+/**
+ * Returns the proxy that `HTTPS_PROXY`, `HTTP_PROXY` and `NO_PROXY` select for a server, by the rules of Go and thus of
+ * kubectl. Node and undici differ: they support no CIDR ranges, prefer the lower-case names, and also proxy loopback
+ * addresses.
+ */
+export function environmentProxy(server: URL, env: NodeJS.ProcessEnv): string | undefined {
+  const setting = (name: string): string => [env[name], env[name.toLowerCase()]].find(Boolean) ?? '';
+  const isTls = server.protocol === 'https:';
+  const proxy = setting(isTls ? 'HTTPS_PROXY' : 'HTTP_PROXY');
+  const host = withoutBrackets(server.hostname);
+  const port = server.port || (isTls ? '443' : '80');
+  const direct = ['127.0.0.0/8', '::1', ...setting('NO_PROXY').toLowerCase().split(',')];
+  if (proxy === '' || host === 'localhost' || direct.some((rule) => matches(rule.trim(), host, port))) return undefined;
+  return proxy.includes('://') ? proxy : `http://${proxy}`;
+}
+
+function matches(rule: string, host: string, port: string): boolean {
+  if (rule === '*') return true;
+  const [, network, bits] = /^(.+)\/(\d+)$/.exec(rule) ?? [];
+  if (network !== undefined) return isInSubnet(host, network, Number(bits));
+  const [, named = rule, onlyPort = port] = /^(\[.*\]|[^:]*):(\d+)$/.exec(rule) ?? [];
+  return onlyPort === port && matchesHost(host, withoutBrackets(named));
+}
+
+/** `example.com` matches that host and its subdomains. `.example.com` and `*.example.com` match only the subdomains. */
+function matchesHost(host: string, named: string): boolean {
+  if (named === '') return false;
+  if (isIP(host) !== 0) return isInSubnet(host, named);
+  const domain = named.replace(/^\*\./, '.');
+  return domain.startsWith('.') ? host.endsWith(domain) : host === domain || host.endsWith(`.${domain}`);
+}
+
+function isInSubnet(host: string, network: string, bits?: number): boolean {
+  const version = isIP(network);
+  const [family, allBits] = version === 4 ? (['ipv4', 32] as const) : (['ipv6', 128] as const);
+  if (version === 0 || isIP(host) !== version || (bits ?? 0) > allBits) return false;
+  const range = new BlockList();
+  range.addSubnet(network, bits ?? allBits, family);
+  return range.check(host, family);
 }

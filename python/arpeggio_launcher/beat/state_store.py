@@ -1,7 +1,7 @@
 """The state that all beat pods of one app share in Redis: a lease, a cursor for each entry, and an outbox for RabbitMQ.
 
 A pod cannot write while another holds the lease, and one script moves a cursor and stores its messages atomically.
-`sender.py` calls it, and `io/brokers/redis/read-beat.ts` reads the lease and the cursors.
+`sender.py` calls it, and `io/brokers/redis/redis-operator-broker.ts` reads the lease and the cursors.
 """
 
 from __future__ import annotations

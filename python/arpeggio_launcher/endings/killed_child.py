@@ -1,7 +1,7 @@
 """Detects that a prefork child was OOM-killed, and adds that cause to the task's WorkerLostError.
 
 The kernel only counts OOM kills for the whole container. So each kill is attributed to one death, of a task that was
-running then. `worker-image/runtime/runners/child-death.ts` does the same.
+running then. `worker-image/runtime/runners/task-process.ts` does the same.
 """
 
 from __future__ import annotations

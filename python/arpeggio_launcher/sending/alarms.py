@@ -1,7 +1,7 @@
 """Lets a task that sends another end during a memory or disk alarm, in which RabbitMQ confirms nothing.
 
 The message is deferred to the operator. A message that was written before the pod knew of the alarm may still arrive,
-so its copy in Redis is removed when RabbitMQ confirms it. `io/brokers/rabbitmq/defer-during-alarm.ts` does the same.
+so its copy in Redis is removed when RabbitMQ confirms it. `io/brokers/rabbitmq/worker-publisher.ts` does the same.
 """
 
 from __future__ import annotations

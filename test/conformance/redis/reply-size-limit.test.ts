@@ -5,7 +5,7 @@ import type { Redis } from 'ioredis';
 import { messageId } from '#io/brokers/message-text.ts';
 import { heldIds } from '#io/brokers/redis/in-flight/pod-in-flight.ts';
 import { QueueLists } from '#io/brokers/redis/queue-lists.ts';
-import { readdress } from '#io/brokers/redis/readdress.ts';
+import { readdress } from '#io/brokers/redis/redis-operator-broker.ts';
 import { RedisControl } from '#io/brokers/redis/control/redis-control.ts';
 import { RedisBroker } from '#io/brokers/redis/redis-broker.ts';
 import { connectRedis } from '#io/redis/connect-redis.ts';

@@ -4,7 +4,7 @@ import { afterAll, describe, expect, test } from 'vitest';
 import { readQueueSettings } from '#io/brokers/rabbitmq/declarations/management-api.ts';
 import type { QueueSettings } from '#io/brokers/rabbitmq/declarations/queue-settings.ts';
 import { openAmqp } from '#io/brokers/rabbitmq/amqp/amqp-transport.ts';
-import { otherQueuesOnRabbit } from '#io/brokers/rabbitmq/other-queues.ts';
+import { otherQueuesOnRabbit } from '#io/brokers/rabbitmq/rabbit-operator-broker.ts';
 import { freePorts } from '../../../tools/cluster/free-port.ts';
 import { amqpMessage } from '../../support/rabbitmq/amqp-messages.ts';
 import { rabbitFixture, rabbitReleases } from '../../support/rabbitmq/rabbitmq.ts';

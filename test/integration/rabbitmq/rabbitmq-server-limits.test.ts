@@ -5,7 +5,7 @@ import type { JsonText } from '#core/base/json-text.ts';
 import type { AmqpAddress } from '#core/connection/amqp-address.ts';
 import { BrokerKeys } from '#io/brokers/broker-keys.ts';
 import { openAmqp } from '#io/brokers/rabbitmq/amqp/amqp-transport.ts';
-import { publishOrDefer } from '#io/brokers/rabbitmq/defer-during-alarm.ts';
+import { publishOrDefer } from '#io/brokers/rabbitmq/worker-publisher.ts';
 import { republishPending } from '#io/brokers/rabbitmq/republish.ts';
 import { runPython, type CeleryRelease } from '../../support/celery/celery.ts';
 import { withBroker, type TestConnection } from '../../support/connection.ts';

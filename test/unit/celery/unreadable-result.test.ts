@@ -1,6 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { isFinalResult } from '#core/celery/results/result-meta.ts';
-import { explainUnreadableResult } from '#core/celery/results/unreadable-result.ts';
+import { isFinalResult, explainUnreadableResult } from '#core/celery/results/result-meta.ts';
 
 /** The first bytes, as Celery 5.4 and 5.7 wrote them. */
 const pickle =

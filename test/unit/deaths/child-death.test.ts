@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { Cgroup } from '#worker/runtime/cgroup.ts';
-import { ChildDeaths } from '#worker/runtime/runners/child-death.ts';
+import { ChildDeaths } from '#worker/runtime/runners/task-process.ts';
 
 const version2 = { own: '0::/\n', events: '/sys/fs/cgroup//memory.events', limit: '/sys/fs/cgroup//memory.max' };
 const version1 = {

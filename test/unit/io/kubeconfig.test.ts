@@ -2,8 +2,12 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, describe, expect, test, vi } from 'vitest';
-import { environmentProxy } from '#io/kube/kubeconfig/environment-proxy.ts';
-import { credentialsIn, loadKubeconfig, programCredentials } from '#io/kube/kubeconfig/load-kubeconfig.ts';
+import {
+  credentialsIn,
+  loadKubeconfig,
+  programCredentials,
+  environmentProxy,
+} from '#io/kube/kubeconfig/load-kubeconfig.ts';
 
 /** What cannot be compared with kubectl in `test/integration/cli/kubectl-kubeconfig.test.ts`. Nothing here connects. */
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { methodWarningsOf } from '#worker/tasks/warn-about-methods.ts';
+import { methodWarningsOf } from '#worker/tasks/load-tasks.ts';
 import { DuplicateTask, registryOf, type Registry } from '#worker/tasks/registry.ts';
 import { task } from '#worker/tasks/task.ts';
 

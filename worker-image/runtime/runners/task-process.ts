@@ -3,8 +3,17 @@
 import { spawn, type ChildProcess } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
 import { EventEmitter } from 'node:events';
-import type { Duplex } from 'node:stream';
+import { constants } from 'node:os';
+import type { Duplex, Readable } from 'node:stream';
 import { fileURLToPath } from 'node:url';
+import {
+  exitCodeCause,
+  signalCause,
+  formatMemoryLimit,
+  outOfMemoryCause,
+  unknownCause,
+} from '#core/deaths/death-cause.ts';
+import type { Outcome } from '#core/execution/outcome.ts';
 import type { PrintStream } from '../../tasks/calls/call.ts';
 import { frameOf, FrameReader } from '../../tasks/threads/frames.ts';
 import type { BatchGate } from '../../tasks/threads/batch-gate.ts';
@@ -15,15 +24,51 @@ import {
   type TaskSettings,
   type ToTaskThread,
 } from '../../tasks/threads/thread-message.ts';
-import { ChildDeaths } from './child-death.ts';
+import { Cgroup } from '../cgroup.ts';
 import { ProcessEnded } from './process-ended.ts';
-import { ProcessOutput } from './process-output.ts';
 import type { ChannelEvents, TaskChannel } from './task-channel.ts';
+
+/** In characters. A longer line is forwarded although it has not ended. */
+const MAX_LINE_LENGTH = 16_384;
 
 type BatchMessage = ToTaskThread & { readonly kind: 'Line' };
 
 /** What Node writes before it aborts a process whose heap is full. */
 const heapExhaustedPattern = /^FATAL ERROR: .*JavaScript heap out of memory/m;
+
+/**
+ * Explains why a task's child process died: its exit code or signal, and whether the kernel's OOM killer did it, judged
+ * by the cgroup's kill counter. The kernel only counts its kills, so each kill is attributed to one death.
+ */
+export class ChildDeaths {
+  readonly #cgroup: Cgroup;
+  #explainedKills = 0;
+
+  /** `read` returns the text of a file, or '' if there is none. */
+  constructor(read?: (path: string) => string) {
+    this.#cgroup = new Cgroup(read);
+  }
+
+  /** Call this when a child starts a task. Earlier kills are not attributed to it. */
+  watch(): ChildDeath {
+    const before = this.#cgroup.oomKills();
+    return (code, signal) => {
+      const known = Math.max(before, this.#explainedKills);
+      const isOutOfMemory = signal === 'SIGKILL' && this.#cgroup.oomKills() > known;
+      if (isOutOfMemory) this.#explainedKills = known + 1;
+      const cause = isOutOfMemory
+        ? `${outOfMemoryCause(this.#limitText())}, ${describeExit(code, signal)}`
+        : describeExit(code, signal);
+      return { kind: 'Lost', message: `Worker exited prematurely: ${cause}`, isOutOfMemory, cause };
+    };
+  }
+
+  #limitText(): string | undefined {
+    const bytes = this.#cgroup.limitBytes();
+    return bytes === undefined ? undefined : formatMemoryLimit(bytes);
+  }
+}
+
 /** Shared by the whole worker, since the kernel counts its OOM kills for the whole container. */
 const deaths = new ChildDeaths();
 
@@ -202,4 +247,40 @@ function nodeOptions(): readonly string[] {
   return process.execArgv.filter(
     (arg, at, all) => !isParentOnly(arg) && (arg.startsWith('-') || !isParentOnly(all[at - 1])),
   );
+}
+
+type Lost = Extract<Outcome, { kind: 'Lost' }>;
+
+/** Takes the arguments of a child's `exit` event, and returns the outcome of its task. */
+type ChildDeath = (code: number | null, signal: NodeJS.Signals | null) => Lost;
+
+function describeExit(code: number | null, signal: NodeJS.Signals | null): string {
+  if (signal !== null) return signalCause(constants.signals[signal], signal);
+  return code === null ? unknownCause : exitCodeCause(code);
+}
+
+/**
+ * Line-buffers the stdout or stderr of a task process, so that the output of different processes does not interleave
+ * within a line.
+ */
+class ProcessOutput {
+  readonly #onText: (text: string) => void;
+  #partialLine = '';
+
+  constructor(stream: Readable, onText: (text: string) => void) {
+    this.#onText = onText;
+    stream.setEncoding('utf8').on('data', (chunk: string) => {
+      const text = this.#partialLine + chunk;
+      const completeLength = text.lastIndexOf('\n') + 1;
+      const end = text.length - completeLength > MAX_LINE_LENGTH ? text.length : completeLength;
+      this.#partialLine = text.slice(end);
+      if (end > 0) onText(text.slice(0, end));
+    });
+  }
+
+  /** Forwards the incomplete last line, with a newline. */
+  flush(): void {
+    if (this.#partialLine !== '') this.#onText(`${this.#partialLine}\n`);
+    this.#partialLine = '';
+  }
 }

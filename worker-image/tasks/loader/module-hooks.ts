@@ -13,10 +13,8 @@ import {
 import { dirname } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import * as api from '../task-api.ts';
-import { classFieldsError, withAssignedFields } from './class-fields.ts';
-import { commonJsFacadeOf, jsonFacadeOf } from './commonjs-facade.ts';
 import { readImageCache } from './compile-cache.ts';
-import { compileSource, type Compiled } from './compile-source.ts';
+import { compileSource, definesClassFields, type Compiled } from './compile-source.ts';
 import { CompilerNeeded, isCompilerChosen } from './compiler-needed.ts';
 import {
   hasEsSyntax,
@@ -26,8 +24,10 @@ import {
   withDetectedFormat,
   withoutTypeAdvice,
   withoutTypes,
+  commonJsErrorOf,
+  hasPlainClass,
 } from './module-format.ts';
-import { isDeclaredEsModule } from './project-config.ts';
+import { isDeclaredEsModule, tsconfigIn } from './project-config.ts';
 import { projectFileOf, resolveInPackage } from './resolve-source.ts';
 
 const API_URL = 'arpeggio:tasks';
@@ -45,6 +45,8 @@ let root = '';
 const linked = new Set<string>();
 const commonJsUrls = new Set<string>();
 let lackingMetadata: string | undefined;
+
+let unreadable: unknown;
 
 /**
  * Call it before the files are imported. Runs none of them. Throws `CompilerNeeded`. Returns the error that kept it from
@@ -182,4 +184,74 @@ function needsCompiler(file: string, read: () => string): boolean {
     return mode === 'Compiled' || isInstalled || !needsOnlyStripping(read()) || failsLate(file, read);
   const isProjectScript = mode === 'Compiled' && file.endsWith('.js') && !isInstalled;
   return isProjectScript && !isDeclaredEsModule(file) && hasEsSyntax(read(), false);
+}
+
+/** Why the `tsconfig.json` of a file with a class could not be read, if that has happened. */
+function classFieldsError(): unknown {
+  return unreadable;
+}
+
+/**
+ * Applies `useDefineForClassFields: false`: Node reads no `tsconfig.json`, so a field that is only declared would
+ * overwrite what the constructor of a base class has assigned. Compiles one file, with the format and the imports that
+ * Node would give it. Undefined if Node runs it correctly.
+ */
+function withAssignedFields(file: string, read: () => string): Compiled | undefined {
+  if (!/\.[cm]?ts$/.test(file) || file.includes('/node_modules/') || !needsAssignments(file, read())) return undefined;
+  // Only an ES module fails to compile as CommonJS.
+  const isEs = file.endsWith('.ts') && commonJsErrorOf(withoutTypes(read()) ?? '') !== undefined;
+  return compileSource(file, read(), isEs, { verbatimModuleSyntax: true });
+}
+
+function needsAssignments(file: string, source: string): boolean {
+  if (!/\bclass\b/.test(source)) return false;
+  try {
+    return !definesClassFields(tsconfigIn(dirname(file))?.options ?? {}) && hasPlainClass(source);
+  } catch (error) {
+    // A working image may lack the files that its `tsconfig.json` extends, so only a build fails for that.
+    if (hasPlainClass(source)) unreadable ??= error;
+    return false;
+  }
+}
+
+function facadeOf(file: string, names: readonly string[], reexports: readonly string[]): string {
+  const path = JSON.stringify(file);
+  const loader = `import { createRequire } from 'node:module'; export default createRequire(${path})(${path});`;
+  const named = [...new Set(names)].filter((name) => name !== 'default' && name !== '__esModule');
+  return [
+    // A module of its own, so that it runs before those that it re-exports.
+    `import all from "data:text/javascript,${encodeURIComponent(loader)}";`,
+    `export default all?.__esModule && 'default' in all ? all.default : all;`,
+    ...named
+      .map((name) => JSON.stringify(name))
+      .map((key, at) => `const _${at} = all[${key}]; export { _${at} as ${key} };`),
+    ...reexports.map((specifier) => `export * from ${specifier};`),
+  ].join('\n');
+}
+
+/**
+ * Lets an ES module import a compiled CommonJS module or a JSON file. Both are loaded by `require`, so that there is
+ * one instance however they are reached. Node's own wrapper would look for re-exported names in uncompiled files.
+ * `compiled` has SWC's annotations, `0 && (module.exports = { a: null }) && __export(require("./b"))`, or assignments.
+ */
+function commonJsFacadeOf(file: string, compiled: string): string {
+  const annotation = /^0 && [^;]*/m.exec(compiled)?.[0] ?? '';
+  const listed = /^module\.exports = \{$([^]*?)^\}/m.exec(compiled)?.[1] ?? '';
+  const groupsOf = (text: string, pattern: RegExp): string[] =>
+    [...text.matchAll(pattern)].map(([, group = '']) => group);
+  const names = [
+    ...groupsOf(annotation + listed, /^ {4}(?:async )?"?([^\s:,(".]+)/gm),
+    ...groupsOf(compiled, /^(?:(?:module\.)?exports\.|Object\.defineProperty\(exports, ")([^\s".]+)/gm),
+  ];
+  return facadeOf(file, names, groupsOf(annotation, /__export\(require\(("[^"]+")\)/g));
+}
+
+function jsonFacadeOf(file: string, text: string): string {
+  try {
+    const value: unknown = JSON.parse(text.trimStart());
+    return facadeOf(file, Array.isArray(value) ? [] : Object.keys(value ?? {}), []);
+  } catch {
+    // `require` reports the error, with the file's name.
+    return facadeOf(file, [], []);
+  }
 }

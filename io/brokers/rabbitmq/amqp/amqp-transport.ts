@@ -6,10 +6,10 @@ import { processTimers } from '../../../process-timers.ts';
 import type { AddressGuard } from '../../../redis/guarded-connector.ts';
 import { isCredentialError, type ReloadCredentials } from '../../../credential-rotation.ts';
 import type { ServerFailure } from '../../../server-failure.ts';
-import { checkForAlarm } from './alarm-probe.ts';
-import { unavailable } from './amqp-failure.ts';
+import { watchSilence } from '../../../silence-watch.ts';
+import { checkForAlarm, createAlarmProbe } from './alarm-probe.ts';
+import { unavailable, ConnectionBlocked, describeAmqpFailure, isMissing } from './amqp-failure.ts';
 import { dial } from './dial.ts';
-import { createHealthCheck } from './health-check.ts';
 import { ReopeningChannel } from './reopening-channel.ts';
 import { ReconnectingConnection } from './reconnecting-connection.ts';
 import type { IdleCondition, QueueDeclaration } from '../../operator-broker.ts';
@@ -17,11 +17,16 @@ import { bindQueue } from '../declarations/bind-queue.ts';
 import { compareQueue, prepareQueue } from '../declarations/prepare-queue.ts';
 import { Publisher, type AmqpPublication, type OnLateConfirm, type PublishOutcome } from './publisher.ts';
 import { deleteIdleQueue } from './delete-idle-queue.ts';
-import { purgeQueue } from './purge-queue.ts';
 import { QueueCounter, type QueueCounts } from './queue-counter.ts';
 import { QueueReader, type QueueReaderOptions } from './queue-reader.ts';
 import { QueuesFeed, type AmqpFeed } from '../queues-feed.ts';
 import { SingleActiveQueues } from '../single-active-queues.ts';
+
+/** A queue that nobody declares. The account needs no permission on it, because a refusal is a reply too. */
+const PROBE_QUEUE = 'arpeggio-probe';
+
+/** After this time the server counts as unreachable. Opening a connection takes no longer. */
+const PROBE_TIMEOUT_MS = 6_000;
 
 export type { AmqpDelivery, AmqpFeed } from '../queues-feed.ts';
 export type { AmqpPublication, PublishOutcome as Fate } from './publisher.ts';
@@ -190,5 +195,51 @@ async function dialWithLatest(options: AmqpOptions, purpose: string): Promise<Ch
     const latest = isCredentialError(error) ? options.readAgain?.() : undefined;
     if (latest === undefined) throw error;
     return dial({ ...options, ...latest }, purpose);
+  }
+}
+
+/**
+ * Creates `AmqpTransport.findFailure`, which probes the server with a passive queue declaration, and also reports a
+ * server that blocks publishers. Only the publishing connection is notified of that.
+ */
+function createHealthCheck(
+  address: AmqpAddress,
+  counter: QueueCounter,
+  { publishing, working }: Readonly<Record<'publishing' | 'working', ReconnectingConnection>>,
+): () => Promise<ServerFailure | undefined> {
+  // Try twice: after a disconnect, only the next connection shows whether anything is wrong, and what.
+  const probe = (): Promise<unknown> =>
+    counter.countPermitted([PROBE_QUEUE]).catch(() => counter.countPermitted([PROBE_QUEUE]));
+  const probeAlarm = createAlarmProbe(publishing);
+  let pending: Promise<unknown> | undefined;
+  return async () => {
+    // Concurrent checks share the probe that is in progress.
+    pending ??= probe().finally(() => (pending = undefined));
+    const timeout = Promise.withResolvers<never>();
+    const watch = { timeoutMs: PROBE_TIMEOUT_MS, progress: () => working.downloadProgress };
+    const stopWatching = watchSilence(watch, () => timeout.reject(new Error('timeout')));
+    try {
+      await Promise.race([pending, timeout.promise]);
+    } catch (error) {
+      return describeAmqpFailure(address, (error as Error).cause ?? error);
+    } finally {
+      stopWatching();
+    }
+    probeAlarm();
+    const why = publishing.blockedBecause;
+    return why === undefined ? undefined : describeAmqpFailure(address, new ConnectionBlocked(why));
+  };
+}
+
+/** Deletes all waiting messages of a RabbitMQ queue. Resolves to their number, or 0 if there is no such queue. */
+async function purgeQueue(connection: ReconnectingConnection, queue: string): Promise<number> {
+  const channel = new ReopeningChannel(connection);
+  try {
+    return (await (await channel.get()).purgeQueue(queue)).messageCount;
+  } catch (error) {
+    if (isMissing(error)) return 0;
+    throw unavailable(connection.address, error);
+  } finally {
+    await channel.close();
   }
 }

@@ -1,5 +1,6 @@
 // The operator's communication with the workers on a RabbitMQ, both Arpeggio's and Celery's. It queries which tasks
 // they hold, broadcasts revokes, and follows their events to learn which workers exist or shut down.
+import { randomUUID } from 'node:crypto';
 import type { Channel } from 'amqplib';
 import type { Redis } from 'ioredis';
 import { chunksOf } from '#core/base/chunks.ts';
@@ -12,15 +13,19 @@ import { BrokerUnavailable, type Broker } from '../../broker.ts';
 import type { TaskHolders } from '../../task-holders.ts';
 import { TaskHolderQuery } from '../../task-holder-query.ts';
 import type { OperatorBroker, ShutdownListener } from '../../operator-broker.ts';
+import { withBrokerErrors } from '../../redis/broker-errors.ts';
 import type { WorkerInspector } from '../../worker-inspector.ts';
 import type { AmqpTransport } from '../amqp/amqp-transport.ts';
 import { CeleryExchanges, receivedText } from './celery-exchange.ts';
-import { respondToMingle } from './mingle-responder.ts';
 import { KnownWorkers } from './known-workers.ts';
+import { RabbitControl } from './rabbit-control.ts';
 import { RabbitInspector } from './rabbit-inspector.ts';
 
 /** How many ids one request contains. A worker looks up each of them before it does anything else. */
 const REVOKE_BATCH_SIZE = 100;
+
+/** Celery's workers remember the same number of revoked ids. */
+const MAX_REVOKED_IDS = 50_000;
 
 export interface RabbitWorkersOptions {
   readonly transport: AmqpTransport;
@@ -118,4 +123,31 @@ function refusalIn(error: unknown): string | undefined {
     ? `the operator's broker account is not permitted to send remote control commands to the workers: ` +
         errorText(error)
     : undefined;
+}
+
+/**
+ * Until it is closed, replies with the ids of withdrawn tasks to the `hello` that each Celery worker broadcasts at
+ * startup (mingle). A waiting message cannot be removed from RabbitMQ, so a worker that starts later would otherwise
+ * run tasks that were cancelled.
+ */
+function respondToMingle({
+  transport,
+  client,
+  keys,
+}: {
+  readonly transport: AmqpTransport;
+  readonly client: Redis;
+  readonly keys: BrokerKeys;
+}): { close(): Promise<void> } {
+  const control = new RabbitControl({ transport, isUnnamed: true });
+  const helloReply = async (): Promise<unknown> => {
+    const revoked = await withBrokerErrors(client.zrevrange(keys.marked, 0, MAX_REVOKED_IDS - 1));
+    return { revoked, clock: 0 };
+  };
+  // Every operator pod replies, and Celery warns about two replies under one name.
+  const name = `operator@arpeggio-${randomUUID().slice(0, 8)}`;
+  // If the account may not subscribe, nothing can be done: workers then learn from the marks in Redis, or run the
+  // tasks.
+  control.listen(name, ({ method }) => (method === 'hello' ? helloReply() : undefined)).catch(() => undefined);
+  return control;
 }

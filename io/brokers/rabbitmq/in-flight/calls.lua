@@ -36,7 +36,7 @@ local worker, request = cjson.decode(ARGV[1]), cjson.decode(ARGV[2])
 local prefix = worker.prefix
 
 -- The suffix of the tag of a message that RabbitMQ no longer has, in an in-flight record without `bookReturns`
--- (`rabbit-requeue-target.ts`).
+-- (`unacked-sets.ts`).
 local RELEASED = '!'
 -- One week. Only the key of a call that nobody ever claims again lasts that long. As a string it needs no formatting.
 local HELD_SECONDS = '604800'

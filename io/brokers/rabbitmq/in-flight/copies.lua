@@ -9,7 +9,7 @@ local SENDING_SECONDS = 86400
 local function copiesKeyOf(message) return prefix .. 'arp:copies-begun:' .. message.call end
 local function lossKeyOf(message) return prefix .. 'arp:lost:' .. string.match(message.call, '^(.*)#') end
 
--- The headers that record the deaths of this message's workers, the oldest first (`rabbit-requeue-target.ts`). The list
+-- The headers that record the deaths of this message's workers, the oldest first (`unacked-sets.ts`). The list
 -- also has those of other queues. An operator of 0.8.0 or before named no queue.
 local function lossesOf(message)
   local losses = {}

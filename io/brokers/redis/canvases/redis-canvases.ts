@@ -1,6 +1,7 @@
 // The `CanvasBroker` for Redis, through which the operator reads the canvases that Celery clients send. A message stays
 // in its list until the operator removes it, so a crash loses nothing.
 import type { Redis } from 'ioredis';
+import { limits } from '#core/base/limits.ts';
 import { revokedIds, terminates } from '#core/celery/control/control-message.ts';
 import { revokeUniqueCommand } from '#core/celery/headers/running-primary.ts';
 import type { PriorityLists } from '#core/celery/queue-key.ts';
@@ -21,14 +22,25 @@ import { DeclaredTasks, type DeclaredTasksReply, type PoolApps, type QueryPurpos
 import { readEarlierRevokes } from '../../earlier-revokes.ts';
 import { withBrokerErrors } from '../broker-errors.ts';
 import { subscribeToRedisRevokes } from '../control/subscribe-to-revokes.ts';
-import { ListWatcher } from './list-watcher.ts';
 import { ListSearch } from './list-search.ts';
-import { findOversized, removeOversized } from './oversized-message.ts';
 import { QueueLists } from '../queue-lists.ts';
 import { readOldest } from '../read-oldest.ts';
 import { RedisBroker } from '../redis-broker.ts';
 import { RedisControl } from '../control/redis-control.ts';
 import { RedisInspector } from '../control/redis-inspector.ts';
+
+/** Shorter than the time after which a client treats an unresponsive server as dead. */
+const BLOCK_SECONDS = 10;
+
+/** Both scripts check the oldest message of a list. KEYS: the list. ARGV: the maximum size that can be read. */
+const checkOldest = `
+local text = redis.call('LINDEX', KEYS[1], -1)
+if not text or #text <= tonumber(ARGV[1]) then return false end
+local at = string.find(text, '"id":', 1, true)
+local id = at and string.match(text, '^"id":%s*"([^"]*)"', at) or ''
+`;
+const find = redisScript(`${checkOldest} return {id, string.sub(text, 1, 1000)}`);
+const remove = redisScript(`${checkOldest} if id == ARGV[2] then redis.call('RPOP', KEYS[1]) end`);
 
 export interface RedisCanvasesOptions {
   readonly client: Redis;
@@ -191,4 +203,58 @@ export class RedisCanvases implements CanvasBroker {
     this.#watcher.close();
     this.#control.close();
   }
+}
+
+/**
+ * Notifies the operator when a Redis list has a message, without removing the message. It uses a blocking command, so
+ * each list needs its own client.
+ */
+class ListWatcher {
+  readonly #open: () => Redis;
+  readonly #clients = new Map<string, Redis>();
+  readonly #waiting = new Set<string>();
+
+  constructor(open: () => Redis) {
+    this.#open = open;
+  }
+
+  /** Calls `wake` once, when the list has a message or after some seconds. It is not called after a failure. */
+  watch(list: string, wake: () => void): void {
+    if (this.#waiting.has(list)) return;
+    const client = this.#clients.get(list) ?? this.#open();
+    this.#clients.set(list, client);
+    this.#waiting.add(list);
+    // Moving the oldest message to its own position blocks until there is one, and changes nothing.
+    client
+      .blmoveBuffer(list, list, 'RIGHT', 'RIGHT', BLOCK_SECONDS)
+      .finally(() => this.#waiting.delete(list))
+      .then(wake, () => undefined);
+  }
+
+  close(): void {
+    for (const client of this.#clients.values()) client.disconnect();
+    this.#clients.clear();
+  }
+}
+
+/** A message that is too large to read. Only its id and its first characters are known. */
+interface OversizedMessage {
+  /** Empty if the message has no id. */
+  readonly id: string;
+  readonly start: string;
+}
+
+/**
+ * Returns the oldest message of a list, if it is too large to read and would block its queue. Throws
+ * `BrokerUnavailable`.
+ */
+async function findOversized(client: Redis, list: string): Promise<OversizedMessage | undefined> {
+  const [id, start] = ((await withBrokerErrors(find.run(client, [list], [limits.messageBytes]))) ??
+    []) as readonly string[];
+  return id === undefined ? undefined : { id, start: (start ?? '').replaceAll('\uFFFD', '?') };
+}
+
+/** Removes the message, if it is still the oldest. Throws `BrokerUnavailable`. */
+async function removeOversized(client: Redis, list: string, { id }: OversizedMessage): Promise<void> {
+  await withBrokerErrors(remove.run(client, [list], [limits.messageBytes, id]));
 }

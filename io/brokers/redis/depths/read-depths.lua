@@ -1,5 +1,5 @@
 -- Reads the depths of queues and the in-flight messages of workers, for the operator's scaling and status. One call
--- covers a small fleet, so a message that moves is counted once. `read-slices.ts` reads a larger one with several.
+-- covers a small fleet, so a message that moves is counted once. `read-depths.ts` reads a larger one with several.
 --
 -- ARGV: a JSON object.
 -- - request.prefix: the prefix of all keys.

@@ -12,7 +12,6 @@ import { readDepthsLua } from '../../lua-scripts.ts';
 import { MAX_LISTED_TAGS } from '../in-flight/unacked-entries.ts';
 import { podUidOf } from '../../unacked-set.ts';
 import { parseLeases, countInFlight, tuplesOf, type FlatReply } from './parse-depths.ts';
-import { PODS_PER_CALL, readSlices, type PodsReply } from './read-slices.ts';
 
 /**
  * How many queues one call covers, since a script blocks all other clients. All calls of one reading are sent together.
@@ -22,6 +21,8 @@ const queuesPerCall = 200;
 const maxInFlight = 500_000;
 /** The script reads no more messages of workers outside of WorkerPools. */
 const maxExternalTags = 1_000;
+
+const PODS_PER_CALL = 200;
 
 const readDepths = redisScript(readDepthsLua);
 
@@ -179,4 +180,42 @@ function listsByQueue(found: readonly (readonly string[])[]): ReadonlyMap<string
 
 function keyQueueDepthsByQueue(found: readonly (readonly string[])[]): ReadonlyMap<string, KeyQueuesDepth> {
   return new Map(found.map(([queue = '', json = '']) => [queue, JSON.parse(json) as KeyQueuesDepth]));
+}
+
+/** The script's reply about some pods. */
+interface PodsReply {
+  readonly books: readonly FlatReply[];
+  readonly leases: readonly string[];
+  readonly resting: FlatReply;
+  readonly ejections: readonly string[];
+}
+
+/**
+ * Reads these pods, and the unacked sets of these names, also if they belong to other pods. A large fleet takes several
+ * calls, since a script blocks all other clients. A pod's cordon, lease and unacked sets are read atomically, and the
+ * shared hash after all cordons. A cordoned pod claims nothing, so one that seems idle is idle
+ * (`docs/decisions/0024-pods-are-cordoned-before-scale-down.md`).
+ */
+async function readSlices(
+  readSlice: (request: object) => Promise<PodsReply & { readonly pods: number }>,
+  podUids: readonly string[],
+  setNames: readonly string[],
+): Promise<PodsReply> {
+  const [namesByPod, known] = [Map.groupBy(setNames, podUidOf), new Set(podUids)];
+  const otherUids = [...namesByPod.keys()].filter((uid) => !known.has(uid));
+  const sets = [...podUids, ...otherUids].map((uid) => namesByPod.get(uid) ?? []);
+  const slices: PodsReply[] = [];
+  // One call at a time, because Redis may run pipelined calls without serving other clients in between.
+  for (let at = 0; at < sets.length;) {
+    const end = at + PODS_PER_CALL;
+    const slice = await readSlice({ podUids: podUids.slice(at, end), sets: sets.slice(at, end) });
+    slices.push(slice);
+    at += slice.pods;
+  }
+  return {
+    books: slices.flatMap(({ books }) => books),
+    leases: slices.flatMap(({ leases }) => leases),
+    resting: slices.flatMap(({ resting }) => resting),
+    ejections: slices.flatMap(({ ejections }) => ejections),
+  };
 }

@@ -1,23 +1,28 @@
 // Requeues the in-flight messages of dead or unresponsive Celery workers, and deletes abandoned unacked sets. Each
 // start of a Celery worker's container records its in-flight messages in its own unacked set in Redis.
 import { chunksOf } from '#core/base/chunks.ts';
+import { entries, objectOf } from '#core/base/json-span.ts';
+import { markLost } from '#core/celery/headers/redelivery.ts';
 import { redisScript } from '../../../redis/redis-script.ts';
 import { removeAbandonedSetsLua } from '../../lua-scripts.ts';
 import type { WorkerEnd } from '../../broker.ts';
 import { parseUnackedSet, type UnackedSet } from '../../unacked-set.ts';
 import { MARKED_SECONDS } from '../../broker-keys.ts';
-import { byClaimOrder } from '../../delivery-tag.ts';
+import { byClaimOrder, parseTag } from '../../delivery-tag.ts';
 import { hadStarted } from '../../lost-messages.ts';
 import { withBrokerErrors } from '../broker-errors.ts';
 import { CeleryQueueResolver, routingIn } from './celery-queue-resolver.ts';
 import { requeueInFlight, type RequeuePorts } from './requeue-in-flight.ts';
-import { requeueMovesOnRabbit } from './rabbit-requeue-target.ts';
+import { messageInEntry, requeueMoveOf, type LostMessage, type RequeueMove } from './requeue-target.ts';
 import { SharedScan } from './shared-scan.ts';
 
 /** The member of an unacked set's index that is not a message. Its score is the time of the worker's last report. */
 export const LAST_REPORT_MEMBER = 'arp:reported';
 
 const SET_BATCH_SIZE = 500;
+
+/** The suffix of a tag whose message the worker has acknowledged, so that RabbitMQ no longer has it. */
+const ACKNOWLEDGED_SUFFIX = '!';
 
 const removeAbandoned = redisScript(removeAbandonedSetsLua);
 
@@ -116,4 +121,30 @@ const REPORT_INTERVAL_MS = 2_000;
 function mayHaveStarted(text: string, scoreMs: number, reportedMs: number): boolean {
   const lastMs = Math.max(reportedMs, reportedMs === 0 ? scoreMs : 0);
   return scoreMs < lastMs + WAITING_SUSPECT_MS && hadStarted(text, lastMs + REPORT_INTERVAL_MS);
+}
+
+/**
+ * Decides what happens to the messages that Redis lists for a dead Celery worker, when RabbitMQ is the broker. RabbitMQ
+ * itself redelivers the unacknowledged ones. For each of those, Redis stores only the headers that record the worker's
+ * death, and the next worker adds them to the redelivered message. A message that the worker had already acknowledged
+ * must be published to RabbitMQ again. A message that came from a per-key queue in Redis is recognized by the format of
+ * its tag, and is requeued to its Redis list.
+ */
+function requeueMovesOnRabbit({ keys, lists }: RequeuePorts): (lost: LostMessage, tag: string) => RequeueMove {
+  return (lost, tag) => {
+    if (parseTag(tag) !== undefined) return requeueMoveOf(lost, { keys, lists });
+    const { entry, loss, queue } = lost;
+    const original = messageInEntry(entry);
+    const text = (loss === undefined ? undefined : markLost(original, loss)) ?? original;
+    return tag.endsWith(ACKNOWLEDGED_SUFFIX)
+      ? [keys.toRepublish, '', text]
+      : [keys.lost(tag), '', arpeggioHeaders(text, queue)];
+  };
+}
+
+/** Names the queue, because a message with the same id may be redelivered in another one (`copies.lua`). */
+function arpeggioHeaders(text: string, queue: string): string {
+  const headers = entries(entries(text)?.get('headers') ?? '') ?? new Map<string, string>();
+  const own = [...headers].filter(([name]) => name.startsWith('arpeggio_'));
+  return objectOf(new Map([...own, ['arpeggio_lost_from', JSON.stringify(queue)]]));
 }

@@ -2,15 +2,24 @@
 // queues (parked) and those that wait for their eta (scheduled), and manages its dead letters. The data API uses it to
 // show users what a queue contains.
 import type { Redis } from 'ioredis';
+import { HEAD_BYTES, TAIL_BYTES, WHOLE_BYTES, type ListEntry } from '#core/queue-contents/list-entry.ts';
 import { BrokerKeys } from '../../broker-keys.ts';
 import { ParkedContents } from '../../keyed-queues/parked-contents.ts';
-import type { DeadLetterEntries, QueueContents } from '../../queue-contents.ts';
+import type {
+  DeadLetterEntries,
+  QueueContents,
+  EntryRange,
+  PositionedEntry,
+  QueueEntries,
+  RemovableEntry,
+  WaitingMessages,
+} from '../../queue-contents.ts';
+import { withBrokerErrors } from '../broker-errors.ts';
 import { pruneDeadLetters, resendDeadLetter, type ResendTarget } from '../dead-letters.ts';
-import { entriesOfLists } from './list-entries.ts';
 import { countMessages, dropMessages } from './queue-backlog.ts';
 import { QueueLists, type QueueListsOptions } from '../queue-lists.ts';
-import { RedisSchedule } from '../redis-schedule.ts';
-import { withScheduled } from './scheduled-entries.ts';
+import { RedisSchedule, type ScheduledText } from '../redis-schedule.ts';
+import { dropEntry, findEntry, readEntries } from './list-contents.ts';
 import { RedisSearch } from './redis-search.ts';
 
 /** The messages in a queue's Redis lists, per-key queues and schedule, and its dead letters. */
@@ -63,4 +72,83 @@ export function deadLettersIn(
     sendAgain: async (mark, priority) => resendDeadLetter(client, { list, mark }, await targetOf(priority)),
     dropOld: (retention) => pruneDeadLetters(client, list, retention),
   };
+}
+
+/**
+ * Presents several Redis lists as one sequence of entries that can be counted, paged and searched. It implements
+ * `QueueEntries`, through which users list what a queue contains. `listsOf` is called again for each operation.
+ */
+function entriesOfLists(client: Redis, listsOf: () => Promise<readonly string[]>): QueueEntries {
+  return {
+    count: async () => countMessages(client, await listsOf()),
+    async *read(range = {}) {
+      yield* readLists(client, await listsOf(), range);
+    },
+    find: async (mark) => findInLists(client, await listsOf(), mark),
+  };
+}
+
+async function* readLists(
+  client: Redis,
+  lists: readonly string[],
+  { start = 0, last = Infinity }: EntryRange,
+): AsyncGenerator<PositionedEntry> {
+  let before = 0;
+  for (const list of lists) {
+    const length = await withBrokerErrors(client.llen(list));
+    for (let passed = Math.min(length, Math.max(0, start - before)); ;) {
+      const maxEntries = last - before - passed;
+      const entries = maxEntries > 0 ? await readEntries(client, list, { passed, most: maxEntries }) : [];
+      for (const entry of entries) yield { entry, position: before + (passed += 1) };
+      if (entries.length === 0) {
+        before += passed;
+        break;
+      }
+    }
+  }
+}
+
+async function findInLists(client: Redis, lists: readonly string[], mark: string): Promise<RemovableEntry | undefined> {
+  let before = 0;
+  for (const list of lists) {
+    const { entry, count } = await findEntry(client, list, mark);
+    if (entry !== undefined) return { entry, position: before + count, remove: () => dropEntry(client, list, mark) };
+    before += count;
+  }
+  return undefined;
+}
+
+/**
+ * Extends the view of a queue's waiting messages with those in its schedule, so that users can count, list and purge
+ * messages that wait for their eta. Scheduled messages follow those in the lists, in the order in which they are due.
+ */
+function withScheduled(
+  lists: Omit<WaitingMessages, 'countScheduled' | 'readScheduled'>,
+  schedule: RedisSchedule,
+  queue: string,
+): WaitingMessages {
+  return {
+    count: () => lists.count(),
+    countScheduled: async () => (await schedule.count([queue])).counts.get(queue) ?? 0,
+    readScheduled: async (maxEntries) => {
+      const entries: ListEntry[] = [];
+      while (entries.length < maxEntries) {
+        const found = await schedule.read(queue, entries.length, Math.min(maxEntries - entries.length, 1_000));
+        if (found.length === 0) break;
+        entries.push(...found.map(entryOf));
+      }
+      return entries;
+    },
+    search: (order, from) => lists.search(order, from),
+    purge: async () => {
+      await schedule.purge(queue);
+      await lists.purge();
+    },
+  };
+}
+
+function entryOf({ mark, text }: ScheduledText): ListEntry {
+  const bytes = Buffer.byteLength(text);
+  if (bytes <= WHOLE_BYTES) return { mark, bytes, head: text, tail: undefined };
+  return { mark, bytes, head: text.slice(0, HEAD_BYTES), tail: text.slice(-TAIL_BYTES) };
 }
