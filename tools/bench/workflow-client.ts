@@ -1,10 +1,13 @@
 // The benchmark's Kubernetes client for Workflows. It creates them, learns of their end through one watch on the
 // namespace, and records the timestamps that the rows report.
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import type { WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
 import type { KubeClient } from '#io/kube/client.ts';
 import { listObjects } from '#io/kube/list.ts';
 import { collectionPath, resources } from '#io/kube/resource.ts';
+
+const RETRY_MS = 10;
 
 /** A Workflow that has ended, and when the watch reported it. */
 export type EndedWorkflow = { readonly status: WorkflowStatus; readonly atMs: number };
@@ -101,6 +104,8 @@ export class WorkflowClient {
         if (!this.#isOpen()) return;
         console.error(`  the watch broke: ${String(error)}`);
         if (last === undefined) resourceVersion = undefined;
+        // A closed client fails without any IO. Without a pause, this loop would keep the process from exiting.
+        await sleep(RETRY_MS);
       }
       // The error event for an expired resourceVersion has no version, which leads to a new list.
       if (last !== undefined) resourceVersion = (JSON.parse(last) as WatchLine).object.metadata.resourceVersion;
