@@ -16,7 +16,7 @@ if (marker !== undefined) restartBelowShell();
  * Resolves at the first SIGTERM or SIGINT since this module was loaded. An earlier signal ends the process, with one
  * exception: the kernel does not deliver it to PID 1 of a container (pid_namespaces(7)). The worker would then keep
  * claiming tasks in a pod that was asked to stop. To avoid that, the containers in a pod of a WorkerPool share one
- * process namespace, or else a hook creates a marker file (`operator/desired/stop-marker.ts`).
+ * process namespace, or else a hook creates a marker file (`operator/desired/deployment.ts`).
  */
 export const stopSignal: Promise<'SIGTERM' | 'SIGINT'> = new Promise((resolve) => {
   for (const signal of ['SIGTERM', 'SIGINT'] as const) process.once(signal, () => resolve(signal));

@@ -4,22 +4,23 @@
 import { truncateText } from '#core/base/truncate.ts';
 import { defined } from '#core/base/defined.ts';
 import { msOf } from '#core/base/iso-date.ts';
+import { isSameJson } from '#core/base/same-json.ts';
 import type { CachedWorkflow } from '#core/resources/trimmed.ts';
 import type { CronWorkflow } from '#core/resources/schedules/cron-workflow.ts';
 import type { CronWorkflowStatus } from '#core/resources/schedules/cron-workflow-status.ts';
 import { scheduleLimits } from '#core/resources/schedules/schedule-limits.ts';
+import type { Timing } from '#core/resources/schedules/timing.ts';
 import { summariseProblems } from '#core/resources/validation/spec-problem.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import { backfillStep } from './backfill.ts';
 import { findDueRuns, type DueRuns } from './due-runs.ts';
 import { overlappingRunsOf, withEndedRuns } from './ended-runs.ts';
-import { skipPassedTimes } from './skip-passed-times.ts';
 import type { ScheduledRunRequest, ScheduleDecision, ScheduleFacts, ScheduleState } from './schedule-decision.ts';
 import { withHealth } from './schedule-health.ts';
 import type { ScheduledRunIdentity } from './scheduled-run.ts';
-import { withSkipped } from './skips.ts';
+import { withSkipped, timesPerPass } from './skips.ts';
 import { timingText, utcText, zonedText } from './time-text.ts';
-import { timeBefore, timingOf, type Timetable } from './timetable.ts';
+import { timeBefore, timingOf, readTimetable, timesIn, type Timetable } from './timetable.ts';
 
 /** A suspended or invalid schedule updates its count of skipped times at most once in this interval. */
 const countSkipsIntervalMs = 60_000;
@@ -132,4 +133,51 @@ export function withStarted(
 /** Returns the status fields that only repeat other fields for the columns of `kubectl get`. */
 export function scheduleColumnsOf({ spec }: CronWorkflow, { active = [] }: CronWorkflowStatus): CronWorkflowStatus {
   return { schedule: truncateText(timingText(spec), 60), running: active.length };
+}
+
+interface SkipContext {
+  /** The timing in the spec. Absent if it is invalid. */
+  readonly wanted: { readonly timing: Timing; readonly timetable: Timetable } | undefined;
+  /** Why no run may start, either now or up to this pass. */
+  readonly off: 'Suspended' | 'Invalid' | undefined;
+  readonly nowMs: number;
+}
+
+/**
+ * Skips the times that passed while the schedule was suspended or invalid, or that an edit has removed, so that neither
+ * resuming nor editing starts a run. The timing in the spec is effective from now on. `hasMore` means that another pass
+ * must continue skipping.
+ */
+function skipPassedTimes(
+  status: CronWorkflowStatus,
+  { wanted, off, nowMs }: SkipContext,
+): { readonly status: CronWorkflowStatus; readonly hasMore: boolean } {
+  const edit = editOf(status, wanted);
+  if (off === undefined && edit === undefined) return { status, hasMore: false };
+  const span = { afterMs: msOf(status.cursor ?? ''), throughMs: nowMs, maxCount: timesPerPass };
+  const passed = timesInForce(status, span);
+  const why = { reason: off ?? 'Edited', nowMs };
+  const hasMore = passed.length === timesPerPass;
+  if (hasMore || edit === undefined) return { status: withSkipped(status, passed, why), hasMore };
+  const preserved = off === undefined ? commonSuffixLength(passed, timesIn(edit.timetable, span)) : 0;
+  const skipped = withSkipped(status, passed.slice(0, passed.length - preserved), why);
+  const fromMs = (passed[passed.length - preserved] ?? nowMs + 1_000) - 1_000;
+  return { status: { ...skipped, timing: edit.timing, cursor: utcText(Math.max(span.afterMs, fromMs)) }, hasMore };
+}
+
+function editOf({ timing }: CronWorkflowStatus, wanted: SkipContext['wanted']): SkipContext['wanted'] {
+  return wanted === undefined || isSameJson(wanted.timing, timing) ? undefined : wanted;
+}
+
+function timesInForce({ timing }: CronWorkflowStatus, span: Parameters<typeof timesIn>[1]): readonly number[] {
+  const inForce = timing === undefined ? undefined : readTimetable(timing);
+  return inForce?.ok === true ? timesIn(inForce.value, span) : [];
+}
+
+/** Counts the latest times that the old and the new timing have in common. An edit must not skip these. */
+function commonSuffixLength(before: readonly number[], after: readonly number[]): number {
+  if (after.length === timesPerPass) return 0;
+  let shared = 0;
+  while (shared < before.length && before.at(-1 - shared) === after.at(-1 - shared)) shared += 1;
+  return shared;
 }

@@ -14,7 +14,6 @@ import { keyOf, nameOf, type KubeObject } from './object.ts';
 import { type Change, ObjectStore } from './object-store.ts';
 import type { Resource } from './resource.ts';
 import { WatchLag } from './watch-lag.ts';
-import { startWatchdog } from './watch-watchdog.ts';
 import { watchObjects, type WatchEvent } from './watch.ts';
 import { WholeObjects, type Trimming } from './whole-objects.ts';
 
@@ -358,4 +357,26 @@ function whyUnavailable({ kind, plural }: Resource, error: unknown): string | un
 
 function scopesOf(namespaces: readonly string[]): readonly (string | undefined)[] {
   return namespaces.length === 0 ? [undefined] : namespaces;
+}
+
+interface Watchdog {
+  readonly signal: AbortSignal;
+  readonly reset: () => void;
+  readonly stop: () => void;
+}
+
+/**
+ * Starts a watchdog, whose signal aborts when it was not reset for `inactivityMs`. It detects a connection that has
+ * died without an error.
+ */
+function startWatchdog(timers: Timers, inactivityMs: number): Watchdog {
+  const controller = new AbortController();
+  let resetAtMs = timers.nowMs();
+  const check = (): void => {
+    const remainingMs = resetAtMs + inactivityMs - timers.nowMs();
+    if (remainingMs > 0) stop = timers.after(remainingMs, check);
+    else controller.abort(new Error(`the watch received no data for ${String(inactivityMs)} ms`));
+  };
+  let stop = timers.after(inactivityMs, check);
+  return { signal: controller.signal, reset: () => void (resetAtMs = timers.nowMs()), stop: () => stop() };
 }

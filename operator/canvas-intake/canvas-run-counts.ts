@@ -3,16 +3,17 @@
 // number of others.
 import type { StoredCanvasRun } from '#core/resources/sent-canvases/stored-canvas-run.ts';
 import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
-import type { CachedWorkflow } from '#core/resources/trimmed.ts';
+import type { CachedWorkflow, TrimmedWorkflow } from '#core/resources/trimmed.ts';
+import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import { keyOf } from '#io/kube/object.ts';
 import type { Change } from '#io/kube/object-store.ts';
+import type { Reflector } from '#io/kube/reflector.ts';
 import { isRunning } from '../canvas-runs/workflow-limits.ts';
 import type { ControllerDeps } from '../controllers/controller-deps.ts';
 import { isLive } from '../controllers/workflow/workflow-settings.ts';
 import { emptyRunCounts, type RunCounts, type QueueRunCounts } from './canvas-queue-capacity.ts';
 import { largeBytesOf, sentCanvasOf } from './canvas-workflow.ts';
 import { pruneFinishedWorkflows } from './prune-finished-workflows.ts';
-import { KnownWorkflows } from './known-workflows.ts';
 
 /** The run counts of all canvas queues. */
 export class CanvasRunCounts {
@@ -112,4 +113,40 @@ function promotionStateOf({ objectless }: StoredCanvasRun): 'wanted' | 'owed' | 
 
 export function waitsForMemory({ status }: CachedWorkflow): boolean {
   return status?.state === 'OperatorFull';
+}
+
+/**
+ * The watch cache of Workflows, plus those that were just created and that the watch has not reported yet. They count
+ * toward the limits of a canvas queue too.
+ */
+class KnownWorkflows {
+  readonly #workflows: Reflector<Workflow, TrimmedWorkflow>;
+  readonly #listed = new Map<string, Promise<void>>();
+
+  constructor(workflows: Reflector<Workflow, TrimmedWorkflow>) {
+    this.#workflows = workflows;
+  }
+
+  /**
+   * The first call for a namespace lists from the API server, because the previous leader may have just created some.
+   */
+  async in(namespace: string): Promise<readonly CachedWorkflow[]> {
+    const listed = this.#listed.get(namespace) ?? this.#listFromApiServer(namespace);
+    this.#listed.set(namespace, listed);
+    await listed.catch((error: unknown) => {
+      this.invalidate([namespace]);
+      throw error;
+    });
+    const expected = this.#workflows.expected.list().filter(({ metadata }) => metadata.namespace === namespace);
+    return [...this.#workflows.group(namespace), ...expected];
+  }
+
+  /** Forces a new list. Call it when another operator may have been the leader in these namespaces. */
+  invalidate(namespaces: Iterable<string>): void {
+    for (const namespace of namespaces) this.#listed.delete(namespace);
+  }
+
+  async #listFromApiServer(namespace: string): Promise<void> {
+    for (const workflow of await this.#workflows.listUncached([namespace])) this.#workflows.expected.add(workflow);
+  }
 }

@@ -12,19 +12,21 @@ import { resultTtlSeconds, type ResultExpiry } from '#core/celery/results/result
 import { encodeResultMeta } from '#core/celery/results/result-meta.ts';
 import { signalTask } from '#core/from-celery/signal-call.ts';
 import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
-import type { TemplateCall } from '#core/resources/templates/resolve-template.ts';
+import { resolveSpec, type TemplateCall } from '#core/resources/templates/resolve-template.ts';
 import { hasLimit } from '#core/resources/trimmed.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import { chooseStorage, usesWorkflowQuota } from '#core/from-celery/choose-storage.ts';
+import { summariseProblems } from '#core/resources/validation/spec-problem.ts';
 import { limitOf } from '#core/workflow/admission/limit-queue.ts';
 import type { WaitingMessage } from '#io/brokers/canvas-broker.ts';
 import { isKubeError, type KubeError } from '#io/kube/kube-error.ts';
-import { keyOf } from '#io/kube/object.ts';
+import { keyOf, type KubeObject } from '#io/kube/object.ts';
 import { resources } from '#io/kube/resource.ts';
 import { createObject, readObject } from '#io/kube/verbs.ts';
 import { workflowNameOf } from '#io/worker-driven-runs/run-names.ts';
 import { recordCanvasWarnings } from '../canvas-runs/promotion-steps.ts';
 import type { ControllerDeps } from '../controllers/controller-deps.ts';
+import { readTemplates } from '../controllers/workflow-template/read-template.ts';
 import type { CanvasPorts } from './canvas-ports.ts';
 import { asChildCanvas, largeBytesOf, sentCanvasOf } from './canvas-workflow.ts';
 import { failClientIdsOfMessage } from './fail-client-ids.ts';
@@ -39,7 +41,6 @@ import {
 import { readWithRoutes } from './read-with-routes.ts';
 import { parentRunsOf } from './parent-runs.ts';
 import { logRefusedSignal, takeSignal } from './take-signal.ts';
-import { withTemplate } from './with-template.ts';
 
 /**
  * What happened to a message:
@@ -375,4 +376,20 @@ async function storeRejection(
   const dateDone = new Date().toISOString().replace('Z', '+00:00');
   const text = encodeResultMeta({ id, status, resultText, dateDone });
   await results.store([{ id, text, isForWorkers: true, expiresSeconds: resultTtlSeconds(text, expiry) }]);
+}
+
+/**
+ * Copies the WorkflowTemplate that a Celery client called by name into the spec of the new Workflow. A missing or
+ * invalid template fails the call immediately, because the client is waiting.
+ */
+async function withTemplate(
+  workflow: KubeObject,
+  call: TemplateCall,
+  deps: ControllerDeps,
+): Promise<KubeObject | CanvasRejection> {
+  const templates = await readTemplates(workflow.metadata.namespace ?? '', call, deps);
+  if (!templates.ok) return canvasFailure(templates.error);
+  const resolved = resolveSpec(call, templates.value);
+  if (!resolved.ok) return canvasFailure(summariseProblems(resolved.error));
+  return { ...workflow, spec: { ...((workflow as Workflow).spec as object), ...resolved.value } } as KubeObject;
 }

@@ -3,6 +3,7 @@
 // send each next step, and trims ended runs.
 import { errorText } from '#core/base/error-text.ts';
 import { limits } from '#core/base/limits.ts';
+import type { Timers } from '#core/base/timers.ts';
 import type { StoredCanvasRun } from '#core/resources/sent-canvases/stored-canvas-run.ts';
 import { runUidOf } from '#core/resources/sent-canvases/run-uid.ts';
 import type { Change } from '#io/kube/object-store.ts';
@@ -20,12 +21,13 @@ import { LiveCanvasRuns } from './live-canvas-runs.ts';
 import { maxFinishedOf } from './workflow-limits.ts';
 import type { CanvasRunOptions } from './canvas-run-options.ts';
 import { newCanvasRunUid, connectionTagOf } from './canvas-run-uid.ts';
-import { PromotedRunSearch } from './promoted-run-search.ts';
 import { PromotionPolicy } from './promotion-policy.ts';
 
 const checkIntervalMs = 500;
 const pollsBetweenTrims = 4;
 const pollsBetweenSweeps = 120;
+
+const retryDelayMs = 500;
 
 export interface ConnectionListener extends Pick<AuditOptions, 'hasCapacity'> {
   readonly onChange: (change: Change<StoredCanvasRun>) => void;
@@ -293,4 +295,47 @@ export class ConnectionRuns {
 
 function hasFailed({ status }: StoredCanvasRun): boolean {
   return status?.state !== 'Succeeded' && status?.state !== 'Cancelled';
+}
+
+/**
+ * Guards against running a canvas twice after a change of leader. A CanvasRun begins in Redis, without a Workflow
+ * object, and may get one later. Until that Workflow's status names the run, it looks like a new Workflow, and another
+ * leader would start a second run for it. So such a Workflow waits until the operator has reloaded the live runs from
+ * Redis. Tracks the Workflows for which the live runs have been reloaded.
+ */
+class PromotedRunSearch {
+  readonly #liveRuns: Pick<LiveCanvasRuns, 'sync' | 'store'>;
+  readonly #timers: Pick<Timers, 'after'>;
+  readonly #onSearched: () => void;
+  readonly #searched = new Set<string>();
+  #pending = new Set<string>();
+  #isSearching = false;
+
+  constructor(liveRuns: Pick<LiveCanvasRuns, 'sync' | 'store'>, timers: Pick<Timers, 'after'>, onSearched: () => void) {
+    [this.#liveRuns, this.#timers, this.#onSearched] = [liveRuns, timers, onSearched];
+  }
+
+  /**
+   * False until the live runs have been synchronized with Redis after the first call with this Workflow UID. Call again
+   * when `onSearched` fires.
+   */
+  isDone(uid: string): boolean {
+    if (this.#searched.has(uid) || this.#liveRuns.store === undefined) return true;
+    this.#pending.add(uid);
+    if (!this.#isSearching) void this.#search();
+    return false;
+  }
+
+  async #search(): Promise<void> {
+    const uids = this.#pending;
+    [this.#pending, this.#isSearching] = [new Set(), true];
+    try {
+      await this.#liveRuns.sync();
+      for (const uid of uids) this.#searched.add(uid);
+    } catch {
+      await new Promise<void>((resolve) => void this.#timers.after(retryDelayMs, resolve));
+    }
+    this.#isSearching = false;
+    this.#onSearched();
+  }
 }

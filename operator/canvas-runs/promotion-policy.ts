@@ -2,7 +2,7 @@
 // are two kinds: runs that have run for a long time, and runs that should have had a Workflow from the start, but whose
 // TaskQueue was at its limit on Workflows. The policy respects that limit, and a rate limit.
 import type { StoredCanvasRun } from '#core/resources/sent-canvases/stored-canvas-run.ts';
-import type { Slots } from '#core/workflow/state/slots.ts';
+import { slotBytes, slotStates, type Slots } from '#core/workflow/state/slots.ts';
 import { promisedBatchSize, type CanvasRunStore } from '#io/canvas-runs/canvas-run-store.ts';
 import type { ConnectionRef } from '../connections/connection-state.ts';
 import { sentCanvasOf } from '../canvas-intake/canvas-workflow.ts';
@@ -15,7 +15,8 @@ import type { Promotions } from './promotions.ts';
 import type { LiveCanvasRuns } from './live-canvas-runs.ts';
 import { remainingWorkflowQuota, isRunning } from './workflow-limits.ts';
 import type { CanvasRunOptions } from './canvas-run-options.ts';
-import { RunningTimes } from './running-times.ts';
+
+const minPruneSize = 1_000;
 
 /** Returns whether a queue may have another Workflow, and reserves `taken` of its quota. */
 type ReserveQuota = (queue: string, taken: number) => boolean;
@@ -154,4 +155,51 @@ export class PromotionPolicy {
 
 function queueOf(workflow: Parameters<typeof sentCanvasOf>[0]): string {
   return sentCanvasOf(workflow)?.queue ?? '';
+}
+
+interface SampledRun {
+  readonly run: StoredCanvasRun;
+  readonly slots: Slots | undefined;
+}
+
+interface RunningTime {
+  readonly ms: number;
+  /** When a task of the run was last seen running. */
+  readonly runningAtMs: number;
+}
+
+/**
+ * Measures how long each CanvasRun (a run without a Workflow object) has had a task running, by sampling the stored
+ * state of its tasks. A run that reaches its queue's `workflowAfter` gets a Workflow. Time in a queue and countdowns do
+ * not count. A new leader counts from zero.
+ */
+export class RunningTimes {
+  readonly #times = new Map<string, RunningTime>();
+  #sampledAtMs = -Infinity;
+  #pruneFrom = minPruneSize;
+
+  /** Takes one sample, and returns the runs that have been running for long enough. */
+  sample<T extends SampledRun>(runs: readonly T[], nowMs: number): T[] {
+    const before = this.#sampledAtMs;
+    this.#sampledAtMs = nowMs;
+    const long = runs.filter(({ run: { metadata, objectless }, slots }) => {
+      const { ms: earlierMs = 0, runningAtMs } = this.#times.get(metadata.uid) ?? {};
+      const isRunning = hasRunning(slots);
+      const ms = isRunning && runningAtMs === before ? earlierMs + nowMs - before : earlierMs;
+      if (isRunning) this.#times.set(metadata.uid, { ms, runningAtMs: nowMs });
+      return ms > 0 && ms >= (objectless.workflowAfterMs ?? 0);
+    });
+    if (this.#times.size >= this.#pruneFrom) this.#prune(new Set(runs.map(({ run }) => run.metadata.uid)));
+    return long;
+  }
+
+  #prune(seen: ReadonlySet<string>): void {
+    for (const uid of this.#times.keys()) if (!seen.has(uid)) this.#times.delete(uid);
+    this.#pruneFrom = Math.max(minPruneSize, this.#times.size * 2);
+  }
+}
+
+function hasRunning(slots: Slots = new Uint8Array()): boolean {
+  for (let at = 0; at < slots.length; at += slotBytes) if (slots[at] === slotStates.Running) return true;
+  return false;
 }

@@ -12,8 +12,10 @@ import { adviceForMissingResources } from '../observed/diagnoses/quota-refusal.t
 import type { Verdict } from './condition-list.ts';
 import type { PodFacts } from './pod-facts.ts';
 import type { PoolProblem, PoolReadyFacts } from './pool-ready-facts.ts';
-import { adviceForPermissionError } from './file-permission-advice.ts';
 import { findImageProblem } from './unusable-image.ts';
+
+/** Matches the messages of Python and Node for EACCES and EROFS. */
+const permissionErrorPattern = /\[Errno (?:13|30)\] [^:]+: '|\b(?:EACCES|EROFS): /;
 
 type Check = (facts: PoolReadyFacts) => PoolProblem | undefined;
 
@@ -203,4 +205,17 @@ function likelyCause({ lastEnd }: PodFacts, { runtime, hasLivenessProbe }: PoolR
 
 function verdict(status: Verdict['status'], reason: WorkerPoolReadyReason, message: string): Verdict {
   return { type: 'Ready', status, reason, message };
+}
+
+/**
+ * Returns advice if a worker's last output has a "permission denied" or "read-only file system" error. Many images have
+ * only ever been run as root.
+ */
+function adviceForPermissionError(lastOutput: string, runtime: string | undefined): string | undefined {
+  if (!permissionErrorPattern.test(lastOutput)) return undefined;
+  const volume = 'add an emptyDir to spec.volumes at a folder that holds no code';
+  return runtime === 'Celery'
+    ? `Pools never run as root: end the Dockerfile with "RUN chgrp -R 0 FOLDER && chmod -R g=u FOLDER", or ${volume}`
+    : 'The worker does not run as root, and cannot write to its image: make the files readable for all users, ' +
+        `and write to /tmp or ${volume}`;
 }

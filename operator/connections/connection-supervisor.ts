@@ -7,6 +7,7 @@ import type { Result } from '#core/base/result.ts';
 import type { Timers } from '#core/base/timers.ts';
 import type { KubeClient } from '#io/kube/client.ts';
 import { processTimers, abortableSleep } from '#io/process-timers.ts';
+import { probeWrites } from '#io/redis/probe-writes.ts';
 import {
   type ConnectionFailure,
   type ConnectionRef,
@@ -18,11 +19,11 @@ import {
 } from './connection-state.ts';
 import { isNamespaceDeleted, namespaceDeletedAt } from '../observed/namespace-deletion.ts';
 import { readNamespaceUid } from '../observed/namespace-uids.ts';
-import { findWritesRefusal } from './find-writes-refusal.ts';
 import type { MaySharePredicate } from './connection-claims.ts';
 import { openConnection } from './open-connection.ts';
 import { RecordedClaims, type TaskQueueIndex } from './recorded-claims.ts';
 import { readConnectionSecret } from './secret-reader.ts';
+import { recordsRoleOf, toConnectionFailure } from './to-connection-failure.ts';
 
 export interface ConnectionSupervisorOptions {
   readonly client: KubeClient;
@@ -239,4 +240,34 @@ function disconnect({ brokerClient, results, broker }: OpenConnection): void {
   void broker.close();
   brokerClient.disconnect();
   results.disconnect();
+}
+
+/**
+ * Returns why a server of the connection refuses writes, as a Redis does that is full or has become a replica.
+ * Undefined if all accept them. Rejects if a Redis does not respond. A failure that the broker reports counts as a
+ * refusal, not as a broken connection: running tasks continue, because their results are in Redis.
+ */
+async function findWritesRefusal({
+  brokerClient,
+  results,
+  settings,
+  broker,
+}: OpenConnection): Promise<WritesRefusal | undefined> {
+  const { operatorBroker, operatorResults, keyPrefix, resultKeyPrefix } = settings;
+  const [ofBroker, ofResults, reported] = await Promise.all([
+    probeWrites(brokerClient, { address: operatorBroker, prefix: keyPrefix }),
+    probeWrites(results, { address: operatorResults, prefix: resultKeyPrefix }),
+    broker.findFailure(),
+  ]);
+  const isHome = ofResults !== undefined;
+  const refusing = [ofBroker, ofResults].filter((each) => each !== undefined);
+  const isFull = reported === undefined && refusing.every((each) => each.isFull);
+  const facts = { isHome, isFull, hasReserve: isFull && refusing.every((each) => each.hasReserve) };
+  if (ofBroker !== undefined) return { failure: refused(`${recordsRoleOf(settings)}: ${ofBroker.message}`), ...facts };
+  if (ofResults !== undefined) return { failure: refused(`results: ${ofResults.message}`), ...facts };
+  return reported && { failure: toConnectionFailure('broker', reported), isHome, isReportedByBroker: true };
+}
+
+function refused(message: string): ConnectionFailure {
+  return { reason: 'WritesRefused', message };
 }

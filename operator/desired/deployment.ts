@@ -6,22 +6,23 @@ import type {
   V1PodSecurityContext,
   V1PodSpec,
   V1PodTemplateSpec,
+  V1Container,
 } from '@kubernetes/client-node';
 import { apiVersion } from '#core/resources/api-group.ts';
 import { defined } from '#core/base/defined.ts';
 import { parseDurationMs } from '#core/base/duration.ts';
 import { labelsOfPool, selectorOfPool } from '#core/resources/worker-pool/worker-labels.ts';
-import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
+import type { WorkerPool, WorkerPoolSpec } from '#core/resources/worker-pool/worker-pool.ts';
 import { kueueQueueLabel } from '../observed/kueue.ts';
 import type { Desired } from './desired.ts';
 import type { ConnectionMounts } from './connection-volume.ts';
 import { buildAffinity, buildResources, buildSpread, buildTolerations } from './placement.ts';
-import type { PodRuntime } from './pod-runtime.ts';
+import { restrictedContainer, type PodRuntime } from './pod-runtime.ts';
 import { buildVolumes } from './pod-volumes.ts';
 import { celeryRuntime } from './runtimes/celery.ts';
 import { typescriptRuntime } from './runtimes/typescript.ts';
-import { buildSideContainers } from './side-containers.ts';
-import { withStopMarker } from './stop-marker.ts';
+
+const variable = 'ARPEGGIO_STOP_MARKER';
 
 /** What a Deployment depends on besides its pool. */
 export interface DeploymentInputs extends ConnectionMounts {
@@ -201,4 +202,57 @@ function buildSecurityContext(
 /** The admission rules ensure that `drainTimeout` is a duration. */
 function drainSecondsOf({ spec }: WorkerPool): number {
   return Math.ceil((parseDurationMs(spec.drainTimeout) ?? 0) / 1000);
+}
+
+type SideContainer = NonNullable<WorkerPoolSpec['sidecars']>[number];
+
+/**
+ * Sidecars are init containers that always restart. Kubernetes keeps them running until the worker has exited, so a
+ * draining worker still has its proxy. They come first, because the other init containers may need them too.
+ */
+function buildSideContainers({
+  sidecars = [],
+  initContainers = [],
+  securityContext = {},
+}: WorkerPoolSpec): readonly Desired<V1Container>[] | undefined {
+  const inherited = defined({ readOnlyRootFilesystem: securityContext.readOnlyRootFilesystem });
+  const all = [
+    ...sidecars.map((each) => ({ ...containerOf(each, inherited), restartPolicy: 'Always' })),
+    ...initContainers.map((each) => containerOf(each, inherited)),
+  ];
+  return all.length === 0 ? undefined : all;
+}
+
+function containerOf(
+  { runAsUser, resources, ...given }: SideContainer,
+  inherited: SideContainer['securityContext'],
+): Desired<V1Container> {
+  return {
+    ...given,
+    ...defined({ resources: buildResources(defined({ resources })) }),
+    securityContext: { ...restrictedContainer, ...inherited, ...given.securityContext, ...defined({ runAsUser }) },
+    terminationMessagePolicy: 'FallbackToLogsOnError',
+  };
+}
+
+/**
+ * Lets a worker stop on an early SIGTERM in a pod without a shared process namespace. The kernel discards a signal to
+ * process 1 until it has a handler (pid_namespaces(7)). So a preStop hook creates a file before the kubelet sends the
+ * signal, and the worker looks for that file once it has its handler.
+ */
+function withStopMarker(
+  container: PodRuntime['container'],
+  { shareProcessNamespace, celery }: WorkerPoolSpec,
+): PodRuntime['container'] {
+  if (shareProcessNamespace !== false) return container;
+  const command =
+    celery === undefined
+      ? ['/usr/local/bin/node', '-e', `fs.writeFileSync(process.env.${variable}, '')`]
+      : [...(celery.command ?? ['python']), '-S', '-c', `import os; open(os.environ['${variable}'], 'w')`];
+  return {
+    ...container,
+    // Pods may share the volume at /tmp.
+    env: [...(container.env ?? []), { name: variable, value: '/tmp/arpeggio-stopping-$(ARPEGGIO_POD_UID)' }],
+    lifecycle: { preStop: { exec: { command } } },
+  };
 }

@@ -2,16 +2,20 @@
 // be lost, it also sweeps every five seconds for what was missed.
 import { errorText } from '#core/base/error-text.ts';
 import { decodeTaskId } from '#core/base/task-id.ts';
+import { decodeResultMeta, isFinalResult } from '#core/celery/results/result-meta.ts';
+import { observeResult, observeUnreadable, type ObservedResult } from '#core/workflow/decide/observe-result.ts';
+import { resultLimitOf } from '#core/workflow/decide/result-limit.ts';
 import type { ResultSubscription } from '#io/results/result-store.ts';
-import { deliver } from './deliver.ts';
+import type { RunStore } from '#io/runs/run-store.ts';
 import type { RunDriver } from './driver/run-driver.ts';
-import { markLostRunsStale } from './lost-runs.ts';
 import { InboxBudget } from './memory/inbox-budget.ts';
 import { WorkerReports } from './missing-messages/worker-reports.ts';
 import { Sweep } from './missing-messages/sweep.ts';
 import type { Router } from './ports/route.ts';
 import type { RunPorts } from './ports/run-ports.ts';
 import type { StoreClock } from './ports/store-clock.ts';
+import type { RunHandle } from './run/run-handle.ts';
+import { endNewerAttempt } from './stopping/newer-attempt.ts';
 
 const defaultSweepIntervalMs = 5_000;
 /** Delay of a requested sweep. Many runs are resumed at about the same time, and one sweep serves them all. */
@@ -135,5 +139,66 @@ export class ResultDispatcher {
         this.#sweepLater();
       });
     });
+  }
+}
+
+type DeliveryPorts = Pick<RunPorts, 'broker' | 'results' | 'log' | 'payloadLimits'>;
+
+/**
+ * Routes a task result from Celery's result store to the run that it belongs to. The task id encodes the run, its round
+ * (one try of the run), and the step and attempt. Decodes a stored result and passes it to its run. It is ignored if
+ * this engine does not drive that run, or the run is in another round.
+ */
+function deliver(
+  { id, text }: { readonly id: string; readonly text: string },
+  find: (run48: string) => RunHandle | undefined,
+  ports: DeliveryPorts,
+): void {
+  const seen = observationOf(id, text, ports);
+  const driver = seen === undefined ? undefined : find(seen.run48);
+  if (seen === undefined || driver?.run.identity.round !== seen.round) return;
+  const { observation } =
+    seen.observation.seen === 'TooLarge' ? byLimitOfStep(seen, { id, text }, driver, ports) : seen;
+  void endNewerAttempt(driver, observation, ports);
+  driver.observe(observation);
+}
+
+/**
+ * Decodes a result that exceeds the default size limit again, with the limit of its step. A batch, or a task of a sent
+ * canvas, may return more.
+ */
+function byLimitOfStep(
+  seen: ObservedResult,
+  { id, text }: { readonly id: string; readonly text: string },
+  { run }: RunHandle,
+  { payloadLimits }: DeliveryPorts,
+): ObservedResult {
+  const resultBytes = resultLimitOf(run.plan, seen.observation.step, payloadLimits);
+  if (resultBytes === payloadLimits.resultBytes) return seen;
+  return observationOf(id, text, { payloadLimits: { ...payloadLimits, resultBytes } }) ?? seen;
+}
+
+function observationOf(
+  id: string,
+  text: string,
+  { payloadLimits }: Pick<RunPorts, 'payloadLimits'>,
+): ObservedResult | undefined {
+  const stored = decodeResultMeta(text);
+  if (stored.ok) return observeResult(id, stored.value, payloadLimits);
+  return isFinalResult(text) ? observeUnreadable(id, stored.error.message) : undefined;
+}
+
+/**
+ * Detects that Redis has lost the state of live runs, for example after a failover. A run that only waits writes
+ * nothing, so it would not notice the loss by itself. Finds the runs that are missing from the store, or whose stored
+ * revision is lower than the acknowledged one, and makes them reload. Throws `RunStoreUnavailable`.
+ */
+async function markLostRunsStale(drivers: readonly RunHandle[], store: Pick<RunStore, 'revisions'>): Promise<void> {
+  const known = drivers.map(({ run }) => run.rev);
+  const found = await store.revisions(drivers.map(({ run }) => run.key));
+  for (const [at, driver] of drivers.entries()) {
+    if ((found[at] ?? -1) >= (known[at] ?? 0)) continue;
+    driver.run.markStale();
+    driver.schedule();
   }
 }

@@ -2,16 +2,17 @@
 // messages. It refreshes the forecast every second, and notifies the pool controller when a pool's upcoming work
 // changes.
 import { parseDurationMs } from '#core/base/duration.ts';
+import { hashFraction } from '#core/base/hash-fraction.ts';
 import type { Plan } from '#core/canvas/plan.ts';
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
 import { queueKey, type EndingWork, type ExpectedWork, type Forecast } from '#core/scaling/ahead/expected-work.ts';
 import { expiringLimitMsOf, startsForExpiring, wouldExpire } from '#core/scaling/ahead/expiring-work.ts';
 import { typicalStartMs } from '#core/scaling/pod-start-time.ts';
 import { keyOf } from '#io/kube/object.ts';
+import { beatConditionType } from '../conditions/beat-sending.ts';
 import type { ControllerDeps } from '../controllers/controller-deps.ts';
 import { aheadGroup, beatGroup } from '../observed/object-groups.ts';
 import { queuesOfPool, type PoolQueues } from '../observed/pool-queues.ts';
-import { expectedOfBeat } from './beat-forecasts.ts';
 import { DelayedMessages } from './delayed-messages.ts';
 import { RunForecasts } from './run-forecasts.ts';
 import { ScheduleForecasts } from './schedule-forecasts.ts';
@@ -202,4 +203,33 @@ class NamespaceForecast {
 /** Compares by identity, because unchanged work is the same object. */
 function isSame(one: readonly ExpectedWork[] = [], other: readonly ExpectedWork[] = []): boolean {
   return one.length === other.length && one.every((work, at) => work === other[at]);
+}
+
+/**
+ * Forecasts the next run of each entry of a pool's Celery beat, so that pools with `startAhead` can start pods before
+ * the task is sent. Only the app knows where a task goes, so an entry is expected on the queue that its beat reports.
+ * Without one it is expected on the pool's queue, if the pool has only one.
+ */
+export function expectedOfBeat({ metadata, status = {} }: WorkerPool, queues: PoolQueues): readonly ExpectedWork[] {
+  const { beat, conditions = [] } = status;
+  if (!conditions.some(({ type, status: conditionStatus }) => type === beatConditionType && conditionStatus === 'True'))
+    return [];
+  const only = queues.queueNames.length === 1 ? queues.queueNames[0] : undefined;
+  return (beat?.entries ?? []).flatMap(
+    ({ name, nextRunAt, error, expires = '', lastQueue: queue = only }): ExpectedWork[] => {
+      if (nextRunAt === undefined || queue === undefined || error !== undefined) return [];
+      return [
+        {
+          // The name is hashed, because it may be longer than an id.
+          id: `beat:${metadata.name}:${Math.floor(hashFraction(name) * 2 ** 32).toString(36)}@${nextRunAt}`,
+          work: `Celery beat entry ${name} of WorkerPool ${metadata.name}`,
+          queue: queueKey(queues.ref.name, queue),
+          source: 'Beat',
+          atMs: Date.parse(nextRunAt),
+          tasks: 1,
+          expiresAfterMs: parseDurationMs(expires),
+        },
+      ];
+    },
+  );
 }

@@ -4,7 +4,6 @@ import { keyOf, nameOf } from '#io/kube/object.ts';
 import { templateGroup } from '../../observed/object-groups.ts';
 import type { Partition } from '../../partitions/partition.ts';
 import type { ControllerSetup } from '../controller-deps.ts';
-import { onClockJump } from './clock-jumps.ts';
 import { CronWorkflowController } from './cron-workflow.ts';
 import { OwnedWorkflows } from './owned-workflows.ts';
 import type { ScheduleDeps } from './schedule-deps.ts';
@@ -14,6 +13,9 @@ import type { ScheduleDeps } from './schedule-deps.ts';
  * connections to the API server, and create Workflows no faster than those can start.
  */
 const concurrency = 2;
+
+const checkIntervalMs = 600_000;
+const maxDriftMs = 1_000;
 
 /** Creates the controller and the subscriptions that trigger it. */
 export function createCronWorkflowController(deps: ScheduleDeps): ControllerSetup {
@@ -52,4 +54,22 @@ export function createCronWorkflowController(deps: ScheduleDeps): ControllerSetu
       return Promise.resolve();
     },
   };
+}
+
+/**
+ * Calls `onJump` when the wall clock has moved relative to the monotonic timers, because it was corrected or the
+ * machine was suspended. Timers that were set for a wall-clock time are then wrong. Returns a function that stops the
+ * check.
+ */
+function onClockJump({ nowMs, timers }: ScheduleDeps, onJump: () => void): () => void {
+  let offsetMs = nowMs() - timers.nowMs();
+  const compare = (): void => {
+    stop = timers.after(checkIntervalMs, compare);
+    const currentOffsetMs = nowMs() - timers.nowMs();
+    if (Math.abs(currentOffsetMs - offsetMs) <= maxDriftMs) return;
+    offsetMs = currentOffsetMs;
+    onJump();
+  };
+  let stop = timers.after(checkIntervalMs, compare);
+  return () => stop();
 }

@@ -1,19 +1,28 @@
 // The CronWorkflow controller. Each reconcile creates the Workflow that is due, writes status, cancels runs that are
 // replaced and deletes those beyond the history limits. `decideSchedule` makes the decisions.
+import { msOf } from '#core/base/iso-date.ts';
+import { fail, ok, type Result } from '#core/base/result.ts';
+import { truncateText } from '#core/base/truncate.ts';
+import { apiVersion } from '#core/resources/api-group.ts';
 import { keptSpecOf, type CachedWorkflow } from '#core/resources/trimmed.ts';
 import type { CronWorkflow } from '#core/resources/schedules/cron-workflow.ts';
+import { summariseProblems } from '#core/resources/validation/spec-problem.ts';
+import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import { decideSchedule, withStarted } from '#core/schedules/decide-schedule.ts';
-import type { ScheduleDecision } from '#core/schedules/schedule-decision.ts';
+import type { ScheduleDecision, ScheduledRunRequest, ScheduleState } from '#core/schedules/schedule-decision.ts';
 import { surplusRuns, type OwnedRuns } from '#core/schedules/ended-runs.ts';
-import { isKubeError } from '#io/kube/kube-error.ts';
+import { runSpecOf } from '#core/schedules/run-spec.ts';
+import { runMetadata, scheduledRunOf } from '#core/schedules/scheduled-run.ts';
+import { zonedText } from '#core/schedules/time-text.ts';
+import type { KubeClient } from '#io/kube/client.ts';
+import { isKubeError, KubeError } from '#io/kube/kube-error.ts';
 import { resources } from '#io/kube/resource.ts';
-import { deleteObject, patchSpec } from '#io/kube/verbs.ts';
+import { deleteObject, patchSpec, createObject, readObject } from '#io/kube/verbs.ts';
 import type { Controller, Requeue } from '../../control/controller.ts';
 import { StatusWriter } from '../../control/status-writer.ts';
-import { createScheduledRun } from './create-run.ts';
 import type { OwnedWorkflows } from './owned-workflows.ts';
 import type { ScheduleDeps } from './schedule-deps.ts';
-import { ParsedSchedules } from './parsed-schedules.ts';
+import { ParsedSchedules, type ParsedCronWorkflow } from './parsed-schedules.ts';
 import { recordSkips, scheduleStatus } from './schedule-status.ts';
 
 /** Maximum delay until the next reconcile. A Node timer that is set for more than 24 days fires immediately. */
@@ -23,6 +32,9 @@ const createRetryIntervalMs = 15_000;
  * Maximum number of Workflows deleted in one reconcile, so that a lowered history limit does not delay other schedules.
  */
 const deletionsPerPass = 10;
+
+const refused = (message: string): Created =>
+  fail({ reason: 'Refused', message: truncateText(message, 1_000) } as const);
 
 /** Starts the runs of CronWorkflows. All state that must survive a restart is in their status. */
 export class CronWorkflowController implements Controller {
@@ -92,4 +104,43 @@ export class CronWorkflowController implements Controller {
       if (!isKubeError(error, 'NotFound')) throw error;
     }
   }
+}
+
+type Created = Result<Workflow, ScheduleState>;
+
+/**
+ * Creates the Workflow for one scheduled time of a CronWorkflow. It is idempotent: a retry finds the Workflow that an
+ * earlier try created. The Workflow does not start until the status of the CronWorkflow lists it. Throws a `KubeError`
+ * if the failure may be transient.
+ */
+async function createScheduledRun(
+  client: KubeClient,
+  schedule: CronWorkflow,
+  { order, reading: { timetable }, templates }: ParsedCronWorkflow & { readonly order: ScheduledRunRequest },
+): Promise<Created> {
+  const zoned = (time: string): string => (timetable === undefined ? time : zonedText(msOf(time), timetable.zone));
+  const spec = runSpecOf(
+    schedule.spec,
+    { time: zoned(order.time), previousTime: zoned(order.previousTime) },
+    templates,
+  );
+  if (!spec.ok) return fail({ reason: 'TemplateNotReady', message: summariseProblems(spec.error) } as const);
+  const metadata = runMetadata(schedule, order);
+  try {
+    const workflow = { apiVersion, kind: 'Workflow', metadata, spec: spec.value };
+    return ok(await createObject<Workflow>(client, resources.workflows, workflow));
+  } catch (error) {
+    if (isKubeError(error, 'AlreadyExists')) return findRun(client, schedule, metadata.name);
+    if (!isKubeError(error) || error.retryable) throw error;
+    return refused(error.message);
+  }
+}
+
+async function findRun(client: KubeClient, { metadata }: CronWorkflow, name: string): Promise<Created> {
+  const found = await readObject<Workflow>(client, resources.workflows, { namespace: metadata.namespace, name });
+  if (found === undefined) throw new KubeError('Conflict', `Workflow ${name} was deleted concurrently`);
+  if (scheduledRunOf(found)?.schedule.uid === metadata.uid) return ok(found);
+  return refused(
+    `a Workflow named ${name} already exists, and this CronWorkflow did not create it; delete that Workflow`,
+  );
 }

@@ -1,6 +1,8 @@
 // The TaskQueue controller. It declares the queue in the broker, stores its pause and limits for workers, and writes
 // its conditions and message counts to status.
 import { defined } from '#core/base/defined.ts';
+import { claimOf } from '#core/connection/key-overlaps.ts';
+import type { QueueClaim } from '#core/resources/task-queue/queue-claim.ts';
 import type { TaskQueue, TaskQueueStatus } from '#core/resources/task-queue/task-queue.ts';
 import { findRouteConflict } from '#core/routing/route-conflicts.ts';
 import { diagnosesInStatus } from '#core/why/backlog/diagnoses-in-status.ts';
@@ -17,6 +19,7 @@ import {
   type ConnectionState,
   failureOf,
   stateForQueues,
+  queueRefusalOf,
 } from '../../connections/connection-state.ts';
 import type { Requeue } from '../../control/controller.ts';
 import { QueueFlows } from '../../maintenance/depths/queue-flows.ts';
@@ -29,7 +32,6 @@ import { causeOfStall } from '../../observed/diagnoses/stall-cause.ts';
 import { hasFirstVersionWorker } from '../../compat/worker-capabilities.ts';
 import { isServedByPool } from '../../observed/diagnoses/unserved-queues.ts';
 import { recountIntervalMs, findFormerLocations, type FormerLocation } from './former-locations.ts';
-import { claimQueue } from './queue-claim.ts';
 import {
   bindingWarningsOf,
   mismatchRecheckIntervalMs,
@@ -288,4 +290,23 @@ function stallOf(queue: TaskQueue, deps: ControllerDeps): Pick<TaskQueueFacts, '
     isUnserved: why?.cause === 'NoWorkerPool',
     ...defined({ brokenPool: why?.cause === 'PoolBroken' ? formatWhyOnOneLine(why) : undefined }),
   };
+}
+
+/**
+ * Computes `status.claim` of a TaskQueue, the record of the Redis keys that it uses. A queue keeps its claim while the
+ * connection is down, because Redis may come back empty.
+ */
+export async function claimQueue(
+  queue: TaskQueue,
+  { connections }: Pick<ControllerDeps, 'connections'>,
+): Promise<QueueClaim | undefined> {
+  const state = connections.get({ namespace: queue.metadata.namespace, name: queue.spec.connection });
+  const name = wireNameOf(queue);
+  if (state.state === 'Opening' && queue.status?.queueName === name) return queue.status.claim;
+  if (state.state !== 'Ready') return claimOf(queue);
+  const { claims, queueClaims } = state.connection;
+  if (claims === undefined) return undefined;
+  if (queueClaims?.isAccepted(queue) === false) await queueClaims.check([name]);
+  const isRefused = queueRefusalOf(state.connection, name) !== undefined;
+  return { locations: [...claims.locations], queueName: isRefused || queueClaims === undefined ? '' : name, isRefused };
 }

@@ -4,6 +4,7 @@ import { defined } from '#core/base/defined.ts';
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
 import { aheadStatusOf } from '#core/scaling/ahead/predicted-pods.ts';
 import { decidePoolSize, memoryAfterApply, type SizeDecision } from '#core/scaling/decide-pool-size.ts';
+import type { Telemetry } from '#core/telemetry/telemetry.ts';
 import { usesPreviousTemplate } from '#core/why/pools/previous-template.ts';
 import { keyOf } from '#io/kube/object.ts';
 import { judgeStuck } from '../../conditions/pool-stuck.ts';
@@ -11,6 +12,8 @@ import type { PoolProblem } from '../../conditions/pool-ready-facts.ts';
 import { failureOf, type ConnectionState } from '../../connections/connection-state.ts';
 import type { Controller, Requeue } from '../../control/controller.ts';
 import { lastRestartOf } from '../../desired/quota-rollout.ts';
+import type { DepthReading } from '../../maintenance/depths/depth-reading.ts';
+import type { ExpiryFacts } from '../../observed/diagnoses/expired-tasks.ts';
 import type { LastTaskTimes } from '../../observed/workers/last-task-times.ts';
 import { findRuntimeConflict } from '../../observed/diagnoses/mixed-runtimes.ts';
 import { findPodRejection } from '../../observed/diagnoses/rejected-pods.ts';
@@ -27,10 +30,9 @@ import type { PoolReconcileResult } from './pool-reconcile-result.ts';
 import { newPoolState, type PoolState } from './pool-state.ts';
 import { buildPoolStatus, readyFactsOf } from './pool-status.ts';
 import { withUnresponsivePods } from './pool-unresponsive.ts';
-import { reportResize } from './report-resize.ts';
 import { buildDecisions } from './scaling-decision.ts';
-import { expiryFactsOf } from './expiry-facts.ts';
 import { EtaSampler } from './eta-sampler.ts';
+import { canWork } from './pod-start-timer.ts';
 
 /**
  * How soon a pool with a problem is reconciled again. Some causes are not watched, so no event reports that they are
@@ -280,4 +282,35 @@ function untilMs(atMs: number | undefined, nowMs: number): number | undefined {
 function earliest(waits: readonly (number | undefined)[]): Requeue | undefined {
   const known = waits.filter((wait) => wait !== undefined).filter(Number.isFinite);
   return known.length === 0 ? undefined : { requeueAfterMs: Math.max(1, Math.min(...known)) };
+}
+
+/** What a reconcile of a WorkerPool tells `ExpiredTasks`. */
+function expiryFactsOf({ spec }: WorkerPool, seen: PoolObservation, depths: ControllerDeps['depths']): ExpiryFacts {
+  const { queues, reporting } = seen;
+  const hasWorker = reporting && [...reporting].some((name) => canWork(name, seen));
+  const reading = queues.ok && hasWorker === false && spec.paused !== true ? depths.get(queues.value.ref) : undefined;
+  const found = reading && queues.ok ? queues.value.queueNames.flatMap((queue) => ifUnconsumed(reading, queue)) : [];
+  return { hasWorker, unconsumed: new Map(found), waitingOnRedis: isOfRedis(reading) ? spec.queues : [] };
+}
+
+function isOfRedis(reading: DepthReading | undefined): boolean {
+  return reading !== undefined && reading.listeners === undefined;
+}
+
+/** Only RabbitMQ counts consumers. */
+function ifUnconsumed({ listeners, servedElsewhere, keyedQueues, waiting, takenEver }: DepthReading, queue: string) {
+  const count = waiting.get(queue);
+  const hasOtherReader = [servedElsewhere, keyedQueues].some((queues) => queues?.has(queue) === true);
+  if (count === undefined || listeners?.get(queue) !== 0 || hasOtherReader) return [];
+  return [[queue, { waiting: count, takenEver: takenEver?.get(queue) ?? 0 }] as const];
+}
+
+/** Counts a scale-up or scale-down of a WorkerPool in the metrics, if the reconcile has made one. */
+function reportResize(
+  { metadata }: WorkerPool,
+  { deployment, seen, verdict }: PoolReconcileResult,
+  telemetry: Telemetry | undefined,
+): void {
+  const added = (deployment?.spec?.replicas ?? 0) - seen.currentReplicas;
+  if (added !== 0) telemetry?.poolScaled(metadata, added > 0 ? 'up' : 'down', verdict.reason);
 }

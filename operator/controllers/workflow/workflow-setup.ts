@@ -1,12 +1,15 @@
 // Creates the Workflow controller, and subscribes it to every change that affects Workflows and CanvasRuns (runs
 // without a Workflow object): their specs, routes, connections, templates, schedules and stalled queues.
 import { isSameJson } from '#core/base/same-json.ts';
+import type { CachedWorkflow } from '#core/resources/trimmed.ts';
 import { keyOf, nameOf, type KubeObject } from '#io/kube/object.ts';
 import type { Change } from '#io/kube/object-store.ts';
 import type { ConnectionRef } from '../../connections/connection-state.ts';
 import type { RunningController } from '../../control/controller.ts';
+import { GroupWaker } from '../../control/group-waker.ts';
 import type { ControllerDeps, ControllerSetup } from '../controller-deps.ts';
 import { causeOfStall } from '../../observed/diagnoses/stall-cause.ts';
+import { homeGroup, workflowGroups } from '../../observed/object-groups.ts';
 import { releaseOfTemplate } from '../../observed/releases/release.ts';
 import { recordIfDeleted, recordOrphan } from './deleted-runs.ts';
 import { OrphanedRuns } from './orphaned-runs.ts';
@@ -17,7 +20,6 @@ import { WorkflowController } from './workflow.ts';
 import { WorkflowAdmission } from './workflow-admission.ts';
 import { isLive } from './workflow-settings.ts';
 import { WorkflowStatusWriter } from './workflow-status-writer.ts';
-import { workflowWakers } from './workflow-wakers.ts';
 
 /** How many Workflows are reconciled concurrently. Each needs a few requests to the API server. */
 const concurrency = 32;
@@ -175,4 +177,46 @@ function getOrCreate<V>(map: Map<string, V>, key: string, make: () => V): V {
   const value = map.get(key) ?? make();
   map.set(key, value);
   return value;
+}
+
+/** Functions that enqueue groups of live Workflows. */
+interface WorkflowWakers {
+  /** Enqueues all live Workflows of a namespace. */
+  readonly enqueueLive: (namespace: string) => void;
+  /** Like `enqueueLive`, and also lets runs that have no route look one up again. */
+  readonly reroute: (namespace: string) => void;
+  /** Enqueues the Workflows whose run is stored on a connection, or that may be waiting for it. */
+  readonly enqueueOn: (ref: ConnectionRef) => void;
+  readonly close: () => void;
+}
+
+/**
+ * Helpers that enqueue all live Workflows and CanvasRuns (runs without a Workflow object) of a namespace or a
+ * connection for reconciliation, after a change that may affect them all.
+ */
+function workflowWakers(deps: ControllerDeps, enqueue: (key: string) => void): WorkflowWakers {
+  const live = new GroupWaker((group) => {
+    const workflows = liveIn(group, deps);
+    for (const workflow of workflows) enqueue(keyOf(workflow));
+    return workflows.length;
+  }, deps.timers);
+  const blocked = new GroupWaker((namespace) => deps.engines.reroute(namespace), deps.timers);
+  return {
+    enqueueLive: (namespace) => live.wake(namespace),
+    reroute: (namespace) => {
+      for (const waker of [blocked, live]) waker.wake(namespace);
+    },
+    enqueueOn: ({ namespace, name }) => {
+      blocked.wake(namespace);
+      for (const home of [name, undefined]) live.wake(homeGroup(namespace, home));
+    },
+    close: () => {
+      for (const waker of [blocked, live]) waker.close();
+    },
+  };
+}
+
+function liveIn(group: string, { reflectors, canvasRuns }: ControllerDeps): readonly CachedWorkflow[] {
+  const runsInGroup = canvasRuns.list().filter((each) => workflowGroups(each).includes(group));
+  return [...reflectors.workflows.group(group), ...runsInGroup].filter(isLive);
 }

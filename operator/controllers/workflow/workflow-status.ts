@@ -1,17 +1,23 @@
 // Builds the status of a Workflow: for a run in progress, and for a Workflow that waits, never started, has no tasks or
 // was restored from a backup. Other code writes it.
+import { defined } from '#core/base/defined.ts';
 import { secondsTimeOf } from '#core/base/iso-date.ts';
+import { decodeTaskId } from '#core/base/task-id.ts';
 import type { Plan } from '#core/canvas/plan.ts';
 import type { WorkflowReason } from '#core/resources/reasons.ts';
 import { restoredState, describeRestore } from '#core/resources/workflow/restored-workflow.ts';
 import { knownStatusOf, type CachedWorkflow } from '#core/resources/trimmed.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import type { LostStatus, WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
+import { leftBehindText } from '#core/why/queues/left-behind.ts';
+import { causeFields, isRunBlocked, type QueueCause } from '#core/why/runs/cause-in-status.ts';
 import { contenderOf, ticketOf } from '#core/workflow/admission/limit-queue.ts';
 import { encodeCheckpoint } from '#core/workflow/recovery/checkpoint.ts';
 import { decide } from '#core/workflow/decide/decide.ts';
 import { fitStatus } from '#core/workflow/status/fit-status.ts';
 import { initialState } from '#core/workflow/state/initial-state.ts';
+import { clusterStartOf } from '#core/workflow/state/run-state.ts';
+import { readSlot, slotBytes, slotStateAt, tickMs } from '#core/workflow/state/slots.ts';
 import {
   statusOf,
   verdictStatus,
@@ -20,15 +26,19 @@ import {
   type VerdictContext,
 } from '#core/workflow/status/status.ts';
 import { endNeverStarted } from '#core/workflow/status/never-started.ts';
+import { formatConditionTime } from '../../conditions/condition-list.ts';
 import { hasReserve } from '../../connections/connection-state.ts';
 import type { RunDriver } from '../../engine/driver/run-driver.ts';
 import { reportOf } from '../../engine/driver/run-report.ts';
+import type { Route } from '../../engine/ports/route.ts';
+import { causeOfStall } from '../../observed/diagnoses/stall-cause.ts';
+import { movedGroup } from '../../observed/object-groups.ts';
 import type { ControllerDeps } from '../controller-deps.ts';
-import { movedQueueOf } from './moved-queue.ts';
-import { unresponsiveWorkerOf } from './unresponsive-worker-status.ts';
-import { stallCauseOf } from './stalled-tasks.ts';
 import { sendingError, type StartDelay } from './workflow-home.ts';
 import { keptSettingsOf, showsResult } from './workflow-settings.ts';
+
+/** The time of a move is truncated to whole seconds, so one second is added. */
+const secondMs = 1_000;
 
 type ReportDeps = Pick<ControllerDeps, 'nowMs' | 'config'>;
 type RunReportDeps = ReportDeps &
@@ -148,4 +158,91 @@ function contextOf(workflow: CachedWorkflow, { nowMs, config }: ReportDeps): Ver
     previous: workflow.status,
     showResult: config.showResults && showsResult(workflow),
   };
+}
+
+/**
+ * Returns the error `QueueMoved` if the run sent tasks to a TaskQueue before that changed its connection or queue name,
+ * and tasks still wait in the former location.
+ */
+function movedQueueOf(
+  { metadata, status }: CachedWorkflow,
+  { run }: RunDriver,
+  { reflectors }: Pick<ControllerDeps, 'reflectors'>,
+): RunReport['error'] {
+  const { slots, cancelled } = run.view.state;
+  if (cancelled !== '') return undefined;
+  for (const queue of reflectors.taskQueues.group(movedGroup(metadata.namespace))) {
+    for (const location of queue.status?.movedFrom?.filter(({ waiting = 0 }) => waiting > 0) ?? []) {
+      const movedAtTicks = (Date.parse(location.at) + secondMs - clusterStartOf(run.view.state)) / tickMs;
+      const isStranded = (slot: number): boolean => {
+        if (slotStateAt(slots, slot) !== 'Published' || readSlot(slots, slot).atTicks > movedAtTicks) return false;
+        const route = run.routeOf(slot);
+        // A queue that has moved to a connection that the run cannot use has no route.
+        return route === undefined
+          ? location.connection === status?.home?.connection && queue.spec.connection !== location.connection
+          : route.taskQueue === queue.metadata.name;
+      };
+      if (someSlot(slots.length / slotBytes, isStranded))
+        return {
+          reason: 'QueueMoved',
+          message: `TaskQueue ${queue.metadata.name} has moved: ${leftBehindText(location)}`,
+        };
+    }
+  }
+  return undefined;
+}
+
+function someSlot(count: number, predicate: (slot: number) => boolean): boolean {
+  for (let slot = 0; slot < count; slot += 1) if (predicate(slot)) return true;
+  return false;
+}
+
+/**
+ * Explains, for the status of a Workflow, why no worker takes its tasks from their queue: for example, no WorkerPool
+ * serves the queue, or the pool is stuck. Returns a function that gives the cause for a task's state slot. It considers
+ * only stalled queues on the home connection, and is undefined if there are none. A cause that an earlier operator
+ * reported stays until this one has observed the queue long enough.
+ */
+export function stallCauseOf(
+  workflow: CachedWorkflow,
+  { run }: RunDriver,
+  deps: Pick<ControllerDeps, 'stalled' | 'reflectors' | 'stuckPools'>,
+): ((slot: number) => QueueCause | undefined) | undefined {
+  const [{ namespace }, status] = [workflow.metadata, knownStatusOf(workflow) ?? {}];
+  const name = status.home?.connection;
+  if (name === undefined || (!isRunBlocked(status) && deps.stalled.in(namespace).length === 0)) return undefined;
+  const wasReported = (cause: QueueCause): boolean =>
+    Object.entries(causeFields([cause])).some(([field, value]) => status[field as keyof typeof status] === value);
+  return (slot) => {
+    const route = run.routeOf(slot);
+    if (route === undefined || !isOnHomeBroker(route)) return undefined;
+    const brokerQueue = { ref: { namespace, name }, queueName: route.queue };
+    const isStalled = deps.stalled.isStalled(brokerQueue);
+    const cause = isStalled === false ? undefined : causeOfStall(deps, brokerQueue);
+    return cause !== undefined && (isStalled === true || wasReported(cause)) ? cause : undefined;
+  };
+}
+
+/** Missing messages can be detected only in the home's own broker. */
+function isOnHomeBroker({ isWatched, queriesWorkers }: Route): boolean {
+  return isWatched || queriesWorkers;
+}
+
+/**
+ * Computes `status.silentWorker` of a Workflow: the first worker that holds a task of this run and has stopped renewing
+ * its lease.
+ */
+function unresponsiveWorkerOf(
+  { metadata: { namespace } }: CachedWorkflow,
+  { run: { identity, plan } }: RunDriver,
+  unresponsive: ControllerDeps['silent'],
+): WorkflowStatus['silentWorker'] {
+  for (const { taskIds, pod, node, sinceMs, requeueAtMs, stoppedContainer } of unresponsive.in(namespace).flat()) {
+    const task = taskIds.map(decodeTaskId).find((id) => id?.run48 === identity.run48 && id.round === identity.round);
+    if (task === undefined) continue;
+    const path = plan.steps[task.step]?.path ?? 'spec';
+    const rerun = requeueAtMs === undefined ? {} : { againAt: formatConditionTime(requeueAtMs) };
+    return { path, pod, node, since: formatConditionTime(sinceMs), ...rerun, ...defined({ stoppedContainer }) };
+  }
+  return undefined;
 }

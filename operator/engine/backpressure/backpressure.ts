@@ -1,9 +1,9 @@
 // Backpressure for the tasks of Workflows: keeps only a few messages waiting in each broker queue, and holds the other
 // due tasks in the operator. That way runs share a queue fairly, and a wide map cannot block a short chain.
+import { oldestWaitingSince, recordFlowReading, type QueueFlow } from '#core/traffic/queue-flow.ts';
 import type { KeyedQueueLoad } from '#core/workflow/decide/backpressure.ts';
 import type { Clock } from '../ports/run-ports.ts';
 import type { Bid, RunUsage } from './bid.ts';
-import { QueueBacklogs } from './queue-backlogs.ts';
 import { QueueLimiter } from './queue-limiter.ts';
 
 /** While attempts are held back, capacity is rechecked at this interval, because workers come and go without notice. */
@@ -270,4 +270,29 @@ function bidOf(part: RunUsage, priority: number): Bid {
   const bid = part.bids.get(priority) ?? { part, priority, wanted: 0, allotted: 0, allottedAtMs: 0 };
   part.bids.set(priority, bid);
   return bid;
+}
+
+/**
+ * The queues in which messages waited at the last reading of the broker: how many, and for how long. A step whose
+ * countdown or backoff began before all of them arrived may go ahead of them, as it would in Celery.
+ */
+class QueueBacklogs {
+  #queues = new Map<string, { readonly waiting: number; readonly flow: QueueFlow }>();
+
+  /** `takenEver` is the cumulative number of messages that workers have claimed from each queue. */
+  record(depths: ReadonlyMap<string, number>, takenEver: ReadonlyMap<string, number> | undefined, atMs: number): void {
+    const before = this.#queues;
+    this.#queues = new Map();
+    for (const [queue, waiting] of depths) {
+      const taken = takenEver?.get(queue);
+      if (waiting === 0 || taken === undefined) continue;
+      this.#queues.set(queue, { waiting, flow: recordFlowReading(before.get(queue)?.flow, { atMs, waiting, taken }) });
+    }
+  }
+
+  /** How many messages wait in a queue, if all of them arrived after `sinceMs`. Otherwise 0. */
+  countIfAllNewer(queue: string, sinceMs: number): number {
+    const backlog = this.#queues.get(queue);
+    return backlog !== undefined && (oldestWaitingSince(backlog.flow) ?? Infinity) > sinceMs ? backlog.waiting : 0;
+  }
 }

@@ -6,10 +6,10 @@ import {
   allowedUnclaimed,
   keyedPublishCapacityOf,
   publishCapacityOf,
+  maxExpeditedSlots,
   type KeyedQueueLoad,
   type BackpressureFacts,
 } from '#core/workflow/decide/backpressure.ts';
-import { ExpeditedMessages } from './expedited-messages.ts';
 import { heldBy, type Bid, type RunUsage, type Team } from './bid.ts';
 import { SlidingWindowCounter } from './sliding-window-counter.ts';
 import { TaskDurations } from './task-durations.ts';
@@ -28,6 +28,15 @@ const FEW_KEYLESS = 16;
 
 /** A queue's tasks count as long if fewer of them end within this time than are waiting in the queue. */
 const SLOW_MS = 1_000;
+
+/** An expedited message of this age has been claimed, unless every worker is busy with long tasks. */
+const YOUNG_MS = 1_000;
+
+/**
+ * With only one worker slot, none can be kept free for ordinary messages. Instead, one ordinary task runs after this
+ * many consecutive expedited ones.
+ */
+const MAX_CONSECUTIVE = 3;
 
 interface Now {
   readonly slots: number | undefined;
@@ -295,5 +304,48 @@ export class QueueLimiter {
     const scheduler = this.#schedulers.get(priority) ?? new FairScheduler();
     this.#schedulers.set(priority, scheduler);
     return scheduler;
+  }
+}
+
+interface ExpeditedMessage {
+  readonly part: RunUsage;
+  readonly atMs: number;
+}
+
+/**
+ * The next task of a narrow run, such as a chain, may go to the front of a queue that a wide run has filled. This
+ * counts the expedited messages of one queue whose tasks have not ended, so that they cannot starve the messages behind
+ * them.
+ */
+class ExpeditedMessages {
+  /** The oldest first. */
+  #messages: ExpeditedMessage[] = [];
+  /** How many messages were expedited since an ordinary task last ended. */
+  #consecutive = 0;
+
+  /**
+   * How many more messages may be expedited. Together they never fill all worker slots: otherwise, under steady load,
+   * each task that ends would be followed by an expedited one, and the messages behind would wait forever. `isSingle`
+   * means that the run has no other task in flight, as in a chain.
+   */
+  allowanceFor(isSingle: boolean, slots: number | undefined, nowMs: number): number {
+    if (slots === 1 && this.#consecutive >= MAX_CONSECUTIVE) return 0;
+    const young = this.#messages.filter(({ atMs }) => nowMs - atMs < YOUNG_MS).length;
+    const free = maxExpeditedSlots(slots, isSingle) - this.#messages.length;
+    return Math.max(0, Math.min(free, maxExpeditedMessages(slots) - young));
+  }
+
+  add(part: RunUsage, count: number, atMs: number): void {
+    for (let at = 0; at < count; at += 1) this.#messages.push({ part, atMs });
+    this.#consecutive += count;
+  }
+
+  /**
+   * Records that `count` tasks of a run have ended, and that at most `stillAhead` of its remaining ones were expedited.
+   */
+  end(part: RunUsage, count: number, stillAhead: number): void {
+    let ended = Math.max(0, this.#messages.filter((message) => message.part === part).length - stillAhead);
+    if (count > ended) this.#consecutive = 0;
+    if (ended > 0) this.#messages = this.#messages.filter((message) => message.part !== part || (ended -= 1) < 0);
   }
 }

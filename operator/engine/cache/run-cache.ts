@@ -1,26 +1,28 @@
 // Applies the task result cache to one run. It turns cache hits into successes, holds back calls that are already in
 // flight in another run, and stores new results. A due task with `cache` is neither published nor counted as demand
 // until its lookup has missed.
-import type { NewEntry } from '#core/cache/cache-entry.ts';
+import { chunksOf } from '#core/base/chunks.ts';
+import { sizeOfResult, type NewEntry } from '#core/cache/cache-entry.ts';
 import type { CacheObservations } from '#core/cache/cache-status.ts';
 import { routingRepresentativesOf } from '#core/canvas/routing-representatives.ts';
 import { stepAt } from '#core/canvas/plan.ts';
+import { listItems } from '#core/celery/values/list-parts.ts';
 import type { GroupsOf } from '#core/workflow/decide/expand-maps.ts';
 import type { Decision } from '#core/workflow/decide/decide.ts';
 import type { Observation } from '#core/workflow/decide/observation.ts';
 import { routingClassOf, stepOfRoutingClass } from '#core/workflow/evaluate/routing-class.ts';
 import type { RunView } from '#core/workflow/evaluate/run-view.ts';
+import { enclosingMapOf } from '#core/workflow/state/expanded-map.ts';
 import { forEachTaskSlot, taskSlotOf } from '#core/workflow/state/layout.ts';
 import { isCachedAt, isInFlight, readSlot, slotStateAt } from '#core/workflow/state/slots.ts';
+import type { CacheStore, CacheWriteResult } from '#io/cache/cache-store.ts';
 import { isPaused } from '../ports/paused-run.ts';
 import type { CachePorts, CachingRun } from './cache-ports.ts';
-import { cachedTaskAt, entryKeysOf, keysOf, type CachedTask, type KeyedCall } from './call-keys.ts';
+import { cachedTaskAt, entryKeysOf, keysOf, maxKeysPerPass, type CachedTask, type KeyedCall } from './call-keys.ts';
 import { DueCalls } from './due-calls.ts';
 import { findHits, storeHits, type Hit } from './find-hits.ts';
 import { missingValuesIn } from './missing-cached-values.ts';
 import { ItemSorter } from './item-sorter.ts';
-import { entriesOf, storeEntries } from './new-entries.ts';
-import { GroupedMapGate } from './grouped-map-gate.ts';
 import type { Caller } from './shared-calls.ts';
 
 /** A cached call in flight. */
@@ -286,4 +288,78 @@ export class RunCache implements CacheObservations {
     this.#sent.delete(at);
     for (const key of call === undefined ? [] : entryKeysOf(call)) this.#ports.sharedCalls.ended(key, this.#caller);
   }
+}
+
+/**
+ * Delays the tasks of a cached map with `chunk` or `batch` until a loss of the map's state in Redis would be noticed.
+ * Such a map groups several items into each task. When it begins, it puts cache hits and cache misses into separate
+ * tasks, so the grouping depends on what the cache holds at that moment. If Redis lost the grouping unnoticed, the map
+ * would begin again and group the items differently. Results of tasks that were already sent would then be attributed
+ * to the wrong items. The operator notices a loss when the run's revision (a counter of its state changes) is lower in
+ * Redis than in the Workflow's status. So the tasks wait until the status has a revision that includes the grouping.
+ * Decides for one run which tasks (members) of its maps with grouped items may be published.
+ */
+class GroupedMapGate {
+  /** The revision that the members held back in this pass wait for. */
+  awaitedRev: number | undefined;
+  readonly #run: CachingRun;
+  /** By the state slot of a map: a revision at which it had begun. */
+  readonly #revs = new Map<number, number>();
+
+  constructor(run: CachingRun) {
+    this.#run = run;
+  }
+
+  /** Whether the member in this state slot may be published. */
+  allows(at: number): boolean {
+    const { view, rev, isAhead, statusRev } = this.#run;
+    const map = enclosingMapOf(view.state.maps, at) ?? -1;
+    // `isAhead`: Redis has not acknowledged the latest change yet. It may contain the grouping, and will be `rev + 1`.
+    const begunAt = this.#revs.get(map) ?? (isAhead ? rev + 1 : rev);
+    this.#revs.set(map, begunAt);
+    if (begunAt > statusRev) this.awaitedRev = Math.max(begunAt, this.awaitedRev ?? 0);
+    return begunAt <= statusRev;
+  }
+
+  clear(): void {
+    this.#revs.clear();
+  }
+}
+
+/**
+ * Turns the results of succeeded tasks into entries of the result cache, and writes them to the cache store. The
+ * entries for the success of a call: one, or one for each item of a chunk or batch.
+ */
+function entriesOf(
+  run: CachingRun,
+  call: KeyedCall,
+  { result: whole, worker }: Extract<Observation, { seen: 'Succeeded' }>,
+  { cache }: CachePorts,
+): readonly NewEntry[] {
+  const keys = entryKeysOf(call);
+  const results = call.items === undefined ? [whole] : listItems(whole);
+  if (results?.length !== keys.length) return [];
+  const { version, ttlMs } = call.policy;
+  const images = cache.images?.possible(run.routeOf(call.at)?.taskQueue, worker) ?? [];
+  const made = { task: call.step.task, version, workflow: run.settings.run.name };
+  const origin = images.length === 0 ? made : { ...made, images };
+  return results.flatMap((result, at) => {
+    const size = sizeOfResult(result);
+    return size === undefined ? [] : [{ key: keys[at] ?? '', result, ttlMs, origin, ...size }];
+  });
+}
+
+/** Stores entries in batches that are small enough for Redis to serve other clients in between. */
+async function storeEntries(
+  store: CacheStore,
+  all: readonly NewEntry[],
+): Promise<CacheWriteResult & { stored: number }> {
+  // If a redelivered message produced two results, the run retains the first, and so does the cache.
+  const entries = [...Map.groupBy(all, ({ key }) => key).values()].flatMap(([first]) => first ?? []);
+  let [refused, evicted] = [0, 0];
+  for (const part of chunksOf(entries, maxKeysPerPass)) {
+    const kept = await store.put(part);
+    [refused, evicted] = [refused + kept.refused, evicted + kept.evicted];
+  }
+  return { refused, evicted, stored: entries.length - refused };
 }

@@ -23,10 +23,9 @@ import { failureAt } from '#core/workflow/evaluate/failed-member.ts';
 import { revokedResult, endOfFailure, NeverRanEnds, type NeverRanResult } from '#core/workflow/values/never-ran.ts';
 import { withoutAdded } from '#core/workflow/values/added-members.ts';
 import { valueOf } from '#core/workflow/values/value.ts';
-import type { Router } from '../ports/route.ts';
+import { isRoute, RouteCache, type Router, type Route } from '../ports/route.ts';
 import type { RunPorts } from '../ports/run-ports.ts';
 import type { TextFetcher } from '../run/text-fetcher.ts';
-import { AppResultStoreRoutes } from './app-result-store.ts';
 import type { ClientIdRegistry, HoldingRun } from './client-id-registry.ts';
 import {
   finalResultBatchSize,
@@ -291,4 +290,50 @@ function isEnd(head: string | undefined): boolean {
 /** Whether a step is neither a handler nor inside one. */
 function isOutsideHandlers(plan: Plan, { role, parent }: PlanStep): boolean {
   return role === 'Member' && (parent === -1 || isOutsideHandlers(plan, stepAt(plan, parent)));
+}
+
+interface Reach {
+  readonly route: Route | undefined;
+  readonly missedBy: ReadonlySet<TaskStep>;
+}
+
+/**
+ * Some Celery apps have their own result backend, which only their workers can reach. The operator must therefore ask a
+ * worker to write results there. For one run, this finds a queue whose workers can do that, and the tasks whose own
+ * workers do not write to that backend. Both are computed from the routes at first use, and then cached.
+ */
+class AppResultStoreRoutes {
+  readonly #plan: Plan;
+  readonly #router: Router;
+  #known: Reach | undefined;
+
+  constructor(plan: Plan, router: Router) {
+    this.#plan = plan;
+    this.#router = router;
+  }
+
+  /** A queue whose workers can write to the app's store. Undefined if no task of the run goes to one. */
+  get route(): Route | undefined {
+    return this.#reach().route;
+  }
+
+  /** Whether the app has its own store, and the workers of this task do not write to it. */
+  isMissedBy(task: TaskStep): boolean {
+    return this.#reach().missedBy.has(task);
+  }
+
+  get isMissedBySome(): boolean {
+    return this.#reach().missedBy.size > 0;
+  }
+
+  #reach(): Reach {
+    if (this.#known !== undefined) return this.#known;
+    const routes = new RouteCache(this.#router);
+    const tasks = this.#plan.steps.filter((step) => step.kind === 'Task');
+    const all = tasks.map((task) => routes.find(task, { attempt: 0, lost: 0 }));
+    const writing = all.map((found) => (isRoute(found) && found.hasOwnResults ? found : undefined));
+    const route = writing.find((found) => found !== undefined);
+    this.#known = { route, missedBy: new Set(route === undefined ? [] : tasks.filter((_, at) => !writing[at])) };
+    return this.#known;
+  }
 }

@@ -157,7 +157,7 @@ export class RunDriver {
     this.schedule();
   }
 
-  /** Whether messages wait until the status has the current revision (see `operator/engine/cache/grouped-map-gate.ts`). */
+  /** Whether messages wait until the status has the current revision (see `GroupedMapGate`). */
   get awaitsStatus(): boolean {
     const awaited = this.run.cache?.awaitedRev;
     return awaited !== undefined && awaited > this.run.statusRev && !this.#isOver;

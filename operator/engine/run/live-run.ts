@@ -32,7 +32,6 @@ import { TextFetcher } from './text-fetcher.ts';
 import { dueAttemptsOf, type Blocked } from '../backpressure/due-attempts.ts';
 import { isPassAccepted, type PassOutcome, type PassSize } from './pass.ts';
 import { RunCache } from '../cache/run-cache.ts';
-import { withCacheFindings } from './after-cache.ts';
 
 /**
  * Holds the stored state, the observations since, and what follows from both. Only a pass decides and writes, and
@@ -328,4 +327,20 @@ export class LiveRun {
     const routes = this.#routes.newCache();
     this.#inFlight.count(this.plan, this.#memory.state, (slot) => this.#routes.find(this.#memory, slot, routes)?.queue);
   }
+}
+
+/**
+ * Adjusts the outcome of a pass (one decide-and-write cycle of the engine) by what the result cache found: the run is
+ * rewritten if a cache hit has lost its value, and gets another pass if lookups remain.
+ */
+function withCacheFindings(
+  run: Parameters<typeof recoveredWithout>[0],
+  cache: RunCache,
+  outcome: PassOutcome,
+): PassOutcome {
+  const { runAgain, hasMore } = cache.takeFindings();
+  if (!isPassAccepted(outcome)) return outcome;
+  const recovered = runAgain.size === 0 ? undefined : recoveredWithout(run, runAgain);
+  if (recovered !== undefined) return { did: 'Lost', recovered, isOfCache: true };
+  return hasMore || runAgain.size > 0 ? { ...outcome, did: 'Something' } : outcome;
 }

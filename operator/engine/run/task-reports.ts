@@ -7,7 +7,9 @@ import type { AttemptReport, LastErrors, Observation } from '#core/workflow/deci
 import type { RunState } from '#core/workflow/state/run-state.ts';
 import { readSlot } from '#core/workflow/state/slots.ts';
 import type { WorkersBySlot } from '#core/workflow/status/task-locations.ts';
-import { LatestBySlot } from './latest-by-slot.ts';
+
+/** Maximum number of map members that are remembered. A map may have 100,000. */
+const maxMembers = 100;
 
 /** The latest reports, workers and errors of one run's tasks, by state slot. */
 export class TaskReports {
@@ -60,5 +62,41 @@ export class TaskReports {
   /** Every success of a cached task names its worker, so there the name does not indicate a long-running task. */
   #isNamedForCache({ seen, step }: Observation): boolean {
     return seen === 'Succeeded' && 'cache' in stepAt(this.#plan, step);
+  }
+}
+
+/**
+ * The latest report about each task of a run, by state slot. It has every step of the plan, but only the most recent
+ * members of maps, so that a wide run does not fill the memory.
+ */
+class LatestBySlot<T> {
+  readonly #planned: number;
+  readonly #values = new Map<number, T>();
+  /** State slots of members, in the order of their latest reports. */
+  readonly #members = new Set<number>();
+
+  /** `planned` is the number of steps in the plan. Their state slots come first. */
+  constructor(planned: number) {
+    this.#planned = planned;
+  }
+
+  get all(): ReadonlyMap<number, T> {
+    return this.#values;
+  }
+
+  set(slot: number, value: T): void {
+    this.#values.set(slot, value);
+    if (slot < this.#planned) return;
+    this.#members.delete(slot);
+    this.#members.add(slot);
+    const [oldest] = this.#members;
+    if (this.#members.size <= maxMembers || oldest === undefined) return;
+    this.#members.delete(oldest);
+    this.#values.delete(oldest);
+  }
+
+  clear(): void {
+    this.#values.clear();
+    this.#members.clear();
   }
 }

@@ -8,7 +8,7 @@ import type { KubeObject } from '#io/kube/object.ts';
 import { resources } from '#io/kube/resource.ts';
 import type { Deployment, Pod } from '../observed-objects.ts';
 import { isLivePod, podFactsOf } from '../workers/pod-facts.ts';
-import { LatestRefusal } from './latest-refusal.ts';
+import { EventReader, lastTimeOf } from './event-reader.ts';
 
 const revisionAnnotation = 'deployment.kubernetes.io/revision';
 /** ReplicaSets are not watched. They are read again after as long as their Deployment has been unchanged, within these. */
@@ -109,4 +109,26 @@ export class ReplicaSetReader {
 
 function revisionOf({ metadata }: KubeObject): number {
   return Number(metadata.annotations?.[revisionAnnotation] ?? 0);
+}
+
+/**
+ * Finds out why the API server refuses the pods of a ReplicaSet now. Its condition keeps the first refusal until all
+ * its pods exist, so a later cause appears only in its events.
+ */
+class LatestRefusal {
+  readonly #events: EventReader;
+
+  constructor(client: KubeClient) {
+    this.#events = new EventReader(client, 'FailedCreate');
+  }
+
+  /** Returns the ReplicaSet with the latest refusal in its condition, or unchanged if its events cannot be read. */
+  async update(set: Deployment, nowMs: number): Promise<Deployment> {
+    const condition = set.status?.conditions?.find(({ reason }) => reason === 'FailedCreate');
+    if (condition === undefined) return set;
+    const event = (await this.#events.read(set, nowMs)).at(-1);
+    if (event?.note === undefined || lastTimeOf(event) < (condition.lastTransitionTime ?? '')) return set;
+    const message = event.note.replace(/^.*?Error creating: /, '');
+    return { ...set, status: { ...set.status, conditions: [{ ...condition, message }] } };
+  }
 }

@@ -18,7 +18,12 @@ import { nameOf } from '#io/kube/object.ts';
 import type { Change } from '#io/kube/object-store.ts';
 import type { CanvasRunRegistry } from '../../canvas-runs/canvas-run-registry.ts';
 import type { Reflectors } from '../../observed/reflectors.ts';
-import { RunBursts, isCheapBurst, type RunBurst } from './run-bursts.ts';
+
+const periodMs = 10_000;
+/** Fewer runs are no load for the API server, so each waits for its own attempt events. */
+const minRuns = 100;
+/** After a costly run, runs with the same steps wait for their own attempt events for this long. */
+const cooldownMs = 60_000;
 
 /** A run that has begun. */
 export interface CostedRun {
@@ -224,4 +229,48 @@ export class RunCosts {
 
 function numbersOf(known: CostedRun | undefined, status: WorkflowStatus): CostReport | undefined {
   return known?.cost === undefined ? costNumbersOf(status.cost) : showRunCost(known.cost, status);
+}
+
+/** The recently ended runs of one namespace that have the same steps. */
+interface RunBurst {
+  /** How many ended since `sinceMs`, and how many in the period before. */
+  ended: number;
+  endedEarlier: number;
+  sinceMs: number;
+  /** When one of them was last found to have a cost that is worth showing. */
+  costlyAtMs: number;
+}
+
+/**
+ * Detects bursts of similar runs that cost next to nothing. The operator marks the cost of such runs as settled in
+ * their final status instead of waiting for it, because one more status write for each would be a large part of their
+ * total work. Counts ended runs by namespace and shape.
+ */
+class RunBursts {
+  readonly #bursts = new Map<string, RunBurst>();
+  #sweptAtMs = 0;
+
+  /** Counts a run that has ended. */
+  add(key: string, nowMs: number): RunBurst {
+    this.#sweep(nowMs);
+    const burst = this.#bursts.get(key) ?? { ended: 0, endedEarlier: 0, sinceMs: nowMs, costlyAtMs: -Infinity };
+    this.#bursts.set(key, burst);
+    if (nowMs - burst.sinceMs >= periodMs) {
+      burst.endedEarlier = nowMs - burst.sinceMs < 2 * periodMs ? burst.ended : 0;
+      [burst.ended, burst.sinceMs] = [0, nowMs];
+    }
+    burst.ended += 1;
+    return burst;
+  }
+
+  #sweep(nowMs: number): void {
+    if (nowMs - this.#sweptAtMs < periodMs) return;
+    this.#sweptAtMs = nowMs;
+    for (const [key, { sinceMs, costlyAtMs }] of this.#bursts)
+      if (nowMs - sinceMs >= 2 * periodMs && nowMs - costlyAtMs >= cooldownMs) this.#bursts.delete(key);
+  }
+}
+
+function isCheapBurst({ ended, endedEarlier, costlyAtMs }: RunBurst, nowMs: number): boolean {
+  return ended + endedEarlier > minRuns && nowMs - costlyAtMs >= cooldownMs;
 }

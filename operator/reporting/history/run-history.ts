@@ -1,6 +1,7 @@
 // Writes a history record to Redis for each run that ends, which the data API serves as a PastWorkflow. Also reads the
 // timings of earlier runs with the same steps, to estimate when a live run will end and to forecast its work.
 import { createHash } from 'node:crypto';
+import { fieldsOf } from '#core/base/json-fields.ts';
 import type { Timers } from '#core/base/timers.ts';
 import type { Plan } from '#core/canvas/plan.ts';
 import {
@@ -17,7 +18,7 @@ import { isStoredCanvasRun } from '#core/resources/sent-canvases/stored-canvas-r
 import { runUidOf } from '#core/resources/sent-canvases/run-uid.ts';
 import type { Parameter } from '#core/resources/templates/parameters.ts';
 import type { WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
-import type { CachedWorkflow } from '#core/resources/trimmed.ts';
+import { isTrimmed, type CachedWorkflow } from '#core/resources/trimmed.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import type { RunIdentity } from '#core/workflow/publish/message.ts';
 import { tickMs } from '#core/workflow/state/slots.ts';
@@ -39,7 +40,6 @@ import type { RunDriver } from '../../engine/driver/run-driver.ts';
 import { reportOf } from '../../engine/driver/run-report.ts';
 import { HistoryMonitor, type HistoryMonitorDeps } from './history-monitor.ts';
 import { PastTimesCache } from './past-times-cache.ts';
-import { readDeclaredParameters } from './template-parameters.ts';
 import { UnwrittenRuns } from './unwritten-runs.ts';
 import { clusterStartOf } from '#core/workflow/state/run-state.ts';
 
@@ -350,4 +350,28 @@ function loadedRunOf(driver: RunDriver): LoadedRun {
 function digestOf(plan: Plan): string | undefined {
   const shape = shapeOf(plan);
   return shape === undefined ? undefined : createHash('sha256').update(shape).digest('base64url').slice(0, 16);
+}
+
+interface Deps {
+  readonly client: KubeClient;
+  readonly reflectors: Pick<Reflectors, 'workflowTemplates'>;
+}
+
+/**
+ * Finds the parameters that a run's template declares. The Workflow's spec has neither their defaults nor their types.
+ * Undefined without a template, and if the template has changed since it was copied or cannot be read.
+ */
+async function readDeclaredParameters(
+  workflow: CachedWorkflow,
+  { reflectors: { workflowTemplates: templates }, client }: Deps,
+): Promise<readonly Parameter[] | undefined> {
+  if (isTrimmed(workflow)) return undefined;
+  const { metadata, spec } = workflow;
+  const { name, resolved } = fieldsOf(fieldsOf(spec)['template']);
+  if (typeof name !== 'string') return undefined;
+  const stored = templates.get(`${metadata.namespace}/${name}`);
+  if (stored === undefined || stored.metadata.generation !== fieldsOf(resolved)['generation']) return undefined;
+  const whole = await templates.whole.read(stored, client).catch(() => undefined);
+  // This version of the template was valid when it was copied, and all its runs share the list.
+  return whole && ((fieldsOf(whole.spec)['parameters'] ?? []) as readonly Parameter[]);
 }

@@ -12,7 +12,7 @@ PR_SET_CHILD_SUBREAPER = 36
 
 
 def fork_worker(stop_marker: str) -> None:
-    """Returns only in the worker. The pod's preStop hook creates the marker (`operator/desired/stop-marker.ts`)."""
+    """Returns only in the worker. The pod's preStop hook creates the marker (`operator/desired/deployment.ts`)."""
     signals = {signal.SIGCHLD, signal.SIGTERM, signal.SIGINT, signal.SIGQUIT, signal.SIGUSR1, signal.SIGUSR2}
     mask = signal.pthread_sigmask(signal.SIG_BLOCK, signals)
     if _remove(stop_marker):

@@ -6,7 +6,7 @@ import { mayShareIn } from '#operator/connections/connection-claims.ts';
 import type { ConnectionState } from '#operator/connections/connection-state.ts';
 import { openConnection } from '#operator/connections/open-connection.ts';
 import { RecordedClaims } from '#operator/connections/recorded-claims.ts';
-import { claimQueue } from '#operator/controllers/task-queue/queue-claim.ts';
+import { claimQueue } from '#operator/controllers/task-queue/task-queue.ts';
 import { queueGroups } from '#operator/observed/object-groups.ts';
 import { withAccount, withDatabase } from '../../support/connection.ts';
 import { startDnsServer } from '../../support/network/dns-server.ts';

@@ -1,4 +1,4 @@
-import { WriteRateLimiter } from '#operator/controllers/workflow/write-rate-limiter.ts';
+import { WriteRateLimiter } from '#operator/controllers/workflow/workflow-status-writer.ts';
 import type { PlantedBug } from './planted-bug.ts';
 import { withProgressReports } from '../world-config/progress-reports.ts';
 import { patchMethod } from './patch-method.ts';

@@ -1,5 +1,5 @@
 import { CanvasRunRegistry } from '#operator/canvas-runs/canvas-run-registry.ts';
-import { RunningTimes } from '#operator/canvas-runs/running-times.ts';
+import { RunningTimes } from '#operator/canvas-runs/promotion-policy.ts';
 import { ClientIdResults } from '#operator/engine/client-ids/client-id-results.ts';
 import type { PlantedBug } from '../bugs/planted-bug.ts';
 import { patchMethod } from '../bugs/patch-method.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { WriteRateLimiter } from '#operator/controllers/workflow/write-rate-limiter.ts';
+import { WriteRateLimiter } from '#operator/controllers/workflow/workflow-status-writer.ts';
 
 test("the write rate limiter allows one second's writes at once, and makes the others wait in order of arrival", () => {
   const turns = new WriteRateLimiter(5);

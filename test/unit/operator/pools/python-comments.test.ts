@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { withoutComments } from '#operator/desired/runtimes/python-comments.ts';
+import { withoutComments } from '#operator/desired/runtimes/launcher.ts';
 
 test.each([
   ['a comment on its own line', "if a:\n    # It's why.\n    b()\n", 'if a:\n\n    b()\n'],

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { beatEntriesOf, beatStatusOf } from '#core/resources/worker-pool/beat-status.ts';
-import { expectedOfBeat } from '#operator/forecast/beat-forecasts.ts';
+import { expectedOfBeat } from '#operator/forecast/forecasts.ts';
 import { condition, pool } from '../../../support/fixtures/why-objects.ts';
 
 const cursor = { task: 't', rule: 'every 1d', sent: 1, missed: 0, next_at: 90_000_000 };

@@ -5,8 +5,7 @@ import type { AmqpDelivery, AmqpFeed } from '#io/brokers/rabbitmq/amqp/amqp-tran
 import { PrefetchedCanvases } from '#io/brokers/rabbitmq/prefetched-canvases.ts';
 import { judgeTakesCanvases } from '#operator/conditions/takes-canvases.ts';
 import { emptyRunCounts, capacityOf, type RunCounts } from '#operator/canvas-intake/canvas-queue-capacity.ts';
-import { ChildCanvasSearch } from '#operator/canvas-intake/child-canvas-search.ts';
-import { PermitLoans } from '#operator/canvas-intake/permit-loans.ts';
+import { ChildCanvasSearch, PermitLoans } from '#operator/canvas-intake/child-canvas-search.ts';
 import { canvasParseContext } from '../../../support/runs/sent-canvas.ts';
 
 const queueWith = (canvases: object): TaskQueue => ({

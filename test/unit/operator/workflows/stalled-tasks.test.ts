@@ -3,7 +3,7 @@ import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import { causeFields } from '#core/why/runs/cause-in-status.ts';
 import type { ControllerDeps } from '#operator/controllers/controller-deps.ts';
 import type { StuckPool } from '#operator/conditions/pool-stuck.ts';
-import { stallCauseOf } from '#operator/controllers/workflow/stalled-tasks.ts';
+import { stallCauseOf } from '#operator/controllers/workflow/workflow-status.ts';
 import { StalledQueues } from '#operator/maintenance/depths/stalled-queues.ts';
 import type { RunDriver } from '#operator/engine/driver/run-driver.ts';
 import { fakeReflectorsOf } from '../../../support/fixtures/fake-reflectors.ts';
