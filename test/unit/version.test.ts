@@ -28,7 +28,7 @@ test('the lock file, the chart and the Python package have the current version',
   expect(read('python/pyproject.toml')).toContain(`\nversion = "${version}"\n`);
 });
 
-test.each(['operator', 'worker-image'])('the image of %s has the version as a label', (folder) => {
+test.each(['operator', 'worker-image'])('the container image of %s has the package version as a label', (folder) => {
   expect(read(`${folder}/Dockerfile`)).toContain(`\nLABEL org.opencontainers.image.version="${version}"\n`);
 });
 
@@ -42,7 +42,7 @@ test('every image tag and package file that a user copies from docs and examples
 });
 
 test.each(['operator/main.ts', 'data-api/main.ts', 'dashboard/server/main.ts', 'worker-image/main.ts'])(
-  '%s prints the version for --version, and needs no settings for that',
+  '%s prints its version for `--version` without needing any configuration',
   { timeout: 60_000 },
   async (program) => {
     // Node's own cache, if the test run has one. Compiling the sources anew takes seconds.

@@ -52,14 +52,14 @@ function namesIn(path: string): readonly string[] {
   return [...path.replace(/\.\w+$/, '').split('/'), ...names];
 }
 
-test('no file name or exported name has a retired word', () => {
+test("no file name or exported name contains a word that the project's terminology has replaced", () => {
   const folders = '{core,io,operator,data-api,worker-image,cli,sdk,dashboard,python/arpeggio_*}';
   const paths = globSync(`${folders}/**/*.{ts,tsx,lua,py}`, { cwd: ROOT, exclude: ['**/node_modules'] });
   const found = [...new Set(paths.flatMap(namesIn))].filter((name) => adviceFor(name) !== undefined);
   expect(found.map((name) => `${name}: say ${adviceFor(name)}`)).toEqual([]);
 });
 
-test('the manual does not say "small run" for a worker-driven run', () => {
+test('the manual does not use the outdated term "small run" for a run that workers drive themselves', () => {
   const pages = globSync(['README.md', 'docs/**/*.md'], { cwd: ROOT, exclude: ['docs/decisions'] });
   expect(pages.length).toBeGreaterThan(50);
   expect(pages.filter((page) => /\bsmall\s+runs?\b/i.test(readFileSync(join(ROOT, page), 'utf8')))).toEqual([]);
@@ -75,6 +75,9 @@ test.each([
   ['lookUpQueue', undefined],
   ['replacement', undefined],
   ['decideInPlace', undefined],
-])('the vocabulary check answers the name %s with the advice %s', (name, advice) => {
-  expect(adviceFor(name)).toBe(advice);
-});
+])(
+  'the terminology check suggests a replacement only for identifiers with an outdated word (%s: %s)',
+  (name, advice) => {
+    expect(adviceFor(name)).toBe(advice);
+  },
+);

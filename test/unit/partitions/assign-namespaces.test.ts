@@ -16,7 +16,7 @@ function demandOf({ used = 'a b c d e f', groups = [] as string[][], busy = [] a
   return { inUse: new Set(used.split(' ')), groupOf: mergeNamespaceGroups(groups), busy };
 }
 
-describe('a namespace that has no operator', () => {
+describe('when several operators divide the namespaces among themselves, a namespace that has no operator yet', () => {
   test.each([
     {
       why: 'goes to the operator with the fewest namespaces',
@@ -47,7 +47,7 @@ describe('a namespace that has no operator', () => {
   });
 });
 
-test('groups of namespaces that a namespace joins move to one operator, once their operators have released them', () => {
+test('two groups of namespaces that become linked move to a single operator, but only after the old operator has released them', () => {
   const groups = [
     ['a', 'b'],
     ['c', 'd'],
@@ -60,7 +60,7 @@ test('groups of namespaces that a namespace joins move to one operator, once the
   expect(textOf(completeMoves(asked, ['c', 'd']))).toBe('X: a b c d; Y:');
 });
 
-describe('when an operator is gone', () => {
+describe('the namespaces of an operator that is gone are reassigned to the remaining operators', () => {
   test.each([
     { why: 'only its namespaces move', from: 'X: a b; Y: c d e; Z: f', want: 'Y: c d e; Z: a b f' },
     { why: 'its namespaces are divided among the others', from: 'X: a b; Y: c; Z: d', want: 'Y: a c; Z: b d' },
@@ -73,7 +73,7 @@ describe('when an operator is gone', () => {
   });
 });
 
-describe('spreading namespaces over operators', () => {
+describe('rebalancing the namespaces evenly over several operators', () => {
   test.each([
     { why: 'fills a new operator', from: 'X: a b c; Y: d e f; Z:', want: 'X: a>Z b c; Y: d>Z e f; Z:' },
     { why: 'leaves a difference of one', from: 'X: a b; Y: c', want: 'X: a b; Y: c' },
@@ -95,6 +95,6 @@ describe('spreading namespaces over operators', () => {
   });
 });
 
-test('a manually edited assignment moves no namespace to an unknown operator', () => {
+test('a hand-edited assignment of namespaces to operators is parsed without its malformed entries and its moves to unknown operators', () => {
   expect(textOf(sharesOf('hello; : a; X: b>Q c>; '))).toBe('X: b c>');
 });

@@ -67,14 +67,14 @@ function openCluster(namespaces: readonly string[], busyNamespaces: readonly str
 
 const spreadMs = partitionTimes.rebalanceAfterMs + 3_000;
 
-test("a new namespace gets an operator at once, and no leader's term ends", async () => {
+test("a new namespace is assigned to an operator at once, without interrupting that operator's leadership", async () => {
   const { start, tell } = openCluster(['a']);
   const only = await start('x');
   await tell('b', 'object');
   expect([only.has(), only.state.terms]).toEqual(['a b', 1]);
 });
 
-test('a failover takes under five seconds, and does not end the terms of the other operators', async () => {
+test("a failed operator's namespaces are taken over in under five seconds, without interrupting the leadership of the other operators", async () => {
   const { clock, start } = openCluster(['a', 'b', 'c']);
   const [x, y, z] = [await start('x'), await start('y'), await start('z')];
   await clock.advance(spreadMs);
@@ -88,7 +88,7 @@ test('a failover takes under five seconds, and does not end the terms of the oth
   expect([x.has(), y.state.terms, z.state.terms]).toEqual(['', 1, 1]);
 });
 
-test('in a rollout each new pod gets the partition of an old one within a poll', async () => {
+test('during a rollout of the operator, each new pod takes over the namespaces of an old pod within one poll of the Lease', async () => {
   const { clock, start } = openCluster(['a', 'b', 'c', 'd']);
   const old = [await start('old-1'), await start('old-2')];
   await clock.advance(spreadMs);
@@ -105,7 +105,7 @@ test('in a rollout each new pod gets the partition of an old one within a poll',
   expect(fresh.map(({ state }) => state.terms)).toEqual([1, 1]);
 });
 
-test('a busy namespace that appears later gets an operator to itself', async () => {
+test('a busy namespace that is created later gets an operator pod to itself', async () => {
   const { clock, start, tell } = openCluster(['a', 'b', 'c', 'd'], ['hot']);
   const both = [await start('x'), await start('y')];
   await clock.advance(spreadMs);
@@ -114,13 +114,13 @@ test('a busy namespace that appears later gets an operator to itself', async () 
   expect(both.map(({ has }) => has()).toSorted()).toEqual(['a b c d', 'hot']);
 });
 
-test('a restarted operator takes over at once from the previous process in its pod', async () => {
+test('an operator that restarts in the same pod takes over the namespaces of its previous process at once', async () => {
   const { start } = openCluster(['a']);
   (await start('x')).state.isCut = true;
   expect((await start('x')).has()).toBe('a');
 });
 
-test('an operator without partitions waits for the living holders, even in the pod of a dead holder', async () => {
+test('an operator that wants to lead all namespaces gets the Lease only when none of the operators that share the Lease is alive', async () => {
   const { clock, timers, start, place } = openCluster(['a']);
   const [x, y] = [await start('x'), await start('y')];
   x.state.isCut = true;
@@ -140,7 +140,7 @@ test('an operator without partitions waits for the living holders, even in the p
   expect(y.has()).toBe('');
 });
 
-test('an operator continues after somebody has removed the partitions from the Lease', async () => {
+test('an operator keeps working after somebody removes the assignment of namespaces from the shared Lease', async () => {
   const { clock, start, place } = openCluster(['a']);
   const only = await start('x');
   await patchLease(place, { metadata: { annotations: { [partitionsAnnotation]: null } } });
@@ -148,7 +148,7 @@ test('an operator continues after somebody has removed the partitions from the L
   expect([only.has(), only.state.terms]).toEqual(['a', 2]);
 });
 
-test('an empty namespace leaves the Lease after its connections are closed, and ends no term', async () => {
+test("an empty namespace is removed from the operators' shared Lease once its connections are closed, without interrupting leadership", async () => {
   const { clock, seen, start, tell, place } = openCluster(['a', 'b', 'c']);
   const only = await start('x');
   seen.connected.add('c');
@@ -158,7 +158,7 @@ test('an empty namespace leaves the Lease after its connections are closed, and 
   expect([only.has(), only.state.terms]).toEqual(['a c', 1]);
 });
 
-test('with 500 namespaces an idle operator makes one call a second alone, and five beside others', async () => {
+test('with 500 namespaces, an idle operator makes one API call a second when alone, and five when it shares the Lease with others', async () => {
   const { clock, seen, start } = openCluster(Array.from({ length: 500 }, (_, at) => `team-${at}`));
   const callsASecond = async (): Promise<number> => {
     const before = seen.calls;

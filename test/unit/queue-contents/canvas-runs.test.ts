@@ -14,9 +14,12 @@ test.each([
   // A patch that is sent twice begins one round.
   [{ retryFailed: 1 }, runOf('Failed', { retryFailed: 1 }), undefined],
   [{ promote: true }, runOf('Succeeded'), 'Workflow'],
-])('the patch %j of a CanvasRun becomes the matching request to the operator', (spec, run, wish) => {
-  expect(actionOfPatch({ spec }, run)).toEqual({ ok: true, value: wish });
-});
+])(
+  'the patch %j of a CanvasRun (a run stored only in Redis) becomes the matching request to the operator, unless already applied',
+  (spec, run, wish) => {
+    expect(actionOfPatch({ spec }, run)).toEqual({ ok: true, value: wish });
+  },
+);
 
 test.each([
   [
@@ -30,9 +33,12 @@ test.each([
   [{ spec: { retryFailed: 5 } }, runOf('Failed'), 'spec.retryFailed is 5; give 1'],
   [{ spec: { retryFailed: 1 } }, runOf('Running'), 'canvas-1 is Running'],
   [{ spec: { promote: true, cancel: true } }, runOf('Running'), 'cannot be combined'],
-])('the patch %j of a CanvasRun is refused, and no part of it is silently dropped', (patch, run, sentence) => {
-  expect(actionOfPatch(patch, run)).toEqual({ ok: false, error: expect.stringContaining(sentence) as string });
-});
+])(
+  'the unsupported patch %j of a CanvasRun (a run stored only in Redis) is rejected with a reason, not partly ignored',
+  (patch, run, sentence) => {
+    expect(actionOfPatch(patch, run)).toEqual({ ok: false, error: expect.stringContaining(sentence) as string });
+  },
+);
 
 test.each([
   ['', ['Live', 'Failed', 'Succeeded']],
@@ -40,11 +46,14 @@ test.each([
   ['ended=true,state!=Succeeded', ['Live', 'Failed']],
   ['state=Succeeded', ['Live', 'Succeeded']],
   ['ended=soon', 'ended is "soon"; give true or false'],
-])('the selector "%s" reads only the lists that may have its runs', (text, shelves) => {
-  const fields = parseSelector(text);
-  const selection = canvasRunSelectionOf([], fields.ok ? fields.value : []);
-  expect(selection.ok ? selection.value.shelves : selection.error).toEqual(shelves);
-});
+])(
+  'listing CanvasRuns with the field selector "%s" reads only the Redis lists (live, failed, succeeded) that can hold a match',
+  (text, shelves) => {
+    const fields = parseSelector(text);
+    const selection = canvasRunSelectionOf([], fields.ok ? fields.value : []);
+    expect(selection.ok ? selection.value.shelves : selection.error).toEqual(shelves);
+  },
+);
 
 test.each([
   ['', false],
@@ -54,10 +63,13 @@ test.each([
   ['ended=true,state!=Succeeded', true],
   ['state=Succeeded', true],
   ['state=NoQueue', true],
-])('whether the selector "%s" avoids reading all worker-driven runs is %s', (text, skipsWorkerDriven) => {
-  const fields = parseSelector(text);
-  expect(canvasRunSelectionOf([], fields.ok ? fields.value : [])).toMatchObject({ value: { skipsWorkerDriven } });
-});
+])(
+  'listing CanvasRuns avoids scanning all runs that workers drive themselves only if the selector allows that ("%s": %s)',
+  (text, skipsWorkerDriven) => {
+    const fields = parseSelector(text);
+    expect(canvasRunSelectionOf([], fields.ok ? fields.value : [])).toMatchObject({ value: { skipsWorkerDriven } });
+  },
+);
 
 test.each([
   ['text=0C1D7E52', '0c1d7e52'],
@@ -65,7 +77,10 @@ test.each([
   ['text!=0c1d7e52', undefined],
   ['text=facade', undefined],
   ['text=2027-01-01', undefined],
-])('the selector "%s" looks only at the worker-driven runs whose id has %s', (text, workerDrivenWith) => {
-  const fields = parseSelector(text);
-  expect(canvasRunSelectionOf([], fields.ok ? fields.value : [])).toMatchObject({ value: { workerDrivenWith } });
-});
+])(
+  'a text search of CanvasRuns narrows the runs that workers drive themselves by id only if the text looks like an id ("%s": %s)',
+  (text, workerDrivenWith) => {
+    const fields = parseSelector(text);
+    expect(canvasRunSelectionOf([], fields.ok ? fields.value : [])).toMatchObject({ value: { workerDrivenWith } });
+  },
+);

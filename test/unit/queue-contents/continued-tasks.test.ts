@@ -6,7 +6,7 @@ test.each([
   ['cannot be opened', fail('Redis is away'), 503],
   ['is gone', undefined, 404],
 ])(
-  'listing tasks fails in the middle of a run that %s, and only warns before and after that run',
+  "a paged list of a Workflow's tasks fails if its cursor is inside a run that %s, and otherwise only warns",
   async (_, opened, code) => {
     const tasks = new WorkflowTasks({
       gateway: { list: () => Promise.resolve([]), mayShow: () => Promise.resolve(true) },

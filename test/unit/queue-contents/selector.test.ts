@@ -3,7 +3,7 @@ import { isSelected, parseSelector } from '#core/queue-contents/selector.ts';
 
 const texts = { queue: 'mail', task: 'send_email' };
 
-describe('a selector', () => {
+describe('a Kubernetes-style selector for dead letters', () => {
   test.each([
     ['', true],
     ['queue=mail', true],
@@ -22,12 +22,12 @@ describe('a selector', () => {
     // Without the label nothing is equal, and everything else is true.
     ['reason=Poison', false],
     ['reason!=Poison', true],
-  ])('whether "%s" selects a dead letter of the queue mail is %s', (text, selects) => {
+  ])('matches a dead letter of the queue "mail" only if all its terms hold ("%s": %s)', (text, selects) => {
     const parsed = parseSelector(text);
     expect(parsed.ok && isSelected(texts, parsed.value)).toBe(selects);
   });
 
-  test.each(['a b', 'queue=a=b', '=a', 'queue in mail'])('"%s" is refused', (text) => {
+  test.each(['a b', 'queue=a=b', '=a', 'queue in mail'])('is rejected if its syntax is invalid: "%s"', (text) => {
     expect(parseSelector(text)).toEqual({
       ok: false,
       error: expect.stringContaining('is not a valid selector') as string,

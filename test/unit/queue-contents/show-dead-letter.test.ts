@@ -29,7 +29,7 @@ function entryOf(letter: string, isLong = false): ListEntry {
 
 const show = (entry: ListEntry, maxCharacters = 20) => showDeadLetter(entry, place, { maxCharacters }).object;
 
-describe('a dead letter', () => {
+describe('a dead-lettered message', () => {
   const letter = (text: string): string => JSON.stringify({ reason: 'Poison', message: 'It "died".', at, text });
 
   test('is shown with the beginning of its arguments', () => {
@@ -60,7 +60,7 @@ describe('a dead letter', () => {
     ],
     ['that holds no message', letter('{"half'), '', 'Poison'],
     ['that is malformed', 'oops', '', 'Unreadable'],
-  ])('%s is shown as well as possible', (_what, text, task, reason) => {
+  ])('%s is still shown, with whatever task name and reason can be read', (_what, text, task, reason) => {
     expect(show(entryOf(text))).toMatchObject({ task, reason });
   });
 

@@ -27,11 +27,16 @@ test.each([
     isScheduled: true,
     seconds: 7_200,
   },
-])('the expected wait of a task is $is', ({ status, paused = false, eta, isScheduled = false, seconds }) => {
-  expect(expectedWaitSeconds({ position: 5_800, isScheduled, eta }, { spec: { paused }, status }, nowMs)).toBe(seconds);
-});
+])(
+  'the estimated wait of a task in a queue is $is',
+  ({ status, paused = false, eta, isScheduled = false, seconds }) => {
+    expect(expectedWaitSeconds({ position: 5_800, isScheduled, eta }, { spec: { paused }, status }, nowMs)).toBe(
+      seconds,
+    );
+  },
+);
 
-test('dropped tasks do not count towards the rate at which workers take tasks', () => {
+test('tasks that are dropped from a queue do not count towards the rate at which workers take tasks', () => {
   const flowOf = (dropped: number): QueueFlow => {
     let flow = recordFlowReading(undefined, { atMs: 0, waiting: 9_000, taken: 0 });
     for (let taken = 1; taken <= 400; taken += 1)
@@ -46,7 +51,7 @@ test('dropped tasks do not count towards the rate at which workers take tasks', 
   expect([takenRateOf(flowOf(5_000)), takenRateOf(flowOf(0))]).toEqual([expect.closeTo(4, 1), undefined]);
 });
 
-test('`why` estimates how long a backlog takes, unless the queue is blocked', () => {
+test("`kubectl arpeggio why` estimates when the last waiting task of a queue starts, unless the queue's pool is broken", () => {
   const queue = { status: { waiting: 5_800, rateOut: '4/s' }, spec: {} } as Parameters<typeof withBacklogWait>[1];
   expect(withBacklogWait({ sentence: 'busy', cause: 'PoolTooSmall' }, queue).sentence).toBe(
     'busy; the last waiting task starts in about 24m',
@@ -72,7 +77,7 @@ test.each([
   { labels: 'queue=other', fields: '', does: 'reads nothing' },
   { labels: '', fields: 'id=a', does: 'is refused' },
 ])(
-  'a request for waiting tasks with the labels "$labels" and the fields "$fields" $does',
+  'a list of waiting tasks is filtered by its label selector "$labels" and field selector "$fields" (the request $does)',
   ({ labels, fields, does }) => {
     const [ofLabels = [], ofFields = []] = [labels, fields]
       .map(parseSelector)

@@ -36,7 +36,7 @@ function shown(
   return find(run, ...found).tasks.map((task) => showWorkflowTask(run, task, details));
 }
 
-describe('the tasks of a Workflow', () => {
+describe('the tasks that the API lists for a Workflow', () => {
   const spec = {
     chain: [{ map: { task: 'resize', range: 3 } }, { task: 'load' }, { group: [{ task: 'a' }, { task: 'b' }] }],
     finally: [{ task: 'clean' }],
@@ -55,7 +55,7 @@ describe('the tasks of a Workflow', () => {
     expect(shown(aRun({ task: 'only' })).map(({ metadata }) => metadata.name)).toEqual(['nightly']);
   });
 
-  test('have no times if they were restored from a checkpoint', () => {
+  test("have no timestamps if the run was restored from the checkpoint in the Workflow's status", () => {
     const run = aRun({ chain: [{ task: 'a' }, { task: 'b' }] }, { a: [done(0)], b: [done(9)] });
     const times = new TaskTimes(run.view.plan, run.view.state, [500]);
     const details = { times, queueOf: () => 'default', maxCharacters: 256, isAlone: false };
@@ -67,7 +67,7 @@ describe('the tasks of a Workflow', () => {
     expect(stepDurations(run.view, times)).toMatchObject([{ task: 'b', seconds: 4 }]);
   });
 
-  test('show when they could begin and when they ended, also if they depend on others', () => {
+  test('show when they became ready to start and when they ended, also if they depend on other tasks', () => {
     const run = aRun(spec, {
       resize: [done(3), done(6, 1), done(5, 2)],
       load: [done(7)],

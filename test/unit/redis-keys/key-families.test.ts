@@ -5,7 +5,7 @@ import { familyOf, keyFamilies } from '#core/redis-keys/key-families.ts';
 import { ROOT } from '../../../scripts/command.ts';
 
 // `test/integration/connections/redis-keys.test.ts` sees only the keys of the work that it runs. This finds those of rare paths too.
-test('every kind of key that the sources name is in the table of key families', () => {
+test('every `arp:` Redis key prefix in the source code is listed in the table that documents the Redis keys', () => {
   const kindsIn = (text: string): string[] => text.match(/(?<![\w-])arp:[a-z][a-z-]*/g) ?? [];
   const families = Object.values(keyFamilies).flat();
   // The last two are the prefix of a virtual host and a member of a sorted set.
@@ -25,6 +25,6 @@ test.each([
   ['mail\u0006\u00163', '<queue>'],
   ['mails', undefined],
   ['arp:r:1:z', undefined],
-])('%j belongs to the family of %s', (key, first) => {
+])('a Redis key is matched to its pattern in the table that documents the Redis keys (%j: %s)', (key, first) => {
   expect(familyOf(key, ['mail'])?.keys[0]).toBe(first);
 });

@@ -13,19 +13,19 @@ const earlier = { metadata: { ...metadata, annotations: { 'arpeggio.dev/applied-
 const applied = (release: string, existing: object | undefined) =>
   withRelease(desired, release, existing as Deployment | undefined) as Deployment;
 
-test('an upgrade leaves the pod template of a pool unchanged, and still knows the release of its pods', () => {
+test("an operator upgrade leaves a pool's pod template unchanged, and still recognizes which release of the pool the pods run", () => {
   const upgraded = applied('A', earlier);
   expect(upgraded.spec).toEqual(desired.spec);
   expect(releaseOfTemplate(upgraded, upgraded)).toBe('A');
 });
 
-test('the pods of a release differ from the earlier ones, and going back needs no new pods', () => {
+test("pods of a pool's new release can be told from older pods, and a rollback restores the exact earlier pod template", () => {
   const next = applied('B', applied('A', undefined));
   expect([releaseOfTemplate(next, next), releaseOfPod({}, next)]).toEqual(['B', 'A']);
   expect(applied('A', next).spec).toEqual(desired.spec);
 });
 
-test('an older pod counts until ten seconds after its deletion was requested, however long it drains', () => {
+test("a terminating pod of a pool's old release stops counting ten seconds after its deletion was requested, however long its grace period", () => {
   const pod = { metadata: { deletionTimestamp: '1970-01-01T01:00:00Z', deletionGracePeriodSeconds: 3_600 } };
   const reflectors = { deployments: { get: () => earlier }, pods: { group: () => [pod] } } as unknown as Reflectors;
   const pool = { metadata: { ...metadata, uid: 'pool' }, spec: {} } as unknown as WorkerPool;

@@ -26,7 +26,7 @@ function outcomeOf(policy: WaitForRelease, first: Partial<PoolReleases>, ...late
   return verdict.wait === undefined ? (verdict.older?.reason ?? 'starts') : 'waits';
 }
 
-describe('a new run', () => {
+describe("depending on the rollout of its worker pool's latest release, a new workflow run", () => {
   test.for<[string, Partial<PoolReleases>, string]>([
     ['starts if all pods have the release', { pods: pods('BB') }, 'starts'],
     ['starts during a restart, whose pods have the same release', { pods: pods('Bb') }, 'starts'],
@@ -43,7 +43,7 @@ describe('a new run', () => {
   });
 });
 
-describe('a run that waits for the release B, which replaces A,', () => {
+describe('a workflow run that waits for its worker pool to roll out release B in place of release A', () => {
   const refused = { applied: 'A', template: 'A', refusal: 'a queue is missing' };
   test.for<[string, [number, Partial<PoolReleases>][], string]>([
     ['starts when the last pod of A is gone', [[5, { pods: pods('Bb') }]], 'starts'],
@@ -83,7 +83,7 @@ describe('a run that waits for the release B, which replaces A,', () => {
     expect(judgeReleases(withNewReleases([], [pool()], context), () => undefined, context).wait).toBeUndefined();
   });
 
-  test('goes on waiting for a healthy pool when the release of another one fails', () => {
+  test("keeps waiting for a healthy pool's rollout when the release of another pool fails", () => {
     const [pools, context] = [
       [pool({ failure: 'it exited' }), pool({ pool: 'gpu' })],
       { policy: 'Preferred', nowMs: 0 } as const,
@@ -96,7 +96,7 @@ describe('a run that waits for the release B, which replaces A,', () => {
   });
 });
 
-test('a run with Required that never waited is held by the restore of its release, and not by a later one', () => {
+test("a run that requires a pool's new release waits if that release is rolled back, but not if a later release is rolled back", () => {
   const done = { pods: pods('B') };
   expect(outcomeOf('Required', done, [60, { template: 'A', pods: pods('Ba') }])).toBe('waits');
   expect(outcomeOf('Required', done, [60, { ...on('C'), pods: pods('Bc') }])).toBe('starts');
@@ -114,6 +114,6 @@ test.for<[string[], string | undefined]>([
   [['kubectl-arpeggio'], 'Create'],
   [['arpeggio-operator'], undefined],
   [['OpenAPI-Generator', 'kubectl-patch', 'kubectl-label'], undefined],
-])('a Workflow with the field managers %j has the sender %s', ([managers, sender]) => {
+])('the field managers of a Workflow tell whether it was applied or created (%j: %s)', ([managers, sender]) => {
   expect(senderAmong(managers)).toBe(sender);
 });

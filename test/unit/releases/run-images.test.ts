@@ -10,7 +10,7 @@ const charged = (before: RunCost | undefined, step: number, ...ranOn: RanImage[]
     packRunCost(withCharges(before, new Map([[step, { ...emptyCharge('r', step, 't'), interrupted: 1, ranOn }]]))),
   );
 
-test("a run's stored cost collects the steps of each image, beside its other figures", () => {
+test('the stored cost of a run records which steps ran on each container image, and keeps its other totals', () => {
   const cost = charged(charged(charged(undefined, 2, ran('1')), 1, ran('1'), ran('2')), 3);
   expect(cost?.images).toEqual([
     { ...ran('1'), steps: [1, 2] },
@@ -19,7 +19,7 @@ test("a run's stored cost collects the steps of each image, beside its other fig
   expect([cost?.steps.length, cost?.total.interrupted]).toEqual([3, 3]);
 });
 
-test('malformed images in Redis are ignored', () => {
+test("malformed records of a run's container images in Redis are ignored", () => {
   expect(parseImages([null, 3, { ...ran('1'), steps: ['x'] }, { steps: [] }])).toEqual([]);
 });
 
@@ -33,16 +33,19 @@ test.for<[string, RanImage[], string[]]>([
   ['two pools', [ran('1'), ran('2', 'gpu:2', 'gpu')], []],
   ['two default images of one release, as after an upgrade', [ran('1', 'worker:8'), ran('1', 'worker:9')], []],
   ['a pod whose release is unknown', [ran('1'), ran('')], []],
-])('a run on %s gets the right warning', ([, images, warnings]) => {
-  expect(
-    releaseWarnings(
-      {},
-      images.map((each) => ({ ...each, steps: [0] })),
-    ),
-  ).toEqual(warnings);
-});
+])(
+  'a run gets a warning only if its steps ran on several releases of the same worker pool: %s',
+  ([, images, warnings]) => {
+    expect(
+      releaseWarnings(
+        {},
+        images.map((each) => ({ ...each, steps: [0] })),
+      ),
+    ).toEqual(warnings);
+  },
+);
 
-test('a run warns of steps on the release that its awaited one replaced, as after an undo', () => {
+test('a run gets a warning if steps ran on an older release of a pool than the run waited for, as after a rollback', () => {
   const since = '2027-01-01T00:00:00Z';
   const releases = [{ pool: 'shop', release: '2', replaces: ['1'], olderPods: 0, since, progressAt: since }];
   const warningsOn = (image: RanImage) => releaseWarnings({ releases }, [{ ...image, steps: [0] }]);

@@ -71,7 +71,7 @@ describe('the checker for structural CRD schemas', () => {
 });
 
 describe.each(resourceKinds)('the CRD of %s', (kind) => {
-  test('is structural, described and bounded throughout', () => {
+  test('has a structural schema in which every field has a description and size limits', () => {
     expect(findStructuralViolations(buildObjectSchema(kind), kind)).toEqual([]);
   });
 
@@ -81,13 +81,13 @@ describe.each(resourceKinds)('the CRD of %s', (kind) => {
     expect(Buffer.byteLength(annotation)).toBeLessThan(240_000);
   });
 
-  test('differs from the fully described schema in nothing but descriptions', () => {
+  test('differs from the schema with full-length descriptions only in its descriptions', () => {
     const checksOf = (schema: OpenApiSchema): string =>
       JSON.stringify(schema, (key, value: unknown) => (key === 'description' ? undefined : value));
     expect(checksOf(schemaOf(kind))).toBe(checksOf(buildObjectSchema(kind)));
   });
 
-  test('describes every field in full, or points to a path of kubectl explain that does', () => {
+  test('describes every field in full, or names the `kubectl explain` path that has the full description', () => {
     const served = descriptionsOf(schemaOf(kind), kind.toLowerCase());
     const full = descriptionsOf(buildObjectSchema(kind), kind.toLowerCase());
     const isStartOfFull = (path: string): boolean => {
@@ -108,7 +108,7 @@ describe.each(resourceKinds)('the CRD of %s', (kind) => {
     expect(new Map([...full.keys()].map((path) => [path, explain(path)]))).toEqual(full);
   });
 
-  test('has no empty entry in kubectl explain on the main path', () => {
+  test('has a description in `kubectl explain` for each of its main spec fields', () => {
     const ofSteps = /^spec(\.(retry|cache|map|chord|group|chain(\.(retry|cache|map|chord|group))?))?\.\w+$/;
     const entries = [...descriptionsOf(schemaAt(kind, 'spec'), 'spec')].filter(
       ([path]) => !kind.startsWith('Workflow') || ofSteps.test(path),
@@ -117,7 +117,7 @@ describe.each(resourceKinds)('the CRD of %s', (kind) => {
     expect(entries.filter(([, text = '']) => text === '')).toEqual([]);
   });
 
-  test('has conditions as a map by type', () => {
+  test('declares `status.conditions` as a list map keyed by `type`', () => {
     expect(schemaAt(kind, 'status.conditions')).toMatchObject({
       'x-kubernetes-list-type': 'map',
       'x-kubernetes-list-map-keys': ['type'],
@@ -183,13 +183,16 @@ describe('the Workflow CRD', () => {
     expect(fieldNames(schemaAt('Workflow', path))).toEqual(offers);
   });
 
-  test.each(['chain[]', 'map', 'retry', 'link[]'])('accepts unknown fields below the second level: %s', (field) => {
-    const below = schemaAt('Workflow', `spec.chain[].group[].${field}`);
-    expect(below).toMatchObject({ type: 'object', 'x-kubernetes-preserve-unknown-fields': true });
-    expect(fieldNames(below)).toEqual([]);
-  });
+  test.each(['chain[]', 'map', 'retry', 'link[]'])(
+    'preserves unknown fields in steps that are nested more than two levels deep: %s',
+    (field) => {
+      const below = schemaAt('Workflow', `spec.chain[].group[].${field}`);
+      expect(below).toMatchObject({ type: 'object', 'x-kubernetes-preserve-unknown-fields': true });
+      expect(fieldNames(below)).toEqual([]);
+    },
+  );
 
-  test('leaves out a check only where another one implies it', () => {
+  test('omits `minLength` from a field only where another check implies it', () => {
     expect(schemaAt('Workflow', 'spec.group[].timeLimit')).not.toHaveProperty('minLength');
     expect(schemaAt('Workflow', 'spec.group[].when')).toHaveProperty('minLength', 1);
   });
@@ -202,7 +205,7 @@ describe('the Workflow CRD', () => {
     expect(texts(6).filter((text) => ours.test(text) !== subdomain.test(text))).toEqual([]);
   });
 
-  test('sets no defaults, because they would change the frozen spec of running Workflows', () => {
+  test('sets no defaults, because they would change the immutable spec of running Workflows', () => {
     expect(JSON.stringify(schemaAt('Workflow', 'spec'))).not.toContain('"default"');
   });
 
@@ -212,7 +215,7 @@ describe('the Workflow CRD', () => {
     'spec.finally[].expires',
     'spec.chain[].retry.backoff',
     'spec.chain[].eta',
-  ])('describes in words the format that %s must have', (path) => {
+  ])('explains the required format of %s in words, not with a regular expression', (path) => {
     const text = schemaAt('Workflow', path);
     expect(text).not.toHaveProperty('pattern');
     expect(text['x-kubernetes-validations']?.[0]?.message).toMatch(/^must be a (duration|timestamp).* like /);
@@ -240,7 +243,7 @@ test.each(resourceKinds)('no field name of a %s is a word that YAML 1.1 reads as
   expect(names.filter((name) => /^(y|n|yes|no|on|off|true|false)$/i.test(name ?? ''))).toEqual([]);
 });
 
-test('every reason is valid in a Kubernetes condition, and has a description', () => {
+test('every reason that the operator can put in a status condition is valid in Kubernetes and has a description', () => {
   const tables = Object.values(reasons) as Readonly<Record<string, string>>[];
   expect(tables.length).toBeGreaterThanOrEqual(6);
   for (const [reason, meaning] of tables.flatMap((table) => Object.entries(table))) {

@@ -87,11 +87,11 @@ test.each([
     { group: [{ ...step('a'), when: 'result > 1' }] },
     'receives no result from a previous step',
   ],
-])('dependsOn is refused for %s', (_, spec, says) => {
+])('a spec with invalid `dependsOn` is rejected: %s', (_, spec, says) => {
   expect(problemsOf(spec)).toContain(says);
 });
 
-test('a member can refer to the results of all that it depends on: indirectly, in nested steps, and later in the list', () => {
+test('a group member can use the result of any step that it depends on, even indirectly, nested, or listed later', () => {
   const last = {
     dependsOn: ['b'],
     when: 'result > 1 && steps.a.state == "Succeeded"',
@@ -102,13 +102,13 @@ test('a member can refer to the results of all that it depends on: indirectly, i
   expect(steps[2]).toMatchObject({ input: { from: 'Step', step: 3 }, args: [[{ step: 5 }]] });
 });
 
-test('a dependsOn path of 10,000 members is planned, and a cycle of as many gets a short error', () => {
+test('a path of 10,000 tasks linked by `dependsOn` can be planned, and a cycle of 10,000 gets a short error message', () => {
   const group = Array.from({ length: 10_000 }, (_, at) => step(`n${at}`, `n${at + 1}`));
   expect(planned({ group: [...group, step('n10000')] }).steps).toHaveLength(10_002);
   expect(problemsOf({ group: [...group, step('n10000', 'n0')] })).toContain('n19 → 9981 more → n0;');
 });
 
-test('with dependsOn, a result is kept only if a member takes it, and read only if a map splits it', () => {
+test('with `dependsOn`, a result is kept only if another task receives it, and the operator reads it only to run a `map` over it', () => {
   const header = [step('a'), step('b'), step('c'), { ...step('d', 'a'), immutable: true }];
   const maps = [['b'], ['b', 'c']].map((dependsOn) => ({ dependsOn, map: { task: 't' } }));
   const plan = planned({ chord: { header: [...header, ...maps], body: { task: 't', immutable: true } } });
@@ -116,7 +116,7 @@ test('with dependsOn, a result is kept only if a member takes it, and read only 
   expect([...tasksReadByOperator(plan)]).toEqual([2]);
 });
 
-test('a template may have dependsOn, but not as a parameter', () => {
+test('a WorkflowTemplate may use `dependsOn`, but a template parameter may not supply its value', () => {
   const parameters = [{ name: 'after', type: 'string' }];
   expect(parseTemplate({ group: [step('a'), step('b', 'a')] }).ok).toBe(true);
   expect(

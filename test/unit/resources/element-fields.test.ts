@@ -36,7 +36,7 @@ describe('a task in a Workflow spec', () => {
         onLost: 'Fail',
       },
     },
-  ])('accepts %j, wherever the task is', (fields) => {
+  ])('accepts the valid options %j at the top level, in a chain, in a callback and in a `map`', (fields) => {
     const task = { task: 't', ...fields };
     for (const spec of [
       task,
@@ -48,7 +48,7 @@ describe('a task in a Workflow spec', () => {
   });
 });
 
-describe('a task in a Workflow spec is refused', () => {
+describe('a task in a Workflow spec is rejected', () => {
   const noDuration = 'must be a duration like 90s, 1h30m or 7d';
   const noMoment = 'is not a valid date and time: check its month, day, hour and minute';
   test.each([
@@ -105,7 +105,7 @@ describe('a task in a Workflow spec is refused', () => {
     { fields: { retry: { for: ['Time Out'] } }, says: 'spec.retry.for[0]: is not a valid exception name' },
     { fields: { retry: { escalateTo: 'Large' } }, says: 'spec.retry.escalateTo: is not a valid object name' },
     { fields: { retry: { onLost: 'Ignore' } }, says: 'spec.retry.onLost: must be Retry or Fail' },
-  ])('with $fields', ({ fields, says }) => {
+  ])('with the invalid options $fields', ({ fields, says }) => {
     expect(problemsOf({ task: 't', ...fields })).toContain(says);
     expect(problemsOf({ map: { task: 't', range: 3, ...fields } })).toContain(says.replace('spec', 'spec.map'));
   });
@@ -118,7 +118,7 @@ describe('a task in a Workflow spec is refused', () => {
   });
 });
 
-describe('an element that is not a task', () => {
+describe('a group or `map` in a Workflow spec', () => {
   test.each([
     {
       spec: { group: [], countdown: '1s' },
@@ -128,12 +128,12 @@ describe('an element that is not a task', () => {
       spec: { map: { task: 't', range: 1 }, queue: 'q' },
       says: 'spec.queue: is valid only on a task; this element is a map, so move the field into the map, next to its task',
     },
-  ])('is refused if it has a field of a task: $says', ({ spec, says }) => {
+  ])('is rejected if it has a field that only tasks can have: $says', ({ spec, says }) => {
     expect(problemsOf(spec)).toBe(says);
   });
 });
 
-describe('the fields that every element has, such as onFailure and when,', () => {
+describe('the fields that any step of a Workflow can have, such as `onFailure` and `when`,', () => {
   test.each([
     { spec: { chain: [{ task: 't', onFailure: 'Continue' }] }, says: 'none' },
     { spec: { chain: [{ group: [], onFailure: 'Fail', when: 'true', name: 'a' }] }, says: 'none' },
@@ -154,12 +154,12 @@ describe('the fields that every element has, such as onFailure and when,', () =>
       says: 'spec.onFailure: is not valid at the top level of spec; wrap the element in a chain with one step, and set this field on that step',
     },
     { spec: { task: 't', when: 'true' }, says: 'spec.when: is not valid at the top level of spec' },
-  ])('are validated in $spec, with the problems: $says', ({ spec, says }) => {
+  ])('are accepted only with a valid value in a valid place: $spec (problems: $says)', ({ spec, says }) => {
     expect(problemsOf(spec)).toContain(says);
   });
 });
 
-describe('a map', () => {
+describe('a `map` step in a Workflow spec', () => {
   const list = { task: 't' };
   test.each([
     { why: 'over a list', spec: { map: { task: 't', over: [1, 'a', null, { b: [] }] } } },
@@ -245,11 +245,11 @@ describe('a map', () => {
     { map: { task: 't', range: 3, chunks: 2 }, says: 'spec.map.chunks: unknown field; did you mean chunk?' },
     { map: [], says: 'spec.map: must be an object, but is a list' },
     { map: { range: 3, each: [] }, says: 'spec.map.each: must be an object, but is a list' },
-  ])('written as $map is refused: $says', ({ map, says }) => {
+  ])('is rejected with an explanation if written as $map: $says', ({ map, says }) => {
     expect(problemsOf({ map })).toContain(says);
   });
 
-  test('counts against the limit of members with as many as it is certain to have', () => {
+  test("counts towards the limit on a workflow's size with the number of tasks that it is certain to create", () => {
     const each = { chain: [{ task: 'a' }, { task: 'b' }] };
     expect(problemsOf({ map: { range: 80_000, each } })).toBe('none');
     expect(problemsOf({ map: { range: 90_000, each } })).toBe(
@@ -261,14 +261,14 @@ describe('a map', () => {
     expect(problemsOf({ group: [{ map }, { map }, { map: { ...map, chunk: 10 } }] })).toBe('none');
   });
 
-  test('counts as one level of nesting above its each', () => {
+  test('adds one level of nesting to the step in its `each` field', () => {
     const chains = (levels: number): object => (levels === 0 ? { task: 'a' } : { chain: [chains(levels - 1)] });
     expect(problemsOf({ map: { range: 1, each: chains(14) } })).toBe('none');
     expect(problemsOf({ map: { range: 1, each: chains(15) } })).toContain('more than 16 levels deep');
   });
 });
 
-describe('the fields of a whole run', () => {
+describe('the spec fields that apply to a whole Workflow, such as `deadline`,', () => {
   test.each([
     {
       fields: { deadline: '2h', ttlAfterFinished: '0s', suspend: true, cancel: false, retryFailed: 4094 },
@@ -280,22 +280,22 @@ describe('the fields of a whole run', () => {
     { fields: { suspend: 'yes' }, says: 'spec.suspend: must be true or false' },
     { fields: { retryFailed: 4095 }, says: 'spec.retryFailed: must be at most 4094' },
     { fields: { maxParallel: 0 }, says: 'spec.maxParallel: must be 1 or more' },
-  ])('are validated in $fields, with the problems: $says', ({ fields, says }) => {
+  ])('are accepted only with valid values: $fields (problems: $says)', ({ fields, says }) => {
     expect(problemsOf({ task: 't', ...fields })).toContain(says);
   });
 
-  test('are refused on an element, with the advice to move them to the top of the spec', () => {
+  test('are rejected on a single step, with the advice to move them to the top of the spec', () => {
     expect(problemsOf({ chain: [{ task: 't', deadline: '1h' }] })).toBe(
       'spec.chain[0].deadline: applies to the whole run; move it to spec.deadline',
     );
   });
 });
 
-describe('the limits of a group or map', () => {
+describe('the limits of a group or `map` in a Workflow spec', () => {
   const map = { task: 't', range: 3 };
 
   test.each([0, 250_000, '0%', '0.001%', '99.5%', '100%'])(
-    'maxFailures may be %j, also in a handler',
+    '`maxFailures` may be %j, also inside a callback',
     (maxFailures) => {
       const chord = { header: [], body: { task: 't' }, maxFailures };
       const link = [{ group: [], maxFailures }];
@@ -303,7 +303,7 @@ describe('the limits of a group or map', () => {
     },
   );
 
-  test.each([-1, 0.02, '2', '101%', '0.0001%', '2 %', true])('maxFailures may not be %j', (maxFailures) => {
+  test.each([-1, 0.02, '2', '101%', '0.0001%', '2 %', true])('`maxFailures` may not be %j', (maxFailures) => {
     for (const spec of [
       { group: [], maxFailures },
       { chord: { header: [], body: { task: 't' }, maxFailures } },
@@ -320,7 +320,7 @@ describe('the limits of a group or map', () => {
     [{ map: { ...map, batch: 2, chunk: 2 } }, 'spec.map.batch: cannot be combined with chunk'],
     [{ map: { task: 't', over: [[1]], batch: 2, unpack: true } }, 'spec.map.batch: cannot be combined with unpack'],
     [{ map: { each: { task: 't' }, range: 3, batch: 2 } }, 'spec.map.batch: cannot be combined with each'],
-  ])('are refused in %j', (spec, words) => {
+  ])('a misplaced or invalid `maxFailures`, `maxParallel` or `batch` is rejected: %j', (spec, words) => {
     expect(problemsOf(spec)).toContain(words);
   });
 
@@ -328,7 +328,7 @@ describe('the limits of a group or map', () => {
     ['0.7%', 1_000, 7],
     ['2%', 49, 0],
     ['0.001%', 100_000, 1],
-  ])('maxFailures of %s with %d members allows %d failures', (share, members, allowed) => {
+  ])('`maxFailures` of %s with %d members allows %d failures', (share, members, allowed) => {
     expect(allowedFailures(share, members)).toBe(allowed);
   });
 });

@@ -4,8 +4,8 @@ import { withoutEmptyKeys } from '#core/resources/validation/empty-keys.ts';
 import { lostNullPattern } from '#core/resources/workflow/lost-nulls.ts';
 import { parseWorkflowSpec } from '#core/resources/validation/parse-workflow-spec.ts';
 
-describe('a null field in a spec', () => {
-  test('is ignored at every depth, except in the arguments of tasks', () => {
+describe('in a Workflow spec', () => {
+  test('a null field is ignored at every depth, except in the arguments of tasks', () => {
     const deep = {
       chain: [{ task: 'b', args: [null, { x: null }], retry: { backoff: null }, when: null }],
       link: null,
@@ -21,7 +21,7 @@ describe('a null field in a spec', () => {
     });
   });
 
-  test('is the only reason to copy the spec: one without any is returned as it is', () => {
+  test('removing null fields returns the same object, not a copy, if there is nothing to remove', () => {
     const spec = { chain: [{ task: 'a', kwargs: { x: null } }] };
     expect(withoutEmptyKeys(spec)).toBe(spec);
   });
@@ -35,12 +35,12 @@ describe('a null field in a spec', () => {
     [{ task: 'a', link: [{ task: 'b', when: null }] }, 'spec.link[0].when'],
     [{ task: null }, 'spec'],
     [{ chain: [null] }, 'spec.chain[0]'],
-  ])('is still refused if its name is unknown: %j', (spec, path) => {
+  ])('an unknown field is rejected even if its value is null: %j', (spec, path) => {
     expect(parseWorkflowSpec(spec)).toMatchObject({ ok: false, error: [{ path }] });
   });
 });
 
-describe('a null in task arguments, which kubectl apply would drop, is detected in the last-applied annotation', () => {
+describe("the last-applied annotation reveals whether `kubectl apply` dropped a null from a task's arguments", () => {
   const pattern = new RegExp(lostNullPattern);
   const isFound = (spec: unknown): boolean =>
     pattern.test(JSON.stringify({ spec }).replaceAll('\\\\', '').replaceAll('\\"', ''));
@@ -55,7 +55,7 @@ describe('a null in task arguments, which kubectl apply would drop, is detected 
     { spec: { args: null, kwargs: { a: 1 }, queue: null }, lost: false },
     { spec: { args: ['say ":null', '{'], queue: null }, lost: false },
     { spec: { kwargs: { a: { b: [1] } }, retry: { backoff: null } }, lost: false },
-  ])('for $spec: $lost', ({ spec, lost }) => {
+  ])('for the spec $spec (dropped: $lost)', ({ spec, lost }) => {
     expect(isFound(spec)).toBe(lost);
   });
 

@@ -4,7 +4,7 @@ import { buildFrozenSpecExpression } from '#core/resources/workflow/frozen-spec.
 import { mutableSpecKeys, runFields } from '#core/resources/workflow/workflow.ts';
 import { buildGeneratedFiles } from '../../../scripts/generated/files.ts';
 
-describe('the CEL expression that freezes a spec', () => {
+describe("the CEL rule that makes a Workflow's spec immutable", () => {
   test('allows changes only to the mutable fields', () => {
     expect(buildFrozenSpecExpression(['suspend', 'cancel'])).toBe(
       "object.spec.all(k, k in ['suspend', 'cancel'] || object.spec[k] == (k in oldObject.spec ? oldObject.spec[k] : null)) && " +

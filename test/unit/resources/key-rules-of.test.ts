@@ -8,7 +8,7 @@ const storedText = (spec: KeyedSpec) => {
   return rules && encodeKeyRules(rules);
 };
 
-test('key rules of 0.4.0 keep their stored text, also with the newer options turned off', () => {
+test('the `perKey` and `unique` settings of a TaskQueue are stored exactly as in version 0.4.0 while newer options are off', () => {
   const perKey = { key: 'kwargs.tenant', maxInFlight: 1 };
   const entry = { task: 'a', key: 'args[0]', keep: 'Last', debounce: '1s' } as const;
   const released =
@@ -24,13 +24,16 @@ test.each([
   { text: 'args[-1].id  |  headers.id | task', key: ['args', -1, 'id'], fallbackKeys: [['headers', 'id'], ['task']] },
   { text: 'kwargs.a|b', key: ['kwargs', 'a|b'], fallbackKeys: undefined },
   { text: 'kwargs.a|tasks', key: ['kwargs', 'a|tasks'], fallbackKeys: undefined },
-])('the key $text has the same paths in perKey and unique', ({ text, key, fallbackKeys }) => {
-  const rules = keyRulesOf({ perKey: perKeySchema.parse({ key: text }), unique: [{ task: 'a', key: text }] });
-  expect([rules?.key, rules?.fallbackKeys]).toEqual([key, fallbackKeys]);
-  expect(rules?.unique['a']).toEqual({ key, fallbackKeys });
-});
+])(
+  "the key expression $text is parsed into the same paths in a TaskQueue's `perKey` and `unique`",
+  ({ text, key, fallbackKeys }) => {
+    const rules = keyRulesOf({ perKey: perKeySchema.parse({ key: text }), unique: [{ task: 'a', key: text }] });
+    expect([rules?.key, rules?.fallbackKeys]).toEqual([key, fallbackKeys]);
+    expect(rules?.unique['a']).toEqual({ key, fallbackKeys });
+  },
+);
 
-test('the options of a keyed queue reach its stored rules, and the order and case of ignoreHeaders do not matter', () => {
+test("a TaskQueue's `perKey` and `unique` options are stored, with `ignoreHeaders` sorted, lowercased and deduplicated", () => {
   const perKey = { key: 'task', maxInFlight: 1, strictOrder: true };
   const unique = [{ task: 'a', includeScheduled: true, ignoreHeaders: ['X-Sent-*', 'locale', 'Locale'] }];
   expect(keyRulesOf({ perKey, unique })).toMatchObject({

@@ -7,7 +7,7 @@ import { parseWorkflowSpec } from '#core/resources/validation/parse-workflow-spe
 const task = { task: 'a' };
 const repeat = { body: task, maxTimes: 2 };
 
-describe('a spec with an invalid loop or wait', () => {
+describe('a Workflow spec with an invalid `repeat` or `wait` step', () => {
   test.each([
     { spec: { repeat: { body: task } }, says: 'spec.repeat: has no maxTimes' },
     { spec: { repeat: { maxTimes: 2 } }, says: 'spec.repeat: has no body' },
@@ -58,11 +58,14 @@ describe('a spec with an invalid loop or wait', () => {
 test.each([
   { range: 400, each: { repeat: { ...repeat, maxTimes: 360 } } },
   { range: 20_000, each: { chain: [task, task, task], retry: { maxRetries: 3 } } },
-])('a map of $range loops is valid, because reserved passes are no members', (map) => {
-  expect(parseWorkflowSpec({ map }).ok).toBe(true);
-});
+])(
+  "a `map` of $range loops is valid, because their possible iterations do not count towards the limit on a workflow's size",
+  (map) => {
+    expect(parseWorkflowSpec({ map }).ok).toBe(true);
+  },
+);
 
-test('the graph numbers loops and finally tasks as the plan does', () => {
+test('the displayed graph of a Workflow numbers loops and `finally` tasks in the same order as its execution plan', () => {
   const around = { retry: {}, finally: [{ task: 'clean' }], link: [{ task: 'linked' }] };
   const chain = [
     { repeat, ...around },

@@ -39,7 +39,7 @@ describe('a Workflow spec is accepted', () => {
     expect(parsed.ok ? stringifyJson(parsed.value) : problemsOf(parseJson(spec))).toBe(spec);
   });
 
-  test('with sixteen levels of elements', () => {
+  test('with steps nested sixteen levels deep', () => {
     expect(problemsOf(nested(15))).toBe('none');
   });
 });
@@ -161,7 +161,7 @@ describe('a Workflow spec is refused', () => {
     expect(problemsOf(spec)).toBe(says);
   });
 
-  test('if it has more members than allowed, counted over the whole tree', () => {
+  test('if it has more tasks than allowed, counted over all nested groups and chains', () => {
     const group = Array.from({ length: 125_000 }, () => ({ task: 'a' }));
     expect(problemsOf({ chain: [{ group }, { group: group.slice(3) }] })).toBe('none');
     expect(problemsOf({ chain: [{ group }, { group }] })).toContain('more than 250000 members');
@@ -195,14 +195,14 @@ describe('the parser of Workflow specs', () => {
     expect(problemsOf({ task: 'a', args: [deep] })).toBe('none');
   });
 
-  test('does not take the built-in properties of objects for known fields', () => {
+  test('does not mistake the built-in properties of JavaScript objects for known fields', () => {
     expect(problemsOf(JSON.parse('{"task":"a","__proto__":{},"constructor":1}'))).toContain(
       'spec.__proto__: unknown field',
     );
   });
 });
 
-test('reads ten thousand members in no more time than forty passes of JSON over them take', () => {
+test('parsing a spec with ten thousand tasks takes less than forty times as long as a JSON round trip of that spec', () => {
   const spec = {
     group: Array.from({ length: 10_000 }, (_, index) => ({ task: 'noop', args: [index], kwargs: { a: 1 } })),
   };

@@ -13,7 +13,7 @@ const named = (name: string): object => ({ task: 't', name });
 const asks = { task: 't', args: [{ $result: 'a' }] };
 const handler = [asks];
 
-describe('a reference to a step is valid if it is evaluated after that step has ended', () => {
+describe('a Workflow spec may refer to a named step wherever that step is certain to have ended', () => {
   test.each([
     { why: 'later in its chain', spec: { chain: [named('a'), asks] } },
     { why: 'much later, and deeper', spec: { chain: [named('a'), { task: 't' }, { group: [{ chain: [asks] }] }] } },
@@ -39,12 +39,12 @@ describe('a reference to a step is valid if it is evaluated after that step has 
     { why: 'by the handler of an each', spec: { map: { range: 3, each: { ...named('a'), link: handler } } } },
     { why: 'in a condition', spec: { chain: [named('a'), { task: 't', when: 'steps.a.state == "Failed"' }] } },
     { why: 'deep in kwargs', spec: { chain: [named('a'), { task: 't', kwargs: { x: [{ y: { $result: 'a' } }] } }] } },
-  ])('as when the step is referred to $why', ({ spec }) => {
+  ])('for example $why', ({ spec }) => {
     expect(problemsOf(spec)).toBe('none');
   });
 });
 
-describe('a reference to a step is refused', () => {
+describe("a Workflow spec's reference to a named step is rejected", () => {
   const wayOut =
     'move this step after it in a chain, into the body of its chord, or into a handler; in a group, wait for it with dependsOn';
   const uncertain = (path: string, at: string): string =>
@@ -125,7 +125,7 @@ describe('a reference to a step is refused', () => {
   });
 });
 
-describe('the name of a step', () => {
+describe('the name of a step in a Workflow spec', () => {
   test.each([
     {
       why: 'must be unique',
@@ -164,7 +164,7 @@ describe('the name of a step', () => {
   });
 });
 
-describe('a {"$result": …} reference', () => {
+describe('a {"$result": …} reference to an earlier step\'s result', () => {
   test.each([
     {
       why: 'must contain only the name of a step',
@@ -187,7 +187,7 @@ describe('a {"$result": …} reference', () => {
     );
   });
 
-  test('may not replace a single item in the list of a map', () => {
+  test('may not replace a single item in the list of a `map`', () => {
     const spec = { chain: [named('a'), { map: { task: 't', over: [{ $result: 'a' }] } }] };
     expect(problemsOf(spec)).toContain(
       'spec.chain[1].map.over: contains {"$result": …} inside the list; use it instead of the whole list',
@@ -214,12 +214,15 @@ describe('a {"$result": …} reference', () => {
     { element: mapOver(1), says: 'map.over: must be a list, or {$result: name}' },
     { element: { ...mapOver('m'), name: 'm' }, says: 'may not have finished' },
     { element: { task: 't', link: [mapOver('a')] }, says: 'link[0].map.over: must be a literal list within link' },
-  ])('may select a field of a result, or be the list of a map (problems: $says)', ({ element, says }) => {
-    expect(problemsOf({ chain: [named('a'), element] })).toContain(says);
-  });
+  ])(
+    'may select a field of the result or supply the list of a `map`, if it is well formed (problems: $says)',
+    ({ element, says }) => {
+      expect(problemsOf({ chain: [named('a'), element] })).toContain(says);
+    },
+  );
 });
 
-describe('the when condition of a step', () => {
+describe('the `when` condition of a Workflow step', () => {
   test.each([
     { why: 'must be valid CEL', when: 'result >', says: 'spec.chain[1].when: is not a valid CEL expression' },
     { why: 'must not be empty', when: '', says: 'spec.chain[1].when: is empty' },

@@ -41,8 +41,8 @@ const spec = fc
   .tuple(fc.array(element, { minLength: 1, maxLength: 4 }), fc.array(handler, { maxLength: 1 }))
   .map(([chain, last]) => ({ chain, finally: last }));
 
-describe('any spec that parseWorkflowSpec accepts', () => {
-  test('compiles to a plan in which each step comes after the steps that it refers to', () => {
+describe('any Workflow spec that passes validation', () => {
+  test('compiles to an execution plan in which each step comes after the steps that it refers to', () => {
     let taken = 0;
     fc.assert(
       fc.property(spec, (value) => {

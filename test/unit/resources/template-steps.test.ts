@@ -41,34 +41,34 @@ function running(spec: Fields, templates: Templates): WorkflowSpec {
   return parsed.value;
 }
 
-describe('the expanded copy of the templates that steps use', () => {
+describe("when a Workflow's steps use WorkflowTemplates, the copy of those templates in `spec.expanded`", () => {
   const spec = { chain: [step('t', { v: 2 }, { name: 'first' })], link: [{ task: 'done' }] };
   const templates = { t: taking('integer', { task: 'a', args: [use('v'), { b: null }], ttlAfterFinished: '1h' }) };
   const copy = { name: 'first', fromTemplate: 't', chain: [{ task: 'a', args: [2, { b: null }] }] };
 
-  test('is stored next to the steps, which stay as they were written, and runs in their place', () => {
+  test('is what actually runs, while the steps stay in the spec as they were written', () => {
     expect(stored(spec, templates)).toMatchObject({ ...spec, expanded: { templates: [{ name: 't', generation: 3 }] } });
     expect(running(spec, templates)).toEqual({ ...spec, chain: [copy] });
     expect([spec, stored(spec, templates)].map(awaitsTemplates)).toEqual([true, false]);
   });
 
-  test('is needed before the spec can run, and is refused once the steps have changed', () => {
+  test('must exist before the Workflow can run, and is rejected if the steps were changed afterwards', () => {
     expect(said(parseWorkflowSpec(spec))).toContain('spec.chain[0].template: has not been copied');
     const edited = { ...stored(spec, templates), chain: [step('t', { v: 3 })] };
     expect(said(parseWorkflowSpec(edited))).toContain('spec.expanded: does not match the steps');
   });
 
-  test('is left out of a resubmitted run, also below a template at the root', () => {
+  test('is removed when the Workflow is resubmitted, also if the whole Workflow comes from a template', () => {
     expect(withoutTemplateCopy(stored(spec, templates))).toEqual(spec);
     expect(withoutTemplateCopy(stored(step('outer'), { ...templates, outer: spec }))).toEqual(step('outer'));
   });
 
-  test('can be recognized in the graph', () => {
+  test("is labelled with its template's name in the displayed graph", () => {
     expect(formatElementRow(graphOf(stored(spec, templates)).children[0]!)).toBe('template t (first)');
   });
 });
 
-describe('step names in a template', () => {
+describe('the step names inside a WorkflowTemplate that a Workflow step uses', () => {
   const when = `steps.x.state == 'Succeeded' && has(steps.x.result.e) && (steps)["x"].result.e && 'steps.x' != ''`;
   const named = {
     group: [
@@ -78,7 +78,7 @@ describe('step names in a template', () => {
   };
   const templates = { 'my-t': taking('object', named, { default: {} }) };
 
-  test('stay inside their template, while a parameter keeps referring to the outside', () => {
+  test('get a prefix, so that a reference passed in as a parameter still means the outer step of the same name', () => {
     const spec = { chain: [{ name: 'x', task: 'o' }, step('my-t', { v: { $result: 'x' } })] };
     expect(running(spec, templates).chain?.[1]?.chain?.[0]?.group).toEqual([
       { name: 'my_t__x', task: 'a' },
@@ -91,7 +91,7 @@ describe('step names in a template', () => {
     ]);
   });
 
-  test('differ for each use of the template, and at each depth', () => {
+  test('get a different prefix for each use of the template, also in nested templates', () => {
     const long = { name: 'n'.repeat(63) };
     const outer = { chain: [step('my-t')] };
     const chain = [
@@ -107,7 +107,7 @@ describe('step names in a template', () => {
     expect(names?.[5]).toMatch(/^_[0-9a-f]{8}_n+__my_t__x$/);
   });
 
-  test('are prefixed with their path for signals, and are renamed with their step in until', () => {
+  test("are also prefixed in `until` conditions, and the signal names of `wait` steps get the template's path", () => {
     const repeat = { body: { name: 'x', wait: 'ok' }, until: 'steps.x.result', maxTimes: 2 };
     const chain = [step('outer'), step('outer', {}, { name: 'second' })];
     const text = stringifyJson(running({ chain }, { outer: { chain: [step('ask-me')] }, 'ask-me': { repeat } }));
@@ -119,7 +119,7 @@ describe('step names in a template', () => {
     ]);
   });
 
-  test('are dropped in a handler, which cannot have any', () => {
+  test('are dropped when the template is used as an errback, where steps cannot have names', () => {
     const { linkError } = running({ task: 'a', linkError: [step('t')] }, { t: { chain: [{ name: 'x', task: 'b' }] } });
     expect(linkError).toEqual([{ fromTemplate: 't', chain: [{ task: 'b' }] }]);
   });
@@ -201,16 +201,19 @@ test.each<[string, readonly object[], Templates, string]>([
     { a: manyOf('b'), b: manyOf('c'), c: manyOf('d'), d: manyOf('e'), e: plain },
     'larger than the Kubernetes limit',
   ],
-])('a step that uses a template is refused for %s', (_, chain, templates, says) => {
-  expect(said(resolveSpec({ chain }, lookupIn(templates)))).toContain(says);
-});
+])(
+  'a Workflow step that uses a WorkflowTemplate is rejected with an explanation for %s',
+  (_, chain, templates, says) => {
+    expect(said(resolveSpec({ chain }, lookupIn(templates)))).toContain(says);
+  },
+);
 
-test('a cycle through the template at the root is shown from there', () => {
+test("the error for WorkflowTemplates that use each other shows the cycle starting at the Workflow's own template", () => {
   const templates = { a: { chain: [step('b')] }, b: { chain: [step('a')] } };
   expect(said(resolveSpec(step('a'), lookupIn(templates)))).toContain('a → b → a');
 });
 
-test('the template of a step may set a field of a run if the run has the same value', () => {
+test('a template used as a step may set a Workflow-wide field, such as `defaultQueue`, if the Workflow has the same value', () => {
   const spec = { chain: [step('a')], defaultQueue: 'gpu' };
   expect(running(spec, { a: { ...plain, defaultQueue: 'gpu' } }).chain?.[0]?.chain).toEqual([plain]);
 });
@@ -224,10 +227,13 @@ test.each<[string, object, string]>([
   ],
   ['gives a wrong value', { chain: [step('timed', { v: 'soon' })] }, 'must be a duration'],
   ['uses itself', { chain: [step('own')] }, 'own → own'],
-])('a template that %s is validated on its own, before any run uses it', (_, own, says) => {
-  const parsed = parseTemplate(own);
-  if (!parsed.ok) throw new Error(said(parsed));
-  const lookup = lookupIn({ own, timed: taking('string', { ...plain, countdown: use('v') }) });
-  const text = summariseProblems(problemsOfSteps('own', parsed.value, lookup));
-  expect(says === '' ? text === '' : text.includes(says), text).toBe(true);
-});
+])(
+  "a WorkflowTemplate's use of other templates is validated before any Workflow runs it: a template that %s",
+  (_, own, says) => {
+    const parsed = parseTemplate(own);
+    if (!parsed.ok) throw new Error(said(parsed));
+    const lookup = lookupIn({ own, timed: taking('string', { ...plain, countdown: use('v') }) });
+    const text = summariseProblems(problemsOfSteps('own', parsed.value, lookup));
+    expect(says === '' ? text === '' : text.includes(says), text).toBe(true);
+  },
+);

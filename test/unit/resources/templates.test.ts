@@ -23,7 +23,7 @@ function specOf(...args: Parameters<typeof resolve>): WorkflowSpec {
   return resolved.value;
 }
 
-describe('the value of a template parameter', () => {
+describe('the value of a WorkflowTemplate parameter', () => {
   test.each([
     ['string', String.raw`"it's \"quoted\"\n$(date) {{x}}"`],
     ['string', '""'],
@@ -34,7 +34,7 @@ describe('the value of a template parameter', () => {
     ['boolean', 'false'],
     ['array', '[null,{"a":null}]'],
     ['object', '{"$parameter":"v"}'],
-  ])('of type %s reaches the task as it is: %s', (type, text) => {
+  ])('of type %s reaches the task unchanged: %s', (type, text) => {
     const { args } = specOf(passing({ type }), { v: parseJson(text) });
     expect(stringifyJson(args)).toBe(`[${text}]`);
   });
@@ -57,13 +57,13 @@ describe('the value of a template parameter', () => {
     expect(said(resolve(passing(parameter), values))).toBe(`spec.template.parameters.${says}`);
   });
 
-  test('overrides the default even if it is false, and 1.0 matches the choice 1', () => {
+  test('overrides the default even if the value is false, and 1.0 matches the `enum` entry 1', () => {
     expect(specOf(passing({ type: 'boolean', default: true }), { v: false }).args).toEqual([false]);
     expect(specOf(passing({ type: 'boolean', default: true }), {}).args).toEqual([true]);
     expect(said(resolve(passing({ type: 'number', enum: [0.5, 1] }), { v: parseJson('1.0') }))).toBe('');
   });
 
-  test('that does not fit its field is reported under the name of its parameter', () => {
+  test("that is invalid for the field that uses it is reported under the parameter's name", () => {
     const spec = { parameters: [{ name: 'v', type: 'integer' }], chain: [{ task: 'a', priority: use('v') }] };
     expect(said(resolve(spec, { v: 12 }))).toBe(
       'spec.template.parameters.v: is used for spec.chain[0].priority, where it must be at most 9',
@@ -82,10 +82,10 @@ describe('the value of a template parameter', () => {
   });
 });
 
-describe('a template', () => {
+describe('a WorkflowTemplate', () => {
   const typed = (type: string, body: object) => ({ parameters: [{ name: 'v', type }], ...body });
 
-  test('accepts a required parameter in every field that may have one', () => {
+  test('accepts a parameter without a default in every field that supports parameters', () => {
     const fields = (...keys: string[]) => Object.fromEntries(keys.map((key) => [key, use(key)]));
     const spec = {
       parameters: [...parameterFields].map(([name, { type }]) => ({ name: name.replace('[]', '_item'), type })),
@@ -109,7 +109,7 @@ describe('a template', () => {
     expect(parsed.ok && parsed.value.uses.size).toBe(parameterFields.size);
   });
 
-  test('accepts a percentage of failures as a string', () => {
+  test('accepts a percentage for `maxFailures` from a string parameter', () => {
     const spec = typed('string', { group: [], maxFailures: use('v') });
     expect(specOf(spec, { v: '2%' }).maxFailures).toBe('2%');
   });
@@ -138,17 +138,17 @@ describe('a template', () => {
     ],
     [{ task: 'a', cancel: true }, 'spec.cancel: applies to a single run'],
     [{ chain: [{ group: [{ chain: [{ taks: 'a' }] }] }] }, 'spec.chain[0].group[0].chain[0].taks: unknown field'],
-  ])('written as %j is refused, both on its own and when it is used', (spec, says) => {
+  ])('that is invalid is rejected, both on its own and when a Workflow uses it: %j', (spec, says) => {
     expect(said(parseTemplate(spec))).toContain(says);
     expect(said(resolve(spec, {}))).toContain(says);
   });
 });
 
-describe('a Workflow made from a template', () => {
+describe('a Workflow made from a WorkflowTemplate', () => {
   const template = { ...passing({ type: 'integer' }), deadline: '1h', ttlAfterFinished: '1h' };
   const made = specOf(template, { v: 1 }, { deadline: '5m' });
 
-  test('has its own fields and the remaining fields of the template, and can be parsed again from what its author wrote', () => {
+  test('keeps its own fields, inherits the others from the template, and can be reduced again to what its author wrote', () => {
     expect(made).toMatchObject({ task: 'a', deadline: '5m', ttlAfterFinished: '1h' });
     expect(made.template?.resolved).toMatchObject({ generation: 7, fields: ['args', 'task', 'ttlAfterFinished'] });
     expect(withoutTemplateCopy(made)).toEqual({ deadline: '5m', template: { name: 't', parameters: { v: 1 } } });
@@ -168,12 +168,12 @@ describe('a Workflow made from a template', () => {
     expect(specOf({ chain: [] }, {}, { retry: { maxRetries: 2 } }).retry).toEqual({ maxRetries: 2 });
   });
 
-  test.each([{ chain: [] }, { args: [1] }])('cannot have %j of its own', (own) => {
+  test.each([{ chain: [] }, { args: [1] }])('cannot have steps or arguments of its own: %j', (own) => {
     expect(said(resolve(template, { v: 1 }, own))).toContain('cannot be combined with template');
   });
 });
 
-test('the sample of a template has a float in a condition that reads a float parameter with a whole default', () => {
+test('when a WorkflowTemplate is validated, a float parameter whose default is 1 appears as 1.0 in a `when` condition', () => {
   const parameters = [{ name: 'share', type: 'float', default: 1 }];
   const parsed = parseTemplate({ parameters, chain: [{ task: 'a', when: 'parameters.share / 2 > 0.1' }] });
   expect(JSON.stringify(parsed.ok && parsed.value.sample)).toContain('dyn(1.0) / 2');

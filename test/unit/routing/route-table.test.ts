@@ -88,7 +88,7 @@ describe('a task is routed', () => {
   });
 });
 
-describe('a glob', () => {
+describe("a glob pattern in a queue's routes", () => {
   test.each([
     ['proj.*', 'proj.add', true],
     ['proj.*', 'proj', false],
@@ -99,7 +99,7 @@ describe('a glob', () => {
     ['a*b*c', 'axxbyybzz', false],
     ['a.b', 'axb', false],
     ['*', '', true],
-  ])('%s matches %s: %s', (pattern, text, want) => {
+  ])('must match the whole task name (pattern %s, name %s: %s)', (pattern, text, want) => {
     expect(matchesGlob(pattern, text)).toBe(want);
   });
 
@@ -107,7 +107,7 @@ describe('a glob', () => {
     expect(matchesGlob('*a'.repeat(120), 'a'.repeat(119))).toBe(false);
   });
 
-  test('overlaps another exactly when some text matches both', () => {
+  test('overlaps another pattern exactly when some name matches both', () => {
     const glob = fc.string({ unit: fc.constantFrom('a', 'b', '*', '?'), maxLength: 4 });
     const texts = ['', ...['a', 'b'].flatMap((x) => grow(x, 6))];
     fc.assert(

@@ -34,6 +34,7 @@ test.each([
   },
   { why: 'no pool serves the queue', crews: [], forMs: long, want: 'Nowhere' },
   { why: 'no record of which worker refused', crews: [crew('a', '1')], forMs: long, want: 'Elsewhere' },
-])('the availability of a task that some workers do not know is decided for: $why', ({ crews, forMs, want }) =>
-  expect(taskAvailabilityOf(crews, forMs)).toBe(want),
+])(
+  'when some workers do not have a task registered, the operator decides whether any other worker can run it: $why',
+  ({ crews, forMs, want }) => expect(taskAvailabilityOf(crews, forMs)).toBe(want),
 );

@@ -79,14 +79,14 @@ function steady(seconds: number, rate: number, seed = 7): Trace {
 /** One task from zero, so that task time and start time are measured after 122 s. */
 const first = tasks(1, 0, 1);
 
-describe('the adaptive policy', () => {
-  test('gives each task a slot while nothing is measured', () => {
+describe('the adaptive autoscaling policy of a worker pool', () => {
+  test('provides capacity for every task at once until task durations have been measured', () => {
     expect(
       live([...tasks(7, 0, 500), ...tasks(5, 200, 500)], { seconds: 400 }).sizes.filter((_, at) => at % 200 === 0),
     ).toEqual([7, 12]);
   });
 
-  test('starts at most two pods for a burst of 16 short tasks after ten single ones', () => {
+  test('starts at most two pods for a burst of 16 short tasks that follows ten single tasks', () => {
     const trace = [...tasks(1, 0, 1.5), ...tasks(9, 47, 1.5, 1.7), ...tasks(16, 63, 1.5)];
     expect(live(trace, { seconds: 300, start: 45, wait: 5 }).pool.podStarts).toBeLessThanOrEqual(3);
   });
@@ -97,7 +97,7 @@ describe('the adaptive policy', () => {
     { duration: 0.3, pause: 20, interval: 7 },
     { duration: 1.5, pause: 20, interval: 1 },
   ])(
-    'does not take consecutive tasks of $duration s for a burst, $pause s before one, with $interval s between decisions',
+    'does not mistake back-to-back tasks for a burst (tasks of $duration s, $pause s before a real burst, decisions every $interval s)',
     ({ duration, pause, interval }) => {
       const singles = tasks(Math.floor(15 / duration), 47, duration, duration);
       const trace = [...tasks(1, 0, duration), ...singles, ...tasks(24 / duration, 62 + pause, duration)];
@@ -111,7 +111,7 @@ describe('the adaptive policy', () => {
     expect(live([...first, ...tasks(100, 130, 1)], { seconds: 600 }).pool.podStarts).toBe(1);
   });
 
-  test('starts pods once for a backlog that outlasts a start, and does not keep them for another', () => {
+  test('starts pods only once for a large one-off backlog, and does not keep them afterwards', () => {
     const { pool, sizes, peak } = live([...first, ...tasks(2_000, 130, 1)], { seconds: 900 });
     expect(peak(130, 135)).toBeGreaterThan(10);
     expect(pool.podStarts).toBeLessThanOrEqual(peak(130) + 1);
@@ -119,7 +119,7 @@ describe('the adaptive policy', () => {
     expect(sizes.at(-1)).toBeLessThanOrEqual(4);
   });
 
-  test.each([10, 120, 300])('keeps the target of a steady load with pods that start in %i s', (start) => {
+  test.each([10, 120, 300])('meets the target wait time under a steady load when pods take %i s to start', (start) => {
     const { pool, statuses } = live(steady(7_200, 0.5), { seconds: 7_200, start });
     const p95 = percentile(pool.waitsMs.slice(start), 0.95) / 1_000;
     expect(p95).toBeLessThanOrEqual(30);
@@ -134,7 +134,7 @@ describe('the adaptive policy', () => {
   test.each([
     { when: 'while others still wait', reportedAt: 132 },
     { when: 'after all have ended', reportedAt: 150 },
-  ])('does not take one burst for two if some of its tasks are reported $when', ({ reportedAt }) => {
+  ])('does not mistake one burst for two if some of its finished tasks are reported late, $when', ({ reportedAt }) => {
     // These 20 tasks came with the burst, and had ended before a reading could show them.
     const facts = (second: number) => {
       const ended =
@@ -163,13 +163,13 @@ describe('the adaptive policy', () => {
     ['take a hundred times as long', 100, 120, 200],
     ['wait for each other', 1e6, 120, 200],
     ['take forty times as long, so that some still end', 40, 120, 430],
-  ])('gives a slot each to tasks that suddenly %s', (...[, duration, start, withinSeconds]) => {
+  ])('scales up until every task can run when tasks suddenly %s', (...[, duration, start, withinSeconds]) => {
     const trace = [...first, ...tasks(200, 125, 1, 2), ...tasks(40, 600, duration)];
     const { pool } = live(trace, { seconds: 600 + withinSeconds, start });
     expect(pool.waitsMs).toHaveLength(trace.length);
   });
 
-  test('keeps a pod between single tasks, and returns to zero within 30 minutes of the last', () => {
+  test('keeps a pod between occasional tasks, and scales to zero within 30 minutes of the last task', () => {
     const { pool, sizes, verdicts } = live(tasks(10, 0, 5, 600), { seconds: 5_405 + 1_803 });
     expect(pool.podStarts).toBeLessThanOrEqual(2);
     expect(verdicts[5_390]).toMatchObject({ replicas: 1 });
@@ -177,38 +177,41 @@ describe('the adaptive policy', () => {
     expect(verdicts.at(-1)?.recheckAtMs).toBe(Infinity);
   });
 
-  test.each([0, 300, 3_600])('keeps its last pod for a maxIdle of %i s, or for scaleDownDelay', (seconds) => {
-    const { sizes } = live(tasks(30, 0, 5, 280), { seconds: 12_000, spec: { maxIdleMs: seconds * 1_000 } });
-    // Without spare pods, the last task also waits for a start.
-    expect(sizes.lastIndexOf(1) + 1 - (29 * 280 + 5)).toBe(seconds === 0 ? 120 + 60 : seconds);
-  });
+  test.each([0, 300, 3_600])(
+    'keeps the last idle pod for `maxIdle` (%i s), but at least for `scaleDownDelay`',
+    (seconds) => {
+      const { sizes } = live(tasks(30, 0, 5, 280), { seconds: 12_000, spec: { maxIdleMs: seconds * 1_000 } });
+      // Without spare pods, the last task also waits for a start.
+      expect(sizes.lastIndexOf(1) + 1 - (29 * 280 + 5)).toBe(seconds === 0 ? 120 + 60 : seconds);
+    },
+  );
 
-  test('keeps no pod for recurring bursts beyond maxIdle', () => {
+  test('keeps no idle pod longer than `maxIdle`, even for recurring bursts', () => {
     const trace = [...first, ...[200, 500, 800, 1_100].flatMap((at) => tasks(100, at, 1.5))];
     const { verdicts, peak } = live(trace, { seconds: 1_600, spec: { maxIdleMs: 300_000 } });
     expect([verdicts[1_390]?.reason, peak(1_450)]).toEqual(['RecurringBursts', 0]);
   });
 
-  test('keeps a pod through long pauses as soon as maxIdle is raised', () => {
+  test('keeps a pod through long pauses as soon as `maxIdle` is raised', () => {
     const edit = { at: 10_000, spec: { maxIdleMs: 3_600_000 } };
     expect(live(tasks(8, 0, 5, 2_400), { seconds: 17_000, edit }).pool.waitsMs.slice(-2)).toEqual([0, 0]);
   });
 
-  test('sees no pattern in a handful of tasks, and is at zero within five minutes of them', () => {
+  test('infers no recurring load from a handful of tasks, and scales to zero within five minutes of them', () => {
     const trace = [...tasks(1, 1_000, 10), ...tasks(3, 1_080, 10), ...tasks(3, 1_200, 10)];
     const { verdicts, peak } = live(trace, { seconds: 3_200, start: 45 });
     expect(verdicts.map(({ reason }) => reason)).not.toContain('RecurringBursts');
     expect(peak(1_530)).toBe(0);
   });
 
-  test('reports that tasks are too rare for the target, and then keeps a pod only as long as a start takes', () => {
+  test('reports that tasks are too rare to meet the target wait time, and then keeps an idle pod only as long as a pod takes to start', () => {
     const { sizes, statuses } = live(tasks(5, 0, 5, 2_400), { seconds: 10_000 });
     expect(statuses[9_610]?.obstacle).toContain('starting from zero, and a pod takes 120s to start');
     expect(sizes[9_600 + 125 + 125]).toBe(0);
     expect(statuses.at(-1)?.obstacle).toContain('after a pause of more than 30m');
   });
 
-  test('keeps no reserve for single tasks that are too rare for the target', () => {
+  test('keeps no spare pods for single tasks that are too rare to meet the target wait time', () => {
     const random = new SeededRandom(7, 'test');
     const trace = traceOf(arrivals(random, 40_000, 1 / 1_200), () => 20);
     const { sizes } = live(trace, { seconds: 40_000 });
@@ -217,7 +220,7 @@ describe('the adaptive policy', () => {
     expect(sizes.slice(20_000).reduce((sum, pods) => sum + pods)).toBeLessThan(1.2 * cycles * (120 + 20 + 120));
   });
 
-  test('keeps no pods for bursts that come after longer pauses than any pod is kept for, and reports that', () => {
+  test('keeps no pods between bursts that are further apart than the longest idle time, and reports that in the status', () => {
     const { peak, statuses } = live(
       [0, 1, 2, 3].flatMap((hour) => tasks(100, hour * 3_600, 5)),
       { seconds: 12_000 },
@@ -226,33 +229,33 @@ describe('the adaptive policy', () => {
     expect(statuses.at(-1)?.obstacle).toContain('after a pause of more than 30m');
   });
 
-  test('starts a spare pod as soon as a long task takes the last one', () => {
+  test('starts a spare pod as soon as a long task occupies the last idle pod', () => {
     const { pool } = live([...tasks(1, 0, 900), ...tasks(2, 1_500, 900, 400)], { seconds: 2_100 });
     expect(pool.waitsMs).toEqual([120_000, 0, 0]);
   });
 
-  test('reports that a quota is full, and keeps no larger margin afterwards', () => {
+  test('reports a full ResourceQuota, and does not add spare capacity later because of the delays that the quota caused', () => {
     const facts = () => ({ blockedBy: 'Quota' as const });
     const { statuses } = live([...first, ...tasks(2_000, 130, 1)], { seconds: 300, facts });
     expect(statuses.at(-1)?.obstacle).toContain('ResourceQuota');
     expect(decodeCheckpoint(statuses.at(-1)?.measurements)?.budget.late).toBe(0);
   });
 
-  test('reports that maxReplicas is too low, and keeps no larger margin afterwards', () => {
+  test('reports that `maxReplicas` is too low, and does not add spare capacity later because of the resulting delays', () => {
     const { statuses, verdicts } = live(steady(1_000, 1), { seconds: 1_000, spec: { maxReplicas: 3 } });
     expect(verdicts.at(-1)).toMatchObject({ replicas: 3, limit: 'TooManyReplicas' });
     expect(statuses.at(-1)?.obstacle).toBe('the load needs more pods than maxReplicas, which is 3');
     expect(decodeCheckpoint(statuses.at(-1)?.measurements)?.budget.late).toBe(0);
   });
 
-  test('names another scaler that holds it below maxReplicas, and keeps no larger margin afterwards', () => {
+  test('reports that another autoscaler holds the pool below `maxReplicas`, and does not add spare capacity later because of that', () => {
     const otherScaler = recordResize(undefined, { kind: 'HorizontalPodAutoscaler', name: 'shop', from: 3, to: 2 }, 0);
     const { statuses } = live(steady(1_000, 1), { seconds: 1_000, spec: { maxReplicas: 3 }, otherScaler });
     expect(statuses.at(-1)?.obstacle).toBe('another program resizes its Deployment, and holds it at 2');
     expect(decodeCheckpoint(statuses.at(-1)?.measurements)?.budget.late).toBe(0);
   });
 
-  test('treats scaleDownDelay and idleTimeout as minimums', () => {
+  test('keeps idle pods at least as long as `scaleDownDelay` and `idleTimeout` say', () => {
     const spec = { scaleDownDelayMs: 900_000, idleTimeoutMs: 3_000_000 };
     const { sizes } = live([...first, ...tasks(500, 20, 1)], { seconds: 3_200, start: 10, spec });
     expect(sizes[900]).toBe(Math.max(...sizes));
@@ -260,7 +263,7 @@ describe('the adaptive policy', () => {
   });
 
   test.each([600, 1_500, 2_411])(
-    'makes no sudden change in size when another operator takes over after %i s',
+    'does not resize the pool abruptly when another operator becomes the leader after %i s',
     (restartAt) => {
       const [same, restarted] = [{}, { restartAt }].map(
         (more) => live(steady(3_000, 1), { seconds: 3_000, ...more }).sizes,
@@ -271,29 +274,29 @@ describe('the adaptive policy', () => {
     },
   );
 
-  test('starts no pod for an idle pool when another operator takes over', () => {
+  test('starts no pod for an idle pool when another operator becomes the leader', () => {
     const { sizes, peak } = live(steady(600, 1), { seconds: 3_000, restartAt: 2_700 });
     expect([sizes[2_699], peak(2_700)]).toEqual([0, 0]);
   });
 
-  test('keeps no more slots than the limits of its queues can use', () => {
+  test("keeps no more capacity than the limits on the pool's queues let tasks use", () => {
     expect(live(steady(1_500, 0.15), { seconds: 1_500 }).peak(1_000)).toBeGreaterThan(2);
     const { verdicts } = live(steady(1_500, 0.15), { seconds: 1_500, facts: () => ({ usableSlots: 2 }) });
     expect(verdicts.filter(({ reason, replicas }) => reason === 'ExpectedLoad' && replicas > 2)).toEqual([]);
   });
 
-  test('gives a slot to each task that a limit lets start, because the backlog behind them is hidden', () => {
+  test("provides capacity for every task that a queue's limit lets start, because the backlog behind the limit is not visible", () => {
     const facts = (second: number) => ({ throttled: second >= 130 ? 8 : 0 });
     expect(live([...first, ...tasks(8, 130, 1)], { seconds: 131, facts }).sizes.at(-1)).toBe(8);
   });
 
-  test('replaces pods whose slots are closed', () => {
+  test('adds a pod to make up for a pod whose capacity is blocked by a task that has to run alone', () => {
     const facts = (second: number) => ({ closedSlots: second >= 130 ? 1 : 0 });
     expect(live([...first, ...tasks(3, 130, 1)], { seconds: 131, facts }).sizes.at(-1)).toBe(2);
   });
 });
 
-describe('a pool with the adaptive policy whose device another pool waits for', () => {
+describe('when another pool waits for its device (such as a GPU), a pool with adaptive autoscaling', () => {
   const claimed = (second: number) => ({ claimedPods: second >= 1_400 && second < 1_410 ? 1 : 0 });
 
   test('releases its idle pod at once', () => {
@@ -301,11 +304,14 @@ describe('a pool with the adaptive policy whose device another pool waits for', 
     expect([sizes[1_399], sizes[1_400], sizes.at(-1)]).toEqual([1, 0, 0]);
   });
 
-  test.each([{ idleTimeoutMs: 600_000 }, { minReplicas: 1 }])('keeps the pod that %o asks for', (spec) => {
-    expect(live(tasks(5, 0, 5, 300), { seconds: 1_500, facts: claimed, spec }).sizes.at(-1)).toBe(1);
-  });
+  test.each([{ idleTimeoutMs: 600_000 }, { minReplicas: 1 }])(
+    'still keeps a pod if its spec asks for that with %o',
+    (spec) => {
+      expect(live(tasks(5, 0, 5, 300), { seconds: 1_500, facts: claimed, spec }).sizes.at(-1)).toBe(1);
+    },
+  );
 
-  test('does not take the device back for its margin within ten minutes', () => {
+  test('does not take the device back for spare capacity within ten minutes', () => {
     const { verdicts, sizes } = live(steady(2_000, 0.2), { seconds: 2_000, facts: claimed });
     const retaken = verdicts
       .slice(1_410)
@@ -314,7 +320,7 @@ describe('a pool with the adaptive policy whose device another pool waits for', 
   });
 });
 
-test('the adaptive policy uses the task time of the report that it is given, so that repeating a decision changes nothing', () => {
+test('adaptive autoscaling takes the task duration from the latest worker report, and repeating a decision does not change that estimate', () => {
   const limits = { kind: 'Auto', minReplicas: 0, maxReplicas: 9, scaleDownDelayMs: 60_000 } as const;
   const demand = { waiting: 3, held: 0, inFlight: 2 };
   const pods = { readyPods: 2, startingForMs: [], startMs: 40_000 };
@@ -329,13 +335,13 @@ test('the adaptive policy uses the task time of the report that it is given, so 
   expect([taskMsAfter(1, 10_000), taskMsAfter(1, 14_000), taskMsAfter(1, 14_000)]).toEqual([10_000, 14_000, 14_000]);
 });
 
-test('the adaptive policy restores a checkpoint of 0.7.0, which has no longest pause', () => {
+test('adaptive autoscaling restores the state that version 0.7.0 saved, which lacks the longest pause between tasks', () => {
   const { measurements = '' } = live(first, { seconds: 200 }).statuses.at(-1) ?? {};
   const { budget } = decodeCheckpoint(measurements.replace(/,"pauseMs":\d+/, '')) ?? {};
   expect(budget).toEqual({ ...decodeCheckpoint(measurements)?.budget, pauseMs: 1_800_000 });
 });
 
-test('the checkpoint of the adaptive policy fits into the status, and a damaged one is ignored', () => {
+test("the saved state of adaptive autoscaling fits into the pool's status, and damaged state is ignored", () => {
   const trace = [...first, ...Array.from({ length: 30 }, (_, at) => tasks(20 + 10 * at, 200 + 400 * at, 1.5)).flat()];
   const { measurements: checkpoint = '' } =
     live(trace, { seconds: 12_500, spec: { maxReplicas: 1 } }).statuses.at(-1) ?? {};
@@ -345,7 +351,7 @@ test('the checkpoint of the adaptive policy fits into the status, and a damaged 
   expect(damaged.map(decodeCheckpoint)).toEqual(damaged.map(() => undefined));
 });
 
-test('the adaptive policy does not count late reports of ended tasks, or a purged queue, as arrivals', () => {
+test('adaptive autoscaling does not mistake late reports of finished tasks, or a purged queue, for newly arrived tasks', () => {
   let [queue, arrived]: [WaitingTasks, number] = [{ cohorts: [{ atMs: 0, tasks: 1_000 }], total: 1_000 }, 0];
   for (let second = 1; second <= 40; second += 1) {
     const waiting = second > 20 ? 0 : 1_000 - 10 * second;

@@ -25,7 +25,7 @@ function demand(waiting: number, held = 0, inFlight = 0) {
   return { waiting, held, inFlight };
 }
 
-describe('the number of pods under the default scaling policy', () => {
+describe("the number of a pool's pods under the default autoscaling policy", () => {
   test.each([
     {
       why: 'is zero without work',
@@ -76,7 +76,7 @@ describe('the number of pods under the default scaling policy', () => {
     expect(decideReplicas(spec, seen, undefined, now)).toMatchObject(want);
   });
 
-  test('keeps one pod after the last task until idleTimeout has passed', () => {
+  test('stays at one after the last task until `idleTimeout` has passed', () => {
     const slow = { ...spec, idleTimeoutMs: 600_000 };
     const busy = decideReplicas(slow, { demand: demand(25), replicas: 3, asked: 3 }, [], now);
     const soon = decideReplicas(slow, { demand: demand(0), replicas: 3, asked: 3 }, busy.history, now + 1_000);
@@ -138,7 +138,7 @@ describe('the number of pods under the default scaling policy', () => {
     expect(decideReplicas(hasty, idle, wantedUntil(4, now - 1_000), now)).toMatchObject({ replicas: 0 });
   });
 
-  test('does not fall below the lower bound', () => {
+  test('does not fall below `minReplicas`', () => {
     const verdict = decideReplicas({ ...spec, minReplicas: 2 }, { demand: demand(0), replicas: 2 }, [], now);
     expect(verdict).toMatchObject({ replicas: 2, reason: 'MinReplicas', limit: 'TooFewReplicas' });
   });
@@ -150,7 +150,7 @@ describe('the number of pods under the default scaling policy', () => {
     });
   });
 
-  test('falls to the highest number that was wanted within the delay, not to zero at once', () => {
+  test('falls to the highest number that was needed within the scale-down delay, not to zero at once', () => {
     const calls = [
       { atMs: 0, waiting: 80, want: 8 },
       { atMs: 10_000, waiting: 30, want: 8 },
@@ -168,7 +168,7 @@ describe('the number of pods under the default scaling policy', () => {
     }
   });
 
-  test('is never below what the work needs nor outside its bounds, and its history stays short', () => {
+  test("always covers the work within the pool's minimum and maximum, and needs only a short history of decisions", () => {
     const steps = fc.array(fc.record({ afterMs: fc.nat(90_000), waiting: fc.option(fc.nat(150)) }), { maxLength: 60 });
     fc.assert(
       fc.property(steps, (moves) => {

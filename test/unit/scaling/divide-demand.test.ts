@@ -8,7 +8,7 @@ function aLoad(waiting: number, held = 0, inFlight: Record<string, number> = {})
   return { waiting, held, inFlight: new Map(Object.entries(inFlight)) };
 }
 
-describe('the demand of queues that pools share', () => {
+describe('when autoscaling divides the tasks of shared queues among worker pools, the load', () => {
   test('goes entirely to the only pool, however large it is', () => {
     const shares = divideDemand([aPool('a', 5, 'q')], new Map([['q', aLoad(100, 20)]]));
     expect(shares.get('a')).toEqual({ waiting: 100, held: 20, inFlight: 0 });
@@ -21,14 +21,14 @@ describe('the demand of queues that pools share', () => {
     expect(shares.get('b')).toEqual({ waiting: 0, held: 8, inFlight: 0 });
   });
 
-  test("stays with the pool that has claimed it, and uses that pool's capacity", () => {
+  test("of running tasks stays with the pool that runs them, and uses up that pool's capacity", () => {
     const pools = [aPool('a', 5, 'q'), aPool('b', 5, 'q')];
     const shares = divideDemand(pools, new Map([['q', aLoad(3, 0, { a: 4, b: 1 })]]));
     expect(shares.get('a')).toEqual({ waiting: 1, held: 0, inFlight: 4 });
     expect(shares.get('b')).toEqual({ waiting: 2, held: 0, inFlight: 1 });
   });
 
-  test('counts the tasks of unknown workers once', () => {
+  test('of tasks on workers that belong to no known pool is counted only once', () => {
     const pools = [aPool('a', 5, 'q'), aPool('b', 5, 'q')];
     const shares = divideDemand(pools, new Map([['q', aLoad(0, 0, { '': 3 })]]));
     expect(shares.get('a')?.inFlight).toBe(0);
@@ -48,28 +48,28 @@ describe('the demand of queues that pools share', () => {
     expect(shares.get('b')?.waiting).toBe(8);
   });
 
-  test('is unknown to a pool one of whose queues is unknown, and known to the others', () => {
+  test('is unknown for a pool with a queue of unknown depth, but still known for the other pools', () => {
     const pools = [aPool('a', 5, 'q', 'r'), aPool('b', 5, 'q')];
     const shares = divideDemand(pools, new Map([['q', aLoad(3)]]));
     expect(shares.get('a')).toBeUndefined();
     expect(shares.get('b')?.waiting).toBe(3);
   });
 
-  test('passes over a stuck pool, which keeps the pods that it has requested', () => {
+  test('skips a pool that cannot start pods, although that pool keeps the pods that it has requested', () => {
     const stuck = { ...aPool('a', 10, 'q'), stuck: { running: 0, requested: 4 } };
     const shares = divideDemand([stuck, aPool('b', 3, 'q')], new Map([['q', aLoad(5, 1)]]));
     expect(shares.get('b')).toEqual({ waiting: 5, held: 1, inFlight: 0 });
     expect(shares.get('a')).toEqual({ waiting: 4, held: 0, inFlight: 0 });
   });
 
-  test('goes to a stuck pool only as far as its running pods can serve it', () => {
+  test('goes to a pool that cannot start more pods only as far as its running pods can serve it', () => {
     const stuck = { ...aPool('a', 10, 'q'), stuck: { running: 2, requested: 2 } };
     const shares = divideDemand([stuck, aPool('b', 3, 'q')], new Map([['q', aLoad(5, 0, { a: 1 })]]));
     expect(shares.get('a')).toEqual({ waiting: 1, held: 0, inFlight: 1 });
     expect(shares.get('b')).toEqual({ waiting: 4, held: 0, inFlight: 0 });
   });
 
-  test('goes to the last pool that can run pods if it exceeds all capacity, even if a stuck pool comes later', () => {
+  test('that exceeds all capacity goes to the last pool that can start pods, not to a later pool that cannot', () => {
     const stuck = { ...aPool('b', 10, 'q'), stuck: { running: 1, requested: 1 } };
     const shares = divideDemand([aPool('a', 3, 'q'), stuck], new Map([['q', aLoad(9)]]));
     expect(shares.get('a')?.waiting).toBe(8);
@@ -86,7 +86,7 @@ describe('the demand of queues that pools share', () => {
     expect([shares.get('a')?.waiting, shares.get('b')?.waiting]).toEqual([1, 9]);
   });
 
-  test('is zero for every pool if there is no work, even for a stuck pool', () => {
+  test('is zero for every pool if there is no work, even for a pool that cannot start pods', () => {
     const stuck = { ...aPool('a', 10, 'q'), stuck: { running: 0, requested: 4 } };
     const shares = divideDemand([stuck, aPool('b', 3, 'q')], new Map([['q', aLoad(0)]]));
     expect(shares.get('a')).toEqual({ waiting: 0, held: 0, inFlight: 0 });

@@ -10,19 +10,25 @@ test.each([
   ['2030-01-01T13:00:00', 1, 'its zone is unknown'],
   ['soonZ', 1, 'unreadable'],
   ['', 1, 'no eta'],
-])('a message with the eta %j counts as %d tasks of demand: %s', (eta, share) => {
-  expect(dueFractionOf([eta], nowMs)).toBe(share);
-});
+])(
+  'autoscaling ignores a queued message only if its eta is clearly far off: the eta %j counts as %d tasks (%s)',
+  (eta, share) => {
+    expect(dueFractionOf([eta], nowMs)).toBe(share);
+  },
+);
 
 test.each([
   { shares: { a: 0, b: 0 }, left: [1, 0], why: 'one pod sorts all queues' },
   { shares: { a: 0, b: 0.25 }, left: [0, 26], why: 'the pods for work sort as well' },
   { shares: { b: 0 }, left: [104, 1], why: 'a queue without a sample is work' },
-])('messages whose eta is still far off are left out of the demand, so that $left remain: $why', ({ shares, left }) => {
-  const load = { waiting: 100, held: 0, inFlight: new Map([['pool', 4]]) };
-  const loads = withoutEarlyMessages(
-    new Map(['a', 'b'].map((queue) => [queue, load])),
-    new Map(Object.entries(shares)),
-  );
-  expect([...loads.values()].map(({ waiting, inFlight }) => waiting + (inFlight.get('pool') ?? 0))).toEqual(left);
-});
+])(
+  "autoscaling leaves messages with a distant eta out of each queue's load, so that $left remain: $why",
+  ({ shares, left }) => {
+    const load = { waiting: 100, held: 0, inFlight: new Map([['pool', 4]]) };
+    const loads = withoutEarlyMessages(
+      new Map(['a', 'b'].map((queue) => [queue, load])),
+      new Map(Object.entries(shares)),
+    );
+    expect([...loads.values()].map(({ waiting, inFlight }) => waiting + (inFlight.get('pool') ?? 0))).toEqual(left);
+  },
+);

@@ -31,7 +31,7 @@ function expected(spec: object, became: Slots, now: number, more: Partial<Foreca
   );
 }
 
-describe('in the forecast of a run, a later step', () => {
+describe("in the forecast of a run's upcoming work, which lets pools start pods early, a later step", () => {
   const spec = { chain: [load, prepare, train] };
   const pastRun = (loaded: number, prepared: number): RunStepTimes =>
     timesOf(spec, { load: [ended(loaded)], prepare: [ended(prepared)], train: [ended(500)] });
@@ -54,12 +54,15 @@ describe('in the forecast of a run, a later step', () => {
     expect(expected(spec, became, now, { past })).toEqual(work);
   });
 
-  test.each([{}, { retry: {} }])('is not expected after a wait, whatever earlier runs took (%o)', (around) => {
-    const waits = { chain: [load, { wait: 'ok' }, train], ...around };
-    const past = { 0: { took: 90 }, 1: { took: 30 }, 2: { took: 1 }, 3: { took: 60 }, 4: { after: 30, tasks: 1 } };
-    expect(expected({ ...waits, chain: [load, prepare, train] }, {}, 5, { past: [past] })).toHaveLength(1);
-    expect(expected(waits, {}, 5, { past: [past] })).toEqual([]);
-  });
+  test.each([{}, { retry: {} }])(
+    'is not expected after a `wait` step, however long earlier runs took (%o)',
+    (around) => {
+      const waits = { chain: [load, { wait: 'ok' }, train], ...around };
+      const past = { 0: { took: 90 }, 1: { took: 30 }, 2: { took: 1 }, 3: { took: 60 }, 4: { after: 30, tasks: 1 } };
+      expect(expected({ ...waits, chain: [load, prepare, train] }, {}, 5, { past: [past] })).toHaveLength(1);
+      expect(expected(waits, {}, 5, { past: [past] })).toEqual([]);
+    },
+  );
 
   test('is not expected if the cache may have its result', () => {
     const cached = { chain: [load, prepare, { ...train, cache: { ttl: '1h' } }] };
@@ -82,12 +85,12 @@ describe('in the forecast of a run, a later step', () => {
       { past: [usual, usual], ...outlook(100_000, true) },
       false,
     ],
-  ])('that has cache is expected only if a cache miss is likely: %s', (_name, more, isExpected) => {
+  ])('with `cache` is expected only if a cache miss is likely: %s', (_name, more, isExpected) => {
     const cached = { chain: [load, prepare, { ...train, cache }] };
     expect(expected(cached, { load: [runs()] }, 5, { past: [usual], ...more })).toHaveLength(Number(isExpected));
   });
 
-  test('with cache is expected once the cached step before it runs, unless that never made a difference', () => {
+  test('with `cache` is expected once the cached step before it misses the cache, unless earlier runs still had a hit after such a miss', () => {
     const cached = { chain: [load, { ...prepare, cache }, { ...train, cache }] };
     const became = { load: [ended(30)], prepare: [runs()] };
     expect(expected(cached, became, 31, { past: [usual] })).toEqual(['1 at 90 History']);
@@ -112,13 +115,13 @@ describe('in the forecast of a run, a later step', () => {
     expect(expected(spec, {}, 5, next)).toEqual(['1 at 190 History']);
   });
 
-  test('is not forecast from step times that somebody else has written', () => {
+  test('is not forecast from stored step times that are malformed', () => {
     const steps = parsePastTimes('{"seconds":1,"ends":{},"steps":{"1":{"took":"x"},"2":null}}')?.steps ?? {};
     expect(expected(spec, { load: [runs()] }, 5, { past: [steps] })).toEqual([]);
   });
 });
 
-describe('in a forecast from the times of one earlier run', () => {
+describe("when a run's upcoming tasks are forecast from the step times of one earlier run", () => {
   const all = { load: [ended(30)], prepare: [ended(90)], train: [ended(500)] };
   const when = 'true';
   const batches = { range: 40, batch: 8 };
@@ -178,34 +181,34 @@ describe('in a forecast from the times of one earlier run', () => {
     expect(expected(spec, { load: [runs()], ...became }, 5, { past })).toEqual(work);
   });
 
-  test('a step after a group of a thousand is expected', () => {
+  test('a step that follows a group of a thousand tasks is expected', () => {
     const spec = { chain: [{ group: Array.from({ length: 1_000 }, () => load) }, prepare, train] };
     const past = timesOf(spec, all);
     expect(Object.keys(past)).toHaveLength(3);
     expect(expected(spec, { load: [runs()] }, 5, { past: [past] })).toEqual(['1 at 90 History']);
   });
 
-  test('a step after thousands that each depend on the next is expected', () => {
+  test('a step that follows thousands of tasks linked by `dependsOn` is expected', () => {
     const row = Array.from({ length: 5_000 }, (_, at) => ({ ...prepare, name: `s${at}`, dependsOn: [`s${at + 1}`] }));
     const spec = { group: [{ ...train, dependsOn: ['s0'] }, ...row, { ...load, name: 's5000' }] };
     const past = [{ 2: { took: 1 }, 5_002: { took: 30 } }];
     expect(expected(spec, { load: [runs()] }, 5, { past })).toEqual(['1 at 5030 History']);
   });
 
-  test('a map counts by its messages, within the limit of the run', () => {
+  test("a `map` counts as one task for each message that it sends, up to the run's `maxParallel`", () => {
     const spec = { chain: [load, { map: { task: 'train', range: { stop: 40 }, chunk: 4 } }] };
     const past = [timesOf(spec, { load: [ended(30)] })];
     expect(expected(spec, { load: [runs()] }, 5, { past })).toEqual(['10 at 30 History']);
     expect(expected(spec, { load: [runs()] }, 5, { past, maxParallel: 3 })).toEqual(['3 at 30 History']);
   });
 
-  test('a map counts within its own maxParallel', () => {
+  test('a `map` counts as no more tasks than its own `maxParallel`', () => {
     const spec = { chain: [load, { map: { task: 'train', range: { stop: 40 }, batch: 4, maxParallel: 2 } }] };
     const past = [timesOf(spec, { load: [ended(30)] })];
     expect(expected(spec, { load: [runs()] }, 5, { past })).toEqual(['2 at 30 History']);
   });
 
-  test('maps within a map multiply, and their later steps are expected too', () => {
+  test('the sizes of nested `map` steps are multiplied, and their later steps are expected too', () => {
     const nested = (each: object) => ({ map: { range: 2, each: { map: { range: 3, each } } } });
     const first = { chain: [load, nested(train)] };
     expect(expected(first, { load: [runs()] }, 5, { past: [timesOf(first, { load: all.load })] })).toEqual([
@@ -220,7 +223,7 @@ describe('in a forecast from the times of one earlier run', () => {
     expect(expected(later, { load: members.map((member) => runs(member)) }, 5, { past })).toEqual(['3 at 40 History']);
   });
 
-  test('a later step of a map is expected when its first members were due', () => {
+  test('a later step inside a `map` is expected at the time when the first items reached that step in the earlier run', () => {
     const spec = { map: { each: { chain: [load, train] }, over: [1, 2, 3] } };
     const trained = [ended(99, 0), ended(99, 1), ended(99, 2)];
     const past = [timesOf(spec, { load: [ended(40, 0), ended(41, 1), ended(80, 2)], train: trained })];
@@ -229,7 +232,7 @@ describe('in a forecast from the times of one earlier run', () => {
   });
 });
 
-describe('a forecast needs no earlier run', () => {
+describe('upcoming work is forecast even without an earlier run', () => {
   const due = (seconds: number, member = 0): MemberState => ({ state: 'Scheduled', atTicks: seconds * 100, member });
 
   test('for a task with a countdown or a scheduled retry', () => {
@@ -237,7 +240,7 @@ describe('a forecast needs no earlier run', () => {
     expect(expected(train, { train: [{ ...due(25), attempt: 1 }] }, 5)).toEqual(['1 at 25 Timer']);
   });
 
-  test('for the delayed members of a map, which it groups by second', () => {
+  test('for the delayed tasks of a `map`, grouped by the second in which they are due', () => {
     const spec = { map: { task: 'train', over: [1, 2, 3] } };
     const timers = { train: [due(20.5, 0), due(20, 1), due(50, 2)] };
     expect(expected(spec, timers, 5)).toEqual(['2 at 20 Timer', '1 at 50 Timer']);

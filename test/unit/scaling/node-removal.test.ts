@@ -26,11 +26,14 @@ test.each([
     noted: undefined,
     want: { note: 'Idle' },
   },
-] as const)("a pod's protection against node removal follows its work: $why", ({ isBusy, forMs, noted, want }) => {
-  expect(decideEvictionState({ isBusy, sinceMs: 0 }, noted, forMs)).toEqual(want);
-});
+] as const)(
+  'a worker pod is protected against node scale-down only while it is busy: $why',
+  ({ isBusy, forMs, noted, want }) => {
+    expect(decideEvictionState({ isBusy, sinceMs: 0 }, noted, forMs)).toEqual(want);
+  },
+);
 
-test("a pod's busy or idle period lasts until the pod is seen in the other state", () => {
+test('the time since when a worker pod is busy or idle is reset only when the pod is seen in the other state', () => {
   const busy = continuedPeriod(undefined, true, 5);
   expect(continuedPeriod(busy, true, 9)).toEqual({ isBusy: true, sinceMs: 5 });
   expect(continuedPeriod(busy, false, 9)).toEqual({ isBusy: false, sinceMs: 9 });

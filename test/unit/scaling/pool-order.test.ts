@@ -5,7 +5,7 @@ const pool = (name: string, own: Partial<OrderedPool> = {}): OrderedPool => {
   return { name, createdAt: '2026-01-01T00:00:00Z', isFixed: false, queueCount: 1, preference: 0, ...own };
 };
 
-test('work goes first to the preferred pool, then to those whose pods are there, serve less, or are older', () => {
+test('pools that share a queue get its load in this order: highest preference, fixed size, fewest queues, oldest', () => {
   const pools = [
     pool('cpu', { isFixed: true }),
     pool('b'),

@@ -25,17 +25,17 @@ function decide(
 /** A pool that has had one pod and no work since the time 0. */
 const idle = memoryAfterApply(decide({}, [1, 0], 0), 1);
 
-test('the scale-down delay counts from work that was seen in a reconcile whose write failed', () => {
+test("a pool's scale-down delay counts from the last work that was seen, even if that reconcile failed to write", () => {
   const memory = memoryAfterApply(decide(decide(idle, [1, 1], 5_000).memory, [1, 0], 6_000), 1);
   expect(decide(memory, [1, 0], 15_999).replicas).toBe(1);
   expect(decide(memory, [1, 0], 16_000).replicas).toBe(0);
 });
 
-test("a pool's first reconcile is forgotten if it failed, because it may have seen too few pods", () => {
+test("the autoscaler discards what it saw in a pool's first reconcile if that failed, because it may have seen too few pods", () => {
   expect(decide(decide({}, [0, 0], 0).memory, [5, 0], 100).replicas).toBe(5);
 });
 
-test('a pause that was never applied does not end the scale-down delay', () => {
+test('pausing a pool does not cut its scale-down delay short if the pause was lifted before it was applied', () => {
   expect(decide(decide(idle, [1, 0], 1_000, { isPaused: true }).memory, [1, 0], 2_000).replicas).toBe(1);
 });
 
@@ -43,7 +43,7 @@ test.for([
   [{}, 15_000],
   [{ idleTimeoutMs: 60_000 }, 65_000],
 ] as const)(
-  'with %o the last pod stays after a task that started and ended between two reconciles',
+  'a pool with the settings %o keeps its last pod after a task that started and ended between two reconciles',
   ([more, untilMs]) => {
     const after = { spec: { ...spec, ...more }, seen: { replicas: 1, lastTaskAtMs: 5_000 } };
     const decision = decide(idle, [1, 0], 10_000, after);
@@ -78,11 +78,11 @@ test.for<[string, number, Partial<SizeFacts>, object]>([
     { isPaused: true, workers: [{ ...cordoned, held: 1 }] },
     { replicas: 1, waitsFor: 'BusyPods', recheckAtMs: 65_000 },
   ],
-])('the size of a pool depends on more than its demand: %s', ([, tasks, facts, expected]) => {
+])('the autoscaler sizes a pool by more than its number of tasks: %s', ([, tasks, facts, expected]) => {
   expect(decide(idle, [1, tasks], 60_000, facts)).toMatchObject(expected);
 });
 
-test('an uncordoned pod is not removed on a reading that still shows its cordon', () => {
+test('a pod that was just told to take tasks again is not removed because stale data still shows it as cordoned', () => {
   const { memory, toUncordon } = decide(idle, [1, 1], 1_000, { workers: [cordoned] });
   const paused = { isPaused: true, workers: [cordoned] };
   expect(toUncordon).toEqual(['a']);

@@ -10,7 +10,7 @@ const pools = [
   pool('e', 'five'),
 ];
 
-test('pools are related if they share a queue, directly or through other pools', () => {
+test('worker pools are grouped together for autoscaling if they share a queue, directly or through other pools', () => {
   expect(relatedPools(['one'], pools).map(({ name }) => name)).toEqual(['a', 'b', 'c', 'd']);
   expect(relatedPools(['five'], pools).map(({ name }) => name)).toEqual(['e']);
   expect(relatedPools(['six'], pools)).toEqual([]);

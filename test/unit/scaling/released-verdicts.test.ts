@@ -24,7 +24,7 @@ function randomSpec(random: SeededRandom): ScalingSpec {
   };
 }
 
-test('the default policy makes the same decisions as 0.7.0 through edits, pauses, restarts and unknown depths', () => {
+test('the default autoscaling policy decides as in version 0.7.0 through edits, pauses, restarts and unknown queue depths', () => {
   const random = new SeededRandom(1, 'verdicts');
   const tasks = () => (random.happens(0.1) ? random.between(1, 30) : 0);
   let [spec, replicas, nowMs] = [randomSpec(random), 0, 0];
@@ -47,7 +47,7 @@ test('the default policy makes the same decisions as 0.7.0 through edits, pauses
   expect(digestOf(verdicts)).toBe('1e459e2829ec');
 });
 
-test("the default policy has the pod time, starts and waits of 0.7.0 on the replay's loads", () => {
+test('on simulated loads, the default autoscaling policy gives the same pod time, pod starts and task waits as in version 0.7.0', () => {
   const digests = builtInLoads(1, 0.05).map((load) => {
     const results = [10_000, 120_000, 300_000].map((podStartMs) => {
       const scenario = { ...load, podStartMs, targetWaitMs: 30_000 };

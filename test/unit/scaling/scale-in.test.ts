@@ -31,7 +31,7 @@ function expectPlan({ pods, target, want }: Case): void {
   expect({ ...others, costs: Object.fromEntries(costs) }).toMatchObject(want);
 }
 
-describe('at scale-in, the surplus pods', () => {
+describe('when a worker pool scales in, its surplus pods', () => {
   test.each<Case>([
     {
       why: 'are cordoned first, and none is removed before its cordon is seen',
@@ -135,7 +135,7 @@ describe('at scale-in, the surplus pods', () => {
       target: { replicas: 4, wanted: 1, maxReplicas: 2 },
       want: { replicas: 2, waitsFor: 'BusyPods' },
     },
-  ])('above an upper limit $why', expectPlan);
+  ])('above `maxReplicas` $why', expectPlan);
 
   test.each<Case>([
     {

@@ -11,7 +11,7 @@ test.each([
   ['a rate whose next task is minutes away', { everyMs: 600_000 }, 300_000, [0, 0]],
   ['no limit that matters', { maxInFlight: 10_000 }, 0, [30, 100]],
 ])(
-  "a queue's limits cap its demand at the tasks that can start soon: %s",
+  'autoscaling counts only those tasks of a paused or limited queue that can start soon: %s',
   (_what, rules, nextInMs, [waiting, held]) => {
     expect(startingSoon(load, rules, nextInMs)).toEqual({ ...load, waiting, held });
   },

@@ -9,7 +9,7 @@ test.each([
   { why: 'without any wait each task needs a slot', waitMs: 0, taskMs: 10, want: 1 },
   { why: 'there is a bound, however short tasks are', waitMs: 3_600_000, taskMs: 0, want: 10_000 },
 ])(
-  'the number of tasks for each slot follows from the task time and the allowed wait: $why',
+  'the autoscaler derives how many tasks may share one worker slot from the task duration and the allowed wait: $why',
   ({ waitMs, taskMs, want }) => {
     expect(tasksPerSlotWithin(waitMs, taskMs)).toBe(want);
   },
@@ -20,7 +20,7 @@ function longestWait(tasks: number, slots: number, taskMs: number): number {
   return (Math.ceil(tasks / slots) - 1) * taskMs;
 }
 
-test('with the computed number of slots no task waits longer than allowed, and with one slot less the last task does', () => {
+test('with the computed number of worker slots no task waits longer than allowed, and with one slot fewer the last task does', () => {
   for (const taskMs of [300, 1_000, 7_000]) {
     const slots = Math.ceil(1_000 / tasksPerSlotWithin(10_000, taskMs));
     expect(longestWait(1_000, slots, taskMs)).toBeLessThanOrEqual(10_000);
@@ -28,10 +28,10 @@ test('with the computed number of slots no task waits longer than allowed, and w
   }
 });
 
-describe('the mean time of a task', () => {
+describe("the autoscaler's estimate of the mean task duration", () => {
   const tasks = (ended: number, eachMs: number): WorkDone => ({ ended, workedMs: ended * eachMs });
 
-  test('is not known before the first one has ended', () => {
+  test('is unknown until the first task has ended', () => {
     expect(meanTaskMs(undefined)).toBeUndefined();
     expect(meanTaskMs({ ended: 0, workedMs: 5_000 })).toBeUndefined();
   });
@@ -48,7 +48,7 @@ describe('the mean time of a task', () => {
     expect(meanTaskMs(done)).toBe(13_000);
   });
 
-  test('counts what a worker did since its last report, and all that it did since it started again', () => {
+  test('uses the work that a worker did since its last report, or all its work if the worker has restarted', () => {
     expect(workSince(tasks(5, 100), tasks(7, 100))).toEqual(tasks(2, 100));
     expect(workSince(tasks(5, 100), tasks(1, 100))).toEqual(tasks(1, 100));
     expect(workSince(undefined, tasks(7, 100))).toEqual(tasks(7, 100));

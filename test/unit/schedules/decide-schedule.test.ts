@@ -74,7 +74,7 @@ class Played {
   }
 }
 
-describe('missed runs', () => {
+describe('the runs that a CronWorkflow has missed', () => {
   test.each<[string, Partial<CronWorkflowSpec>, string, string[], Record<string, number>]>([
     ['begin only for the latest time by default', {}, '03:20', ['03:00'], { Missed: 2 }],
     ['all begin in order with All', { missed: 'All' }, '03:20', ['01:00', '02:00', '03:00'], {}],
@@ -100,7 +100,7 @@ describe('missed runs', () => {
     expect([played.started, played.skips]).toEqual(wanted);
   });
 
-  test('All catches up on the latest hundred, and a further run waits while a hundred are running', () => {
+  test('are caught up only for the latest hundred with `missed: All`, and the next run waits while a hundred are running', () => {
     const played = new Played({ every: '1m', missed: 'All' }).at('02:30', '02:31');
     expect([played.started.length, played.started[0], played.skips]).toEqual([100, '00:51', { Missed: 20 }]);
     expect(played.schedule.status?.state).toBe('TooManyRunning');
@@ -108,22 +108,25 @@ describe('missed runs', () => {
   });
 });
 
-describe('the overlap policy', () => {
-  test('Skip counts the skipped run, and does not catch up on it', () => {
+describe('when a CronWorkflow is due while its previous run is still active', () => {
+  test('`overlap: Skip` counts the new run as skipped, and never starts it later', () => {
     const played = new Played({ overlap: 'Skip' }).at('01:00', '02:00').end().at('02:10', '03:00');
     expect([played.started, played.skips]).toEqual([['01:00', '03:00'], { Overlap: 1 }]);
   });
 
-  test.each(['Latest', 'None'] as const)('Wait keeps the latest run with missed: %s', (missed) => {
-    const played = new Played({ overlap: 'Wait', missed }).at('01:00', '02:00');
-    expect(played.schedule.status?.state).toBe('Waiting');
-    played.at('03:00');
-    expect(played.schedule.status).toMatchObject({ state: 'Stuck', waiting: { time: '2027-01-01T03:00:00Z' } });
-    played.end().at('03:40');
-    expect([played.started, played.skips]).toEqual([['01:00', '03:00'], { Overlap: 1 }]);
-  });
+  test.each(['Latest', 'None'] as const)(
+    '`overlap: Wait` starts only the latest due run once the previous run ends, with `missed: %s`',
+    (missed) => {
+      const played = new Played({ overlap: 'Wait', missed }).at('01:00', '02:00');
+      expect(played.schedule.status?.state).toBe('Waiting');
+      played.at('03:00');
+      expect(played.schedule.status).toMatchObject({ state: 'Stuck', waiting: { time: '2027-01-01T03:00:00Z' } });
+      played.end().at('03:40');
+      expect([played.started, played.skips]).toEqual([['01:00', '03:00'], { Overlap: 1 }]);
+    },
+  );
 
-  test('Replace cancels the earlier run, and begins when that has ended', () => {
+  test('`overlap: Replace` cancels the previous run, and starts the new run when that has ended', () => {
     const played = new Played({ overlap: 'Replace' }).at('01:00', '02:00');
     expect([played.started, played.cancelled]).toEqual([['01:00'], played.workflows]);
     played.end('Cancelled').at('02:00:30');
@@ -131,10 +134,10 @@ describe('the overlap policy', () => {
   });
 });
 
-describe('the state of a schedule', () => {
+describe('the status of a CronWorkflow', () => {
   const stateOf = ({ schedule }: Played) => schedule.status?.state;
 
-  test('names the run that causes times to be skipped, until that run has ended', () => {
+  test('names the active run because of which scheduled runs are skipped, until that run has ended', () => {
     const played = new Played({ overlap: 'Skip' }).at('01:00', '02:00', '03:00');
     const workflow = played.workflows[0]?.metadata.name ?? '';
     expect(played.schedule.status).toMatchObject({ state: 'Stuck', behind: { workflow, skipped: 2 } });
@@ -145,20 +148,20 @@ describe('the state of a schedule', () => {
     expect(played.schedule.status).not.toHaveProperty('behind');
   });
 
-  test('is not stuck while the run takes about as long as earlier ones', () => {
+  test('is not Stuck while the active run takes about as long as earlier runs', () => {
     const played = new Played({ overlap: 'Skip' }).at('01:00', '02:00').end('Succeeded', '2027-01-01T02:30:00Z');
     expect(stateOf(played.at('03:00', '04:00', '05:00', '05:59'))).toBe('Skipping');
     expect(stateOf(played.at('06:00'))).toBe('Stuck');
   });
 
-  test('is not stuck during a run of ordinary length when no earlier run is kept', () => {
+  test('is not Stuck during a run of ordinary length when there is no earlier run to compare with', () => {
     const played = new Played({ overlap: 'Skip' }).at('01:00', '02:00').end('Succeeded', '2027-01-01T02:30:00Z');
     played.at('02:30').workflows = [];
     expect(stateOf(played.at('03:00', '04:00', '05:00', '06:59'))).toBe('Skipping');
     expect(stateOf(played.at('07:00'))).toBe('Stuck');
   });
 
-  test('lets pods start ahead of the next run also while runs fail', () => {
+  test('still gives the time of the next run, so that pods can start early, while runs keep failing', () => {
     const played = new Played({}).at('01:00').end('Failed').at('02:00').end('Failed').at('02:10');
     expect([stateOf(played), dueAtOf(played.schedule)]).toEqual(['Failing', msAt('03:00')]);
   });
@@ -177,8 +180,8 @@ describe('the state of a schedule', () => {
   });
 });
 
-describe('after an edit of a schedule', () => {
-  test('new times count from the edit', () => {
+describe('after a CronWorkflow is edited', () => {
+  test('a new schedule applies only from the time of the edit', () => {
     const played = new Played({})
       .at('01:00')
       .edit({ cron: ['10,50 * * * *'] })
@@ -199,15 +202,18 @@ describe('after an edit of a schedule', () => {
     ['Suspended', { suspend: true }, { suspend: false }],
     ['Invalid', { cron: ['61 * * * *'] }, { cron: ['@hourly'] }],
     ['Invalid', { workflow: { tsak: 'report' } }, { workflow: { task: 'report' } }],
-  ])('times that pass while the schedule is %s are counted, and not caught up on', (state, off, on) => {
-    const played = new Played({ missed: 'All' }).at('00:30').edit(off).at('00:40', '01:00');
-    expect(played.schedule.status).toMatchObject({ state, skipped: 1 });
-    expect(played.schedule.status).not.toHaveProperty('nextRun');
-    played.edit(on).at('03:20', '04:00');
-    expect([played.started, played.skips]).toEqual([['04:00'], { [state]: 3 }]);
-  });
+  ])(
+    'runs that fall due while the CronWorkflow is %s are counted as skipped, and not started later',
+    (state, off, on) => {
+      const played = new Played({ missed: 'All' }).at('00:30').edit(off).at('00:40', '01:00');
+      expect(played.schedule.status).toMatchObject({ state, skipped: 1 });
+      expect(played.schedule.status).not.toHaveProperty('nextRun');
+      played.edit(on).at('03:20', '04:00');
+      expect([played.started, played.skips]).toEqual([['04:00'], { [state]: 3 }]);
+    },
+  );
 
-  test('a run waits for its template, until the next one is due', () => {
+  test('a due run waits for a WorkflowTemplate that is not ready, and is skipped once the next run is due', () => {
     const played = new Played({});
     played.obstacle = { reason: 'TemplateNotReady', message: 'there is none' };
     played.at('01:00', '02:00').obstacle = undefined;
@@ -215,7 +221,7 @@ describe('after an edit of a schedule', () => {
   });
 });
 
-test('jitter delays a run until the time that status shows, and never up to the next time', () => {
+test('the jitter of a CronWorkflow delays a run until the time shown in the status, and never as far as the next scheduled run', () => {
   const played = new Played({ jitter: '24h' }).at('00:30');
   const minutes = Array.from({ length: 20 }, (_, hour) => {
     const dueMs = Date.parse(played.schedule.status?.nextRun ?? '');
@@ -228,10 +234,10 @@ test('jitter delays a run until the time that status shows, and never up to the 
   expect(new Set(minutes).size).toBeGreaterThan(15);
 });
 
-describe('a backfill', () => {
+describe('the backfill of a CronWorkflow', () => {
   const backfill = { from: '2026-12-31T22:00:00Z', to: '2027-01-01T05:00:00Z', maxRunning: 2 };
 
-  test('runs each past time once beside the regular runs, whatever the overlap policy', () => {
+  test('starts one run for each past scheduled time alongside the regular runs, whatever the overlap policy', () => {
     const played = new Played({ backfill, overlap: 'Skip' }).at('01:00');
     expect(played.started).toEqual(['01:00', '22:00', '23:00']);
     played
@@ -245,16 +251,16 @@ describe('a backfill', () => {
     expect(played.schedule.status).toMatchObject({ started: 1, backfill: { state: 'Done', started: 3, failed: 2 } });
   });
 
-  test('does not run again when it is restored from a backup', () => {
+  test('does not run again when the CronWorkflow is restored from a backup', () => {
     const played = new Played({ backfill }, { 'velero.io/restore-name': 'monday' }).at('01:00');
     expect([played.started, played.schedule.status?.backfill?.state]).toEqual([['01:00'], 'Restored']);
   });
 });
 
-describe('the Workflows of a schedule', () => {
+describe('among the Workflows that a CronWorkflow has created', () => {
   const names = (workflows: readonly CachedWorkflow[]) => workflows.map(({ metadata }) => metadata.name.slice(0, -7));
 
-  test('are pruned to the latest ones of each outcome', () => {
+  test('only the latest of each outcome are kept', () => {
     const played = new Played({ history: { succeeded: 1, failed: 2 } });
     for (const [at, state] of ['Failed', 'Succeeded', 'Cancelled', 'Succeeded', 'Failed'].entries())
       played.at(`0${at + 1}:00`).end(state);
@@ -265,7 +271,7 @@ describe('the Workflows of a schedule', () => {
     ]);
   });
 
-  test('a second Workflow for one time never begins and is deleted, but a copy under another name runs', () => {
+  test('a duplicate for the same scheduled time never starts and is deleted, but a copy under another name runs', () => {
     const { schedule, workflows } = new Played({}).at('01:00');
     const first = workflows[0]!;
     const second = { ...first, metadata: { ...first.metadata, uid: 'second' } };

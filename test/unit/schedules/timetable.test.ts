@@ -23,7 +23,7 @@ test.each<[string, Timing, string, string[]]>([
   ['the next time is found even for the rarest day', { cron: ['0 0 29 2 sun'], days: 'Both' }, '2089-01-01T00:00Z', ['2128-02-29T00:00:00Z']],
   ['a time that two cron lines share runs once', { cron: ['@daily', '0 */12 * * *'] }, '2026-01-01T00:00Z', ['2026-01-01T12:00:00Z', '2026-01-02T00:00:00Z', '2026-01-02T12:00:00Z']],
   ['an interval set with every counts from 1970', { every: '7h', offset: '90s' }, '1970-01-02T00:00Z', ['1970-01-02T04:01:30Z', '1970-01-02T11:01:30Z']],
-])('%s', (_, timing, after, wanted) => {
+])("a CronWorkflow's run times are computed correctly from its schedule and time zone: %s", (_, timing, after, wanted) => {
   const timetable = readTimetable(timing);
   if (!timetable.ok) throw new Error(summariseProblems(timetable.error));
   const times = timesIn(timetable.value, { afterMs: Date.parse(after), throughMs: Infinity, maxCount: wanted.length });
@@ -50,7 +50,7 @@ test.each<[Timing, RegExp]>([
   [{ every: '1500ms' }, /^spec.every: must be a whole number of seconds/],
   [{ every: '0s' }, /^spec.every: .*1s or more/],
   [{ every: '1h', offset: '60m' }, /^spec.offset: .*less than every/],
-])('the schedule %j is refused with a remedy', (timing, message) => {
+])('the invalid CronWorkflow schedule %j is rejected with advice on how to fix it', (timing, message) => {
   const timetable = readTimetable(timing);
   expect(timetable.ok ? 'accepted' : summariseProblems(timetable.error)).toMatch(message);
 });

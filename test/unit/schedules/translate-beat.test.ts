@@ -9,7 +9,7 @@ function translated(value: unknown) {
   return result.value;
 }
 
-test("a translated beat entry keeps its arguments, its options, and the app's time zone and deadline", () => {
+test("a Celery beat entry translated to a CronWorkflow keeps its arguments, its options, and the app's time zone and deadline", () => {
   const entry = {
     task: 'shop.report',
     schedule: daily,
@@ -34,7 +34,7 @@ test("a translated beat entry keeps its arguments, its options, and the app's ti
   );
 });
 
-test('the translation warns that an interval shifts, and that entries without the app have no time zone', () => {
+test('translating Celery beat entries to CronWorkflows warns that intervals fire at different times, and that UTC applies if the app is unknown', () => {
   const { warnings } = translated({ ping: { task: 'ping', schedule: 30 } });
   expect(warnings).toEqual([
     expect.stringContaining('are interpreted in UTC'),
@@ -52,7 +52,7 @@ test.each<[object, string]>([
   [{ schedule: 0.5 }, 'whole seconds'],
   [{ kwargs: { api_key: '********' } }, 'has hidden one of its values'],
   [{ args: ['<celery.beat.BeatLazyFunc object at 0x7f>'] }, 'not a plain value'],
-])('a beat entry with %j is left out, and named in a warning', (fields, why) => {
+])('a Celery beat entry with %j is not translated to a CronWorkflow, and is named in a warning', (fields, why) => {
   const usual = { task: 'report', schedule: daily };
   const { schedules, leftOut } = translated({ beat_schedule: { odd: { ...usual, ...fields }, usual } });
   expect(schedules.map(({ name }) => name)).toEqual(['usual']);

@@ -24,7 +24,7 @@ test.each(['', 'https://a.example/b', 'a.example/Team/b', 'a.example//b', 'a.exa
   (name) => expect(() => parseImageName(name)).toThrow(`"${name}" is not the name of an image`),
 );
 
-test('only registries on this machine are reached without TLS', () => {
+test('the image build script uses plain HTTP only for registries on localhost', () => {
   const own = ['localhost', 'registry.localhost:5000', '127.0.0.1:5000', '[::1]:5000'];
   const others = ['localhost.example', 'notlocalhost:5000', '127.0.0.1.example', 'registry.example'];
   expect([...own, ...others].filter(isLocalHost)).toEqual(own);
@@ -32,7 +32,7 @@ test('only registries on this machine are reached without TLS', () => {
 
 const dockerfile = readFileSync(join(ROOT, 'worker-image/Dockerfile'), 'utf8');
 
-test('the last stage of a Dockerfile names the pinned base, and none of the build stage', () => {
+test("the image build script reads the pinned base image and the copied files from a Dockerfile's last stage, not its build stage", () => {
   const { base, copies, WorkingDir } = lastStageOf(dockerfile, 'Dockerfile');
   expect(parseImageName(base)).toMatchObject({ digest: expect.any(String) as string });
   expect([copies.at(-1), WorkingDir]).toEqual([{ from: '/src/dist/worker', to: '/app' }, '/app']);
@@ -45,6 +45,7 @@ test.each([
   'ENV A="b c"',
   'ENV A=$B',
   'EXPOSE 80',
-])('a last stage with %s is refused, and not built without that line', (line) =>
-  expect(() => lastStageOf(`${dockerfile}${line}\n`, 'Dockerfile')).toThrow(`"${line}" cannot be built`),
+])(
+  'the image build script rejects a Dockerfile whose last stage has the unsupported line %s, instead of skipping that line',
+  (line) => expect(() => lastStageOf(`${dockerfile}${line}\n`, 'Dockerfile')).toThrow(`"${line}" cannot be built`),
 );

@@ -10,38 +10,47 @@ import { refuseSecrets } from '../../../scripts/release/chart.ts';
 import { destinationOf } from '../../../scripts/release/destination.ts';
 import type { Release } from '../../../scripts/release/release.ts';
 
-describe('the repository of a release', () => {
+describe('the repository and image registry that a release is published to', () => {
   test.each([
     [{}, 'https://github.com/Ann/tasks', 'ghcr.io/ann'],
     [{ repository: 'bob/fork' }, 'https://github.com/bob/fork', 'ghcr.io/bob'],
     [{ registry: 'registry.example/a/b/' }, 'https://github.com/Ann/tasks', 'registry.example/a/b'],
     [{ registry: 'localhost:5000' }, 'https://github.com/Ann/tasks', 'localhost:5000'],
     [{ registry: 'ann' }, 'https://github.com/Ann/tasks', 'docker.io/ann'],
-  ])('is chosen from %j in a GitHub workflow of Ann/tasks', (given, homepage, registry) => {
-    expect(destinationOf(given, { GITHUB_REPOSITORY: 'Ann/tasks' })).toEqual({ homepage, registry });
-  });
+  ])(
+    'are derived from the options %j when GitHub Actions runs in the repository Ann/tasks',
+    (given, homepage, registry) => {
+      expect(destinationOf(given, { GITHUB_REPOSITORY: 'Ann/tasks' })).toEqual({ homepage, registry });
+    },
+  );
 
   test.each([
     [{}, '--repository OWNER/NAME'],
     [{ repository: 'https://github.com/a/b' }, 'write it as OWNER/NAME'],
     [{ repository: 'a/b', registry: 'https://registry.example' }, 'without https://'],
-  ])('is refused for %j', (given, way) => expect(() => destinationOf(given, {})).toThrow(way));
+  ])('are rejected for the invalid options %j', (given, way) => expect(() => destinationOf(given, {})).toThrow(way));
 });
 
-test.each(['data', 'stringData'])('install.yaml may have an empty Secret, but none with %s', (field) => {
-  const empty = '---\n# only a comment\n---\nkind: Secret\nmetadata: {name: redis}\n';
-  refuseSecrets(empty);
-  expect(() => refuseSecrets(`${empty}${field}: {password: abc}\n`)).toThrow('would contain the Secret redis');
-});
+test.each(['data', 'stringData'])(
+  "a release's install.yaml may contain an empty Secret, but no Secret with `%s`",
+  (field) => {
+    const empty = '---\n# only a comment\n---\nkind: Secret\nmetadata: {name: redis}\n';
+    refuseSecrets(empty);
+    expect(() => refuseSecrets(`${empty}${field}: {password: abc}\n`)).toThrow('would contain the Secret redis');
+  },
+);
 
-test.each(pinnedDockerfilePaths)('%s gets the digests that Dependabot has updated', (path) => {
-  const pins = 'FROM node:24@sha256:aa AS node\nFROM cc:nonroot@sha256:bb AS base\n';
-  expect(buildPinnedDockerfile(path, pins).match(/^ARG \w+_IMAGE=.*/gm)).toEqual([
-    'ARG NODE_IMAGE=node:24@sha256:aa',
-    'ARG BASE_IMAGE=cc:nonroot@sha256:bb',
-  ]);
-  expect(() => buildPinnedDockerfile(path, '')).toThrow('has NODE_IMAGE; add the stage');
-});
+test.each(pinnedDockerfilePaths)(
+  'the generated Dockerfile %s gets the base image digests that Dependabot has updated',
+  (path) => {
+    const pins = 'FROM node:24@sha256:aa AS node\nFROM cc:nonroot@sha256:bb AS base\n';
+    expect(buildPinnedDockerfile(path, pins).match(/^ARG \w+_IMAGE=.*/gm)).toEqual([
+      'ARG NODE_IMAGE=node:24@sha256:aa',
+      'ARG BASE_IMAGE=cc:nonroot@sha256:bb',
+    ]);
+    expect(() => buildPinnedDockerfile(path, '')).toThrow('has NODE_IMAGE; add the stage');
+  },
+);
 
 test('the SBOM lists Node as an application with its CPE, because Grype skips other types', () => {
   const folder = mkdtempSync(join(tmpdir(), 'arpeggio-sbom-'));
@@ -58,7 +67,7 @@ type Step = { id?: string; uses?: string; run?: string; with?: Record<string, un
 type Job = { uses?: string; needs?: string[]; permissions?: object; steps?: Step[] };
 type Workflow = { on: object; permissions: object; jobs: Record<string, Job> };
 
-describe("GitHub's workflows", () => {
+describe("in this repository's GitHub Actions workflows", () => {
   const folder = join(ROOT, '.github/workflows');
   const texts = Object.fromEntries(readdirSync(folder).map((name) => [name, readFileSync(join(folder, name), 'utf8')]));
   const workflows = Object.values(texts).map((text) => load(text) as Workflow);
@@ -71,7 +80,7 @@ describe("GitHub's workflows", () => {
     expect(new Set(checkouts.map((step) => step.with?.['persist-credentials']))).toEqual(new Set([false]));
   });
 
-  test('run only the commands that tests run, two scans and a login, so none of them merges anything', () => {
+  test('the only commands are the test and release scripts, two vulnerability scans and a registry login, so nothing is merged automatically', () => {
     expect(steps.flatMap(({ run }) => run ?? [])).toEqual([
       'npm run release',
       expect.stringMatching(/^grype --only-fixed --fail-on high "sbom:/),
@@ -83,7 +92,7 @@ describe("GitHub's workflows", () => {
     ]);
   });
 
-  test('none has a secret, and only a tag gives a token that can write, after the tests and the build', () => {
+  test('no job uses a secret, and only a tag gets a token with write access, after the tests and the build', () => {
     for (const text of Object.values(texts)) expect(text).not.toMatch(/secrets[.:[]|pull_request_target|workflow_run/);
     for (const { on, permissions, jobs } of workflows) {
       expect(permissions).toEqual({ contents: 'read' });

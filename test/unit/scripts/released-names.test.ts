@@ -4,24 +4,24 @@ import { buildReleasedNamesPage, missingReleasedNames } from '../../../scripts/g
 const flags = (...names: string[]) => new Map([['Flags', names]]);
 const page = buildReleasedNamesPage(flags('--old', '--kept'), '');
 
-describe('the page of released names', () => {
-  test('gains new names, and keeps those that the product has lost', () => {
+describe('the generated list of public names (such as CRD fields) that releases must keep', () => {
+  test('gains new names, and keeps names that were removed from the code', () => {
     const next = buildReleasedNamesPage(flags('--kept', '--new'), page);
     expect(next).toContain('\n--kept\n--new\n--old\n');
     expect(buildReleasedNamesPage(flags('--kept', '--new'), next)).toBe(next);
   });
 
-  test('reports each name that the product has lost, until its line is deleted', () => {
+  test('reports each name that was removed from the code, until its line is deleted from the list', () => {
     expect(missingReleasedNames(flags('--old', '--kept', '--new'), page)).toEqual([]);
     expect(missingReleasedNames(flags('--kept'), page)).toEqual(['--old (Flags)']);
     expect(missingReleasedNames(flags('--kept'), page.replace('\n--old', ''))).toEqual([]);
   });
 
-  test('reports lost names even if no name of their kind is left', () => {
+  test('reports removed names even if no name of their kind is left', () => {
     expect(missingReleasedNames(new Map(), page)).toEqual(['--kept (Flags)', '--old (Flags)']);
   });
 
-  test('lists a field of an element once, and reports its loss wherever it was listed', () => {
+  test("lists a step's field once, not at each nesting depth, and reports the removal of any field that it lists", () => {
     const fields = (...names: string[]) => new Map([['Fields', names]]);
     const all = fields('spec.task', 'spec.chain[]', 'spec.chain[].task', 'spec.chain[].name');
     const told = buildReleasedNamesPage(all, '');

@@ -34,7 +34,7 @@ async function gives<Output>(canvas: Canvas<[], Output>, expected: NoInfer<Outpu
 
 const outputOf = <Output>(_canvas: Canvas<[], Output>): Output => undefined as Output;
 
-test('a batched map is typed by single items, and maxFailures adds null to the type of the results', async () => {
+test('in the TypeScript SDK, a batched `map` is typed by single items, and `maxFailures` adds null to the type of its results', async () => {
   await gives(chain(split.s('a bc d'), map(sizes.s(), { batch: 2, maxParallel: 1 }), sum.s()), 4);
   const bounded = map(sizes.s(), ['a'], { batch: 2, maxFailures: '50%' });
   expectTypeOf(outputOf(chain(add.s(1, 1), bounded))).toEqualTypeOf<(number | null)[]>();
@@ -47,7 +47,7 @@ test('a batched map is typed by single items, and maxFailures adds null to the t
   map(size.s(), ['a'], { batch: 2 });
 });
 
-test('steps with matching types compile, and return what their type declares', async () => {
+test('in the TypeScript SDK, a canvas whose steps have matching types compiles, and returns a value of its declared type', async () => {
   await gives(chain(add.s(1, 2), add.s(3), show.s(), split.s(), map(size.s()), sum.s()), 2);
   await gives(chain(add.s(1, 2), show.s('kg'), add.si(1, 1), most.s(7, 5)), 7);
   await gives(chain(add.s(1, 1), group(add.s(0), show.s()), pair.s()), '2 m2 m');
@@ -62,7 +62,7 @@ test('steps with matching types compile, and return what their type declares', a
   await gives(mixed.s(), { at: new Date(0), tags: ['a'], sizes: { a: 1 }, bytes: new Uint8Array([97]) });
 });
 
-test('results have exact types', () => {
+test('the TypeScript SDK infers the exact result types of chains, groups and maps', () => {
   expectTypeOf(outputOf(chain(add.s(1, 2), show.s()))).toEqualTypeOf<string>();
   expectTypeOf(outputOf(group(add.s(1, 2), show.s(1)))).toEqualTypeOf<[number, string]>();
   expectTypeOf(outputOf(group(new Set([add.s(1, 2)])))).toEqualTypeOf<number[]>();

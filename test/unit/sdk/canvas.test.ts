@@ -15,7 +15,7 @@ const app = new Client();
 const { list } = app.tasks(tasks);
 const resultOf = async (canvas: object | string): Promise<unknown> => (await runWorkflow(canvas, { tasks })).result;
 
-test('a canvas keeps the arguments and the steps as they were when it was made', async () => {
+test('a canvas built with the TypeScript SDK is not affected by later changes to the arguments and steps passed to it', async () => {
   const items = [1];
   const step = list.s(items);
   const [whole, copy] = [chain(step), step.clone()];
@@ -29,20 +29,20 @@ test('an undefined argument is sent as null, or is left out at the end so that t
   expect(await resultOf(list.s(undefined, 1, undefined))).toEqual([null, 1]);
 });
 
-test('a group without members gives an empty list, also as a header', async () => {
+test('an empty group returns an empty list, also as the header of a chord', async () => {
   expect(await (await group([]).delay()).get()).toEqual([]);
   expect(await resultOf(chord([], list.s()))).toEqual([[]]);
 });
 
-test('the options of a map apply to each item', async () => {
+test('the task options of a `map` apply to the task of each item', async () => {
   const run = await runWorkflow(map(list.s(), [1, 2]).set({ queue: 'gpu' }), { tasks });
   expect(run.calls.map(({ queue }) => queue)).toEqual(['gpu', 'gpu']);
 });
 
-describe('dependsOn', () => {
+describe('`dependsOn` in the TypeScript SDK', () => {
   const [a, b] = [list.s('a').named('a'), chain(list.s('b')).named('b')];
 
-  test('runs as a canvas and as its YAML', async () => {
+  test('gives the same result whether the canvas is sent directly or exported as YAML', async () => {
     const graph = chain(list.s(), group(list.s().dependsOn(b, a), a, b, list.s().dependsOn(a)));
     const [ofA, ofB] = [
       [[], 'a'],
@@ -52,13 +52,13 @@ describe('dependsOn', () => {
     for (const each of [graph, graph.toYaml()]) expect(await resultOf(each)).toEqual([[[ofB, ofA]], ofA, ofB, [ofA]]);
   });
 
-  test('keeps the name of a wide group, and lets a named canvas run alone', async () => {
+  test('can refer to a large named group, and a named canvas also runs on its own', async () => {
     const wide = group(Array.from({ length: 30 }, (_, at) => list.si(at))).named('wide');
     expect(await resultOf(group(wide, list.s().dependsOn(wide)))).toHaveProperty('1.0.29', [29]);
     expect(await resultOf(a)).toEqual(['a']);
   });
 
-  test('needs named parents in the same group, whose results have matching types', () => {
+  test('requires its dependencies to be named, to be in the same group, and to have matching result types', () => {
     const count = app.task<(words: string[]) => number>('count');
     expect(() => list.s().dependsOn(list.s())).toThrow('argument 0 of dependsOn has no name');
     expect(() => group(b, list.s().dependsOn(a)).toYaml()).toThrow('no member of this group has that name');
@@ -67,20 +67,23 @@ describe('dependsOn', () => {
   });
 });
 
-test.each([2, 30])('maxFailures stays with a group or chord of %d, however the canvas is rearranged', async (width) => {
-  const failing = { ...tasks, boom: () => Promise.reject(new Error('no')) };
-  const members = Array.from({ length: width }, () => app.task('boom').s());
-  const [bound, nulls] = [{ maxFailures: '100%' }, members.map(() => null)] as const;
-  for (const canvas of [
-    chain(group(members, bound), list.s()),
-    chord(members, list.s(), bound),
-    chain(chord(members, list.s(), bound)),
-    chord(members, list.s().linkError(list.s()), bound),
-  ])
-    expect((await runWorkflow(canvas, { tasks: failing })).result).toEqual([nulls]);
-});
+test.each([2, 30])(
+  '`maxFailures` still applies to a group or chord of %d tasks when that is nested in a chain or has an errback',
+  async (width) => {
+    const failing = { ...tasks, boom: () => Promise.reject(new Error('no')) };
+    const members = Array.from({ length: width }, () => app.task('boom').s());
+    const [bound, nulls] = [{ maxFailures: '100%' }, members.map(() => null)] as const;
+    for (const canvas of [
+      chain(group(members, bound), list.s()),
+      chord(members, list.s(), bound),
+      chain(chord(members, list.s(), bound)),
+      chord(members, list.s().linkError(list.s()), bound),
+    ])
+      expect((await runWorkflow(canvas, { tasks: failing })).result).toEqual([nulls]);
+  },
+);
 
-test('limits travel in a signature that an older operator cannot run, so that it cannot ignore them', () => {
+test('a canvas with `maxFailures`, `batch` or `maxParallel` is sent in a form that an older operator cannot run, so that it cannot ignore them', () => {
   const facts = { canvasQueue: 'workflows', servesHighestFirst: false, nowMs: 0 };
   const sentAs = (canvas: object): unknown => {
     const sent = decodeTaskMessage(messageOf({ id: 'a', what: contentsOf(canvas, '').node, run: {} }, facts).text);
@@ -94,8 +97,8 @@ test('limits travel in a signature that an older operator cannot run, so that it
   expect(others.map(sentAs)).toEqual(['celery.group', 'arpeggio.map', 'list']);
 });
 
-describe('toYaml', () => {
-  test('prints the Workflow of the example, which returns the same result as its canvas', async () => {
+describe("a canvas's `toYaml()`", () => {
+  test('prints the example canvas as a Workflow that returns the same result', async () => {
     const canvas = analysis('to be or not to be');
     const yaml = readFileSync(new URL('../../../examples/upload-server/workflow.yaml', import.meta.url), 'utf8');
     expect(canvas.toYaml({ name: 'top-words' })).toBe(yaml);
@@ -103,7 +106,7 @@ describe('toYaml', () => {
     expect([written?.result, built?.result]).toEqual(Array(2).fill(Object.entries({ to: 2, be: 2, or: 1 })));
   });
 
-  test('keeps a map whose task ignores its item', async () => {
+  test('preserves a `map` whose task is immutable and so ignores its item', async () => {
     expect(await resultOf(map(list.si('own'), [1]).toYaml())).toEqual([['own']]);
   });
 
@@ -115,31 +118,34 @@ describe('toYaml', () => {
 test.each([
   { broker: 'Redis', servesHighestFirst: false, number: 1 },
   { broker: 'RabbitMQ', servesHighestFirst: true, number: 8 },
-])('priority 8 is $number on $broker, and times count from now', ({ servesHighestFirst, number }) => {
-  const options: CallOptions = {
-    queue: 'gpu',
-    priority: 8,
-    countdown: 5,
-    expires: 60,
-    timeLimit: 30,
-    softTimeLimit: 20,
-  };
-  const facts = { canvasQueue: 'workflows', servesHighestFirst, nowMs: 0 };
-  const sent = messageOf({ id: 'a', what: nodeOf('train', { options }), run: {} }, facts);
-  expect(sent).toMatchObject({ queue: 'gpu', priority: number });
-  expect(decodeTaskMessage(sent.text)).toMatchObject({
-    value: {
-      id: 'a',
-      task: 'train',
-      priority: number,
-      timelimit: [30, 20],
-      eta: expect.stringContaining('1970-01-01T00:00:05') as string,
-      expires: expect.stringContaining('1970-01-01T00:01:00') as string,
-    },
-  });
-});
+])(
+  'the SDK sends priority 8 as $number on $broker, and counts `countdown` and `expires` from now',
+  ({ servesHighestFirst, number }) => {
+    const options: CallOptions = {
+      queue: 'gpu',
+      priority: 8,
+      countdown: 5,
+      expires: 60,
+      timeLimit: 30,
+      softTimeLimit: 20,
+    };
+    const facts = { canvasQueue: 'workflows', servesHighestFirst, nowMs: 0 };
+    const sent = messageOf({ id: 'a', what: nodeOf('train', { options }), run: {} }, facts);
+    expect(sent).toMatchObject({ queue: 'gpu', priority: number });
+    expect(decodeTaskMessage(sent.text)).toMatchObject({
+      value: {
+        id: 'a',
+        task: 'train',
+        priority: number,
+        timelimit: [30, 20],
+        eta: expect.stringContaining('1970-01-01T00:00:05') as string,
+        expires: expect.stringContaining('1970-01-01T00:01:00') as string,
+      },
+    });
+  },
+);
 
-test('a title is sent as a header, so that workers can still drive the run, and becomes an annotation in YAML', () => {
+test("a run's title is sent as a message header, not as a keyword argument, and becomes an annotation in `toYaml()`", () => {
   const canvas = chain(list.s(), list.s());
   const facts = { canvasQueue: 'workflows', servesHighestFirst: false, nowMs: 0 };
   const { draft } = messageOf({ id: 'a', what: contentsOf(canvas, '').node, run: { title: 'Order\n7' } }, facts);
@@ -180,11 +186,11 @@ test.each<[string, () => unknown]>([
   ],
   ['the options of get are 10; give an object such as { timeout: 10 }', () => app.result('a').get(wrong(10))],
   ['the id is undefined', () => app.result(wrong(undefined))],
-])('a wrong option is explained: %s', async (message, call) => {
+])('the SDK rejects an invalid call option with an explanation: %s', async (message, call) => {
   await expect(Promise.resolve().then(call)).rejects.toThrow(message);
 });
 
-test("an option that is undefined leaves the task's own in place", () => {
+test("a call option that is undefined does not override the task's own option", () => {
   const { urgent } = app.tasks({ urgent: task({ priority: 8 }, () => 1) }, { priority: undefined });
   expect(contentsOf(urgent.s(), 'the task').node.options).toEqual({ priority: 8 });
 });

@@ -21,7 +21,10 @@ test.each([
   [{ workflowAfter: '10s', isTooLarge: true, isOffloaded: true }, 'PromotedAtStart', true],
   [{ workflowAfter: '10s', hasLimit: true, hasWorkflowQuota: false }, 'Workflow', true],
   [{ workflowAfter: '10s', hasLimit: true, isOffloaded: true }, 'PromotedAtStart', true],
-] as const)('a canvas with %j is stored as %s', (facts, storage, usesQuota) => {
-  expect(chooseStorage({ ...plain, ...facts })).toBe(storage);
-  expect(usesWorkflowQuota(storage)).toBe(usesQuota);
-});
+] as const)(
+  'the operator chooses whether a canvas from a Celery client gets a Workflow object or stays only in Redis (%j: %s)',
+  (facts, storage, usesQuota) => {
+    expect(chooseStorage({ ...plain, ...facts })).toBe(storage);
+    expect(usesWorkflowQuota(storage)).toBe(usesQuota);
+  },
+);

@@ -11,12 +11,15 @@ test.for([
   { rate: 100, kept: [100, 100, 100] },
   { rate: 125, kept: [100, 80, 80] },
   { rate: 5_000, kept: [100, 10, 10] },
-])('at $rate successes a second, the history records $kept', ({ rate, kept }) => {
-  const sample = new HistorySample();
-  expect([1, 2, 3].map((second) => recorded(sample, second, rate))).toEqual(kept);
-});
+])(
+  'the run history samples successful runs under load: at $rate a second, it records $kept in successive seconds',
+  ({ rate, kept }) => {
+    const sample = new HistorySample();
+    expect([1, 2, 3].map((second) => recorded(sample, second, rate))).toEqual(kept);
+  },
+);
 
-test('a flood of canvases does not keep a rare one out of the history, which is complete again afterwards', () => {
+test('a flood of one canvas does not keep a rare canvas out of the run history, and sampling stops after the flood', () => {
   const sample = new HistorySample();
   recorded(sample, 1, 5_000);
   recorded(sample, 2, 5_000);

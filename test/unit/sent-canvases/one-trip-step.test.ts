@@ -5,6 +5,9 @@ import { endsInOneTrip, type StepFacts } from '#core/worker-driven-runs/one-trip
 const path = new URL('../../support/fixtures/one-trip-steps.json', import.meta.url);
 const cases = JSON.parse(readFileSync(path, 'utf8')) as { title: string; facts: StepFacts; endsInOneTrip: boolean }[];
 
-test.each(cases)('whether $title ends in one round trip is $endsInOneTrip', (each) => {
-  expect(endsInOneTrip(each.facts)).toBe(each.endsInOneTrip);
-});
+test.each(cases)(
+  'a worker finishes a canvas step in a single Redis round trip only in simple cases ($title: $endsInOneTrip)',
+  (each) => {
+    expect(endsInOneTrip(each.facts)).toBe(each.endsInOneTrip);
+  },
+);

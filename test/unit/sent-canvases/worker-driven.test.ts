@@ -84,24 +84,30 @@ test.each<{ is: string; canvas: object; driver?: string; kwargs?: object; route?
   },
   { is: 'an eta in years', canvas: withOptions('a', { eta: '2099-01-01T00:00:00+00:00' }) },
   { is: 'long arguments', canvas: sig('a', ['x'.repeat(17_000)]) },
-])('the workers or the engine are chosen to drive $is', ({ canvas, driver = 'Engine', ...options }) => {
-  expect(driverOf(canvas, options)?.driver).toBe(driver);
-});
+])(
+  "the operator decides correctly whether workers send a canvas's next steps themselves or the operator does: $is",
+  ({ canvas, driver = 'Engine', ...options }) => {
+    expect(driverOf(canvas, options)?.driver).toBe(driver);
+  },
+);
 
 test.each([
   { pools: ['shop', 'shop'], hasApp: true },
   { pools: ['shop', 'bank'], hasApp: false },
   { pools: ['shop', 'TypeScript'], hasApp: false },
   { pools: ['TypeScript'], hasApp: false },
-])('a queue with the pools $pools has one Celery app: $hasApp', ({ pools, hasApp }) => {
-  const poolOf = (app: string) => ({
-    metadata: { generation: 1 },
-    spec: { queues: ['q'], ...(app === 'TypeScript' ? { runtime: app } : { runtime: 'Celery', celery: { app } }) },
-    status: { continuesCanvases: true, observedGeneration: 1 },
-  });
-  const driven = workerDrivenQueuesOf([{ metadata: { name: 'q' }, spec: {} }] as never, pools.map(poolOf) as never);
-  expect(Object.keys(driven.get('q')!)).toEqual(hasApp ? ['app'] : []);
-});
+])(
+  'a queue is known to have a single Celery app only if all its pools run that app (pools $pools: $hasApp)',
+  ({ pools, hasApp }) => {
+    const poolOf = (app: string) => ({
+      metadata: { generation: 1 },
+      spec: { queues: ['q'], ...(app === 'TypeScript' ? { runtime: app } : { runtime: 'Celery', celery: { app } }) },
+      status: { continuesCanvases: true, observedGeneration: 1 },
+    });
+    const driven = workerDrivenQueuesOf([{ metadata: { name: 'q' }, spec: {} }] as never, pools.map(poolOf) as never);
+    expect(Object.keys(driven.get('q')!)).toEqual(hasApp ? ['app'] : []);
+  },
+);
 
 function received(draft: TaskMessageDraft | undefined): TaskMessage {
   const decoded = decodeTaskMessage(encodeTaskMessage(draft!));
@@ -118,7 +124,7 @@ function end(message: TaskMessage, outcome: EndOutcome, verdict: ClaimVerdict) {
   return { claim: step?.claim.outcome, publish, stored: store.map(({ id }) => id) };
 }
 
-test('each step has its own ids, headers and options, and the last stores the result of the canvas', () => {
+test("when workers send a canvas's next steps themselves, each step has its own ids, headers and options, and the last stores the result", () => {
   const options = { task_id: 'given', priority: 3, shadow: 'nick', headers: { tenant: 't' }, countdown: 2 };
   const first = received(start(chain([a, withOptions('b', options)])).drafts[0]);
   const { publish, stored } = end(first, succeeded, 'Granted');
@@ -139,14 +145,14 @@ test.each<{ outcome: EndOutcome; verdict: ClaimVerdict; claim: StepOutcome; send
   { outcome: { kind: 'Lost', message: 'gone' }, verdict: 'Granted', claim: 'Stopped', sends: 0, stores: 1 },
   { outcome: { kind: 'Lost', message: 'gone' }, verdict: 'Unrecorded', claim: 'Stopped', sends: 0, stores: 3 },
 ])(
-  'a first step that is $outcome.kind, and whose claim gets $verdict, sends and stores the right messages',
+  "a worker sends a chain's next step and stores results according to the step's outcome ($outcome.kind) and Redis's reply ($verdict)",
   ({ outcome, verdict, ...expected }) => {
     const { claim, publish, stored } = end(received(start(chain([a, b])).drafts[0]), outcome, verdict);
     expect({ claim, sends: publish.length, stores: stored.length }).toEqual(expected);
   },
 );
 
-test('a task to which the app has copied the headers of a step claims nothing', () => {
+test('a task to which the app has copied the headers of a canvas step is not mistaken for that step', () => {
   expect(end({ ...received(start(chain([a, b])).drafts[0]), id: 'other' }, succeeded, 'Granted').claim).toBeUndefined();
 });
 
@@ -158,7 +164,7 @@ function recordOf(canvas: object, claims: Record<number, StepOutcome>, kwargs = 
   return { record, plan };
 }
 
-describe('when a takeover rebuilds the states of the steps', () => {
+describe('when the operator takes over a canvas that workers were driving, it rebuilds the state of each step', () => {
   const at = { member: 0, attempt: 0 };
   const success = (step: number): Observation => ({ ...at, step, seen: 'Succeeded', result: '1' as JsonText });
   const failure = (step: number): Observation => ({
@@ -249,12 +255,15 @@ test.each<{ claims: Record<number, StepOutcome>; revoked?: string; verdict: stri
   { claims: {}, revoked: 'sent', verdict: 'Cancel' },
   { claims: {}, revoked: 'given', verdict: 'Ending' },
   { claims: { 1: 'Stopped' }, verdict: 'Continuing' },
-])('the audit of a worker-driven run gives the verdict $verdict', ({ claims, revoked, verdict }) => {
-  const { record } = recordOf(chain([a, withOptions('b', { task_id: 'given' })]), claims);
-  expect(auditRecord(record, { isRevoked: (id) => id === revoked, hasQueue: () => true })).toBe(verdict);
-});
+])(
+  "the operator's periodic check of a canvas that workers drive chooses its action from the ended steps and revoked ids: $verdict",
+  ({ claims, revoked, verdict }) => {
+    const { record } = recordOf(chain([a, withOptions('b', { task_id: 'given' })]), claims);
+    expect(auditRecord(record, { isRevoked: (id) => id === revoked, hasQueue: () => true })).toBe(verdict);
+  },
+);
 
-test('the engine decides the outcome of a run whose last step has two different outcomes', () => {
+test('the periodic check does not finish a run whose last step succeeded if the operator has taken the run over, unless it was cancelled', () => {
   const { record } = recordOf(a, { 0: 'Succeeded' });
   const judge = (more: Partial<RunRecord>) =>
     auditRecord({ ...record, ...more }, { isRevoked: () => false, hasQueue: () => true });
@@ -262,13 +271,13 @@ test('the engine decides the outcome of a run whose last step has two different 
   expect([judge({}), judge({ owner }), judge({ owner, isCancelled: true })]).toEqual(['Finish', 'Ending', 'Finish']);
 });
 
-test('after a takeover `expires` counts from the end of a countdown', () => {
+test("after the operator takes over a canvas from the workers, a task's `expires` counts from the end of its countdown", () => {
   const { record, plan } = recordOf(withOptions('a', { countdown: 3_600, expires: 3_660 }), {});
   const { slots } = stateFromRecord({ record, plan, seen: [], nowMs: 20 }).stored;
   expect(readSlot(slots, 0)).toMatchObject({ state: 'Published', atTicks: ticksSince(0, 3_600_000) });
 });
 
-test('a full engine still admits some runs of each queue, and those that end soon', () => {
+test('an operator at its capacity for runs still admits some runs from each queue, and all runs that are about to end', () => {
   const capacity = new EngineCapacity({ runs: new Map() }, (more) => more <= 0);
   const admitted = (queue: string, dueAtMs = 0): number =>
     Array.from({ length: 150 }, (_, at) =>
@@ -277,7 +286,7 @@ test('a full engine still admits some runs of each queue, and those that end soo
   expect([admitted('stuck'), admitted('other'), admitted(ENDING), admitted('later', 1e6)]).toEqual([100, 100, 150, 0]);
 });
 
-test('a first step shows its arguments, except the hidden ones', () => {
+test("the message of a chain's first step has `argsrepr` and `kwargsrepr`, and keeps arguments hidden that the client has hidden", () => {
   const first = sig('a', ['ann'], { kwargs: { password: 'secret' }, options: { kwargsrepr: '{***}' } });
   expect(start(chain([first, b])).drafts).toMatchObject([{ argsrepr: `"('ann',)"`, kwargsrepr: '"{***}"' }]);
 });

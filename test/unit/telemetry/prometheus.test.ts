@@ -80,8 +80,8 @@ const scraped = (of: PrometheusMetrics, what = objects): Promise<string> =>
 /** The series of the product, without comments and the metrics of Node. */
 const seriesIn = (text: string): string[] => text.split('\n').filter((line) => line.startsWith('arpeggio_'));
 
-describe('the metrics', () => {
-  test('show the objects as their statuses do, and leave out what is unknown', async () => {
+describe("the operator's Prometheus metrics", () => {
+  test("report the same values as the objects' statuses, and omit unknown values", async () => {
     const series = seriesIn(await scraped(new PrometheusMetrics())).filter(
       (line) => !/^arpeggio_(leader|engine_status_bytes)/.test(line),
     );
@@ -121,7 +121,7 @@ describe('the metrics', () => {
     );
   });
 
-  test('count a loss of data once, however often the status is written after it', async () => {
+  test('count a loss of Redis data once, however often the status is written afterwards', async () => {
     const prometheus = new PrometheusMetrics();
     const status = { lost: { times: 1, sentAgain: 3, runAgain: 2 } };
     prometheus.statusWritten('team', status, {});
@@ -139,7 +139,7 @@ describe('the metrics', () => {
     expect([await upOf(unread), await upOf([...objects.taskQueues, ...unread])]).toEqual(['0', '1']);
   });
 
-  test('forget objects that are gone, also while two servers read at once', async () => {
+  test('drop the series of deleted objects, also while two Prometheus servers scrape at once', async () => {
     const prometheus = new PrometheusMetrics();
     const both = await Promise.all([scraped(prometheus), scraped(prometheus)]);
     expect(seriesIn(both[0])).toEqual(seriesIn(both[1]));
@@ -148,7 +148,7 @@ describe('the metrics', () => {
     expect(await scraped(prometheus, none)).not.toContain('queue="gpu"');
   });
 
-  test('combine the tasks beyond the limit on task names into one count', async () => {
+  test('combine tasks into one series once the limit on distinct task names is reached', async () => {
     const prometheus = new PrometheusMetrics(1);
     for (const task of ['first', 'second', 'third']) prometheus.attemptsEnded('team', task, [attempt]);
     expect(seriesIn(await scraped(prometheus)).filter((line) => line.includes('attempt_run_seconds_sum'))).toEqual([
@@ -157,7 +157,7 @@ describe('the metrics', () => {
     ]);
   });
 
-  test('have no labels but those that are allowed, whatever happened', async () => {
+  test('never have labels outside the allowed set', async () => {
     const prometheus = new PrometheusMetrics();
     const queue = { namespace: 'team', name: 'gpu' };
     prometheus.tasksSent(queue, 2);

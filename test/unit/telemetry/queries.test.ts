@@ -45,7 +45,7 @@ test('alerts and the Grafana dashboard query only metrics, labels and states tha
   );
 });
 
-test('each alert has its section, which says what it means, what to look at and what to do', () => {
+test('each Prometheus alert has a section in the docs that says what it means, what to look at and what to do', () => {
   const [, ...sections] = readFileSync(join(root, 'docs/watch/alerts.md'), 'utf8').split(/^## /m);
   expect(sections.map((section) => section.split('\n')[0])).toEqual(readAlerts().map(({ alert }) => alert));
   for (const section of sections)

@@ -25,7 +25,7 @@ function spansOf(named: Pick<RunSettings, 'trace' | 'origin'>): readonly EndedSp
   return spans;
 }
 
-test('each run has a trace of its own', () => {
+test('each workflow run has its own OpenTelemetry trace', () => {
   const spans = spansOf({});
   expect(spans.map((span) => span.traceId)).toEqual(
     uids.flatMap((uid) => [uid, uid]).map((uid) => uid.replaceAll('-', '')),
@@ -34,7 +34,7 @@ test('each run has a trace of its own', () => {
   expect(spans[0]?.parentId).toBe(spans[1]?.spanId);
 });
 
-test('a run that was requested within a trace belongs to that trace', () => {
+test('a workflow run that was requested within an OpenTelemetry trace belongs to that trace', () => {
   const spans = spansOf({ trace: { traceparent } });
   expect(new Set(spans.map((span) => span.traceId))).toEqual(new Set([traceId]));
   expect([spans[1]?.parentId, spans[3]?.parentId]).toEqual(['b7ad6b7169203331', 'b7ad6b7169203331']);
@@ -44,6 +44,9 @@ test.each([
   [{ schedule: 'nightly', template: 'train' }, 'workflow nightly'],
   [{ template: 'train' }, 'workflow train'],
   [{}, 'workflow'],
-])('the stable name of a run from %j is %s', (origin, stableName) => {
-  expect(spansOf({ origin })[1]).toMatchObject({ name: 'workflow w', stableName });
-});
+])(
+  "a run's span also has a name that is the same for every run of its schedule or template (%j: %s)",
+  (origin, stableName) => {
+    expect(spansOf({ origin })[1]).toMatchObject({ name: 'workflow w', stableName });
+  },
+);

@@ -17,8 +17,8 @@ import { traceContextFor } from '#worker/tasks/calls/trace-context.ts';
 const traceId = '0af7651916cd43dd8448eb211c80319c';
 const traceparent = `00-${traceId}-b7ad6b7169203331-01`;
 
-describe('the ids of a trace', () => {
-  test('follow from the UID of the Workflow and from the ids of its tasks', () => {
+describe('OpenTelemetry trace and span ids', () => {
+  test('are derived from the UID of the Workflow and from the ids of its tasks', () => {
     const uid = '0af76519-16cd-43dd-8448-eb211c80319c';
     expect(traceIdOf(uid)).toBe(traceId);
     expect(traceIdOf('uid-1')).toBeUndefined();
@@ -42,7 +42,7 @@ describe('the ids of a trace', () => {
     { text: traceparent.toUpperCase(), isValid: false },
     { text: 7, isValid: false },
     { text: undefined, isValid: false },
-  ])('are valid in $text: $isValid', ({ text, isValid }) => {
+  ])('are read from a `traceparent` header only if it is valid ($text: $isValid)', ({ text, isValid }) => {
     const read = { traceId, spanId: 'b7ad6b7169203331', isSampled: true };
     expect(decodeTraceparent(text)).toEqual(isValid ? read : undefined);
   });
@@ -66,7 +66,7 @@ describe('the ids of a trace', () => {
   });
 });
 
-describe('the code of a task', () => {
+describe('with OpenTelemetry, the code of a task', () => {
   const store = new AsyncLocalStorage<Context>();
   const manager: ContextManager = {
     active: () => store.getStore() ?? ROOT_CONTEXT,
@@ -80,7 +80,7 @@ describe('the code of a task', () => {
     propagation.disable();
   });
 
-  test('runs within the span of its message, as OpenTelemetry in its own module sees it', async () => {
+  test("runs within the span of its message, as seen through the task module's own OpenTelemetry API", async () => {
     context.setGlobalContextManager(manager);
     const within = traceContextFor(import.meta.dirname);
     const active = async (): Promise<string | undefined> => {
@@ -92,7 +92,7 @@ describe('the code of a task', () => {
     expect(await traceContextFor('/')({ headers: { traceparent } }, active)).toBeUndefined();
   });
 
-  test('sees tracestate and baggage, and the client passes them on', () => {
+  test('sees `tracestate` and `baggage`, and passes them on to the tasks that it sends', () => {
     context.setGlobalContextManager(manager);
     const propagators = [new W3CTraceContextPropagator(), new W3CBaggagePropagator()];
     propagation.setGlobalPropagator(new CompositePropagator({ propagators }));
@@ -107,7 +107,7 @@ describe('the code of a task', () => {
   });
 });
 
-test('only trace headers that can be propagated become annotations', () => {
+test("only valid trace headers of a message are copied to the Workflow's annotations", () => {
   const namesOf = (headers: Readonly<Record<string, unknown>>) =>
     Object.keys(traceAnnotationsOf((name) => headers[name]));
   expect(namesOf({ traceparent, tracestate: 'a=\x07', baggage: 'a'.repeat(9_000) })).toEqual([

@@ -5,7 +5,7 @@ import { WatchLag } from '#io/kube/watch-lag.ts';
 const version = (resourceVersion: string) =>
   ({ metadata: { namespace: 'ml', name: 'a', resourceVersion } }) as KubeObject;
 
-test("the watch lag lasts from the reply to a write until the namespace's watch has seen that write", () => {
+test("the watch lag metric measures the time from the API server's reply to a write until the operator's watch has seen that write", () => {
   let nowMs = 0;
   const lags: number[] = [];
   const lag = new WatchLag(

@@ -17,7 +17,7 @@ const ratioTarget = { times: 1.5, of: ['asynq', 'BullMQ'] } as const;
 const rate: Figure = { key: 'rate', what: 'tasks', unit: '/s', better: 'Higher', ratioTarget };
 const gives = (value: number) => () => Promise.resolve({ rate: value });
 
-describe('the sides of a benchmark row', () => {
+describe('the systems that a benchmark compares', () => {
   const rules = { rounds: 3, settle: () => tick(), onRound: () => undefined };
   const side = (name: string, samples: number[], log: string[], most?: number): Side => {
     const work = async (what: string): Promise<void> => {
@@ -50,7 +50,7 @@ describe('the sides of a benchmark row', () => {
   });
 });
 
-describe('a benchmark row', () => {
+describe('a benchmark scenario', () => {
   const nothing = (): Promise<never> => Promise.resolve(undefined as never);
   const stage = { bench: nothing, baseline: nothing, peer: nothing, settle: nothing };
   const peers: readonly PeerName[] = ['asynq', 'BullMQ'];
@@ -80,7 +80,7 @@ describe('a benchmark row', () => {
     expect(failures).toEqual(expected);
   });
 
-  it('runs on the commit of --against too, and shows the ratio to it', async () => {
+  it('also runs on the commit given with `--against`, and shows the ratio between the two', async () => {
     const other = {} as Bench;
     const row: Row = { ...fine, ours: (bench) => Promise.resolve({ rate: bench === other ? 8 : 10 }) };
     const withBaseline = { ...stage, baseline: () => Promise.resolve(other) };
@@ -91,12 +91,12 @@ describe('a benchmark row', () => {
     expect(measured.map(figureJson)).toMatchObject([{ ours: 10, baseline: 8, ratioToBaseline: 1.25 }]);
   });
 
-  it('is not started if --against names no commit', () => {
+  it('is not started if `--against` names no commit', () => {
     const { options } = parseOptions(['--against', 'no-such-commit']);
     expect(() => checkOutBaseline(options)).toThrow('--against is "no-such-commit"; it is a commit, tag or branch');
   });
 
-  it('keeps its keys at ten times its size, and says where a limit caps it', () => {
+  it('reports the same metric names with `--size 10`, and notes where a limit caps the size', () => {
     const figuresAt = (size: string) => fanOutRow.figures(parseOptions(['--size', size, '--full']).options);
     expect(figuresAt('10').map(({ key }) => key)).toEqual(figuresAt('1').map(({ key }) => key));
     expect(
@@ -109,7 +109,7 @@ describe('a benchmark row', () => {
   });
 });
 
-describe('a target that is a ratio', () => {
+describe('a benchmark target that is a ratio to competing task queues', () => {
   const seconds: Figure = { ...rate, unit: 's', better: 'Lower' };
   it.each([
     [rate, 15, { Celery: 1, asynq: 10, BullMQ: 6 }, '| 15 /s | 1 /s | 10 /s | 6 /s | 1.5× | ≥ 1.5× | met |'],
@@ -118,23 +118,26 @@ describe('a target that is a ratio', () => {
     [seconds, 5, { asynq: 10, BullMQ: 6 }, '| 5 s | 10 s | 6 s | 1.2× | ≥ 1.5× | NOT MET |'],
     [seconds, 3, { asynq: 10, BullMQ: 6 }, '| 3 s | 10 s | 6 s | 2× | ≥ 1.5× | met |'],
     [rate, 12, { BullMQ: 6 }, '| 12 /s | 6 /s | 2× | ≥ 1.5× | not judged |'],
-  ])('is judged against the fastest peer, and only if all have run: %#', (figure, ours, peers, line) => {
-    expect(formatTable([{ row: 'r', figure, ours, peers }]).replaceAll(/ +/g, ' ')).toContain(`| tasks ${line}`);
-  });
+  ])(
+    'is judged against the fastest competitor, and only if all competitors have run (case %#)',
+    (figure, ours, peers, line) => {
+      expect(formatTable([{ row: 'r', figure, ours, peers }]).replaceAll(/ +/g, ' ')).toContain(`| tasks ${line}`);
+    },
+  );
 
-  it('shows the ratio to the peer that the target names, if another peer is faster', () => {
+  it('shows the ratio to the competitor that the target names, even if another is faster', () => {
     const figure: Figure = { ...rate, ratioTarget: { times: 1, of: ['Celery'] } };
     const table = formatTable([{ row: 'r', figure, ours: 40, peers: { Celery: 20, taskiq: 80 } }]);
     expect(table.replaceAll(/ +/g, ' ')).toContain('| 40 /s | 20 /s | 80 /s | 2× | ≥ 1× Celery | met |');
   });
 
-  it("leaves Celery's value and ratio under their keys in the JSON", () => {
+  it("keeps Celery's value and the ratio to Celery in the JSON fields `peer` and `ratio`", () => {
     const json = figureJson({ row: 'r', figure: rate, ours: 20, peers: { Celery: 2, asynq: 10, BullMQ: 6 } });
     expect(json).toMatchObject({ ours: 20, peer: 2, ratio: 10, ratioToFastest: 2, target: 15, met: true });
   });
 });
 
-it('the benchmark names a peer that cannot be installed, with the reason', async () => {
+it('the benchmark reports a competing task queue that cannot be installed, with the reason', async () => {
   const empty = mkdtempSync(join(tmpdir(), 'arpeggio-peers-'));
   onTestFinished(() => {
     vi.unstubAllEnvs();

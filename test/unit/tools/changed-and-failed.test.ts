@@ -16,7 +16,7 @@ function newFolder(): string {
   return folder;
 }
 
-describe('a changed file selects a test', () => {
+describe('when only the tests affected by a change are run, a changed file selects a test', () => {
   const suite = 'integration';
 
   test.each([
@@ -45,7 +45,7 @@ describe('a changed file selects a test', () => {
   });
 });
 
-describe('in this repository', () => {
+describe('when only the tests affected by a change are run in this repository', () => {
   const all = globSync('**/*', { cwd: ROOT, exclude: ['**/node_modules', 'dist'] });
   const paths = all.filter((path) => statSync(join(ROOT, path)).isFile());
   const reach = affectedTestsFinder(testFilesOf(SUITES), {
@@ -93,7 +93,7 @@ describe('in this repository', () => {
   });
 });
 
-test('the changes of a branch are its commits, its edits, and its new and deleted files', () => {
+test("the changed files that select tests include a branch's commits, uncommitted edits, and new and deleted files", () => {
   const clone = newFolder();
   const git = (...args: string[]) =>
     execFileSync(
@@ -128,7 +128,7 @@ test('the changes of a branch are its commits, its edits, and its new and delete
   expect(() => changesIn(clone, 'mian')).toThrow('git finds no commit that mian shares');
 });
 
-test('a test file stays recorded as failed until it has passed', () => {
+test('the test runner remembers a test file as failed, for `--failed`, until that file has passed', () => {
   const file = join(newFolder(), 'cache', 'runs.json');
   recordLastRuns(
     ['a', 'b'].map((path) => ({ path, isRed: true })),

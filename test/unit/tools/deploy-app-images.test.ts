@@ -43,30 +43,36 @@ test.each([
   { architecture: 'amd64', platform: 'linux/amd64', warns: false },
   { architecture: '', platform: 'linux/amd64', warns: false },
   { architecture: 'arm64', platform: 'linux/arm64', warns: true },
-])('Docker exports only $platform of an image that it reports as "$architecture"', async ({ warns, ...image }) => {
-  const { loaded, warnings } = await load('docker', image);
-  expect(loaded).toEqual([`shop:1 for ${image.platform}`]);
-  expect(warnings).toEqual(warns ? [expect.stringContaining('build it with --platform linux/amd64')] : []);
-});
+])(
+  '`deploy --load-image` exports only the platform $platform of an image whose architecture Docker reports as "$architecture"',
+  async ({ warns, ...image }) => {
+    const { loaded, warnings } = await load('docker', image);
+    expect(loaded).toEqual([`shop:1 for ${image.platform}`]);
+    expect(warnings).toEqual(warns ? [expect.stringContaining('build it with --platform linux/amd64')] : []);
+  },
+);
 
-test('a Docker without save --platform exports the whole image', async () => {
+test('`deploy --load-image` exports the whole image if Docker lacks `save --platform`', async () => {
   expect(await load('docker', {})).toEqual({ name: 'shop:1', loaded: ['shop:1'], warnings: [] });
 });
 
 // `docker` may be Podman's wrapper of that name.
-test.each(['podman', 'docker'] as const)('the name that %s gives a built image is used and shown', async (engine) => {
-  expect(await load(engine, { tags: ['localhost/workshop:1', 'localhost/shop:1'] })).toEqual({
-    name: 'localhost/shop:1',
-    loaded: ['localhost/shop:1'],
-    warnings: [expect.stringContaining('shop:1 is loaded as localhost/shop:1')],
-  });
-});
+test.each(['podman', 'docker'] as const)(
+  '`deploy --load-image` loads an image under the `localhost/` name that %s gave it, and warns of that name',
+  async (engine) => {
+    expect(await load(engine, { tags: ['localhost/workshop:1', 'localhost/shop:1'] })).toEqual({
+      name: 'localhost/shop:1',
+      loaded: ['localhost/shop:1'],
+      warnings: [expect.stringContaining('shop:1 is loaded as localhost/shop:1')],
+    });
+  },
+);
 
-test('a name that means the same to Kubernetes is preferred, and needs no warning', async () => {
+test('`deploy --load-image` prefers an image name that Kubernetes resolves to the requested name, and then gives no warning', async () => {
   const name = 'docker.io/library/shop:1';
   expect(await load('podman', { tags: ['localhost/shop:1', name] })).toEqual({ name, loaded: [name], warnings: [] });
 });
 
-test('an image that the engine finds by an alias is refused with its names', async () => {
+test("`deploy --load-image` rejects an image that Podman finds only through an alias, and lists the image's real names", async () => {
   await expect(load('podman', { tags: ['r.example/store:1'] })).rejects.toThrow('only as r.example/store:1');
 });

@@ -16,24 +16,30 @@ test.each([
   { worker: 'old.example/shop/worker:7', stays: true },
   { worker: 'old.example/a/worker-gpu:7', stays: true },
   { worker: 'old.example/a/worker/gpu:7', stays: true },
-])('whether an upgrade keeps the workerImage $worker is $stays', async ({ worker, stays }) => {
-  const env = [{ name: 'ARPEGGIO_WORKER_IMAGE', value: worker }];
-  const containers = [{ image: 'old.example/a/operator:0.3.0@sha256:2', env }];
-  const objects = [{ metadata: {} }, { metadata: {}, spec: { template: { spec: { containers } } } }];
-  const helm = { render: () => Promise.resolve(objects) } as unknown as Helm;
-  const plan = await planChart(helm, requestOf('new.example/b'), { isUpgrade: true, values: '{}' });
-  expect(plan.customWorkerImage).toBe(stays ? worker : undefined);
-});
+])(
+  'an upgrade with `npm run deploy` keeps `workerImage` only if it is a custom image ($worker: $stays)',
+  async ({ worker, stays }) => {
+    const env = [{ name: 'ARPEGGIO_WORKER_IMAGE', value: worker }];
+    const containers = [{ image: 'old.example/a/operator:0.3.0@sha256:2', env }];
+    const objects = [{ metadata: {} }, { metadata: {}, spec: { template: { spec: { containers } } } }];
+    const helm = { render: () => Promise.resolve(objects) } as unknown as Helm;
+    const plan = await planChart(helm, requestOf('new.example/b'), { isUpgrade: true, values: '{}' });
+    expect(plan.customWorkerImage).toBe(stays ? worker : undefined);
+  },
+);
 
 test.each([
   ['r.example:5000/base:1', true],
   ['mirror.example/base:1', false],
-])('with --plain-http, whether the login for %s goes without TLS is %s', (baseImage, plainHttp) => {
-  const request = requestOf(`r.example:5000/a --plain-http --base-image ${baseImage}`);
-  expect(baseOptionsOf(request)).toEqual({ baseImage, plainHttp });
-});
+])(
+  '`deploy --plain-http` logs in without TLS for a base image only if that is in the target registry (%s: %s)',
+  (baseImage, plainHttp) => {
+    const request = requestOf(`r.example:5000/a --plain-http --base-image ${baseImage}`);
+    expect(baseOptionsOf(request)).toEqual({ baseImage, plainHttp });
+  },
+);
 
-test('on a local cluster, the names of the images change exactly when their content does', () => {
+test("on a local cluster, `npm run deploy` changes the image names exactly when the images' content changes", () => {
   const plan = { isUpgrade: true, values: [], objects: [], customWorkerImage: undefined };
   const valuesFor = (operator: string, worker: string) =>
     imageValues(requestOf('--plugin'), { operator: `sha256:${operator}`, worker: `sha256:${worker}` }, plan);
@@ -45,11 +51,11 @@ test('on a local cluster, the names of the images change exactly when their cont
 });
 
 test.each(['docker.io', 'docker.io/you/arpeggio', 'index.docker.io/you/arpeggio'])(
-  '%s is refused as a location for images on Docker Hub',
+  '`npm run deploy` rejects %s as a location for images on Docker Hub',
   (registry) => expect(() => requestOf(registry)).toThrow('Docker Hub has no folders'),
 );
 
-test('Docker Hub with the name of an account is accepted as a location for images', () => {
+test('`npm run deploy` accepts Docker Hub with an account name as a location for images', () => {
   expect(requestOf('docker.io/you').registry).toBe('docker.io/you');
 });
 
@@ -58,15 +64,18 @@ test.each([
   { installed: 'localhost/arpeggio/operator:0.5.0-abc', isRefused: false },
   { installed: 'localhost:5000/arpeggio/operator@sha256:1', isRefused: true },
   { installed: 'ghcr.io/arpeggio-dev/operator:0.4.0', isRefused: true },
-])('whether loaded images are refused over $installed is $isRefused', async ({ installed, isRefused }) => {
-  const operator = (image: string) => ({
-    metadata: { name: 'arpeggio', namespace: 'system' },
-    spec: { template: { spec: { containers: [{ image, env: [{ name: 'ARPEGGIO_WORKER_IMAGE', value: 'w' }] }] } } },
-  });
-  const call = () =>
-    installed === undefined
-      ? Promise.reject(new KubeError('NotFound', 'arpeggio'))
-      : Promise.resolve(JSON.stringify(operator(installed)));
-  const lacks = await registryProblems({ call } as unknown as KubeClient, [operator('planned.example/operator:1')]);
-  expect(lacks).toEqual(isRefused ? [expect.stringMatching(`${installed}.*REGISTRY.*--switch-to-local`)] : []);
-});
+])(
+  '`npm run deploy` refuses to replace an installation from a registry with locally loaded images (installed $installed: $isRefused)',
+  async ({ installed, isRefused }) => {
+    const operator = (image: string) => ({
+      metadata: { name: 'arpeggio', namespace: 'system' },
+      spec: { template: { spec: { containers: [{ image, env: [{ name: 'ARPEGGIO_WORKER_IMAGE', value: 'w' }] }] } } },
+    });
+    const call = () =>
+      installed === undefined
+        ? Promise.reject(new KubeError('NotFound', 'arpeggio'))
+        : Promise.resolve(JSON.stringify(operator(installed)));
+    const lacks = await registryProblems({ call } as unknown as KubeClient, [operator('planned.example/operator:1')]);
+    expect(lacks).toEqual(isRefused ? [expect.stringMatching(`${installed}.*REGISTRY.*--switch-to-local`)] : []);
+  },
+);

@@ -29,16 +29,16 @@ test.each([
   ['r.example --architectures amd64,s390x', 'Write amd64, arm64'],
   ['r.example --timeout soon', 'such as 90s'],
   ['r.example --set replicas=1,image.tag=1', "names the operator's image itself"],
-])('npm run deploy -- %s is refused', (line, says) => {
+])('`npm run deploy -- %s` is rejected with an explanation', (line, says) => {
   expect(() => parseDeployRequest(line.split(' ').filter(Boolean), silent)).toThrow(says);
 });
 
-test('an option that npm has consumed itself stops deploy', () => {
+test('`npm run deploy` stops if npm has consumed one of its options, such as `--context`', () => {
   vi.stubEnv('npm_config_context', 'staging');
   expect(() => parseDeployRequest(['r.example'], silent)).toThrow('npm has taken --context');
 });
 
-test('values reach Helm in the order in which they were typed', () => {
+test('`npm run deploy` passes values to Helm in the order in which they were typed', () => {
   expect(
     parseDeployRequest('localhost:5000/ --set a=1 -f v.yaml --set a=2 --redis x --redis y,z'.split(' ')),
   ).toMatchObject({
@@ -48,7 +48,7 @@ test('values reach Helm in the order in which they were typed', () => {
   });
 });
 
-test('deploy accepts the same Kubernetes versions as the chart', () => {
+test('`npm run deploy` accepts the same Kubernetes versions as the Helm chart', () => {
   const chart = readFileSync(join(REPOSITORY, 'charts/arpeggio/Chart.yaml'), 'utf8');
   expect(chart).toContain(`kubeVersion: ">=${OLDEST_KUBERNETES}.0-0"`);
   const versions = ['v1.9.0', 'v1.30.14-eks-1', 'v1.31.0-gke.1', 'v1.100.0'];
@@ -69,11 +69,14 @@ test.each([
   { nodes: ['linux/arm64', 'windows/amd64'], built: ['arm64'] },
   { nodes: ['linux/arm64', 'linux/amd64', 'linux/s390x'], built: ['amd64', 'arm64'] },
   { nodes: [], built: ['amd64', 'arm64'] },
-])('for the nodes $nodes, deploy builds $built', async ({ nodes, built }) => {
-  expect(await architecturesOfNodes(withNodes(nodes))).toEqual(built);
-});
+])(
+  "`npm run deploy` builds images for the architectures of the cluster's nodes: $built for $nodes",
+  async ({ nodes, built }) => {
+    expect(await architecturesOfNodes(withNodes(nodes))).toEqual(built);
+  },
+);
 
-test('deploy names the nodes that cannot run the images', async () => {
+test('`npm run deploy` names the nodes that cannot run the images', async () => {
   await expect(architecturesOfNodes(withNodes(['linux/s390x']))).rejects.toThrow('the nodes are linux/s390x');
 });
 
@@ -81,7 +84,7 @@ test.each([
   { path: ['venv/bin', '.local/bin'], chosen: '.local/bin' },
   { path: ['node_modules/.bin', 'old', '.local/bin'], chosen: 'old' },
   { path: ['shims', 'tools', '.local/bin'], chosen: 'tools' },
-])('with $path in PATH, the plugin is installed into $chosen', ({ path, chosen }) => {
+])('with $path in PATH, `npm run deploy` installs the kubectl plugin into $chosen', ({ path, chosen }) => {
   for (const file of ['node_modules/.bin/kubectl-arpeggio', 'old/kubectl-arpeggio', 'shims/kubectl', 'tools/kubectl']) {
     mkdirSync(dirname(join(home, file)), { recursive: true });
     writeFileSync(join(home, file), '');
@@ -89,7 +92,7 @@ test.each([
   expect(pluginFolderOf(undefined, path.map((each) => join(home, each)).join(':'), home)).toBe(join(home, chosen));
 });
 
-test('without a suitable folder in PATH, deploy explains how to get one', () => {
+test('if PATH has no suitable folder for the kubectl plugin, `npm run deploy` explains how to add one', () => {
   expect(() => pluginFolderOf(undefined, join(home, 'venv/bin'), home)).toThrow('export PATH=');
 });
 
@@ -103,7 +106,10 @@ test.each([
   [{ state: ended, restartCount: 1 }, undefined],
   [{ state: { running: {} }, lastState: ended, restartCount: 5 }, undefined],
   [{ state: ended, restartCount: 2 }, 'pod p ends again and again (OOMKilled, exit code 137)'],
-])("a container with %j ends deploy's wait with: %s", (container, sentence) => {
-  const containerStatuses = [{ name: 'c', image: 'i', restartCount: 0, ...container }];
-  expect(podFailureOf({ metadata: { name: 'p' }, status: { containerStatuses } })?.sentence).toBe(sentence);
-});
+])(
+  '`npm run deploy` stops waiting for a pod only if its container has failed for good (%j: %s)',
+  (container, sentence) => {
+    const containerStatuses = [{ name: 'c', image: 'i', restartCount: 0, ...container }];
+    expect(podFailureOf({ metadata: { name: 'p' }, status: { containerStatuses } })?.sentence).toBe(sentence);
+  },
+);

@@ -88,16 +88,19 @@ test.each<[what: string, pool: Change, control: Change, broken: string[]]>([
   ],
   ['works through an alarm', { terms: continuesWork, tasks: [task(), ...many(8, { startsMs: [110_000] })] }, {}, []],
   ['has no task during an alarm', { terms: continuesWork }, {}, []],
-])('a pool that %s is judged by the guarantees', (_what, pool, control, broken) => {
-  expect(judge(observation(pool), observation(control))).toEqual(broken);
-});
+])(
+  'the fault-injection tool reports exactly the delivery guarantees that were broken, if any, by a pool that %s',
+  (_what, pool, control, broken) => {
+    expect(judge(observation(pool), observation(control))).toEqual(broken);
+  },
+);
 
-test('recovery times count from the end of the fault, and leave out the long task', () => {
+test('the fault-injection tool measures recovery times from the end of the fault, and ignores its long-running task', () => {
   const tasks = [task({ doneAtMs: 131_000 }), task({ doneAtMs: 139_000 }), task({ kind: 'Long', doneAtMs: 200_000 })];
   expect(measure(observation({ tasks, resumedMs: 4_000 }))).toMatchObject({ resumedMs: 4_000, caughtUpMs: 9_000 });
 });
 
-test('the rows have every possible pair of a fault, a broker, a kind of worker and a load', () => {
+test('the fault-injection scenarios cover every possible pair of a fault, a broker, a kind of worker and a load', () => {
   const cases = allRows().flatMap(({ fault, broker, workers }) =>
     workers.map(({ kind, load }) => [fault, broker, kind, load]),
   );
@@ -108,6 +111,6 @@ test('the rows have every possible pair of a fault, a broker, a kind of worker a
   expect(new Set(pairs).size).toBe(withFaults.reduce((sum, count) => sum + count, withoutFaults));
 });
 
-test('an unknown worker is refused with the list of kinds', () => {
+test('the fault-injection tool rejects an unknown kind of worker, and lists the valid kinds', () => {
   expect(() => parseWorkers('prefork:long,fork:idle')).toThrow(/fork:idle is not KIND:LOAD. Kinds: TypeScript/);
 });

@@ -9,7 +9,7 @@ import { freePort, freePorts } from '../../../tools/cluster/free-port.ts';
 const kernelRange = '/proc/sys/net/ipv4/ip_local_port_range';
 const kernelsFirst = existsSync(kernelRange) ? Number.parseInt(readFileSync(kernelRange, 'utf8'), 10) : 0;
 
-describe('a port for a server that is about to be started', () => {
+describe('a free port for a test server that is about to be started', () => {
   test('is handed out only once, however many callers ask at the same time', async () => {
     const given = (await Promise.all(Array.from({ length: 3 }, () => freePorts(4)))).flat();
     expect(new Set(given).size).toBe(12);

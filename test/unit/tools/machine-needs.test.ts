@@ -59,17 +59,20 @@ test.each<[why: string, change: Change, words: string[], lacks: RegExp[]]>([
   ],
   ['has little disk', { freeGigabytes: 5 }, all, [/GB of free disk/]],
   ['has little disk, and has built Kubernetes', { freeGigabytes: 5, hasKubernetes: true }, all, []],
-])('the check of a machine that %s lists exactly what is missing', (_why, change, words, lacks) => {
-  const told = lacks.map((lack) => expect.stringMatching(lack) as string);
-  expect(lacksOf(requestOf(words).suites, machine(change))).toEqual({ packages: [], lacks: told });
-});
+])(
+  'the check of test prerequisites lists exactly what is missing on a machine that %s',
+  (_why, change, words, lacks) => {
+    const told = lacks.map((lack) => expect.stringMatching(lack) as string);
+    expect(lacksOf(requestOf(words).suites, machine(change))).toEqual({ packages: [], lacks: told });
+  },
+);
 
-test('packages that apt can install as root are installed, and are not reported as missing', () => {
+test('test prerequisites that apt can install as root are installed, and are not reported as missing', () => {
   const bare = machine({ without: ['python3', 'runc', 'promtool'] });
   expect(lacksOf(['cluster'], bare)).toEqual({ packages: ['python3', 'python3-venv', 'runc'], lacks: [] });
 });
 
-test('in a new clone, npm test names all missing tools before it installs anything, and stops', () => {
+test('in a new clone, `npm test` names all missing tools before it installs anything, and stops', () => {
   const clone = mkdtempSync(join(tmpdir(), 'arpeggio-bare-'));
   onTestFinished(() => rmSync(clone, { recursive: true }));
   for (const part of ['scripts/start.mjs', 'tools/test-run', 'tools/cluster'])

@@ -5,7 +5,9 @@ import { join } from 'node:path';
 import { expect, test, vi } from 'vitest';
 import { startObjectStore } from '../../support/servers/object-store.ts';
 
-test('a store that does not start in time leaves no process and no folder', async ({ onTestFinished }) => {
+test('an object store for tests that does not start in time leaves no process and no folder behind', async ({
+  onTestFinished,
+}) => {
   const folder = mkdtempSync(join(tmpdir(), 'arpeggio-store-'));
   onTestFinished(() => {
     vi.useRealTimers();

@@ -3,7 +3,7 @@ import { linesOf, type Series } from '../../../tools/grafana-preview/panel-lines
 
 const metric = { namespace: 'ml', queue: 'gpu' };
 
-test('a line is named by its labels, and has gaps where Prometheus has no number', () => {
+test('a line in a rendered Grafana panel is named after its labels, and has gaps where Prometheus has no value', () => {
   const values: Series['values'] = [
     [10, '0'],
     [30, 'NaN'],
@@ -15,6 +15,6 @@ test('a line is named by its labels, and has gaps where Prometheus has no number
   ]);
 });
 
-test('a series without any number draws no line, so its panel counts as empty', () => {
+test('a Prometheus series without any value draws no line, so its Grafana panel is reported as empty', () => {
   expect(linesOf([{ metric, values: [[10, 'NaN']] }], '{{queue}}', [10])).toEqual([]);
 });

@@ -11,7 +11,7 @@ const handled = (kind: 'Link' | 'LinkError' | 'Finally', task: string, state: st
 ];
 const trained = { state: 'Succeeded', result: { r2: 0.98, trainedBy: 'gpu-1' } };
 
-describe("the demo's check of the examples", () => {
+describe("the demo's check that the example workflows gave their expected results", () => {
   test.each<{ why: string; seen: Observation; kept: string[] }>([
     { why: 'fails if nothing was observed', seen: emptyObservation, kept: [] },
     {

@@ -13,7 +13,7 @@ test.each([
   expect(propertySeed(wanted)).toBe(seed);
 });
 
-test('a seed that is not a number is refused with a remedy', () => {
+test('a seed for property tests that is not a number is rejected with advice', () => {
   expect(() => propertySeed('new')).toThrow('ARPEGGIO_PROPERTY_SEED is new; give a whole number');
 });
 

@@ -27,20 +27,23 @@ test.each([
   ['arrival_ms,duration_ms\n1,2', 'a.csv, line 1: arrival_s is "arrival_ms"'],
   ['1,2\narrival_s,duration_s\n3,4', 'a.csv, line 2: arrival_s is "arrival_s"'],
   ['arrival_s,duration_s\n', 'there is no task'],
-])('the trace %j is refused with its line', (text, message) => {
-  expect(() => parseTrace(text, 'a.csv')).toThrow(message);
-});
+])(
+  'the autoscaling simulator rejects the invalid CSV of task arrivals %j, and says where the mistake is',
+  (text, message) => {
+    expect(() => parseTrace(text, 'a.csv')).toThrow(message);
+  },
+);
 
 test.each([
   ['quotes and old line ends', '"arrival_s","duration_s"\r"1.5","20"\r'],
   ['semicolons and decimal commas', 'sep=;\narrival_s;duration_s\n1,5;20\n;\n'],
   ['a title, and other columns', 'Tasks, May\nTask,Duration (s),Arrival (s),\n"a, b",20,1.5,\n'],
   ['tabs in UTF-16', Buffer.from('\uFEFFarrival_s\tduration_s\r\n1.5\t2E+01\r\n', 'utf16le')],
-])('a trace with %s is read', (_, content) => {
+])('the autoscaling simulator reads a CSV of task arrivals with %s', (_, content) => {
   expect(parseTrace(content, 'a.csv')).toEqual([{ arrivalMs: 1_500, durationMs: 20_000 }]);
 });
 
-test('a pod costs from its creation until its removal, and a busy pod stays until its task has ended', () => {
+test('in the autoscaling simulator, a pod is charged from its creation until its removal, and a busy pod stays until its task has ended', () => {
   const trace = parseTrace('\uFEFFarrival_s,duration_s\r\n0,100\r\n0,5\r\n0,5\r\n', 'a.csv');
   const { podMs, waitsMs } = runPool({ ...shape, trace }, (pool, nowMs) => {
     pool.resize(nowMs === 0 ? 2 : 0);
@@ -49,7 +52,7 @@ test('a pod costs from its creation until its removal, and a busy pod stays unti
   expect({ podMs, waitsMs }).toEqual({ podMs: 110_000 + 50_000, waitsMs: [10_000, 10_000, 15_000] });
 });
 
-test('a worker reports its work every two seconds from its own start, and when its pod is removed', () => {
+test('in the autoscaling simulator, a worker reports its work every two seconds from its own start, and when its pod is removed', () => {
   const pool = new ModelPool(parseTrace('0,3', 'a.csv'), { podStartMs: 10_500, slots: 1 });
   pool.resize(1);
   const reportedAt = (atMs: number) => {
@@ -62,7 +65,7 @@ test('a worker reports its work every two seconds from its own start, and when i
   expect(pool.readReports()).toEqual({ ended: 1, workedMs: 3_000 });
 });
 
-test('the model of the HPA adds at most four pods, or doubles them, every 15 s', () => {
+test('the simulated HPA adds at most four pods, or doubles them, every 15 s', () => {
   const scenario = { ...shape, trace: parseTrace('0,500\n'.repeat(40), 'a.csv') };
   const [autoscaler, sizes] = [keda(scenario, { pollMs: 5_000, windowMs: 60_000, tasksPerSlot: 1 }), new Set<number>()];
   runPool(scenario, (pool, nowMs) => {
@@ -72,7 +75,7 @@ test('the model of the HPA adds at most four pods, or doubles them, every 15 s',
   expect([...sizes]).toEqual([0, 1, 5, 10, 20, 40]);
 });
 
-test('the adaptive policy keeps the target of a steady load with less pod time and fewer starts than KEDA', () => {
+test('in simulation, adaptive autoscaling meets the target wait time of a steady load with less pod time and fewer pod starts than KEDA', () => {
   const { trace = [] } = builtInLoads(9, 0.3)[0] ?? {};
   const scenario = { ...shape, trace, podStartMs: 120_000 };
   const [ours, theirs] = [replay(scenario, arpeggio(scenario, 'Adaptive')), bestKeda(scenario)];
@@ -81,7 +84,7 @@ test('the adaptive policy keeps the target of a steady load with less pod time a
   expect(ours.podStarts).toBeLessThan(theirs.podStarts);
 });
 
-test('KEDA is tuned on the first half of a day, and both sides are judged on the second', () => {
+test('the autoscaling simulator tunes KEDA on the first half of a day, and compares KEDA with adaptive autoscaling on the second half', () => {
   const compare = (text: string) => compareSecondHalf({ ...shape, trace: parseTrace(text, 'a.csv') });
   const morning = '0,1\n'.repeat(12);
   const [calm, busy] = [compare(`${morning}86400,20`), compare(morning + '86400,100\n'.repeat(4))];
@@ -92,7 +95,7 @@ test('KEDA is tuned on the first half of a day, and both sides are judged on the
   expect(compare(`${morning}40000,20`)).toBeUndefined();
 });
 
-test('--trace prints the figures of the adaptive policy as its last line', () => {
+test("with `--trace`, the autoscaling simulator prints the adaptive policy's pod hours, wait time and pod starts as its last line", () => {
   const folder = mkdtempSync(join(tmpdir(), 'arpeggio-trace-'));
   const log = vi.spyOn(console, 'log').mockReturnValue();
   onTestFinished(() => {

@@ -15,13 +15,13 @@ writeFileSync(execPath, `#!/bin/sh\nexec '${process.execPath}' "$@"\n`, { mode: 
 const { platform, arch } = process;
 
 test.runIf(isNodePlatform(`${platform}-${arch}`))(
-  'the plugin is built from the pinned Node, not the running one',
+  "the kubectl plugin's executable is built from the pinned Node version, not the running one",
   async () => {
     expect((await nodeForSingleFile({ platform, arch, execPath })).program).toMatch(/\/node-[^/]+\/bin\/node$/);
   },
 );
 
-test('without a pinned Node, a running Node that is only a launcher is refused', async () => {
+test('without a pinned Node, building the kubectl plugin fails if the running Node binary is not self-contained', async () => {
   await expect(nodeForSingleFile({ platform: 'darwin', arch: 'x64', execPath })).rejects.toThrow(
     `${execPath}, which is not a self-contained Node; use Node 24 from nodejs.org`,
   );

@@ -8,7 +8,7 @@ function seeing(state: string): Observation {
   return { ...emptyObservation, workflows: new Map([['steered', { state }]]) };
 }
 
-test('the demo cancels, retries and resumes the example, each once and only when its state allows it', async () => {
+test("the demo cancels, retries and resumes its example Workflow, each once and only when the Workflow's state allows it", async () => {
   const files: string[] = [];
   const kubectl: Kubectl = {
     run: (args) => {

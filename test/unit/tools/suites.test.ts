@@ -28,28 +28,28 @@ const selected = (...words: string[]): string[] => select(requestOf(words)).file
 const commandsOfCi = [...read('.ci/run').matchAll(/^run (npm test.*?)(?: --)? "\$@"$/gm)].map(([, text = '']) => text);
 const wordsOfCi = commandsOfCi.map((command) => command.split(' ').slice(3));
 
-test("CI runs README's command and one more, and the two together run every suite once", () => {
+test("CI runs the README's test command and one more, and the two together run every suite once", () => {
   expect(commandsOfCi[0]).toBe(/^(npm test.*?) +#/m.exec(read('README.md'))?.[1]);
   const parts = wordsOfCi.map((words) => select(requestOf(words)));
   expect(parts.flatMap(({ suites }) => planned(suites).flat(2)).toSorted()).toEqual(SUITES.toSorted());
 });
 
-test('every test file runs once in CI, or is listed for the full run', () => {
+test('every test file either runs once in CI or is listed as running only with `--full`', () => {
   const inCi = wordsOfCi.flatMap((words) => selected(...words));
   expect([...inCi, ...Object.keys(FULL_RUN_FILES)].toSorted()).toEqual(everyTestFile);
 });
 
-test('the full run has every test file, also in CI', () => {
+test('`--full` selects every test file, also in CI', () => {
   expect(selected('--all').toSorted()).toEqual(everyTestFile);
   expect(wordsOfCi.flatMap((words) => selected(...words, '--full')).toSorted()).toEqual(everyTestFile);
 });
 
-test('every test file with cases that only the full run runs is listed', () => {
+test('the list of test files that have extra cases for `--full` is complete', () => {
   const importers = globSync('test/**/*.ts', { cwd: ROOT }).filter((path) => /\/full-run\.ts';$/m.test(read(path)));
   expect(Object.keys(FULL_RUN_PARTS).toSorted()).toEqual(importers.toSorted());
 });
 
-test('a path selects its file, also one of the full run, and a wrong path is refused', () => {
+test('`npm test -- PATH` selects that file, even if it normally runs only with `--full`, and rejects a wrong path', () => {
   const [path = ''] = Object.keys(FULL_RUN_FILES);
   expect(selected(`./${path}`)).toEqual([path]);
   expect(() => selected('missing.test.ts')).toThrow('missing.test.ts is not a test file');
@@ -58,17 +58,20 @@ test('a path selects its file, also one of the full run, and a wrong path is ref
 test.each([
   { failingRound: 0, rounds: 3 },
   { failingRound: 2, rounds: 2 },
-])('--repeat=3 runs $rounds rounds if round $failingRound fails', async ({ failingRound, rounds }) => {
-  const run = (round: number) => Promise.resolve([{ passed: 1, failed: Number(round === failingRound), skipped: 0 }]);
-  expect(await repeatUnderLoad(requestOf(['--repeat=3']).repeat ?? 0, run)).toHaveLength(rounds);
-});
+])(
+  '`npm test -- --repeat=3` stops at the first failure: $rounds rounds run if round $failingRound fails',
+  async ({ failingRound, rounds }) => {
+    const run = (round: number) => Promise.resolve([{ passed: 1, failed: Number(round === failingRound), skipped: 0 }]);
+    expect(await repeatUnderLoad(requestOf(['--repeat=3']).repeat ?? 0, run)).toHaveLength(rounds);
+  },
+);
 
 test('Vitest has a project for every suite of test files', () => {
   const projects = configuration.test?.projects as { test: { name: string } }[];
   expect(['static', ...projects.map((project) => project.test.name)]).toEqual(SUITES);
 });
 
-test('only the requested suites run', () => {
+test('`npm test` runs only the requested suites', () => {
   expect(planned(['integration'])).toEqual([[['integration']]]);
   expect(planned(['golden', 'scenarios', 'cluster'])).toEqual([[['golden', 'scenarios']], [['cluster']]]);
 });
@@ -82,16 +85,16 @@ test.each<[words: string, suites: readonly string[]]>([
   ['--changed=main --quick', QUICK_SUITES],
   ['cluster --quick', [...QUICK_SUITES, 'cluster']],
   ['integration unit unit', ['unit', 'integration']],
-])('npm test -- %s selects the suites %j', (words, suites) => {
+])('`npm test -- %s` selects the suites %j', (words, suites) => {
   expect(requestOf(words.split(' '))).toMatchObject({ suites, unknown: [] });
 });
 
-test('an unknown argument is refused, not ignored', () => {
+test('`npm test` rejects an unknown argument instead of ignoring it', () => {
   const words = ['--al', 'units', '--changed=', '--repeat=0', 'constructor'];
   expect(requestOf(['unit', ...words]).unknown).toEqual(words);
 });
 
-test('a run says which suites it left out, and how to run them', () => {
+test('`npm test` says which suites it left out, and how to run them', () => {
   expect(formatOmittedSuites(QUICK_SUITES).join()).toContain(
     "left out: servers, integration, cluster. 'npm test -- --rest'",
   );
@@ -99,7 +102,7 @@ test('a run says which suites it left out, and how to run them', () => {
   expect(formatOmittedSuites(SUITES)).toEqual([]);
 });
 
-test('a batch of tests waits only for its own prerequisites', async () => {
+test('test suites wait only for the installation of their own prerequisites', async () => {
   const made: string[] = [];
   const provided = beginProvisions(requestOf(['--all']), async (name) => {
     if (name === 'Kubernetes') await new Promise(() => undefined);

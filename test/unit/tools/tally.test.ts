@@ -16,7 +16,7 @@ const failedTest = { name: 'a.test.ts', status: 'failed', assertionResults: [{ f
 const brokenFile = { name: 'b.test.ts', status: 'failed', assertionResults: [] };
 const failedHook = { name: 'c.test.ts', status: 'failed', assertionResults: [{ fullName: 'adds', status: 'passed' }] };
 
-describe('the tally of a suite', () => {
+describe("the test runner's count of a suite's results", () => {
   test.each([
     { why: 'counts passed tests', report: report(['passed', 'passed']), code: 0, want: [2, 0, 0] },
     { why: 'counts a failed test once', report: report(['passed', 'failed'], [failedTest]), code: 1, want: [1, 1, 0] },
@@ -45,19 +45,19 @@ describe('the tally of a suite', () => {
     expect(failuresOf(seen, 0, files)).toEqual([{ file: 'd.test.ts', test: 'it did not run' }]);
   });
 
-  test('marks every file for --failed after an error outside all tests', () => {
+  test('marks every file to be rerun by `--failed` after an error outside all tests', () => {
     const seen = report(['passed'], [{ ...failedHook, status: 'passed' }]);
     expect([0, 1].map((code) => failuresOf(seen, code, ['c.test.ts']).length)).toEqual([0, 1]);
   });
 
-  test('adds up with the tallies of other suites', () => {
+  test('can be added to the counts of other suites', () => {
     const one = { passed: 1, failed: 2, skipped: 3 };
     expect(sumOf([one, one])).toEqual({ passed: 2, failed: 4, skipped: 6 });
     expect(sumOf([])).toEqual({ passed: 0, failed: 0, skipped: 0 });
   });
 });
 
-test('the summary names a test that the machine could not run, and none that does not apply', () => {
+test("the test runner's summary names a test skipped for a missing prerequisite, but not a test skipped because it does not apply", () => {
   const assertionResults = [
     { fullName: 'with Celery 5.2', status: 'skipped', meta: { skipReason: 'needs Python 3.11' } },
     { fullName: 'only on Redis', status: 'skipped', meta: {} },

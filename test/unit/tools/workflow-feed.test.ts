@@ -7,7 +7,7 @@ const ended = (name: string, resourceVersion: string) => ({
   status: { state: 'Succeeded', finishedAt: '2026-01-01T00:00:00Z' },
 });
 
-test("the benchmark's watch continues where the server ended it, and lists when that version has expired", async () => {
+test("the benchmark's watch of Workflows resumes where the API server ended it, and relists if that resourceVersion has expired", async () => {
   const lists = [
     { metadata: { resourceVersion: '1' }, items: [] },
     { metadata: { resourceVersion: '8' }, items: [ended('missed', '7')] },

@@ -23,8 +23,8 @@ const seen = (readings: number, act: (at: number) => { waiting: number; taken: n
   return flow;
 };
 
-describe('the wait of the oldest task', () => {
-  test('is estimated closely for a queue that workers empty in order, even after an hour', () => {
+describe('the estimated age of the oldest waiting task in a queue', () => {
+  test('is close to the truth for a queue that workers empty in order, even after an hour', () => {
     // Two tasks a second come, one is taken: after an hour, the oldest one came half an hour ago.
     const flow = seen(3600 * 4, (at) => ({
       waiting: Math.floor(at / 2) - Math.floor(at / 4),
@@ -68,14 +68,14 @@ describe('the wait of the oldest task', () => {
   });
 });
 
-describe('the rates of a queue', () => {
+describe('the measured rates at which tasks enter and leave a queue', () => {
   test('cover the last minute', () => {
     const flow = seen(4 * 300, (at) => ({ waiting: at * 3, taken: Math.max(0, at - 800) }));
     expect(ratesOf(flow)?.out).toBeCloseTo(4, 1);
     expect(ratesOf(flow)?.in).toBeCloseTo(16, 0);
   });
 
-  test('stay correct if workers report their claims late, or if a task is counted twice while it is sent', () => {
+  test('stay correct if workers report late which tasks they took, or if a task is counted twice while it is sent', () => {
     const flow = seen(4 * 120, (at) => ({ waiting: 100 + (at % 7 === 0 ? 20 : 0), taken: Math.floor(at / 8) * 8 }));
     expect(ratesOf(flow)?.out).toBeCloseTo(4, 0);
     expect(ratesOf(flow)?.in).toBeCloseTo(4, 0);
@@ -99,5 +99,5 @@ describe('the rates of a queue', () => {
     [1.5, '90/m'],
     [12.34, '12/s'],
     [3440, '3400/s'],
-  ])('%d a second is shown as %s', (perSecond, text) => expect(formatRate(perSecond)).toBe(text));
+  ])('are shown in a readable unit: %d a second as %s', (perSecond, text) => expect(formatRate(perSecond)).toBe(text));
 });

@@ -13,17 +13,20 @@ test.each([
   ['a slow rate before its time', { everyMs: 12_000 }, { inFlight: 0, nextAtMs: 1_000_001 }, 0],
   ['a fast rate after a long idle time allows those of 100 ms', { everyMs: 1 }, fresh, 100],
   ['both a rate and maxInFlight', { everyMs: 1, maxInFlight: 4 }, { inFlight: 1, nextAtMs: 0 }, 3],
-])("the number of tasks that may start follows the queue's rules: %s", (_what, rules, traffic, count) => {
-  expect(startsWithin(rules, traffic, 1_000_000)).toBe(count);
-});
+])(
+  "the number of tasks that may start follows the queue's `paused`, `maxInFlight` and `rateLimit`: %s",
+  (_what, rules, traffic, count) => {
+    expect(startsWithin(rules, traffic, 1_000_000)).toBe(count);
+  },
+);
 
-test('the number of tasks that may start soon includes those that become due until then', () => {
+test("the number of tasks that may start soon includes those that the queue's rate limit will allow by then", () => {
   const rules = { everyMs: 12_000 };
   expect(startsWithin(rules, { inFlight: 0, nextAtMs: 1_009_000 }, 1_000_000, 10_000)).toBe(1);
   expect(startsWithin(rules, { inFlight: 0, nextAtMs: 1_011_000 }, 1_000_000, 10_000)).toBe(0);
 });
 
-test('a high rate limit holds over time, whatever the batches in which tasks are taken', () => {
+test("a queue's high rate limit holds over time, however many tasks workers take at once", () => {
   const everyMs = 0.25;
   let [nextAtMs, taken] = [0, 0];
   for (let nowMs = 10_000; nowMs < 11_000; nowMs += 7) {
@@ -35,7 +38,7 @@ test('a high rate limit holds over time, whatever the batches in which tasks are
   expect(taken).toBeLessThanOrEqual(4_000 + 400);
 });
 
-test('the fields of a TaskQueue become rules, and rules become text', () => {
+test("a TaskQueue's `paused`, `maxInFlight` and `rateLimit` are encoded as text for workers, and can be parsed back", () => {
   expect(trafficRulesOf({})).toBeUndefined();
   expect(trafficRulesOf({ paused: false, rateLimit: '0' })).toBeUndefined();
   const rules = trafficRulesOf({ paused: true, maxInFlight: 7, rateLimit: '5/m' });

@@ -249,14 +249,14 @@ describe.each(rows)('when a queue has a backlog and $is', ({ cause, says, comman
   const [[own], [serving]] = [seen.queues, seen.pools];
   const why = whyQueue(own, seen);
 
-  test('the why command names the cause with its evidence', () => {
+  test('`kubectl arpeggio why` names the cause with its evidence', () => {
     expect(why.cause).toBe(cause);
     for (const words of says) expect(formatWhyOnOneLine(why)).toContain(words);
     expect(why.command).toEqual(command && expect.stringContaining(command));
     expect(JSON.stringify(own.status)).not.toContain('example.com');
   });
 
-  test('no other view contradicts the cause, or advises capacity that would not help', () => {
+  test("the dashboard, the alerts and the pool's explanation agree with `kubectl arpeggio why`, and advise no capacity that would not help", () => {
     const run = workflow('Running', '', { steps: [{ id: 1, path: 'spec', queue: 'gpu', state: 'Queued' }] });
     const found = findTroubles(seen);
     const all = [why, whyPool(serving, seen), whyWorkflow(run, seen), ...found.map((each) => each.why)];
@@ -273,19 +273,19 @@ describe.each(rows)('when a queue has a backlog and $is', ({ cause, says, comman
   });
 });
 
-test('a pool whose tasks run out of memory is not called normal', () => {
+test("`kubectl arpeggio why` reports that a pool's tasks run out of memory, even when no task waits", () => {
   const seen = namespaceOf({ runs: oneInTwelve, depths: () => [0, 0], pool: freeSlots });
   expect(formatWhyOnOneLine(whyPool(seen.pools[0], seen))).toMatch(/^WorkerPool big has 2 pods ready.*5 tasks .* died/);
 });
 
-test('a backlog beside idle slots is a finding, and its pool is not called normal', () => {
+test('a backlog while workers are idle is reported as a problem, and the pool is not described as running normally', () => {
   const seen = namespaceOf(recycled);
   expect(findTroubles(seen)).toMatchObject([{ name: 'gpu', why: { cause: 'Undetermined' } }]);
   expect(whyPool(seen.pools[0], seen).sentence).not.toContain('running normally');
   expect(findTroubles(namespaceOf({ runs: [steady], depths: growing(10) }))).toEqual([]);
 });
 
-test('a backlog beside idle slots is a finding although another task of the pool keeps failing', () => {
+test('a backlog while workers are idle is reported as a problem even if another task of the pool keeps failing', () => {
   const unregistered = { state: 'Failed', error: "NotRegistered('invoice')" } as const;
   const runs: readonly Runs[] = [
     { task: 'sms', from: 120, every: 5, seconds: 0.05 },
@@ -295,11 +295,11 @@ test('a backlog beside idle slots is a finding although another task of the pool
   expect(causes).toEqual(['Undetermined', 'TaskFailing']);
 });
 
-test('a task that polls is not reported as a problem while no other task waits', () => {
+test('a task that polls by retrying itself is not reported as a problem while no other task waits', () => {
   expect(findTroubles(namespaceOf({ runs: [polling], depths: () => [0, 0] }))).toEqual([]);
 });
 
-describe('beside a hung task that holds one key', () => {
+describe('when a hung task blocks its key in a queue with `perKey` limits', () => {
   const seen = namespaceOf({ ...heldByKey, runs: [usual], running: [['render', 300]] });
   const whyOf = (facts: Parameters<typeof showParked>[0]) =>
     whyWaitingTask(
@@ -308,7 +308,7 @@ describe('beside a hung task that holds one key', () => {
       'ml',
     );
 
-  test('the explanation for a task of that key names the hung task', () => {
+  test('`kubectl arpeggio why` names the hung task for a waiting task with the same key', () => {
     expect(whyOf({ reason: 'MaxInFlight', key: '=acme', ahead: 0, holders: ['id0'] })).toMatchObject({
       cause: 'TaskOverdue',
       command: 'kubectl arpeggio tasks show id0 -n ml',
@@ -316,7 +316,7 @@ describe('beside a hung task that holds one key', () => {
   });
 
   test.each([{ reason: 'MaxInFlight', holders: ['healthy'] }, { reason: 'RateLimit' }, { reason: 'Turn' }] as const)(
-    'the explanation for a task of another key does not name the hung task: %j',
+    '`kubectl arpeggio why` does not name the hung task for a task with another key: %j',
     (facts) => {
       const parked = { ...facts, key: '=globex', ahead: 0 } as Parameters<typeof showParked>[0];
       expect(JSON.stringify(whyOf(parked))).not.toContain('id0');
@@ -329,7 +329,7 @@ describe('beside a hung task that holds one key', () => {
   });
 });
 
-test('new backlog figures reach the status once a minute, and new findings at once', () => {
+test("the figures in a backlog's diagnosis are updated in the status once a minute, but a new cause appears at once", () => {
   const stormOf = (count: number): Diagnosis[] => [{ cause: 'RetryStorm', task: 'x'.repeat(999), count }];
   const first = publishDiagnoses(undefined, stormOf(10), 0);
   expect(diagnosesSchema.safeParse(first.diagnoses).success).toBe(true);
@@ -338,7 +338,7 @@ test('new backlog figures reach the status once a minute, and new findings at on
   expect(publishDiagnoses(first, [...stormOf(20), { cause: 'Overload' }], 1).diagnoses).toHaveLength(2);
 });
 
-test('the why command does not advise creating a TaskQueue that exists', () => {
+test('`kubectl arpeggio why` does not advise creating a TaskQueue that already exists', () => {
   const missing = condition(
     'Ready',
     'False',

@@ -92,38 +92,41 @@ const task = workflow('Running', '', { running: 1, steps: [{ ...step, state: 'Qu
 const map = workflow('Running', '', { running: 9, held: 90, steps: [{ ...step, state: 'Running', progress: '0/99' }] });
 const handler = workflow('Finalizing', '', { handlers: [{ ...step, kind: 'Finally', state: 'Queued' }] });
 
-describe.each(situations)('a task waits, and $is', ({ status, spec, pools, cause, says, command, shown }) => {
-  const own = queue('gpu', { waiting: 3, inFlight: 0, ...status }, spec);
-  const around = { queues: [...unrelated.queues, own], pools: [...unrelated.pools, ...pools] };
+describe.each(situations)(
+  'when a task waits in its queue and $is',
+  ({ status, spec, pools, cause, says, command, shown }) => {
+    const own = queue('gpu', { waiting: 3, inFlight: 0, ...status }, spec);
+    const around = { queues: [...unrelated.queues, own], pools: [...unrelated.pools, ...pools] };
 
-  test('a task, a map and a handler get the same cause, and nothing unrelated is blamed', () => {
-    for (const run of cause === 'Unknown' ? [task, map] : [task, map, handler]) {
-      const why = whyWorkflow(run, around);
-      expect(why.cause).toBe(cause);
-      expect(why.sentence).toContain(says);
-      expect(why.sentence).not.toContain('other');
-      expect(why.command).toEqual(command && expect.stringContaining(command));
-    }
-  });
+    test('`kubectl arpeggio why` gives the same cause for a single task, a `map` and a callback, and blames nothing unrelated', () => {
+      for (const run of cause === 'Unknown' ? [task, map] : [task, map, handler]) {
+        const why = whyWorkflow(run, around);
+        expect(why.cause).toBe(cause);
+        expect(why.sentence).toContain(says);
+        expect(why.sentence).not.toContain('other');
+        expect(why.command).toEqual(command && expect.stringContaining(command));
+      }
+    });
 
-  test('the explanations of the queue, the pool and the dashboard agree', () => {
-    const rows = { queues: around.queues.map(queueRow), pools: around.pools.map(poolRow) };
-    const standing = queueHealth(queueRow(own), rows);
-    const states = [standing.state, ...pools.slice(0, 1).map((each) => poolHealth(poolRow(each), rows).state)];
-    expect(states).toEqual(shown);
-    expect(standing.why).toEqual(whyQueue(own, around));
-    if (status?.conditions?.[0]?.reason !== 'RouteConflict') expect(standing.why?.cause).toBe(cause);
-    const isTooSmall = pools.some((each) => whyPool(each, around).sentence.includes('too small'));
-    expect(isTooSmall).toBe(cause === 'PoolTooSmall');
-  });
-});
+    test('the explanations of the queue, the pool and the dashboard agree', () => {
+      const rows = { queues: around.queues.map(queueRow), pools: around.pools.map(poolRow) };
+      const standing = queueHealth(queueRow(own), rows);
+      const states = [standing.state, ...pools.slice(0, 1).map((each) => poolHealth(poolRow(each), rows).state)];
+      expect(states).toEqual(shown);
+      expect(standing.why).toEqual(whyQueue(own, around));
+      if (status?.conditions?.[0]?.reason !== 'RouteConflict') expect(standing.why?.cause).toBe(cause);
+      const isTooSmall = pools.some((each) => whyPool(each, around).sentence.includes('too small'));
+      expect(isTooSmall).toBe(cause === 'PoolTooSmall');
+    });
+  },
+);
 
-test('a queue whose only pool is broken needs a person before any task waits', () => {
+test('the dashboard flags a queue whose only pool is broken, even before any task waits', () => {
   const rows = { queues: [queueRow(queue('gpu', { waiting: 0 }))], pools: [poolRow(broken)] };
   expect(queueHealth(rows.queues[0]!, rows)).toMatchObject({ state: 'InTrouble', why: { cause: 'PoolBroken' } });
 });
 
-test('the dashboard reads each queue and pool only a few times to find the problems of all', () => {
+test('the dashboard finds the problems of all queues and pools while reading each of them only a few times', () => {
   const looksAmong = (count: number): number => {
     let looks = 0;
     const watched = <Row extends { readonly seen: object }>(row: Row): Row => {
@@ -143,28 +146,28 @@ test('the dashboard reads each queue and pool only a few times to find the probl
   expect(looksAmong(40)).toBe(4 * looksAmong(10));
 });
 
-test('pools that could not be read are not treated as missing', () => {
+test('`kubectl arpeggio why` does not report pools as missing when they merely could not be read', () => {
   const queues = [queue('gpu', { waiting: 1 })];
   expect(whyWorkflow(task, { queues }).sentence).toBe(
     'train waits: the cause is not known; no information about the WorkerPools is available',
   );
 });
 
-test('a task that has left its queue is not reported as waiting, whatever is wrong with that queue', () => {
+test('`kubectl arpeggio why` does not report a task as waiting once it has left its queue, whatever is wrong with that queue', () => {
   const queues = [queue('gpu', { waiting: 0, inFlight: 1 }, { paused: true })];
   expect(whyWorkflow(task, { queues, pools: [full] })).toEqual({
     sentence: 'train was sent, and no tasks are waiting in TaskQueue gpu; no worker has reported starting it yet',
   });
 });
 
-test('a map is not reported as running just because a task of another run is', () => {
+test("`kubectl arpeggio why` does not report a `map` as running just because another run's tasks are running in its queue", () => {
   const sentenceWith = (waiting: number): string =>
     whyWorkflow(map, { queues: [queue('gpu', { waiting, held: 90, inFlight: 8 })], pools: [full] }).sentence;
   expect(sentenceWith(9)).toMatch(/^train \(0\/99\) waits: /);
   expect(sentenceWith(1)).toMatch(/^train \(0\/99\) is running, and more tasks wait: /);
 });
 
-test('of several waiting steps, the one that needs a person is named', () => {
+test('of several waiting steps, `kubectl arpeggio why` names the step that needs a person to intervene', () => {
   const steps = ['other-long', 'gpu'].map((name) => ({ ...step, task: `in-${name}`, queue: name, state: 'Queued' }));
   const around = { queues: [...unrelated.queues, queue('gpu', { waiting: 1 })], pools: [...unrelated.pools, broken] };
   expect(whyWorkflow(workflow('Running', '', { steps }), around).sentence).toMatch(/^in-gpu waits: WorkerPool spot/);

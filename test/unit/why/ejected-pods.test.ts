@@ -28,7 +28,7 @@ function report(names: readonly string[], before?: PodEjection[], { showResults 
   return { shown, events: events.map(({ reason, message }) => `${reason}: ${message}`) };
 }
 
-test('doctor and the dashboard name an ejected pod, and the node on which a deleted pod has failed too', () => {
+test('`kubectl arpeggio doctor` and the dashboard name a pod taken out of service for failing tasks, and a node on which several pods failed', () => {
   const { shown, events } = report(['b'], report(['a']).shown);
   const node = 'pods keep failing on node n1 (b, a): check the node, and drain it if it is faulty';
   expect(findTroubles({ pools: [poolRow(poolWith(shown)).seen] }).map(({ why }) => why.sentence)).toEqual([
@@ -38,19 +38,19 @@ test('doctor and the dashboard name an ejected pod, and the node on which a dele
   expect(events).toContain(`PodsFailOnNode: ${node}`);
 });
 
-test('the error message behind an ejection is in no Event, and in the status only with showResults', () => {
+test('the error message for which a pod was taken out of service appears in no Event, and in the status only with `showResults`', () => {
   expect(report(['a']).events).toEqual([expect.stringContaining('with Boom, and')]);
   expect(JSON.stringify(report(['a'], [], { showResults: false }).shown)).not.toContain('secret');
 });
 
-test('a new leader repeats no ejection Event, and forgets a deleted pod after a day', () => {
+test('a new leader does not repeat the Event for a pod taken out of service, and forgets a deleted pod after a day', () => {
   const { shown } = report(['a']);
   expect(report(['a'], shown).events).toEqual([]);
   expect(report([], shown).shown).toMatchObject([{ state: 'Deleted' }]);
   expect(report([], shown, { nowMs: atMs + 86_400_000 }).shown).toBeUndefined();
 });
 
-test('scale-in removes an ejected pod before a healthy one', () => {
+test('scale-in removes a pod that was taken out of service for failing tasks before a healthy pod', () => {
   const idle = { template: '', isReady: true, held: 0, isCordoned: false, canBeCordoned: true, cost: 0 };
   const pods = [
     { ...idle, uid: 'a' },

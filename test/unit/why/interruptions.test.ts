@@ -6,13 +6,16 @@ import { stopDeadlineOf } from '#core/why/runs/interruptions.ts';
 test.for([
   { graceSeconds: 75, deadline: '2027-01-01T09:59:45Z' },
   { graceSeconds: 30, deadline: '2027-01-01T10:00:00Z' },
-])('with a drainTimeout of 60 s and a grace period of $graceSeconds s, tasks get the shorter of the two', (row) => {
-  const metadata = { deletionTimestamp: '2027-01-01T10:00:00Z', deletionGracePeriodSeconds: row.graceSeconds };
-  const spec = { containers: [{}, { env: [{ name: 'ARPEGGIO_DRAIN_SECONDS', value: '60' }] }] };
-  expect(stopDeadlineOf({ metadata, spec })).toBe(row.deadline);
-});
+])(
+  "tasks in a terminating pod get the shorter of `drainTimeout` (60 s) and the pod's grace period ($graceSeconds s)",
+  (row) => {
+    const metadata = { deletionTimestamp: '2027-01-01T10:00:00Z', deletionGracePeriodSeconds: row.graceSeconds };
+    const spec = { containers: [{}, { env: [{ name: 'ARPEGGIO_DRAIN_SECONDS', value: '60' }] }] };
+    expect(stopDeadlineOf({ metadata, spec })).toBe(row.deadline);
+  },
+);
 
-test('interruptions add up on a cost that 0.5.0 stored, through Redis and through the status', () => {
+test("the count of interrupted tasks accumulates in a run's cost stored by version 0.5.0, both in Redis and in the status", () => {
   const charges = new Map([[2, { ...emptyCharge('', 2, 'train'), interrupted: 1 }]]);
   const first = withCharges(unpackRunCost('[9,0,0,0,1,"load",9,0,0,0]'), charges);
   const second = withCharges(unpackRunCost(packRunCost(first)), charges);

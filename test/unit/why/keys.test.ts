@@ -21,7 +21,7 @@ const [roomy, asleep] = [pool('big', pods(1, 3)), pool('big', { replicas: 0 })];
 const waits = (startable: number, spec: object = mutex) =>
   queue('gpu', { waiting: 50, parked: 50, startable, rateOut: '6/m' }, spec);
 
-describe('the reported cause of waiting tasks in a keyed queue', () => {
+describe('the cause that `kubectl arpeggio why` gives for waiting tasks in a queue with `perKey` limits', () => {
   test.each([
     ['all keys are full, and so is the pool', waits(0), full, 'KeyLimit'],
     [
@@ -51,7 +51,7 @@ describe('the reported cause of waiting tasks in a keyed queue', () => {
     expect(whyQueue(seen, { queues: [seen], pools: [serving] }).cause).toBe(cause);
   });
 
-  test('is a pool of 0.4.0 only if the queue has options that came later', () => {
+  test('is outdated workers of version 0.4.0 only if the queue uses options that were added later', () => {
     const conditions = [condition('Ready', 'False', 'WorkersTooOld', 'they are old')];
     const pools = [pool('big', { ...pods(0, 2), conditions, keyRulesVersion: 1 })];
     const [plain, strict] = [waits(0), waits(0, { perKey: { ...mutex.perKey, strictOrder: true } })];
@@ -59,7 +59,7 @@ describe('the reported cause of waiting tasks in a keyed queue', () => {
     expect(whyQueue(strict, { queues: [strict], pools }).cause).toBe('PoolBroken');
   });
 
-  test('can be a pool whose workers are too old for key rules, which blocks no other queue', () => {
+  test('can be a pool whose workers are too old for `perKey`, and that pool is not blamed for other queues', () => {
     const conditions = [condition('Ready', 'False', 'WorkersTooOld', 'they are old')];
     const old = pool('big', { ...pods(0, 2), conditions });
     const around = { queues: [waits(0)], pools: [old] };
@@ -73,7 +73,7 @@ describe('the reported cause of waiting tasks in a keyed queue', () => {
     });
   });
 
-  test('can be the limit of a key, which is not reported as a problem of the pool', () => {
+  test('can be the limit of one key, which is not reported as a problem of the pool', () => {
     const around = { queues: [waits(0)], pools: [full] };
     expect(findTroubles(around)).toEqual([]);
     expect(whyPool(full, around).cause).toBe('KeyLimit');
@@ -95,7 +95,7 @@ const parkedTask = (facts: Partial<ParkedFacts>): QueuedTaskFields => ({
 });
 const ofMutex = { reason: 'MaxInFlight', ahead: 1_200, running: 1, maxInFlight: 1 } as const;
 
-describe('beside a pool that is too small, a parked task', () => {
+describe('when `kubectl arpeggio why` explains a task that waits in a per-key queue, and the pool is also too small', () => {
   const around = { queues: [waits(20)], pools: [full] };
 
   test.each<[Partial<ParkedFacts>, string, string]>([
@@ -124,12 +124,12 @@ describe('beside a pool that is too small, a parked task', () => {
       'EqualCall',
       'for the result of task y, into which it was merged as a duplicate',
     ],
-  ])('is not blamed on missing pods if it is parked with %o', (facts, cause, words) => {
+  ])("the task's own reason is given, not the lack of pods, for %o", (facts, cause, words) => {
     const sentence = `index x waits in TaskQueue gpu ${words}`;
     expect(whyWaitingTask(parkedTask(facts), around, 'ml')).toMatchObject({ cause, sentence });
   });
 
-  test('that waits for its round-robin turn is blamed on the pool, and an unreadable task gets a remedy', () => {
+  test("a task that only waits for its key's turn is blamed on the pool, and an unreadable key comes with advice", () => {
     const why = whyWaitingTask(parkedTask({ key: '?', ahead: 3 }), around, 'ml');
     expect([why.cause, why.sentence]).toEqual([
       'PoolTooSmall',
@@ -143,28 +143,31 @@ describe('beside a pool that is too small, a parked task', () => {
     ['task/parent', true],
     ['queue/gpu', true],
     ['task/other', false],
-  ])('that its running parent blocks is named as a possible deadlock by why %s: %s', async (word, isNamed) => {
-    const metadata = { namespace: 'ml' };
-    const running = (taskId: string) => ({ metadata, task: 'index', taskId, queue: 'gpu', state: 'Running' });
-    const found: Record<string, object> = {
-      taskqueues: listOf(around.queues),
-      workerpools: listOf(around.pools),
-      'taskqueues/gpu': waits(0),
-      queuedtasks: listOf(word === 'task/x' ? [{ metadata, ...parkedTask(ofMutex) }] : []),
-      'taskattempts/parent': running('parent'),
-      'taskattempts/other': running('other'),
-      'keybacklogs/gpu': { metadata, cycles: [{ rule: 'PerKey', running: 'parent', waiting: 'x' }] },
-    };
-    const answer = ({ path }: { path: string }) =>
-      path.includes('/celeryjobs/') ? undefined : (found[path.split('/namespaces/ml/')[1] ?? ''] ?? listOf([]));
-    const { out, err } = await performed(showWhy, { words: [word], answer });
-    expect(err).toBe('');
-    const deadlock =
-      'possible deadlock: task parent is running, and its subtask x has the same key in TaskQueue gpu, so it needs the concurrency permit';
-    expect(out.includes(deadlock)).toBe(isNamed);
-  });
+  ])(
+    'a subtask blocked by its running parent is reported as a possible deadlock only for related objects (%s: %s)',
+    async (word, isNamed) => {
+      const metadata = { namespace: 'ml' };
+      const running = (taskId: string) => ({ metadata, task: 'index', taskId, queue: 'gpu', state: 'Running' });
+      const found: Record<string, object> = {
+        taskqueues: listOf(around.queues),
+        workerpools: listOf(around.pools),
+        'taskqueues/gpu': waits(0),
+        queuedtasks: listOf(word === 'task/x' ? [{ metadata, ...parkedTask(ofMutex) }] : []),
+        'taskattempts/parent': running('parent'),
+        'taskattempts/other': running('other'),
+        'keybacklogs/gpu': { metadata, cycles: [{ rule: 'PerKey', running: 'parent', waiting: 'x' }] },
+      };
+      const answer = ({ path }: { path: string }) =>
+        path.includes('/celeryjobs/') ? undefined : (found[path.split('/namespaces/ml/')[1] ?? ''] ?? listOf([]));
+      const { out, err } = await performed(showWhy, { words: [word], answer });
+      expect(err).toBe('');
+      const deadlock =
+        'possible deadlock: task parent is running, and its subtask x has the same key in TaskQueue gpu, so it needs the concurrency permit';
+      expect(out.includes(deadlock)).toBe(isNamed);
+    },
+  );
 
-  test('that is a step of a Workflow is not blamed on missing pods', async () => {
+  test('a Workflow step that waits for its key is not blamed on the lack of pods', async () => {
     const steps = [{ id: 0, path: 'spec', task: 'index', state: 'Queued' as const, queue: 'gpu', taskId: 'x' }];
     const run = workflow('Running', '', { state: 'Running', steps });
     const found: Record<string, object> = {
@@ -182,7 +185,7 @@ describe('beside a pool that is too small, a parked task', () => {
   });
 });
 
-test('the explanation of an ended duplicate names its primary call', () => {
+test('`kubectl arpeggio why` explains a call that `unique` merged as a duplicate by naming the call that actually ran', () => {
   const attempt = { task: 'index', taskId: 'x', state: 'Merged', mergedInto: 'y' } as TaskAttemptFields;
   expect(whyAttempt(attempt, 'ml')).toEqual({
     sentence: "index x was merged as a duplicate into y, and received that task's result",
@@ -196,11 +199,11 @@ test.each([
   ['=a\x1b[31m\n"\u202e\x9bä', { line: 'Key', key: String.raw`a\u001b[31m\n\"\u202e\u009b` + 'ä' }],
   ['', { line: 'NoKey' }],
   ['?', { line: 'Unreadable' }],
-])('the stored key %j is shown as text', (stored, shown) => {
+])('a key of a queue with `perKey` that is stored as %j is shown as readable text', (stored, shown) => {
   expect(shownKey(stored)).toEqual(shown);
 });
 
-describe('the busiest keys of a queue', () => {
+describe('the busiest keys that are reported for a queue with `perKey`', () => {
   const count = (key: string, waiting: number) => ({ key, waiting, running: 0, merged: 0 });
   const backlogOf = (keys: readonly ReturnType<typeof count>[], withNames = true): BacklogFields => ({
     queueName: 'gpu',
@@ -251,8 +254,11 @@ test.each([
   { why: 'they are a small share', spec: mutex, missingKey: 49 },
   { why: 'they are few', spec: mutex, missingKey: 19, keyed: 19 },
   { why: 'no key is limited', spec: { perKey: { key: 'args[0]' } }, missingKey: 900 },
-])('messages without a key give a warning only if they matter: $why', ({ spec, missingKey, keyed = 1_000, says }) => {
-  const queues = [queue('gpu', { waiting: 0, missingKey, keyed }, spec)];
-  const warning = { level: 'Warning', why: { sentence: expect.stringContaining(says ?? '') as string } };
-  expect(findTroubles({ queues, pools: [roomy] })).toMatchObject(says === undefined ? [] : [warning]);
-});
+])(
+  'messages that lack the key for `perKey` or `unique` cause a warning only if they matter: $why',
+  ({ spec, missingKey, keyed = 1_000, says }) => {
+    const queues = [queue('gpu', { waiting: 0, missingKey, keyed }, spec)];
+    const warning = { level: 'Warning', why: { sentence: expect.stringContaining(says ?? '') as string } };
+    expect(findTroubles({ queues, pools: [roomy] })).toMatchObject(says === undefined ? [] : [warning]);
+  },
+);

@@ -20,17 +20,20 @@ test.each([
   ['messages are still in Redis', {}, { scheduled: 1, parked: 2 }, ['returning 3 scheduled or keyed messages']],
   ['a worker died with messages', {}, { deadWorkers: 1 }, ['in flight at 1 dead worker']],
   ['key rules may still park messages', {}, { parked: 0 }, ['still returning']],
-])('the leave command reports what still keeps a queue from leaving Arpeggio: %s', (_why, spec, counts, parts) => {
-  const sentences = unfinishedInQueue(leaving(spec, counts)).map(({ sentence }) => sentence);
-  expect(sentences).toEqual(parts.map((part) => expect.stringContaining(part) as string));
-});
+])(
+  '`kubectl arpeggio leave` reports what still keeps a queue from going back to plain Celery: %s',
+  (_why, spec, counts, parts) => {
+    const sentences = unfinishedInQueue(leaving(spec, counts)).map(({ sentence }) => sentence);
+    expect(sentences).toEqual(parts.map((part) => expect.stringContaining(part) as string));
+  },
+);
 
 test.each([
   [true, [/Secret ml\/arpeggio is deleted.* 4 waiting tasks/]],
   [undefined, [/you may not read the connection Secret ml\/arpeggio; if the chart made it/]],
   [false, []],
 ])(
-  'the effects of an uninstall are listed, depending on whether the chart installed the connection: %s',
+  '`kubectl arpeggio leave` lists the effects of an uninstall, depending on whether the chart created the connection Secret: %s',
   (isOfChart, ofConnection) => {
     const schedules = [false, true].map(
       (suspend) => ({ ...queue('nightly', {}), spec: { suspend } }) as unknown as CronWorkflow,
@@ -53,19 +56,19 @@ test.each([
   },
 );
 
-test('a leaving queue accepts no canvases and parks nothing, but keeps its limits', () => {
+test('a TaskQueue with `leaving: true` ignores its `canvases` and `perKey` settings, but keeps `maxInFlight`', () => {
   expect(trafficRulesOf({ leaving: true, canvases: {} })).toBeUndefined();
   expect(trafficRulesOf({ leaving: true, perKey: { key: 'task' }, maxInFlight: 2 })).toEqual({ maxInFlight: 2 });
 });
 
-test('doctor reports a forgotten spec.leaving once for a namespace', () => {
+test('`kubectl arpeggio doctor` warns once for each namespace about TaskQueues that were left with `leaving: true`', () => {
   const queues = ['a', 'b'].map((name) => queue(name, { waiting: 0 }, { leaving: true }));
   expect(findTroubles({ queues })).toMatchObject([
     { level: 'Warning', why: { command: 'kubectl arpeggio leave --undo -n ml' }, sufferers: [{ name: 'b' }] },
   ]);
 });
 
-test('the advice for a leaving queue does not suggest etaWaitsIn, which would have no effect', () => {
+test('the advice for a TaskQueue with `leaving: true` does not suggest `etaWaitsIn`, which would have no effect', () => {
   const cause = etaPermitsCause(queue('q', {}, { leaving: true, maxInFlight: 2 }));
   expect(cause?.sentence).toContain('with leaving: true');
   expect(cause?.command).toContain('{"spec":{"maxInFlight":4}}');
@@ -74,7 +77,7 @@ test('the advice for a leaving queue does not suggest etaWaitsIn, which would ha
 test.each([
   ['the data API is off', false, 'nothing was changed: the data API', 0],
   ['the CRD drops the field', true, 'did not keep spec.leaving', 1],
-])('the leave command refuses if %s', async (_why, hasDataApi, message, patches) => {
+])('`kubectl arpeggio leave` stops with an error if %s', async (_why, hasDataApi, message, patches) => {
   const methods: string[] = [];
   const { code, err } = await performed(leave, {
     answer: ({ method, path }) => {
@@ -87,7 +90,7 @@ test.each([
   expect(err).toContain(message);
 });
 
-test('the leave command continues when the data API is available again after a missed probe', async () => {
+test("`kubectl arpeggio leave` continues when the operator's data API is available again after a missed probe", async () => {
   const errors = [new KubeError('ServerFailed', 'service unavailable', { status: 503 })];
   const { err } = await performed(leave, {
     answer: ({ path }) => {

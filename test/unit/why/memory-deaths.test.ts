@@ -117,30 +117,30 @@ test.each<readonly [is: string, happens: (worker: Worker) => unknown, says: RegE
   ['memory stays close to the limit', (w) => w.run(300, (at) => 940 + (at % 50)).killChild(), unknown],
   ['few tasks have ended', (w) => w.run(5, steady).killChild(), unknown],
   ['the worker reports no memory', (w) => { w.reportsMemory = false; w.run(110, leak, ['export']).killPod(); }, /it is not known what used the memory: if some inputs need more, .* set celery.maxMemoryPerChild/],
-])('the why command distinguishes a memory leak from a large input if %s', (_, happens, says) => {
+])('`kubectl arpeggio why` tells whether a memory leak or a large input made a worker run out of memory when %s', (_, happens, says) => {
   const worker = new Worker();
   happens(worker);
   expect(sentenceOf(worker, 'celery.maxMemoryPerChild')).toMatch(says);
 });
 
-test('a leaking pool that has no child processes is told to use prefork', () => {
+test("`kubectl arpeggio why` suggests Celery's prefork pool for a worker that leaks memory and has no child processes", () => {
   expect(sentenceOf(new Worker().run(110, leak).killPod())).toContain('fix the leak, or use celery.pool: prefork');
 });
 
-test('the memory history of a worker is bounded, however many tasks and names it has seen', () => {
+test("the recorded history of a worker's memory use stays bounded, however many tasks and task names the worker has seen", () => {
   const names = Array.from({ length: 500 }, (_, at) => `task${at}`);
   const { tracked } = new Worker().run(1_200, (at) => 1 + at, names);
   expect(JSON.stringify(tracked?.memory).length).toBeLessThan(1_300);
 });
 
-test('a new diagnosis of out-of-memory deaths reaches the status at once', () => {
+test('a new diagnosis of why workers run out of memory appears in the status at once', () => {
   const before = publishDiagnoses(undefined, [{ cause: 'OutOfMemory' }], 0);
   const found = [{ cause: 'OutOfMemory', memory: { pattern: 'Spike', toMiB: 1 } }] as const;
   expect(publishDiagnoses(before, found, 1).diagnoses).toEqual(found);
 });
 
 test.each([{ usedBytes: '1', limitBytes: 2 }, { usedBytes: 1, limitBytes: 0 }, { usedBytes: -1 }, 'much', null])(
-  'an invalid memory reading is ignored: %j',
+  "an invalid reading of a worker's memory use is ignored: %j",
   (memory) => {
     expect(decodeEventBatch(JSON.stringify({ worker: 'w', notes: [], memory }))).not.toHaveProperty('memory');
   },

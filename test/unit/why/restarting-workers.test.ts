@@ -35,7 +35,7 @@ function explain({ restartCount = 3, ranMinutes = 2, readyMinutes = 1, waiting =
   return [whyPool(pool, context), whyQueue(queue, context), ...findTroubles(context).map(({ why }) => why)];
 }
 
-test('a pool whose worker keeps exiting is not called too small', () => {
+test('`kubectl arpeggio why` does not describe a pool as too small when its worker keeps exiting', () => {
   const why = {
     sentence:
       '9 tasks wait: in WorkerPool work, the worker in pod work-1 keeps exiting (3 restarts, the last after exit code 1)',
@@ -44,7 +44,7 @@ test('a pool whose worker keeps exiting is not called too small', () => {
   expect(explain({})).toMatchObject([why, why, why]);
 });
 
-test('a worker that keeps exiting is a finding even if no task waits', () => {
+test('a worker that keeps exiting is reported as a problem even if no task waits', () => {
   const [ofPool, , ...findings] = explain({ waiting: 0 });
   expect(ofPool).toMatchObject({ cause: 'WorkerRestarts' });
   expect(ofPool?.others).toBeUndefined();

@@ -20,13 +20,16 @@ test.each([
   { why: 'the same app, spelt out', other: serving('b', 'shop.celery:app'), warns: false },
   { why: 'another connection', other: serving('b', 'blog', { queues: ['apart'] }), warns: false },
   { why: 'a paused pool', other: serving('b', 'blog', { paused: true }), warns: false },
-])("a queue's second pool with $why gives a warning: $warns", ({ other, warns }) => {
-  const whole = [serving('a', 'shop'), other];
-  for (const pools of [whole, whole.map((each) => poolRow(each).seen)]) {
-    const found = findTroubles({ queues, pools }).filter(({ why }) => why.cause === 'QueueSharedByApps');
-    expect(found).toMatchObject(warns ? [{ name: 'a', level: 'Warning', sufferers: [{ name: 'b' }] }] : []);
-  }
-});
+])(
+  'two pools on one queue cause a warning only if they run different Celery apps (second pool with $why: $warns)',
+  ({ other, warns }) => {
+    const whole = [serving('a', 'shop'), other];
+    for (const pools of [whole, whole.map((each) => poolRow(each).seen)]) {
+      const found = findTroubles({ queues, pools }).filter(({ why }) => why.cause === 'QueueSharedByApps');
+      expect(found).toMatchObject(warns ? [{ name: 'a', level: 'Warning', sufferers: [{ name: 'b' }] }] : []);
+    }
+  },
+);
 
 test.each([
   { app: 'tasks', image: 'registry.example/acme/blog:1', warns: true },
@@ -34,13 +37,16 @@ test.each([
   { app: 'tasks', image: 'mirror:5000/acme/shop:2@sha256:0', warns: false },
   { app: 'tasks', image: 'acme/shop-gpu', warns: false },
   { app: 'shop.tasks', image: 'registry.example/acme/reports:1', warns: false },
-])("a queue's second pool with the app $app and the image $image gives a warning: $warns", ({ app, image, warns }) => {
-  const whole = [serving('a', app, { image: 'registry.example/acme/shop:1' }), serving('b', app, { image })];
-  for (const pools of [whole, whole.map((each) => poolRow(each).seen)]) {
-    const found = findTroubles({ queues, pools }).filter(({ why }) => why.cause === 'QueueSharedByApps');
-    expect(found.map(({ why }) => why.sentence.includes(`b (app ${app} in ${image})`))).toEqual(warns ? [true] : []);
-  }
-});
+])(
+  'two pools on one queue with the same generic app name cause a warning if their images are unrelated ($app in $image: $warns)',
+  ({ app, image, warns }) => {
+    const whole = [serving('a', app, { image: 'registry.example/acme/shop:1' }), serving('b', app, { image })];
+    for (const pools of [whole, whole.map((each) => poolRow(each).seen)]) {
+      const found = findTroubles({ queues, pools }).filter(({ why }) => why.cause === 'QueueSharedByApps');
+      expect(found.map(({ why }) => why.sentence.includes(`b (app ${app} in ${image})`))).toEqual(warns ? [true] : []);
+    }
+  },
+);
 
 test.each([
   {
@@ -48,13 +54,16 @@ test.each([
     says: /^warning: .*TaskQueue default \(celery .*: a \(app shop\), b \(app blog\)\..*task_default_queue/,
   },
   { name: 'a', says: /^$/ },
-])('init warns of the pool of another app, unless its pool $name replaces it', async ({ name, says }) => {
-  const manifests = [
-    { kind: 'TaskQueue', metadata: { name: 'default' }, spec: { queueName: 'celery' } },
-    { kind: 'WorkerPool', metadata: { name }, spec: { queues: ['default'], celery: { app: 'blog' } } },
-  ].map((object) => JSON.stringify({ apiVersion: 'arpeggio.dev/v1alpha1', ...object }));
-  const { out, err } = await performed((call) => warnOfSharedQueues(call, manifests.join('\n---\n')).then(() => 0), {
-    answer: ({ path }) => listOf(path.endsWith('/workerpools') ? [serving('a', 'shop')] : []),
-  });
-  expect([out, err]).toEqual(['', expect.stringMatching(says)]);
-});
+])(
+  "`arpeggio init` warns if another app's pool serves the same queue, unless the new pool ($name) replaces that pool",
+  async ({ name, says }) => {
+    const manifests = [
+      { kind: 'TaskQueue', metadata: { name: 'default' }, spec: { queueName: 'celery' } },
+      { kind: 'WorkerPool', metadata: { name }, spec: { queues: ['default'], celery: { app: 'blog' } } },
+    ].map((object) => JSON.stringify({ apiVersion: 'arpeggio.dev/v1alpha1', ...object }));
+    const { out, err } = await performed((call) => warnOfSharedQueues(call, manifests.join('\n---\n')).then(() => 0), {
+      answer: ({ path }) => listOf(path.endsWith('/workerpools') ? [serving('a', 'shop')] : []),
+    });
+    expect([out, err]).toEqual(['', expect.stringMatching(says)]);
+  },
+);

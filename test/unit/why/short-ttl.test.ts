@@ -11,7 +11,7 @@ const podStart = { usual: '12.5s', latest: ['12.5s'] };
 const sleeping = pool('shop', { podStart });
 const awake = pool('warm', { podStart }, { autoscaling: { minReplicas: 1, maxReplicas: 2 } });
 
-test('the why command names a TTL that is shorter than the start of a pod, for the queue and for its pool', () => {
+test("`kubectl arpeggio why` reports a message TTL that is shorter than a pod's startup time, for the queue and for its pool", () => {
   const context = { queues: [queueWith(2_000)], pools: [sleeping] };
   const says = 'drops a task that waits for 2s (x-message-ttl), but a pod of WorkerPool shop usually takes 12.5s';
   expect(JSON.stringify(whyQueue(queueWith(2_000), context))).toContain(says);

@@ -13,7 +13,7 @@ test.each([
   { namespaces: 'ml', seconds: 46.5, says: 'for namespace ml: the status of queues, pools and runs is 46s old' },
   { namespaces: 'a b c d e', seconds: 7_200, says: 'for namespaces a, b, c and 2 more: the status of' },
 ])(
-  'a missing operator is reported only for stale heartbeats: those of $namespaces are $seconds s old',
+  'the operator is reported as missing only if its heartbeats are stale (namespaces $namespaces, $seconds s old)',
   ({ namespaces, seconds, says }) => {
     const heartbeats = namespaces.split(' ').map((namespace) => ({ metadata: { namespace }, spec }));
     const notice = describeMissingOperator(presencesOf(heartbeats, Date.parse(at) + seconds * 1_000));
@@ -21,11 +21,11 @@ test.each([
   },
 );
 
-test('a Lease without a time gives no information about the operator', () => {
+test('a heartbeat Lease without a timestamp is ignored when checking whether the operator is running', () => {
   expect(presencesOf([{ metadata: { namespace: 'ml' } }], 0)).toEqual([]);
 });
 
-test('without an operator, old status is not presented as current', () => {
+test('while no operator is running, `kubectl arpeggio why` does not present old status as current', () => {
   const sentencesIn = (...staleNamespaces: string[]): string[] =>
     [
       whyQueue(queue('cold', { waiting: 0 }), { staleNamespaces }),

@@ -21,7 +21,7 @@ function explain(replicas: number, readyReplicas: number, waiting = 2) {
   return { ofPool: whyPool(pool, context), ofQueue: whyQueue(queue, context) };
 }
 
-test('tasks that wait behind suspects in a pool at its maximum size get that cause, and the advice to add pods', () => {
+test('`kubectl arpeggio why` advises more pods when a task suspected of killing a worker runs alone and blocks a pool at its maximum size', () => {
   const { ofPool, ofQueue } = explain(2, 2);
   expect(ofQueue.cause).toBe('SuspectRunsAlone');
   expect(ofQueue.command).toContain('"maxReplicas":4');
@@ -29,10 +29,10 @@ test('tasks that wait behind suspects in a pool at its maximum size get that cau
   expect(ofPool.cause).toBe('SuspectRunsAlone');
 });
 
-test('while another pod starts, the explanation still names the suspect', () => {
+test('while another pod starts, `kubectl arpeggio why` still says that a task suspected of killing a worker is running alone', () => {
   expect(explain(2, 1).ofQueue.sentence).toMatch(/1 pod of WorkerPool work is starting; .* runs alone/);
 });
 
-test('a pool without waiting tasks counts its closed slots', () => {
+test("even when no task waits, `kubectl arpeggio why` shows how much of a pool's capacity is blocked by a task that must run alone", () => {
   expect(explain(1, 1, 0).ofPool.sentence).toContain('1 of 8 slots busy, and 7 closed');
 });

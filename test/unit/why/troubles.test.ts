@@ -36,7 +36,7 @@ const harmless: Readonly<Record<string, string>> = {
 /** For these `why` has words of its own, which say more than the message. */
 const reworded = new Set(['Paused', 'NoWorkerPool', 'TasksLeftBehind', 'TooManyReplicas']);
 
-describe('the search for broken objects', () => {
+describe('the search for broken objects behind `kubectl arpeggio doctor`', () => {
   const all = everyReason();
   const isHarmless = ({ kind, type, reason }: (typeof all)[number]): boolean =>
     harmless[`${kind} ${type}`]?.split(' ').includes(reason) === true;
@@ -91,8 +91,8 @@ const stuck = schedule('sync', 'Stuck', 'nightly has not ended', {
   behind: { workflow: 'nightly', skipped: 2 },
 });
 
-describe('the why command names every blocker, each with its command', () => {
-  test('for a run: the pause and each broken pool of each of its queues', () => {
+describe('`kubectl arpeggio why` names every blocker, each with a suggested command', () => {
+  test('for a run: each paused queue and each broken pool that its tasks depend on', () => {
     const queues = [queue('one', { waiting: 1 }, { paused: true }), queue('two', { waiting: 1 })];
     const pools = [broken('a', ['one', 'two'], noNode), broken('b', ['two'], refused)];
     expect(flattenWhy(whyWorkflow(waitingIn('one', 'two'), { queues, pools })).map(({ command }) => command)).toEqual([
@@ -102,7 +102,7 @@ describe('the why command names every blocker, each with its command', () => {
     ]);
   });
 
-  test('for a pool: its pause, its pods and its beat', () => {
+  test('for a pool: that it is paused, that its pods cannot start, and that its Celery beat fails', () => {
     const conditions = [refused, noNode, condition('BeatSending', 'False', 'BrokerRefuses', 'away')];
     const entries = ['a', 'b'].map((name) => ({ name, task: 't', schedule: '', sent: 0, missed: 0, error: 'OSError' }));
     const why = whyPool(pool('gpu', { conditions, beat: { entryCount: 2, entries } }, { paused: true }));
@@ -113,7 +113,7 @@ describe('the why command names every blocker, each with its command', () => {
     ).toBe('PoolPaused PoolBroken PoolBroken BeatNotSending BeatEntryFails BeatEntryFails');
   });
 
-  test('for a beat: the entries whose task keeps failing, also in the Overview and the alerts', () => {
+  test('for Celery beat: the entries whose task keeps failing, which the dashboard and the alerts also show', () => {
     const entries = [1, 2].map((runs) => {
       const failing = { runs, taskId: 'id', error: 'KeyError' };
       return { name: `e${runs}`, task: 't', schedule: '', sent: 2, missed: 0, failing };
@@ -132,7 +132,7 @@ describe('the why command names every blocker, each with its command', () => {
     expect(causes).toMatchObject([{ cause: why.cause }]);
   });
 
-  test('for a schedule: what its run waits for', () => {
+  test('for a CronWorkflow: what its current run waits for', () => {
     const around = { queues: [queue('one', { waiting: 1 }, { paused: true })], pools: [] };
     expect(whySchedule(stuck, { ...around, runs: [observedRunOf(waitingIn('one'), around)] })).toEqual({
       cause: 'ScheduleStuck',
@@ -141,21 +141,21 @@ describe('the why command names every blocker, each with its command', () => {
     });
   });
 
-  test('for a schedule whose run only needs its approval: the signal, not a cancel', () => {
+  test('for a CronWorkflow whose run only waits for approval: the command sends the signal, and does not cancel the run', () => {
     const waitingFor = [{ signal: 'sign-off', step: 1, path: 'spec.chain[0]', since: at }];
     const run = workflow('WaitingForSignal', '', { state: 'WaitingForSignal', waitingFor });
     const { command } = whySchedule(stuck, { runs: [observedRunOf(run, {})] });
     expect(command).toBe('kubectl arpeggio signal nightly -n ml sign-off');
   });
 
-  test('for a schedule whose runs may overlap: what the oldest run waits for', () => {
+  test('for a CronWorkflow whose runs may overlap: what the oldest run waits for', () => {
     const around = { queues: [queue('one', { waiting: 1 }, { paused: true })], pools: [] };
     const piling = schedule('s', 'Scheduled', '', { active: [{ workflow: 'nightly' }] });
     const { others } = whySchedule(piling, { ...around, runs: [observedRunOf(waitingIn('one'), around)] });
     expect(others?.[0]?.sentence).toBe('its run nightly is blocked: nap waits: TaskQueue one is paused');
   });
 
-  test('for a schedule: a time that was skipped unintentionally, until a later time has its run', () => {
+  test('for a CronWorkflow: a run that was skipped unintentionally, until a later run has started', () => {
     const skips = [{ reason: 'TooLate', count: 1, lastTime: at, skippedAt: at }];
     const causeAfter = (time: string) =>
       whySchedule(schedule('s', 'Scheduled', '', { skips, lastRun: { time, workflow: 'w' } })).cause;
@@ -163,18 +163,18 @@ describe('the why command names every blocker, each with its command', () => {
   });
 });
 
-describe('one cause gives only one finding', () => {
+describe('a single root cause is reported as one problem, not once for each affected object', () => {
   const linesOf = (seen: ObservedNamespace): readonly string[] =>
     findTroubles(seen).map((found) => [found, ...found.sufferers].map(({ kind, name }) => `${kind}/${name}`).join(' '));
 
-  test('for a broken pool and the queue, run and schedule that wait for it', () => {
+  test('for a broken pool and the queue, run and CronWorkflow that wait for it', () => {
     const around = { queues: [queue('one', { waiting: 1 })], pools: [broken('a', ['one'], noNode)] };
     expect(linesOf({ ...around, schedules: [stuck], runs: [observedRunOf(waitingIn('one'), around)] })).toEqual([
       'WorkerPool/a TaskQueue/one CronWorkflow/sync Workflow/nightly',
     ]);
   });
 
-  test('for a broken connection and all objects that use it', () => {
+  test('for a broken connection Secret and all objects that use it', () => {
     const conditions = [condition('Ready', 'False', 'BrokerUnreachable', 'away')];
     const message = 'connection arpeggio: away';
     const around = {
@@ -185,7 +185,7 @@ describe('one cause gives only one finding', () => {
     expect(linesOf({ ...around, runs })).toEqual(['TaskQueue/one WorkerPool/a TaskQueue/two Workflow/nightly']);
   });
 
-  test('for an invalid template and its schedules', () => {
+  test('for an invalid WorkflowTemplate and the CronWorkflows that use it', () => {
     const templates = [schedule('report', 'Invalid', 'a mistake')];
     const schedules = [schedule('daily', 'TemplateNotReady', 'spec: WorkflowTemplate report is invalid: x')];
     expect(linesOf({ templates, schedules })).toEqual(['WorkflowTemplate/report CronWorkflow/daily']);
@@ -203,7 +203,7 @@ test('a suggested kubectl command has the cluster flags of the original call, wi
   ]);
 });
 
-test('a pool that finds no GPU names the pools of its namespace that hold some', () => {
+test('the explanation of a pool that cannot get a GPU names the other pools in its namespace that hold GPUs', () => {
   const accelerator = { resource: 'nvidia.com/gpu', count: 2 };
   const without = (what: string) =>
     pool('train', { replicas: 1, conditions: [{ ...noNode, message: `1 Insufficient ${what}` }] }, { accelerator });

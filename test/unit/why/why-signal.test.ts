@@ -11,7 +11,7 @@ function whyOf(reason: string, status: object) {
   return whyWorkflow(workflow as unknown as Workflow);
 }
 
-test('a waiting run names its signal, and the suggested command names the item and the pass but no value', () => {
+test('`kubectl arpeggio why` names the signal that a run waits for, and suggests a command with the map item and loop iteration filled in', () => {
   const first = { ...wait, type: 'boolean', item: [3, 0], pass: 2, expiresAt: '2027-02-02T08:00:00Z' };
   expect(whyOf('WaitingForSignal', { waitingFor: [first, wait] })).toEqual({
     cause: 'AwaitingSignal',
@@ -22,7 +22,7 @@ test('a waiting run names its signal, and the suggested command names the item a
   });
 });
 
-test('a run that has a running task and waits for a signal names both, and not the loop around the task', () => {
+test("`kubectl arpeggio why` names both a run's running task and the signal that it waits for, but not the loop around the task", () => {
   const steps = [
     { path: 'spec.group[0]', state: 'Running', pass: 1, maxPasses: 3 },
     { path: 'spec.group[0].repeat.body', state: 'Running', task: 'train', taskId: 'a' },

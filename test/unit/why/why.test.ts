@@ -10,8 +10,8 @@ const small = pool('gpu', {
   conditions: [ready, condition('ScalingLimited', 'True', 'TooManyReplicas')],
 });
 
-describe('the explanation of a Workflow', () => {
-  test('reports that it has not begun if the operator has not seen it', () => {
+describe('the explanation that `kubectl arpeggio why` gives for a Workflow', () => {
+  test('says that the Workflow has not started if the operator has not seen it yet', () => {
     const { status: _, ...unseen } = workflow('', '');
     expect(whyWorkflow(unseen).command).toBe('kubectl arpeggio doctor -n ml');
   });
@@ -28,7 +28,7 @@ describe('the explanation of a Workflow', () => {
     },
   );
 
-  test('that waits repeats its status if the queues cannot be read', () => {
+  test("with waiting tasks falls back on the Workflow's status message if the queues cannot be read", () => {
     const message = '0 of 2 tasks done; waiting for a worker: TaskQueue gpu is paused. Try: kubectl arpeggio resume';
     expect(whyWorkflow(workflow('Running', message, { pausedQueue: 'gpu' })).sentence).toBe(
       "the run's tasks are waiting: TaskQueue gpu is paused",
@@ -45,7 +45,7 @@ describe('the explanation of a Workflow', () => {
     });
   });
 
-  test('that runs in a draining pod does not advise deleting the pod', () => {
+  test('whose task runs in a draining pod does not advise deleting the pod', () => {
     const steps = [{ id: 1, path: 'spec', task: 'nap', state: 'Running', worker: 'cpu-1' }];
     const stoppingPods = new Map([['cpu-1', '2027-01-01T10:00:00Z']]);
     expect(whyWorkflow(workflow('Running', '', { steps }), { stoppingPods })).toEqual({
@@ -54,7 +54,7 @@ describe('the explanation of a Workflow', () => {
     });
   });
 
-  test('without a connection does not blame a queue of another connection', () => {
+  test('whose connection Secret is not ready does not blame a queue that uses another connection', () => {
     const conditions = [condition('Ready', 'False', 'ConnectionInvalid', 'no key')];
     const queues = ['other', 'own'].map((connection) => queue(connection, { conditions }, { connection }));
     expect(whyWorkflow(workflow('ConnectionNotReady', 'connection own: no key'), { queues })).toMatchObject({
@@ -63,7 +63,7 @@ describe('the explanation of a Workflow', () => {
     });
   });
 
-  test("that its queue refuses has a command that quotes the task's name for the shell", () => {
+  test("whose task is not allowed in its queue suggests a command in which the task's name is quoted for the shell", () => {
     const message = "spec: TaskQueue gpu takes only the tasks that its spec.tasks lists, and it's$x is none of them";
     expect(whyWorkflow(workflow('NoQueue', message)).command).toContain(`"value":"it'\\''s$x"}]'`);
   });
@@ -75,7 +75,7 @@ describe('the explanation of a Workflow', () => {
     );
   });
 
-  test('names the maxParallel of a map that holds its tasks', () => {
+  test('names the `maxParallel` of a `map` if that holds back its tasks', () => {
     const steps = [{ id: 1, path: 'spec', task: 'load', state: 'Running', progress: '2/9', heldBack: 5, queue: 'gpu' }];
     const queues = [queue('gpu', { waiting: 0, inFlight: 2 })];
     expect(whyWorkflow(workflow('Running', '', { steps, running: 2 }), { queues, pools: [small] })).toMatchObject({
@@ -85,7 +85,7 @@ describe('the explanation of a Workflow', () => {
     });
   });
 
-  test('names the maxParallel of a map in a sent canvas that holds its tasks', () => {
+  test('names the `maxParallel` of a `map` that holds back its tasks, also if a Celery client sent the canvas', () => {
     const spec = { chain: [{ task: 'list' }, { map: { task: 'load', range: 9 } }], celeryCanvas: 'packed' };
     const steps = [
       { id: 2, path: 'spec.chain[1]', task: 'load', state: 'Running', progress: '2/9', heldBack: 5, queue: 'gpu' },
@@ -96,7 +96,7 @@ describe('the explanation of a Workflow', () => {
     );
   });
 
-  test('names spec.maxParallel if that holds its tasks', () => {
+  test('names `spec.maxParallel` if that holds back its tasks', () => {
     const steps = [{ id: 1, path: 'spec.group[0]', task: 'load', state: 'Held', queue: 'gpu' }];
     const limited = workflow('Running', '', { steps, held: 3, running: 2 }, { maxParallel: 2 });
     expect(whyWorkflow(limited, { pools: [small] }).sentence).toContain(
@@ -112,12 +112,12 @@ describe('the explanation of a Workflow', () => {
     });
   });
 
-  test('without a queue suggests creating the queue that it names', () => {
+  test('whose TaskQueue does not exist suggests creating that TaskQueue', () => {
     const message = 'spec: task load asks for queue "gpu", and there is no TaskQueue of that name';
     expect(whyWorkflow(workflow('NoQueue', message)).command).toContain('"metadata":{"name":"gpu"}');
   });
 
-  test('without a queue does not suggest creating one that no pool would serve', () => {
+  test('whose TaskQueue does not exist does not suggest creating it if no pool would serve it', () => {
     const run = workflow('NoQueue', 'spec: task load uses queue "gpu", but there is no TaskQueue of that name');
     const commandWith = (queue: string) =>
       whyWorkflow(run, { pools: [{ metadata: { name: 'a', namespace: 'ml' }, spec: { queues: [queue] } }] }).command;
@@ -130,8 +130,8 @@ describe('the explanation of a Workflow', () => {
   });
 });
 
-describe('the explanation of a WorkerPool', () => {
-  test('names its paused queue, and no other', () => {
+describe('the explanation that `kubectl arpeggio why` gives for a WorkerPool', () => {
+  test("names the pool's paused queue, and no unrelated queue", () => {
     const beside = (name: string) =>
       whyPool(pool('big', { replicas: 0, conditions: [ready] }), {
         queues: [queue(name, { held: 1 }, { paused: true })],
@@ -161,14 +161,14 @@ describe('the explanation of a WorkerPool', () => {
   });
 });
 
-describe('the explanation of a TaskQueue', () => {
+describe('the explanation that `kubectl arpeggio why` gives for a TaskQueue', () => {
   test('names a pool that is too small', () => {
     expect(whyQueue(queue('gpu', { waiting: 3, conditions: [ready] }), { pools: [small] }).sentence).toBe(
       '3 tasks wait: WorkerPool gpu is too small: it is limited to 2 pods, and the load needs more',
     );
   });
 
-  test("names the queue's own limit", () => {
+  test("names the queue's own `maxInFlight` when tasks wait for that limit", () => {
     const limited = queue('gpu', { waiting: 1, inFlight: 5, conditions: [ready] }, { maxInFlight: 5 });
     expect(whyQueue(limited).sentence).toBe(
       '1 task waits: TaskQueue gpu is limited to 5 running tasks at a time (maxInFlight)',
@@ -197,14 +197,14 @@ describe('the explanation of a TaskQueue', () => {
   });
 });
 
-test('a Workflow that is about to run again is explained by its retry, not by its earlier failure', () => {
+test('`kubectl arpeggio why` explains a Workflow that is about to run again by its retry, not by its earlier failure', () => {
   const again = workflow('Failed', 'it failed', { state: 'Failed', retried: 0 }, { retryFailed: 1 });
   expect(whyWorkflow(again).sentence).toBe(
     'spec.retryFailed was increased; the run restarts as soon as the operator has enough free memory',
   );
 });
 
-test('the explanation of a running Workflow names the tasks that have already failed', () => {
+test('`kubectl arpeggio why` names the tasks of a running Workflow that have already failed', () => {
   const steps = [{ id: 1, path: 'spec.group[0]', task: 'load', state: 'Running', worker: 'cpu-1' }];
   const failures = [{ step: 2, path: 'spec.group[1]', task: 'train', type: 'ValueError', message: 'no rows' }];
   expect(whyWorkflow(workflow('Running', '', { steps, failures, failed: 3 }))).toEqual({
@@ -213,7 +213,7 @@ test('the explanation of a running Workflow names the tasks that have already fa
   });
 });
 
-test('a map that has sent no task yet is explained as waiting for the pods that are starting', () => {
+test('`kubectl arpeggio why` explains a `map` that has sent no task yet as waiting for the pods that are starting', () => {
   const steps = [{ id: 1, path: 'spec.map', task: 'load', state: 'Running', progress: '0/100', queue: 'gpu' }];
   const starting = pool('cpu', { replicas: 3, readyReplicas: 0, conditions: [ready] });
   const idle = workflow('Running', '', { steps, running: 0, held: 100 });
@@ -222,7 +222,7 @@ test('a map that has sent no task yet is explained as waiting for the pods that 
   );
 });
 
-test('the explanations of a pool and a Workflow both name the step for which a pod was started ahead', () => {
+test('`kubectl arpeggio why` names the upcoming step for which a pod was started early, both for the pool and for the Workflow', () => {
   const guess = { id: 'a', work: 'train of Workflow nightly', source: 'History', expectedAt: at, pods: 1 };
   const guesses = [
     { ...guess, id: 'b', workflow: 'nightly', pods: 0 },

@@ -8,7 +8,7 @@ class Named extends Error {
   override readonly name = 'TimeoutError';
 }
 
-describe('autoretryFor', () => {
+describe('the `autoretryFor` option of a TypeScript task', () => {
   test.each([
     ['the class', new Busy(), [Busy], true],
     ['a class derived from it', new VeryBusy(), [Busy], true],
@@ -18,21 +18,24 @@ describe('autoretryFor', () => {
     ['Error, whatever is thrown', 'text', [Error], true],
     ['a class of JavaScript from another realm', runInNewContext('new TypeError("no")') as unknown, [TypeError], true],
     ['nothing', new Busy(), [], false],
-  ])('decides whether to retry an error when it lists %s', (_what, error, autoretryFor, isRetried) => {
-    expect(shouldAutoRetry(error, { autoretryFor })).toBe(isRetried);
-  });
+  ])(
+    'retries an error only if the error matches an entry (the option lists %s)',
+    (_what, error, autoretryFor, isRetried) => {
+      expect(shouldAutoRetry(error, { autoretryFor })).toBe(isRetried);
+    },
+  );
 
-  test('is overridden by dontAutoretryFor', () => {
+  test('is overridden by `dontAutoretryFor`', () => {
     const options = { autoretryFor: [Error], dontAutoretryFor: [Busy] };
     expect([new VeryBusy(), new Error()].map((error) => shouldAutoRetry(error, options))).toEqual([false, true]);
   });
 });
 
-describe('retryBackoff', () => {
+describe('the `retryBackoff` option of a TypeScript task', () => {
   const waits = (options: object): readonly (number | undefined)[] =>
     [0, 1, 2, 3, 20, 5_000].map((retries) => backoffSeconds(options, { id: 'a', retries }));
 
-  test('doubles the wait, up to the maximum', () => {
+  test('doubles the wait with each retry, up to the maximum', () => {
     expect(waits({ retryBackoff: true, retryJitter: false })).toEqual([1, 2, 4, 8, 600, 600]);
     expect(waits({ retryBackoff: 3, retryBackoffMax: 20, retryJitter: false })).toEqual([3, 6, 12, 20, 20, 20]);
     expect(waits({ retryBackoff: 0.1, retryJitter: false })[0]).toBe(1);

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { parseConfig } from '#worker/config.ts';
 
-test('a draining worker reads the new credentials for large values from its mounted Secret', () => {
+test('a draining worker reads changed credentials for the object store from its mounted Secret', () => {
   const folder = mkdtempSync(join(tmpdir(), 'arpeggio-connection-'));
   const write = (data: Readonly<Record<string, string>>): void => {
     for (const [key, value] of Object.entries(data)) writeFileSync(join(folder, key), value);

@@ -9,7 +9,7 @@ afterEach(() => {
   Error.stackTraceLimit = original;
 });
 
-test('the stack trace limit stays raised until the last of several module loads has ended', async () => {
+test('a worker keeps `Error.stackTraceLimit` raised until the last of several task modules has finished loading', async () => {
   const [first, second] = [Promise.withResolvers<undefined>(), Promise.withResolvers<undefined>()];
   const loads = [first, second].map(({ promise }) => withDeepStacks(() => promise));
   first.resolve(undefined);
@@ -20,7 +20,7 @@ test('the stack trace limit stays raised until the last of several module loads 
   expect(Error.stackTraceLimit).toBe(10);
 });
 
-test('a module keeps the stack trace limit that it has set', async () => {
+test('a worker does not overwrite an `Error.stackTraceLimit` that a task module has set while loading', async () => {
   await withDeepStacks(() => Promise.resolve((Error.stackTraceLimit = 5)));
   expect(Error.stackTraceLimit).toBe(5);
 });

@@ -16,8 +16,8 @@ function watched() {
   return { clock, timers, starts, told, begin: (tag: string) => starts.began(tag, () => told.push(tag)) };
 }
 
-describe('the starts of tasks', () => {
-  test('are reported once, after a task has run for a second', async () => {
+describe("a worker's reports that a task has started", () => {
+  test('are sent once, after the task has run for a second', async () => {
     const { clock, told, begin } = watched();
     begin('a');
     await clock.advance(400);
@@ -32,7 +32,7 @@ describe('the starts of tasks', () => {
     expect(told).toEqual(['a', 'b']);
   });
 
-  test('are not reported for tasks that end sooner, and need one timer however many tasks there are', async () => {
+  test('are not sent for tasks that end within a second, and need only one timer for any number of tasks', async () => {
     const { clock, timers, starts, told, begin } = watched();
     for (let index = 0; index < 1_000; index += 1) {
       begin(`short-${index}`);

@@ -45,7 +45,7 @@ describe('messages that wait in a worker for their eta', () => {
     expect(delayed.held).toEqual([]);
   });
 
-  test("are held up to the worker's limit, preferring those that are due first", () => {
+  test("are kept only up to the worker's limit, with preference for the earliest etas", () => {
     const { hold, delayed } = held({ maxMessages: 2, maxTextLength: 99 });
     expect([hold('late', 300), hold('later', 400)]).toEqual([[], []]);
     expect(hold('latest', 500)).toEqual(['latest']);
@@ -57,7 +57,7 @@ describe('messages that wait in a worker for their eta', () => {
     expect(hold('late3', 900)).toEqual([]);
   });
 
-  test('count against the limit by their size, but a single message is always held', () => {
+  test("count against the worker's limit by their size, but a single message is always kept", () => {
     const { hold, delayed } = held({ maxMessages: 9, maxTextLength: 10 });
     expect(hold('huge', 300, 'x'.repeat(50))).toEqual([]);
     expect(hold('small', 100, 'xx')).toEqual(['huge']);
@@ -66,7 +66,7 @@ describe('messages that wait in a worker for their eta', () => {
     expect(delayed.held.map(({ id }) => id)).toEqual(['small', 'small2']);
   });
 
-  test('stay in their queue beyond the limit, and do not block the messages behind them', async () => {
+  test("stay in their queue once the worker's limit is reached, without blocking the messages behind them", async () => {
     const [broker, results] = [new MemoryBroker(), new MemoryResultStore()];
     const ran: string[] = [];
     const tasks = registryOf([{ name: 'tasks', exports: { note: (id: string) => void ran.push(id) } }]);
@@ -173,7 +173,7 @@ describe('messages that wait in a worker for their eta', () => {
     return { broker, worker, ran, open, send };
   }
 
-  test('return to their queue for other workers when more are due than four for each slot', async () => {
+  test("return to their queue for other workers when more than four times the worker's concurrency are due", async () => {
     const { broker, worker, open, send } = gatedWorker();
     for (let count = 0; count < 12; count += 1) await send('later', 1_500);
     for (const id of ['first', 'first']) await send(id);
@@ -184,7 +184,7 @@ describe('messages that wait in a worker for their eta', () => {
     await worker.drain(1_000);
   });
 
-  test('get the next free slots when they are due, in the order of their etas', async () => {
+  test('run as soon as the worker has free capacity once they are due, in the order of their etas', async () => {
     const { broker, worker, ran, open, send } = gatedWorker();
     for (const [id, etaMs] of [
       ['third', 2_500],
@@ -205,7 +205,7 @@ describe('messages that wait in a worker for their eta', () => {
     await worker.drain(1_000);
   });
 
-  test('are scanned a few at a time if they are large', async () => {
+  test('are fetched from the queue a few at a time if they are large', async () => {
     const [broker, results] = [new MemoryBroker(), new MemoryResultStore()];
     const claimed: number[] = [];
     class Counted extends MemoryConsumer {

@@ -26,11 +26,14 @@ test.each<[HealthVerdict, string[]]>([
   ['Skip:score', ['score']],
   ['Wait', ['score', 'mail']],
   ['Restart', ['score', 'mail']],
-])('a worker with the ejection verdict %s skips the arriving calls of %j', async (verdict, skipped) => {
-  const { ejection } = ejectionWith(verdict);
-  await ejection.start();
-  expect(['score', 'mail'].filter((task) => ejection.skips(task))).toEqual(skipped);
-});
+])(
+  'a worker that keeps failing tasks skips only the tasks that its health check excludes (decision %s, skipped %j)',
+  async (verdict, skipped) => {
+    const { ejection } = ejectionWith(verdict);
+    await ejection.start();
+    expect(['score', 'mail'].filter((task) => ejection.skips(task))).toEqual(skipped);
+  },
+);
 
 test.each<[HealthVerdict, HealthVerdict, number]>([
   ['Skip:score', 'Skip:score', 0],
@@ -38,7 +41,7 @@ test.each<[HealthVerdict, HealthVerdict, number]>([
   ['Wait', 'Wait', 1],
   ['Wait', 'Skip:score', 1],
 ])(
-  'when the ejection verdict changes from %s to %s, a worker requeues its held calls %i times',
+  'a failing worker requeues the messages that it holds when its health check tells it to stop (from %s to %s: %i times)',
   async (first, second, times) => {
     const { ejection, requeue } = ejectionWith(first, second);
     await ejection.start();

@@ -53,7 +53,7 @@ describe('the return value of a task', () => {
       value: JSON.parse('{"__proto__":1}'),
       text: '{"__proto__":1}',
     },
-  ])('is encoded if it is $what', ({ value, text }) => {
+  ])('is encoded as Celery-compatible JSON if it is $what', ({ value, text }) => {
     expect(encodeValue(value)).toBe(text);
   });
 
@@ -84,7 +84,7 @@ describe('the return value of a task', () => {
       value: ((map) => map.set('a', map))(new Map<string, unknown>()),
       why: 'a circular reference',
     },
-  ])('is refused with an error that names it if it is $what', ({ value, why }) => {
+  ])('is rejected with an error that names the value if it is $what', ({ value, why }) => {
     expect(() => encodeValue(value)).toThrow(EncodeError);
     expect(() => encodeValue(value)).toThrow(why);
   });

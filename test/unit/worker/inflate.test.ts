@@ -18,7 +18,7 @@ function compressed(type: string, compress: (bytes: Buffer) => Buffer, argsText 
   return JSON.stringify(message);
 }
 
-describe('a compressed message', () => {
+describe('a compressed task message that a worker receives', () => {
   test.each([
     { type: 'application/x-gzip', compress: deflateSync, how: 'as kombu writes gzip' },
     { type: 'application/x-gzip', compress: gzipSync, how: 'as others do' },
@@ -42,13 +42,13 @@ describe('a compressed message', () => {
   });
 });
 
-describe('a message that is not compressed', () => {
+describe('an uncompressed task message that a worker receives', () => {
   const long = (mib: number, headers = ''): string => {
     const body = Buffer.alloc(mib * 1024 ** 2, '[').toString('base64');
     return `{"body":"${body}","headers":{"id":"i","task":"t","origin":"gen1@host"${headers}},"content-type":"application/json"}`;
   };
 
-  test('of 100 MB is refused unread, with what to do instead', () => {
+  test('is rejected without being parsed if it has 100 MB, and the error says what to do instead', () => {
     const decoded = decodeMessage(long(100));
     expect(decoded).toMatchObject({ ok: false, error: { code: 'TooLarge' } });
     expect(decoded.ok ? '' : decoded.error.message).toContain("more than the worker's limit of 64 MiB");
@@ -58,7 +58,7 @@ describe('a message that is not compressed', () => {
     { why: 'if it is within the size limit', text: long(64) },
     { why: 'if it belongs to a workflow, whatever its length', text: long(70, ',"arpeggio_key":"u/1/0"') },
     { why: 'if Celery itself has republished it', text: long(70, ', "arpeggio_key": "u/1/0"') },
-  ])('is read $why', ({ text }) => {
+  ])('is parsed despite being large $why', ({ text }) => {
     // It is no array; but somebody looked.
     expect(decodeMessage(text)).toMatchObject({ ok: false, error: { code: 'MalformedBody' } });
   });

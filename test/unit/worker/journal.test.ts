@@ -6,7 +6,7 @@ import { journalEnd, journalLine, openJournal, readJournal } from '#worker/logs/
 
 const attempt = (id: string) => ({ id, task: 'talk', retries: 0, beganAtMs: 1 });
 
-test('a log journal that has wrapped around has the last lines of unfinished attempts, whole and in order', () => {
+test("a worker's fixed-size log file still has the last lines of unfinished tasks, whole and in order, after it has wrapped around", () => {
   const folder = mkdtempSync(join(tmpdir(), 'arpeggio-journal-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const path = join(folder, 'journal');

@@ -60,8 +60,8 @@ async function keptOf(values: ValueStore, run: string): Promise<JsonText> {
   return toRunStateText(stored.resultText, stored.isReference === true);
 }
 
-describe('a large argument', () => {
-  test('replaces its reference, and the message still names its task', async () => {
+describe('a large task argument that is passed by reference to an object store', () => {
+  test('is fetched by the worker, so that the task receives the value itself', async () => {
     const values = new MemoryValueStore();
     const message = messageOf('run', await keptOf(values, 'run'));
     expect(message.task).toBe('add');
@@ -76,7 +76,7 @@ describe('a large argument', () => {
         [...objects.keys()].forEach((path) => objects.set(path, Buffer.from(large.replace('x', 'y')))),
       says: /was changed there/,
     },
-  ])('that $why fails the task with a specific error, after a few tries', async ({ change, says }) => {
+  ])('fails the task with a specific error, after a few tries, if the stored object $why', async ({ change, says }) => {
     const objects = new Map<string, Buffer>();
     const values = new MemoryValueStore(objects);
     const message = messageOf('run', await keptOf(values, 'run'));
@@ -99,7 +99,7 @@ describe('a large argument', () => {
   });
 });
 
-describe('a large result', () => {
+describe('a large task result that a worker has to write to an object store', () => {
   /** A store that fails so often before it works. */
   function failing(times: number, isRefusal: boolean): ValueStore {
     const store = new MemoryValueStore();
@@ -126,7 +126,7 @@ describe('a large result', () => {
     expect(waitedMs).toBeLessThan(isRefusal ? 5_000 : 5.5 * 60_000);
   });
 
-  test('fails its task before the time limit does, so that the failure names the store', async () => {
+  test('fails its task before the time limit does if the store is unavailable, so that the error names the store', async () => {
     const { given, pausesMs } = worker(failing(99, false));
     const limited = { ...messageOf('run'), timelimit: [30, null] } as const;
     const outcome = await given.store(limited, { kind: 'Succeeded', resultText: large }, 20_000);
@@ -134,7 +134,7 @@ describe('a large result', () => {
     expect(pausesMs).toEqual([250, 1_000, 4_000]);
   });
 
-  test("stays inline if it is within the queue's threshold, or if there is no store", async () => {
+  test("stays inline if it is within the queue's size threshold, or if no store is configured", async () => {
     const small = { kind: 'Succeeded', resultText: `"${'x'.repeat(1_022)}"` as JsonText } as const;
     expect(await worker(new MemoryValueStore()).given.store(messageOf('run'), small)).toBe(small);
     const result = { kind: 'Succeeded', resultText: large } as const;
@@ -142,7 +142,7 @@ describe('a large result', () => {
   });
 });
 
-describe('a task that has to read large values', () => {
+describe('a task whose large arguments must first be fetched from an object store', () => {
   /** Begins a task with a time limit of 30 s. The store answers when the test says so. */
   async function begin(headers: ReadonlyMap<string, JsonText> = new Map(), { hasStore = true } = {}) {
     const store = new MemoryValueStore();
@@ -172,27 +172,27 @@ describe('a task that has to read large values', () => {
     return { runs, events, end: () => (gate.resolve(undefined), ended) };
   }
 
-  test('has its whole time limit after it has read them', async () => {
+  test('still has its whole time limit after they have been fetched', async () => {
     const { events, end } = await begin();
     expect(await end()).toMatchObject({ kind: 'Succeeded' });
     expect(events).toEqual(['asked', 'timer 30000', 'called']);
   });
 
-  test('does not begin if it is revoked meanwhile', async () => {
+  test('does not start if it is revoked during the fetch', async () => {
     const { runs, events, end } = await begin();
     runs.terminate(new Set(['id']));
     expect(await end()).toMatchObject({ kind: 'Revoked' });
     expect(events).not.toContain('called');
   });
 
-  test('does not begin if its binary result would have no store', async () => {
+  test('does not start if its result must be stored in binary form and no store is configured', async () => {
     const { events, end } = await begin(new Map([['arpeggio_binary', '{}' as JsonText]]), { hasStore: false });
     expect(await end()).toMatchObject({ kind: 'Failed', exception: { type: 'ValueNotStored' } });
     expect(events).toEqual([]);
   });
 });
 
-test('the time spent waiting for an unresponsive store of large values counts towards the five-minute limit', async () => {
+test('time spent in calls to an unresponsive object store counts towards the five minutes for which a worker retries storing a result', async () => {
   let spentMs = 0;
   const put = (): Promise<void> => {
     spentMs += 30_000;

@@ -59,11 +59,14 @@ describe('the log of a worker', () => {
     expect(told(outcome)).toMatchObject([{ at: [expect.stringMatching(/^(?:Object\.)?fails .*log-failure\.test/)] }]);
   });
 
-  test.each(['NaN', '{"a":1}'])('still reports a failure if a header is not a valid key: %s', (key) => {
-    const [line] = told({ kind: 'Failed', ...raised }, key);
-    expect(line).toMatchObject({ task: 'load', taskId: 'i' });
-    expect(line).not.toHaveProperty('key');
-  });
+  test.each(['NaN', '{"a":1}'])(
+    'still reports a failure if the header that identifies the workflow step is malformed: %s',
+    (key) => {
+      const [line] = told({ kind: 'Failed', ...raised }, key);
+      expect(line).toMatchObject({ task: 'load', taskId: 'i' });
+      expect(line).not.toHaveProperty('key');
+    },
+  );
 
   test.each([
     { kind: 'Ignored', text: 'a task raised Ignore, so no result is stored' },
@@ -102,14 +105,14 @@ describe('the log of a worker', () => {
       outcome: { kind: 'Poisonous', deaths: 3 },
       says: 'a task will not run again in this queue: 3 workers died while running only this task',
     },
-  ])('reports the outcome $outcome.kind', ({ outcome, says }) => {
+  ])('explains why a task did not succeed, for the outcome $outcome.kind', ({ outcome, says }) => {
     expect(told(outcome)).toMatchObject([{ task: 'load', taskId: 'i', text: says }]);
   });
 
   test.each<Outcome>([
     { kind: 'Succeeded', resultText: '1' as JsonText },
     { kind: 'Revoked', reason: 'revoked' },
-  ])('does not report the outcome $kind', (outcome) => {
+  ])('has no line for a task with the outcome $kind', (outcome) => {
     expect(told(outcome)).toEqual([]);
   });
 });

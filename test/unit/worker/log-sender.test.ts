@@ -6,7 +6,7 @@ function logOf(id: string, state: LogState, text: string): StoredLog {
   return { id, state, text, task: 't', retries: 0, beganAtMs: 1, savedAtMs: 2, pod: 'p', pool: 'p', isCut: false };
 }
 
-test('the logs of tasks that run or succeed do not push out that of a failure', async () => {
+test("when a worker's buffer of task logs is full, the logs of running or successful tasks do not evict the log of a failed task", async () => {
   const written: StoredLog[] = [];
   const sender = new LogSender({
     write: (logs) => Promise.resolve(written.push(...logs) > 0),

@@ -47,7 +47,7 @@ test('a draining worker does not wait for a task that already runs on another wo
   expect(await worker.drain(3_600_000)).toBe(true);
 });
 
-test('a draining worker stops waiting for a task when it learns that the task runs elsewhere', async () => {
+test('a draining worker stops waiting for a task when it learns that the task now runs on another worker', async () => {
   const { worker, tags } = await withStubbornTask();
   const drained = worker.drain(3_600_000);
   await expect.poll(() => worker.runs.running.length).toBe(1);
@@ -55,7 +55,7 @@ test('a draining worker stops waiting for a task when it learns that the task ru
   expect(await drained).toBe(true);
 });
 
-test('a draining worker waits the whole drain timeout for a task that is still its own', async () => {
+test('a draining worker waits the whole drain timeout for a task that no other worker has taken over', async () => {
   const { worker } = await withStubbornTask();
   expect(await worker.drain(60_000)).toBe(false);
 });

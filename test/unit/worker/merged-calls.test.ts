@@ -50,7 +50,7 @@ async function reportOf(...given: Parameters<typeof survivor>): Promise<string |
   return ends[0] && `${ends[0].isUnshared === true ? 'Unshared ' : ''}${ends[0].outcome?.() ?? 'Gone'}`;
 }
 
-describe('the primary call of deduplicated calls', () => {
+describe('when `unique` merges equal calls, the one call that runs', () => {
   const retried = { kind: 'Retried', afterSeconds: 1, isBare: false, ...boom } as const;
 
   test.each<[string, EndOutcome]>([
@@ -71,7 +71,7 @@ describe('the primary call of deduplicated calls', () => {
     ['is terminated', { kind: 'Revoked', reason: 'terminated' }],
     ['is unknown', { kind: 'NotRegistered' }],
     ['has lost its arguments', { ...boom, kind: 'Failed', exception: celeryException('ValueUnavailable') }],
-  ])('shares no outcome if it %s', async (_name, outcome) => {
+  ])('passes no outcome to its duplicates if it %s', async (_name, outcome) => {
     expect(await reportOf(outcome)).toBe('Gone');
   });
 
@@ -85,14 +85,14 @@ describe('the primary call of deduplicated calls', () => {
     expect(received('second', { [mergedHeader]: text }).outcome).toMatchObject({ exception: { messageText } });
   });
 
-  test('reports no retry', async () => {
+  test('reports nothing to its duplicates when it is only going to be retried', async () => {
     expect(await reportOf({ ...retried, maxRetries: 1 })).toBeUndefined();
   });
 
   test.each([
     ['refuses', () => Promise.reject(new Error('no'))],
     ['never answers', () => new Promise<void>(() => undefined)],
-  ])('ends although the broker %s', async (_name, endPrimary) => {
+  ])('still ends if the broker %s when the outcome is reported for its duplicates', async (_name, endPrimary) => {
     const { clock, warn, ports } = portsOf(endPrimary);
     const reported = reportPrimaryEnd(survivor({ kind: 'Failed', ...boom }), ports);
     await clock.pause(0);
@@ -115,7 +115,7 @@ describe('the primary call of deduplicated calls', () => {
   });
 });
 
-describe('a duplicate call', () => {
+describe('a duplicate call that `unique` has merged into another call', () => {
   const stepOf = (run: string, more: object) => ({ [keyHeader]: `${run}/step`, ...more });
   const tensors = [{ dtype: 'I16' as const, shape: [2], data: new Uint8Array([1, 0, 2, 0]) }];
   const content = encodeBinaryValue({ valueText: json({ $tensor: '0' }), key: '$tensor', tensors });
@@ -124,22 +124,25 @@ describe('a duplicate call', () => {
   test.each([
     ['large', large, undefined, Buffer.from('[1,2]')],
     ['binary', inBinary, { content, items: 2 }, Buffer.from(content)],
-  ])('gets a %s result as a value, or in the folder of its own run', async (_name, headers, binary, stored) => {
-    const store = new MemoryValueStore();
-    const values = new LargeValues({ ...portsOf(() => Promise.resolve()).ports, nowMs: () => 0, values: store });
-    const returned = { kind: 'Succeeded', resultText: json([1, 2]), ...(binary && { binary }) } as const;
-    const report = await reportOf(await values.store(received('first', stepOf('one', headers)).message, returned));
-    const adopted = (own: object) => {
-      const { message, outcome } = received('second', { [mergedHeader]: report, ...own });
-      return values.adopt(message, outcome as typeof returned);
-    };
-    expect(await adopted({})).toEqual({ kind: 'Succeeded', resultText: '[1,2]' });
-    const [, digest = ''] =
-      /\/other\/([0-9a-f]{64})/.exec(JSON.stringify(await adopted(stepOf('other', headers)))) ?? [];
-    expect(await store.get({ run: 'other', digest })).toEqual(stored);
-  });
+  ])(
+    "gets that call's %s result as a plain value, or as a copy in its own run's folder of the object store",
+    async (_name, headers, binary, stored) => {
+      const store = new MemoryValueStore();
+      const values = new LargeValues({ ...portsOf(() => Promise.resolve()).ports, nowMs: () => 0, values: store });
+      const returned = { kind: 'Succeeded', resultText: json([1, 2]), ...(binary && { binary }) } as const;
+      const report = await reportOf(await values.store(received('first', stepOf('one', headers)).message, returned));
+      const adopted = (own: object) => {
+        const { message, outcome } = received('second', { [mergedHeader]: report, ...own });
+        return values.adopt(message, outcome as typeof returned);
+      };
+      expect(await adopted({})).toEqual({ kind: 'Succeeded', resultText: '[1,2]' });
+      const [, digest = ''] =
+        /\/other\/([0-9a-f]{64})/.exec(JSON.stringify(await adopted(stepOf('other', headers)))) ?? [];
+      expect(await store.get({ run: 'other', digest })).toEqual(stored);
+    },
+  );
 
-  test('keeps the numbers of its result, also after its worker was lost', () => {
+  test('gets the numbers in the shared result unchanged, even after its worker was lost', () => {
     const report = '{"into": "first", "status": "SUCCESS", "result": [9007199254740993, NaN, 1.0]}';
     const { outcome } = received('second', {
       [mergedHeader]: report,
@@ -161,7 +164,7 @@ describe('a duplicate call', () => {
   );
 });
 
-test('keys are served round-robin while they wait for the rate limit of their task', () => {
+test('tasks that wait in a worker for their rate limit are started round-robin across their `perKey` keys', () => {
   const delayed = new DelayBuffer(delayedLimits, new ManualClock());
   const hold = (ids: string): void => {
     for (const id of ids.split(' ')) {

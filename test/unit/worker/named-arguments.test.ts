@@ -12,7 +12,7 @@ function got(call: TaskFunction, args: readonly unknown[], named: Readonly<Recor
 
 const add = (x: number, y: number): number => x + y;
 
-describe('keyword arguments are bound to the parameters of the same names', () => {
+describe("a worker binds Celery keyword arguments to the JavaScript function's parameters of the same names", () => {
   const methods = {
     async scale(image: string, by = 2) {
       return Promise.resolve([image, by]);
@@ -46,7 +46,7 @@ describe('keyword arguments are bound to the parameters of the same names', () =
   });
 });
 
-describe('keyword arguments that match no parameter are passed as one options object', () => {
+describe('Celery keyword arguments that match no parameter of a JavaScript task are passed as one options object', () => {
   const named = { epochs: 5 };
   test.each<{
     why: string;
@@ -113,7 +113,7 @@ describe('keyword arguments that match no parameter are passed as one options ob
   });
 });
 
-describe('keyword arguments that cannot be bound throw a TypeError', () => {
+describe("Celery keyword arguments that cannot be bound to a JavaScript task's parameters throw a TypeError", () => {
   test.each<{ call: TaskFunction; args?: unknown[]; named: Record<string, unknown>; why: string }>([
     { call: add, named: { x: 1, z: 2 }, why: 'no parameter is called z; the parameters are x, y' },
     { call: add, named: { a: 1, b: 2 }, why: 'no parameter is called a or b; the parameters are x, y' },
@@ -125,7 +125,7 @@ describe('keyword arguments that cannot be bound throw a TypeError', () => {
   });
 });
 
-test('task({ parameters }) gives the parameter names that the function does not show', () => {
+test("`task({ parameters })` supplies the parameter names when they cannot be read from the function's source", () => {
   const wrapped = (...args: number[]) => args;
   const parameters = parametersOf(wrapped, { parameters: ['x', 'y'], bind: true })!;
   expect(bindArguments(['context'], { y: 2, x: 1 }, parameters)).toEqual(['context', 1, 2]);

@@ -35,7 +35,7 @@ async function run(outcome: Outcome, headers: ReadonlyMap<string, JsonText>): Pr
   return runs.run({ tag: 'a', queue: 'q', text }, message.value);
 }
 
-test('a task that needs more memory than its thread has goes to the queue of retry.escalateTo, if there is one', async () => {
+test('a task that needs more memory than its thread has is moved to the queue named in `retry.escalateTo`, if that is set', async () => {
   const lost: Outcome = { kind: 'Lost', message: 'no' };
   const outOfMemory: Outcome = { ...lost, isOutOfMemory: true };
   const escalates = new Map([[maxDeathsHeader, '1' as JsonText]]);

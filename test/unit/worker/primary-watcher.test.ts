@@ -12,19 +12,22 @@ const message = { id: 'one', headers: new Map([[uniqueHeader, '"abc q"' as JsonT
 test.each([
   ['ends within a second', { mayRunAgain: false }, 0],
   ['waits for its retry', { mayRunAgain: true }, 1],
-])('a primary call that %s (%j) is polled %i times in the next second', async (_name, end, polls) => {
-  const [clock, pollPrimary] = [new ManualClock(), vi.fn<() => unknown>(() => Promise.resolve({ status: 'Away' }))];
-  let nowMs = 0;
-  const ports = { primaries: { pollPrimary }, nowMs: () => nowMs, after: clock.after.bind(clock) };
-  const watcher = new PrimaryWatcher(ports as unknown as PrimaryWatcherPorts);
-  watcher.began(message);
-  nowMs = 900;
-  await clock.advance(900);
-  watcher.ended(message, end);
-  nowMs = 1_900;
-  await clock.advance(1_000);
-  expect(pollPrimary).toHaveBeenCalledTimes(polls);
-});
+])(
+  'a worker keeps polling for the duplicates of a call only while the call may run again (it %s, %j: %i polls)',
+  async (_name, end, polls) => {
+    const [clock, pollPrimary] = [new ManualClock(), vi.fn<() => unknown>(() => Promise.resolve({ status: 'Away' }))];
+    let nowMs = 0;
+    const ports = { primaries: { pollPrimary }, nowMs: () => nowMs, after: clock.after.bind(clock) };
+    const watcher = new PrimaryWatcher(ports as unknown as PrimaryWatcherPorts);
+    watcher.began(message);
+    nowMs = 900;
+    await clock.advance(900);
+    watcher.ended(message, end);
+    nowMs = 1_900;
+    await clock.advance(1_000);
+    expect(pollPrimary).toHaveBeenCalledTimes(polls);
+  },
+);
 
 const stored = (status: string, result: unknown = null, more = {}): string =>
   JSON.stringify({ status, result, ...more });
@@ -35,9 +38,12 @@ test.each([
   ["no copy of an earlier primary's state", stored('P', 4, { merged_into: 'old' }), undefined, [['PENDING', null]]],
   ['no final state', stored('SUCCESS', 4), undefined, []],
   ['nothing after it was revoked', stored('PROGRESS', 4), stored('REVOKED'), []],
-])('a duplicate call gets from its primary %s', (_name, survivor, text, expected) => {
-  const copies = stateCopiesOf({ id: 'one', text: survivor }, [{ id: 'two', text, isRevoked: false }], 0);
-  expect(copies.map((copy) => Object.values(JSON.parse(copy.text) as Record<string, unknown>).slice(0, 2))).toEqual(
-    expected,
-  );
-});
+])(
+  'a call that `unique` merged as a duplicate mirrors the state of the call that runs, and gets %s',
+  (_name, survivor, text, expected) => {
+    const copies = stateCopiesOf({ id: 'one', text: survivor }, [{ id: 'two', text, isRevoked: false }], 0);
+    expect(copies.map((copy) => Object.values(JSON.parse(copy.text) as Record<string, unknown>).slice(0, 2))).toEqual(
+      expected,
+    );
+  },
+);

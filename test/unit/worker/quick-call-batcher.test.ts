@@ -8,14 +8,14 @@ function linesOf(lines: QuickCallBatcher, tasks: string): readonly string[] {
   return lines.split(calls).map((line) => line.map(({ call }) => call.request.task).join(''));
 }
 
-test('only calls that are known to be quick are batched for one thread, and only up to about a millisecond', () => {
+test('a worker batches task calls onto one thread only if they are known to be quick, and only up to about a millisecond of work', () => {
   const lines = new QuickCallBatcher();
   lines.recordDuration('q', 0.3);
   lines.recordDuration('s', 20);
   expect(linesOf(lines, 'qsquuqqq')).toEqual(['qqq', 's', 'u', 'u', 'qq']);
 });
 
-test('one slow call among quick ones does not give each call a thread', () => {
+test("a worker keeps batching a quick task's calls onto one thread after a single slow call", () => {
   const lines = new QuickCallBatcher();
   for (let n = 0; n < 20; n += 1) lines.recordDuration('q', 0.01);
   lines.recordStall('q');
@@ -23,7 +23,7 @@ test('one slow call among quick ones does not give each call a thread', () => {
   expect(linesOf(lines, 'qqqq')).toEqual(['qqqq']);
 });
 
-test('a task that keeps delaying batches runs alone until it is quick again', () => {
+test('a worker stops batching a task that keeps delaying its batches, until that task is quick again', () => {
   const lines = new QuickCallBatcher();
   for (let n = 0; n < 20; n += 1) lines.recordDuration('q', 0.01);
   for (let n = 0; n < 3; n += 1) lines.recordStall('q');
@@ -32,7 +32,7 @@ test('a task that keeps delaying batches runs alone until it is quick again', ()
   expect(linesOf(lines, 'qq')).toEqual(['qq']);
 });
 
-test('a batched call either runs in its thread or is taken back, never both', () => {
+test('a task call in a batch either runs in its worker thread or is taken back by the main thread, never both', () => {
   const main = new BatchGate();
   const thread = new BatchGate(main.memory);
   main.open(2);

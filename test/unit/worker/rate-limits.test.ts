@@ -85,7 +85,7 @@ test.each([
   ['5 / m', undefined],
   ['-1/s', undefined],
   ['', undefined],
-])('the rate limit %s lets a task begin every %s ms', (text, ms) => {
+])('a Celery rate limit is parsed into the interval between task starts, if it is valid ("%s": %s ms)', (text, ms) => {
   expect(parseRateLimitMs(text)).toBe(ms);
 });
 
@@ -105,7 +105,7 @@ describe('a task with a rate limit', () => {
     expect(pool.began.slice(6)).toEqual(['a limited0 60', 'a limited1 70']);
   });
 
-  test('appears in inspect with its limit and its waiting calls', async () => {
+  test('appears in `celery inspect` with its limit and its waiting calls', async () => {
     const pool = new Pool();
     const worker = pool.work('a');
     await pool.send('limited', 3);
@@ -127,7 +127,7 @@ describe('a task with a rate limit', () => {
     expect(pool.began).toEqual(['a limited0 100', 'a limited1 110']);
   });
 
-  test('is requeued when its worker stops, and is shared with workers that start later', async () => {
+  test('has its waiting calls shared with workers that start later, and requeued when its worker stops', async () => {
     const pool = new Pool();
     const first = pool.work('a');
     await pool.send('limited', 9);
@@ -143,7 +143,7 @@ describe('a task with a rate limit', () => {
     expect(pool.began).toHaveLength(9);
   });
 
-  test('waits for a free slot when the limit allows it to start, or goes to a worker that has one', async () => {
+  test('waits for free capacity once the limit allows it to start, or goes to a worker that has capacity', async () => {
     const pool = new Pool();
     pool.work('a', 1);
     await pool.send('limited', 3);
@@ -178,7 +178,7 @@ describe('a task with a rate limit', () => {
   });
 });
 
-test('a task whose eta comes while all slots are in use waits for a free slot', async () => {
+test('a task whose eta arrives while its worker is fully busy waits for free capacity', async () => {
   const pool = new Pool();
   pool.work('a', 1);
   await pool.send('free', 2, 10);

@@ -27,7 +27,7 @@ describe('the tasks of a worker', () => {
     ]);
   });
 
-  test('may export the same function twice, but not two functions under one name', () => {
+  test('may include the same function exported twice, but not two different functions under one name', () => {
     expect(registryFor({ add }, { add }).size).toBe(1);
     expect(() => registryFor({ add }, { add: () => 0 })).toThrow(DuplicateTask);
   });
@@ -48,7 +48,7 @@ describe('one function may be registered under several task names', () => {
     expect(called(registry, 'images.resize', 'a')).toBe('small a');
   });
 
-  test('also where the function itself is exported', () => {
+  test('also if the plain function is exported too', () => {
     const resize = (path: string): string => `small ${path}`;
     task({ name: 'images.resize' }, resize);
     task({ name: 'images.scale' }, resize);
@@ -57,7 +57,7 @@ describe('one function may be registered under several task names', () => {
     expect(called(registryFor({ resize }, { resize: () => 'other' }), 'resize')).toBe('other');
   });
 
-  test('and task() returns a function with the same behaviour and properties', () => {
+  test('because `task()` returns a new function with the same behaviour and properties', () => {
     function twice(x: number): number {
       return 2 * x;
     }

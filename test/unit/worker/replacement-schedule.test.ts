@@ -35,7 +35,7 @@ function secondsServed(): number {
   return seconds;
 }
 
-test('the interval between thread replacements doubles up to ten minutes while errors continue, and a quiet minute resets it', () => {
+test('a worker replaces threads after uncaught errors at intervals that double up to ten minutes, and a minute without errors resets that', () => {
   expect(Array.from({ length: 13 }, secondsServed)).toEqual([0, 1, 2, 4, 8, 16, 32, 64, 128, 256, 512, 600, 600]);
   const { fail, replace } = loadThread();
   vi.advanceTimersByTime(60_000);
@@ -44,7 +44,7 @@ test('the interval between thread replacements doubles up to ten minutes while e
   expect(secondsServed()).toBe(1);
 });
 
-test('a fault that hits all threads replaces them at once, and counts once', () => {
+test("an uncaught error that hits all of a worker's threads replaces them at once, and counts as one replacement", () => {
   const threads = [loadThread(), loadThread(), loadThread()];
   for (const { fail, replace } of threads) {
     fail();
@@ -53,7 +53,7 @@ test('a fault that hits all threads replaces them at once, and counts once', () 
   expect(replacements).toMatchObject([{ count: 1, error: 'Error: connection lost' }]);
 });
 
-test('a thread with an error during its load is replaced only after the interval, and one that has exited is not replaced', () => {
+test('a worker thread with an uncaught error while loading is replaced only after the backoff, and not at all if it has exited', () => {
   secondsServed();
   const [watch, replace] = [schedule.watch(), vi.fn(() => true)];
   watch.onError(error);
@@ -69,21 +69,24 @@ test('a thread with an error during its load is replaced only after the interval
 test.each([
   { cause: 'a slow load', loadMs: 20_000, drainedMs: 0 },
   { cause: 'a long drain', loadMs: 0, drainedMs: 20_000 },
-])('modules whose replacement took long because of $cause serve five times as long', ({ loadMs, drainedMs }) => {
-  secondsServed();
-  const [watch, replace] = [schedule.watch(drainedMs), vi.fn(() => true)];
-  vi.advanceTimersByTime(loadMs);
-  watch.onLoaded(replace);
-  // This is after the quiet minute, as with a stray rejection in every long task.
-  vi.advanceTimersByTime(70_000);
-  watch.onError(error);
-  vi.advanceTimersByTime(29_000);
-  expect(replace).not.toHaveBeenCalled();
-  vi.advanceTimersByTime(1_000);
-  expect(replace).toHaveBeenCalledOnce();
-});
+])(
+  'a worker thread that was slow to replace because of $cause runs for five times that long before it is replaced again',
+  ({ loadMs, drainedMs }) => {
+    secondsServed();
+    const [watch, replace] = [schedule.watch(drainedMs), vi.fn(() => true)];
+    vi.advanceTimersByTime(loadMs);
+    watch.onLoaded(replace);
+    // This is after the quiet minute, as with a stray rejection in every long task.
+    vi.advanceTimersByTime(70_000);
+    watch.onError(error);
+    vi.advanceTimersByTime(29_000);
+    expect(replace).not.toHaveBeenCalled();
+    vi.advanceTimersByTime(1_000);
+    expect(replace).toHaveBeenCalledOnce();
+  },
+);
 
-test('a thread whose first load was slow and had an error serves tasks before it is replaced', () => {
+test('a worker thread that loaded slowly and had an uncaught error runs tasks for a while before it is replaced', () => {
   const [watch, replace] = [schedule.watch(), vi.fn(() => true)];
   watch.onError(error);
   vi.advanceTimersByTime(20_000);
@@ -93,7 +96,7 @@ test('a thread whose first load was slow and had an error serves tasks before it
   expect(replace).toHaveBeenCalledOnce();
 });
 
-test('the lease reports thread replacements from the second one on, until none has happened for 15 minutes', () => {
+test('a worker reports repeated thread replacements as an error, from the second one until none has happened for 15 minutes', () => {
   const loads = new LoadTracker();
   let reported: string | undefined;
   loads.reportTo(({ startupError }) => (reported = startupError));

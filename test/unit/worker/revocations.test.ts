@@ -3,7 +3,7 @@ import { Revocations } from '#worker/runtime/intake/revocations.ts';
 
 const HOURS_3 = 3 * 3_600_000;
 
-test('a worker remembers a revoked id for three hours after it was last announced', () => {
+test('a worker remembers a revoked task id for three hours after it was last announced', () => {
   const revocations = new Revocations();
   revocations.add(['a', 'b'], 0);
   revocations.add(['a'], 1_000);
@@ -13,7 +13,7 @@ test('a worker remembers a revoked id for three hours after it was last announce
   expect(revocations.has('a', HOURS_3 + 1_000)).toBe(false);
 });
 
-test('a worker remembers only the latest 50,000 revoked ids', () => {
+test('a worker remembers only the latest 50,000 revoked task ids', () => {
   const revocations = new Revocations();
   revocations.add(
     Array.from({ length: 50_010 }, (_each, index) => `t${index}`),

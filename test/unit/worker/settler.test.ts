@@ -22,8 +22,8 @@ function consumerThat(taken: Settlement[]) {
   };
 }
 
-describe("the messages of a worker's other tasks", () => {
-  test('are settled when the broker refuses a message of one task, which is kept as a dead letter', async () => {
+describe('a worker still acknowledges the messages of its other finished tasks', () => {
+  test('when the broker rejects a follow-up message of one task, which is kept as a dead letter', async () => {
     const taken: Settlement[] = [];
     const settler = new Settler({ consumer: consumerThat(taken), log, after: systemClock.after });
     await Promise.all(
@@ -40,7 +40,7 @@ describe("the messages of a worker's other tasks", () => {
   test.each([
     { why: 'a full queue', options: { isOfOneQueue: true } },
     { why: 'a missing permission', options: { cause: Object.assign(new Error('NOPERM'), { name: 'ReplyError' }) } },
-  ])('are settled while $why blocks one task', async ({ options }) => {
+  ])('while $why blocks the follow-up message of one task', async ({ options }) => {
     const taken: Settlement[] = [];
     let isFull = true;
     const settler = new Settler({
@@ -65,7 +65,7 @@ describe("the messages of a worker's other tasks", () => {
     expect(taken.at(-1)).toEqual(settlement('waits', 'full'));
   });
 
-  test('are settled while the broker refuses the result of one task, which is logged once with its key', async () => {
+  test('while the broker rejects the result of one task, which is logged once with its Redis key', async () => {
     const taken: Settlement[] = [];
     const said: object[] = [];
     const waits: (() => void)[] = [];

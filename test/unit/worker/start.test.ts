@@ -92,7 +92,7 @@ describe('a worker that starts', () => {
   });
 });
 
-test('a task that is revoked while the worker learns that its queue has no schedule ends at once, not at its eta', async () => {
+test('a task with an eta that is revoked while the worker tries to hand it to Redis for scheduling ends at once, not at its eta', async () => {
   const [asked, answer] = [Promise.withResolvers<undefined>(), Promise.withResolvers<StoreVerdict[]>()];
   const { worker, consumer, results } = await started({
     store: () => {

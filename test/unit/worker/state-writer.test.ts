@@ -17,7 +17,7 @@ function heldStore() {
   return { begun, writer, endOne: () => ends.shift()?.() };
 }
 
-test('task states are stored in order, and a newer state replaces one whose write has not begun', async () => {
+test("a task's state updates are stored in order, and a newer state replaces an older one that is still waiting to be written", async () => {
   const { begun, writer, endOne } = heldStore();
   const written = ['a', 'b', 'c'].map((text) => writer.write(text));
   expect(begun).toEqual(['a']);
@@ -29,7 +29,7 @@ test('task states are stored in order, and a newer state replaces one whose writ
   await written[2];
 });
 
-test('closing the writer of task states waits for the current write, and stores nothing more', async () => {
+test("closing a worker's writer of task state updates waits for the current write, and stores nothing more", async () => {
   const { begun, writer, endOne } = heldStore();
   void writer.write('a');
   const waiting = writer.write('b');

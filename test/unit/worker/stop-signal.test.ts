@@ -6,7 +6,7 @@ import { describe, expect, test } from 'vitest';
 const worker = new URL('../../../worker-image/', import.meta.url);
 
 describe('a stop signal to a worker', () => {
-  test.each(['SIGTERM', 'SIGINT'])('is remembered for code that checks later: %s', (signal) => {
+  test.each(['SIGTERM', 'SIGINT'])('is remembered for code that only waits for it later: %s', (signal) => {
     const program = `
       const { stopSignal } = await import('${new URL('stop-signal.ts', worker).href}');
       const alive = setInterval(() => undefined, 1_000);

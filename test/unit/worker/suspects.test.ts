@@ -86,7 +86,7 @@ class Pods {
   }
 }
 
-test('tasks that kill their workers fail alone, and the tasks that ran beside them succeed', async () => {
+test('only the tasks that kill their workers fail, and the other tasks that were running on those workers succeed', async () => {
   const pods = new Pods(4);
   const good = Array.from({ length: 30 }, (_, index) => `good${index}`);
   const greedy = ['greedy1', 'greedy2', 'greedy3'];
@@ -100,7 +100,7 @@ test('tasks that kill their workers fail alone, and the tasks that ran beside th
   for (const id of greedy) expect(pods.starts.get(id)!.length).toBeLessThanOrEqual(6);
 });
 
-test('a suspect does not wait for a busy neighbour while another worker has nothing to do', async () => {
+test('a task that must run alone because its worker died goes to an idle worker, instead of waiting for a busy one', async () => {
   const pods = new Pods(2);
   await pods.send('good', 'hour', 3_600_000);
   pods.start('busy');
@@ -123,7 +123,7 @@ test('a suspect does not wait for a busy neighbour while another worker has noth
   );
 });
 
-test('a worker that runs a suspect reports that it has no free slots, so that more pods are started', async () => {
+test('a worker that runs a task alone, because it may have killed a worker, reports no free capacity, so that more pods are started', async () => {
   const pods = new Pods(4);
   const dying = new MemoryConsumer({ broker: pods.broker, results: pods.results, queues: ['q'], podUid: 'dying' });
   for (const id of ['a', 'b']) await pods.send('good', id);

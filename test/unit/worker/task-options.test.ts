@@ -6,7 +6,7 @@ function send(): void {
   // It is never called.
 }
 
-describe('an invalid task option', () => {
+describe('an invalid option of a TypeScript task', () => {
   test.each([
     [{ autoretryFor: TypeError }, 'autoretryFor is [Function: TypeError]; give a list'],
     [{ autoretryFor: [undefined] }, 'autoretryFor is [ undefined ]; give a list'],
@@ -24,7 +24,7 @@ describe('an invalid task option', () => {
     [{ ownProcess: true, inline: true }, 'inline and ownProcess are both true; give one of them'],
     [{ ignoreResult: 'yes' }, "ignoreResult is 'yes'; give true or false"],
     [{ priority: 10 }, 'priority is 10; give a whole number from 0 to 9, where 9 is the most urgent'],
-  ])('is named in an error with the remedy: %o', (options, message) => {
+  ])('is named in an error that says how to fix it: %o', (options, message) => {
     expect(() => task(options as TaskOptions, send)).toThrow(`options of the task send: ${message}`);
   });
 
@@ -35,7 +35,7 @@ describe('an invalid task option', () => {
     [{ maxRetries: Number.NaN }, 'maxRetries is NaN; give a whole number'],
     [{ max_retries: 3 }, 'there is no option max_retries; write maxRetries'],
     [{ acksLate: true }, 'there is no option acksLate; the options are name, inline'],
-  ])('gives only a warning if modules with it have always loaded: %o', (options, message) => {
+  ])('causes only a warning if earlier versions accepted it: %o', (options, message) => {
     const warn = vi.spyOn(console, 'warn').mockImplementation(() => undefined);
     task(options as TaskOptions, send);
     expect(warn.mock.calls).toEqual([[expect.stringContaining(`options of the task send: ${message}`)]]);
@@ -49,19 +49,19 @@ describe('an invalid task option', () => {
     );
   });
 
-  test('is reported with the right order of arguments if task() gets only a function', () => {
+  test('is explained with the correct order of arguments if `task()` gets only a function', () => {
     expect(() => task(send as never, undefined as never)).toThrow('task takes the options first, then the function');
   });
 });
 
-describe('the retry call of a task', () => {
+describe("a TypeScript task's call of `retry()`", () => {
   test.each([
     [{ countdown: Infinity }, 'countdown is Infinity; give seconds, at most 864000000. To give up, throw an error'],
     [{ countdown: Number.NaN }, 'countdown is NaN; give seconds'],
     [{ countdown: '5m' }, "countdown is '5m'; give seconds, at most 864000000: 300."],
     [{ countdown: new Date('2027-01-01') }, 'countdown is 2027-01-01T00:00:00.000Z; give seconds'],
     [{ maxRetries: 'some' }, "maxRetries is 'some'; give a whole number from 0, or null for no limit"],
-  ])('refuses %o', (options, message) => {
+  ])('rejects the invalid options %o', (options, message) => {
     expect(() => new Retry(options as object)).toThrow(`retry: ${message}`);
   });
 

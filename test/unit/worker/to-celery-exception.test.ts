@@ -42,7 +42,7 @@ describe('a value that a task throws is converted to a Celery exception', () => 
       message: 'all were rejected (caused by one is down)',
     },
     { why: 'an error that is its own cause', thrown: circle, type: 'Error', message: 'a (caused by b)' },
-  ])('for $why', ({ thrown, type, message }) => {
+  ])('with the right type and message for $why', ({ thrown, type, message }) => {
     const { exception } = toRaisedError(thrown, 'tasks');
     expect([exception.type, JSON.parse(exception.messageText)]).toEqual([type, [message]]);
   });

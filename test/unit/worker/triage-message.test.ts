@@ -22,7 +22,7 @@ const counted = (retries: number, deliveries: number): Partial<TaskMessageDraft>
   headers: new Map([['arpeggio_deliveries', `[${retries}, ${deliveries}]` as JsonText]]),
 });
 
-describe('when a worker has claimed a message', () => {
+describe('when a worker has taken a message from the broker', () => {
   test.each([
     { why: 'a known task is run', text: text(), want: { todo: 'Run' } },
     {
@@ -129,14 +129,14 @@ describe('when a worker has claimed a message', () => {
   ])('$why', ({ text, want }) => expect(triageMessage({ text }, around)).toMatchObject(want));
 });
 
-test('a task that was withdrawn in the meantime ends as revoked, without running', () => {
+test('a task that was revoked in the meantime ends as revoked, without running', () => {
   expect(triageMessage({ text: text(), isWithdrawn: true }, around)).toMatchObject({
     todo: 'End',
     outcome: { kind: 'Revoked', reason: 'revoked' },
   });
 });
 
-describe('when a worker does not know the task of a message', () => {
+describe('when a worker takes a message for a task that it does not have registered', () => {
   const passedOn = (forMs: number): string => markUnknownTask(text({ task: 'new' }), now - forMs);
   const map = text({ task: 'celery.map', kwargsText: '{"task": {"task": "new"}, "it": [1]}' as JsonText });
   test.each([
@@ -187,7 +187,7 @@ describe('when a worker does not know the task of a message', () => {
     expect(triageMessage({ text }, { ...around, placeOf: () => place })).toMatchObject(want),
   );
 
-  test('a forwarded message is not marked as redelivered, and keeps the time of its first forwarding', () => {
+  test('a message that is passed on to other workers is not marked as redelivered, and keeps the time when it was first passed on', () => {
     const once = passedOn(5_000);
     expect(markUnknownTask(once, now)).toBe(once);
     const received = triageMessage({ text: once.replace('"new"', '"known"') }, around);

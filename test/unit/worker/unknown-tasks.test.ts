@@ -23,7 +23,7 @@ function openTasks(answer: (requestedAtMs: number) => TaskLocationStatus['known'
   return { clock, tasks: new UnknownTasks({ locateTask: ask, log, nowMs: () => clock.nowMs }) };
 }
 
-test('an answer about an unknown task applies only to messages that arrived before the question was received', async () => {
+test('when a worker asks others whether they know an unregistered task, their answer applies only to messages that arrived before the question', async () => {
   let heardAtMs = aheadMs;
   const { clock, tasks } = openTasks(() => ({ availability: 'Elsewhere', atMs: heardAtMs }));
   const [first, second] = [delivery('1'), delivery('2')];
@@ -39,7 +39,7 @@ test('an answer about an unknown task applies only to messages that arrived befo
   expect(tasks.availabilityOf(second, 'x')).toBe('Elsewhere');
 });
 
-test('a worker asks other workers only once about thousands of messages of one unknown task', async () => {
+test('a worker with thousands of messages for one unregistered task asks only once whether other workers know that task', async () => {
   const { clock, tasks } = openTasks((atMs) => ({ availability: 'Elsewhere', atMs }));
   const all = Array.from({ length: 5_000 }, (_, i) => delivery(String(i)));
   for (const each of all) expect(tasks.availabilityOf(each, 'x')).toBeUndefined();
@@ -48,7 +48,7 @@ test('a worker asks other workers only once about thousands of messages of one u
   expect(clock.asked).toBe(1);
 });
 
-test('a task counts as unknown to all workers if none answers the question about it', async () => {
+test('a task counts as unregistered on all workers if no worker answers when asked whether it knows the task', async () => {
   const { clock, tasks } = openTasks(() => undefined);
   const message = delivery('1');
   for (; clock.nowMs <= 15_000; clock.nowMs += 250) {
@@ -58,7 +58,7 @@ test('a task counts as unknown to all workers if none answers the question about
   expect(tasks.availabilityOf(message, 'x')).toBe('Nowhere');
 });
 
-test('the wait for answers about an unknown task restarts after an outage of the broker', async () => {
+test('a worker that has asked others about an unregistered task restarts its wait for answers after a broker outage', async () => {
   let isAway = false;
   const { clock, tasks } = openTasks((atMs) => {
     if (isAway) throw new BrokerUnavailable('away');
@@ -75,7 +75,7 @@ test('the wait for answers about an unknown task restarts after an outage of the
   expect(tasks.availabilityOf(message, 'x')).toBe('Elsewhere');
 });
 
-test('a task counts as unknown to all workers if the broker account may not ask about it', async () => {
+test("a task counts as unregistered on all workers if the broker's permissions forbid asking other workers about it", async () => {
   const { tasks } = openTasks(() => {
     throw new BrokerUnavailable('no', { isForbidden: true });
   });

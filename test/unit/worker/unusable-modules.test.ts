@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { loadTasks } from '#worker/tasks/load-tasks.ts';
 
-test('every task module that cannot be loaded is named, not only the first', async () => {
+test('a worker names every task module that it cannot load, not only the first', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'arpeggio-modules-'));
   for (const name of ['one', 'two']) writeFileSync(join(folder, `${name}-tasks.mjs`), `throw new Error('no ${name}');`);
   writeFileSync(join(folder, 'good-tasks.mjs'), 'export function send() {}');
@@ -15,13 +15,13 @@ test('every task module that cannot be loaded is named, not only the first', asy
   rmSync(folder, { recursive: true });
 });
 
-test('a task module in Python is refused with advice on where it can run', async () => {
+test('a TypeScript worker rejects a Python task module, with advice on where that module can run', async () => {
   await expect(loadTasks('examples/celery-app/tasks.py')).rejects.toThrow(
     'tasks.py is neither TypeScript nor JavaScript; tasks in Python run on Celery workers',
   );
 });
 
-test('modules with import and export load in a CommonJS package, beside those with require', () => {
+test('a worker loads task modules written as ES modules in a CommonJS package, alongside modules that use `require`', () => {
   const folder = mkdtempSync(join(tmpdir(), 'arpeggio-modules-'));
   const files = {
     'package.json': '{ "type": "commonjs" }',

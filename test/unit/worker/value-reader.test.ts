@@ -31,8 +31,8 @@ function readerOf(values: Readonly<Record<string, unknown>>) {
   return { reader, asked };
 }
 
-describe('a list that is passed by reference', () => {
-  test('reads each stored result and object only once, even if its items alternate between them', async () => {
+describe("when a task's argument is a list of references to stored results", () => {
+  test("the worker reads each stored result and object only once, even if the list's items alternate between them", async () => {
     const all = sliceText({ url: 'a', bytes: 9 }, { from: 0, count: 3, of: 3 });
     const { reader, asked } = readerOf({ '1:0': `[0, ${all}]`, '1:1': '[7, 8]', a: [1, 2, 3], b: [4, 5, 6] });
     const given = [kept(0, 0, 2), slice('b', 2, 1), kept(1, 1, 1), kept(0, 2, 2), 9, slice('b', 0, 2), kept(1, 0, 1)];
@@ -40,13 +40,13 @@ describe('a list that is passed by reference', () => {
     expect(asked).toEqual(['1:0', '1:1', 'a', 'b']);
   });
 
-  test('gives two separate objects for a repeated item, so that a task may change one', async () => {
+  test('a repeated item becomes two separate objects, so that the task may change one of them', async () => {
     const { reader } = readerOf({ a: [{}, {}, {}], b: {}, '1:0': '[{}]' });
     const given = [slice('a', 0, 1), stored('b'), kept(0, 0, 1)];
     expect(new Set(await reader.list([...given, ...structuredClone(given)])).size).toBe(6);
   });
 
-  test('is read only a little ahead of a task that streams it, and a lost part fails the loop', async () => {
+  test("the worker reads only a little ahead of a task that streams the list, and a missing item makes the task's loop throw", async () => {
     const { reader, asked } = readerOf({ a: 1, b: 2, c: 3, d: 4 });
     const given = ['a', 'b', 'c', 'd', 'e'].map((url) => stored(url, { bytes: 8 * MIB }));
     const seen: string[] = [];
@@ -59,7 +59,7 @@ describe('a list that is passed by reference', () => {
   });
 });
 
-describe('a binary result', () => {
+describe('a task result that is stored in binary form', () => {
   function contentOf(value: unknown): Uint8Array {
     const tensors = new TensorWriter();
     return tensors.resultOf(encodeValue(value, tensors))?.content ?? new Uint8Array();
@@ -74,7 +74,7 @@ describe('a binary result', () => {
     others: [new Date(0), { $tensor: '0' }, Infinity],
   };
 
-  test('that contains itself is refused before its bytes are copied again', () => {
+  test('is rejected if it is circular, before its bytes are copied again', () => {
     const [circle, added]: [Record<string, unknown>, unknown[]] = [{ bytes: Buffer.from('a') }, []];
     circle['self'] = circle;
     expect(() => encodeValue(circle, { add: (each) => ({ at: added.push(each) }) })).toThrow(
@@ -87,17 +87,17 @@ describe('a binary result', () => {
     expect(decodeStoredValue(contentOf(value))).toStrictEqual(value);
   });
 
-  test('does not turn a Buffer into a list of bytes, which would take many times its memory', () => {
+  test('is encoded without turning a Buffer into a list of numbers, which would take many times its memory', () => {
     const buffer = Object.assign(Buffer.from('abc'), { toJSON: () => expect.unreachable() });
     for (const each of [buffer, [buffer], { within: new Map([['a', buffer]]) }])
       expect(contentOf(each)).not.toHaveLength(0);
   });
 
-  test('has the same bytes each time, on which the cache of later steps relies', () => {
+  test('is encoded to the same bytes each time, which the caching of later steps relies on', () => {
     expect(contentOf(value)).toEqual(contentOf(value));
   });
 
-  test('is shown as the JSON that it would have been', () => {
+  test('is displayed as its JSON equivalent', () => {
     expect(storedValueAsJson(contentOf(value))).toBe(encodeValue(value));
   });
 });

@@ -3,7 +3,7 @@ import { TaskCounters } from '#worker/runtime/reporting/task-counters.ts';
 
 const nowMs = Date.UTC(2027, 5);
 
-test('another thread can read how long tasks have kept slots busy, including tasks that still run', () => {
+test('another thread can read how long a worker has been busy with tasks, including tasks that are still running', () => {
   const { work, memory } = new TaskCounters();
   work.began(nowMs);
   work.began(nowMs + 500);
@@ -14,7 +14,7 @@ test('another thread can read how long tasks have kept slots busy, including tas
   expect(reader.read(nowMs + 9_000)).toEqual({ ended: 2, workedMs: 2_500, running: 0 });
 });
 
-test('the busy-time counter stays exact with a thousand concurrent tasks, also years from now', () => {
+test("a worker's counter of busy time stays exact with a thousand concurrent tasks, even years from now", () => {
   const { work } = new TaskCounters();
   const laterMs = Date.UTC(2040, 0);
   for (let i = 0; i < 1_000; i += 1) work.began(laterMs);

@@ -12,7 +12,7 @@ test.each([
   { what: 'is writable stays', home: top, becomes: top },
   { what: 'can be created is created', home: join(top, 'a/b'), becomes: join(top, 'a/b') },
   { what: 'cannot be written becomes the temporary folder', home: '/dev/null/home', becomes: join(top, 'tmp') },
-])("a worker's HOME that $what", ({ home, becomes }) => {
+])('a worker always gets a writable home directory: a HOME that $what', ({ home, becomes }) => {
   vi.stubEnv('TMPDIR', join(top, 'tmp'));
   vi.stubEnv('HOME', home);
   provideWritableHome();

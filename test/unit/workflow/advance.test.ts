@@ -38,7 +38,7 @@ function publish(at: number, isCleanUp = false): Publish {
   return { at, slot: slot('Published'), dispatch: { by: 'Outbox', entry: `e${at}` }, isCleanUp };
 }
 
-describe('the script that advances a run refuses a write and changes nothing', () => {
+describe("the Redis script that updates a run's state rejects the update and changes nothing", () => {
   test.each([
     { why: 'a run that is gone', run: undefined, fence: 9, given: { rev: 1 }, answer: { refusal: 'HeadMissing' } },
     {
@@ -75,23 +75,23 @@ describe('the script that advances a run refuses a write and changes nothing', (
   });
 });
 
-describe('the script that advances a run', () => {
-  test('accepts a fence that is higher than the shard’s, as after the shard’s fence was lost', () => {
+describe("the Redis script that updates a run's state", () => {
+  test('accepts a fencing token that is higher than the stored one, as happens after Redis has lost the stored token', () => {
     expect(advance(stored, 0, request()).answer).toEqual({ ok: true, rev: 5 });
   });
 
-  test('accepts clean-up tasks and outcome records after a cancel', () => {
+  test('still accepts clean-up tasks and the outcomes of tasks after the run is cancelled', () => {
     const records = [{ at: 1, slot: slot('Succeeded') }];
     expect(advance(cancelled, 7, request({ records, publishes: [publish(2, true)] })).answer.ok).toBe(true);
   });
 
-  test('accepts a cancel together with the tasks that were published just before it', () => {
+  test('accepts a cancellation together with tasks that were published just before it', () => {
     const { next } = advance(stored, 7, request({ cancel: 'Cancelled', publishes: [publish(2)] }));
     expect(next?.head).toEqual({ ...head, rev: 5, cancelled: 'Cancelled' });
     expect(next?.outbox).toEqual(['old', 'e2']);
   });
 
-  test('records an outcome only for a task that has none, and keeps the first outcome of the others', () => {
+  test('records an outcome only for a task that has no outcome yet, so that the first outcome wins', () => {
     const records = [
       { at: 0, slot: slot('Failed'), keep: json('"late"') },
       { at: 1, slot: slot('Succeeded'), keep: json('1.0') },
@@ -106,12 +106,12 @@ describe('the script that advances a run', () => {
     expect([...stored.kept.keys()]).toEqual([0]);
   });
 
-  test('keeps the first reason of a cancel, and not a later one', () => {
+  test('keeps the first reason for a cancellation, and ignores later reasons', () => {
     const { next } = advance(cancelled, 7, request({ cancel: 'DeadlineExceeded' }));
     expect(next?.head.cancelled).toBe('Cancelled');
   });
 
-  test('stores the number of held tasks for each queue', () => {
+  test('stores for each queue how many tasks the operator is holding back', () => {
     const ledger = [
       { queue: 'q', held: 0 },
       { queue: 'gpu', held: 2 },
@@ -120,7 +120,7 @@ describe('the script that advances a run', () => {
     expect(advance(stored, 7, request({ backlogCounts: ledger })).next?.backlogCounts).toEqual(new Map([['gpu', 2]]));
   });
 
-  test("expands a map and applies its members' changes in the same call", () => {
+  test('creates the items of a `map` and applies their state changes in the same call', () => {
     const expansions = [{ step: 1, base: 4, count: 3, width: 2 }];
     const records = [{ at: 9, slot: slot('Succeeded'), keep: json('"last"') }];
     const { next } = advance(stored, 7, request({ expansions, records, publishes: [publish(4)] }));
@@ -132,7 +132,7 @@ describe('the script that advances a run', () => {
     expect(next?.kept.get(9)).toBe('"last"');
   });
 
-  test('starts a new round with new state slots, no cancel, and no old results of the tasks that run again', () => {
+  test('starts a retry of the run by resetting task states, clearing the cancellation and dropping the old results of tasks that run again', () => {
     const kept = new Map([...stored.kept, [1, json('"failed"')], [5, json('"beyond"')]] as const);
     const newRound = { slots: withSlots(new Uint8Array(0), [[0, slot('Succeeded')]]), atTicks: 30, retried: 2 };
     const first = advance({ ...cancelled, kept }, 7, request({ newRound })).next;
@@ -146,7 +146,7 @@ describe('the script that advances a run', () => {
     expect(second?.head).toMatchObject({ rev: 6, round: 2, roundsAt: [30, 40] });
   });
 
-  test('accepts 500 messages and not one more', () => {
+  test('accepts at most 500 messages in one call', () => {
     const publishes = Array.from({ length: 500 }, (_, step) => publish(step + 2));
     expect(advance(stored, 7, request({ publishes })).answer.ok).toBe(true);
     publishes.push(publish(502));
@@ -154,7 +154,7 @@ describe('the script that advances a run', () => {
   });
 });
 
-describe('a lost run is restored in Redis', () => {
+describe('a run whose state Redis has lost is written back by the operator', () => {
   const older = { ...head, rev: 3 };
 
   test.each([
@@ -167,7 +167,7 @@ describe('a lost run is restored in Redis', () => {
   test.each([
     { why: 'the same head', found: stored, fence: 7, answer: { refusal: 'StaleRev', stored } },
     { why: 'a lower fence, of nothing', found: undefined, fence: 6, answer: { refusal: 'StaleFence', fence: 7 } },
-  ])('but not if Redis has $why', ({ found, fence, answer }) => {
+  ])('unless the write is outdated: $why', ({ found, fence, answer }) => {
     expect(restore(found, 7, { ...stored, fence })).toEqual({ answer: { ok: false, ...answer } });
   });
 });

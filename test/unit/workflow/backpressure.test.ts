@@ -10,7 +10,7 @@ import {
 
 const idle: BackpressureFacts = { slots: 10, inFlight: 0, recentlyEnded: 0 };
 
-describe('the backpressure limit of a queue', () => {
+describe('the limit on how many messages of Workflows may wait in a queue', () => {
   const cases: readonly (readonly [string, Partial<BackpressureFacts>, number])[] = [
     ['an idle queue takes one for each slot, two more for each slot, and sixteen', {}, 46],
     ['tasks in flight fill the slots first', { inFlight: 10 }, 36],
@@ -23,11 +23,11 @@ describe('the backpressure limit of a queue', () => {
     ['unknown workers are inferred from the queue depth', { slots: undefined, inFlight: 64, maxWaiting: 0 }, 64],
     ['messages of other clients do not count', { inFlight: 10, maxWaiting: 9_000 }, 36],
   ];
-  test.each(cases)('gives the number of messages that may be published: %s', (_name, facts, room) => {
+  test.each(cases)('determines how many more messages the operator may publish: %s', (_name, facts, room) => {
     expect(Math.max(0, publishCapacityOf({ ...idle, ...facts }))).toBe(room);
   });
 
-  test('leaves exactly the allowed number of messages unclaimed when it is reached', () => {
+  test('leaves exactly the allowed number of messages waiting in the queue when it is reached', () => {
     const facts = fc.record({
       slots: fc.option(fc.nat(1_000), { nil: undefined }),
       inFlight: fc.nat(5_000),
@@ -54,7 +54,7 @@ const claim = (held: number, wanted: number): { held: number; wanted: number } =
 const claimsOf = (wanted: readonly number[]): { held: number; wanted: number }[] =>
   wanted.map((each) => claim(0, each));
 
-describe("when runs of one priority share a queue's capacity", () => {
+describe("when workflow runs of equal priority share a queue's capacity", () => {
   test.each<{ what: string; places: number; claims: { held: number; wanted: number }[]; given: number[] }>([
     {
       what: 'the run with no tasks in flight comes first',
@@ -97,7 +97,7 @@ describe("when runs of one priority share a queue's capacity", () => {
     expect(shareFairly(places, claimsOf(wanted))).toEqual(given);
   });
 
-  test('all wanted capacity is used, no run gets more than it wants, and none gets less than another without reason', () => {
+  test('no capacity is wasted, no run gets more than it needs, and runs that need more get equal shares', () => {
     fc.assert(
       fc.property(fc.nat(500), fc.array(fc.nat(200), { maxLength: 30 }), (places, wanted) => {
         const given = shareFairly(places, claimsOf(wanted));

@@ -48,7 +48,7 @@ function taskNamed({ plan }: RunView, name: string): TaskStep {
 
 const t = (task: string, given: object = {}) => ({ task, ...given });
 
-describe('the result of', () => {
+describe('in a workflow, the result of', () => {
   const ends = { a: '1.0', b: 'NaN', c: '"c"', d: '[ ]' };
   test.each([
     { why: 'a task is its stored result', spec: t('a'), want: '1.0' },
@@ -66,7 +66,7 @@ describe('the result of', () => {
     expect(valueOf(plan, state, { step: 0, member: 0 })).toBe(want);
   });
 
-  test('a step that failed with onFailure: Continue is null', () => {
+  test('a step that failed with `onFailure: Continue` is null', () => {
     const { plan, state } = view({ group: [t('a'), t('b')] }, { a: { state: 'Continued', kept: failure }, b: '1' });
     expect(valueOf(plan, state, { step: 0, member: 0 })).toBe('[null, 1]');
   });
@@ -80,7 +80,7 @@ describe('the result of', () => {
   });
 });
 
-describe('the call of a task', () => {
+describe('the call that the operator builds for a workflow task', () => {
   const args = { args: [1.5], kwargs: { k: 1 } };
   test.each([
     { why: 'that is the first step has only its own arguments', spec: t('x', args), want: ['1.5'] },
@@ -118,7 +118,7 @@ describe('the call of a task', () => {
     });
   });
 
-  test('that would carry more than 16 MiB is refused with what to do instead', () => {
+  test('is rejected if its arguments exceed 16 MiB, and the error says what to do instead', () => {
     const big = `"${'x'.repeat(1_000_000)}"`;
     const names = Array.from({ length: 17 }, (_, i) => `m${i}`);
     const spec = { chain: [{ group: names.map((name) => t(name)) }, t('x')] };
@@ -163,7 +163,7 @@ describe('the call of a task', () => {
   });
 });
 
-describe('the message of a task', () => {
+describe('the Celery message that the operator sends for a workflow task', () => {
   const run = { uid: 'c0ffee00-1234-4abc-8def-0123456789ab', run48: 'c0ffee001234', round: 3, roundsAt: [0, 0, 0] };
   const idOf = (step: number, attempt: number): string => taskIdOf(run, { step, member: 0, attempt });
   const form = { queue: 'wire', deliveryTag: 'tag', carriesErrbacks: false };
@@ -205,7 +205,7 @@ describe('the message of a task', () => {
     expect(message).not.toHaveProperty('prerequisite');
   });
 
-  test('that has onLost: Fail carries that setting in a header', () => {
+  test("carries the task's `onLost: Fail` setting in a header", () => {
     const headersOf = (more: object) =>
       sent(view({ chain: [t('a'), t('x', more)] }, { a: '1', x: { state: 'Waiting' } }), 'x').headers;
     expect(headersOf({ retry: { onLost: 'Fail' } }).get('arpeggio_on_lost')).toBe('"Fail"');
@@ -218,7 +218,7 @@ describe('the message of a task', () => {
   };
   const failed = { a: '1.0', b: { state: 'Failed' as const, kept: failure } };
 
-  test("that is an errback for Arpeggio's workers has the request, exception and traceback", () => {
+  test("has the failed request, exception and traceback if it is an errback for Arpeggio's workers", () => {
     const seen = view(failing, failed);
     const { argsText, task, id } = sent(seen, 'e');
     const failedId = idOf(2, 1);
@@ -227,7 +227,7 @@ describe('the message of a task', () => {
     expect([task, decodeTaskId(id)?.kind]).toEqual(['e', 'Message']);
   });
 
-  test('that is an errback for other workers is a carrier that calls it with the failed task’s own request', () => {
+  test("wraps an errback for plain Celery workers in `celery.chord_unlock`, which calls it with the failed task's own request", () => {
     const seen = view(failing, failed);
     const message = sent(seen, 'e', true);
     expect(message).toMatchObject({ task: 'celery.chord_unlock', carried: true, ignoreResult: true });
@@ -244,13 +244,13 @@ describe('the message of a task', () => {
     });
   });
 
-  test('that is an expiring errback does not expire as a carrier, because that would go unreported', () => {
+  test('has no expiry if it wraps an errback for plain Celery workers, because that expiry would go unreported', () => {
     const spec = { ...failing, linkError: [t('e', { expires: '5s' })] };
     expect(sent(view(spec, failed), 'e').expires).not.toBeNull();
     expect(sent(view(spec, failed), 'e', true).expires).toBeNull();
   });
 
-  test('that is the errback of a step with onFailure: Continue names the failed task by its own id', () => {
+  test('names the failed task by its own id if it is the errback of a step with `onFailure: Continue`', () => {
     const seen = view(
       { ...failing, chain: [t('a'), t('b', { onFailure: 'Continue', linkError: [t('e')] })], linkError: [] },
       {
@@ -269,7 +269,7 @@ describe('the message of a task', () => {
     },
     { why: 'was revoked, while a copy of it may yet succeed', end: { state: 'Cancelled', kept: failure } },
   ] as const)(
-    'that is the errback of a task that $why comes with a FAILURE to be stored first, under an id of its own',
+    'comes with a FAILURE result to store first, under a separate id, if it is the errback of a task that $why',
     ({ end }) => {
       const message = sent(view(failing, { a: '1', b: end }), 'e', true);
       const id = message.prerequisite?.id ?? '';
@@ -280,7 +280,7 @@ describe('the message of a task', () => {
   );
 });
 
-describe('a stored failure', () => {
+describe("a task failure that is stored in a run's state", () => {
   test.each(['null', '"a \\"tb\\"\\n"'])('is read back as it was stored, with the traceback %s', (traceback) => {
     const given = { exc, traceback: json(traceback) };
     expect(decodeFailure(encodeFailure(given))).toEqual(given);
@@ -295,7 +295,7 @@ describe('a stored failure', () => {
     expect(decodeFailure(kept).traceback).toMatch(/^"x+\\n… cut …\\nx+"$/);
   });
 
-  test('that was not kept is reported as missing', () => {
+  test('is reported as unknown if its details were not stored', () => {
     expect(readError(decodeFailure(undefined).exc)).toMatchObject({
       type: 'Unknown',
       message: 'the details of the failure were not stored',
@@ -312,10 +312,12 @@ describe('a stored failure', () => {
     { why: 'no arguments', text: '{"exc_type":"E"}', want: { type: 'E', message: '' } },
     { why: 'something else', text: '"broken"', want: { type: 'Error', message: 'broken' } },
     { why: 'null', text: 'null', want: { type: 'Error', message: 'null' } },
-  ])('is read with $why', ({ text, want }) => expect(readError(json(text))).toMatchObject(want));
+  ])('is read as an error type and message from an exception with $why', ({ text, want }) =>
+    expect(readError(json(text))).toMatchObject(want),
+  );
 });
 
-test('a list of results that is too long for one string is refused from the lengths of its parts', () => {
+test("a `map`'s list of results that is too long for one string is rejected from the lengths of its parts, without being built", () => {
   const { plan, state } = view({ map: { range: 600, task: 'a' } }, {});
   const done = { state: 'Succeeded' as const, lost: 0, carried: false, attempt: 0, atTicks: 0 };
   const members = Array.from({ length: 600 }, (_, member) => [2 + member, done] as const);

@@ -78,8 +78,8 @@ const anyRun = fc
     }),
   );
 
-describe('a checkpoint', () => {
-  test('restores which tasks had ended, how, at which attempt and in which round', () => {
+describe("a checkpoint (the compact copy of a run's state in the Workflow's status)", () => {
+  test('restores which tasks had ended, with which outcome, at which attempt and in which retry of the run', () => {
     fc.assert(
       fc.property(anyRun, (run) => {
         const text = encodeCheckpoint(run) ?? '';
@@ -106,7 +106,7 @@ describe('a checkpoint', () => {
     );
   });
 
-  test('is never decoded from arbitrary text, which causes no error either', () => {
+  test('is never decoded from arbitrary text, and decoding such text does not throw', () => {
     fc.assert(
       fc.property(fc.oneof(fc.string(), fc.base64String(), fc.stringMatching(/^[A-Za-z0-9_-]*$/)), (text) => {
         expect(decodeCheckpoint(text, uid)).toBeUndefined();
@@ -114,12 +114,12 @@ describe('a checkpoint', () => {
     );
   });
 
-  test('is refused for another run', () => {
+  test('is rejected if it belongs to another run', () => {
     expect(decodeCheckpoint(encodeCheckpoint(aRun()) ?? '', uid.replace('5f', '60'))).toBeUndefined();
   });
 });
 
-describe('the size of a checkpoint of 100,000 members', () => {
+describe("the checkpoint in a Workflow's status for a run of 100,000 tasks", () => {
   const members = 100_000;
   const map = { maps: new Map([[1, { base: 3, count: members, width: 1 }]]), rev: 12_345 };
   const sized = (stateAt: (at: number) => number): number | undefined =>
@@ -127,22 +127,22 @@ describe('the size of a checkpoint of 100,000 members', () => {
       aRun({ ...map, slots: slotsOf(Array.from({ length: members }, (_, at) => ({ state: stateAt(at) }))) }),
     )?.length;
 
-  test('is next to nothing when they end in order', () => {
+  test('is tiny when the tasks end in order', () => {
     expect(sized((at) => (at < 60_000 ? succeeded : 0))).toBeLessThan(96);
   });
 
-  test('is next to nothing when all have ended', () => {
+  test('is tiny when all tasks have ended', () => {
     expect(sized(() => succeeded)).toBeLessThan(96);
   });
 
-  test('is small when workers overtake one another near the front, and some have failed', () => {
+  test('is small when the tasks end roughly in order, and some have failed', () => {
     const size = sized((at) =>
       at < 50_000 ? (at % 1_000 === 7 ? failed : succeeded) : at < 52_000 ? (at % 3) * 8 : 0,
     );
     expect(size).toBeLessThan(2_500);
   });
 
-  describe('that end in random order', () => {
+  describe('whose tasks end in random order', () => {
     /** Of each, how it ended and at which attempt. */
     function randomly(failing: number, again: number): Uint8Array {
       let seed = 1;
@@ -159,7 +159,7 @@ describe('the size of a checkpoint of 100,000 members', () => {
       { why: 'one in 100 failed', failing: 0.01, again: 0, kib: 19 },
       { why: 'one in 20 failed and one in 20 tried again', failing: 0.05, again: 0.05, kib: 31 },
       { why: 'one in three failed', failing: 0.33, again: 0, kib: 35 },
-    ])('is small enough to be kept: $why', ({ failing, again, kib }) => {
+    ])('is small enough to be stored: $why', ({ failing, again, kib }) => {
       const run = aRun({ ...map, slots: randomly(failing, again) });
       const text = encodeCheckpoint(run) ?? '';
       expect(text.length).toBeLessThan(kib * 1024);
@@ -182,12 +182,12 @@ describe('the size of a checkpoint of 100,000 members', () => {
       expect(Buffer.compare(read?.slots ?? new Uint8Array(), keepsHits ? marked : plain)).toBe(0);
     });
 
-    test('is too large to be kept when every second member was retried', () => {
+    test('is too large to be stored when every second task was retried', () => {
       expect(encodeCheckpoint(aRun({ ...map, slots: randomly(0.3, 0.5) }))).toBeUndefined();
     });
   });
 
-  test('never exceeds its limit', () => {
+  test('never exceeds its size limit', () => {
     fc.assert(
       fc.property(fc.nat({ max: 20_000 }), (count) => {
         const slots = slotsOf(Array.from({ length: count }, (_, at) => ({ state: (at % 2) * succeeded, attempt: at })));
@@ -198,7 +198,7 @@ describe('the size of a checkpoint of 100,000 members', () => {
   });
 });
 
-test('a checkpoint keeps which items the members of a map have', () => {
+test("the checkpoint in a Workflow's status preserves which items belong to each task of a `map`", () => {
   const groups = encodeGroups(Uint16Array.from({ length: limits.mapItems }, (_, at) => ((at * at) % 1_009) % 4)) ?? '';
   const maps = new Map([
     [1, { base: 5, count: 2, width: 1 }],

@@ -20,7 +20,7 @@ function afterStop(view: RunView, cleared: readonly Clearable[], member = 0) {
   return { ...view, ...decision, due };
 }
 
-test("when a task clears its chain, the remaining steps are recorded with its success, through a chord's body and up to the end of the outer chain", () => {
+test("when a task clears `request.chain` in a chord's body, the remaining steps are skipped up to the end of the outer chain", () => {
   const chord = { header: [{ task: 'head' }], body: { chain: [{ task: 'stop' }, { task: 'a', immutable: true }] } };
   const spec = { chain: [{ chord }, { map: { task: 'b', range: 3 } }, { task: 'c' }] };
   const after = afterStop(aRunView(spec, { ...sent, head: [{ state: 'Succeeded', kept: '1' }] }), ['chain']);
@@ -28,7 +28,7 @@ test("when a task clears its chain, the remaining steps are recorded with its su
   expect([after.evaluation.stage, valueOf(after.plan, after.state, { step: 0, member: 0 })]).toEqual(['Ended', '7']);
 });
 
-test('a member of a map that clears its chain ends only its own chain', () => {
+test('a task inside a `map` that clears `request.chain` ends only the chain of its own item', () => {
   const spec = { map: { range: 3, each: { chain: [{ task: 'stop' }, { task: 'a' }] } } };
   const after = afterStop(aRunView(spec, { stop: [{ state: 'Published', member: 1 }] }), ['chain'], 1);
   expect(after.evaluation.states.filter((state) => state === 'PassedOver')).toHaveLength(1);
@@ -39,7 +39,7 @@ test.for([
   [false, ['spec.link[0]']],
   [true, []],
 ] as const)(
-  "when a task clears its chain, the chain's callback is dropped only where Celery drops it: %s",
+  "when a task clears `request.chain`, the chain's callback is dropped only where Celery drops it: %s",
   ([asCelery, due]) => {
     const view = aRunView({ chain: [{ task: 'stop' }, { task: 'a' }], link: [{ task: 'callback' }] }, sent);
     const plan = asCelery ? { ...view.plan, sent: { id: 'id', asCelery } } : view.plan;
@@ -47,12 +47,12 @@ test.for([
   },
 );
 
-test('a task that runs again for its lost result and clears its chain does not stop steps that have begun', () => {
+test('a task that is rerun to recompute a lost result and clears `request.chain` does not stop steps that have already started', () => {
   const spec = { chain: [{ task: 'stop' }, { group: [{ task: 'a' }] }] };
   expect(afterStop(aRunView(spec, { ...sent, a: [{ state: 'Running' }] }), ['chain']).records).toHaveLength(1);
 });
 
-test('a step that was skipped by its condition is not reported as cleared by a task', () => {
+test('a step that was skipped by its `when` condition is not reported as skipped by a task that cleared `request.chain`', () => {
   const view = aRunView({ chain: [{ task: 'stop' }, { task: 'a', when: 'false' }] }, sent);
   const after = afterStop(view, []);
   expect([after.evaluation.states[2], describeEndedChains(after)]).toEqual(['PassedOver', undefined]);

@@ -19,18 +19,21 @@ test.each([
   { why: 'a report without a positive total gives none', reports: [report(3, 0)], shows: undefined },
   { why: 'progress never exceeds the total', reports: [report(12, 10)], shows: '1/4 100%' },
   { why: 'a report of an earlier attempt gives none', reports: [report(1, 2, 3)], shows: undefined },
-])("the detailed progress of a run comes from its tasks' reports: $why", ({ reports, shows }) => {
-  const spec = { group: [{ task: 'a' }, { task: 'b' }, { task: 'c' }, { task: 'd' }] };
-  const view = aRunView(spec, {
-    a: [{ state: 'Running' }],
-    b: [{ state: 'Running' }],
-    c: [{ state: 'Succeeded', kept: '1' }],
-  });
-  const told = new Map(reports.map((each, index) => [index + 1, each]));
-  expect(detailedProgress(summarise(identity, view, told), view, told)).toBe(shows);
-});
+])(
+  'the progress percentage of a run comes from the progress that its running tasks report: $why',
+  ({ reports, shows }) => {
+    const spec = { group: [{ task: 'a' }, { task: 'b' }, { task: 'c' }, { task: 'd' }] };
+    const view = aRunView(spec, {
+      a: [{ state: 'Running' }],
+      b: [{ state: 'Running' }],
+      c: [{ state: 'Succeeded', kept: '1' }],
+    });
+    const told = new Map(reports.map((each, index) => [index + 1, each]));
+    expect(detailedProgress(summarise(identity, view, told), view, told)).toBe(shows);
+  },
+);
 
-test('the detailed progress of a run includes the members of a map, and no handlers', () => {
+test('the progress percentage of a run includes the tasks of a `map`, but not callbacks or errbacks', () => {
   const view = aRunView(
     { map: { task: 'm', range: 3 }, finally: [{ task: 'clean' }] },
     {

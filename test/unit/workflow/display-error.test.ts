@@ -9,7 +9,7 @@ function raised(module: string, type: string, ...args: readonly unknown[]): Fail
 
 const inWords = 'the task ran longer than its time limit of 3 s, and was terminated';
 
-describe('for an exception, the status of a Workflow', () => {
+describe('when a task has raised an exception, the status of its Workflow', () => {
   test.each<{ why: string; failure: Failure; type: string; message: string }>([
     {
       why: 'its type and message',

@@ -54,7 +54,7 @@ test.each([
     lost: 3,
     is: { step: 1, escalated: true },
   },
-])('the queue of a due task depends on its attempt: $why', ({ index, attempt, lost, is }) => {
+])('the queue that a workflow task is sent to depends on which attempt it is: $why', ({ index, attempt, lost, is }) => {
   expect(stepOfRoutingClass(alike, wayOf(index, attempt, lost))).toEqual(is);
 });
 
@@ -69,17 +69,20 @@ const members = [
 test.each([
   { of: 'a map', spec: { map: { ...escalated, range: 5 } }, base: 2 },
   { of: 'a group', spec: { group: members.map(() => escalated) }, base: 1 },
-])('members of $of are counted by the queue that their next attempt goes to', ({ spec, base }) => {
-  const ofCase = planOf(normalise(spec));
-  const changes = members.map((each, at) => [base + at, { ...each, carried: false, atTicks: 0 }] as const);
-  const maps = new Map('map' in spec ? [[0, { base, count: members.length, width: 1 }]] : []);
-  const state = { ...initialState(0), slots: withSlots(new Uint8Array(0), changes), maps };
-  const { due, dueCounts } = evaluate(ofCase, state, { nowTicks: 1, judge: () => 'Holds' });
-  expect(due).toEqual(members.map((_, at) => base + at));
-  expect(
-    [...dueCounts].map(([way, count]) => ({ count, ...stepOfRoutingClass(routingRepresentativesOf(ofCase), way) })),
-  ).toEqual([
-    { step: 1, escalated: false, count: 3 },
-    { step: 1, escalated: true, count: 2 },
-  ]);
-});
+])(
+  'the ready tasks of $of are counted under the queue that their next attempt goes to, which may be `retry.escalateTo`',
+  ({ spec, base }) => {
+    const ofCase = planOf(normalise(spec));
+    const changes = members.map((each, at) => [base + at, { ...each, carried: false, atTicks: 0 }] as const);
+    const maps = new Map('map' in spec ? [[0, { base, count: members.length, width: 1 }]] : []);
+    const state = { ...initialState(0), slots: withSlots(new Uint8Array(0), changes), maps };
+    const { due, dueCounts } = evaluate(ofCase, state, { nowTicks: 1, judge: () => 'Holds' });
+    expect(due).toEqual(members.map((_, at) => base + at));
+    expect(
+      [...dueCounts].map(([way, count]) => ({ count, ...stepOfRoutingClass(routingRepresentativesOf(ofCase), way) })),
+    ).toEqual([
+      { step: 1, escalated: false, count: 3 },
+      { step: 1, escalated: true, count: 2 },
+    ]);
+  },
+);

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { DueTasks } from '#core/workflow/evaluate/due-tasks.ts';
 
-test('the set of due tasks lists a thousand for each route, and only counts the others', () => {
+test('the operator lists at most a thousand ready tasks of a run for each destination, and only counts the rest', () => {
   const due = new DueTasks();
   for (let at = 0; at < 3_000; at += 1) due.add(at % 3 === 0 ? 7 : 9, at);
   expect(due.slots).toHaveLength(2_000);
@@ -14,7 +14,7 @@ test('the set of due tasks lists a thousand for each route, and only counts the 
   );
 });
 
-test('an empty set of due tasks has no tasks and no counts', () => {
+test('an empty set of ready tasks lists no tasks and has no counts', () => {
   const due = new DueTasks();
   expect([due.slots, due.counts()]).toEqual([[], new Map()]);
 });

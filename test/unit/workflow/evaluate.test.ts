@@ -48,7 +48,7 @@ interface Row {
   readonly stage?: string;
 }
 
-describe('when a run is evaluated', () => {
+describe('when the operator decides which steps of a run are due to start', () => {
   test.each<Row>([
     { why: 'the first step of a chain is due at once', spec: chain, slots: {}, due: ['a'], root: 'Active' },
     { why: 'a task that was sent is not due again', spec: chain, slots: { a: 'Published' }, due: [], root: 'Active' },
@@ -233,7 +233,7 @@ describe('when a run is evaluated', () => {
     expect(seen(spec, slots)).toMatchObject({ due, root, stage });
   });
 
-  test('the steps after a failure are skipped, with all that they contain', () => {
+  test('the steps after a failure are skipped, including their nested steps', () => {
     const spec = { chain: [t('a'), { group: [t('b', { link: [t('bl')], linkError: [t('be')] }), { group: [] }] }] };
     const { states } = seen(spec, { a: 'Failed' });
     expect(['b', 'bl', 'be', 'Group'].map((name) => states.get(name))).toEqual(Array(4).fill('Skipped'));

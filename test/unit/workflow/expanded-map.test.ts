@@ -20,12 +20,15 @@ test.each([
   { step: 8, member: 3, at: 15 },
   { step: 9, member: 0, at: 9 },
   { step: 11, member: 0, at: 11 },
-])('step $step of map member $member has the state slot $at, and the slot maps back to it', ({ step, member, at }) => {
-  expect(slotIndexWithin(owningMap(maps, step), { step, member })).toBe(at);
-  expect(stepMemberOfSlot(maps, at)).toEqual({ step, member });
-});
+])(
+  'the state of step $step for item $member of a `map` is stored at index $at, and that index maps back to the step and item',
+  ({ step, member, at }) => {
+    expect(slotIndexWithin(owningMap(maps, step), { step, member })).toBe(at);
+    expect(stepMemberOfSlot(maps, at)).toEqual({ step, member });
+  },
+);
 
-test('the state slots of a map itself, of the steps beside it and of an empty map belong to no member', () => {
+test('the stored state of a `map` itself, of neighbouring steps and of an empty `map` is not attributed to any item of a map', () => {
   expect([2, 6, 7, 9].map((step) => owningMap(maps, step))).toEqual([undefined, undefined, undefined, undefined]);
   expect(owningMap(maps, 5)?.map).toBe(2);
   const empty = new Map([[2, { base: 12, count: 0, width: 3 }]]);

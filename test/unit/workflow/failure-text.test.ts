@@ -4,7 +4,7 @@ import { describeStepFailure } from '#core/workflow/status/failure-text.ts';
 
 const at = { step: 1, path: 'spec.chain[0]', task: 'load' };
 
-describe('the condition message for a failed step', () => {
+describe("the message in a Workflow's status condition for a failed step", () => {
   test.each<{ why: string; failure: StepFailure; says: string }>([
     {
       why: 'its path, its task and the error',

@@ -15,13 +15,13 @@ const ofWorker = {
 };
 
 describe('when a run stores a failure', () => {
-  test('an exception of 20,000 characters keeps its class, its module and the beginning of its message', () => {
+  test('an exception of 20,000 characters is truncated, but keeps its class, its module and the beginning of its message', () => {
     const kept = decodeFailure(encodeFailure(ofWorker));
     expect(readError(kept.exc)).toEqual({ type: 'TooMuch', module: 'shop.orders', message: 'x'.repeat(256) });
     expect(kept.traceback.length).toBeLessThan(10_000);
   });
 
-  test('a truncated exception is still attributed to the worker, not to the engine', () => {
+  test('a truncated exception is still attributed to the worker, not to the operator', () => {
     expect(isEngineFailure(decodeFailure(encodeFailure(ofWorker)))).toBe(false);
     expect(isEngineFailure(decodeFailure(encodeFailure(engineFailure('NotAList', long))))).toBe(true);
   });

@@ -14,7 +14,7 @@ describe('the status of a Workflow', () => {
     expect(fitStatus(status)).toBe(status);
   });
 
-  test('drops steps before failures when it is too large, in their order, and nothing else', () => {
+  test('drops entries of `steps` before entries of `failures` when it is too large, and keeps its counts and checkpoint', () => {
     const checkpoint = 'x'.repeat(8 * 1024);
     const status: WorkflowStatus = { state: 'Failed', done: 7, steps, failures, checkpoint };
     expect(sizeOf(status)).toBeGreaterThan(limits.statusBytes);

@@ -173,8 +173,8 @@ function said({ states, ...rest }: Evaluation): object {
   return { states: Array.from(states, (each) => (each as string | undefined) ?? 'Waiting'), ...rest };
 }
 
-describe('the incremental evaluation of a run', () => {
-  test('gives the same result as a full evaluation, whatever happens', () => {
+describe('the incremental computation of which steps of a run can start', () => {
+  test('gives the same result as a computation from scratch, for any sequence of events', () => {
     fc.assert(
       fc.property(element, happenings, fc.constantFrom(1, 2, 3), (spec, happenings, members) => {
         const run = new Twice(planned(spec), members);
@@ -184,7 +184,7 @@ describe('the incremental evaluation of a run', () => {
     );
   });
 
-  test('schedules all members of a map that is too large for one evaluation', () => {
+  test('schedules all tasks of a `map` that is too large to be processed at once', () => {
     const plan = planned({ map: { task: 'a', range: 5_000, countdown: '1s' } });
     // The members of the map begin where a block does.
     const run = new Twice(plan, plan.steps.length);

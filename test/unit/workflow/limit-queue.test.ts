@@ -76,7 +76,7 @@ test.each<[string, readonly Options[], string]>([
   ['a retry waits, and replaces nobody', [started, { ...retried, limit: replace }], 'a Run, b Wait'],
   ['a retry is never skipped', [started, { ...retried, limit: skip }], 'a Run, b Wait'],
   ['a retry that was cancelled needs no permit', [{ status: failed, spec: { retryFailed: 1, cancel: true } }], ''],
-])('under a run limit, %s', (_, all, expected) => {
+])("when a Workflow's `limit` restricts how many runs are active at once, %s", (_, all, expected) => {
   const verdicts = decideLimit(runs(...all).flatMap((run) => contenderOf(run) ?? []));
   expect([...verdicts].map(([name, verdict]) => [name, ...Object.values(verdict)].join(' ')).join(', ')).toBe(expected);
 });
@@ -86,30 +86,30 @@ test.each<[string, readonly Options[], number, boolean]>([
   ['the next run starts when its tasks have stopped', [{}], 0, true],
   ['a run does not wait for its tasks if another permit is free', [{ limit: two }], 1, true],
   ['a run waits for its tasks if an earlier run gets the free permit', [started, { limit: two }], 1, false],
-])('when the holder of a permit is deleted, %s', (_, all, deleted, fits) => {
+])('when a running Workflow that counts against a concurrency `limit` is deleted, %s', (_, all, deleted, fits) => {
   const contenders = runs(...all).flatMap((run) => contenderOf(run) ?? []);
   expect(fitsBesideDeleted(contenders.at(-1)!, decideLimit(contenders), deleted)).toBe(fits);
 });
 
-test('the stored permit names the Workflow and its limit, and a run without a limit stores none', () => {
+test('a run under a concurrency `limit` stores a permit that names its Workflow and the limit, and other runs store no permit', () => {
   const [run, plain] = runs({ limit: { key: 'Acme Inc' } }, { spec: { limit: undefined } });
   expect(parsePermit(permitOf(run!)!)).toEqual({ name: 'a', limitId: limitIdOf(run!) });
   expect(permitOf(plain!)).toBeUndefined();
 });
 
-test('a run keeps its position in the queue for a permit through edits, and a retry gets a new position', () => {
+test('a run that waits for a concurrency `limit` keeps its place in line when it is edited, but gets a new place when it is retried', () => {
   const ticket = { resourceVersion: '3', retryFailed: 0 };
   const [edited, again] = runs({ status: { ticket } }, { ...retried, status: { ...failed, ticket } });
   expect([ticketOf(edited!), ticketOf(again!)]).toEqual([ticket, { resourceVersion: '10', retryFailed: 1 }]);
 });
 
-test('a run that waits for a permit ends when it is cancelled, and its deadline has not begun', () => {
+test('a run that waits for a concurrency `limit` can be cancelled, and its deadline does not count while it waits', () => {
   const waiting = { why: { reason: 'WaitingForLimit', message: '' }, deadlineMs: 1, ageMs: 2 } as const;
   expect(endNeverStarted({ ...waiting, cancel: true })?.reason).toBe('Cancelled');
   expect(endNeverStarted({ ...waiting, cancel: false })).toBeUndefined();
 });
 
-test('run limits are separate by namespace, name and key, and 7 is the key "7"', () => {
+test('concurrency limits on runs are counted separately by namespace, name and key, and the keys 7 and "7" are the same', () => {
   const others = [{ limit: { name: 'backup' } }, { metadata: { namespace: 'web' } }];
   const uses = limitUsesOf(runs({}, { limit: { key: 7 } }, { limit: { key: '7' } }, ...others));
   expect(uses.map(({ namespace, name, key, holders, waiting }) => [namespace, name, key, holders, waiting])).toEqual([
@@ -120,7 +120,7 @@ test('run limits are separate by namespace, name and key, and 7 is the key "7"',
   ]);
 });
 
-test('the why command names the holder of the permit and the position of a waiting run', () => {
+test("`kubectl arpeggio why` names the run that occupies a concurrency `limit`, and the waiting run's place in line", () => {
   const all = runs(started, {}, {});
   expect(whyLimited(all[0]!, all)).toBeUndefined();
   expect(whyLimited(all[2]!, all)).toEqual({
@@ -130,7 +130,7 @@ test('the why command names the holder of the permit and the position of a waiti
   });
 });
 
-describe('the limit field of a Workflow', () => {
+describe('the `limit` field of a Workflow, which caps concurrent runs,', () => {
   test.each([
     [{}, 'spec: limit.name is required'],
     ['release', 'spec.limit: must be an object'],
@@ -152,7 +152,7 @@ describe('the limit field of a Workflow', () => {
     expect(run.ok && limitOf({ spec: run.value })).toEqual({ name: 'ship', key: '7', maxRunning: 1, overlap: 'Wait' });
   });
 
-  test("accepts Python's spelling max_running in arpeggio.run", () => {
+  test("accepts Python's spelling `max_running` in `arpeggio.run`", () => {
     expect(readRunArguments({ limit: { name: 'a', max_running: 2 } })).toEqual({ limit: { name: 'a', maxRunning: 2 } });
   });
 });

@@ -71,9 +71,9 @@ const rows: readonly Row[] = [
   { why: 'another worker came since', absent: { notStartedAtMs: 50, wasLost: true }, sameSince: 51, fate: 'Lost' },
 ];
 
-describe('a message that is neither in its queue nor with a worker', () => {
+describe("a task's message that is neither in its queue nor held by a worker", () => {
   test.each(rows)(
-    'is classified as $fate when $why',
+    "gets the verdict $fate from the operator's check for lost messages when $why",
     ({ absent, started = {}, left = {}, unheardUntil, sameSince = 99, fate }) => {
       const [startedAtMs, leftAtMs] = [new Map(Object.entries(started)), new Map(Object.entries(left))];
       const seen = { holder: undefined, notStartedAtMs: 0, wasLost: false, ...absent };

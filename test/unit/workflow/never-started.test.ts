@@ -3,7 +3,7 @@ import { endNeverStarted } from '#core/workflow/status/never-started.ts';
 
 const why = { reason: 'NoQueue', message: 'spec: no TaskQueue takes task add' } as const;
 
-describe('a Workflow that cannot begin', () => {
+describe('a Workflow that cannot start, for example because no queue takes its task,', () => {
   test.each([
     ['goes on waiting', { cancel: false, ageMs: 1e9 }, undefined],
     [
@@ -27,8 +27,11 @@ describe('a Workflow that cannot begin', () => {
     expect(end).toEqual(expected === undefined ? undefined : { status: 'False', reason: expected[0], message });
   });
 
-  test.each(['Pending', 'ConnectionNotReady'] as const)('waits for its connection: %s', (reason) => {
-    const away = { reason, message: 'connection arpeggio: no answer' };
-    expect(endNeverStarted({ why: away, cancel: true, deadlineMs: 1, ageMs: 2 })).toBeUndefined();
-  });
+  test.each(['Pending', 'ConnectionNotReady'] as const)(
+    'keeps waiting while its connection is not ready, even if it is cancelled or past its deadline: %s',
+    (reason) => {
+      const away = { reason, message: 'connection arpeggio: no answer' };
+      expect(endNeverStarted({ why: away, cancel: true, deadlineMs: 1, ageMs: 2 })).toBeUndefined();
+    },
+  );
 });

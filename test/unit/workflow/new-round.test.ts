@@ -25,7 +25,7 @@ function renewed(
   return names;
 }
 
-describe('a new round of a run resets', () => {
+describe('retrying a run with `retryFailed` resets', () => {
   test.each([
     {
       why: 'the task that failed, and not those that succeeded before it',
@@ -68,7 +68,7 @@ describe('a new round of a run resets', () => {
   });
 });
 
-describe('in a new round, an element with tolerated failures and cancelled tasks', () => {
+describe('when a run is retried, a step with tolerated failures and cancelled tasks', () => {
   const spec = { chain: [{ group: [t('a'), { group: [t('b'), t('c')], onFailure: 'Continue' }] }, t('d')] };
   const became = { a: [ok], b: [bad], c: [{ state: 'Cancelled' as const, kept: '{}' }] };
 
@@ -84,6 +84,6 @@ describe('in a new round, an element with tolerated failures and cancelled tasks
 test.each([
   { why: 'a tick after now', roundsAt: [], nowTicks: 7, want: 8 },
   { why: 'a tick after the latest recorded time if the clock was set back', roundsAt: [3, 9], nowTicks: 7, want: 10 },
-])('a new round of a run begins $why', ({ roundsAt, nowTicks, want }) => {
+])("the recorded start of a run's retry is $why", ({ roundsAt, nowTicks, want }) => {
   expect(nextRoundAt({ roundsAt }, nowTicks)).toBe(want);
 });

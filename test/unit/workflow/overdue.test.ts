@@ -17,7 +17,7 @@ interface Row {
   readonly next?: number | undefined;
 }
 
-describe('an attempt', () => {
+describe('when the operator checks timeouts, an attempt of a task', () => {
   test.each<Row>([
     { why: 'without limits is never overdue', task: {}, slot: published, at: seconds(1e6) },
     {
@@ -109,7 +109,7 @@ describe('an attempt', () => {
       slot: published,
       minutes: 2,
     },
-  ])('of a handler times out: $why', ({ handler, slot, minutes }) => {
+  ])('that is a callback times out $why', ({ handler, slot, minutes }) => {
     const view = aRunView(
       { task: 'a', link: [{ task: 'l', ...handler }] },
       { a: [{ state: 'Succeeded', kept: '1' }], l: [slot] },
@@ -121,7 +121,7 @@ describe('an attempt', () => {
     expect(late.length).toBe(1);
   });
 
-  test('that was not sent before a cancel never times out, because it is never sent', () => {
+  test('that was not sent before the run was cancelled never times out, because it is never sent', () => {
     const due: MemberState = { state: 'Scheduled', atTicks: 1_000 };
     const spec = { group: [{ task: 'a', waitLimit: '1s' }], link: [{ task: 'l', waitLimit: '1s' }] };
     const view = aRunView(spec, { a: [due], l: [due] }, { cancelled: 'Cancelled' });
@@ -129,7 +129,7 @@ describe('an attempt', () => {
     expect(overdue.map(({ step }) => step)).toEqual([2]);
   });
 
-  test('is checked separately for each member of a map', () => {
+  test('is checked separately for each item of a `map`', () => {
     const view = aRunView(
       { map: { task: 'a', range: 3, waitLimit: '10s' } },
       {

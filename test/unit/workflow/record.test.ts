@@ -45,7 +45,7 @@ function recorded(step: number, { slot = {}, attempt = 2, seen }: Row, payloadLi
   return recordOf(plan, state, { step, member: 0, attempt, ...seen }, { ...context, payloadLimits });
 }
 
-describe('a ChordError under the id of an errback', () => {
+describe('a ChordError that Celery stores under the task id of an errback', () => {
   const withErrback = planOf(normalise({ task: 'a', linkError: [{ task: 'b' }] }));
 
   test.each([
@@ -58,7 +58,7 @@ describe('a ChordError under the id of an errback', () => {
   });
 });
 
-describe('from the observations of a task, the engine records', () => {
+describe('from what workers report about a task, the operator records', () => {
   const success: Seen = { seen: 'Succeeded', result: json('1.0') };
   const failed: Seen = { seen: 'Failed', failure };
   const lost: Seen = { seen: 'Lost', failure };
@@ -133,11 +133,11 @@ describe('from the observations of a task, the engine records', () => {
     });
   });
 
-  test('no result that no other step needs', () => {
+  test('no result value unless another step needs it', () => {
     expect(recorded(1, { why: '', seen: success })).not.toHaveProperty('keep');
   });
 
-  test('nothing for an element that is not a task, or for a step that is not in the plan', () => {
+  test('nothing for a step that is not a task, or that is not part of the run', () => {
     for (const step of [0, 3]) expect(recorded(step, { why: '', seen: success })).toBeUndefined();
   });
 
@@ -145,7 +145,7 @@ describe('from the observations of a task, the engine records', () => {
     { why: 'of the largest allowed size', text: `"${'x'.repeat(resultBytes - 2)}"`, state: 'Succeeded' },
     { why: 'one byte over the limit', text: `"${'x'.repeat(resultBytes - 1)}"`, state: 'Failed' },
     { why: 'over the limit in bytes but not in characters', text: `"${'ü'.repeat(resultBytes / 2)}"`, state: 'Failed' },
-  ])('a result $why as $state', ({ text, state }) => {
+  ])('a task with a result $why as $state', ({ text, state }) => {
     const got = recorded(2, { why: '', seen: { seen: 'Succeeded', result: json(text) } });
     expect(got?.slot.state).toBe(state);
     if (state === 'Failed') {
@@ -158,7 +158,7 @@ describe('from the observations of a task, the engine records', () => {
   test.each([
     { why: 'at a configured limit', length: 2_046, state: 'Succeeded' },
     { why: 'one byte over a configured limit', length: 2_047, state: 'Failed' },
-  ])('a result $why as $state', ({ length, state }) => {
+  ])('a task with a result $why as $state', ({ length, state }) => {
     const seen: Seen = { seen: 'Succeeded', result: json(`"${'x'.repeat(length)}"`) };
     const got = recorded(2, { why: '', seen }, { ...defaultPayloadLimits, resultBytes: 2_048 });
     expect(got?.slot.state).toBe(state);
@@ -171,7 +171,7 @@ describe('from the observations of a task, the engine records', () => {
 test.each([
   { how: 'signal 9 (SIGKILL)', want: { state: 'Scheduled', attempt: 3, lost: 2 } },
   { how: 'exitcode 1', want: { state: 'Waiting', attempt: 3, lost: 3 } },
-])('a process that ended with $how as $want.state', ({ how, want }) => {
+])('a task whose worker process ended with $how as $want.state for its next attempt', ({ how, want }) => {
   const exc = json(`{"exc_type":"WorkerLostError","exc_message":["Worker exited prematurely: ${how} Job: 0."]}`);
   const escalating = planOf(normalise({ task: 'a', retry: { maxRetries: 1, escalateTo: 'large' } }));
   const state = { ...initialState(0), slots: withSlots(new Uint8Array(0), [[0, { ...at, lost: 2 }]]) };
@@ -179,12 +179,12 @@ test.each([
   expect(recordOf(escalating, state, seen, context)?.slot).toMatchObject(want);
 });
 
-describe('a pass of the engine', () => {
+describe('one cycle in which the operator processes the task events of a run', () => {
   const empty = initialState(0);
   const a = { step: 1, member: 0, attempt: 0 };
   const now = { ...context, run: { name: 'w', namespace: 'n', uid: 'u' } };
 
-  test('applies observations in order, and gives one record for each step', () => {
+  test('applies the events in order, and writes one state change for each step', () => {
     const seen: Observation[] = [
       { ...a, seen: 'Started' },
       { ...a, seen: 'Succeeded', result: json('1') },
@@ -212,7 +212,7 @@ describe('a pass of the engine', () => {
     expect(records).toMatchObject([{ at: 1, slot: { state: 'Succeeded', attempt: 1, lost: 1 } }]);
   });
 
-  test('distinguishes outcomes that a worker reported from those that the engine decided', () => {
+  test('distinguishes outcomes that a worker reported from outcomes that the operator decided', () => {
     const wide = planOf(normalise({ group: ['a', 'b', 'c', 'd'].map((task) => ({ task })) }));
     const sent = [1, 2, 3, 4].map((slot) => [slot, { ...at, attempt: 0 }] as const);
     const slots = withSlots(new Uint8Array(0), sent);
@@ -228,7 +228,7 @@ describe('a pass of the engine', () => {
     expect(unanswered).toEqual(new Set([3]));
   });
 
-  test('without observations records nothing, and gives the tasks that are due', () => {
+  test('records nothing if there are no events, and still returns the tasks that are ready to start', () => {
     expect(decide(plan, empty, [], now)).toMatchObject({ records: [], evaluation: { due: [1], stage: 'Running' } });
   });
 });
@@ -237,11 +237,14 @@ test.each([
   { cancelled: 'Cancelled', cause: "TaskRevokedError('terminated')", want: 'Cancelled' },
   { cancelled: 'Cancelled', cause: "ValueError('no')", want: 'Failed' },
   { cancelled: '', cause: "TaskRevokedError('terminated')", want: 'Failed' },
-])('a replacement whose chord fails by $cause is $want, with the cancel "$cancelled"', ({ cancelled, cause, want }) => {
-  const exc = json(JSON.stringify({ exc_type: 'ChordError', exc_message: [`Dependency a raised ${cause}`] }));
-  const state = { ...initialState(0), slots: withSlots(new Uint8Array(0), [[1, at]]), cancelled } as Parameters<
-    typeof recordOf
-  >[1];
-  const seen = { step: 1, member: 0, attempt: 2, seen: 'Failed', failure: { ...chordError, exc } } as const;
-  expect(recordOf(plan, state, seen, context)?.slot.state).toBe(want);
-});
+])(
+  'a task replaced by a chord that fails with $cause ends as $want when the run\'s cancellation is "$cancelled"',
+  ({ cancelled, cause, want }) => {
+    const exc = json(JSON.stringify({ exc_type: 'ChordError', exc_message: [`Dependency a raised ${cause}`] }));
+    const state = { ...initialState(0), slots: withSlots(new Uint8Array(0), [[1, at]]), cancelled } as Parameters<
+      typeof recordOf
+    >[1];
+    const seen = { step: 1, member: 0, attempt: 2, seen: 'Failed', failure: { ...chordError, exc } } as const;
+    expect(recordOf(plan, state, seen, context)?.slot.state).toBe(want);
+  },
+);

@@ -141,7 +141,7 @@ const apart = { chain: [task('a'), task('b', { immutable: true }), task('c', { i
 const chord = { chain: [{ group: [task('a'), task('b'), task('c')] }, task('d')] };
 const map = { chain: [task('list'), { map: { each: { chain: [task('x'), task('y')] } } }, task('sum')] };
 
-describe("the recovery of a lost run from the operator's memory", () => {
+describe("when Redis loses a run's state, recovery from the operator's memory", () => {
   test.each([
     { why: 'between two steps of a chain', spec: chain, ends: 2 },
     { why: 'in the middle of a chord', spec: chord, ends: 2 },
@@ -160,7 +160,7 @@ describe("the recovery of a lost run from the operator's memory", () => {
   });
 
   test.each([false, true])(
-    'runs no task of finally before all other tasks have ended again (immutable: %s)',
+    'starts no `finally` task before all other tasks have ended again (immutable: %s)',
     (immutable) => {
       const run = new TestRun({ ...task('a'), finally: [task('f', { immutable })] });
       const namesInFlight = () => run.inFlight().map((at) => (run.plan.steps[at] as TaskStep).task);
@@ -173,14 +173,14 @@ describe("the recovery of a lost run from the operator's memory", () => {
     },
   );
 
-  test('is refused when the run has reached the maximum number of rounds', () => {
+  test('is refused when the run has reached its maximum number of retries', () => {
     const run = new TestRun(chain);
     run.round = 4_095;
     expect(recoveredRun(run.plan, run.stored(), 0)).toBeUndefined();
   });
 });
 
-describe('the recovery of a lost run from its status, by a new operator', () => {
+describe("when Redis loses a run's state, a new operator that recovers it from the Workflow's status", () => {
   test.each([
     {
       why: 'computes a needed result again, with the results that it depends on',
@@ -225,7 +225,7 @@ describe('the recovery of a lost run from its status, by a new operator', () => 
     expect(fromStatus(run, run.stored())).toMatchObject({ sentAgain: 2, runAgain: 1 });
   });
 
-  test('keeps the start time from the status, if the run was created again since', () => {
+  test('keeps the start time from the status, even if the run has since been created again in Redis', () => {
     const run = new TestRun(apart);
     const first = run.stored();
     const anew = { ...first, head: { ...first.head, rev: 0, begunAtMs: first.head.begunAtMs + 5_000 } };
@@ -233,7 +233,7 @@ describe('the recovery of a lost run from its status, by a new operator', () => 
     expect(fromStatus(run, run.stored(), anew)?.run.head.begunAtMs).toBe(first.head.begunAtMs);
   });
 
-  test('takes results from an older snapshot, and later outcomes from the status', () => {
+  test('takes results from an older Redis snapshot, and later outcomes from the status', () => {
     const run = new TestRun({
       chain: [task('a'), task('b'), task('c', { immutable: true }), task('d', { immutable: true })],
     });
@@ -253,7 +253,7 @@ describe('the recovery of a lost run from its status, by a new operator', () => 
     { why: 'a map that is not a map in the plan', change: { maps: new Map([[0, { base: 4, count: 1, width: 1 }]]) } },
     { why: 'more slots than there are', change: { slots: new Uint8Array(800) } },
     { why: 'rounds without a beginning', change: { round: 3 } },
-  ])('refuses a checkpoint of $why', ({ change }) => {
+  ])('rejects a checkpoint that does not fit the run: $why', ({ change }) => {
     const run = new TestRun(chain);
     const checkpoint = { ...checkpointOf(run.stored()), ...change };
     expect(
@@ -271,7 +271,7 @@ describe('the recovery of a lost run from its status, by a new operator', () => 
   });
 });
 
-test('uses the older snapshot if there is no checkpoint, in a round number that was never used', () => {
+test('a run whose status has no checkpoint is recovered from an older Redis snapshot, under a retry number that was never used', () => {
   const run = new TestRun(chain);
   run.end(0);
   const stored = run.stored();
@@ -284,8 +284,8 @@ test('uses the older snapshot if there is no checkpoint, in a round number that 
   expect(recoverFromStatus(run.plan, { ...from, stored: undefined })).toBeUndefined();
 });
 
-describe('a run that has lost one result', () => {
-  test('computes that result again in the same round, with a new attempt', () => {
+describe("a run that has lost one task's result", () => {
+  test('computes that result again with a new attempt of the task, without retrying the whole run', () => {
     const run = new TestRun(chord);
     run.end(0);
     const { kept, ...rest } = run.stored();
@@ -372,8 +372,8 @@ const anySpec = fc.oneof(
   fc.tuple(element, fc.constantFrom({}, { range: 2 }, { over: [4, 5, 6] })).map(([each, over]) => mapOf(each, over)),
 );
 
-describe('a random run that loses its state', () => {
-  test('ends with the same result as without the loss, whatever was left and whichever operator recovers it', () => {
+describe('a randomly generated run whose state is lost from Redis', () => {
+  test('ends with the same result as without the loss, whatever data survived and whichever operator recovers it', () => {
     fc.assert(
       fc.property(
         anySpec,

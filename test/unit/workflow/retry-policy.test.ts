@@ -14,7 +14,7 @@ function raised(type: string, module = 'builtins', bases: readonly string[] = []
 const requests = 'requests.exceptions';
 const first = { attempt: 0, retries: 0 };
 
-describe('retry.for matches a class and all its subclasses', () => {
+describe("a Workflow task's `retry.for` matches an exception class and all its subclasses", () => {
   test.each<{ names: readonly string[]; failure: Failure; expected: boolean }>([
     { names: ['Timeout'], failure: raised('Timeout', requests), expected: true },
     { names: ['Timeout'], failure: raised('ReadTimeout', requests), expected: true },
@@ -45,7 +45,7 @@ describe('retry.for matches a class and all its subclasses', () => {
 });
 
 test.each(['ValueNotStored', 'ValueUnavailable'] as const)(
-  'a task that failed with %s is retried, because the store may be back by then',
+  'a task that failed with %s is retried, because the object store may be available again by then',
   (type) => {
     const failure = { exc: encodeException(celeryException(type, 'the store is away')), traceback: nullText };
     expect(shouldRetry({}, failure, first)).toEqual({ ok: true, value: true });
@@ -53,7 +53,7 @@ test.each(['ValueNotStored', 'ValueUnavailable'] as const)(
   },
 );
 
-test('a task that killed its worker is tried again only by workers that it has not tried yet', () => {
+test('a task that killed its worker is retried only by moving it to the other workers of `retry.escalateTo`', () => {
   const failure = {
     exc: encodeException(celeryException('PoisonMessage', describePoison({ deaths: 1, isTriedElsewhere: true }))),
     traceback: nullText,
@@ -77,7 +77,7 @@ test('a task that killed its worker is tried again only by workers that it has n
   ]).toEqual([false, true, true, false, false, false]);
 });
 
-describe('retry.when', () => {
+describe('the `retry.when` condition of a Workflow task', () => {
   const failure = raised('HttpError', 'tasks', [], '503 Service Unavailable');
   test.each([
     { when: 'error.message.startsWith("503")', attempt: 0, expected: true },

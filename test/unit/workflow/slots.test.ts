@@ -24,7 +24,7 @@ const anySlot = fc.record({
   atTicks: fc.nat({ max: 0xffffffff }),
 });
 
-describe('the state slots of a run', () => {
+describe('the 8-byte records in which a run stores the states of its tasks', () => {
   test('read back what was written, at any position', () => {
     fc.assert(
       fc.property(anySlot, fc.nat({ max: 50 }), (slot, step) => {
@@ -35,7 +35,7 @@ describe('the state slots of a run', () => {
     );
   });
 
-  test('keep the byte layout that stored runs use', () => {
+  test('keep the byte layout that existing runs in Redis use', () => {
     const slot = { state: 'Retrying', lost: 3, carried: true, attempt: 0x1234, atTicks: 0x6553f100 } as const;
     expect(Buffer.from(encodeSlot(slot)).toString('hex')).toBe('051312346553f100');
     expect(slotStates).toEqual({
@@ -53,7 +53,7 @@ describe('the state slots of a run', () => {
     });
   });
 
-  test('read as waiting beyond the end of the string that Redis has stored', () => {
+  test('read as Waiting beyond the end of the string that Redis has stored', () => {
     const nothing = { state: 'Waiting', lost: 0, carried: false, attempt: 0, atTicks: 0 };
     expect(readSlot(new Uint8Array(3), 0)).toEqual(nothing);
     expect(readSlot(new Uint8Array(8), 7)).toEqual(nothing);
@@ -75,7 +75,7 @@ describe('the state slots of a run', () => {
   });
 });
 
-test('a wait ends in the first tick that is not before its time, whenever in a tick it began', () => {
+test('a delay that is stored in clock ticks never ends early, and ends less than one tick late', () => {
   fc.assert(
     fc.property(fc.nat(100_000), fc.nat(10_000), (nowMs, waitMs) => {
       const nowTicks = Math.floor(nowMs / tickMs);
@@ -86,7 +86,7 @@ test('a wait ends in the first tick that is not before its time, whenever in a t
   );
 });
 
-describe('the digest of a spec', () => {
+describe("the digest that identifies a Workflow's spec", () => {
   test.each([
     {
       why: 'does not depend on the order of keys',

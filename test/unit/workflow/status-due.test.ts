@@ -218,7 +218,7 @@ function writesOf(seconds: number, at: (share: number, nowMs: number) => Workflo
   return writes + 1;
 }
 
-describe('the status writes of one run', () => {
+describe("the writes of one Workflow's status", () => {
   const many = (share: number): WorkflowStatus => ({ ...running, total: 100_000, done: Math.floor(share * 100_000) });
 
   test.each([
@@ -227,7 +227,7 @@ describe('the status writes of one run', () => {
     { seconds: 60, most: 20 },
     { seconds: 3_600, most: 31 },
     { seconds: 36_000, most: 85 },
-  ])('are at most $most in $seconds s', ({ seconds, most }) => {
+  ])('are throttled to at most $most in $seconds s', ({ seconds, most }) => {
     expect(writesOf(seconds, many)).toBeLessThanOrEqual(most);
     const worse = (share: number): WorkflowStatus => ({ ...many(share), failed: Math.floor(share * 900) });
     expect(writesOf(seconds, worse)).toBeLessThanOrEqual(most);
@@ -241,7 +241,7 @@ describe('the status writes of one run', () => {
   });
 });
 
-test('a status that dropped its last steps because it was too large is not written for their progress reports', () => {
+test('progress of steps that were cut from an oversized Workflow status does not trigger a status write', () => {
   const step = (id: number, progress: string) => ({ id, path: 'spec', state: 'Running', report: 'PROGRESS', progress });
   const shown: WorkflowStatus = { ...running, steps: [step(1, '1/9')] };
   const next = (first: string): WorkflowStatus => ({ ...running, steps: [step(1, first), step(2, '5/9')] });

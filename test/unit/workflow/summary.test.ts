@@ -7,8 +7,8 @@ const identity = { uid: 'aaaaaaaa-bbbb-4000-8000-000000000000', run48: 'aaaaaaaa
 const ok: MemberState = { state: 'Succeeded', kept: '1' };
 const failure = encodeFailure(engineFailure('WorkerLost', 'gone'));
 
-describe('the summary of a run', () => {
-  test('counts tasks, including the members of a map, and names those that are due and held', () => {
+describe("the progress summary in a Workflow's status", () => {
+  test('counts done, running and held-back tasks, including the tasks of a `map`', () => {
     const view = aRunView(
       { group: [{ task: 'a' }, { map: { task: 'm', range: 10 } }] },
       { a: [{ state: 'Running' }], m: [ok, { ...ok, member: 1 }, { state: 'Published', member: 2 }] },
@@ -44,7 +44,7 @@ describe('the summary of a run', () => {
     expect([went.done, went.total, went.succeeded]).toEqual([2, 2, 0]);
   });
 
-  test('has one row for a map of any size, with its progress', () => {
+  test('has one entry for a `map` of any size, with its progress', () => {
     const members = Array.from({ length: 40_000 }, (_, member) => ({ ...ok, member }));
     const view = aRunView({ map: { task: 'm', range: 100_000 } }, { m: members });
     const { steps, ...rest } = summarise(identity, view, new Map());
@@ -52,7 +52,7 @@ describe('the summary of a run', () => {
     expect(JSON.stringify(rest).length).toBeLessThan(1_000);
   });
 
-  test("shows in a map's row how many of its ended members failed or were cancelled", () => {
+  test('shows in the entry of a `map` how many of its ended tasks failed or were cancelled', () => {
     const members = (['Continued', 'Failed', 'Cancelled'] as const).map((state, member) => ({
       state,
       member,
@@ -74,7 +74,7 @@ describe('the summary of a run', () => {
     expect(summarise(identity, whole, new Map()).failures).toMatchObject([{ item: 4, items: 4 }]);
   });
 
-  test('lists the tasks that did not stop after a cancel', () => {
+  test('lists the tasks that did not stop after the run was cancelled', () => {
     const stubborn = encodeFailure(engineFailure('Unstoppable', 'goes on'));
     const view = aRunView(
       { group: [{ task: 'a' }, { task: 'b' }] },
@@ -92,7 +92,7 @@ describe('the summary of a run', () => {
     expect(ended).not.toHaveProperty('report');
   });
 
-  test("lists the handlers that failed, including those of a map's members, and no others", () => {
+  test('lists the callbacks and errbacks that failed, including those inside a `map`, and no others', () => {
     const spec = {
       group: [
         { task: 'a', link: [{ task: 'told' }] },
@@ -114,7 +114,7 @@ describe('the summary of a run', () => {
     expect(summarise(identity, aRunView(spec, all), new Map())).not.toHaveProperty('failedHandler');
   });
 
-  test('gives a task that ended in an earlier round the id that it had then', () => {
+  test('shows a task that ended before the run was retried with the task id that it had then', () => {
     const view = aRunView(
       { chain: [{ task: 'a' }, { task: 'b' }] },
       { a: [{ ...ok, atTicks: 50 }], b: [{ state: 'Published', atTicks: 150 }] },

@@ -22,7 +22,7 @@ function shown(
   return withTaskLocations(summarise(identity, view, new Map()), source, before);
 }
 
-describe('the location of a task in the status', () => {
+describe("where a task runs (queue, pool and worker), as shown in the Workflow's status,", () => {
   test.each([
     {
       why: 'is the pod and pool of a TypeScript worker',
@@ -42,7 +42,7 @@ describe('the location of a task in the status', () => {
     expect(workerFieldsOf(name)).toEqual(is);
   });
 
-  test('has its queue while it waits or runs, its worker once that has reported, and no queue after a success', () => {
+  test('includes the queue until the task succeeds, and the worker once that has reported the task', () => {
     const chain = [{ task: 'a' }, { group: [{ task: 'b' }, { task: 'c' }] }];
     const workers = new Map([1, 3].map((slot) => [slot, { attempt: 0, worker: 'cpu@cpu-1-2' }]));
     const { steps } = shown({ chain }, { a: [{ state: 'Succeeded', kept: '1' }], b: [{ state: 'Running' }] }, workers);
@@ -54,7 +54,7 @@ describe('the location of a task in the status', () => {
     ]);
   });
 
-  test('has the queue of a map, and the worker of its last member once that is the only one left', () => {
+  test('includes the queue of a `map`, and a worker only when a single task of the map is left', () => {
     const spec = { map: { each: { chain: [{ task: 'a' }, { task: 'b' }] }, range: 3 } };
     const done = { state: 'Succeeded', kept: '1' } as const;
     const of = (member: number, [a, b]: readonly MemberState[]) => ({ a: { ...a, member }, b: { ...b, member } });
@@ -71,13 +71,13 @@ describe('the location of a task in the status', () => {
     expect(rowAfter(of(0, [done, done]), of(1, [done, done]), of(2, [done, done]))).not.toHaveProperty('queue');
   });
 
-  test('is not that of an earlier attempt', () => {
+  test('is never taken from an earlier attempt of the task', () => {
     const workers = new Map([[0, { attempt: 0, worker: 'cpu@cpu-1-2' }]]);
     const { steps } = shown({ task: 'a' }, { a: [{ state: 'Running', attempt: 1 }] }, workers);
     expect(steps[0]).not.toHaveProperty('worker');
   });
 
-  test("is kept from an earlier operator's status, because a worker reports a task's start only once", () => {
+  test("is kept from the status that a previous operator wrote, because a worker reports a task's start only once", () => {
     const became = { a: [{ state: 'Running' } as const] };
     const [row] = shown({ task: 'a' }, became).steps;
     const before = { steps: [{ ...row, pool: 'cpu', worker: 'cpu-1-2' }] };
@@ -86,7 +86,7 @@ describe('the location of a task in the status', () => {
     expect(shown({ task: 'a' }, became, new Map(), other).steps[0]).not.toHaveProperty('worker');
   });
 
-  test("is given with each failure, including those of a map's members and of handlers", () => {
+  test('is given with each failure, including failures inside a `map` and of callbacks', () => {
     const failed = { state: 'Failed', kept: encodeFailure(failure) } as const;
     const spec = { map: { task: 'm', range: 3 }, finally: [{ task: 'clean' }] };
     const { failures, handlers } = shown(spec, { m: [{ ...failed, member: 2 }], clean: [failed] });

@@ -21,7 +21,7 @@ interface Case {
 const nobody = { cause: 'NoWorkerPool', queue: 'gpu', sentence: 'no WorkerPool serves TaskQueue gpu' } as const;
 const wait = `waiting for a worker: ${nobody.sentence}`;
 
-describe('a run with a queue that no worker serves', () => {
+describe('the status of a Workflow whose task is in a queue that no worker serves', () => {
   test.each<Case>([
     {
       why: 'reports that it waits for a worker',
@@ -78,7 +78,7 @@ describe('a run with a queue that no worker serves', () => {
     expect(status.blockedBy).toBe(shows && 'NoWorkerPool');
   });
 
-  test('names each cause, the command of the first, and the objects behind all', () => {
+  test('names every cause and the objects responsible, and suggests a command for the first cause', () => {
     const view = aRunView({ group: [{ task: 'a' }, { task: 'b' }] }, { a: [queued], b: [queued] });
     const report = { identity, view, rev: 1, begunAtMs: 0, suspended: false, reports: new Map<number, never>() };
     const causeOf = (slot: number) =>

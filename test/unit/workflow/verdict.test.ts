@@ -34,7 +34,7 @@ function said(spec: object, { became, cancelled = '', ...times }: Case): string 
   return `${reason}: ${message}`;
 }
 
-describe('the condition of a Workflow', () => {
+describe('the status condition of a Workflow', () => {
   const chain = [{ task: 'a' }, { task: 'b' }, { task: 'c' }];
 
   test.each<Case>([
@@ -86,7 +86,7 @@ describe('the condition of a Workflow', () => {
       became: { a: [ok], b: [ok], c: [ok], clean: [{ state: 'Failed', kept: gone.kept ?? '' }] },
       says: 'Succeeded: 3 of 3 tasks succeeded; spec.finally[0]: task clean failed with Cancelled',
     },
-  ])('describes a run $why', (row) => {
+  ])('has the right reason and message for a run $why', (row) => {
     expect(said('clean' in row.became ? { chain, finally: [{ task: 'clean' }] } : { chain }, row)).toBe(row.says);
   });
 });
