@@ -32,7 +32,7 @@ test.each([
     prepare: 'pass',
   }),
 ])(
-  'a Celery app in a pool keeps its own entrypoint, and keeps storing its results in $store',
+  'a Celery app in a WorkerPool keeps its own entrypoint, and keeps storing results in its own result backend ($store)',
   async ({ db, environment, prepare }) => {
     const [python, connection] = [
       await celeryPython(environment),
@@ -117,7 +117,7 @@ test.each([
   },
 );
 
-test('the test image is not built from an active virtual environment', async () => {
+test('the test helper that imitates a Python container image does not take its packages from a virtualenv', async () => {
   const python = await celeryPython({});
   const { packages, scripts } = await pythonPathsOf(python);
   expect([packages, scripts].filter((path) => path.startsWith(join(python, '../..')))).toEqual([]);

@@ -79,7 +79,7 @@ describe('the Helm chart', () => {
       says: 'rootAndHostPathNamespaces needs admissionPolicy.enabled',
     },
     { set: 'redis.persistence.size=big', says: "at '/redis/persistence/size'" },
-  ])('refuses $set', async ({ set, says }) => {
+  ])('fails to render, with an explanation, for the invalid value $set', async ({ set, says }) => {
     const { code, stderr } = await tryCommand(program, ['template', 'arpeggio', chart, '--set', set]);
     expect(code).not.toBe(0);
     expect(stderr).toContain(says);
@@ -122,7 +122,7 @@ describe('the Helm chart', () => {
     expect(named(await renderedWithCrds('crds.install=false'), 'CustomResourceDefinition')).toEqual([]);
   });
 
-  test('names every kind in the roles of the operator, the dashboard and users', async () => {
+  test('covers every custom resource kind in the RBAC roles of the operator, the dashboard and users', async () => {
     const roles = (await rendered()).filter(({ kind }) => kind === 'ClusterRole');
     const rightsOf = (...names: string[]): string[] =>
       roles
@@ -158,7 +158,7 @@ describe('the Helm chart', () => {
     expect(closed.toSorted()).toEqual(['arpeggio-dashboard', 'arpeggio-operator']);
   });
 
-  test('includes the data API and the dashboard only on request when it creates no roles', async () => {
+  test('with RBAC creation turned off, includes the aggregated API server and the dashboard only if they are explicitly enabled', async () => {
     const deployments = async (...set: string[]) => named(await rendered('rbac.create=false', ...set), 'Deployment');
     expect(await deployments()).toEqual(['arpeggio-operator']);
     const all = await deployments('dataApi.enabled=true', 'dashboard.enabled=true');
@@ -205,7 +205,7 @@ describe('the Helm chart', () => {
     },
     { values: ['image.registry=', 'image.repository=operator'], image: /"worker:/ },
     { values: ['image.registry=reg.example', 'workerImage=own/tasks:3'], image: /"own\/tasks:3"/ },
-  ])('makes $image the default image of pools with $values', async ({ values, image }) => {
+  ])('derives the default worker image from the image values: $values gives $image', async ({ values, image }) => {
     expect(JSON.stringify(operatorIn(await rendered(...values))?.spec)).toMatch(image);
   });
 
@@ -213,21 +213,24 @@ describe('the Helm chart', () => {
     { args: [], names: true },
     { args: ['--set', 'podUser=namespace'], names: false },
     { args: ['--api-versions', 'security.openshift.io/v1'], names: false },
-  ])('sets a user id on its pods, or not, with $args (sets one: $names)', async ({ args, names }) => {
-    const text = await helm(
-      'template',
-      'arpeggio',
-      chart,
-      '--set',
-      'redis.enabled=true,rabbitmq.enabled=true',
-      ...args,
-    );
-    // The WorkerPool's definition has a field `runAsUser`; only a pod's has a number.
-    expect([/runAsUser: \d/.test(text), /fsGroup: \d/.test(text)]).toEqual([names, names]);
-    expect(text).toContain(`ARPEGGIO_NAMESPACE_CHOOSES_USER\n              value: "${String(!names)}"`);
-    // Only OpenShift requires this permission to adopt a restored Deployment.
-    expect(text.includes('[deployments]\n    verbs: [delete]')).toBe(args.includes('--api-versions'));
-  });
+  ])(
+    'sets `runAsUser` on its pods unless the platform assigns user ids (arguments $args, sets it: $names)',
+    async ({ args, names }) => {
+      const text = await helm(
+        'template',
+        'arpeggio',
+        chart,
+        '--set',
+        'redis.enabled=true,rabbitmq.enabled=true',
+        ...args,
+      );
+      // The WorkerPool's definition has a field `runAsUser`; only a pod's has a number.
+      expect([/runAsUser: \d/.test(text), /fsGroup: \d/.test(text)]).toEqual([names, names]);
+      expect(text).toContain(`ARPEGGIO_NAMESPACE_CHOOSES_USER\n              value: "${String(!names)}"`);
+      // Only OpenShift requires this permission to adopt a restored Deployment.
+      expect(text.includes('[deployments]\n    verbs: [delete]')).toBe(args.includes('--api-versions'));
+    },
+  );
 
   test('renders the same output twice when a password is given', async () => {
     const values = [...redisValues, 'rabbitmq.enabled=true'];
@@ -244,20 +247,20 @@ describe('the Helm chart', () => {
     { limit: '3000000000', maxmemory: 1.5e9 },
     { limit: '4e9', maxmemory: 2e9 },
     { limit: 'null', maxmemory: undefined },
-  ])('gives the bundled Redis half of its limit $limit as maxmemory', async ({ limit, maxmemory }) => {
+  ])("sets the bundled Redis's maxmemory to half of its memory limit ($limit)", async ({ limit, maxmemory }) => {
     const values = limit === undefined ? [] : [`redis.resources.limits.memory=${limit}`];
     const text = JSON.stringify(await rendered(...redisValues, ...values));
     expect(/\\nmaxmemory (\d+)\\n/.exec(text)?.[1]).toBe(maxmemory?.toString());
   });
 
-  test('can give the data API another port, the host network and a disruption budget', async () => {
+  test('can give the aggregated API server another port, the host network and a disruption budget', async () => {
     const manifests = await rendered('dataApi.port=10250', 'dataApi.hostNetwork=true', 'dataApi.replicas=2');
     const text = JSON.stringify(manifests.filter(({ metadata }) => metadata.name === 'arpeggio-data-api'));
     for (const part of ['"value":"10250"', '"containerPort":10250', '"hostNetwork":true']) expect(text).toContain(part);
     expect(named(manifests, 'PodDisruptionBudget')).toContain('arpeggio-data-api');
   });
 
-  test('passes the partition settings to the operator', async () => {
+  test('passes the operator the settings that divide namespaces among several operators', async () => {
     const text = JSON.stringify(await rendered('divideWork=false', 'busyNamespaces={ml,shop}'));
     expect(text).toContain('{"name":"ARPEGGIO_DIVIDE_WORK","value":"false"}');
     expect(text).toContain('{"name":"ARPEGGIO_BUSY_NAMESPACES","value":"ml,shop"}');
@@ -284,7 +287,7 @@ describe('the Helm chart', () => {
   });
 });
 
-describe("a namespace's account of the bundled Redis", () => {
+describe("the account that a namespace gets on the chart's bundled Redis", () => {
   let redis: RunningRedis;
   let urls: Readonly<Record<string, string>>;
   const callAs = (namespace: string, words: string): Promise<unknown> => {
@@ -312,7 +315,7 @@ describe("a namespace's account of the bundled Redis", () => {
     'PSUBSCRIBE default:/0.celeryev/worker.*',
     // As Flower does.
     'PSUBSCRIBE default:/0.celeryev/*',
-  ])('may %s', async (words) => {
+  ])('may run the command %s', async (words) => {
     await expect(callAs('default', words)).resolves.toBeDefined();
   });
 
@@ -330,7 +333,7 @@ describe("a namespace's account of the bundled Redis", () => {
     'ACL LIST',
     'CLIENT LIST',
     'SHUTDOWN',
-  ])('may not %s', async (words) => {
+  ])('may not run the command %s', async (words) => {
     await expect(callAs('default', words)).rejects.toSatisfy(isNotPermitted);
   });
 });

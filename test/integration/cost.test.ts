@@ -154,7 +154,7 @@ async function expectImages(space: TestNamespace): Promise<void> {
   expect((await served<CanvasRun>(space, 'canvasruns/c')).status?.images).toEqual([{ ...ran, steps: [2] }]);
 }
 
-test('the costs of runs with and without a Workflow, a very short run and a plain task add up to the time of their TypeScript pod', async () => {
+test('the costs attributed to Workflows, client-sent canvases and a single task add up to the running time of their TypeScript pod', async () => {
   const [connection, beganMs] = [redis.connection(), Date.now()];
   const space = await openTestNamespace(cluster.api, 'typed', connection);
   const slow = (ms: number) => ({ task: 'slow', args: [ms], immutable: true });
@@ -224,7 +224,7 @@ test('the costs of runs with and without a Workflow, a very short run and a plai
   expect(Number(counted)).toBeCloseTo(parts.runs, 2);
 });
 
-test('the tasks that replace a step on a Celery worker count towards its cost, and only once although the operator restarts', async () => {
+test('tasks started by `self.replace()` count towards the cost of the replaced step, and only once although the operator restarts', async () => {
   const [connection, client] = [redis.connection(1), redis.client({ db: 1 })];
   const space = await openTestNamespace(cluster.api, 'celery', withBroker(connection, rabbit.url));
   const celery = { runtime: 'Celery', celery: { app: 'attempts' } };

@@ -78,7 +78,7 @@ test.for([
   ['5.6.3', NEWEST_PYTHON],
   ['5.7.0', NEWEST_PYTHON],
 ] as const)(
-  'with Celery %s on Python %s, each connection of a pod checks the host name, whatever the app says',
+  "every TLS connection of a pod verifies the server's host name, whatever the app's settings say (Celery %s, Python %s)",
   async ([release, pythonVersion]) => {
     const folders = rows.map(({ keys }) => {
       const secret = join(folder, randomUUID());
@@ -97,7 +97,7 @@ test.for([
   },
 );
 
-test('the operator refuses the same servers, and names the host and the way out', async () => {
+test('the operator refuses a server whose TLS certificate is for another host, and says how to fix the address', async () => {
   for (const { keys, refused } of rows) {
     const parsed = parseConnection(keys, { allowedHosts: ['localhost', '127.0.0.1'] });
     if (!parsed.ok) throw new Error(parsed.error.message);
@@ -109,7 +109,7 @@ test('the operator refuses the same servers, and names the host and the way out'
   }
 });
 
-test('a beat and a worker name a wrong certificate once, and the worker then waits for a right one', async () => {
+test('Celery beat and a worker report a wrong server certificate once, and the worker then waits for a valid certificate', async () => {
   const [release, podUid, right] = ['5.6.3' as const, randomUUID(), makeCertificate()];
   const connection = { ...both(numbered), 'ca.crt': trusted['ca.crt'] + readFileSync(right.ca, 'utf8') };
   const redis = new Redis(plain, '127.0.0.1');

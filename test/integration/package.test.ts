@@ -138,7 +138,7 @@ const sending = (load: string): string => `(async () => {
   console.log(await new Client({ kubernetes: { kubeconfig: 'absent.yaml' } }).connect().catch(({ name }) => name), hasKubernetes);
 })()`;
 
-describe('the package that npm run package makes', () => {
+describe('the npm package that `npm run package` builds', () => {
   beforeAll(async () => {
     const packed = await npmArchive();
     await run('npm', ['install', '--no-audit', '--no-fund', '--offline', '--prefix', user, packed], {
@@ -172,7 +172,7 @@ describe('the package that npm run package makes', () => {
     expect(ended.stderr).toContain('[load chain[0]] loading');
   });
 
-  test('runs a task in a process of its own', async () => {
+  test('runs a task in a child process', async () => {
     writeFileSync(join(user, 'apart.json'), JSON.stringify({ ...workflow, spec: { task: 'apart', args: [[7]] } }));
     const args = ['node_modules/arpeggio/cli/arpeggio.mjs', 'run', 'apart.json', '--tasks', 'tasks.ts'];
     expect((await run(process.execPath, args, { cwd: user, env })).stdout).toBe('[7]\n');
@@ -188,7 +188,7 @@ describe('the package that npm run package makes', () => {
     expect((await run(process.execPath, args, { cwd: user, env })).stdout).toBe('21\n');
   });
 
-  test('tests workflows under node:test', async () => {
+  test('lets a project test its workflows with node:test', async () => {
     const ended = await run(process.execPath, ['--test'], { cwd: user, env });
     expect(ended.stdout).toContain('pass 1');
   });
@@ -196,11 +196,14 @@ describe('the package that npm run package makes', () => {
   test.each([
     { load: 'await import', flags: [], db: 0 },
     { load: 'require', flags: ['--no-experimental-require-module'], db: 1 },
-  ])('sends a task with $load, and loads the Kubernetes client only for Kubernetes', async ({ load, flags, db }) => {
-    const ended = await run(process.execPath, [...flags, '-e', sending(load), redis.url(db)], { cwd: user, env });
-    expect(ended.stdout).toBe('PENDING true false\nConfigError true\n');
-    expect(await redis.client({ db }).llen('sums')).toBe(1);
-  });
+  ])(
+    'sends a task when loaded with $load, and loads the Kubernetes client only when it connects through Kubernetes',
+    async ({ load, flags, db }) => {
+      const ended = await run(process.execPath, [...flags, '-e', sending(load), redis.url(db)], { cwd: user, env });
+      expect(ended.stdout).toBe('PENDING true false\nConfigError true\n');
+      expect(await redis.client({ db }).llen('sums')).toBe(1);
+    },
+  );
 
   test('has self-contained types that work for CommonJS and for every client snippet in the manual', async () => {
     await run(process.execPath, [join(root, 'node_modules/typescript/bin/tsc'), '-p', user], { cwd: user, env });
@@ -224,7 +227,7 @@ describe('the package that npm run package makes', () => {
     expect((await run(process.execPath, [`${outDir}/common.cjs`], { cwd: user, env })).stdout).toBe('[ 2 ]\n');
   });
 
-  test('runs tasks that require the API beside tasks that import it', async () => {
+  test('runs tasks that `require` the API beside tasks that `import` it', async () => {
     mkdirSync(join(user, 'mixed'));
     for (const [name, text] of Object.entries({
       'package.json': '{ "type": "commonjs" }',

@@ -43,7 +43,7 @@ afterAll(async () => {
   await Promise.all([pod.stop(0), worker.stop('SIGKILL'), objects.stop()]);
 });
 
-test('RabbitMQ carries references to large values, and both Celery and TypeScript tasks get the values', async () => {
+test('large values travel through RabbitMQ as references to storage, and both Celery and TypeScript tasks get the full values', async () => {
   const queue = 'typescript';
   const make = { task: 'make_text', args: [2], immutable: true };
   const { state, result } = await workflows.run({

@@ -92,7 +92,7 @@ describe('the result of a Python task reaches the next Python task unchanged', (
       }),
       around: (own: string) => [own, own, own],
     },
-  ])('$why', async ({ spec, around }) => {
+  ])('when the value is passed $why', async ({ spec, around }) => {
     const all = await saidOfAll(spec);
     expect(all.length).toBeGreaterThan(25);
     const expected = all.map(([name, own]) => [name, around(own as string)]);
@@ -100,7 +100,7 @@ describe('the result of a Python task reaches the next Python task unchanged', (
   });
 });
 
-describe('the stored result of a run', () => {
+describe('the result that Arpeggio stores for a finished Workflow', () => {
   test('has exactly the text that the worker stored', async () => {
     const texts = await Promise.all(
       names.map(async (name) => {
@@ -152,7 +152,7 @@ test.each([
     text: `${'['.repeat(50)}1.0${']'.repeat(50)}`,
     said: `${'['.repeat(50)}1.0${']'.repeat(50)}`,
   },
-])('$why in a spec reaches a Python task unchanged', async ({ text, said }) => {
+])("a value written in a Workflow's spec reaches a Python task unchanged: $why", async ({ text, said }) => {
   const spec = parseJson(`{"chain":[{"task":"said","args":[${text}]}]}`) as object;
   expect(await resultOf(spec)).toBe(said);
 });

@@ -89,7 +89,7 @@ describe('Flower with TypeScript workers', () => {
   test.each([
     ['workers', '/'],
     ['tasks', '/tasks'],
-  ])('renders its %s page for a screenshot', async (name, path) => {
+  ])('renders its %s page, so that a screenshot can be taken', async (name, path) => {
     const file = join(pictures, `flower-${name}.png`);
     await screenshotPage(flower.url + path, file);
     expect(statSync(file).size).toBeGreaterThan(10_000);

@@ -33,7 +33,7 @@ async function python(source: string): Promise<unknown> {
   ) as unknown;
 }
 
-describe('an unmodified Python client of the TypeScript worker', () => {
+describe('an unmodified Celery client that calls tasks of a TypeScript worker', () => {
   test.each([
     { what: 'a task', source: 'show(s("add", 1, 2).delay().get(timeout=90))', want: 3 },
     {

@@ -76,8 +76,8 @@ const canvas = {
 describe.concurrent.for([
   { python: NEWEST_PYTHON, broker: 'Redis' },
   { python: OLDEST_PYTHON, broker: 'RabbitMQ' },
-] as const)('the asyncio pool on Python $python and $broker', (kind) => {
-  test('runs a hundred coroutines at once, each with its own request, and never blocks its loop', async (context) => {
+] as const)('a worker with the `asyncio` execution pool (Python $python, $broker)', (kind) => {
+  test('runs a hundred coroutines at once, each with its own task request, and never blocks its event loop', async (context) => {
     const { expect } = context;
     const { evaluate, log } = await open(context, { ...kind, pool: 'asyncio', concurrency: 100 });
     expect(await evaluate('[basics(), among_many(100)]'), log().slice(-6_000)).toEqual([
@@ -103,7 +103,7 @@ describe.concurrent.for([
     expect(log()).not.toMatch(/never awaited|never retrieved|could not handle/);
   });
 
-  test('runs Workflows, obeys a per-key limit, and finishes its tasks before it stops', async (context) => {
+  test("runs the steps of Workflows, obeys a queue's `perKey` limit, and finishes its tasks before it stops", async (context) => {
     const { expect } = context;
     const worker = await open(context, { ...kind, pool: 'asyncio', concurrency: 10 });
     const { pod, queue, client, connection } = worker;
@@ -143,10 +143,13 @@ test.concurrent.for([
     error: 'TimeLimitExceeded',
   },
   { pool: 'solo', python: OLDEST_PYTHON, broker: 'Redis', stop: 'limited(time_limit=3)', error: 'TimeLimitExceeded' },
-] as const)('$pool runs coroutines on a long-lived event loop: Python $python, $broker', async (kind, context) => {
-  const { evaluate, pod } = await open(context, kind);
-  context.expect(await evaluate(`[basics(), ${kind.stop}]`), pod.output()).toEqual([basics, [kind.error, true]]);
-});
+] as const)(
+  'a Celery worker runs `async def` tasks on one long-lived event loop ($pool pool, Python $python, $broker)',
+  async (kind, context) => {
+    const { evaluate, pod } = await open(context, kind);
+    context.expect(await evaluate(`[basics(), ${kind.stop}]`), pod.output()).toEqual([basics, [kind.error, true]]);
+  },
+);
 
 test.concurrent.for<Pick<Kind, 'pool' | 'python'>>([
   { pool: 'prefork', python: NEWEST_PYTHON },
@@ -160,7 +163,7 @@ test.concurrent.for<Pick<Kind, 'pool' | 'python'>>([
     { pool: 'solo', python: NEWEST_PYTHON },
   ),
 ])(
-  '$pool on Python $python awaits every coroutine, and no coroutine acts on behalf of another task',
+  'a Celery worker awaits every coroutine, and no coroutine acts on behalf of another task ($pool pool, Python $python)',
   async (kind, context) => {
     const { evaluate, log } = await open(context, { ...kind, broker: 'Redis', app: endingsApp, concurrency: 1 });
     const cancelled = ['as_completed', 'gather', 'grandchild', 'wait'];
@@ -181,7 +184,7 @@ test.concurrent.for<Pick<Kind, 'pool' | 'python'>>([
 );
 
 test.concurrent.for(['gevent', 'eventlet'] as const)(
-  '%s refuses async tasks, and runs other tasks',
+  'a Celery worker with the %s pool fails `async def` tasks with an explanation, and runs ordinary tasks',
   async (pool, context) => {
     const { evaluate } = await open(context, { pool, python: NEWEST_PYTHON, broker: 'Redis' });
     const outcomes = await evaluate('[repr(add.delay().get(90, propagate=False)), outcome_of(ordinary.delay())]');
@@ -190,7 +193,7 @@ test.concurrent.for(['gevent', 'eventlet'] as const)(
   },
 );
 
-test.concurrent('with canvasQueue, the asyncio pool sends the canvases of its tasks to the operator', async (context) => {
+test.concurrent('with `canvasQueue` set, a canvas that an async task starts is sent to the operator', async (context) => {
   const kind = { pool: 'asyncio', python: NEWEST_PYTHON, broker: 'Redis' } as const;
   const { evaluate, connection, pod } = await open(context, { ...kind, settings: { canvasQueue: 'workflows' } });
   const rules = { isPaused: false, takesCanvases: true };
@@ -202,7 +205,7 @@ test.concurrent('with canvasQueue, the asyncio pool sends the canvases of its ta
     .toEqual([[null, null, []], 2]);
 });
 
-test.concurrent('when Redis is full, a coroutine waits to store its result without blocking others, even beyond its time limits', async (context) => {
+test.concurrent('when Redis is full, an async task waits to store its result, even beyond its time limits, without blocking other tasks', async (context) => {
   const connection = forRelease('5.2.7', fullRedis.connection());
   const options = { app, connection, ...pythons[OLDEST_PYTHON] };
   const sending = 'import json, async_tasks; print(json.dumps(async_tasks.send_for_full_redis()))';
@@ -221,7 +224,7 @@ test.concurrent('when Redis is full, a coroutine waits to store its result witho
   await context.expect.poll(() => statesOf(waiting), patience).toEqual(waiting.map(() => 'SUCCESS'));
 });
 
-test.concurrent('Django queries in coroutines run concurrently, and their connections are closed', async (context) => {
+test.concurrent('Django queries in async tasks run concurrently, and their database connections are closed', async (context) => {
   const djangoApp = new URL('../celery/async_django.py', import.meta.url).pathname;
   const options = { app: djangoApp, connection: redis.connection(++databases), ...pythons[NEWEST_PYTHON] };
   const pod = await startLaunched({ ...options, podUid: 'django', pool: 'asyncio', concurrency: 10 });
@@ -230,7 +233,7 @@ test.concurrent('Django queries in coroutines run concurrently, and their connec
   context.expect(printed, pod.output()).toBe('5 opened, 0 open');
 });
 
-test.concurrent('arpeggio run awaits async tasks', async ({ expect, onTestFinished }) => {
+test.concurrent('the local runner `arpeggio run` awaits `async def` tasks', async ({ expect, onTestFinished }) => {
   const connection = redis.connection();
   const local = await startLocalCelery({ app, connection, concurrency: 1 });
   onTestFinished(() => local.stop());

@@ -45,7 +45,7 @@ const setups = [
 ] as const;
 
 describe.each(setups.slice(0, isFullRun ? undefined : 1))(
-  'batched Celery tasks on $broker with $pool',
+  'Celery tasks that process several calls as one batch ($broker, $pool pool)',
   ({ index, broker, pool }) => {
     const namespace = `batches-${index}`;
     let connection: TestConnection;
@@ -131,7 +131,7 @@ describe.each(setups.slice(0, isFullRun ? undefined : 1))(
         .toEqual(["KeyError('bad call')", 'Succeeded', "ValueError('bad batch')", "ValueError('bad batch')"]);
     });
 
-    test('a batched task works as a step of a Workflow and of a sent canvas', async () => {
+    test('a batched task works as a step of a Workflow and of a canvas that a client sends', async () => {
       const chain = [{ task: 'soon', args: ['again'] }, { task: 'fit' }, { task: 'soon' }];
       expect(await space.run('chain', { chain })).toMatchObject({ result: 86 });
       const install = `import sys; sys.path.append('${ROOT}/python'); import arpeggio_celery; arpeggio_celery.install(app)`;
@@ -157,7 +157,7 @@ describe.each(setups.slice(0, isFullRun ? undefined : 1))(
       ]);
     });
 
-    test('the calls of a killed pod run in another pod, and the calls of a batch share its run time', async () => {
+    test("the calls of a killed pod run in another pod, and a batch's run time is counted once, not for each call", async () => {
       const sentAtMs = Date.now();
       const lease = async () =>
         JSON.parse((await brokerKeysOf(connection).get(`arp:w:${podUid}.1`)) ?? '{}') as { workedMs: number };
@@ -172,7 +172,7 @@ describe.each(setups.slice(0, isFullRun ? undefined : 1))(
       await expect.poll(inFlight, patiently).toBe(0);
     });
 
-    test('after a crash of the container, the calls of its batch run one by one', async () => {
+    test('after a batch has crashed its container, the calls of that batch run one by one', async () => {
       await send('by_four', { s1: 'wait', s2: 2, s3: 3, s4: 4 });
       await expect.poll(batches, patiently).toHaveLength(1);
       await expect.poll(inFlight, patiently).toBe(4);
@@ -185,13 +185,16 @@ describe.each(setups.slice(0, isFullRun ? undefined : 1))(
       await expect.poll(() => brokerKeysOf(connection).hlen('arp:deaths'), patiently).toBe(0);
     });
 
-    test.runIf(pool === 'prefork')('the calls of a lost process fail, and the next batch runs', async () => {
-      await send('by_four', { r: 'exit', s: 2, t: 3, u: 4 });
-      await expect.poll(results('r', 'u'), patiently).toEqual(['WorkerLostError', 'WorkerLostError']);
-      await send('soon', { v: 1 });
-      await expect.poll(results('v'), patiently).toEqual([2]);
-      await expect.poll(inFlight, patiently).toBe(0);
-    });
+    test.runIf(pool === 'prefork')(
+      "when the worker process of a batch dies, the batch's calls fail with WorkerLostError, and the next batch runs",
+      async () => {
+        await send('by_four', { r: 'exit', s: 2, t: 3, u: 4 });
+        await expect.poll(results('r', 'u'), patiently).toEqual(['WorkerLostError', 'WorkerLostError']);
+        await send('soon', { v: 1 });
+        await expect.poll(results('v'), patiently).toEqual([2]);
+        await expect.poll(inFlight, patiently).toBe(0);
+      },
+    );
 
     test('a call that is buffered when the connection breaks runs once', async () => {
       await send('by_four', { w: 1 });
@@ -207,7 +210,7 @@ describe.each(setups.slice(0, isFullRun ? undefined : 1))(
         .toEqual([[1, 2, 2, 2]]);
     });
 
-    test('batches fill in a keyed queue, and a duplicate gets the result of its primary call', async () => {
+    test('batches still fill up in a queue that merges duplicate calls, and a duplicate gets the result of the call that ran', async () => {
       await pod.stop();
       await kubectl(
         'patch',
@@ -227,7 +230,7 @@ describe.each(setups.slice(0, isFullRun ? undefined : 1))(
     });
 
     test.runIf(index === 0)(
-      'the pool warns about a route of the app until a TaskQueue has the same route',
+      'the WorkerPool warns about a task route in the Celery app until a TaskQueue declares the same route',
       async () => {
         const condition = { kind: 'WorkerPool', namespace, name: 'cpu', type: 'SettingsSafe' } as const;
         const { message } = await untilCondition(cluster.api, { ...condition, reason: 'RoutesDiffer' });

@@ -21,34 +21,42 @@ async function start(connection: TestConnection, podUid: string, more: object): 
 test.each([
   ['Redis', 0],
   ['RabbitMQ', 1],
-])('on %s, each pod runs a broadcast once, even while it is full, and stores no result', async (broker, db) => {
-  const connection = withBroker(redis.connection(db), broker === 'Redis' ? undefined : rabbit.url);
-  await Promise.all(['a', 'b'].map((pod) => start(connection, pod, { consumeBroadcasts: true })));
-  const source = `from broadcasting import *
+])(
+  'on %s, each pod runs a broadcast task once, even while the pod is fully busy, and stores no result for it',
+  async (broker, db) => {
+    const connection = withBroker(redis.connection(db), broker === 'Redis' ? undefined : rabbit.url);
+    await Promise.all(['a', 'b'].map((pod) => start(connection, pod, { consumeBroadcasts: true })));
+    const source = `from broadcasting import *
 broadcast_to_idle_and_full_workers()
 print(*(each.decode() for name in ('idle', 'full') for each in sorted(notes.lrange(name, 0, -1))))
 print(notes.keys('*celery-task-meta-*'))`;
-  expect(await runPython({ app, connection }, source)).toBe('celery@a celery@b celery@a celery@b\n[]');
-  expect(await brokerKeysOf(connection).get('arp:w:a.1')).not.toContain('BroadcastsMissed');
-});
+    expect(await runPython({ app, connection }, source)).toBe('celery@a celery@b celery@a celery@b\n[]');
+    expect(await brokerKeysOf(connection).get('arp:w:a.1')).not.toContain('BroadcastsMissed');
+  },
+);
 
 test.each([
   ['5.7.0', 3],
   ['5.4.0', 4],
-] as const)('pods of Celery %s leave no binding of their own in Redis, however they end', async (release, db) => {
-  const connection = forRelease(release, redis.connection(db));
-  const settings = { consumeBroadcasts: true };
-  for (const [podUid, graceMs] of Object.entries({ stopped: 60_000, killed: 0 })) {
-    const pod = await startLaunched({ app, release, connection, podUid, pool: 'threads', settings });
-    onTestFinished(() => pod.stop(0));
-    const replies = await runPython({ app, release, connection }, 'print(app.control.ping(timeout=60, limit=1))');
-    expect(replies).toContain(`celery@${podUid}`);
-    await pod.stop(graceMs);
-  }
-  const keys = brokerKeysOf(connection);
-  const bound = await Promise.all(['celery.pidbox', 'everyone'].map((name) => keys.smembers(`_kombu.binding.${name}`)));
-  expect(bound).toEqual([['\x06\x16\x06\x16arpeggio.celery.pidbox'], ['celery\x06\x16\x06\x16arpeggio.everyone']]);
-});
+] as const)(
+  'pods of Celery %s leave no per-pod broadcast or remote control binding in Redis, even if they are killed',
+  async (release, db) => {
+    const connection = forRelease(release, redis.connection(db));
+    const settings = { consumeBroadcasts: true };
+    for (const [podUid, graceMs] of Object.entries({ stopped: 60_000, killed: 0 })) {
+      const pod = await startLaunched({ app, release, connection, podUid, pool: 'threads', settings });
+      onTestFinished(() => pod.stop(0));
+      const replies = await runPython({ app, release, connection }, 'print(app.control.ping(timeout=60, limit=1))');
+      expect(replies).toContain(`celery@${podUid}`);
+      await pod.stop(graceMs);
+    }
+    const keys = brokerKeysOf(connection);
+    const bound = await Promise.all(
+      ['celery.pidbox', 'everyone'].map((name) => keys.smembers(`_kombu.binding.${name}`)),
+    );
+    expect(bound).toEqual([['\x06\x16\x06\x16arpeggio.celery.pidbox'], ['celery\x06\x16\x06\x16arpeggio.everyone']]);
+  },
+);
 
 test('a pod that stops removes the binding of its worker_direct queue from Redis', async () => {
   const connection = redis.connection(5);
@@ -61,7 +69,7 @@ test('a pod that stops removes the binding of its worker_direct queue from Redis
   expect(await bound()).toEqual([]);
 });
 
-test('a pod reports missed broadcasts, stores the results of steps, refuses to grow, and lists a message without headers', async () => {
+test('a Celery pod that ignores broadcast queues reports them, still runs Workflows, refuses `pool_grow`, and lists a message without headers', async () => {
   const connection = redis.connection(2);
   const keys = brokerKeysOf(connection);
   const call = { id: 'from-go', task: 'note', args: ['x'], kwargs: {}, eta: new Date(Date.now() + 3_600_000) };

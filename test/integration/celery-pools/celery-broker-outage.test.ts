@@ -38,7 +38,7 @@ test.each([
   { broker: 'RabbitMQ', release: '5.7.0', pool: 'prefork', db: 3 },
   { broker: 'RabbitMQ', release: '5.2.7', pool: 'threads', db: 4 },
 ] as const)(
-  'messages that a pod of Celery $release sends survive an outage of $broker',
+  'task messages that a pod of Celery $release publishes survive an outage of $broker',
   async ({ broker, db, ...how }) => {
     const [isRedis, rabbit] = [broker === 'Redis', rabbits[how.release]];
     const connection = withBroker(redis.connection(db), isRedis ? undefined : rabbit.url);

@@ -48,7 +48,7 @@ test.each([
   { release: '5.7.0', pool: 'threads' },
   ...inFullRun({ release: '5.2.7', pool: 'threads' }),
 ] as const)(
-  'a worker of Celery $release, $pool, exits when its main process hangs, unless it is running a task',
+  'a Celery worker exits when its main process hangs, unless it is running a task (Celery $release, $pool pool)',
   async ({ release, pool }) => {
     const [busy, early, idle] = await Promise.all(
       ['busy', 'early', 'idle'].map((name) => start(name, { release, pool })),

@@ -53,7 +53,7 @@ async function lab(options: Partial<LaunchOptions> = {}) {
   return { client, link, pod, begun, sendUnheard, untilSettled };
 }
 
-test('a message is requeued if its worker is killed while the message is in transit', async () => {
+test('a message is requeued if its worker is killed after Redis has handed the message out but before it arrives', async () => {
   const { client, pod, sendUnheard } = await lab();
   await sendUnheard('on-its-way');
   process.kill(-pod.pid, 'SIGKILL');
@@ -71,15 +71,18 @@ test.each<Partial<LaunchOptions>>([
   { release: '5.7.0', pool: 'prefork' },
   { release: '5.2.7', pool: 'solo' },
   { requirements: withGreenPools, pool: 'gevent' },
-])('a message that is in transit when the connection breaks runs once, with the pool $pool', async (options) => {
-  const { begun, sendUnheard, untilSettled } = await lab(options);
-  (await sendUnheard('on-its-way')).cut();
-  await expect.poll(begun, within).toEqual(['on-its-way']);
-  await untilSettled();
-  expect(await begun()).toEqual(['on-its-way']);
-});
+])(
+  'a message that is on its way from Redis to the worker when the connection breaks runs once ($pool pool)',
+  async (options) => {
+    const { begun, sendUnheard, untilSettled } = await lab(options);
+    (await sendUnheard('on-its-way')).cut();
+    await expect.poll(begun, within).toEqual(['on-its-way']);
+    await untilSettled();
+    expect(await begun()).toEqual(['on-its-way']);
+  },
+);
 
-test('a claim that reaches Redis after the worker has abandoned it takes no message', async () => {
+test("a worker's fetch request that reaches Redis after the worker has given up on it takes no message from the queue", async () => {
   const { client, link, begun, untilSettled } = await lab();
   /** An idle worker claims when it sees that a further list is in use. */
   const holdClaim = async (step: number) => {
@@ -104,7 +107,7 @@ test.each([
   { acks: 'Late', want: ['ended', 'ended', 'next'] },
   { acks: 'Early', want: ['ended', 'next'] },
 ])(
-  'a task whose acknowledgement Redis lost, as in a fail-over, frees its permit when the worker reconnects: $acks',
+  'a task whose acknowledgement Redis lost stops counting against `maxInFlight` when its worker reconnects (acks: $acks)',
   async ({ acks, want }) => {
     const { client, begun, untilSettled } = await lab({ pool: 'threads', settings: { acks } });
     await client.hset('arp:traffic', 'celery', '0 1 0');
@@ -124,32 +127,37 @@ test.each([
 test.each([
   { order: 'round_robin', want: 'a1 b1 a2 b2 a3 a4 a5 late' },
   { order: 'priority', want: 'a1 a2 a3 a4 a5 b1 b2 late' },
-])('messages that are claimed together keep their priorities and the queue order $order', async ({ order, want }) => {
-  const OWN_SETTINGS = JSON.stringify({ broker_transport_options: { queue_order_strategy: order, ack_emulation: 0 } });
-  const own = { queues: ['a', 'b'], pool: 'threads', settings: { prefetch: 8 }, env: { OWN_SETTINGS } } as const;
-  const { client, begun, untilSettled } = await lab(own);
-  // Celery shuffles the queues. After one message of b, it is the turn of a.
-  await client.lpush('b', nap('b0', 'b'));
-  await expect.poll(begun, within).toEqual(['b0']);
-  const texts = (queue: string, count: number) =>
-    Array.from({ length: count }, (_, n) => nap(`${queue}${n + 1}`, queue));
-  const sending = client.multi().lpush('a\u0006\u00169', nap('late', 'a'));
-  await sending
-    .lpush('a', ...texts('a', 5))
-    .lpush('b', ...texts('b', 2))
-    .exec();
-  await expect.poll(begun, within).toHaveLength(9);
-  const reversed = 'b1 b2 a1 a2 a3 a4 a5 late';
-  expect(order === 'priority' ? [want, reversed] : [want]).toContain((await begun()).slice(1).join(' '));
-  await untilSettled();
-});
+])(
+  "messages that a worker fetches in one request keep their priorities and Celery's queue order strategy ($order)",
+  async ({ order, want }) => {
+    const OWN_SETTINGS = JSON.stringify({
+      broker_transport_options: { queue_order_strategy: order, ack_emulation: 0 },
+    });
+    const own = { queues: ['a', 'b'], pool: 'threads', settings: { prefetch: 8 }, env: { OWN_SETTINGS } } as const;
+    const { client, begun, untilSettled } = await lab(own);
+    // Celery shuffles the queues. After one message of b, it is the turn of a.
+    await client.lpush('b', nap('b0', 'b'));
+    await expect.poll(begun, within).toEqual(['b0']);
+    const texts = (queue: string, count: number) =>
+      Array.from({ length: count }, (_, n) => nap(`${queue}${n + 1}`, queue));
+    const sending = client.multi().lpush('a\u0006\u00169', nap('late', 'a'));
+    await sending
+      .lpush('a', ...texts('a', 5))
+      .lpush('b', ...texts('b', 2))
+      .exec();
+    await expect.poll(begun, within).toHaveLength(9);
+    const reversed = 'b1 b2 a1 a2 a3 a4 a5 late';
+    expect(order === 'priority' ? [want, reversed] : [want]).toContain((await begun()).slice(1).join(' '));
+    await untilSettled();
+  },
+);
 
 async function countClients(pattern: RegExp): Promise<number> {
   return String(await callRedis(server.url(), 'CLIENT', 'LIST')).match(pattern)?.length ?? 0;
 }
 const watching = () => countClients(/ flags=b .* cmd=blmove /g);
 
-test('an idle worker blocks on the lists in use, up to sixteen, and finds messages in the others', async () => {
+test('an idle Celery worker blocks on at most sixteen Redis lists, and still finds messages in its other lists', async () => {
   const queues = ['a', 'b', 'c', 'd', 'e'];
   const OWN_SETTINGS = JSON.stringify({ task_default_priority: 5 });
   // Behind the link the broker would count as another server than the results, and the worker would ping the latter.
@@ -169,7 +177,7 @@ test('an idle worker blocks on the lists in use, up to sixteen, and finds messag
   await expect.poll(watching, within).toBe(16);
 });
 
-test('a worker on standby pops from the standby list, and finds a message although all watchers are dead', async () => {
+test('an idle worker that leaves watching the queue to other workers still finds a message when all those workers are dead', async () => {
   const { client, pod, begun } = await lab({ pool: 'threads' });
   const whole = brokerOf(server.connection()).client;
   await expect.poll(watching, within).toBe(1);

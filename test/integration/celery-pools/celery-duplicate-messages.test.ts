@@ -32,7 +32,7 @@ async function startPod(options: Partial<LaunchOptions>, ...lines: readonly stri
 
 const member = "note.apply_async(['second'], task_id='m', group_id='header', group_index=0, chord=note.s())";
 
-test('on RabbitMQ a redelivered replacement runs, and a copy of the task that it replaced does not', async () => {
+test('on RabbitMQ, after `self.replace()`, a redelivered replacement task runs, but a redelivered copy of the original task does not', async () => {
   // With this header a message counts as redelivered, as all do after a restart of RabbitMQ.
   const again = `{'${republishedHeader}': True}`;
   await startPod(
@@ -47,7 +47,7 @@ test('on RabbitMQ a redelivered replacement runs, and a copy of the task that it
   expect(await begun()).toEqual(['delegate', 'replacement', 'last']);
 });
 
-test('on RabbitMQ a message that is sent again for lack of a confirmation runs once', async () => {
+test('on RabbitMQ, a message that is published again because its publisher confirm never came runs only once', async () => {
   await startPod(
     { connection: withBroker(redis.connection(), rabbit.url), settings: { doneSeconds: 600 } },
     "note.apply_async(['one'], task_id='one')",
@@ -60,7 +60,7 @@ test('on RabbitMQ a message that is sent again for lack of a confirmation runs o
   expect(await begun()).toEqual(['one', 'last']);
 });
 
-test('a task whose acknowledgement Celery drops with the connection is removed from the in-flight record, and runs once', async () => {
+test('a task whose acknowledgement is lost with the broker connection runs once, and does not stay listed as unacknowledged', async () => {
   await startPod(
     { connection: withBroker(redis.connection(), rabbit.url), env: { DROP_FIRST_ACK: '1' } },
     "note.delay('one')",
@@ -72,7 +72,7 @@ test('a task whose acknowledgement Celery drops with the connection is removed f
   expect(pod?.output()).toContain('Connection to broker lost');
 });
 
-test('the last member of a chord sends the body if the worker that had claimed it died', async () => {
+test("a chord's body is still sent if the worker that was about to send it died", async () => {
   await redis.resultKeys().mset(`${chordKey}.s`, 1, `${chordKey}.c`, 'token of a dead worker');
   await startPod({ release: '5.7.0' }, member);
   await expect.poll(() => redis.resultKeys().scard(`${chordKey}.d`), within).toBe(1);

@@ -159,7 +159,7 @@ const isInEveryRun = ({ pool, broker, isNative }: (typeof workers)[number]): boo
   pool === 'prefork' || (broker === 'Redis' && !isNative);
 
 test.concurrent.for(isFullRun ? workers : workers.filter(isInEveryRun))(
-  'however a task ends, it has one outcome and frees its slot: $name, $pool, $broker',
+  'however a task ends, it gets exactly one outcome and frees its place in the worker ($name, $pool, $broker)',
   async ({ pool, broker, isNative }, context) => {
     const slots = pool === 'solo' ? 1 : 4;
     const worker = await open(context, broker, { pool, isNative, slots, requirements: withGreenPools });
@@ -176,7 +176,7 @@ test.concurrent('after a lost connection, an older Celery gives no task to a bus
   await loseConnection(await open(context, 'Redis', { pool: 'prefork', isNative: false, slots: 4, release: '5.6.3' }));
 });
 
-test.concurrent('a task that waits for a thread when the connection to Redis breaks runs once', async (context) => {
+test.concurrent('a task that is waiting for a free thread when the connection to Redis breaks runs only once', async (context) => {
   const kind = { pool: 'threads', isNative: false, slots: 1, prefetch: 2 } as const;
   const { lab, ends, hasFreeSlots, holdsNothing } = await open(context, 'Redis', kind);
   await lab.send('first', { way: 'wait' });
@@ -194,7 +194,7 @@ test.concurrent.for([
   ['Redis', 'plain', '5.7.0'],
   ['RabbitMQ', 'keyed', '5.4.0'],
 ] as const)(
-  'a task whose process has not reported its start when the connection to %s breaks runs once, in a %s queue',
+  "a task runs once if the connection to %s breaks before its process has reported the task's start (%s queue)",
   async ([broker, queue, release], context) => {
     const kind = { pool: 'prefork', isNative: false, slots: 1, release } as const;
     const { lab, ends, hasFreeSlots, holdsNothing } = await open(context, broker, kind);
@@ -219,7 +219,7 @@ test.concurrent.for([
   { breaks: 'twice', release: '5.7.0' },
   ...inFullRun({ breaks: 'twice', release: '5.4.0' } as const),
 ] as const)(
-  'a task that waits for the replacement of its process runs once if the connection breaks $breaks, in Celery $release',
+  'a task that waits for a worker process to be restarted runs once if the broker connection breaks $breaks (Celery $release)',
   async ({ breaks, release }, context) => {
     const settings = { loads_while_told: true, worker_proc_alive_timeout: 600 };
     const kind = { pool: 'prefork', isNative: false, slots: 1, settings, release } as const;
@@ -264,7 +264,7 @@ test.concurrent.for([
   },
 );
 
-test.concurrent("the app's settings apply like the options of a task, and onLost: Fail overrides them", async (context) => {
+test.concurrent('the app-wide `task_reject_on_worker_lost` reruns a task whose process died, unless the task has `onLost: Fail`', async (context) => {
   const settings = { task_acks_late: true, task_reject_on_worker_lost: true };
   const { lab, ends, holdsNothing } = await open(context, 'Redis', {
     pool: 'threads',
@@ -292,47 +292,53 @@ test.concurrent.for([
   { name: 'the newest Celery', kind: {} },
   // Only the oldest Python gets py-amqp 5.3.
   { name: 'the oldest Celery', kind: { release: '5.2.7', pythonVersion: OLDEST_PYTHON } },
-] as const)('a task can send again after a publish was interrupted or refused: $name', async ({ kind }, context) => {
-  const { lab, ends } = await open(context, 'RabbitMQ', { pool: 'prefork', isNative: false, slots: 1, ...kind });
-  const way = 'interrupt sending';
-  for (const [id, call, outcome] of [
-    ['soft limit in a read', { way, detail: ['SIGUSR1', '_read'] }, failed('SoftTimeLimitExceeded')],
-    ['soft limit in a write', { way, detail: ['SIGUSR1', '_write'] }, failed('SoftTimeLimitExceeded')],
-    ['SIGTERM in a read', { way, detail: ['SIGTERM', '_read'] }, failed('WorkerLostError')],
-    ['missing exchange', { way: 'send to a missing exchange' }, succeeded()],
-  ] as const) {
-    await lab.send(id, call);
-    await ends({ [id]: outcome, [`after ${id}`]: succeeded() });
-  }
-});
+] as const)(
+  'a worker process can publish tasks again after an earlier publish was interrupted or refused ($name)',
+  async ({ kind }, context) => {
+    const { lab, ends } = await open(context, 'RabbitMQ', { pool: 'prefork', isNative: false, slots: 1, ...kind });
+    const way = 'interrupt sending';
+    for (const [id, call, outcome] of [
+      ['soft limit in a read', { way, detail: ['SIGUSR1', '_read'] }, failed('SoftTimeLimitExceeded')],
+      ['soft limit in a write', { way, detail: ['SIGUSR1', '_write'] }, failed('SoftTimeLimitExceeded')],
+      ['SIGTERM in a read', { way, detail: ['SIGTERM', '_read'] }, failed('WorkerLostError')],
+      ['missing exchange', { way: 'send to a missing exchange' }, succeeded()],
+    ] as const) {
+      await lab.send(id, call);
+      await ends({ [id]: outcome, [`after ${id}`]: succeeded() });
+    }
+  },
+);
 
 const asSuspect = { arpeggio_suspect: [0, 'dead.1', 1] };
 
 test.concurrent.for([
   { name: 'the task behind a suspect', first: asSuspect, second: {} },
   { name: 'a suspect behind another task', first: {}, second: asSuspect },
-])('on RabbitMQ, $name keeps waiting while Redis is down', async ({ first, second }, context) => {
-  const { lab, ends } = await open(context, 'RabbitMQ', {
-    pool: 'threads',
-    isNative: false,
-    slots: 2,
-    canLoseResults: true,
-  });
-  await lab.brokerKeys.hset('arp:deaths', 'dead.1', 1);
-  await lab.send('first', { way: 'wait' }, first);
-  await ends({ first: stillRuns });
-  await lab.send('second', { way: 'return' }, second);
-  await lab.until(async () => expect(await lab.held()).toBe(2));
+])(
+  'on RabbitMQ, a task suspected of crashing a worker shares the worker with no other task, even while Redis is down: $name waits',
+  async ({ first, second }, context) => {
+    const { lab, ends } = await open(context, 'RabbitMQ', {
+      pool: 'threads',
+      isNative: false,
+      slots: 2,
+      canLoseResults: true,
+    });
+    await lab.brokerKeys.hset('arp:deaths', 'dead.1', 1);
+    await lab.send('first', { way: 'wait' }, first);
+    await ends({ first: stillRuns });
+    await lab.send('second', { way: 'return' }, second);
+    await lab.until(async () => expect(await lab.held()).toBe(2));
 
-  // The worker looks at a waiting task five times a second, and tries Redis for it each time.
-  const away = await serverThatHangsUp(context);
-  lab.toResults.pointAt(away.port);
-  await lab.until(() => expect(away.calls()).toBeGreaterThan(20));
-  lab.toResults.pointAt(redisPortOf({ redis: besideRabbit }));
-  expect((await lab.outcomes(['second']))['second']?.runs).toBe(0);
-  await lab.client.set('open:first', '');
-  await ends({ first: succeeded(), second: succeeded() });
-});
+    // The worker looks at a waiting task five times a second, and tries Redis for it each time.
+    const away = await serverThatHangsUp(context);
+    lab.toResults.pointAt(away.port);
+    await lab.until(() => expect(away.calls()).toBeGreaterThan(20));
+    lab.toResults.pointAt(redisPortOf({ redis: besideRabbit }));
+    expect((await lab.outcomes(['second']))['second']?.runs).toBe(0);
+    await lab.client.set('open:first', '');
+    await ends({ first: succeeded(), second: succeeded() });
+  },
+);
 
 async function serverThatHangsUp(context: TestContext): Promise<{ readonly port: number; calls(): number }> {
   let calls = 0;

@@ -24,7 +24,7 @@ test('Celery and TypeScript pools lose no task while their workers are killed', 
   expect(ended).toBe(300);
 }, 600_000);
 
-test('the endurance check detects a worker that acknowledges RabbitMQ messages before it has recorded them', async () => {
+test('the endurance test detects lost tasks when a deliberately faulty worker acknowledges RabbitMQ messages too early', async () => {
   const { faults } = await endureCelery({
     ...deaths,
     tasks: 200,

@@ -55,7 +55,7 @@ function lab() {
   return { client, broker, start, textOf, send, begun, read };
 }
 
-test("a worker's in-flight messages are counted by queue, except those that wait for their eta", async () => {
+test("a worker's unacknowledged messages are counted by queue, except for messages that wait for their eta", async () => {
   const { broker, start, send, begun, read } = lab();
   await broker.schedule.setEnabled('celery', false);
   await start('pod-a', { queues: ['celery', 'other'], concurrency: 2 });
@@ -69,7 +69,7 @@ test("a worker's in-flight messages are counted by queue, except those that wait
   expect(waiting.get('celery')).toBe(0);
 });
 
-test('the messages of a deleted pod return unchanged to the front of their queue', async () => {
+test('the unacknowledged messages of a deleted pod return unchanged to the front of their queue', async () => {
   const { broker, start, textOf, begun, read } = lab();
   const pod = await start('pod-a');
   // No encoder of ours: numbers and spaces must stay as they are.
@@ -92,7 +92,7 @@ test('the messages of a deleted pod return unchanged to the front of their queue
   expect(await server.brokerKeys().hlen('arp:books')).toBe(0);
 });
 
-test('a restarted container no longer counts as holding its earlier messages', async () => {
+test('messages that a container held before its restart count as abandoned, and can be requeued', async () => {
   const { broker, start, send, begun, read } = lab();
   const pod = await start('pod-a');
   await send('wait', 'one');
@@ -106,7 +106,7 @@ test('a restarted container no longer counts as holding its earlier messages', a
   expect((await read('pod-a')).taken).toEqual([{ podUid: 'pod-a', incarnation: 2, queue: 'celery', count: 1 }]);
 });
 
-test('an operator that starts later finds the in-flight messages of a vanished pod', async () => {
+test("an operator that starts after a pod has vanished requeues that pod's unacknowledged messages", async () => {
   const { broker, start, send, begun, read } = lab();
   const pod = await start('pod-a');
   await send('wait', 'one');
@@ -129,7 +129,7 @@ test('an operator that starts later finds the in-flight messages of a vanished p
   bench.end();
 });
 
-test("an operator does not see another cluster's workers, but finds their messages", async () => {
+test('an operator does not count the workers of another cluster on the same Redis, but can find the tasks that they hold', async () => {
   const { broker, start, send, begun, read } = lab();
   await start('pod-a', { cluster: 'there' });
   await send('wait', 'one');
@@ -138,7 +138,7 @@ test("an operator does not see another cluster's workers, but finds their messag
   expect(await broker.find('celery', new Set(['one']))).toEqual(new Set(['one']));
 });
 
-test('the in-flight messages of a deleted namespace or a lost cluster are requeued after ten minutes of silence', async () => {
+test('the unacknowledged messages of workers in a deleted namespace or a lost cluster are requeued after ten minutes of silence', async () => {
   const { broker, start, send, begun, read } = lab();
   const pod = await start('pod-a', { cluster: 'before' });
   await send('wait', 'one');
@@ -152,7 +152,7 @@ test('the in-flight messages of a deleted namespace or a lost cluster are requeu
   expect(await server.brokerKeys().llen('celery')).toBe(1);
 });
 
-test('in-flight messages are also counted for a worker that holds very many', async () => {
+test('unacknowledged messages are still counted for a worker that holds very many', async () => {
   const { textOf, read } = lab();
   const name = 'here:ml:cpu:pod-a.1';
   const hold = async (tags: readonly string[], text: string): Promise<void> => {
@@ -172,7 +172,7 @@ test('in-flight messages are also counted for a worker that holds very many', as
   await until(async () => expect((await read()).taken?.[0]?.count).toBe(1));
 });
 
-test('a task that kills its container runs alone and fails after three crashes, while the task that ran beside it succeeds', async () => {
+test('a task that crashes its container is rerun alone and fails after three crashes, while the task that ran beside it succeeds', async () => {
   const { client, broker, start, send, begun } = lab();
   await send('wait', 'good');
   const errback =
@@ -211,7 +211,7 @@ test('a task that kills its container runs alone and fails after three crashes, 
   });
 });
 
-test('a dead letter that is sent again runs, and its result replaces the failure', async () => {
+test('a dead-lettered task that is sent again runs, and its result replaces the stored failure', async () => {
   const { start, send } = lab();
   await send('add', 'sum', {
     argsText: '[1,2]' as JsonText,
@@ -234,7 +234,7 @@ test('a dead letter that is sent again runs, and its result replaces the failure
   });
 });
 
-test('a task with retry.escalateTo fails after the first crash of its worker, and does not become a dead letter', async () => {
+test('a task with `retry.escalateTo` (retry on another queue) fails after the first crash of its worker, and is not dead-lettered', async () => {
   const { broker, start, send } = lab();
   await send('kill', 'greedy', { headers: new Map([['arpeggio_most_deaths', '1' as JsonText]]) });
   const pod = await start('pod-a', { concurrency: 2 });
@@ -248,7 +248,7 @@ test('a task with retry.escalateTo fails after the first crash of its worker, an
   expect(await server.brokerKeys().llen('arp:dead:celery')).toBe(0);
 });
 
-test('a cordoned worker finishes its task, and takes no other until the cordon is lifted', async () => {
+test('a worker that the operator marks for removal finishes its task, and takes no other until the mark is lifted', async () => {
   const { client, broker, start, send, begun, read } = lab();
   await start('pod-a', { concurrency: 2 });
   await send('wait', 'one');
@@ -309,7 +309,7 @@ test('a worker that is asked to stop finishes its task, takes no other, and leav
   expect(await server.brokerKeys().hlen('arp:books')).toBe(0);
 });
 
-test('a worker that consumes nothing although messages wait exits, so that its container restarts', async () => {
+test('a worker exits, so that its container restarts, if it consumes nothing although messages are waiting', async () => {
   const { start, send } = lab();
   const pod = await start('pod-a', { env: { DEAF: '1' }, settings: { idleSeconds: 1 } });
   await send('wait', 'one');
@@ -318,7 +318,7 @@ test('a worker that consumes nothing although messages wait exits, so that its c
   expect(pod.output()).toContain('consumed none for 1 s; closing its broker connections');
 });
 
-test('a message of a topic exchange goes back to the queue that it came from', async () => {
+test('a requeued message of a topic exchange goes back to the queue that it came from', async () => {
   const { broker, start, begun, read } = lab();
   const options = { app, connection: server.connection() };
   const pod = await start('pod-a', { queues: ['images', 'videos'] });
@@ -351,7 +351,7 @@ test('a worker does not run a task that was cancelled before the worker started'
   await until(async () => expect(await begun()).toEqual(['one']));
 });
 
-test('a message whose sender named no exchange goes back to its queue', async () => {
+test('a requeued message whose sender named no exchange goes back to its queue', async () => {
   const { broker, textOf, read } = lab();
   const name = 'here:ml:cpu:pod-a.1';
   await server.brokerKeys().hset('arp:books', name, '{"queues":["celery"]}');

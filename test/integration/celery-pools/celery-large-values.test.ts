@@ -43,117 +43,120 @@ afterAll(async () => {
   await Promise.all([redis.stop(), objects.stop()]);
 });
 
-describe.each(kinds)('a pool of unmodified Celery %s with %s', (release, pool) => {
-  let connection: TestConnection;
-  let pod: BoundProcess;
-  let worker: WorkerProcess;
-  let workflows: CeleryWorkflows;
+describe.each(kinds)(
+  'with large values passed by reference through an object store, a worker of unmodified Celery %s (%s pool)',
+  (release, pool) => {
+    let connection: TestConnection;
+    let pod: BoundProcess;
+    let worker: WorkerProcess;
+    let workflows: CeleryWorkflows;
 
-  beforeAll(async () => {
-    connection = {
-      ...forRelease(release, redis.connection(kinds.findIndex(([one, other]) => one === release && other === pool))),
-      ...objects.keys,
-    };
-    const env = { ARPEGGIO_CA_FILE: caFile };
-    const tasks = join(REPOSITORY, 'test', 'integration', 'tasks');
-    [pod, worker] = await Promise.all([
-      startLaunched({
-        ...(pool === 'gevent' ? { requirements: withGreenPools } : { release }),
-        ...(release === '5.7.0' && { pythonVersion: NEWEST_PYTHON }),
-        pool,
-        app,
-        connection: { ...connection, ...storeKeys },
-        podUid: 'pod-a',
-      }),
-      startWorker({ connection, tasks, queues: 'typescript', podUid: 'pod-b', env }),
-    ]);
-    workflows = await CeleryWorkflows.open(connection, 'celery', { valuesAbove: 64 * 1024 });
-  });
-
-  afterAll(async () => {
-    workflows.close();
-    pod.child.kill('SIGKILL');
-    await worker.stop('SIGKILL');
-  });
-
-  async function resultOf(spec: object): Promise<unknown> {
-    const { result, state } = await workflows.run(spec);
-    if (state !== 'Succeeded') throw new Error(`${result}: ${pod.output().slice(-3_000)}`);
-    return JSON.parse(result);
-  }
-
-  const make = (mebibytes: number): object => ({ task: 'make_text', args: [mebibytes], immutable: true });
-
-  test('gets large values as arguments, inside lists and as keyword arguments', async () => {
-    const spec = {
-      chain: [
-        { ...make(2), name: 'two' },
-        { group: [make(3), make(0)] },
-        { task: 'measure', args: [1], kwargs: { named: { $result: 'two' } } },
-      ],
-    };
-    expect(await resultOf(spec)).toEqual([[[3 * MIB, 0], 1], { named: 2 * MIB }]);
-  });
-
-  test('names its worker in the result of a cached task, as a TypeScript worker does', async () => {
-    const cached = { task: 'measure', immutable: true, cache: { ttl: '1h' } };
-    await resultOf({ group: [cached, { ...cached, args: [1], queue: 'typescript' }] });
-    const { entries } = await new RedisCacheStore({ ...resultsOf(connection), namespaceUid: 'test' }).page('0', 0);
-    const named = entries
-      .filter(({ origin }) => origin.task === 'measure')
-      .flatMap(({ origin }) => origin.images ?? []);
-    expect(new Set(named).size).toBe(2);
-  });
-
-  test('exchanges large values with tasks in TypeScript', async () => {
-    const typescript = { queue: 'typescript' };
-    expect(await resultOf({ chain: [make(2), { task: 'measure', ...typescript }] })).toEqual([2 * MIB]);
-    const spec = { chain: [{ ...make(2), ...typescript }, { task: 'same' }, { task: 'measure' }] };
-    expect(await resultOf(spec)).toEqual([[MIB], {}]);
-  });
-
-  test.each(['celery', 'typescript'])(
-    'stores the full value, not a reference, under an id that a client gave: %s',
-    async (queue) => {
-      const plan = planWithIds({ chain: [{ ...make(2), queue }, { task: 'measure' }] }, (name) => `${queue}-${name}`);
-      const { state } = await (await workflows.startPlan(plan)).ended;
-      expect(state).toBe('Succeeded');
-      await expect
-        .poll(() => workflows.resultKeys.strlen(`celery-task-meta-${queue}-make_text`))
-        .toBeGreaterThan(2 * MIB);
-      expect(await workflows.resultKeys.get(`celery-task-meta-${queue}-make_text`)).toSatisfy((text: string) =>
-        isResultCopy(text),
-      );
-    },
-  );
-
-  test('gets large values again in a retry, whose message has only the references', async () => {
-    expect(await resultOf({ chain: [make(2), { task: 'again' }] })).toEqual([2 * MIB, 1, true]);
-  });
-
-  test('passes a large value to an errback by keyword, with references to the arguments of the failed task', async () => {
-    const on_fail = { task: 'on_fail', kwargs: { text: { $result: 'made' } } };
-    const { state } = await workflows.run({
-      chain: [
-        { ...make(2), name: 'made' },
-        { task: 'fail', linkError: [on_fail] },
-      ],
+    beforeAll(async () => {
+      connection = {
+        ...forRelease(release, redis.connection(kinds.findIndex(([one, other]) => one === release && other === pool))),
+        ...objects.keys,
+      };
+      const env = { ARPEGGIO_CA_FILE: caFile };
+      const tasks = join(REPOSITORY, 'test', 'integration', 'tasks');
+      [pod, worker] = await Promise.all([
+        startLaunched({
+          ...(pool === 'gevent' ? { requirements: withGreenPools } : { release }),
+          ...(release === '5.7.0' && { pythonVersion: NEWEST_PYTHON }),
+          pool,
+          app,
+          connection: { ...connection, ...storeKeys },
+          podUid: 'pod-a',
+        }),
+        startWorker({ connection, tasks, queues: 'typescript', podUid: 'pod-b', env }),
+      ]);
+      workflows = await CeleryWorkflows.open(connection, 'celery', { valuesAbove: 64 * 1024 });
     });
-    expect(state).toBe('Failed');
-    const [args, length] = JSON.parse((await workflows.redis.lpop('test:failed')) ?? 'null') as [unknown[], number];
-    expect(length).toBe(2 * MIB);
-    expect(args).toEqual([{ 'arpeggio.dev/value': expect.stringMatching(/^s3:/) as string, bytes: 2 * MIB + 2 }]);
-  });
 
-  test('gets large values in tasks whose app wraps the call', async () => {
-    expect(await resultOf({ chain: [make(2), { task: 'in_context' }] })).toEqual(['in context', 2 * MIB]);
-  });
-});
+    afterAll(async () => {
+      workflows.close();
+      pod.child.kill('SIGKILL');
+      await worker.stop('SIGKILL');
+    });
+
+    async function resultOf(spec: object): Promise<unknown> {
+      const { result, state } = await workflows.run(spec);
+      if (state !== 'Succeeded') throw new Error(`${result}: ${pod.output().slice(-3_000)}`);
+      return JSON.parse(result);
+    }
+
+    const make = (mebibytes: number): object => ({ task: 'make_text', args: [mebibytes], immutable: true });
+
+    test('gets large values as arguments, inside lists and as keyword arguments', async () => {
+      const spec = {
+        chain: [
+          { ...make(2), name: 'two' },
+          { group: [make(3), make(0)] },
+          { task: 'measure', args: [1], kwargs: { named: { $result: 'two' } } },
+        ],
+      };
+      expect(await resultOf(spec)).toEqual([[[3 * MIB, 0], 1], { named: 2 * MIB }]);
+    });
+
+    test('records its worker image with a cached task result, as a TypeScript worker does', async () => {
+      const cached = { task: 'measure', immutable: true, cache: { ttl: '1h' } };
+      await resultOf({ group: [cached, { ...cached, args: [1], queue: 'typescript' }] });
+      const { entries } = await new RedisCacheStore({ ...resultsOf(connection), namespaceUid: 'test' }).page('0', 0);
+      const named = entries
+        .filter(({ origin }) => origin.task === 'measure')
+        .flatMap(({ origin }) => origin.images ?? []);
+      expect(new Set(named).size).toBe(2);
+    });
+
+    test('exchanges large values with tasks in TypeScript', async () => {
+      const typescript = { queue: 'typescript' };
+      expect(await resultOf({ chain: [make(2), { task: 'measure', ...typescript }] })).toEqual([2 * MIB]);
+      const spec = { chain: [{ ...make(2), ...typescript }, { task: 'same' }, { task: 'measure' }] };
+      expect(await resultOf(spec)).toEqual([[MIB], {}]);
+    });
+
+    test.each(['celery', 'typescript'])(
+      'stores the full result, not a reference, under a task id that the client chose (queue %s)',
+      async (queue) => {
+        const plan = planWithIds({ chain: [{ ...make(2), queue }, { task: 'measure' }] }, (name) => `${queue}-${name}`);
+        const { state } = await (await workflows.startPlan(plan)).ended;
+        expect(state).toBe('Succeeded');
+        await expect
+          .poll(() => workflows.resultKeys.strlen(`celery-task-meta-${queue}-make_text`))
+          .toBeGreaterThan(2 * MIB);
+        expect(await workflows.resultKeys.get(`celery-task-meta-${queue}-make_text`)).toSatisfy((text: string) =>
+          isResultCopy(text),
+        );
+      },
+    );
+
+    test('gets large values again in a retry, whose message has only the references', async () => {
+      expect(await resultOf({ chain: [make(2), { task: 'again' }] })).toEqual([2 * MIB, 1, true]);
+    });
+
+    test("gives an errback a large keyword argument in full, but the failed task's large arguments only as references", async () => {
+      const on_fail = { task: 'on_fail', kwargs: { text: { $result: 'made' } } };
+      const { state } = await workflows.run({
+        chain: [
+          { ...make(2), name: 'made' },
+          { task: 'fail', linkError: [on_fail] },
+        ],
+      });
+      expect(state).toBe('Failed');
+      const [args, length] = JSON.parse((await workflows.redis.lpop('test:failed')) ?? 'null') as [unknown[], number];
+      expect(length).toBe(2 * MIB);
+      expect(args).toEqual([{ 'arpeggio.dev/value': expect.stringMatching(/^s3:/) as string, bytes: 2 * MIB + 2 }]);
+    });
+
+    test('gets large values in tasks whose Celery app wraps each task call', async () => {
+      expect(await resultOf({ chain: [make(2), { task: 'in_context' }] })).toEqual(['in context', 2 * MIB]);
+    });
+  },
+);
 
 const strays: readonly CeleryRelease[] = ['5.7.0', '5.2.7'];
 
 test.each(strays)(
-  'a task of Celery %s fails with a specific error if its large value cannot be stored or read',
+  'a task of Celery %s fails with a specific error if its large argument or result cannot be read from or written to storage',
   async (release) => {
     const connection = { ...redis.connection(6 + strays.indexOf(release)), ...storeKeys };
     const wrong = { ...connection, valuesSecretKey: 'another' };
@@ -175,7 +178,7 @@ test.each(strays)(
   },
 );
 
-test('a Celery worker outside pools fails a task with a large argument as ValueUnavailable, and never passes it the reference', async () => {
+test('a Celery worker outside any WorkerPool fails a task with ValueUnavailable if an argument is only a reference to a large stored value', async () => {
   const connection = { ...redis.connection(5), ...storeKeys };
   const [pod, plain, workflows] = await Promise.all([
     startLaunched({ app, podUid: 'pod-a', connection }),

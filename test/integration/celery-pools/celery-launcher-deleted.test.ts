@@ -12,7 +12,7 @@ import { redisFixture } from '../../support/redis/fixture.ts';
 const redis = redisFixture();
 const patiently = { timeout: 60_000 };
 
-test("a worker replaces its processes and drains after the launcher's file is deleted", async () => {
+test('a Celery worker still replaces its processes and shuts down gracefully after the script that started it is deleted', async () => {
   const [app, connection] = [join(import.meta.dirname, '../celery/pods.py'), redis.connection()];
   const notes = resultsOf(connection).client;
   const pod = await startLaunched({ app, connection, podUid: 'pod', args: ['--max-tasks-per-child', '1'] });

@@ -93,7 +93,7 @@ test.each([
     want: ['MIG-a,MIG-b', 'MIG-c,MIG-d'],
   },
 ])(
-  'each process of a worker sees only its own devices, selected by their $why',
+  'each process of a Celery worker sees only its own GPUs, selected by their $why',
   async ({ devices, env, variable, want }) => {
     const connection = redis.connection(2);
     // Each task gets a new process, which takes over the devices of the one before.
@@ -113,7 +113,7 @@ print(any(one is not other and one[0] == other[0] and one[1] < other[2] and othe
   },
 );
 
-test("a pool's settings override those of a Django project, with or without Celery's prefix", async () => {
+test("a WorkerPool's settings override the Celery settings of a Django project, with or without the CELERY_ prefix", async () => {
   // The project's settings have no prefixes.
   const connection = { ...redis.connection(1), keyPrefix: '', resultKeyPrefix: '' };
   const options = { app: django, connection, requirements: withGreenPools };
@@ -148,7 +148,7 @@ test.each([
   expect([pod.child.exitCode, pod.output().trim().split('\n').at(-1)]).toEqual([78, expect.stringContaining(sentence)]);
 });
 
-test('Celery 5.2 ends with a failure after an unrecoverable error, so that its pool can show the error', async () => {
+test('a Celery 5.2 worker exits with a failure code after an unrecoverable error, so that its WorkerPool can show the error', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'arpeggio-old-redis-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   writeFileSync(join(folder, 'sitecustomize.py'), 'import redis; redis.VERSION = (3, 0, 0)');
@@ -158,7 +158,7 @@ test('Celery 5.2 ends with a failure after an unrecoverable error, so that its p
   expect([pod.child.exitCode, crashMessageOf(pod.output())]).toEqual([1, expect.stringContaining('requires redis-py')]);
 });
 
-test('a traceback names file and line of the launcher, and shows the line', async () => {
+test("a traceback through Arpeggio's Celery start-up script shows the file name, line number and source line", async () => {
   const pod = await launchCelery({ app: '/tmp/nowhere.py', connection: redis.connection(), podUid: 'traceback' });
   await once(pod.child, 'close');
   const [, line = '', text] =
@@ -181,7 +181,7 @@ test.each([
     'import kombu.transport.redis as module; del module.MultiChannelPoller',
   ],
 ])(
-  'the launcher refuses a Celery release with unexpected internals, and names the cause: %s',
+  'a worker refuses to start on a Celery release with unexpected internals, and names the cause: %s',
   async (trouble, change) => {
     const folder = mkdtempSync(join(tmpdir(), 'arpeggio-other-celery-'));
     onTestFinished(() => rmSync(folder, { recursive: true }));
@@ -195,7 +195,7 @@ test.each([
   },
 );
 
-test('a launcher that exceeds the size limit of a command-line argument still reaches Python', async () => {
+test("Arpeggio's Celery start-up script reaches Python although it exceeds the size limit of one command-line argument", async () => {
   const noise = createHash('shake256', { outputLength: 300_000 }).digest('hex');
   const main = `import sys\nnoise = '${noise}'\ndef main(): print(len(noise), *sys.argv[1:])`;
   const { words } = packLauncher({ ...pythonSources(), 'arpeggio_launcher/__main__.py': main });
@@ -222,7 +222,7 @@ def main():
     print([path for path in sources if code_of(packed[path]) != code_of(sources[path])])
     print(sum(map(len, packed.values())) < 0.9 * sum(map(len, sources.values())))`;
 
-test('the packed modules lack only comments and docstrings, and their code keeps its lines and columns', async () => {
+test("packing Arpeggio's Celery start-up script removes only comments and docstrings, and keeps the code's lines and columns", async () => {
   const modules = Object.entries(pythonSources())
     .filter(([path]) => !path.startsWith('pod_commands/'))
     .map(([path, source]) => [path.replace('__main__', 'entry'), source] as const);
@@ -236,7 +236,7 @@ test('the packed modules lack only comments and docstrings, and their code keeps
   expect(execFileSync(await celeryPython({}), ['-c', ...words], { input, encoding: 'utf8' })).toBe('[]\nTrue\n');
 });
 
-test('a worker waits for an unreachable broker, and logs that', async () => {
+test('a Celery worker waits for an unreachable broker, and logs that it is waiting', async () => {
   const pod = await launchCelery({
     app,
     connection: realisticConnection(`redis://:secret@127.0.0.1:${await freePort()}`),
@@ -254,7 +254,7 @@ test('a worker waits for an unreachable broker, and logs that', async () => {
 const rights = '~ml:* resetchannels &ml:* &ml:celery-task-meta-* &ml:/0.celery.pidbox &ml:/0.celeryev/worker.* +@all';
 
 test.each<CeleryRelease>(['5.2.7', '5.7.0'])(
-  "a worker of %s uses only its namespace's keys, so it works with an account that is limited to them",
+  "a worker of Celery %s uses only its namespace's Redis keys, so it works with a Redis account that is limited to those keys",
   async (release) => {
     const client = redis.client();
     const words = ['on', '>pw', ...rights.split(' '), '-@admin', '-@dangerous', '+info'];

@@ -86,9 +86,9 @@ const died = 'a process died with signal 9 (SIGKILL) while it was loading';
 const otherPrefork = inFullRun({ release: '5.2.7' }, { env: { START_METHOD: 'spawn' } });
 
 describe.each<Setup>([{ broker: 'Redis' }, ...inFullRun({ broker: 'RabbitMQ' }), ...otherPrefork])(
-  'a Celery pod with %j',
+  'a Celery pod whose processes are slow to initialise (%j)',
   (setup) => {
-    test('gives each process tasks once it has loaded, and lets a replacement process load for as long as it needs', async () => {
+    test('gives a process tasks only once it has initialised, and lets a replacement process take as long as it needs', async () => {
       const worker = await start({ ...setup, spec: { concurrency: 2 } });
       const { pod, queue, write, read, lease, python, send, renewals, isReady } = worker;
       await eventually(() => read('began-2')).toBe('');
@@ -114,7 +114,7 @@ describe.each<Setup>([{ broker: 'Redis' }, ...inFullRun({ broker: 'RabbitMQ' }),
       expect(pod.process.child.exitCode).toBe(0);
     });
 
-    test('requeues the task of processes that keep dying as they load, and then fails', async () => {
+    test('requeues the waiting task and exits with an error if its processes keep dying as they initialise', async () => {
       const options = { ...setup, spec: { prefetch: 2 }, celery: { maxTasksPerChild: 1 } };
       const { queue, write, read, lease, python, send, exit } = await start(options, ['ok', 'die']);
       await send(['a', 'b']);
@@ -139,10 +139,10 @@ describe.each<Setup>([
     { celery: { pool: 'asyncio' } },
     { broker: 'RabbitMQ', env: { HOOK: 'worker_ready' } },
   ),
-])('an exception in a startup hook, with %j,', (setup) => {
+])("an exception in a Celery worker's startup hook (%j)", (setup) => {
   const error = raised(setup.env?.['HOOK']);
 
-  test('is reported after the load, and the pod still runs tasks', async () => {
+  test('is reported, and the pod still becomes ready and runs tasks', async () => {
     const { write, read, lease, send, isReady } = await start(setup);
     await eventually(lease).toMatchObject({ isLoading: true, loadingSinceMs: expect.any(Number) as number });
     expect(isReady()).toBe(false);
@@ -153,14 +153,14 @@ describe.each<Setup>([
     expect(isReady()).toBe(true);
   });
 
-  test('fails a pod with failOnStartupError', async () => {
+  test('fails the pod if `failOnStartupError` is set', async () => {
     const { exit } = await start({ ...setup, celery: { ...setup.celery, failOnStartupError: true } }, ['raise']);
     await eventually(exit).toEqual([78, `StartupFailed: ${error}`]);
   });
 });
 
 test.each([{ env: { HOOK: 'worker_init' } }, ...inFullRun({ env: { HOOK: 'worker_process_init' } })])(
-  'a hook that exits because of an exception fails the pod with that exception (%j)',
+  'a startup hook that exits because of an exception fails the pod with that exception (%j)',
   async (setup) => {
     const { exit } = await start(setup, ['exit', 'exit', 'exit']);
     const error = `a ${setup.env.HOOK} hook exited after FileNotFoundError: missing.bin`;
@@ -169,7 +169,7 @@ test.each([{ env: { HOOK: 'worker_init' } }, ...inFullRun({ env: { HOOK: 'worker
 );
 
 test.each(['gevent', ...inFullRun('eventlet' as const)] as const)(
-  'a %s pod keeps its lease during a hook that never yields',
+  'a pod with the %s pool keeps sending heartbeats during a startup hook that never yields',
   async (pool) => {
     const { write, read, lease, send, renewals } = await start({ celery: { pool }, env: { HOOK: 'worker_init' } });
     await renewals(2);
@@ -181,7 +181,7 @@ test.each(['gevent', ...inFullRun('eventlet' as const)] as const)(
 );
 
 test.each(inFullRun('Redis' as const, 'RabbitMQ' as const))(
-  'a batch that waits for a process which dies as it loads returns to its queue on %s',
+  'a batch of task calls returns to its queue on %s if the process that should run it dies while initialising',
   async (broker) => {
     const image = { python: await celeryPython({ requirements: withCeleryBatches }), spec: { prefetch: 2 } };
     const celery = { maxTasksPerChild: 1, args: ['--loglevel=INFO'] };
@@ -197,10 +197,10 @@ test.each(inFullRun('Redis' as const, 'RabbitMQ' as const))(
   },
 );
 
-describe('with failOnStartupError and two processes,', () => {
+describe('in a Celery pod with `failOnStartupError` and two processes', () => {
   const setup = { spec: { concurrency: 2 }, celery: { failOnStartupError: true } };
 
-  test('a pod in which only one can load is never ready, and fails after its running task', async () => {
+  test('if only one process can initialise, the pod is never ready, and fails once its running task has ended', async () => {
     const { write, read, lease, send, exit, isReady } = await start(setup, ['ok']);
     await send(['a']);
     await eventually(() => read('a')).toBeDefined();
@@ -211,7 +211,7 @@ describe('with failOnStartupError and two processes,', () => {
     await eventually(exit).toEqual([78, `StartupFailed: ${raised()}`]);
   });
 
-  test('a replacement process that fails to load beside a working process is started again', async () => {
+  test('a replacement process that fails to initialise while the other process works is started again', async () => {
     const celery = { ...setup.celery, maxTasksPerChild: 1 };
     const { write, lease, send, isReady } = await start({ ...setup, celery }, ['ok', 'ok', 'raise']);
     await eventually(isReady).toBe(true);
@@ -233,7 +233,7 @@ function isAlive(pid: string | undefined): boolean {
 }
 
 test.each<Setup>([{}, ...otherPrefork])(
-  "with allowChildProcesses, a task starts processes that end with the task's process (%j)",
+  "with `allowChildProcesses`, a task can start child processes, which end when the task's own process ends (%j)",
   async (setup) => {
     const { read, send } = await start({ ...setup, celery: { allowChildProcesses: true } }, ['ok']);
     await send(['a'], 'start_children');

@@ -53,13 +53,13 @@ test('a running task survives a lost connection, although the app is set to canc
   );
 });
 
-test('a worker whose app disables heartbeats keeps reporting', async () => {
+test('a Celery worker started with `--without-heartbeat` still reports to the operator that it is alive', async () => {
   await start({}, { args: ['--without-heartbeat'] });
   await server.brokerKeys().del('arp:w:pod-a.1');
   await until(async () => expect(await server.brokerKeys().exists('arp:w:pod-a.1')).toBe(1));
 });
 
-test("the connection's prefix overrides that of the app, even if it is empty, and the worker logs that", async () => {
+test("the Redis key prefix in the connection Secret, even an empty one, overrides the app's `global_keyprefix`, and the worker logs this", async () => {
   const own = { global_keyprefix: 'mine:' };
   const connection = { ...server.connection(), keyPrefix: '', resultKeyPrefix: '' };
   const pod = await start({ broker_transport_options: own, result_backend_transport_options: own }, { connection });

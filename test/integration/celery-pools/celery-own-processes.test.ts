@@ -28,7 +28,7 @@ test.each([
   ['native Celery', native, 1],
   ['a pool with allowChildProcesses', pool, 2],
 ])(
-  "in %s, programs that a task starts survive process recycling, and the app's stop signal reaches its task",
+  'in %s, programs that a task starts survive the recycling of its process, and a running task can clean up at shutdown',
   async (_, start, db) => {
     const connection = redis.connection(db);
     const worker = await start(connection);

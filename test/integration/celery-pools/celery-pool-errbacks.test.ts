@@ -47,119 +47,122 @@ describe.concurrent.each<{ release: CeleryRelease; broker: string; db: number }>
   { release: '5.2.7', broker: 'RabbitMQ', db: 2 },
   { release: '5.7.0', broker: 'arpeggio run', db: 3 },
   { release: '5.2.7', broker: 'arpeggio run', db: 4 },
-])('an errback of a sent canvas, in a pool of Celery $release on $broker', ({ release, broker, db }) => {
-  let pod: BoundProcess | LocalCelery;
-  let workflows: CeleryWorkflows;
+])(
+  'an errback in a canvas that a client sends to the operator (Celery $release, $broker)',
+  ({ release, broker, db }) => {
+    let pod: BoundProcess | LocalCelery;
+    let workflows: CeleryWorkflows;
 
-  /** Runs a task that fails. `run` is its id, and names the list of calls. */
-  async function failWith(run: string, errback: Element) {
-    const root = task('decline', [], { linkError: [errback], sent: { id: run } });
-    const plan = planOf({ root, finally: [], sent: { id: `of ${run}`, headers: { tenant: text('acme') } } });
-    const { summary } = await (await workflows.startPlan(plan)).ended;
-    return summary.handlers.map(({ state }) => state);
-  }
-
-  beforeAll(async () => {
-    if (broker === 'arpeggio run') {
-      const local = await startLocalCelery({ app, release, connection: redis.connection(db), concurrency: 2 });
-      [pod, workflows] = [local, CeleryWorkflows.overLocal(redis.connection(db), local)];
-      return;
+    /** Runs a task that fails. `run` is its id, and names the list of calls. */
+    async function failWith(run: string, errback: Element) {
+      const root = task('decline', [], { linkError: [errback], sent: { id: run } });
+      const plan = planOf({ root, finally: [], sent: { id: `of ${run}`, headers: { tenant: text('acme') } } });
+      const { summary } = await (await workflows.startPlan(plan)).ended;
+      return summary.handlers.map(({ state }) => state);
     }
-    const isRabbit = broker === 'RabbitMQ';
-    const transport = openAmqp({ address: rabbit.address, name: 'test' });
-    if (isRabbit) await transport.prepare({ queue: 'celery' });
-    await transport.close();
-    const servers = {
-      app,
-      connection: withBroker(forRelease(release, redis.connection(db)), isRabbit ? rabbit.url : undefined),
-    };
-    pod = await startLaunched({ ...servers, release, podUid: 'pod-a', concurrency: 2 });
-    workflows = await CeleryWorkflows.open(servers.connection, 'celery');
-  });
 
-  afterAll(async () => {
-    workflows.close();
-    await pod.stop(0);
-  });
+    beforeAll(async () => {
+      if (broker === 'arpeggio run') {
+        const local = await startLocalCelery({ app, release, connection: redis.connection(db), concurrency: 2 });
+        [pod, workflows] = [local, CeleryWorkflows.overLocal(redis.connection(db), local)];
+        return;
+      }
+      const isRabbit = broker === 'RabbitMQ';
+      const transport = openAmqp({ address: rabbit.address, name: 'test' });
+      if (isRabbit) await transport.prepare({ queue: 'celery' });
+      await transport.close();
+      const servers = {
+        app,
+        connection: withBroker(forRelease(release, redis.connection(db)), isRabbit ? rabbit.url : undefined),
+      };
+      pod = await startLaunched({ ...servers, release, podUid: 'pod-a', concurrency: 2 });
+      workflows = await CeleryWorkflows.open(servers.connection, 'celery');
+    });
 
-  const told = { task: 'decline', tenant: ['acme', 'acme'], exc: declined, cause: declined };
-  const whole = { ...told, isDeclined: true, hasTraceback: true };
+    afterAll(async () => {
+      workflows.close();
+      await pod.stop(0);
+    });
 
-  test('gets the request, the exception and the traceback of the task', async ({ expect }) => {
-    expect(await failWith('lone', task('new_style', ['lone']))).toEqual(['Succeeded']);
-    expect(await workflows.callsOf('lone'), pod.output()).toEqual([{ id: 'lone', ...whole }]);
-  });
+    const told = { task: 'decline', tenant: ['acme', 'acme'], exc: declined, cause: declined };
+    const whole = { ...told, isDeclined: true, hasTraceback: true };
 
-  test('gets the original exception in an applied Workflow only with errbackException: Original', async ({
-    expect,
-  }) => {
-    const callOf = async (run: string, more: object) => {
-      await workflows.run({ task: 'decline', linkError: [{ task: 'new_style', args: [run] }], ...more });
-      return (await workflows.callsOf(run))[0];
-    };
-    const original = { task: 'decline', exc: declined, cause: declined, isDeclined: true, hasTraceback: true };
-    expect(await callOf('original', { errbackException: 'Original' }), pod.output()).toMatchObject(original);
-    const wrapped = { exc: expect.stringMatching(/^ChordError/) as string, hasTraceback: false };
-    expect(await callOf('wrapped', {}), pod.output()).toMatchObject(wrapped);
-  });
+    test('gets the request, the exception and the traceback of the failed task', async ({ expect }) => {
+      expect(await failWith('lone', task('new_style', ['lone']))).toEqual(['Succeeded']);
+      expect(await workflows.callsOf('lone'), pod.output()).toEqual([{ id: 'lone', ...whole }]);
+    });
 
-  test('gets the same arguments when it is the first task of a chain, and the next task gets its result', async ({
-    expect,
-  }) => {
-    const states = await failWith('chain', chain(task('new_style', ['chain']), task('then', ['chain'])));
-    expect(states, pod.output()).toEqual(['Succeeded', 'Succeeded']);
-    expect(await workflows.callsOf('chain')).toEqual([{ id: 'chain', ...whole }, { value: 'told' }]);
-  });
+    test('gets the original exception in a Workflow created from a manifest only with `errbackException: Original`', async ({
+      expect,
+    }) => {
+      const callOf = async (run: string, more: object) => {
+        await workflows.run({ task: 'decline', linkError: [{ task: 'new_style', args: [run] }], ...more });
+        return (await workflows.callsOf(run))[0];
+      };
+      const original = { task: 'decline', exc: declined, cause: declined, isDeclined: true, hasTraceback: true };
+      expect(await callOf('original', { errbackException: 'Original' }), pod.output()).toMatchObject(original);
+      const wrapped = { exc: expect.stringMatching(/^ChordError/) as string, hasTraceback: false };
+      expect(await callOf('wrapped', {}), pod.output()).toMatchObject(wrapped);
+    });
 
-  test('gets the same arguments again when it retries', async ({ expect }) => {
-    expect(await failWith('again', chain(task('again', ['again']))), pod.output()).toEqual(['Succeeded']);
-    expect(await workflows.callsOf('again')).toEqual([1, 2].map(() => ({ id: 'again', exc: declined })));
-  });
+    test("gets the failed task's details also as the first task of a chain, and passes its result to the next task", async ({
+      expect,
+    }) => {
+      const states = await failWith('chain', chain(task('new_style', ['chain']), task('then', ['chain'])));
+      expect(states, pod.output()).toEqual(['Succeeded', 'Succeeded']);
+      expect(await workflows.callsOf('chain')).toEqual([{ id: 'chain', ...whole }, { value: 'told' }]);
+    });
 
-  test.for(['alone', 'in a chain'])(
-    "gets the failed task's id if it is old-style, and runs under its own id: %s",
-    async (run, { expect }) => {
-      const ownId = `errback ${run}`;
-      const errback = task('old_style', [run], { sent: { id: ownId } });
-      await failWith(run, run === 'alone' ? errback : chain(errback));
-      await expect.poll(() => workflows.callsOf(run)).toMatchObject([{ id: run, ownId, tenant: 'acme' }]);
-    },
-  );
+    test("gets the failed task's details again when the errback retries", async ({ expect }) => {
+      expect(await failWith('again', chain(task('again', ['again']))), pod.output()).toEqual(['Succeeded']);
+      expect(await workflows.callsOf('again')).toEqual([1, 2].map(() => ({ id: 'again', exc: declined })));
+    });
 
-  test("gets a ChordError if it is on a chord's body and the header fails", async ({ expect }) => {
-    const inPlaceOf = { id: 'body', task: 'then', args: [], kwargs: text({}), asChordError: true };
-    await failWith('header', task('new_style', ['header'], { sent: { inPlaceOf } }));
-    const exc = `ChordError("Dependency header raised ${declined}")`;
-    expect(await workflows.callsOf('header')).toMatchObject([{ id: 'body', task: 'then', exc, cause: declined }]);
-  });
-
-  if (broker !== 'Redis') return;
-
-  test('is called with the ids and exceptions of native Celery, if arpeggio_celery sent the canvas', async ({
-    expect,
-  }) => {
-    const sources = Object.keys(compared);
-    const printed = await runPython(
-      { app, connection: workflows.connection },
-      [
-        'import json; from errbacks import canvas_of',
-        `for at, source in enumerate(${JSON.stringify(sources)}):`,
-        "    canvas_of(source, f'native {at}').delay()",
-        "    print(json.dumps(canvas_of(source, f'ours {at}')))",
-      ].join('\n'),
+    test.for(['alone', 'in a chain'])(
+      "gets only the failed task's id if it has Celery's old one-argument signature, and runs under its own id (%s)",
+      async (run, { expect }) => {
+        const ownId = `errback ${run}`;
+        const errback = task('old_style', [run], { sent: { id: ownId } });
+        await failWith(run, run === 'alone' ? errback : chain(errback));
+        await expect.poll(() => workflows.callsOf(run)).toMatchObject([{ id: run, ownId, tenant: 'acme' }]);
+      },
     );
-    for (const canvas of printed.trim().split('\n')) {
-      const read = translateCanvas(canvas, { asCelery: true });
-      if (!read.ok) throw new Error(read.error);
-      const plan = planOf({ root: read.value.root, finally: [], sent: { id: 'sent', asCelery: true } });
-      const { ended } = await workflows.startPlan(plan);
-      await ended;
-    }
-    const toldIn = async (way: string) => {
-      const all = await Promise.all(sources.map((_, at) => workflows.callsOf<{ told: string }>(`${way} ${at}`)));
-      return Object.fromEntries(sources.map((source, at) => [source, all[at]?.map((call) => call.told).sort()]));
-    };
-    expect(await toldIn('ours')).toEqual(compared);
-    await expect.poll(() => toldIn('native')).toEqual(compared);
-  });
-});
+
+    test("gets a ChordError if it is on a chord's body and the header fails", async ({ expect }) => {
+      const inPlaceOf = { id: 'body', task: 'then', args: [], kwargs: text({}), asChordError: true };
+      await failWith('header', task('new_style', ['header'], { sent: { inPlaceOf } }));
+      const exc = `ChordError("Dependency header raised ${declined}")`;
+      expect(await workflows.callsOf('header')).toMatchObject([{ id: 'body', task: 'then', exc, cause: declined }]);
+    });
+
+    if (broker !== 'Redis') return;
+
+    test('is called with the same task ids and exceptions as in plain Celery, if the arpeggio_celery package sent the canvas', async ({
+      expect,
+    }) => {
+      const sources = Object.keys(compared);
+      const printed = await runPython(
+        { app, connection: workflows.connection },
+        [
+          'import json; from errbacks import canvas_of',
+          `for at, source in enumerate(${JSON.stringify(sources)}):`,
+          "    canvas_of(source, f'native {at}').delay()",
+          "    print(json.dumps(canvas_of(source, f'ours {at}')))",
+        ].join('\n'),
+      );
+      for (const canvas of printed.trim().split('\n')) {
+        const read = translateCanvas(canvas, { asCelery: true });
+        if (!read.ok) throw new Error(read.error);
+        const plan = planOf({ root: read.value.root, finally: [], sent: { id: 'sent', asCelery: true } });
+        const { ended } = await workflows.startPlan(plan);
+        await ended;
+      }
+      const toldIn = async (way: string) => {
+        const all = await Promise.all(sources.map((_, at) => workflows.callsOf<{ told: string }>(`${way} ${at}`)));
+        return Object.fromEntries(sources.map((source, at) => [source, all[at]?.map((call) => call.told).sort()]));
+      };
+      expect(await toldIn('ours')).toEqual(compared);
+      await expect.poll(() => toldIn('native')).toEqual(compared);
+    });
+  },
+);

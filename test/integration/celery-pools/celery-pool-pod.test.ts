@@ -10,9 +10,9 @@ import { redisFixture } from '../../support/redis/fixture.ts';
 const workdir = join(REPOSITORY, 'test', 'integration', 'celery', 'shop');
 const redis = redisFixture();
 
-describe('a container of a Celery pool', () => {
+describe('the worker container of a Celery WorkerPool', () => {
   test.each<CeleryRelease>(['5.2.7', '5.7.0'])(
-    'runs tasks although the app is configured for other servers: %s',
+    "runs tasks from the pool's broker although the app is configured for other servers (Celery %s)",
     async (release) => {
       const pod = await startCeleryPod({
         python: await celeryPython({ release }),

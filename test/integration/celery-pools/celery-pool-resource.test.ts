@@ -24,7 +24,7 @@ const poolOf = (name: string, spec: object): object => ({
 });
 const celery = { runtime: 'Celery', image: 'registry.example/shop:1', celery: { app: 'shop' } };
 
-test('a Celery pool needs only an app and an image', async () => {
+test('a Celery WorkerPool needs only an app and an image', async () => {
   await kubectl(['create', '-f', '-'], poolOf('least', celery));
   const spec = await kubectl(['get', 'wp', 'least', '-o', 'jsonpath={.spec.celery}']);
   expect(JSON.parse(spec)).toEqual({ app: 'shop', pool: 'prefork' });
@@ -57,7 +57,7 @@ const whole = `
       - { name: weights, mountPath: /weights, image: { reference: registry.example/weights:1 } }
 `;
 
-test('a Celery pool with every field set is stored unchanged', async () => {
+test('a Celery WorkerPool with every field set is stored unchanged by the API server', async () => {
   const written = load(whole) as object;
   await kubectl(['create', '-f', '-'], poolOf('whole', written));
   const spec = await kubectl(['get', 'wp', 'whole', '-o', 'jsonpath={.spec}']);
@@ -67,23 +67,30 @@ test('a Celery pool with every field set is stored unchanged', async () => {
 test.each([
   { runtime: 'Celery', own: celery },
   { runtime: 'TypeScript', own: { image: 'registry.example/tasks:1' } },
-])('pods with volumes of every kind may run where "restricted" is enforced: $runtime', async ({ own, runtime }) => {
-  const namespace = `restricted-${runtime.toLowerCase()}`;
-  const labels = { 'pod-security.kubernetes.io/enforce': 'restricted' };
-  await kubectl(['create', '-f', '-'], { apiVersion: 'v1', kind: 'Namespace', metadata: { name: namespace, labels } });
-  const { volumes, envFrom, sharedMemory, ports, livenessProbe } = load(whole) as WorkerPoolSpec;
-  const written = poolOf('strict', { ...own, volumes, envFrom, sharedMemory, ports, livenessProbe, replicas: 1 });
-  await kubectl(['create', '-n', namespace, '-f', '-'], written);
-  const pool = JSON.parse(await kubectl(['get', '-n', namespace, 'wp', 'strict', '-o', 'json'])) as WorkerPool;
-  const inputs = { replicas: 1, queueNames: ['cpu'], connection: 'arpeggio', defaultImage: '' };
-  const deployment = { apiVersion: 'apps/v1', kind: 'Deployment', ...buildDeployment(pool, inputs) };
-  await kubectl(['create', '-n', namespace, '-f', '-'], deployment);
-  // Some releases of `kubectl wait --for=create` fail at once if a label selects nothing yet.
-  const pods = ['get', 'pods', '-n', namespace, '-l', 'arpeggio.dev/pool=strict', '-o', 'name'];
-  await expect.poll(() => kubectl(pods), { interval: 250 }).toContain('pod/');
-});
+])(
+  'worker pods with volumes of every kind pass the "restricted" Pod Security Standard ($runtime runtime)',
+  async ({ own, runtime }) => {
+    const namespace = `restricted-${runtime.toLowerCase()}`;
+    const labels = { 'pod-security.kubernetes.io/enforce': 'restricted' };
+    await kubectl(['create', '-f', '-'], {
+      apiVersion: 'v1',
+      kind: 'Namespace',
+      metadata: { name: namespace, labels },
+    });
+    const { volumes, envFrom, sharedMemory, ports, livenessProbe } = load(whole) as WorkerPoolSpec;
+    const written = poolOf('strict', { ...own, volumes, envFrom, sharedMemory, ports, livenessProbe, replicas: 1 });
+    await kubectl(['create', '-n', namespace, '-f', '-'], written);
+    const pool = JSON.parse(await kubectl(['get', '-n', namespace, 'wp', 'strict', '-o', 'json'])) as WorkerPool;
+    const inputs = { replicas: 1, queueNames: ['cpu'], connection: 'arpeggio', defaultImage: '' };
+    const deployment = { apiVersion: 'apps/v1', kind: 'Deployment', ...buildDeployment(pool, inputs) };
+    await kubectl(['create', '-n', namespace, '-f', '-'], deployment);
+    // Some releases of `kubectl wait --for=create` fail at once if a label selects nothing yet.
+    const pods = ['get', 'pods', '-n', namespace, '-l', 'arpeggio.dev/pool=strict', '-o', 'name'];
+    await expect.poll(() => kubectl(pods), { interval: 250 }).toContain('pod/');
+  },
+);
 
-describe('the API server refuses a pool, and names the remedy, if it has', () => {
+describe('the API server rejects an invalid Celery WorkerPool, and says how to fix it', () => {
   const volume = { name: 'a', mountPath: '/a', emptyDir: {} };
   const port = { name: 'a', containerPort: 1 };
   test.each([
@@ -196,7 +203,7 @@ describe('the API server refuses a pool, and names the remedy, if it has', () =>
       says: 'livenessProbe.httpGet.port does not match a name in ports',
     },
     { why: 'envFrom without a source', spec: { envFrom: [{ prefix: 'A' }] }, says: 'configMapRef and secretRef' },
-  ])('$why', async ({ spec, app, says }) => {
+  ])('when the pool has $why', async ({ spec, app, says }) => {
     const own = app === undefined ? {} : { ...celery, celery: { ...celery.celery, ...app } };
     expect(await kubectl.refused(['create', '-f', '-'], poolOf('bad', { ...own, ...spec }))).toContain(says);
   });

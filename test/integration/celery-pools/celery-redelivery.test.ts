@@ -63,7 +63,7 @@ test.for([
     { broker: 'Redis', release: '5.7.0', pool: 'threads', after: ['failure'] } as const,
   ),
 ])(
-  'a task that sends SIGQUIT to its worker is repeated only if it has not ended: $after, $broker, $pool, Celery $release',
+  'when a task sends SIGQUIT to its worker, the task runs again only if it had not ended ($after, $broker, $pool, Celery $release)',
   async ({ broker, after, ...kind }, context) => {
     const { lab, ends } = await open(context, broker, { ...kind, settings: { restarts_if_told: true } });
     for (const id of after) {
@@ -86,7 +86,7 @@ test.for([
     { message: 'end', reads: 2, release: '5.6.3' } as const,
   ),
 ])(
-  'a worker exits cleanly if SIGQUIT arrives while it reads the $message of a task, in Celery $release',
+  "a worker exits cleanly if SIGQUIT arrives while it reads a child process's report of a task's $message (Celery $release)",
   async ({ reads, release }, context) => {
     const { lab } = await open(context, 'Redis', { release, settings: { quits_within_read: true } });
     await lab.send('first', { way: 'return' });
@@ -112,7 +112,7 @@ test.for([
     } as const,
   ),
 ])(
-  'on $broker, a redelivered step runs only if it has no outcome: $settings',
+  'on $broker, a redelivered task of a Workflow runs again only if no result or failure is stored for it ($settings)',
   async ({ broker, settings }, context) => {
     const { lab } = await open(context, broker, { pool: 'threads', settings });
     const ofStep = (step: number, id: string) => ({ arpeggio_key: 'run/0/0', arpeggio_step_id: [stepId(step), id] });

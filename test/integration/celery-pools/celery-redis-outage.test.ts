@@ -25,7 +25,7 @@ test.concurrent.each<Pick<LaunchOptions, 'release' | 'pool'>>([
   { release: '5.7.0', pool: 'prefork' },
   { release: '5.7.0', pool: 'threads' },
   { release: '5.4.0', pool: 'threads' },
-])('with $release and $pool nothing is lost while Redis restarts, and nothing runs twice', async (options) => {
+])('no task is lost or runs twice when Redis restarts (Celery $release, $pool pool)', async (options) => {
   const redis = await startRedis({ appendOnly: true });
   const client = redisClient(redis.url, 0);
   const connection = forRelease(options.release, redis.connection());

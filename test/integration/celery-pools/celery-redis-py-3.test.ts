@@ -6,7 +6,7 @@ import { redisFixture } from '../../support/redis/fixture.ts';
 const app = new URL('../celery/pods.py', import.meta.url).pathname;
 const redis = redisFixture();
 
-test('a pod with redis-py 3 and an escaped password runs tasks, a countdown and a chord', async () => {
+test('a Celery pod with redis-py 3 and a URL-escaped Redis password runs tasks, a countdown and a chord', async () => {
   const options = { app, release: '5.2.7', connection: forRelease('5.2.7', redis.connection()) } as const;
   expect(options.connection.broker).toContain('%');
   const pod = await startLaunched({ ...options, requirements: withRedisPy3, podUid: 'pod' });

@@ -28,24 +28,27 @@ const savedTrips: Readonly<Record<string, number>> = {
   'when scripts are refused': -1,
 };
 
-test.each(testedReleases)('a pod stores and publishes a result as Celery %s does', async (release) => {
-  // The comparison reads all keys of its database.
-  const url = server.url(1 + testedReleases.indexOf(release));
-  await server.client().acl('SETUSER', 'plain', 'on', '>plain', '~*', '&*', '+@all', '-@scripting');
-  const options = {
-    app: storing,
-    release,
-    connection: plainConnection(url),
-    env: { PYTHONPATH: join(REPOSITORY, 'python') },
-  };
-  const source = `import storing; storing.compare('${withAccount(url, 'plain:plain')}')`;
-  const [celery, ours] = JSON.parse(await runPython(options, source)) as [Outcomes, Outcomes];
-  expect(celery['a value']).toMatchObject({ trips: 2, effects: { heard: [{ status: 'SUCCESS', result: 'é' }] } });
-  for (const [name, { effects, trips }] of Object.entries(celery))
-    expect.soft(ours[name], name).toEqual({ effects, trips: trips - (savedTrips[name] ?? 0) });
-});
+test.each(testedReleases)(
+  "a worker pod stores and publishes a task's result just as plain Celery %s does",
+  async (release) => {
+    // The comparison reads all keys of its database.
+    const url = server.url(1 + testedReleases.indexOf(release));
+    await server.client().acl('SETUSER', 'plain', 'on', '>plain', '~*', '&*', '+@all', '-@scripting');
+    const options = {
+      app: storing,
+      release,
+      connection: plainConnection(url),
+      env: { PYTHONPATH: join(REPOSITORY, 'python') },
+    };
+    const source = `import storing; storing.compare('${withAccount(url, 'plain:plain')}')`;
+    const [celery, ours] = JSON.parse(await runPython(options, source)) as [Outcomes, Outcomes];
+    expect(celery['a value']).toMatchObject({ trips: 2, effects: { heard: [{ status: 'SUCCESS', result: 'é' }] } });
+    for (const [name, { effects, trips }] of Object.entries(celery))
+      expect.soft(ours[name], name).toEqual({ effects, trips: trips - (savedTrips[name] ?? 0) });
+  },
+);
 
-test('RETRY never overwrites the final state of the next attempt', async () => {
+test("a delayed write of the state RETRY never overwrites the final state of the task's next attempt", async () => {
   const rows = [
     ['', '', 'sent', 'RETRY'],
     ['STARTED', 'PROGRESS', 'writing', 'RETRY'],
@@ -68,7 +71,7 @@ function message(id: string, task = 'nap', args: readonly unknown[] = [id, 0]): 
   return encodeTaskMessage({ id, task, argsText, kwargsText: '{}' as JsonText, queue: 'celery', deliveryTag: id });
 }
 
-test('a late acknowledgement is sent after the result, with the next request or alone, and an early one is sent at once', async () => {
+test('with late acks a worker acknowledges a message after storing the result, and with early acks at once', async () => {
   const client = server.client();
   // Before anybody talks: ioredis breaks if the first watched command arrives together with the answer to MONITOR.
   await client.ping();

@@ -26,7 +26,7 @@ const expected = {
 };
 
 test.each(testedReleases)(
-  'a Lua script on a busy Redis connection gets its own reply, with Celery %s',
+  "a worker's Lua script call gets its own reply, not another command's, on a busy Redis connection (Celery %s)",
   async (release) => {
     const env = { PYTHONPATH: join(REPOSITORY, 'python') };
     const source = `import script_calls; script_calls.report(*${JSON.stringify(Object.keys(expected))})`;

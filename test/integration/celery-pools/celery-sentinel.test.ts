@@ -31,21 +31,24 @@ test.each<[CeleryRelease, string, () => Promise<void>]>([
   ['5.2.7', 'dies', () => watched.untilReplicated().then(() => watched.killMaster())],
   // Without limits, Celery waits for its answer for ever.
   ['5.7.0', 'hangs', hangAfterDeath],
-])('a Celery pool and a Celery client of %s follow a fail-over when the master %s', async (release, _how, end) => {
-  const env = { SENTINEL_PASSWORD: sentinelPassword };
-  // The app sets its own transport options, without prefixes.
-  const connection = { ...plainConnection(watched.url()), masterName, sentinelPassword };
-  const options = { app, connection, release, env };
-  const pod = await launchCelery({ ...options, podUid: release });
-  try {
-    const call = (source: string): Promise<string> => runPython(options, `from watched import call_add\n${source}`);
-    expect(await call('print(call_add())'), pod.output()).toMatch(/^3$/m);
-    expect(await call(withoutFanoutPrefix), pod.output()).toBe(`celery@${release}\n1`);
-    await end();
-    // The answer to remote control also shows that the worker listens where the operator speaks.
-    const answer = await call('print(call_add(), app.control.inspect(timeout=5).ping())');
-    expect(answer, pod.output()).toMatch(new RegExp(`^3 {'celery@${release}': {'ok': 'pong'}}$`, 'm'));
-  } finally {
-    await pod.stop(0);
-  }
-});
+])(
+  'a worker and a client of Celery %s follow a Redis Sentinel fail-over when the master %s',
+  async (release, _how, end) => {
+    const env = { SENTINEL_PASSWORD: sentinelPassword };
+    // The app sets its own transport options, without prefixes.
+    const connection = { ...plainConnection(watched.url()), masterName, sentinelPassword };
+    const options = { app, connection, release, env };
+    const pod = await launchCelery({ ...options, podUid: release });
+    try {
+      const call = (source: string): Promise<string> => runPython(options, `from watched import call_add\n${source}`);
+      expect(await call('print(call_add())'), pod.output()).toMatch(/^3$/m);
+      expect(await call(withoutFanoutPrefix), pod.output()).toBe(`celery@${release}\n1`);
+      await end();
+      // The answer to remote control also shows that the worker listens where the operator speaks.
+      const answer = await call('print(call_add(), app.control.inspect(timeout=5).ping())');
+      expect(answer, pod.output()).toMatch(new RegExp(`^3 {'celery@${release}': {'ok': 'pong'}}$`, 'm'));
+    } finally {
+      await pod.stop(0);
+    }
+  },
+);

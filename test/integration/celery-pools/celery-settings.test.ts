@@ -43,7 +43,7 @@ async function podWith(
   return { pod, client, connection: place.connection, condition, python, notes: () => client.lrange('notes', 0, -1) };
 }
 
-test('no Celery setting is classified twice, and the tests cover the oldest and the newest supported release', ({
+test("Arpeggio's list of known Celery settings has no duplicates, and is tested against the oldest and newest supported Celery", ({
   expect,
 }) => {
   expect(judged.filter((name, at) => judged.indexOf(name) !== at)).toEqual([]);
@@ -52,7 +52,7 @@ test('no Celery setting is classified twice, and the tests cover the oldest and 
 });
 
 test.concurrent.for(testedReleases)(
-  'each setting and option of Celery %s is classified',
+  "every setting and command-line option of Celery %s is in Arpeggio's list of known Celery settings",
   async (release, { expect }) => {
     const source = 'import json, own_settings; print(json.dumps(own_settings.names_of_celery()))';
     const names = JSON.parse(
@@ -73,40 +73,43 @@ test.concurrent.for([
     env: {},
   },
   { how: 'forked, and told that it is not', own: {}, args: [], env: { FORKED_BY_MULTIPROCESSING: '1' } },
-])("a process that is $how gets large values, and sends tasks with the connection's settings", async (row, context) => {
-  const volume = await mkdtemp(join(tmpdir(), 'arpeggio-values-'));
-  context.onTestFinished(() => rm(volume, { recursive: true }));
-  const content = JSON.stringify(Array.from({ length: 1_000 }, (_, n) => n));
-  const path = `run-1/${createHash('sha256').update(content).digest('hex')}`;
-  await mkdir(join(volume, 'run-1'));
-  await writeFile(join(volume, path), content);
-  const { python, notes } = await podWith(
-    row.own,
-    {
-      args: row.args,
-      env: { ...row.env, ARPEGGIO_VALUES_PATH: volume },
-      keys: { values: 'volume://values' },
-    },
-    context,
-  );
-  const reference = {
-    [largeValue.urlKey]: `volume://values/${path}`,
-    bytes: content.length,
-    [largeValue.markKey]: 'm',
-  };
-  const headers = { [keyHeader]: 'run-1/1/0', [largeValue.referenceArgumentsHeader]: ['m', 'count'] };
-  await python(
-    `app.send_task('${largeValue.largeValuesTask}', [${JSON.stringify(reference)}], headers=${JSON.stringify(headers)})`,
-  );
-  await context.expect.poll(notes, patiently).toEqual(['list of 1000']);
-});
+])(
+  "a worker process can read large arguments from storage and publish to the pool's broker when it is $how",
+  async (row, context) => {
+    const volume = await mkdtemp(join(tmpdir(), 'arpeggio-values-'));
+    context.onTestFinished(() => rm(volume, { recursive: true }));
+    const content = JSON.stringify(Array.from({ length: 1_000 }, (_, n) => n));
+    const path = `run-1/${createHash('sha256').update(content).digest('hex')}`;
+    await mkdir(join(volume, 'run-1'));
+    await writeFile(join(volume, path), content);
+    const { python, notes } = await podWith(
+      row.own,
+      {
+        args: row.args,
+        env: { ...row.env, ARPEGGIO_VALUES_PATH: volume },
+        keys: { values: 'volume://values' },
+      },
+      context,
+    );
+    const reference = {
+      [largeValue.urlKey]: `volume://values/${path}`,
+      bytes: content.length,
+      [largeValue.markKey]: 'm',
+    };
+    const headers = { [keyHeader]: 'run-1/1/0', [largeValue.referenceArgumentsHeader]: ['m', 'count'] };
+    await python(
+      `app.send_task('${largeValue.largeValuesTask}', [${JSON.stringify(reference)}], headers=${JSON.stringify(headers)})`,
+    );
+    await context.expect.poll(notes, patiently).toEqual(['list of 1000']);
+  },
+);
 
 test.concurrent.for([
   { release: '5.7.0', namespace: '', spell: (name: string) => name },
   { release: '5.2.7', namespace: 'CELERY', spell: (name: string) => `CELERY_${name.toUpperCase()}` },
   { release: '5.6.3', namespace: 'celery', spell: (name: string) => `celery_${name}` },
 ] as const)(
-  "the pool reports how it treats the app's settings: Celery $release, namespace $namespace",
+  "a WorkerPool's status reports how it treats the app's Celery settings (Celery $release, settings namespace $namespace)",
   async (row, context) => {
     const own = {
       worker_pool: 'threads',
@@ -140,7 +143,7 @@ test.concurrent.for([
   },
 );
 
-test.concurrent('an app with supported settings is reported as AllSafe, and failures are kept for its result_failure_expires', async (context) => {
+test.concurrent("a WorkerPool whose app has only supported settings reports AllSafe, and keeps failures for the app's `result_failure_expires`", async (context) => {
   const own = { result_expires: 60, result_failure_expires: 604_800, worker_prefetch_multiplier: 1 };
   const { connection, condition, python } = await podWith(own, { pool: 'solo' }, context);
   context.expect(await condition()).toMatchObject({ status: 'True', reason: 'AllSafe' });
@@ -152,7 +155,7 @@ test.concurrent('an app with supported settings is reported as AllSafe, and fail
       .toBeGreaterThan(600_000);
 });
 
-test.concurrent("worker_eta_task_limit does not reduce a worker's slots", async (context) => {
+test.concurrent('the setting `worker_eta_task_limit` does not reduce how many tasks a worker runs at once', async (context) => {
   const { client, python, notes } = await podWith(
     { worker_eta_task_limit: 1 },
     { pool: 'threads', concurrency: 3 },
@@ -165,7 +168,7 @@ test.concurrent("worker_eta_task_limit does not reduce a worker's slots", async 
   await client.set('open', '1');
 });
 
-test.concurrent('the pool reports worker options that the API server cannot see, and purges no queue', async (context) => {
+test.concurrent('a WorkerPool reports forbidden Celery options that API validation cannot catch, and `--purge` empties no queue', async (context) => {
   const { client, connection, condition, pod } = await podWith(
     {},
     { args: ['-Ec2'], env: { CELERY_WORKER_PURGE: '1' } },

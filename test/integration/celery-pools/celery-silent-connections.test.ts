@@ -99,30 +99,33 @@ test.concurrent.for<Partial<LaunchOptions>>([
     { release: '5.7.0', pool: 'eventlet', requirements: withGreenPools },
     { release: '5.7.0', pool: 'asyncio', requirements: withGreenPools },
   ),
-])('a busy worker of Celery $release, $pool, replaces its silent connections', async (options, context) => {
-  const { proxy, pod, log, begun, send, open, ping, untilBegun, untilSucceeded, untilAcknowledged } = await lab(
-    context,
-    openFaultyProxy,
-    options,
-  );
-  await open('before');
-  await send('send', 'before');
-  await untilSucceeded('before child');
-  await send('send', 'during');
-  await untilBegun('during');
-  proxy.silence();
-  await open('during');
-  await send('note', 'after');
-  for (const id of ['during', 'during child', 'after']) await untilSucceeded(id);
-  await untilAcknowledged();
-  await until(async () => expect(await ping()).toContain('pong'));
-  expect(await begun()).toEqual(['after', 'before', 'before child', 'during', 'during child']);
-  expect(log()).not.toContain('closing its broker connections');
-  expect(pod.child.exitCode).toBeNull();
-});
+])(
+  'a busy Celery worker reconnects when its connections stop responding without closing (Celery $release, $pool pool)',
+  async (options, context) => {
+    const { proxy, pod, log, begun, send, open, ping, untilBegun, untilSucceeded, untilAcknowledged } = await lab(
+      context,
+      openFaultyProxy,
+      options,
+    );
+    await open('before');
+    await send('send', 'before');
+    await untilSucceeded('before child');
+    await send('send', 'during');
+    await untilBegun('during');
+    proxy.silence();
+    await open('during');
+    await send('note', 'after');
+    for (const id of ['during', 'during child', 'after']) await untilSucceeded(id);
+    await untilAcknowledged();
+    await until(async () => expect(await ping()).toContain('pong'));
+    expect(await begun()).toEqual(['after', 'before', 'before child', 'during', 'during child']);
+    expect(log()).not.toContain('closing its broker connections');
+    expect(pod.child.exitCode).toBeNull();
+  },
+);
 
 // From 5.7 on, kombu has a slower check of its own.
-test.concurrent('a message runs once although the reply to its claim never arrives', async (context) => {
+test.concurrent("a message runs once although Redis's reply to the worker's fetch request never arrives", async (context) => {
   const { proxy, begun, send, untilSucceeded, untilAcknowledged } = await lab(context, openLossyLink, {
     release: '5.6.3',
   });
@@ -134,7 +137,7 @@ test.concurrent('a message runs once although the reply to its claim never arriv
   expect(await begun()).toEqual(['claimed']);
 });
 
-test.concurrent("the watchdog reconnects a blocked main loop, and the worker's task goes on", async (context) => {
+test.concurrent('a worker whose main loop is blocked on a dead connection reconnects, and its running task goes on', async (context) => {
   const env = { OWN_SETTINGS: JSON.stringify({ broker_transport_options: { socket_timeout: 3600 } }) };
   const options = { env, settings: { idleSeconds: 10 } };
   const { proxy, log, begun, send, open, untilBegun, untilSucceeded } = await lab(context, openLossyLink, options);
@@ -155,20 +158,23 @@ test.concurrent.for<Partial<LaunchOptions>>([
     { release: '5.2.7', pool: 'prefork' },
     { release: '5.7.0', pool: 'gevent', requirements: withGreenPools },
   ),
-])('get() in a task of Celery $release, $pool, outlasts a silent subscription', async (options, context) => {
-  const { proxy, notes, send, open, untilBegun, untilSucceeded } = await lab(context, openFaultyProxy, options);
-  await send('get', 'parent');
-  await untilBegun('parent child');
-  await until(async () => expect(await notes.pubsub('CHANNELS', '*parent child')).toHaveLength(1));
-  proxy.silence();
-  await open('parent child');
-  await untilSucceeded('parent');
-});
+])(
+  '`AsyncResult.get()` in a task still returns when its Redis subscription stops responding (Celery $release, $pool pool)',
+  async (options, context) => {
+    const { proxy, notes, send, open, untilBegun, untilSucceeded } = await lab(context, openFaultyProxy, options);
+    await send('get', 'parent');
+    await untilBegun('parent child');
+    await until(async () => expect(await notes.pubsub('CHANNELS', '*parent child')).toHaveLength(1));
+    proxy.silence();
+    await open('parent child');
+    await untilSucceeded('parent');
+  },
+);
 
 test
   .runIf(isFullRun)
   .concurrent(
-    'a blocking command and a long get() are not interrupted by the deadline for silent connections',
+    'a blocking Redis command and a long `AsyncResult.get()` are not mistaken for a dead connection',
     async (context) => {
       const { log, send, open, untilBegun, untilSucceeded } = await lab(context, openFaultyProxy, { concurrency: 3 });
       await Promise.all([send('pop', 'pop'), send('get', 'parent')]);
@@ -186,16 +192,19 @@ test.concurrent.for(
     { release: '5.7.0', pool: 'prefork', which: 'all' },
     { release: '5.2.7', pool: 'threads', which: 'all' },
   ),
-)('a worker of Celery $release, $pool, stops while $which connections are silent', async (options, context) => {
-  const { proxy, pod } = await lab(context, openFaultyProxy, options);
-  proxy.silence();
-  if (options.which === 'all') proxy.silenceNew(true);
-  pod.child.kill('SIGTERM');
-  await until(() => expect(pod.child.exitCode).toBe(0));
-});
+)(
+  'a Celery worker exits on SIGTERM although $which connections have stopped responding (Celery $release, $pool pool)',
+  async (options, context) => {
+    const { proxy, pod } = await lab(context, openFaultyProxy, options);
+    proxy.silence();
+    if (options.which === 'all') proxy.silenceNew(true);
+    pod.child.kill('SIGTERM');
+    await until(() => expect(pod.child.exitCode).toBe(0));
+  },
+);
 
 test.concurrent.for(inFullRun('prefork', 'gevent', 'eventlet'))(
-  'the watchdog ends a read from RabbitMQ that blocks the main loop of the pool %s',
+  'a worker interrupts a hanging read from RabbitMQ that blocks its main loop (%s pool)',
   async (pool, context) => {
     const options = {
       pool,
@@ -222,11 +231,14 @@ test.concurrent.for(
     { pool: 'eventlet', requirements: withGreenPools },
     { pool: 'threads', isOnRabbit: true, env: { OWN_SETTINGS: '{"broker_heartbeat":0}' } },
   ),
-)('a task that holds the GIL does not make the pool $pool drop a connection', async (options, context) => {
-  const { log, send, untilSucceeded } = await lab(context, openFaultyProxy, options);
-  await send('hold the GIL', 'holder');
-  await untilSucceeded('holder');
-  await send('note', 'after');
-  await untilSucceeded('after');
-  expect(log()).not.toMatch(/Timeout|does not reply|closing its broker|Connection to broker lost/);
-});
+)(
+  'a task that holds the GIL does not make its worker drop a healthy connection ($pool pool)',
+  async (options, context) => {
+    const { log, send, untilSucceeded } = await lab(context, openFaultyProxy, options);
+    await send('hold the GIL', 'holder');
+    await untilSucceeded('holder');
+    await send('note', 'after');
+    await untilSucceeded('after');
+    expect(log()).not.toMatch(/Timeout|does not reply|closing its broker|Connection to broker lost/);
+  },
+);

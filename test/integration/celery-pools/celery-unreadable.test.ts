@@ -63,7 +63,7 @@ describe.each([
   { broker: 'Redis', release: '5.2.7', pool: 'threads' },
   { broker: 'RabbitMQ', release: '5.7.0', pool: 'threads' },
   { broker: 'RabbitMQ', release: '5.2.7', pool: 'prefork' },
-] as const)('on $broker with Celery $release', ({ broker, release, pool }) => {
+] as const)('malformed messages on $broker with Celery $release', ({ broker, release, pool }) => {
   const [isRedis, name] = [broker === 'Redis', `${broker}-${release}`];
   const queue = `prod:größe ${name}`;
   let pod: BoundProcess;
@@ -98,7 +98,7 @@ describe.each([
   const resultOf = async (id: string): Promise<unknown> =>
     JSON.parse((await resultKeysOf(connection).get(`celery-task-meta-${id}`)) ?? 'null');
 
-  test('each unreadable message becomes a dead letter and a failure, and the worker continues', async () => {
+  test('each malformed message is dead-lettered and recorded as a failure, and the worker continues', async () => {
     const rows = isRedis ? [...everywhere, ...inRedis] : everywhere;
     const noJson = isRedis ? ['not json', '[1]', '{"body":'] : [];
     const ofProtocol1 = { headers: { task: undefined, id: undefined } };

@@ -29,7 +29,7 @@ test('the tests in python/tests pass on the newest Python', { timeout: 900_000 }
   expect(stdout).not.toMatch(/^(FAILED|ERROR) /m);
 });
 
-test('init describes a task with a lock, whose annotations only a type checker can resolve', async () => {
+test('on the newest Python, `arpeggio init` detects a celery-singleton task whose type annotations cannot be resolved at run time', async () => {
   const words = ['-B', '-c', ...launcher.words, describeAppProtocol.option, 'newest_python'];
   const { stdout } = await run(await celeryPython(options), words, { cwd: dirname(options.app) });
   expect(inspectionResultOf({}, stdout.split('\n'))).toMatchObject({
@@ -46,7 +46,7 @@ const canvas = {
 };
 const result = [[4, 16], NEWEST_PYTHON];
 
-test('a pod on the newest Python runs tasks with unresolvable annotations, with asyncio and with processes of their own', async () => {
+test('a pod on the newest Python runs tasks that have unresolvable type annotations, use asyncio or start child processes', async () => {
   const connection = redis.connection(1);
   const pod = await startLaunched({ ...options, connection, podUid: 'pod', pool: 'threads' });
   onTestFinished(() => pod.stop(0));
@@ -56,7 +56,7 @@ test('a pod on the newest Python runs tasks with unresolvable annotations, with 
 });
 
 test.for([false, true])(
-  'arpeggio run on the newest Python runs tasks with unresolvable annotations (spawned, as on macOS: %s)',
+  '`arpeggio run` on the newest Python runs tasks with unresolvable type annotations (spawned processes, as on macOS: %s)',
   async (spawns) => {
     const connection = redis.connection(2);
     const local = await startLocalCelery({ ...options, connection, concurrency: 1, spawns });

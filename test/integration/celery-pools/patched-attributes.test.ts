@@ -14,8 +14,11 @@ present = [each for each in declared_patches(with_beat=True) if not missing_targ
 check_signatures(present)
 print(len(present) > 100, differing)`;
 
-test.for(testedReleases)('the patched functions of Celery %s have the listed parameters', async (release) => {
-  const options = { cwd: join(REPOSITORY, 'python') };
-  const { stdout } = await promisify(execFile)(await celeryPython({ release }), ['-B', '-c', source], options);
-  expect(stdout.trim()).toBe('True []');
-});
+test.for(testedReleases)(
+  'the functions of Celery %s that Arpeggio patches have the parameters that the patches expect',
+  async (release) => {
+    const options = { cwd: join(REPOSITORY, 'python') };
+    const { stdout } = await promisify(execFile)(await celeryPython({ release }), ['-B', '-c', source], options);
+    expect(stdout.trim()).toBe('True []');
+  },
+);

@@ -91,7 +91,7 @@ const ping = 'print(control.ping(timeout=2, limit=1))';
 const pong = "[{'celery@shop.asleep': {'ok': 'pong'}}]";
 
 test.each(['Redis', ...inFullRun('RabbitMQ')])(
-  'remote control commands to a pool at zero pods apply to its next pod on %s, until the pool is edited',
+  'Celery remote control commands to a WorkerPool with no pods apply to its next pod, until the pool is edited (%s)',
   async (broker) => {
     const pool = await openPool(broker, 'json');
     await expect.poll(() => pool.python(ping), within).toBe(pong);
@@ -140,7 +140,7 @@ print(*control.inspect(limit=1, timeout=60).registered().values(), AsyncResult('
 );
 
 test.runIf(isFullRun).each(['Redis', 'RabbitMQ'])(
-  'pickled remote control commands on %s stop the consumption of a queue, and resume it at zero pods',
+  'on %s, a pickled `cancel_consumer` stops a WorkerPool consuming a queue, and `add_consumer` resumes it even with no pods',
   async (broker) => {
     const pool = await openPool(broker, 'pickle');
     await pool.python("work.delay().get(60)\ncontrol.cancel_consumer('celery')");
@@ -153,7 +153,7 @@ test.runIf(isFullRun).each(['Redis', 'RabbitMQ'])(
 );
 
 test.runIf(isFullRun)(
-  'why suggests remoteControl: Pool, a restart clears a remote control command, and a paused pool answers no ping',
+  'with `remoteControl: Pool`, a WorkerPool without pods answers ping unless it is paused, and a restart clears earlier commands',
   async () => {
     const pool = await openPool('Redis', 'json', 'Pod');
     expect(await pool.python(ping)).toBe('[]');

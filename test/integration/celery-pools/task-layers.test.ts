@@ -58,7 +58,7 @@ test.for<readonly [Pool, Broker]>([
   ...inFullRun(['prefork', 'RabbitMQ'], ...otherPools.map((pool) => [pool, 'Redis'] as const)),
   ...inFullRun(...otherPools.slice(1).map((pool) => [pool, 'RabbitMQ'] as const)),
 ])(
-  'tasks that are registered early or late have their wrappers in the right order in the pool %s on %s',
+  "Arpeggio's wrappers around a Celery task nest in the right order, whenever the task is registered (%s pool, %s)",
   async ([pool, broker]) => {
     const expected = expectedIn(pool, broker);
     expect(await stacksIn(pool, broker, Object.keys(expected))).toEqual(expected);
@@ -68,14 +68,17 @@ test.for<readonly [Pool, Broker]>([
 test.for<readonly [Pool, string, string]>([
   ['prefork', 'fork', 'Sentry capture merged_calls'],
   ...inFullRun(['threads', 'fork', 'capture merged_calls Sentry'], ['prefork', 'spawn', 'Sentry capture merged_calls']),
-])('Sentry sees the errors of all task wrappers in the pool %s with %s', async ([pool, START_METHOD, aroundTracer]) => {
-  // A spawned process does not get the signal in which the late task is registered.
-  const tasks = START_METHOD === 'spawn' ? ['coroutine'] : ['coroutine', 'late_coroutine'];
-  const expected = tasks.map((task) => [task, `${aroundTracer} tracer Sentry ${outer} ${inner} tasks`]);
-  expect(await stacksIn(pool, 'Redis', tasks, { SENTRY: '1', START_METHOD })).toEqual(Object.fromEntries(expected));
-});
+])(
+  "Sentry's Celery integration wraps Arpeggio's task wrappers, so that it sees their errors (%s pool, start method %s)",
+  async ([pool, START_METHOD, aroundTracer]) => {
+    // A spawned process does not get the signal in which the late task is registered.
+    const tasks = START_METHOD === 'spawn' ? ['coroutine'] : ['coroutine', 'late_coroutine'];
+    const expected = tasks.map((task) => [task, `${aroundTracer} tracer Sentry ${outer} ${inner} tasks`]);
+    expect(await stacksIn(pool, 'Redis', tasks, { SENTRY: '1', START_METHOD })).toEqual(Object.fromEntries(expected));
+  },
+);
 
-describe('under arpeggio run', () => {
+describe('in the local runner `arpeggio run`', () => {
   const { workflows } = localCeleryFixture(redis, '5.7.0', app);
 
   test.for([
@@ -85,7 +88,7 @@ describe('under arpeggio run', () => {
     ['before_start', 'around_tasks'],
     ['storing', 'late_writes ignored_results late_writes results'],
     ['replacing', 'late_writes around_tasks replacement streamed_lists'],
-  ])('the wrappers keep their order for the task %s', async ([task, expected]) => {
+  ])("Arpeggio's wrappers around a Celery task nest in the expected order (task %s)", async ([task, expected]) => {
     expect((await workflows().run({ task })).result).toBe(JSON.stringify(expected));
   });
 });

@@ -22,7 +22,7 @@ add = app.tasks['add']
 sent = [add.delay(0, 1), add.apply_async([1, 1], countdown=0.2), chord([add.s(1, 1), add.s(2, 2)])(add.s([0]))]
 print([each.get(timeout=120) for each in sent])`;
 
-describe.each(rangeEnds)('the %s Celery and redis-py', (end) => {
+describe.each(rangeEnds)('the %s supported versions of Celery and redis-py', (end) => {
   const { release, packages } = companions[end];
   const requirements = [
     `celery[redis]==${versionRanges.Celery[end]}`,

@@ -41,7 +41,7 @@ const noPools = {
   ofWorkers: () => new Map<string, string>(),
 };
 
-test("the operator follows a pool's priority lists and compressed results, also after its last pod", async () => {
+test("the operator uses a Celery app's custom priority queue names and compressed results, even after the app's last pod has stopped", async () => {
   const [cluster, connection] = [await borrowCluster(), redis.connection(0)];
   onTestFinished(() => cluster.stop());
   const operator = await startTestOperator(cluster.chart);
@@ -81,7 +81,7 @@ test.each([
   ['5.2.7', 1],
   ['5.7.0', 3],
 ] as const)(
-  'a worker of Celery %s outside pools replies to remote control although it has a custom separator',
+  'a worker of Celery %s outside any WorkerPool replies to remote control although its app sets a custom Redis separator',
   async (release, index) => {
     const connection = redis.connection(index);
     const worker = await startCeleryWorker({ connection, app, queues, release, pool: 'solo' });
@@ -100,7 +100,7 @@ test.each([
   },
 );
 
-test('a pool on RabbitMQ that accepts only pickle reports its tasks, and replies to remote control', async () => {
+test('a Celery worker on RabbitMQ that accepts only pickle still reports its tasks, and replies to remote control', async () => {
   const connection = withBroker(redis.connection(2), rabbit.url);
   const pod = await startLaunched({
     connection,

@@ -43,7 +43,7 @@ function connectionOf(namespace: string): Readonly<Record<string, string>> {
   return found?.stringData ?? {};
 }
 
-test('each named namespace has a connection with a virtual host and an account of its own', async () => {
+test('the chart gives each listed namespace a connection Secret with its own RabbitMQ virtual host and account', async () => {
   for (const namespace of namespaces) {
     const parsed = parseConnection(connectionOf(namespace));
     if (!parsed.ok || parsed.value.amqp === undefined) throw new Error(JSON.stringify(parsed));

@@ -55,7 +55,7 @@ describe('the installed chart', () => {
     await expect.poll(ready).toBe('2 1');
   });
 
-  test('has admission policies to which the API server adds no defaults, which Argo CD would show as a difference', async () => {
+  test('has admission policies to which the API server adds no defaults, so that Argo CD shows no drift', async () => {
     type Policy = { kind: string; metadata: { name: string }; spec: object };
     const written = (
       loadAll(await helm('get', 'manifest', 'arpeggio', '--namespace', namespace)) as (Policy | null)[]
@@ -67,7 +67,7 @@ describe('the installed chart', () => {
     }
   });
 
-  test('gives each listed namespace a connection with its own account and prefix', async () => {
+  test('gives each listed namespace a connection Secret with its own Redis account and key prefix', async () => {
     const connection = await secret('arpeggio', 'other');
     const url = new RegExp(`^redis://namespace-other:[0-9a-f]{64}@arpeggio-redis\\.${namespace}\\.svc:6379/0$`);
     expect(connection).toEqual({
@@ -85,7 +85,7 @@ describe('the installed chart', () => {
     expect(type).toBe('arpeggio.dev/connection');
   });
 
-  test('keeps the accounts and Redis on an upgrade, and restarts Redis when a namespace is added', async () => {
+  test('keeps Redis and its accounts on an upgrade, and restarts Redis when a namespace is added', async () => {
     const generation = (): Promise<string> =>
       kubectl(['get', 'sts', 'arpeggio-redis', '-n', namespace, '-o', 'jsonpath={.metadata.generation}']);
     const [before, connection] = [await secret('arpeggio-redis', namespace), await secret('arpeggio', 'other')];
@@ -98,7 +98,7 @@ describe('the installed chart', () => {
     expect(await generation()).toBe('2');
   });
 
-  test('makes RabbitMQ the broker of the same accounts while RabbitMQ is enabled', async () => {
+  test("switches the namespaces' broker to RabbitMQ while RabbitMQ is enabled, and keeps their Redis accounts", async () => {
     const before = await secret('arpeggio', 'other');
     await install('--set', 'rabbitmq.enabled=true', '--set', 'rabbitmq.persistence.enabled=false', '--wait');
     const ready = ['get', 'sts', 'arpeggio-rabbitmq', '-n', namespace, '-o', 'jsonpath={.status.readyReplicas}'];
@@ -146,7 +146,7 @@ describe('the installed chart', () => {
     'get secrets',
     'create configmaps',
     'create events.events.k8s.io',
-  ])('lets the operator %s', async (words) => {
+  ])('gives the operator the RBAC permission to %s', async (words) => {
     expect(await mayI(words, operator)).toBe(true);
   });
 
@@ -181,11 +181,11 @@ describe('the installed chart', () => {
     'patch configmaps',
     'delete configmaps',
     'create leases.coordination.k8s.io',
-  ])('does not let the operator %s', async (words) => {
+  ])('does not give the operator the RBAC permission to %s', async (words) => {
     expect(await mayI(words, operator)).toBe(false);
   });
 
-  test('lets the operator lead with a Lease of its own name', async () => {
+  test('lets the operator use the leader election Lease that has its own name', async () => {
     const may = async (name: string): Promise<string> => {
       const words = [
         'auth',
@@ -216,7 +216,7 @@ describe('the installed chart', () => {
   });
 });
 
-describe('the admission policies', () => {
+describe("the chart's admission policies", () => {
   const frozen =
     "spec is immutable; of a Workflow's spec only suspend, cancel, retryFailed, retryItems, retrySetup, deadline and ttlAfterFinished can be changed once it exists; delete it and apply it again, or create a new Workflow, as kubectl arpeggio resubmit does";
   const object = (kind: string, name: string, spec: object): object => ({
@@ -261,7 +261,7 @@ describe('the admission policies', () => {
     { why: 'a key is added', change: { op: 'add', path: '/spec/defaultQueue', value: 'cpu' } },
     { why: 'an empty list is added', change: { op: 'add', path: '/spec/link', value: [] } },
     { why: 'a key is removed', change: { op: 'remove', path: '/spec/finally' } },
-  ])('keep the spec of a Workflow unchanged when $why', async ({ change }) => {
+  ])("reject an edit to the immutable part of a Workflow's spec in which $why", async ({ change }) => {
     expect(await kubectl.refused([...patch, JSON.stringify([change])])).toContain(frozen);
   });
 
@@ -299,7 +299,7 @@ describe('the admission policies', () => {
   });
 
   test.each(['create', 'apply', 'apply --server-side'])(
-    'treat a key that a template left empty as absent: kubectl %s',
+    'treat a null field in a Workflow manifest as absent, so that the manifest can be applied again (kubectl %s)',
     async (how) => {
       const deep = { task: 'a', args: null, retry: { backoff: null }, link: null };
       const spec = { chain: [{ ...deep, when: null }, { group: [{ chain: [deep] }] }], finally: null, deadline: null };
@@ -315,7 +315,7 @@ describe('the admission policies', () => {
     },
   );
 
-  test('do not mistake a string that contains null for an empty key', async () => {
+  test('do not mistake a string that contains the word null for a null field', async () => {
     const texts = { task: 'a', kwargs: { query: '{"a":null}', path: 'c:\\' }, queue: null };
     await kubectl(['apply', '-f', '-'], object('Workflow', 'texts', texts));
     expect(await kubectl(['get', 'awf', 'texts', '-o', 'jsonpath={.spec.kwargs.query}'])).toBe('{"a":null}');
@@ -348,7 +348,7 @@ describe('the admission policies', () => {
     });
   });
 
-  test('refuse a canvas queue from a user who may not create Workflows', async () => {
+  test("refuse a TaskQueue that turns clients' canvases into Workflows from a user who may not create Workflows", async () => {
     const queue = (name: string, spec: object): object => object('TaskQueue', name, spec);
     await kubectl(['create', 'role', 'queues', '--verb=create,get,patch', '--resource=taskqueues.arpeggio.dev']);
     await kubectl(['create', 'rolebinding', 'queues', '--role=queues', '--user=writer']);
@@ -374,7 +374,7 @@ describe('the admission policies', () => {
     await kubectl(['label', `${role}s.arpeggio.dev`, 'a', 'team=ml', '--as=author']);
   });
 
-  test('helm uninstall keeps the CRDs and their objects', async () => {
+  test('leave the CRDs and their objects in place when `helm uninstall` removes the chart', async () => {
     await helm('uninstall', 'arpeggio', '--namespace', namespace);
     expect(await kubectl(['get', 'awf', 'frozen', '-o', 'name'])).toBe('workflow.arpeggio.dev/frozen\n');
     await install();

@@ -66,7 +66,7 @@ function healthOf(kind: string, object: object): Promise<unknown> {
   return callRedis(lab.redis.url, 'EVAL', script, '0', JSON.stringify(object));
 }
 
-test("Argo CD's health check follows a Workflow to its end", async () => {
+test("Argo CD's health check reports the state of a Workflow from its start to its end", async () => {
   const healthIn = async (state: string): Promise<unknown> => {
     await lab.untilState('synced', state);
     return healthOf('Workflow', await read('synced'));
@@ -83,7 +83,7 @@ test("Argo CD's health check follows a Workflow to its end", async () => {
   expect(await healthIn('Succeeded')).toBe('Healthy');
 });
 
-test("Argo CD's health check distinguishes working queues and pools from broken ones", async () => {
+test("Argo CD's health check distinguishes working TaskQueues and WorkerPools from broken ones", async () => {
   await lab.space.create('TaskQueue', 'broken', { connection: 'missing' });
   await lab.space.create('WorkerPool', 'broken', { queues: ['missing'], image: 'none', replicas: 0 });
   for (const kind of ['TaskQueue', 'WorkerPool'] as const) {
@@ -111,7 +111,7 @@ test.each([
   await expect.poll(async () => healthOf(kind, await readObject(lab.cluster.api, kind, 'gitops', name))).toBe(health);
 });
 
-test("Argo CD's health check distinguishes a pool that scales up from one that rolls out", async () => {
+test("Argo CD's health check distinguishes a WorkerPool that scales up from one that rolls out a change", async () => {
   const [kind, namespace, name] = ['WorkerPool', 'gitops', 'growing'] as const;
   const healthWhen = async (reason: string, type = 'Ready'): Promise<unknown> => {
     await untilCondition(lab.cluster.api, { kind, namespace, name, reason, type });
@@ -135,7 +135,7 @@ test.each([
   ['Stuck', 'True', 'Degraded'],
   ['PartlyStuck', 'False', 'Healthy'],
 ] as const)(
-  "Argo CD's health check of a pool that is %s, with PodsSchedulable %s, is %s",
+  "Argo CD's health check rates a WorkerPool with the Ready reason %s and PodsSchedulable=%s as %s",
   async (reason, hasNodes, health) => {
     const conditions = [
       { type: 'Ready', status: reason === 'Stuck' ? 'False' : 'True', reason },
@@ -165,7 +165,7 @@ test('a finished Workflow does not run when it is restored from a backup, but do
   await lab.untilCalled('done', 3);
 });
 
-test('a restored Workflow does not run if it was running at the backup, or if Velero saved it before it was annotated', async () => {
+test('a restored Workflow does not run again if it was running at the backup, or if Velero saved it before the operator annotated it', async () => {
   await lab.space.create('Workflow', 'long', gate('long'));
   const { annotations, spec } = await saved('long', 'Running');
   const labels = { 'velero.io/restore-name': 'monday' };

@@ -39,7 +39,7 @@ function appWith({ prefix = '', secret = 'arpeggio', image = 'tasks' }) {
   });
 }
 
-test('kustomize applies images, a name prefix and generated Secrets to every kind', async () => {
+test('kustomize applies images, a name prefix and generated Secrets to every Arpeggio resource kind', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'arpeggio-kustomize-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const page = readFileSync(join(REPOSITORY, 'docs/operate/production.md'), 'utf8');

@@ -110,9 +110,9 @@ describe('the example manifests', () => {
   const examples = join(REPOSITORY, 'examples');
   const files = readdirSync(examples, { recursive: true, encoding: 'utf8' }).filter((file) => file.endsWith('.yaml'));
 
-  test('include more than four files', () => expect(files.length).toBeGreaterThan(4));
+  test('are found, and there are more than four', () => expect(files.length).toBeGreaterThan(4));
 
-  test.each(files)('are accepted unchanged: %s', async (file) => {
+  test.each(files)('are accepted unchanged by the API server: %s', async (file) => {
     expect(await kubectl(['apply', '--dry-run=server', '-f', join(examples, file)])).toContain('created');
   });
 });
@@ -245,7 +245,7 @@ describe('a TaskQueue and a WorkerPool', () => {
       { why: 'maxParked without a unit', spec: { maxParked: '100' }, says: 'spec.maxParked' },
     ].map((row) => ({ ...row, kind: 'TaskQueue' })),
     { why: 'a route twice', kind: 'TaskQueue', spec: { routes: ['a', 'a'] }, says: 'Duplicate value' },
-  ])('are refused with $why', async ({ kind, spec, says }) => {
+  ])('are rejected by the API server if they have $why', async ({ kind, spec, says }) => {
     expect(await kubectl.refused(['create', '-f', '-'], object(kind, 'bad', spec))).toContain(says);
   });
 
@@ -261,7 +261,7 @@ describe('a TaskQueue and a WorkerPool', () => {
     for (const each of objects) await kubectl(['create', '--dry-run=server', '-f', '-'], each);
   });
 
-  test("are validated so that a pool's name fits into a label", async () => {
+  test("are validated so that a WorkerPool's name fits into a label value", async () => {
     const said = await kubectl.refused(['create', '-f', '-'], object('WorkerPool', 'p'.repeat(64), pool));
     expect(said).toContain('at most 63 characters');
   });
@@ -296,7 +296,7 @@ describe('a TaskQueue and a WorkerPool', () => {
     ]);
   });
 
-  test('support kubectl scale for a fixed pool, while an autoscaled pool refuses it and names the alternative', async () => {
+  test('support `kubectl scale` only for a pool with fixed replicas, and the error for an autoscaled pool names the alternative', async () => {
     await kubectl(['create', '-f', '-'], object('WorkerPool', 'fixed', { ...pool, replicas: 1 }));
     await kubectl(['create', '-f', '-'], object('WorkerPool', 'auto', { ...pool, autoscaling: { maxReplicas: 3 } }));
     await kubectl(['scale', 'wp', 'fixed', '--replicas=4']);
@@ -306,7 +306,7 @@ describe('a TaskQueue and a WorkerPool', () => {
   });
 });
 
-describe('the status of a resource', () => {
+describe('the status of an Arpeggio custom resource', () => {
   const at = '2026-01-01T00:00:00Z';
   const condition = (type: string, reason: string): object => ({
     type,

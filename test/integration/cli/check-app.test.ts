@@ -15,14 +15,14 @@ function check(words: readonly string[], python: string) {
 
 symlinkSync(join(root, 'examples'), join(folder, 'examples'));
 
-test('arpeggio check finds the mistakes that its manual page shows', async () => {
+test('`arpeggio check` finds the mistakes that its manual page shows', async () => {
   const page = readFileSync(join(root, 'docs/write/checking.md'), 'utf8');
   const [, yaml = '', words = '', said] = /```yaml\n(.*?)```.*?\$ arpeggio check (.*?)\n(.*?)```/s.exec(page) ?? [];
   writeFileSync(join(folder, 'thumbnail.yaml'), yaml);
   expect(await check(words.split(' '), await celeryPython({}))).toEqual({ code: 2, out: '', err: said });
 });
 
-test('arpeggio check finds nothing wrong with the example Celery app, its queues and its pools', async () => {
+test('`arpeggio check` finds nothing wrong with the example Celery app, its TaskQueues and its WorkerPools', async () => {
   const files = ['workflow.yaml', 'pools.yaml'].map((name) => `examples/celery-app/${name}`);
   const python = await celeryPython({ requirements: exampleRequirements() });
   const { code, err } = await check([...files, '--tasks', 'examples/celery-app/tasks.py'], python);
@@ -32,7 +32,7 @@ test('arpeggio check finds nothing wrong with the example Celery app, its queues
   ]);
 });
 
-test("arpeggio check accepts a Celery 5.2 app beside TypeScript tasks, and keeps the app's output out of the JSON", async () => {
+test('`arpeggio check` accepts a Celery 5.2 app beside TypeScript tasks, and keeps what the app prints out of its JSON output', async () => {
   mkdirSync(join(folder, 'shop'));
   writeFileSync(join(folder, 'shop/celery.py'), `from celery import Celery\napp = Celery(include=['shop.tasks'])\n`);
   const tasks = [

@@ -37,7 +37,7 @@ const examples = [
   'pools.yaml scheduled/cron-workflow.yaml',
 ];
 
-test.each(examples)('doctor finds nothing Bad in %s', async (files) => {
+test.each(examples)('`kubectl arpeggio doctor` reports no serious problem for the example %s', async (files) => {
   const index = examples.indexOf(files);
   const namespace = `example-${index}`;
   const connection = withBroker(redis.connection(index), files.startsWith('rabbitmq') ? rabbit.url : undefined);

@@ -32,7 +32,7 @@ onShutdown(async () => {
 export const unused = () => null;
 `;
 
-test("the image pipeline runs with what init's Dockerfile installs, and flushes its events, also on a dropped connection", async ({
+test("the image-pipeline example runs with only the packages that `arpeggio init`'s Dockerfile installs, and writes its events to PostgreSQL", async ({
   onTestFinished,
 }) => {
   const cwd = mkdtempSync(join(tmpdir(), 'arpeggio-example-'));

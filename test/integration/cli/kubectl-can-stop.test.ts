@@ -38,7 +38,7 @@ beforeAll(async () => {
 
 afterAll(() => cluster.stop());
 
-test('without a pod to ask, can-stop succeeds only for a ready pool with each queue of the command', async () => {
+test('for an old worker Deployment without pods, `kubectl arpeggio can-stop` succeeds only if a ready WorkerPool serves all its queues', async () => {
   const { stdout, stderr } = await plugin('init', '--from=deployment/mail', '--follow', '--no-inspect');
   const path = join(sharedTempFolder(), 'can-stop-pools.yaml');
   writeFileSync(path, stdout);

@@ -34,7 +34,7 @@ beforeAll(async () => {
 });
 afterAll(() => api.stop());
 
-test("kubectl arpeggio dashboard prints the address with the caller's token, and exits on Ctrl-C", async () => {
+test("`kubectl arpeggio dashboard` prints the address with the caller's token, and exits on Ctrl-C", async () => {
   const env = { ...process.env, KUBECONFIG: api.kubeconfigPath, PATH: `${bin}:${process.env['PATH'] ?? ''}` };
   const child = spawn(process.execPath, [plugin, 'dashboard', '--print'], { env, stdio: ['ignore', 'pipe', 'ignore'] });
   const [said] = (await once(child.stdout, 'data')) as [Buffer];
@@ -49,7 +49,7 @@ test.each([
   { registered: true, args: ['--arpeggio-namespace=ops'], namespace: 'ops' },
   { registered: true, args: ['--arpeggio-namespace='], namespace: 'tools' },
 ])(
-  'kubectl arpeggio dashboard connects to $namespace, never to a tenant, and names the permission that it needs ($args)',
+  "`kubectl arpeggio dashboard` port-forwards to Arpeggio's namespace ($namespace), never a tenant's, and names a missing permission ($args)",
   async ({ registered, args, namespace }) => {
     isRegistered = registered;
     const refusing = mkdtempSync(join(bin, 'refusing-'));
@@ -65,7 +65,7 @@ test.each([
   },
 );
 
-test("kubectl arpeggio dashboard forwards the port with the context and user of the token, and shows kubectl's prompts", async () => {
+test("`kubectl arpeggio dashboard` port-forwards with the same context and user that its token is for, and shows kubectl's prompts", async () => {
   const asking = mkdtempSync(join(bin, 'asking-'));
   writeFileSync(join(asking, 'kubectl'), '#!/bin/sh\necho "Your code for $@?" >&2\nexit 1\n', { mode: 0o755 });
   writeFileSync(join(asking, 'prod'), 'current-context: prod\ncontexts: [{name: prod}]\n');
@@ -76,7 +76,7 @@ test("kubectl arpeggio dashboard forwards the port with the context and user of 
   expect(stderr).toContain('warning: a browser cannot impersonate bob');
 });
 
-test('kubectl arpeggio dashboard gives the browser a single-use address without the token, which redirects to the one with it', async () => {
+test('`kubectl arpeggio dashboard` opens the browser at a single-use URL without the token, which redirects to the URL with the token', async () => {
   const address = 'http://127.0.0.1:4242/#token=secret';
   let given = '';
   let led: string | null = '';

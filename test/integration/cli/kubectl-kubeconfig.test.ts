@@ -67,14 +67,17 @@ async function run(
   return { seen: { server: undefined, proxy: undefined, ...mocks.take(), helper }, said, code };
 }
 
-test.each(casesFor(mocks, pki))('$rule', async (given) => {
-  // This command asks for no discovery first.
-  const kubectl = await run(['kubectl', 'create', 'token', 'nightly'], given);
-  const plugin = await run(['kubectl-arpeggio', 'cancel', 'nightly'], given);
-  expect(plugin.seen, `${kubectl.said}\n${plugin.said}`).toEqual(kubectl.seen);
-  const { outcome } = given;
-  const expected = Object.entries(typeof outcome === 'string' ? { server: undefined } : outcome);
-  for (const [name, value] of expected) expect({ [name]: plugin.seen[name] }).toMatchObject({ [name]: value });
-  expect(plugin.said).toContain(typeof outcome === 'string' ? outcome : 'refused by the mock');
-  expect([plugin.code, plugin.said]).toEqual([2, expect.not.stringMatching(/Warning:|\n\s+at /) as string]);
-});
+test.each(casesFor(mocks, pki))(
+  'the kubectl plugin reads the kubeconfig and connects exactly as kubectl does: $rule',
+  async (given) => {
+    // This command asks for no discovery first.
+    const kubectl = await run(['kubectl', 'create', 'token', 'nightly'], given);
+    const plugin = await run(['kubectl-arpeggio', 'cancel', 'nightly'], given);
+    expect(plugin.seen, `${kubectl.said}\n${plugin.said}`).toEqual(kubectl.seen);
+    const { outcome } = given;
+    const expected = Object.entries(typeof outcome === 'string' ? { server: undefined } : outcome);
+    for (const [name, value] of expected) expect({ [name]: plugin.seen[name] }).toMatchObject({ [name]: value });
+    expect(plugin.said).toContain(typeof outcome === 'string' ? outcome : 'refused by the mock');
+    expect([plugin.code, plugin.said]).toEqual([2, expect.not.stringMatching(/Warning:|\n\s+at /) as string]);
+  },
+);

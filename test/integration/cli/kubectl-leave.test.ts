@@ -90,7 +90,7 @@ const setLeaving = JSON.stringify({ spec: { leaving: true } });
 const sendChain =
   "print(arpeggio_celery.workflow_name((add.s(1, 1) | add.s(1)).apply_async(arpeggio={'deadline': 600})))";
 
-test('without an operator, clients fall back to Celery only after leave, which requeues messages and lists unread canvases', async () => {
+test('with the operator gone, clients fall back to plain Celery only after `kubectl arpeggio leave`, which also requeues delayed messages', async () => {
   await onBoth(async ({ python, backlog }) => {
     await python('current', `${sendKeyed}\nadd.apply_async((1, 2), countdown=86400)`);
     await expect.poll(() => backlog('keyed'), within).toMatchObject({ parked: 3 });
@@ -116,7 +116,7 @@ test('without an operator, clients fall back to Celery only after leave, which r
   });
 }, 240_000);
 
-test("leave keeps RabbitMQ's queue until the cached check of an older client has expired", async () => {
+test("`kubectl arpeggio leave` deletes the RabbitMQ queue for canvases only after older clients' cached check of that queue has expired", async () => {
   operator ??= await startTestOperator(cluster.chart);
   const { name, client, python, patchBacklog, leave } = labs[1] as Lab;
   await expect.poll(() => rabbit.manage('GET', '/queues/VHOST/workflows'), within).toBeDefined();
@@ -129,12 +129,12 @@ test("leave keeps RabbitMQ's queue until the cached check of an older client has
   await Promise.all([expect(sending).resolves.toBe('3'), patchBacklog('workflows')]);
 });
 
-test('a client raises if the queue is deleted between its check and its publish, and then falls back', async () => {
+test('a client raises an error if the queue for canvases is deleted just before it publishes, and afterwards falls back to plain Celery', async () => {
   const output = await (labs[1] as Lab).python('current', 'send_during_deletion(arpeggio_celery)');
   expect(output.split('\n')).toEqual([expect.stringMatching(/^the queue doomed was deleted while/), 'None 3']);
 });
 
-test('after leave under load, a plain Celery worker runs each remaining task once', async () => {
+test('after `kubectl arpeggio leave` hands busy queues back to Celery, a plain Celery worker runs each remaining task once', async () => {
   operator ??= await startTestOperator(cluster.chart);
   await expect.poll(() => rabbit.manage('GET', '/queues/VHOST/workflows'), within).toBeDefined();
   const clients = ['current', 'released'] as const;
@@ -191,7 +191,7 @@ test('after leave under load, a plain Celery worker runs each remaining task onc
   });
 }, 240_000);
 
-test('a worker that dies with a message in flight while no operator runs is reported', async () => {
+test('while no operator runs, handing a queue back to plain Celery reports a worker that died with an unacknowledged message', async () => {
   await onBoth(async ({ name, servers, client, python, patchBacklog }) => {
     await client.del('test:gate');
     const [pod] = await Promise.all([

@@ -82,7 +82,7 @@ beforeAll(async () => {
 });
 afterAll(() => api.stop());
 
-test("logs prints a run's lines from all pods, also from before a restart, in time order and each with its task and step", async () => {
+test("`kubectl arpeggio logs` prints a Workflow's log lines from all pods in time order, each labelled with its task and step", async () => {
   const { stdout } = await arpeggio('logs', 'nightly');
   expect(stdout.split('\n')).toEqual([
     '[load chain[0]] read it rows=12',
@@ -94,20 +94,20 @@ test("logs prints a run's lines from all pods, also from before a restart, in ti
   ]);
 });
 
-test('logs can print only the failed task, and says where to find the log of a deleted pod', async () => {
+test("`kubectl arpeggio logs` can print only the failed task's lines, and says where to find the log of a deleted pod", async () => {
   const { stdout, stderr } = await arpeggio('logs', 'nightly', '--failed');
   expect(stdout).not.toContain('read it');
   expect(stdout).toContain('Traceback (most recent call last)');
   expect(stderr).toContain('pod gpu-0 no longer exists; its log: https://old.example/gpu-0');
 });
 
-test('logs can print only one step, and lists the steps if its name is misspelt', async () => {
+test("`kubectl arpeggio logs` can print only one step's lines, and lists the steps if the step name is misspelt", async () => {
   expect((await arpeggio('logs', 'nightly', 'load')).stdout).not.toContain('Traceback');
   const { code, stderr } = await arpeggio('logs', 'nightly', 'laod');
   expect([code, stderr]).toEqual([2, 'error: nightly has no step laod; its steps include shop.train, load\n']);
 });
 
-test('logs can follow a run until it ends, and exits with its outcome', async () => {
+test('`kubectl arpeggio logs` can follow a Workflow until it ends, and its exit code tells the outcome', async () => {
   state = 'Running';
   const { code, stdout } = await arpeggio('logs', 'nightly', '--follow');
   expect(code).toBe(1);

@@ -46,7 +46,7 @@ function fileOf(name: string, spec: object): string {
   return path;
 }
 
-test("the plugin shows a failed run's task, error and traceback, and retries the run", async () => {
+test("the kubectl plugin shows a failed Workflow's task, error and traceback, and retries the Workflow", async () => {
   lab.open('broken-1');
   const file = fileOf('broken', { chain: [gate('broken-1'), fickle('broken-2'), gate('broken-1')] });
   const submitted = await arpeggio('submit', file, '--wait');
@@ -61,7 +61,7 @@ test("the plugin shows a failed run's task, error and traceback, and retries the
   expect((await arpeggio('result', 'broken')).stdout).toBe('"broken-1"\n');
 });
 
-test('the plugin shows tolerated item failures with their errors, and retries them with the steps after them', async () => {
+test('the kubectl plugin shows the failed items that a map tolerated, and retries those items and the steps after them', async () => {
   lab.open('item-0');
   const first = { map: { task: 'fickle', over: ['item-0', 'item-0', 'item-1'], chunk: 2, maxFailures: 1 } };
   const second = { map: { each: { task: 'fickle', onFailure: 'Continue' } } };
@@ -80,7 +80,7 @@ test('the plugin shows tolerated item failures with their errors, and retries th
   expect((await arpeggio('failures', 'items')).stderr).toBe('nothing has failed in items\n');
 });
 
-test('call prints the result of one task, or where to read why it failed', async () => {
+test('`kubectl arpeggio call` runs one task and prints its result, or says where to read why it failed', async () => {
   lab.open('called-1');
   expect(await arpeggio('call', 'gate', '--args', '["called-1"]', '--wait')).toMatchObject({
     code: 0,
@@ -91,7 +91,7 @@ test('call prints the result of one task, or where to read why it failed', async
   expect(stderr).toMatch(/called-2 is not open.*\nTry: kubectl arpeggio logs call-\w+ -n ml --failed --context=\S+\n$/);
 });
 
-test('a failed run can be pulled and continued locally from the step that failed', async () => {
+test('a failed Workflow can be saved with `kubectl arpeggio pull` and continued locally from the step that failed', async () => {
   lab.open('pulled-1');
   const spec = { chain: [gate('pulled-1'), fickle('pulled-2'), { task: 'gate', args: ['pulled-3'] }] };
   await arpeggio('submit', fileOf('pulled', spec), '--wait');
@@ -107,7 +107,7 @@ test('a failed run can be pulled and continued locally from the step that failed
   expect(await tryCommand(process.execPath, run)).toMatchObject({ code: 0, stdout: '["mended","pulled-3"]\n' });
 });
 
-test('the plugin shows what a run waits for, and the command that helps', async () => {
+test('the kubectl plugin shows what a Workflow is waiting for, and suggests a command that unblocks it', async () => {
   expect(await arpeggio('submit', fileOf('waiting', gate('waiting', { queue: 'nobody' })))).toMatchObject({ code: 0 });
   await lab.untilStatus('waiting', ({ stuckPool }) => stuckPool !== undefined);
   const { stdout } = await arpeggio('why', 'waiting');
@@ -118,7 +118,7 @@ test('the plugin shows what a run waits for, and the command that helps', async 
   expect(await arpeggio('cancel', 'waiting', '--watch')).toMatchObject({ code: 3 });
 });
 
-test('the plugin suspends and resumes a run, and runs it again', async () => {
+test('the kubectl plugin suspends, resumes and resubmits a Workflow', async () => {
   await arpeggio('submit', fileOf('steered', { chain: [gate('steered-1'), gate('steered-2')] }));
   await lab.untilCalled('steered-1');
   expect((await arpeggio('suspend', 'steered')).stdout).toContain('steered is suspended');
@@ -131,7 +131,7 @@ test('the plugin suspends and resumes a run, and runs it again', async () => {
   expect(await arpeggio('resubmit', 'steered', '--name', 'steered-again', '--wait')).toMatchObject({ code: 0 });
 });
 
-test('a resubmitted run uses the cache, unless the cache is bypassed or cleared', async () => {
+test('a resubmitted Workflow reuses cached task results, unless the cache is bypassed or cleared', async () => {
   lab.open('cached-1');
   const cache = { ttl: '1h', version: '3' };
   const spec = { chain: [gate('cached-1', { cache }), { ...fickle('cached-2'), cache }] };
@@ -151,14 +151,14 @@ test('a resubmitted run uses the cache, unless the cache is bypassed or cleared'
   expect(steps?.map(({ cachedFrom }) => cachedFrom)).toEqual([undefined, 'afresh']);
 });
 
-describe('the plugin refuses a wrong command, and names the remedy', () => {
+describe('the kubectl plugin rejects a wrong command with exit code 2 and an explanation', () => {
   test.each([
     { args: ['get', 'nowhere'], says: 'there is no Workflow nowhere in namespace ml' },
     { args: ['get', '-o', 'xml'], says: '-o is xml; give json, yaml, name or wide' },
     { args: ['submit', 'no-such-file.yaml'], says: 'there is no file no-such-file.yaml' },
     { args: ['get', '--context', 'moon'], says: 'the kubeconfig has no context moon' },
     { args: ['frobnicate'], says: "unknown command 'frobnicate'" },
-  ])('$args', async ({ args, says }) => {
+  ])('for the arguments $args', async ({ args, says }) => {
     const { code, stderr } = await arpeggio(...args);
     expect(stderr).toContain(says);
     // kubectl passes the exit code of its plugin on.
@@ -166,7 +166,7 @@ describe('the plugin refuses a wrong command, and names the remedy', () => {
   });
 });
 
-test('the plugin lists queues, pools and dead letters', async () => {
+test('the kubectl plugin lists queues, worker pools and dead letters', async () => {
   const { stdout: queues } = await arpeggio('queues', 'default');
   expect(queues).toMatch(/^QUEUE +WAITING +RUNNING .* WHY\ndefault /);
   expect((await arpeggio('pools')).stdout).toContain('WorkerPool nobody has no pods, because its spec.replicas is 0');
@@ -184,14 +184,14 @@ test('the plugin lists queues, pools and dead letters', async () => {
   expect((await arpeggio('dead', 'list')).stderr).toContain('there are no dead letters');
 });
 
-test('doctor reports that no operator pod exists', async () => {
+test('`kubectl arpeggio doctor` reports when no operator pod exists', async () => {
   const { code, stdout } = await arpeggio('doctor');
   expect(stdout).toMatch(/Good +data API/);
   expect(stdout).toMatch(/Bad +operator: there is no operator pod/);
   expect(code).toBe(1);
 });
 
-test("the plugin's shell completion offers commands and object names", async () => {
+test("the kubectl plugin's shell completion offers commands and object names", async () => {
   expect((await plugin('__complete', 'wh')).stdout).toMatch(/^why\t.*\n:4\n$/);
   const { stdout } = await plugin('__complete', '-n', 'ml', 'queues', '');
   expect(stdout).toBe('default\nnobody\n:4\n');

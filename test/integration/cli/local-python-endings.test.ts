@@ -11,7 +11,7 @@ import { endingRows } from '../celery-pools/celery-ending-rows.ts';
 const app = new URL('../celery/endings.py', import.meta.url).pathname;
 const redis = redisFixture();
 
-test('under arpeggio run, each way in which a task ends gives the same result, executions and errbacks as in a pool', async ({
+test('however a task ends, the local runner `arpeggio run` gives the same result, number of executions and errbacks as a worker pod', async ({
   onTestFinished,
 }) => {
   const connection = redis.connection();

@@ -78,7 +78,7 @@ async function expectNothingLeft(err: string): Promise<void> {
   await vi.waitFor(() => expect(existsSync(dirname(socket))).toBe(false), polling);
 }
 
-describe.concurrent('arpeggio run with a Celery app that has no client for Redis', () => {
+describe.concurrent('the local runner `arpeggio run`, with a Celery app that has no Redis client installed,', () => {
   test('shows the output and progress of tasks, and prints only the result to stdout', async ({ expect }) => {
     const gate = join(folder, 'gate');
     const cli = run(workflowFile({ group: [task('talk'), task('signals_heard'), task('report', gate)] }), [], 'input');
@@ -99,7 +99,7 @@ describe.concurrent('arpeggio run with a Celery app that has no client for Redis
     ]);
   });
 
-  test('runs the tasks that tasks send, however they send them, without contacting a server', async ({ expect }) => {
+  test('runs the tasks that other tasks send, without contacting a broker', async ({ expect }) => {
     const { code, err } = await run(workflowFile(task('send_in_every_way')), ['--tasks', 'tasks.ts']).ended;
     const said = [...err.matchAll(/^\[shop\.say\] (.*)/gm)].map(([, words]) => words);
     expect([code, said.toSorted()], err).toEqual([
@@ -135,7 +135,7 @@ describe.concurrent('arpeggio run with a Celery app that has no client for Redis
     expect(Math.max(...(results.at(-1) as number[])) - beganAt).toBeGreaterThan(0.4);
   });
 
-  test("explains each failure with the user's own frames", async ({ expect }) => {
+  test("explains each failure with the stack frames of the user's own code", async ({ expect }) => {
     const deaths = ['crash', 'exit', 'leave', 'kill'].map((how) => ({
       ...task('die', how),
       retry: { onLost: 'Fail' },
@@ -162,7 +162,7 @@ describe.concurrent('arpeggio run with a Celery app that has no client for Redis
     expect(err).not.toMatch(/site-packages|arpeggio_l|start_module/);
   });
 
-  test('shows the frames of equal failures once, and the remedy for results that cannot be serialized', async ({
+  test('prints the traceback of identical failures once, and says how to fix results that cannot be serialized', async ({
     expect,
   }) => {
     const same = { map: { task: 'shop.divide', over: [1, 2, 3].map((x) => [x, 0]), unpack: true } };
@@ -178,7 +178,7 @@ describe.concurrent('arpeggio run with a Celery app that has no client for Redis
     expect(mended.out, mended.err).toBe('[2000000, true]\n');
   });
 
-  test('stops the task and the tasks that it sent on Ctrl-C, runs finally, and leaves nothing behind', async ({
+  test('on Ctrl-C stops the task and the tasks that it sent, runs the `finally` tasks, and leaves nothing behind', async ({
     expect,
   }) => {
     const cli = run(workflowFile({ ...task('hold'), finally: [{ ...task('say', 'at last'), immutable: true }] }));
@@ -203,7 +203,9 @@ describe.concurrent('arpeggio run with a Celery app that has no client for Redis
     expect(err).toMatch(/^\[shop\.inspect_it\] has stopped in the debugger[^]*^\(Pdb\) 222$/m);
   });
 
-  test('continues a pulled run, and with --pdb stops where it fails again', async ({ expect }) => {
+  test('continues a Workflow saved by `kubectl arpeggio pull`, and with `--pdb` opens the debugger where it fails again', async ({
+    expect,
+  }) => {
     const workflow = objectOf('Workflow', 'nightly', { chain: [task('die', 'exit'), task('divide', 0)] });
     const results = [{ step: 1, member: 0, path: 'spec.chain[0]', task: 'shop.die', result: 42 }];
     const pulled = fileOf(JSON.stringify({ workflow, results }));
@@ -213,17 +215,19 @@ describe.concurrent('arpeggio run with a Celery app that has no client for Redis
   });
 });
 
-describe.concurrent('arpeggio run', () => {
+describe.concurrent('the local runner `arpeggio run`', () => {
   const inFolder = (...words: readonly string[]) => startCli(['run', ...words], { cwd: folder, env }).ended;
 
-  test('loads a file of shared tasks under its module name in its package', async ({ expect }) => {
+  test('imports a file of `@shared_task` tasks under its full module name within its package', async ({ expect }) => {
     fileOf('', 'src/lab/__init__.py');
     fileOf('from celery import shared_task\n@shared_task\ndef one(): return 1', 'src/lab/tasks.py');
     const file = workflowFile({ task: 'lab.tasks.one' });
     expect(await inFolder(file, '--tasks', 'src/lab', '--quiet')).toEqual({ code: 0, out: '1\n', err: '' });
   });
 
-  test("reads results although the app pickles them, and lets the app's own tasks do so", async ({ expect }) => {
+  test('reads task results although the app is set to pickle them, and lets tasks exchange pickled values with each other', async ({
+    expect,
+  }) => {
     const source = [
       'import sys, celery',
       "app = celery.Celery(task_serializer='pickle', result_serializer='pickle', accept_content=['json', 'pickle'])",
@@ -235,7 +239,7 @@ describe.concurrent('arpeggio run', () => {
     expect(out, err).toBe('["worker", "{1}"]\n');
   });
 
-  test("says why an app cannot be imported, with the user's frames alone", async ({ expect }) => {
+  test("says why an app cannot be imported, showing only the stack frames of the user's code", async ({ expect }) => {
     fileOf("import os\nKEY = os.environ['NO_SUCH_KEY']", 'broken.py');
     const { code, err } = await inFolder(workflowFile({ task: 'any' }), '--app', 'broken');
     expect([code, err.match(/site-packages|importlib|arpeggio_l/)]).toEqual([2, null]);
@@ -247,15 +251,18 @@ describe.concurrent('arpeggio run', () => {
   test.for([
     ['without its settings', {}],
     ['with its settings', { DJANGO_SETTINGS_MODULE: 'django.conf.global_settings' }],
-  ] as const)('says that the tasks of Django need their app, %s', async ([, variables], { expect }) => {
-    const file = fileOf('from django.contrib.auth.models import User', `${randomUUID()}/orders.py`);
-    const own = await celeryPython({ requirements: withDjangoResults });
-    const words = ['run', workflowFile({ task: 'any' }), '--tasks', file, '--python', own];
-    const { code, err } = await startCli(words, { cwd: folder, env: { ...env, ...variables } }).ended;
-    expect([code, err]).toEqual([2, expect.stringContaining("; Django is set up by the project's Celery app")]);
-  });
+  ] as const)(
+    "says that a file of Django tasks must be loaded through the project's Celery app (%s)",
+    async ([, variables], { expect }) => {
+      const file = fileOf('from django.contrib.auth.models import User', `${randomUUID()}/orders.py`);
+      const own = await celeryPython({ requirements: withDjangoResults });
+      const words = ['run', workflowFile({ task: 'any' }), '--tasks', file, '--python', own];
+      const { code, err } = await startCli(words, { cwd: folder, env: { ...env, ...variables } }).ended;
+      expect([code, err]).toEqual([2, expect.stringContaining("; Django is set up by the project's Celery app")]);
+    },
+  );
 
-  test('says how a virtualenv without Celery gets it', async ({ expect }) => {
+  test('says how to install Celery when the virtualenv lacks it', async ({ expect }) => {
     execFileSync(python, ['-m', 'venv', '--without-pip', join(folder, 'bare')]);
     const { code, err } = await inFolder(workflowFile({ task: 'any' }), '--app', 'any', '--python', 'bare');
     expect(code).toBe(2);
@@ -270,7 +277,9 @@ describe.concurrent('arpeggio run', () => {
     expect(out, err).toBe('{"r2": 0.993, "houses": 36}\n');
   });
 
-  test('sets Django up in processes that are spawned, as on macOS, and replaces one that ends', async ({ expect }) => {
+  test('sets Django up in processes that are spawned, as on macOS, and replaces a process that exits', async ({
+    expect,
+  }) => {
     const killer = 'import os, celery\n@celery.shared_task\ndef once(mark):\n  if not os.path.exists(mark):\n';
     fileOf(`from shop import app\n${killer}    open(mark, 'w').close(); os._exit(1)`, 'django/site_app.py');
     const [connection, PYTHONPATH] = [redis.connection(), `${folder}/django:${root}/test/cluster/django-shop`];

@@ -34,7 +34,7 @@ test.each([
   { what: 'an item with only a kind', list: listOf('Workflow', [{ kind: 'Workflow', ...bare('a') }]), found: [] },
   { what: 'items that are null', list: { ...workflow('a'), items: null }, found: [] },
   { what: 'items that are text', list: { ...workflow('a'), items: 'b' }, found: [] },
-])('the command line finds the same objects as kubectl in $what', async ({ list, found }) => {
+])("Arpeggio's command line reads the same objects as kubectl from a manifest: $what", async ({ list, found }) => {
   const [name, text] = [join(cluster.folder, 'list.json'), JSON.stringify(list)];
   writeFileSync(name, text);
   const options = ['--kubeconfig', cluster.kubeconfigPath, '--cache-dir', join(cluster.folder, 'cache')];

@@ -31,7 +31,7 @@ const merge = (path: string, body: object) => lab.cluster.api.call('PATCH', path
 const untilQueue = (name: string, reason: string) =>
   untilCondition(lab.cluster.api, { kind: 'TaskQueue', namespace, name, reason, withinMs: patiently.timeout });
 
-test('when a queue moves to another connection, the tasks left behind are reported by queue and Workflow, and run when it moves back', async () => {
+test('when a TaskQueue moves to another broker, it and its Workflows report the tasks left behind, which run when it moves back', async () => {
   const connection = lab.redis.connection(1);
   const other = {
     metadata: { name: 'other' },
@@ -70,7 +70,7 @@ test('when a queue moves to another connection, the tasks left behind are report
   await worker.stop('SIGTERM');
 });
 
-test('running pods are annotated before a changed Secret replaces them, so that the kubelet updates their files', async () => {
+test('when the connection Secret changes, running pods are annotated before their replacement, so that the kubelet refreshes the mounted Secret', async () => {
   await lab.space.create('TaskQueue', 'served', {});
   await lab.space.create('WorkerPool', 'served', { queues: ['served'], image: 'none', replicas: 1 });
   type Pods = {
@@ -99,7 +99,7 @@ test('running pods are annotated before a changed Secret replaces them, so that 
   expect(annotations['arpeggio.dev/refreshed-for-connection']).toBe(await wanted());
 });
 
-test('a Redis that refuses new clients is reported by its TaskQueues, by doctor and by why', async () => {
+test('a Redis that refuses new clients is reported by its TaskQueues, by `kubectl arpeggio doctor` and by `kubectl arpeggio why`', async () => {
   await lab.space.create('Workflow', 'refused', { task: 'gate', args: ['refused'] });
   await lab.untilCalled('refused');
   await lab.untilState('refused', 'Running');
@@ -120,7 +120,7 @@ test('a Redis that refuses new clients is reported by its TaskQueues, by doctor 
   await untilQueue('default', 'Ready');
 });
 
-test('a Redis that fills up is reported from 80 %, with what takes its memory', async () => {
+test('a Redis whose memory is at least 80 percent full is reported, together with what uses the memory', async () => {
   const queue = { kind: 'TaskQueue', namespace, name: 'default', type: 'RedisMemoryAvailable' } as const;
   const untilMemory = (reason: string) => untilCondition(lab.cluster.api, { ...queue, reason, withinMs: 90_000 });
   expect(await untilMemory('NoMemoryLimit')).toMatchObject({ status: 'Unknown' });
@@ -141,7 +141,7 @@ test('a Redis that fills up is reported from 80 %, with what takes its memory', 
   await lab.brokerKeys.del('nobody');
 });
 
-test('a Redis that may evict keys causes a warning, and another once it has evicted, while its queues stay ready', async () => {
+test('a Redis with an eviction policy causes a warning, and another once it has evicted keys, while its TaskQueues stay ready', async () => {
   await redis.config('SET', 'maxmemory-policy', 'volatile-lru');
   await redis.config('SET', 'maxmemory', '1gb');
   const warned = await untilQueue('default', 'RedisMayEvict');

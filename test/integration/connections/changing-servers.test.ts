@@ -102,10 +102,10 @@ async function changePassword(client: Redis, password: string): Promise<void> {
 const both = (url: string): Keys => ({ broker: url, results: url });
 
 describe.for<Runtime>(['TypeScript', ...inFullRun('5.2.7'), '5.7.0'])(
-  'a worker of %s',
+  'a worker (%s) whose Redis changes while it runs',
   { timeout: 300_000 },
   (runtime) => {
-    test.concurrent('leaves a Redis that became a replica, without losing its finished task', async (context) => {
+    test.concurrent('moves away from a Redis that became a replica, without losing the result of its finished task', async (context) => {
       const [old, next] = await Promise.all([serve(context), serve(context)]);
       await old.client.config('SET', 'repl-diskless-sync-delay', '0');
       await next.client.replicaof('127.0.0.1', old.port);
@@ -125,7 +125,7 @@ describe.for<Runtime>(['TypeScript', ...inFullRun('5.2.7'), '5.7.0'])(
     });
 
     // An old redis-py sends nothing on connecting without a password, so it is refused only at a command.
-    test.concurrent('stores its last result with a new password while it drains', async (context) => {
+    test.concurrent('stores its last result with a new Redis password while it shuts down', async (context) => {
       const { url, port, client } = await serve(context, runtime === '5.2.7' ? undefined : 'old');
       const pod = await startPod(runtime, both(url), context);
       await send(client, pod, 'last');
@@ -140,48 +140,52 @@ describe.for<Runtime>(['TypeScript', ...inFullRun('5.2.7'), '5.7.0'])(
   },
 );
 
-describe.concurrent.for<Runtime>(['TypeScript', '5.7.0'])('a worker of %s', { timeout: 300_000 }, (runtime) => {
-  test('keeps its password until it is refused, and gives up if it then drains without a new one', async (context) => {
-    const { url, port, client } = await serve(context, 'old');
-    const pod = await startPod(runtime, both(url), context);
-    await until(async () => expect(await client.keys('arp:w:*')).toHaveLength(1));
-    pod.write(both(`redis://:too-early@127.0.0.1:${port}/0`));
-    await send(client, pod, 'last');
-    await pod.untilBegun();
-    await changePassword(client, 'unknown');
-    pod.child.kill('SIGTERM');
-    pod.open();
-    await untilEnded(pod, runtime === 'TypeScript' ? 1 : 75);
-    expect(pod.output()).toContain(
-      runtime === 'TypeScript' ? 'its tasks will run again on other workers' : 'its tasks will run in another pod',
-    );
-    // The operator returns the message from here once the pod is gone.
-    const books = [...(await client.keys('unacked:*')), 'unacked'];
-    expect((await Promise.all(books.map((key) => client.hvals(key)))).flat()).toHaveLength(1);
-  });
+describe.concurrent.for<Runtime>(['TypeScript', '5.7.0'])(
+  'a worker (%s) whose connection Secret changes while it runs',
+  { timeout: 300_000 },
+  (runtime) => {
+    test('keeps its old password until Redis refuses it, and exits with an error if it must shut down without a valid one', async (context) => {
+      const { url, port, client } = await serve(context, 'old');
+      const pod = await startPod(runtime, both(url), context);
+      await until(async () => expect(await client.keys('arp:w:*')).toHaveLength(1));
+      pod.write(both(`redis://:too-early@127.0.0.1:${port}/0`));
+      await send(client, pod, 'last');
+      await pod.untilBegun();
+      await changePassword(client, 'unknown');
+      pod.child.kill('SIGTERM');
+      pod.open();
+      await untilEnded(pod, runtime === 'TypeScript' ? 1 : 75);
+      expect(pod.output()).toContain(
+        runtime === 'TypeScript' ? 'its tasks will run again on other workers' : 'its tasks will run in another pod',
+      );
+      // The operator returns the message from here once the pod is gone.
+      const books = [...(await client.keys('unacked:*')), 'unacked'];
+      expect((await Promise.all(books.map((key) => client.hvals(key)))).flat()).toHaveLength(1);
+    });
 
-  test('trusts a new certificate authority', async (context) => {
-    const [[port = 0, plain = 0], old, next] = [await freePorts(2), makeCertificate(), makeCertificate()];
-    const tls = ['--tls-port', `${port}`, '--tls-cert-file', old.certificate, '--tls-key-file', old.key];
-    const more = ['--tls-auth-clients', 'no', '--port', `${plain}`, '--bind', '127.0.0.1', '--save', ''];
-    const server = startBoundProcess([await otherServerPath('Redis 8.8'), ...tls, ...more]);
-    context.onTestFinished(() => server.stop(0));
-    await until(() => expect(server.output()).toContain('Ready to accept connections'));
-    const client = clientOf(`redis://127.0.0.1:${plain}`, context);
-    const keys = { ...both(`rediss://localhost:${port}/0`), 'ca.crt': readFileSync(old.ca, 'utf8') };
-    const pod = await startPod(runtime, keys, context);
-    await send(client, pod, 'last');
-    await pod.untilBegun();
-    await client.call('CONFIG', 'SET', 'tls-cert-file', next.certificate, 'tls-key-file', next.key);
-    await client.call('CLIENT', 'KILL', 'TYPE', 'normal');
-    pod.write({ 'ca.crt': readFileSync(next.ca, 'utf8') });
-    pod.open();
-    await untilSucceeded(client, pod, 'last');
-  });
-});
+    test('trusts a new certificate authority', async (context) => {
+      const [[port = 0, plain = 0], old, next] = [await freePorts(2), makeCertificate(), makeCertificate()];
+      const tls = ['--tls-port', `${port}`, '--tls-cert-file', old.certificate, '--tls-key-file', old.key];
+      const more = ['--tls-auth-clients', 'no', '--port', `${plain}`, '--bind', '127.0.0.1', '--save', ''];
+      const server = startBoundProcess([await otherServerPath('Redis 8.8'), ...tls, ...more]);
+      context.onTestFinished(() => server.stop(0));
+      await until(() => expect(server.output()).toContain('Ready to accept connections'));
+      const client = clientOf(`redis://127.0.0.1:${plain}`, context);
+      const keys = { ...both(`rediss://localhost:${port}/0`), 'ca.crt': readFileSync(old.ca, 'utf8') };
+      const pod = await startPod(runtime, keys, context);
+      await send(client, pod, 'last');
+      await pod.untilBegun();
+      await client.call('CONFIG', 'SET', 'tls-cert-file', next.certificate, 'tls-key-file', next.key);
+      await client.call('CLIENT', 'KILL', 'TYPE', 'normal');
+      pod.write({ 'ca.crt': readFileSync(next.ca, 'utf8') });
+      pod.open();
+      await untilSucceeded(client, pod, 'last');
+    });
+  },
+);
 
 test.for<Runtime>(['TypeScript', '5.7.0'])(
-  'a worker of %s follows a new password of RabbitMQ',
+  'a running worker (%s) switches to a changed RabbitMQ password',
   { timeout: 300_000 },
   async (runtime, context) => {
     const [user, { url: results, client }] = [`user-${randomUUID()}`, await serve(context)];

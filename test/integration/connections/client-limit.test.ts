@@ -95,7 +95,7 @@ describe.each<Row>([
       await expectResults('later', output);
     }
 
-    test("the operator's failure to connect names the limit", async () => {
+    test("the operator's connection error names the client limit", async () => {
       const address = { host: '127.0.0.1', port, db: 0, tls, ...(password === '' ? {} : { password }) };
       const error = await connectRedis({ address, name: 'operator', commandTimeoutMs: 60_000 }).catch(
         (cause: unknown) => cause,
@@ -105,7 +105,7 @@ describe.each<Row>([
       );
     });
 
-    test('a TypeScript worker waits to start and to reconnect, and names the limit', async () => {
+    test('a TypeScript worker keeps trying to connect, at start and after a disconnect, and names the client limit', async () => {
       const tasks = join(import.meta.dirname, 'full-redis-tasks.ts');
       const starting = startWorker({
         connection: connection(),
@@ -126,7 +126,7 @@ describe.each<Row>([
       }
     });
 
-    test('a Celery worker waits to start, to end a task beyond its time limit and to reconnect', async () => {
+    test('a Celery worker waits for a free connection when it starts, when it fails a timed-out task, and when it reconnects', async () => {
       const pod = await launchCelery({
         app: join(import.meta.dirname, '../celery/client_limit.py'),
         connection: { ...connection(), ...(tls && { 'ca.crt': readFileSync(ca, 'utf8') }) },

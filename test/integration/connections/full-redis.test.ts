@@ -38,7 +38,7 @@ beforeAll(async () => {
 afterAll(() => cluster.stop());
 
 describe.each([{ broker: 'Redis', release: '5.7.0' }, ...inFullRun({ broker: 'RabbitMQ', release: '5.2.7' })] as const)(
-  'a full Redis, with $broker as broker and Celery $release',
+  'when Redis is out of memory (broker $broker, Celery $release)',
   ({ broker, release }) => {
     const redis = redisFixture();
     const namespace = `full-${broker.toLowerCase()}`;
@@ -173,7 +173,7 @@ describe.each([{ broker: 'Redis', release: '5.7.0' }, ...inFullRun({ broker: 'Ra
       rmSync(folder, { recursive: true });
     });
 
-    test('a new operator scales pools from zero, and their workers start', async () => {
+    test('a newly started operator scales WorkerPools up from zero, and their workers start', async () => {
       await Promise.all([resume('WorkerPool', 'python'), resume('WorkerPool', 'node')]);
       await expect.poll(() => Promise.all([replicasOf('python'), replicasOf('node')]), patiently).toEqual([1, 1]);
       expect(await poolMessage()).toContain('Pods can still start');
@@ -184,7 +184,7 @@ describe.each([{ broker: 'Redis', release: '5.7.0' }, ...inFullRun({ broker: 'Ra
       expect(await isFull()).toBe(true);
     });
 
-    test('plain, keyed and scheduled tasks, canvases and Workflows end with their results, and a new Workflow waits', async () => {
+    test('tasks, canvases and Workflows that were already sent end with their results, and a new Workflow waits', async () => {
       await space.create('Workflow', 'new', { task: 'echo', args: [1] });
       await expect.poll(() => resultsOf(Object.keys(expected)), patiently).toEqual(expected);
       await expect
@@ -200,13 +200,16 @@ describe.each([{ broker: 'Redis', release: '5.7.0' }, ...inFullRun({ broker: 'Ra
       expect(await isFull()).toBe(true);
     });
 
-    test.runIf(broker === 'RabbitMQ')('new keyed tasks run, and an unreadable canvas is set aside', async () => {
-      const sent = await python('send_keyed_and_unreadable()');
-      await expect.poll(() => resultsOf(Object.keys(sent)), patiently).toEqual(sent);
-      const dead = new BrokerKeys('').deadLetters('by-engine');
-      await expect.poll(() => brokerKeysOf(servers().connection).llen(dead), patiently).toBe(1);
-      expect(await isFull()).toBe(true);
-    });
+    test.runIf(broker === 'RabbitMQ')(
+      'new tasks in a queue with per-key limits run, and a malformed canvas is dead-lettered',
+      async () => {
+        const sent = await python('send_keyed_and_unreadable()');
+        await expect.poll(() => resultsOf(Object.keys(sent)), patiently).toEqual(sent);
+        const dead = new BrokerKeys('').deadLetters('by-engine');
+        await expect.poll(() => brokerKeysOf(servers().connection).llen(dead), patiently).toBe(1);
+        expect(await isFull()).toBe(true);
+      },
+    );
 
     test('the remaining tasks finish once memory is freed, and no task has run twice', async () => {
       if (broker === 'Redis') await resume('TaskQueue', 'bulk');
@@ -220,7 +223,7 @@ describe.each([{ broker: 'Redis', release: '5.7.0' }, ...inFullRun({ broker: 'Ra
 
     // With RabbitMQ, no task begins without reserve.
     test.runIf(broker === 'Redis')(
-      'with no memory in reserve, small results, progress and errbacks are stored, and large results wait through time limits and SIGTERM',
+      'and even the spare memory that Arpeggio sets aside is gone, small results are still stored, and large results wait without being lost',
       async () => {
         const hold = (paused: boolean) =>
           Promise.all(

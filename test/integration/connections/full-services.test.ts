@@ -43,48 +43,51 @@ test.for([
   ['Memorystore', 'OOM command not allowed under OOM prevention.'],
   ...inFullRun(['Upstash', 'ERR DB capacity quota exceeded']),
   ...inFullRun(['Dragonfly', 'ERR Out of memory']),
-] as const)('a full %s loses no message and fails no task, in both runtimes', async ([, refusal]) => {
-  const redis = await startRedis();
-  onTestFinished(() => redis.stop());
-  const folder = mkdtempSync(join(tmpdir(), 'arpeggio-full-'));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
-  const [runs, gate] = [join(folder, 'runs'), join(folder, 'gate')];
-  const started = (): string[] => readFileSync(runs, { encoding: 'utf8', flag: 'a+' }).split('\n').slice(0, -1);
-  const [direct, port] = [redis.connection(), await openProxy(redis.port, refusal)];
-  const connection = { ...direct, broker: withPort(direct.broker, port), results: withPort(direct.results, port) };
-  const env = { RUNS_FILE: runs, GATE_FILE: gate };
-  const celery = await startLaunched({ app, connection, podUid: 'python', concurrency: 2, env });
-  onTestFinished(() => celery.stop(0));
-  const node = await startWorker({ tasks, connection, queues: 'node', env });
-  onTestFinished(() => node.stop('SIGKILL').then(() => undefined));
-  const [broker, admin] = [brokerKeysOf(direct), resultsOf(direct).client];
-  const ids = ['celery', 'celery-later', 'node', 'node-later'];
-  await runPython(
-    { app, connection: direct },
-    `from full_services import hold\nfor name in ${JSON.stringify(ids)}: hold.apply_async([name], task_id=name, queue=name)`,
-  );
-  await expect.poll(started).toHaveLength(2);
+] as const)(
+  'when %s, a Redis-compatible store, is out of memory, Celery and TypeScript workers lose no message and fail no task',
+  async ([, refusal]) => {
+    const redis = await startRedis();
+    onTestFinished(() => redis.stop());
+    const folder = mkdtempSync(join(tmpdir(), 'arpeggio-full-'));
+    onTestFinished(() => rmSync(folder, { recursive: true }));
+    const [runs, gate] = [join(folder, 'runs'), join(folder, 'gate')];
+    const started = (): string[] => readFileSync(runs, { encoding: 'utf8', flag: 'a+' }).split('\n').slice(0, -1);
+    const [direct, port] = [redis.connection(), await openProxy(redis.port, refusal)];
+    const connection = { ...direct, broker: withPort(direct.broker, port), results: withPort(direct.results, port) };
+    const env = { RUNS_FILE: runs, GATE_FILE: gate };
+    const celery = await startLaunched({ app, connection, podUid: 'python', concurrency: 2, env });
+    onTestFinished(() => celery.stop(0));
+    const node = await startWorker({ tasks, connection, queues: 'node', env });
+    onTestFinished(() => node.stop('SIGKILL').then(() => undefined));
+    const [broker, admin] = [brokerKeysOf(direct), resultsOf(direct).client];
+    const ids = ['celery', 'celery-later', 'node', 'node-later'];
+    await runPython(
+      { app, connection: direct },
+      `from full_services import hold\nfor name in ${JSON.stringify(ids)}: hold.apply_async([name], task_id=name, queue=name)`,
+    );
+    await expect.poll(started).toHaveLength(2);
 
-  await admin.call('ACL', 'SETUSER', 'default', ...needingMemory.map((name) => `-${name}`));
-  for (const queue of ['celery', 'node']) await broker.rename(`${queue}-later`, queue);
-  await expect.poll(() => celery.output()).toContain('Redis is full');
-  await expect.poll(() => node.output()).toContain(refusal);
-  writeFileSync(gate, '');
-  await expect.poll(() => celery.output()).toContain('hold[celery] is blocked');
-  await expect.poll(() => node.output()).toContain('Redis is full');
-  expect([await broker.llen('celery'), await broker.llen('node')]).toEqual([1, 1]);
-  const [parsed, client] = [parseConnection(connection), new Redis(connection.results)];
-  onTestFinished(() => client.disconnect());
-  if (!parsed.ok) throw new Error(parsed.error.message);
-  expect(await probeWrites(client, { address: parsed.value.results, prefix: '' })).toMatchObject({
-    reason: 'WritesRefused',
-    message: expect.stringContaining('is full') as string,
-    hasReserve: false,
-  });
+    await admin.call('ACL', 'SETUSER', 'default', ...needingMemory.map((name) => `-${name}`));
+    for (const queue of ['celery', 'node']) await broker.rename(`${queue}-later`, queue);
+    await expect.poll(() => celery.output()).toContain('Redis is full');
+    await expect.poll(() => node.output()).toContain(refusal);
+    writeFileSync(gate, '');
+    await expect.poll(() => celery.output()).toContain('hold[celery] is blocked');
+    await expect.poll(() => node.output()).toContain('Redis is full');
+    expect([await broker.llen('celery'), await broker.llen('node')]).toEqual([1, 1]);
+    const [parsed, client] = [parseConnection(connection), new Redis(connection.results)];
+    onTestFinished(() => client.disconnect());
+    if (!parsed.ok) throw new Error(parsed.error.message);
+    expect(await probeWrites(client, { address: parsed.value.results, prefix: '' })).toMatchObject({
+      reason: 'WritesRefused',
+      message: expect.stringContaining('is full') as string,
+      hasReserve: false,
+    });
 
-  await admin.call('ACL', 'SETUSER', 'default', '+@all');
-  for (const id of ids)
-    await expect.poll(() => resultKeysOf(direct).get(`celery-task-meta-${id}`)).toContain('SUCCESS');
-  expect(started().toSorted()).toEqual(ids);
-  expect([celery.child.exitCode, node.child.exitCode]).toEqual([null, null]);
-});
+    await admin.call('ACL', 'SETUSER', 'default', '+@all');
+    for (const id of ids)
+      await expect.poll(() => resultKeysOf(direct).get(`celery-task-meta-${id}`)).toContain('SUCCESS');
+    expect(started().toSorted()).toEqual(ids);
+    expect([celery.child.exitCode, node.child.exitCode]).toEqual([null, null]);
+  },
+);

@@ -42,7 +42,7 @@ afterAll(async () => {
   await Promise.all([cluster.stop(), redis.stop()]);
 });
 
-test('a run leaves no key outside its prefixes', async () => {
+test('a Workflow writes no Redis key outside the key prefixes of its connection Secret', async () => {
   const header = [1, 2, 3].map((x) => ({ task: 'square', args: [x] }));
   const status = await space.run('chord', { chord: { header, body: { task: 'add' } } });
   expect(status).toMatchObject({ state: 'Succeeded', result: 14 });
@@ -54,7 +54,7 @@ test('a run leaves no key outside its prefixes', async () => {
   expect(keys.filter((key) => !key.startsWith('team-a:') && !key.startsWith('team-a-results:'))).toEqual([]);
 });
 
-test('another namespace may use the same database with its own prefixes, but not with prefixes that are claimed', async () => {
+test("a second namespace may use the same Redis database with its own key prefixes, but not with the first namespace's prefixes", async () => {
   const other = await openTestNamespace(cluster.api, 'team-b', plainConnection(redis.url));
   const path = '/api/v1/namespaces/team-b/secrets/arpeggio';
   await cluster.api.call('PATCH', path, { stringData: prefixes }, 'application/merge-patch+json');

@@ -41,14 +41,14 @@ afterAll(async () => {
   await Promise.all([cluster.stop(), redis.stop()]);
 });
 
-test("a client's queue without a TaskQueue shows no task of another namespace", async () => {
+test('listing the waiting tasks of a queue without a TaskQueue never shows tasks of another namespace with an overlapping Redis prefix', async () => {
   await expect.poll(waiting, { timeout: 60_000 }).toBe(3);
   await callRedis(redis.url, 'SADD', 'shop-_kombu.binding.eu-mail', 'eu-mail\x06\x16\x06\x16eu-mail');
   expect(await callData('GET', 'shop-eu/queuedtasks')).toContain('private');
   expect(await callData('GET', 'shop/queuedtasks?labelSelector=queue%3Deu-mail')).not.toContain('private');
 });
 
-test("a later queue under another namespace's prefix is not counted, read, purged, served or sent to", async () => {
+test("a new TaskQueue whose Redis key overlaps another namespace's prefix is not counted, read, purged, consumed or published to", async () => {
   await shop.create('WorkerPool', 'mailers', { image: 'mailer:1', queues: ['eu-mail'] });
   await shop.create('Workflow', 'letter', { task: 'send', queue: 'eu-mail' });
   await shop.create('TaskQueue', 'eu-mail', {});
@@ -67,7 +67,7 @@ test("a later queue under another namespace's prefix is not counted, read, purge
   await untilQueue('shop', 'own', 'Ready');
 });
 
-test('a namespace keeps its key claim when Redis restarts empty while no operator runs', async () => {
+test('a namespace keeps ownership of its Redis key prefix when Redis restarts empty while no operator runs', async () => {
   await cluster.api.expect('DELETE', objectPath('Workflow', 'shop-eu', 'letters'));
   await expect.poll(waiting, { timeout: 60_000 }).toBe(0);
   await redis.kill();
@@ -85,7 +85,7 @@ test('a namespace keeps its key claim when Redis restarts empty while no operato
   await untilQueue('copy', 'mail', 'ConnectionNotFound');
 });
 
-test('a refused queue, its pool and its Workflow start once the other namespace is deleted', async () => {
+test("a TaskQueue blocked by another namespace's Redis prefix starts working, with its pool and Workflow, once that namespace is deleted", async () => {
   await untilQueue('shop', 'eu-mail', 'ConnectionTaken');
   expect(await deployments()).toMatchObject({ items: [] });
   expect(await waiting()).toBe(0);
@@ -94,7 +94,7 @@ test('a refused queue, its pool and its Workflow start once the other namespace 
   await expect.poll(waiting, { timeout: 60_000 }).toBe(1);
 });
 
-test('the pods of a running pool get a new queue only once its connection could check it', async () => {
+test('a queue added to a running WorkerPool is given to the pods only once Redis is reachable to check for key prefix conflicts', async () => {
   const pool = { kind: 'WorkerPool', namespace: 'shop', name: 'mailers' } as const;
   await expect.poll(deployments, { timeout: 60_000 }).toMatchObject({ items: [{ spec: { replicas: 1 } }] });
   await redis.kill();

@@ -142,7 +142,7 @@ async function runEveryKindOfWork(): Promise<void> {
   await foreign.end(begun.run);
 }
 
-test('Redis holds each result of an ended run only once', async () => {
+test('Redis holds only one copy of each task result of a finished Workflow', async () => {
   await runEveryKindOfWork();
   for (const name of ['succeeded', 'retried', 'failed'])
     await expect.poll(() => bytesOfRun(name), patiently).toBeLessThan(12.5 * size);
@@ -154,7 +154,7 @@ test('Redis holds each result of an ended run only once', async () => {
   expect(await redis.exists(`celery-task-meta-${statuses.get('sent')?.resultTaskId ?? ''}`)).toBe(1);
 });
 
-test('a failed run can be read and retried after a day, without running its other tasks again', async () => {
+test('a failed Workflow can be read and retried after a day, without running its successful tasks again', async () => {
   const place = { client: redis, prefix: '', uid: uids.get('retried') ?? '' };
   const { maps, slots } = (await readSlots(place))!;
   const lastMember = slots.length / 8 - 1;
@@ -170,7 +170,7 @@ test('a failed run can be read and retried after a day, without running its othe
   expect(Math.max(...(await Promise.all(ofSecondRound.map((key) => redis.strlen(key)))))).toBeLessThan(size);
 });
 
-test('a run that has dropped its results does not run again for a status that was rolled back', async () => {
+test('a finished Workflow whose task results were cleaned up does not run again when its status is rolled back to Running', async () => {
   const before = (await resultsOf('succeeded')).toSorted();
   const patch = { status: { state: 'Running', finishedAt: null } };
   await lab.cluster.api.call('PATCH', `${lab.pathOf('succeeded')}/status`, patch, 'application/merge-patch+json');
@@ -179,7 +179,7 @@ test('a run that has dropped its results does not run again for a status that wa
   expect((await resultsOf('succeeded')).toSorted()).toEqual(before);
 });
 
-test('the state of a deleted Workflow is removed, even if no operator ran at the deletion, and that of other Workflows stays', async () => {
+test('the Redis state of a deleted Workflow is removed, even if no operator ran at the deletion, and other Workflows keep theirs', async () => {
   await operator.stop();
   await Promise.all([lab.delete('unwatched'), lab.delete('released')]);
   // Releases before 0.5.0 kept no index.
@@ -195,7 +195,7 @@ test('the state of a deleted Workflow is removed, even if no operator ran at the
   expect((await site.past()).length).toBeGreaterThanOrEqual(uids.size - 1);
 });
 
-test('after all objects are deleted, every remaining Redis key is a known one and has its expiry', async () => {
+test('after all Arpeggio objects are deleted, Redis holds only expected keys, each with its expected expiry', async () => {
   await redis.del('arp:run-index:another-cluster', ...(await redis.keys(`arp:*${foreignUid.slice(0, 8)}*`)));
   expect((await readInventory(redis, queueNames)).filter(({ family }) => family === undefined)).toEqual([]);
   const objects = '/apis/arpeggio.dev/v1alpha1/namespaces/inventory';

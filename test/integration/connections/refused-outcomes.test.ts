@@ -115,46 +115,49 @@ test.for<Row>([
     { fault: 'MASTERDOWN', broker: 'RabbitMQ', celery: { pool: 'gevent', requirements: withGreenPools } },
     { fault: 'NOPERM', broker: 'Redis', celery: { pool: 'prefork' } },
   ),
-])('$fault loses no outcome and repeats no task, on $broker with $celery.pool', async (row) => {
-  const { connection, env, keys, pod, run, executions, statesOf, send } = await openLab(row);
-  const node = await startWorker({ tasks, connection, queues: 'node', concurrency: 6, env, podUid: 'node' });
-  onTestFinished(() => node.stop('SIGKILL').then(() => undefined));
-  const inBoth = (...names: string[]) => names.flatMap((name) => [`celery-${name}`, `node-${name}`]);
-  await send(`
+])(
+  'while Redis refuses writes with $fault, no task result is lost and no task runs twice (broker $broker, $celery.pool pool)',
+  async (row) => {
+    const { connection, env, keys, pod, run, executions, statesOf, send } = await openLab(row);
+    const node = await startWorker({ tasks, connection, queues: 'node', concurrency: 6, env, podUid: 'node' });
+    onTestFinished(() => node.stop('SIGKILL').then(() => undefined));
+    const inBoth = (...names: string[]) => names.flatMap((name) => [`celery-${name}`, `node-${name}`]);
+    await send(`
 for q in ('celery', 'node'):
     s('hold', q + '-plain').delay()
     s('fail', q + '-failed').delay()
     (s('hold', q + '-first') | s('follow', q + '-second')).delay()
     chord([s('hold', q + '-left'), s('hold', q + '-right')], s('follow', q + '-body')).delay()
 s('again', 'celery-again').delay()`);
-  await expect.poll(executions, patiently).toHaveLength(11);
+    await expect.poll(executions, patiently).toHaveLength(11);
 
-  await send(`s('spoil', 'celery-limited').delay()`);
-  const { reply, end } = faults[row.fault];
-  await expect.poll(() => pod.output(), patiently).toMatch(reply);
-  await expect.poll(() => node.output(), patiently).toMatch(reply);
-  if (row.fault === 'NOPERM')
-    for (const uid of ['python', 'node']) await expect.poll(() => keys.get(`arp:w:${uid}.1`)).toMatch(reply);
-  await sleep(REFUSAL_MS);
-  await run(end);
+    await send(`s('spoil', 'celery-limited').delay()`);
+    const { reply, end } = faults[row.fault];
+    await expect.poll(() => pod.output(), patiently).toMatch(reply);
+    await expect.poll(() => node.output(), patiently).toMatch(reply);
+    if (row.fault === 'NOPERM')
+      for (const uid of ['python', 'node']) await expect.poll(() => keys.get(`arp:w:${uid}.1`)).toMatch(reply);
+    await sleep(REFUSAL_MS);
+    await run(end);
 
-  await send(`for q in ('celery', 'node'): s('hold', q + '-later').delay()`);
-  const succeeded = [...inBoth('plain', 'first', 'second', 'left', 'right', 'body', 'later'), 'celery-limited'];
-  const expected = {
-    ...Object.fromEntries([...succeeded, 'celery-again'].map((id) => [id, 'SUCCESS'])),
-    ...Object.fromEntries(inBoth('failed').map((id) => [id, 'FAILURE'])),
-  };
-  await expect.poll(() => statesOf(Object.keys(expected)), patiently).toEqual(expected);
-  await expect.poll(() => Promise.all([keys.llen('arp:dead:celery'), keys.llen('arp:dead:node')])).toEqual([1, 1]);
-  expect(executions()).toEqual([...succeeded, ...inBoth('failed'), 'celery-again.0', 'celery-again.1'].toSorted());
-  const recorded = async () => (await resultKeysOf(connection).lrange('arp:record', 0, -1)).join();
-  for (const id of inBoth('plain')) await expect.poll(recorded).toContain(`"attempt":"Returned","id":"${id}"`);
-  expect([pod.child.exitCode, node.child.exitCode]).toEqual([null, null]);
-  if (row.fault === 'NOPERM')
-    for (const uid of ['python', 'node']) await expect.poll(() => keys.get(`arp:w:${uid}.1`)).not.toMatch(reply);
-});
+    await send(`for q in ('celery', 'node'): s('hold', q + '-later').delay()`);
+    const succeeded = [...inBoth('plain', 'first', 'second', 'left', 'right', 'body', 'later'), 'celery-limited'];
+    const expected = {
+      ...Object.fromEntries([...succeeded, 'celery-again'].map((id) => [id, 'SUCCESS'])),
+      ...Object.fromEntries(inBoth('failed').map((id) => [id, 'FAILURE'])),
+    };
+    await expect.poll(() => statesOf(Object.keys(expected)), patiently).toEqual(expected);
+    await expect.poll(() => Promise.all([keys.llen('arp:dead:celery'), keys.llen('arp:dead:node')])).toEqual([1, 1]);
+    expect(executions()).toEqual([...succeeded, ...inBoth('failed'), 'celery-again.0', 'celery-again.1'].toSorted());
+    const recorded = async () => (await resultKeysOf(connection).lrange('arp:record', 0, -1)).join();
+    for (const id of inBoth('plain')) await expect.poll(recorded).toContain(`"attempt":"Returned","id":"${id}"`);
+    expect([pod.child.exitCode, node.child.exitCode]).toEqual([null, null]);
+    if (row.fault === 'NOPERM')
+      for (const uid of ['python', 'node']) await expect.poll(() => keys.get(`arp:w:${uid}.1`)).not.toMatch(reply);
+  },
+);
 
-test('a Celery pod keeps a next step and a dead letter that Redis refuses with WRONGTYPE, also while it drains', async () => {
+test("a Celery pod does not drop a chain's next task or a dead letter that Redis refuses with WRONGTYPE, even while it shuts down", async () => {
   const lab = await openLab({ fault: 'NOREPLICAS', broker: 'Redis', celery: {} });
   const { keys, pod, executions, statesOf, send } = lab;
   await keys.mset('odd', 'no list', 'arp:dead:celery', 'no list');
@@ -179,7 +182,7 @@ s('send', 'celery-sender', 'odd').delay()`);
 });
 
 test.for(inFullRun('crash', 'revoke'))(
-  "a Celery worker's main process waits until Redis accepts the outcome of a task after a %s",
+  "after a task's %s, a Celery worker keeps trying to store the task's final state until Redis accepts writes again",
   async (how) => {
     const lab = await openLab({ fault: 'NOREPLICAS', broker: 'Redis', celery: {} });
     const { pod, run, executions, statesOf, send } = lab;

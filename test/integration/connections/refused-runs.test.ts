@@ -28,7 +28,7 @@ test.for([
   { reply: 'noreplicas', command: 'CONFIG', begin: 'SET min-replicas-to-write 1', end: 'SET min-replicas-to-write 0' },
   { reply: 'masterdown', command: 'REPLICAOF', begin: '127.0.0.1 1', end: 'NO ONE' },
 ])(
-  'Workflows and a client continue after Redis replies $reply, and no task runs twice',
+  'Workflows and a client continue after Redis has answered with the error $reply, and no task runs twice',
   async ({ reply, command, begin, end }) => {
     const gates = ['first', 'second', 'new', 'plain'].map((name) => `${reply}-${name}`);
     const [first = '', second, created, plain = ''] = gates;

@@ -35,7 +35,7 @@ async function createChord(name: string): Promise<readonly string[]> {
   return names;
 }
 
-test('a running chord survives a Sentinel fail-over, and its replicated steps run once', async () => {
+test('a running chord survives a Sentinel fail-over, and its tasks whose state had reached the replica run only once', async () => {
   const names = await createChord('whole');
   const [first = '', second = '', third = '', last = ''] = names;
   lab.open(first);
@@ -53,7 +53,7 @@ test('a running chord survives a Sentinel fail-over, and its replicated steps ru
   await watched.untilReplicated();
 });
 
-test('after a Sentinel fail-over, the steps of a chord that were not replicated run again, and the chord ends', async () => {
+test("after a Sentinel fail-over, a chord's tasks whose state had not reached the replica run again, and the chord ends", async () => {
   const names = await createChord('cut');
   const [first = '', second = '', third = '', last = ''] = names;
   const kept = `results:arp:r:${await lab.uidOf('cut')}:o`;

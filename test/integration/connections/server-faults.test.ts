@@ -158,7 +158,7 @@ const faults: readonly Fault[] = [
   ),
 ];
 
-describe.concurrent('the statuses, why and doctor name the server and the cause', () => {
+describe.concurrent('resource statuses, `kubectl arpeggio why` and `kubectl arpeggio doctor` name the failing server and the cause', () => {
   test.for(faults)(
     'while Redis is $is',
     { timeout: 300_000 },
@@ -188,7 +188,7 @@ describe.concurrent('the statuses, why and doctor name the server and the cause'
   );
 
   test(
-    'while a pod is disconnected, which keeps its task and does not count as capacity',
+    'while a worker pod is disconnected from Redis, and the pod keeps its task but does not count as capacity',
     { timeout: 400_000 },
     async ({ expect }) => {
       const server = await startServer();
@@ -254,7 +254,7 @@ describe.concurrent('the statuses, why and doctor name the server and the cause'
     },
   );
 
-  test("while Redis refuses only a worker's results", { timeout: 300_000 }, async ({ expect }) => {
+  test('while Redis refuses only the results that a worker writes', { timeout: 300_000 }, async ({ expect }) => {
     const server = await startServer();
     const [connection, admin] = [server.connection(), new Redis(server.url)];
     closers.push(() => admin.disconnect());

@@ -80,7 +80,7 @@ test("a pod works with a RabbitMQ whose certificate fails Python's strict checks
   );
 });
 
-test("a beat sends its entries to a Redis whose certificate fails Python's strict checks", async () => {
+test("Celery beat sends its periodic tasks to a Redis whose certificate fails Python's strict checks", async () => {
   const redis = new Redis(plainPort, '127.0.0.1', { db: 6 });
   onTestFinished(() => redis.disconnect());
   const lab = new BeatLab({
@@ -95,7 +95,7 @@ test("a beat sends its entries to a Redis whose certificate fails Python's stric
   await expect.poll(() => redis.llen('celery')).toBeGreaterThan(0);
 });
 
-test('a certificate authority that only the image trusts is checked strictly, and the pod recommends ca.crt', async () => {
+test("a CA that only the container image trusts gets Python's strict checks, and the pod's error recommends the Secret key ca.crt", async () => {
   const podUid = `strict-${port}-image`;
   onTestFinished(() => rmSync(`/tmp/arpeggio-${podUid}-CertificateRefused`, { force: true }));
   const env = { SSL_CERT_FILE: ca };

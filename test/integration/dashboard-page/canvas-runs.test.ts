@@ -91,8 +91,8 @@ async function send(
   return id;
 }
 
-describe('kubectl get canvasruns', () => {
-  test('lists live runs before ended ones, page by page, and only in their own namespace', async () => {
+describe('`kubectl get canvasruns`, for canvases that run without a Workflow object,', () => {
+  test('lists unfinished runs before finished ones, page by page, and only in their own namespace', async () => {
     lab.open('quick');
     const live = await send(['listed'], 'Running');
     const ended = await Promise.all([1, 2, 3].map(() => send(['quick'], 'Succeeded')));
@@ -118,7 +118,7 @@ describe('kubectl get canvasruns', () => {
     lab.open('listed');
   });
 
-  test('refuses a change that needs a Workflow, and any change by a viewer', async () => {
+  test('refuses a change that needs a Workflow object, and any change by a read-only user', async () => {
     const id = await send(['patched'], 'Running');
     const patch = (spec: object): string[] => [
       'patch',
@@ -139,8 +139,8 @@ describe('kubectl get canvasruns', () => {
   });
 });
 
-describe('kubectl arpeggio', () => {
-  test('shows a run to a viewer by its name or id, and creates no Workflow for that', async () => {
+describe('`kubectl arpeggio`, for a canvas that runs without a Workflow object,', () => {
+  test('shows the run to a read-only user by its name or id, without creating a Workflow', async () => {
     lab.open('first');
     const id = await send(['first', 'second'], 'Running', 'upload 7');
     await lab.untilCalled('second');
@@ -158,7 +158,7 @@ describe('kubectl arpeggio', () => {
     expect(await admin(['get', 'workflows', '-n', 'site', '-o', 'name'])).toBe('');
   });
 
-  test('cancels and retries a run without a Workflow', async () => {
+  test('cancels and retries the run without creating a Workflow', async () => {
     const id = await send(['first', 'steered'], 'Running');
     await lab.untilCalled('steered');
     expect((await editor.arpeggio('cancel', id, '--watch')).stderr).toContain('Cancelled');
@@ -168,7 +168,7 @@ describe('kubectl arpeggio', () => {
     expect(await lab.isThere(`canvas-${id}`)).toBe(false);
   });
 
-  test('gives a run its Workflow to suspend it, while somebody watches', async () => {
+  test("creates the run's Workflow in order to suspend it, without disturbing a running `watch` command", async () => {
     const id = await send(['held', 'after'], 'Running');
     const watching = viewer.arpeggio('watch', id);
     expect(await editor.arpeggio('suspend', id)).toMatchObject({ code: 0 });
@@ -180,7 +180,7 @@ describe('kubectl arpeggio', () => {
     expect(lab.calls('held')).toHaveLength(1);
   });
 
-  test('finds a run by its title and tasks, which it keeps after its promotion and as a past run', async () => {
+  test('finds the run by its title and task names, which also appear in the run history and on a Workflow created later', async () => {
     const id = await send(['first', 'first', 'first'], 'Succeeded', randomUUID(), 'Order 123456');
     const found = (await viewer.arpeggio('get', '--search', 'order 123456 → gate')).stdout.trim().split('\n');
     expect(found.slice(1)).toEqual([expect.stringMatching(`^canvas-${id} .* Order 123456 `)]);
@@ -194,14 +194,14 @@ describe('kubectl arpeggio', () => {
     await poll(() => wide('workflows', `canvas-${id}`)).toMatch(columns);
   });
 
-  test('gives an ended run its Workflow, which has the result', async () => {
+  test('creates a Workflow for a finished run, and that Workflow has the result', async () => {
     const id = await send(['first'], 'Succeeded');
     expect((await editor.arpeggio('promote', id)).stdout).toBe(`canvas-${id} now has a Workflow object\n`);
     expect(await lab.space.workflowStatus(`canvas-${id}`)).toMatchObject({ state: 'Succeeded', result: 'first' });
   });
 });
 
-test('the dashboard lists a run without a Workflow, draws it, cancels and retries it, and asks for its Workflow', async () => {
+test('the dashboard lists, draws, cancels and retries a canvas that runs without a Workflow object, and can request a Workflow for it', async () => {
   const pageFolder = await builtOnce('page', bundlePage);
   const [dashboard, browser] = await Promise.all([startTestDashboard(lab.cluster, pageFolder), startBrowser()]);
   onTestFinished(async () => {

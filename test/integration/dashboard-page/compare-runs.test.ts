@@ -24,7 +24,7 @@ beforeAll(async () => {
 });
 afterAll(() => lab.stop());
 
-test("a viewer finds an earlier run's accuracy after its Workflow is gone", async () => {
+test('a read-only dashboard user finds a value in the result of an earlier run after its Workflow is deleted', async () => {
   const page = await lab.open('#/templates/shop/train', 'viewer');
   onTestFinished(() => page.context().close());
   await page.getByRole('link', { name: 'Compare its runs' }).click();
@@ -45,7 +45,7 @@ test("a viewer finds an earlier run's accuracy after its Workflow is gone", asyn
   if (screenshots !== undefined) await page.screenshot({ path: `${screenshots}/dashboard-past-values.png` });
 });
 
-test('compare prints the runs in the order of a result, and plots it', async () => {
+test('`kubectl arpeggio compare` sorts the runs of a template by a field of their results, and plots that field', async () => {
   const { stdout } = await plugin(
     'compare',
     'template/train',
@@ -75,19 +75,19 @@ test('compare prints the runs in the order of a result, and plots it', async () 
   expect(refused.stderr).toContain('the columns with numbers are accuracy, size.leaves, depth, share');
 });
 
-test('result without a name prints the result of the latest past run once no Workflow is left', async () => {
+test('`kubectl arpeggio result` without a name prints the result of the latest run in the history once no Workflow is left', async () => {
   const { stdout, stderr } = await plugin('result', '-n', 'shop');
   expect(JSON.parse(stdout)).toMatchObject({ accuracy: 0.9 });
   expect(stderr).toMatch(/^night-4:\w{8} is a past run/m);
 });
 
-test('a past run that is resubmitted passes its float on as a float', async () => {
+test('a run that is resubmitted from the history keeps a float parameter a float', async () => {
   await plugin('resubmit', 'night-2', '-n', 'shop', '--name', 'again', '--wait');
   const args = await lab.admin(['-n', 'shop', 'get', 'awf', 'again', '-o', 'jsonpath={.spec.args}']);
   expect(args).toBe('[{"depth":8,"share":{"$float":1}}]');
 });
 
-test('the page of a schedule says that it shows only the latest 2,000 runs', async () => {
+test('the dashboard page of a CronWorkflow says that it shows only the latest 2,000 runs', async () => {
   await lab.space.create('CronWorkflow', 'hourly', { every: '1h', suspend: true, workflow: { task: 'load' } });
   const labels = { 'arpeggio.dev/cron-workflow': 'hourly' };
   await lab.remember(

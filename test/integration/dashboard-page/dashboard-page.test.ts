@@ -36,7 +36,7 @@ async function open(...words: Parameters<PageLab['open']>): Promise<Page> {
 /** Waits until somebody sees the text on the page. */
 const seen = (page: Page, text: string | RegExp) => page.getByText(text).first().waitFor();
 
-describe('signing in', () => {
+describe('signing in to the dashboard', () => {
   test('a link signs in and leaves no token in the address', async () => {
     const page = await open('#/workflows');
     await page.getByRole('heading', { name: 'Workflows', exact: true }).waitFor();
@@ -51,7 +51,7 @@ describe('signing in', () => {
   });
 });
 
-test('the list of schedules shows a viewer the next run, and the error of an invalid schedule as text', async () => {
+test("the dashboard's list of schedules shows a read-only user the next run time, and an invalid schedule's error as plain text", async () => {
   const workflow = { task: 'load' };
   await lab.space.create('CronWorkflow', 'leap', { cron: ['0 0 29 2 *'], timeZone: 'Asia/Tokyo', workflow });
   await lab.space.create('CronWorkflow', 'wrong', { cron: ['<b> * * * *'], workflow });
@@ -102,7 +102,7 @@ describe('the dashboard', () => {
     expect(await page.title()).toContain('Arpeggio');
   });
 
-  test('does not report all as healthy before the queues and pools have loaded', async () => {
+  test('does not claim that everything is healthy before the queues and pools have loaded', async () => {
     const page = await open('#/');
     const workflows: Change<'workflows'> = { topic: 'workflows', isWhole: true, rows: [], gone: [] };
     await page.route('**/api/changes*', (route) => route.fulfill({ body: `data: ${JSON.stringify(workflows)}\n\n` }));
@@ -111,7 +111,7 @@ describe('the dashboard', () => {
     expect(await page.getByText('Nothing needs you').count()).toBe(0);
   });
 
-  test('shows the log of a task whose pod is not recorded, also if the list of pods comes late', async () => {
+  test('shows the log of a task whose pod is not recorded, even if the list of pods loads late', async () => {
     await lab.space.run('nameless', { task: HTML_TASK });
     const page = await open('#/');
     await page.route('**/k8s/**/workflows/nameless', async (route) => {
@@ -144,7 +144,7 @@ describe('the dashboard', () => {
     await page.getByText('kubectl arpeggio pools -n shop').waitFor();
   });
 
-  test('shows a run of ten thousand members as one box and a scrolling list', async () => {
+  test('shows a run of ten thousand parallel tasks as one box and a scrolling list', async () => {
     const group = Array.from({ length: 10_000 }, () => ({ task: 'load' }));
     await lab.space.create('Workflow', 'wide', { chain: [{ group }, { task: 'add' }], suspend: true });
     const page = await open('#/workflows/shop/wide');
@@ -178,8 +178,8 @@ describe('the dashboard', () => {
   });
 });
 
-describe("on the dashboard's other pages", () => {
-  test('a run is found after its Workflow is gone', async () => {
+describe('in the dashboard', () => {
+  test('a finished run can still be found after its Workflow is deleted', async () => {
     await lab.space.run('gone', { task: 'load' });
     await lab.admin(['-n', 'shop', 'delete', 'workflow', 'gone']);
     const page = await open('#/workflows/shop/gone');
@@ -190,7 +190,7 @@ describe("on the dashboard's other pages", () => {
     await page.getByRole('table', { name: 'Past runs' }).getByRole('link', { name: 'gone' }).waitFor();
   });
 
-  test('a queue can be paused and resumed, which the overview shows', async () => {
+  test('a queue can be paused and resumed, and the overview shows the change', async () => {
     await lab.space.create('TaskQueue', 'mail', {});
     const page = await open('#/queues', 'admin');
     await page.getByRole('link', { name: 'mail' }).click();
@@ -218,7 +218,7 @@ describe("on the dashboard's other pages", () => {
     await expect.poll(() => page.getByRole('row').filter({ hasText: 'gpu-' }).count()).toBe(2);
   });
 
-  test("a pool shows each entry of its beat, and follows the entry's runs", async () => {
+  test("a WorkerPool's page shows each Celery beat entry with its last and next run", async () => {
     const celery = { app: 'shop', beat: {} };
     await lab.space.create('TaskQueue', 'timed', {});
     await lab.space.create('WorkerPool', 'timed', {
@@ -264,7 +264,7 @@ describe("on the dashboard's other pages", () => {
 });
 
 describe('the task durations of a run in the dashboard', () => {
-  test('are bars on a timeline, each of which opens its task', async () => {
+  test('are shown as bars on a timeline, each of which opens its task', async () => {
     await lab.space.run('timed', { chain: [{ task: 'load' }, { task: 'make_thumbnail' }] });
     const page = await open('#/workflows/shop/timed');
     await page.getByRole('link', { name: 'Timeline' }).click();
@@ -298,7 +298,7 @@ describe('the task durations of a run in the dashboard', () => {
   });
 });
 
-describe('with a pool whose only worker is busy', () => {
+describe("the dashboard, when a WorkerPool's only worker is busy,", () => {
   const name = 'thumbnails-of-the-autumn-catalogue';
   let worker: WorkerProcess | undefined;
   beforeAll(async () => {
@@ -322,7 +322,7 @@ describe('with a pool whose only worker is busy', () => {
   });
   afterAll(() => worker?.stop('SIGKILL'));
 
-  test('the list of pools does not call the pool too small without evidence, and the list of workers shows the running task', async () => {
+  test('does not label the pool "Too small" without evidence, and shows the running task in the list of workers', async () => {
     const page = await open('#/pools');
     const row = page.getByRole('row').filter({ hasText: name });
     // After 20 seconds, the task that has never ended is named.
@@ -336,7 +336,7 @@ describe('with a pool whose only worker is busy', () => {
   });
 });
 
-test('the colour scheme that the user chose overrides that of the system, also after a reload', async () => {
+test("the colour scheme that a dashboard user chose overrides the system's, also after a reload", async () => {
   const page = await open('#/', 'viewer', { colorScheme: 'light' });
   await page.getByLabel('Colours').selectOption('dark');
   await expect.poll(() => coloursOf(page)).toBe('dark');
@@ -344,7 +344,7 @@ test('the colour scheme that the user chose overrides that of the system, also a
   await expect.poll(() => coloursOf(page)).toBe('dark');
 });
 
-test('a search finds a past run that is older than all those in the list', async () => {
+test("the dashboard's search finds a past run that is older than all the runs in the displayed list", async () => {
   const old = { workflow: 'stocktaking', state: 'Cancelled', tasks: ['count_shelves'], queues: ['cellar'] };
   await lab.remember([{ ...old, hoursAgo: 72 }, ...Array.from({ length: 2_000 }, () => ({ hoursAgo: 2 }))]);
   const page = await open('#/past-runs', 'viewer');
@@ -372,7 +372,7 @@ describe('ten thousand Workflows in the dashboard', () => {
     labels: [],
   });
 
-  test('are rendered with few DOM elements, can be navigated by keyboard, and are filtered by the address', async () => {
+  test('are rendered with few DOM elements, can be navigated by keyboard, and are filtered by the URL', async () => {
     const rows = Array.from({ length: 10_000 }, (_, n) => rowOf(n));
     const change: Change = { topic: 'workflows', isWhole: true, rows, gone: [] };
     const page = await open('#/');
@@ -396,7 +396,7 @@ describe('ten thousand Workflows in the dashboard', () => {
   });
 });
 
-test('a run with dependsOn has its members in columns, and a line for each parent', async () => {
+test('the dashboard draws a Workflow with `dependsOn` as columns of tasks, with a line for each dependency', async () => {
   const step = (name: string, ...dependsOn: string[]) => ({ name, dependsOn, task: 'load' });
   const clean = { name: 'clean', dependsOn: ['orders'], chain: [{ task: 'add' }, { task: 'add' }] };
   const audit = { ...step('audit', 'orders'), task: 'make_thumbnail' };
@@ -415,7 +415,7 @@ test('a run with dependsOn has its members in columns, and a line for each paren
     .toBe(7);
 });
 
-test('a map shows its limits, and the failed members that they tolerate', async () => {
+test('the dashboard shows the failure limits of a `map` step, and the failed items that those limits tolerate', async () => {
   await lab.space.run('allowed', { map: { task: 'make_thumbnail', range: 5, batch: 4, maxFailures: 2 } });
   const page = await open('#/workflows/shop/allowed');
   const graph = page.getByRole('region', { name: 'Graph' });
@@ -423,7 +423,7 @@ test('a map shows its limits, and the failed members that they tolerate', async 
   await page.getByText('0–3').waitFor();
 });
 
-test('the page of a pool shows for which step it has started a pod ahead', async () => {
+test("a WorkerPool's dashboard page shows for which upcoming Workflow step a pod was started in advance", async () => {
   await lab.space.create('TaskQueue', 'early', {});
   await lab.space.create('WorkerPool', 'early', {
     queues: ['early'],

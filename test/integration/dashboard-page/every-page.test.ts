@@ -66,8 +66,8 @@ const confirm = async (page: Page, label: string | RegExp): Promise<void> => {
   await page.getByRole('dialog').getByRole('button', { name: label }).click();
 };
 
-describe('a task that hangs outside a Workflow', () => {
-  test('shows its arguments and can be revoked, but not by a role that may only read attempts', async () => {
+describe('a hanging task that belongs to no Workflow', () => {
+  test('can be inspected and revoked in the dashboard, but not by a user who may only read task attempts', async () => {
     const id = await hang('default');
     await kubectl('create', 'role', 'attempts', '--verb=get,list', '--resource=taskattempts.data.arpeggio.dev');
     await kubectl('create', 'rolebinding', 'attempts', '--role=attempts', `--serviceaccount=${namespace}:view`);
@@ -86,7 +86,7 @@ describe('a task that hangs outside a Workflow', () => {
     await expect.poll(() => stateOf(`taskresults/${id}`), patiently).toBe('REVOKED');
   });
 
-  test('can also be shown and revoked with kubectl', async () => {
+  test('can be inspected and revoked with kubectl', async () => {
     const id = await hang('default');
     expect(await kubectl('get', 'runningtask', id)).toMatch(/hold +cpu-1 +\["order 7"\]/);
     expect(await kubectl('delete', 'runningtask', '--', id)).toContain('deleted');
@@ -94,7 +94,7 @@ describe('a task that hangs outside a Workflow', () => {
   });
 });
 
-test('a schedule is suspended, resumed and started, and a viewer gets no buttons', async () => {
+test('the dashboard can suspend, resume and start a CronWorkflow, and shows a read-only user no buttons', async () => {
   const workflow = { task: 'load', kwargs: { until: { $schedule: 'time' } } };
   await lab.space.create('CronWorkflow', 'leap', { cron: ['0 0 29 2 *'], timeZone: 'Asia/Tokyo', workflow });
   const viewer = await open('#/schedules', 'viewer');
@@ -113,7 +113,7 @@ test('a schedule is suspended, resumed and started, and a viewer gets no buttons
   expect(await kubectl('get', 'awf', ...given)).toMatch(/^[\d-]+T[\d:]+\+09:00$/);
 });
 
-test('resending many dead letters shows its progress, and a command that does not list their names', async () => {
+test('when the dashboard resends many dead letters, it shows the progress, and an equivalent command that does not list every name', async () => {
   await lab.space.create('TaskQueue', 'parked', {});
   await Promise.all([1, 2, 3].map(() => lab.bury('parked', { id: randomUUID(), task: 'load' })));
   const page = await open('#/dead-letters');
@@ -218,7 +218,7 @@ const screens = [
   { width: 1210, colorScheme: 'dark' },
 ] as const;
 
-test('with long values, no text overlaps and no sentence is cut off, on any page or screen size', async () => {
+test('with long values, no text overlaps and no sentence is cut off, on any dashboard page or screen size', async () => {
   const page = await open('#/', 'admin');
   const visited = new Set<string>();
   await tourDashboard(page, await fill(page), async (address) => {
@@ -236,7 +236,7 @@ test('with long values, no text overlaps and no sentence is cut off, on any page
   expect([...visited].toSorted()).toEqual(pageNames.toSorted());
 }, 900_000);
 
-test("a traceback shows the user's frames, and all frames on request", async () => {
+test("a traceback in the dashboard shows the stack frames of the user's code, and all frames on request", async () => {
   await lab.space.run('thumbnail', { task: 'make_thumbnail' });
   const page = await open(`#/workflows/${namespace}/thumbnail`);
   const texts = page
@@ -248,7 +248,7 @@ test("a traceback shows the user's frames, and all frames on request", async () 
   await texts.filter({ hasText: 'at calledByWorker' }).waitFor();
 });
 
-test('on a phone the menu has its groups, and the pages of the current one', async () => {
+test("on a phone, the dashboard's menu shows its sections, and the pages of only the current section", async () => {
   const page = await open('#/', 'viewer', { viewport: { width: 360, height: 800 } });
   const links = page.getByRole('navigation', { name: 'Pages' }).getByRole('link');
   const shown = async () => (await links.allInnerTexts()).map((text) => text.split('\n')[0]);
@@ -257,7 +257,7 @@ test('on a phone the menu has its groups, and the pages of the current one', asy
   await expect.poll(shown).toEqual(['Overview', 'Work', 'Runs', 'Capacity', 'Queues', 'Pools', 'Workers', 'Costs']);
 });
 
-test("a viewer is told when the operator's heartbeat has expired, and of two apps on one queue", async () => {
+test('the dashboard warns a read-only user when no operator is running, and when two Celery apps consume one queue', async () => {
   await lab.space.create('TaskQueue', 'shared', {});
   for (const app of ['blog', 'site']) {
     const spec = { queues: ['shared'], runtime: 'Celery', image: 'a:1', autoscaling: { maxReplicas: 1 } };

@@ -23,7 +23,7 @@ beforeAll(async () => {
 });
 afterAll(() => lab.stop());
 
-test('a user finds the best member of a sweep by sorting its results', async () => {
+test('a dashboard user finds the best item of a parameter sweep by sorting the results of a `map` step', async () => {
   const page = await lab.open('#/workflows/shop/sweep');
   onTestFinished(() => page.context().close());
   await page.getByRole('link', { name: 'Results' }).click();
@@ -35,14 +35,14 @@ test('a user finds the best member of a sweep by sorting its results', async () 
   await expect.poll(firstRow).toBe('0 Succeeded 2 <b> 0.5 4');
 });
 
-test('a viewer, who may not read results, does not see the table', async () => {
+test("a dashboard user who may not read results does not see the table of a `map` step's results", async () => {
   const page = await lab.open('#/workflows/shop/sweep?view=results', 'viewer');
   onTestFinished(() => page.context().close());
   await page.getByText('You may not see this').waitFor();
   expect(await page.getByText('0.92').count()).toBe(0);
 });
 
-test('compare prints the members in order, with a failed one last', async () => {
+test('`kubectl arpeggio compare` prints the items of a `map` step sorted by result, with a failed item last', async () => {
   expect(cellsOf(await cli('compare', 'sweep', 'fits', '--sort', 'accuracy'))).toEqual([
     'INDEX STATE depth model accuracy size.leaves',
     '2 Succeeded 8 <b> 0.92 16',
@@ -55,7 +55,7 @@ test('compare prints the members in order, with a failed one last', async () => 
   expect(await cli('compare', 'swep')).toContain('did you mean sweep?');
 });
 
-test('the items of chunks and of nested maps get a row each, also when they come from the cache', async () => {
+test("the table of a `map` step's results has a row for each item, also for chunked, nested and cached items", async () => {
   const inner = { map: { task: 'add', chunk: 2, cache: { ttl: '1h' } } };
   for (const name of ['nested', 'again']) {
     await lab.space.create('Workflow', name, { map: { over: [[10, 20, 30], [40]], each: inner } });
@@ -70,7 +70,7 @@ test('the items of chunks and of nested maps get a row each, also when they come
   }
 });
 
-test("the table of a map's results reports when they have expired", async () => {
+test("the table of a `map` step's results says when the results have expired", async () => {
   await lab.space.create('Workflow', 'expired', { map: { task: 'add', range: 2 } });
   await untilEnded('expired');
   const id = await lab.admin(['-n', 'shop', 'get', 'wt', 'expired:map.1', '-o', 'jsonpath={.taskId}']);
@@ -80,7 +80,7 @@ test("the table of a map's results reports when they have expired", async () => 
   );
 });
 
-test('submit starts a run of a schedule now', async () => {
+test('`kubectl arpeggio submit schedule/NAME` starts a run of a CronWorkflow immediately', async () => {
   await lab.space.create('CronWorkflow', 'nightly', { every: '24h', suspend: true, workflow: { task: 'load' } });
   expect(await cli('submit', 'schedule/nightly', '--name', 'extra')).toContain('extra submitted');
   await untilEnded('extra');
@@ -98,7 +98,7 @@ test('submit starts a run of a schedule now', async () => {
   expect(await cli('submit', 'schedule/weekly')).toContain('there is no CronWorkflow weekly in namespace shop');
 });
 
-test('submit and the form warn of a float that becomes an integer, unless the parameter is a float', async () => {
+test("`kubectl arpeggio submit` and the dashboard's form warn that 1.0 will reach the task as an integer, unless the parameter's type is float", async () => {
   const parameters = [
     { name: 'share', type: 'number', default: { $float: 2 } },
     { name: 'rate', type: 'float', default: 0.5 },

@@ -11,7 +11,7 @@ const folder = process.env['ARPEGGIO_SCREENSHOTS'];
 const asInImage = (text: string): string =>
   text.replaceAll(`${REPOSITORY}/test/integration/dashboard-page`, '/app/tasks');
 
-describe.runIf(folder !== undefined)('a screenshot for the documentation shows', () => {
+describe.runIf(folder !== undefined)('the dashboard screenshot for the documentation shows', () => {
   let lab: PageLab;
   beforeAll(async () => {
     lab = await startPageLab();
@@ -20,7 +20,7 @@ describe.runIf(folder !== undefined)('a screenshot for the documentation shows',
 
   const photograph = (page: Page, name: string) => page.screenshot({ path: join(folder ?? '', `${name}.png`) });
 
-  test('a run that waits', async () => {
+  test('a Workflow that is waiting', async () => {
     await lab.space.create('TaskQueue', 'gpu', {});
     const group = Array.from({ length: 4 }, (_, n) => ({ name: `preprocess_${n}`, task: 'add' }));
     const train = { name: 'train_model', task: 'add', queue: 'gpu' };

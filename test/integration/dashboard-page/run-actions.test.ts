@@ -44,7 +44,7 @@ const kubectl = (...words: string[]): Promise<string> => lab.admin(['-n', 'shop'
 const field = (object: string, path: string): Promise<string> => kubectl('get', object, '-o', `jsonpath={${path}}`);
 const confirm = (page: Page, name: string) => page.getByRole('dialog').getByRole('button', { name }).click();
 
-test('the panel of a running task shows its arguments and wait time but no result, and fits the window', async () => {
+test("the dashboard's panel for a running task shows its arguments and wait time but no result, and fits the window", async () => {
   const gate = gateFile('slow');
   await lab.space.create('Workflow', 'slow', { task: 'await_file', args: [gate] });
   const page = await open('#/workflows/shop/slow?step=spec');
@@ -59,7 +59,7 @@ test('the panel of a running task shows its arguments and wait time but no resul
   await panel.getByText('null', { exact: true }).waitFor();
 });
 
-test('a step shows its image, and a run whose last image arrives after its end is marked for two releases', async () => {
+test('the dashboard shows the image that each step ran on, and points out a Workflow that ran on two versions of a WorkerPool', async () => {
   const step = { task: 'await_file', args: [folder], immutable: true };
   const gate = gateFile('mixed');
   await lab.space.create('Workflow', 'mixed', { chain: [step, { ...step, args: [gate] }] });
@@ -79,7 +79,7 @@ test('a step shows its image, and a run whose last image arrives after its end i
   await page.locator('.panel').getByText('shop:1', { exact: true }).waitFor();
 });
 
-test("the page of a run shows a map's current counts, however old its status is", async () => {
+test("a Workflow's dashboard page shows the current counts of a `map` step, however old the Workflow's status is", async () => {
   const gate = gateFile('map');
   const over = [...Array.from({ length: 7 }, () => folder), ...Array.from({ length: 23 }, () => gate)];
   await lab.space.create('Workflow', 'wide', { map: { task: 'await_file', over } });
@@ -101,7 +101,7 @@ test("the page of a run shows a map's current counts, however old its status is"
   await page.locator('.run-facts').getByText('30 of 30 done').waitFor();
 });
 
-test('a task that waited behind others shows its wait time separately from its run time', async () => {
+test("the dashboard shows a task's time in the queue separately from its run time", async () => {
   const gate = gateFile('busy');
   await lab.space.create('Workflow', 'busy', { map: { task: 'await_file', over: [gate, gate] } });
   await expect
@@ -121,7 +121,7 @@ test('a task that waited behind others shows its wait time separately from its r
   expect(worker).toBe('cpu-1');
 });
 
-test('with many failures, the tabs stay on the screen, no text is reversed, and a viewer is told which role shows more', async () => {
+test('the dashboard page of a Workflow with many failures keeps its tabs on screen, escapes right-to-left overrides, and says which role sees more', async () => {
   const over = Array.from({ length: 30 }, () => join(folder, 'never'));
   await lab.space.run('failures', { map: { task: 'open_file', over } });
   const page = await open('#/workflows/shop/failures', 'viewer', { viewport: { width: 1280, height: 640 } });
@@ -140,7 +140,7 @@ test('with many failures, the tabs stay on the screen, no text is reversed, and 
   await page.getByText(/ask an administrator for the role edit in the namespace shop/).waitFor();
 });
 
-test('a run shows its spec, and starts again with every digit of its arguments', async () => {
+test("the dashboard shows a Workflow's spec, and resubmits it without losing a digit of its numeric arguments", async () => {
   const file = join(folder, 'exact.json');
   const head = '"apiVersion": "arpeggio.dev/v1alpha1", "kind": "Workflow", "metadata": {"name": "exact"}';
   writeFileSync(file, `{${head}, "spec": {"task": "load", "args": [9007199254740993, "a\\u202eb"]}}`);
@@ -158,7 +158,7 @@ test('a run shows its spec, and starts again with every digit of its arguments',
   await page.locator('.run-facts').getByText('Succeeded').waitFor();
 });
 
-test('lists mark blocked items and offer bulk actions, and backlogs count the tasks that a run holds back', async () => {
+test("the dashboard's lists mark blocked Workflows, offer bulk actions, and count tasks not yet sent to the broker in a queue's backlog", async () => {
   await lab.space.create('TaskQueue', 'nobody', {});
   await lab.space.create('TaskQueue', 'nobody-else', {});
   const over = Array.from({ length: 2_000 }, (_, at) => at);
@@ -186,7 +186,7 @@ test('lists mark blocked items and offer bulk actions, and backlogs count the ta
   expect(await field('taskqueues', '.items[?(@.spec.paused)].metadata.name')).toBe('nobody nobody-else');
 });
 
-test('a TaskQueue keeps the messages of failed tasks, and one button sends all of them again', async () => {
+test('a TaskQueue keeps the messages of failed tasks, and one dashboard button sends all those messages again', async () => {
   await kubectl('patch', 'taskqueue', 'default', '--type=merge', '-p', '{"spec":{"deadLetters":{"keepFailed":true}}}');
   const [mended, ids] = [join(folder, 'mended'), ['one', 'two', 'three']];
   try {
@@ -204,7 +204,7 @@ test('a TaskQueue keeps the messages of failed tasks, and one button sends all o
   for (const id of ids) await expect.poll(() => field(`taskresult/${id}`, '.state'), patient).toBe('SUCCESS');
 });
 
-test('the page of a queue shows its busiest keys as text, and a viewer only their counts', async () => {
+test('the dashboard page of a queue with per-key limits shows the busiest keys as plain text, but only their counts to a read-only user', async () => {
   await lab.space.create('TaskQueue', 'tenants', { perKey: { key: 'args[0]' }, unique: [{ task: 'index' }] });
   const calls = ['["<b>acme</b>\\u202e"]', '["<b>acme</b>\\u202e"]', `["${'long'.repeat(45)}"]`, '[]'];
   const common = { task: 'index', queue: 'tenants', kwargsText: '{}' as JsonText };
@@ -237,7 +237,7 @@ test('the page of a queue shows its busiest keys as text, and a viewer only thei
   await kubectl('delete', 'taskqueue/tenants');
 });
 
-test('the overview begins with what needs attention, and shows a pool without a node as stuck', async () => {
+test("the dashboard's overview begins with what needs attention, and shows a pool with an unschedulable pod as stuck", async () => {
   const template = { name: 'gone' };
   for (const name of ['first', 'second'])
     await lab.space.create('CronWorkflow', name, { every: '8760h', workflow: { template } });

@@ -71,7 +71,7 @@ async function open(...words: Parameters<PageLab['open']>): Promise<Page> {
   return page;
 }
 
-test('the plugin prints the logs of all attempts of a step, and the address in the log store', async () => {
+test('`kubectl arpeggio logs` prints the stored logs of all attempts of a step, and a link to the external log store', async () => {
   const link = `https://logs.example/cpu/${pod}?q=${taskId}`;
   const { stdout, stderr } = await arpeggio('logs', 'boom', '--failed', '-n', 'shop');
   expect(stdout.match(/ info logged <b>db-7<\/b> rows=12\n\[talk\] printed <b>db-7<\/b>\n/g)).toHaveLength(2);
@@ -81,13 +81,13 @@ test('the plugin prints the logs of all attempts of a step, and the address in t
   expect(await shown()).toContain('[talk] printed <b>db-7</b>\n');
 });
 
-test('the plugin prints the log of a worker-driven run, and of no other run', async () => {
+test("`kubectl arpeggio logs` prints the stored log of a canvas whose workers send each next step themselves, and no other run's log", async () => {
   const { stdout } = await arpeggio('logs', smallRun, '-n', 'shop');
   expect(stdout).toContain('printed small\n');
   expect(stdout).not.toContain('db-7');
 });
 
-test("the page shows stored logs and the log store's link, labels a traceback, and offers no command for the pod", async () => {
+test("the dashboard shows a task's stored log and a link to the external log store, and suggests no command for the pod", async () => {
   const failure = (await open('#/workflows/shop/boom', 'admin')).getByRole('article');
   await expect.poll(() => failure.getByText('printed <b>db-7</b>').count(), patiently).toBe(2);
   await failure.getByText(/^RangeError: a secret\n/).waitFor();
@@ -101,7 +101,7 @@ test("the page shows stored logs and the log store's link, labels a traceback, a
   expect(await failure.innerText()).not.toContain('kubectl');
 });
 
-test('the view role reads stored logs, and a user who may not read pod logs reads none', async () => {
+test('the `view` role can read stored task logs, and a user who may not read pod logs cannot', async () => {
   const viewer = kubectlOf(lab.cluster, await lab.cluster.asServiceAccount('shop', 'view'));
   expect(await viewer(['-n', 'shop', 'get', 'tasklog', taskId, '-o', 'jsonpath={.text}'])).toContain('printed <b>');
   const config = await lab.cluster.asServiceAccount('shop', 'edit');
@@ -121,7 +121,7 @@ test('the view role reads stored logs, and a user who may not read pod logs read
   expect(await failure.innerText()).not.toMatch(/printed|kubectl/);
 });
 
-test('a namespace does not see the logs of an earlier one with its name', async () => {
+test('a recreated namespace does not see the stored task logs of the deleted namespace with the same name', async () => {
   const { client, prefix } = resultsOf(lab.connection);
   const log = { task: 'talk', retries: 0, pod, pool: 'cpu', state: 'Failed', isCut: false, text: 'x' } as const;
   const at = (id: string, atMs: number) => ({ ...log, id, beganAtMs: atMs, savedAtMs: atMs });

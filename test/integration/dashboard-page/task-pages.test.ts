@@ -58,7 +58,7 @@ const tasksIn = async (page: Page, name: string) => [
 ];
 
 describe("one click from the dashboard's first page shows", () => {
-  test('what failed in the last ten minutes, with its traceback, its log, and its kept messages', async () => {
+  test('which tasks failed in the last ten minutes, with their traceback, log and dead letters', async () => {
     const keeping = JSON.stringify({ spec: { deadLetters: { keepFailed: true } } });
     await lab.admin(['-n', 'shop', 'patch', 'taskqueue', 'default', '--type=merge', '-p', keeping]);
     await expect.poll(() => lab.brokerKeys.hexists('arp:traffic:failed', 'default')).toBe(1);
@@ -79,13 +79,13 @@ describe("one click from the dashboard's first page shows", () => {
       .toEqual(['4']);
   });
 
-  test('what runs now, and for how long', async () => {
+  test('which tasks are running now, and for how long', async () => {
     const id = await send('hold');
     const page = await open('#/');
     expect(await whatRunsNow(page, 'hold')).toMatch(new RegExp(`^Running hold ${id} default cpu-1 .*\\d (s|min)`));
   });
 
-  test('which task got slower since the release', async () => {
+  test('which task got slower since the last rollout', async () => {
     const { tasks, sentence } = await whatGotSlower(await open('#/', 'viewer'));
     expect(tasks).toEqual([slowerTask]);
     expect(sentence).toMatch(
@@ -98,7 +98,7 @@ describe("one click from the dashboard's first page shows", () => {
 const folder = process.env['ARPEGGIO_SCREENSHOTS'];
 
 test.runIf(folder !== undefined)(
-  'the overview renders failures, running tasks and slowdowns for its screenshot',
+  "the dashboard's overview renders failures, running tasks and slowdowns for the documentation's screenshot",
   async () => {
     const page = await open('#/', 'editor', { viewport: { width: 1360, height: 720 } });
     for (const text of [/unknown format/, /^in cpu-1/, /× slower/]) await page.getByText(text).waitFor();
@@ -106,7 +106,7 @@ test.runIf(folder !== undefined)(
   },
 );
 
-describe('the list of tasks', () => {
+describe("the dashboard's list of tasks", () => {
   test('is filtered by state, name, pod and text, and loads older tasks', async () => {
     const page = await open('#/tasks');
     await page.getByRole('link', { name: 'Older' }).click();
@@ -133,7 +133,7 @@ describe('the list of tasks', () => {
     await page.getByText('No such task is recorded').waitFor();
   });
 
-  test('finds waiting tasks with their position, and lets only permitted users drop them', async () => {
+  test('finds waiting tasks with their position in the queue, and lets only permitted users delete them', async () => {
     await lab.space.create('TaskQueue', 'parked', {});
     const [argsText, kwargsText] = ['[]', '{}'] as [JsonText, JsonText];
     const textOf = (id: string, task: string): string =>
@@ -168,7 +168,7 @@ describe('the list of tasks', () => {
     await lab.admin(['-n', 'shop', 'delete', 'taskqueue', 'parked']);
   });
 
-  test('shows an odd name and its error as text, and leads to the statistics of that name', async () => {
+  test('shows an unusual task name and its error as plain text, and links to the statistics for that name', async () => {
     const task = '<b/onclick=alert(1)>';
     const page = await open(`#/tasks?q=${await send(task)}`);
     await page.getByRole('link', { name: task }).click();
@@ -179,7 +179,7 @@ describe('the list of tasks', () => {
   });
 });
 
-test('a user with the view role sees how many tasks failed, but not their errors', async () => {
+test('a dashboard user with the `view` role sees how many tasks failed, but not their errors', async () => {
   const page = await open('#/', 'viewer');
   const failed = page.getByRole('region', { name: 'Failed in the last 10 minutes' });
   await failed.getByText(/Reading errors requires the ClusterRole "edit"/).waitFor();
@@ -192,7 +192,7 @@ test('a user with the view role sees how many tasks failed, but not their errors
   await page.getByText('You may not see this').waitFor();
 });
 
-describe('the charts', () => {
+describe("the dashboard's charts", () => {
   const kubectl = (...words: string[]) => lab.admin(['-n', 'shop', ...words]);
   const legendOf = async (page: Page, name: string) =>
     (await page.getByRole('figure', { name }).locator('figcaption').innerText()).replaceAll(/\s+/g, ' ');
@@ -235,7 +235,7 @@ describe('the charts', () => {
   });
 });
 
-test('the overview shows viewers a queue that has no TaskQueue', async () => {
+test("the dashboard's overview shows read-only users a broker queue that has no TaskQueue", async () => {
   const [id, argsText, kwargsText] = ['astray', '[]' as JsonText, '{}' as JsonText];
   const text = encodeTaskMessage({ id, task: 'nap', queue: 'defualt', deliveryTag: id, argsText, kwargsText });
   await lab.brokerKeys

@@ -35,7 +35,7 @@ function shownBy(host: string): Promise<string> {
   });
 }
 
-test('the data API renews its certificates without a restart or a refused request, and both pods present the same one', async () => {
+test("Arpeggio's aggregated API server renews its certificates without a restart or a refused request, and both pods present the same one", async () => {
   const first = await shownBy(addresses[0]);
   expect(await shownBy(addresses[1])).toBe(first);
   const codes = new Set<number>();
@@ -53,7 +53,7 @@ test('the data API renews its certificates without a restart or a refused reques
   expect(authorities).toHaveLength(2);
 });
 
-test('the data API accepts requests only from the API server, whatever their headers claim', async () => {
+test("Arpeggio's aggregated API server accepts requests only from the Kubernetes API server, whatever their headers claim", async () => {
   const answer = await new Promise<number | undefined>((resolve, reject) => {
     const headers = { 'x-remote-user': 'admin', 'x-remote-group': 'system:masters' };
     const options = { host: addresses[0], path: `${group}/backlogs`, headers, rejectUnauthorized: false };

@@ -44,7 +44,7 @@ afterAll(async () => {
 const inShop = (...args: string[]): Promise<string> => kubectlOf(cluster)(['-n', 'shop', ...args]);
 const countOf = async (): Promise<unknown> => (await transport.waiting(['mail'])).get('mail');
 
-test('with RabbitMQ, waiting tasks are counted and dropped, and kubectl says why they are not shown', async () => {
+test("with RabbitMQ, kubectl can count and purge a queue's waiting tasks, and says why it cannot list them", async () => {
   await transport.publish(['a', 'b'].map((id) => amqpMessage('mail', id)));
   expect(await inShop('get', 'backlog', 'mail')).toMatch(/mail +2 +0/);
   const said = await kubectlOf(cluster).refused(['-n', 'shop', 'get', 'queuedtasks', '--warnings-as-errors']);
@@ -53,7 +53,7 @@ test('with RabbitMQ, waiting tasks are counted and dropped, and kubectl says why
   expect(await countOf()).toBe(0);
 });
 
-test('with RabbitMQ, a queue without a TaskQueue is found by its name', async () => {
+test('with RabbitMQ, a broker queue that has no TaskQueue can be looked up by its name', async () => {
   await transport.prepare({ queue: 'mail-v2' });
   await transport.publish([amqpMessage('mail-v2', 'x'), amqpMessage('mail-v2', 'y'), amqpMessage('mail', 'z')]);
   const strayNamed = (name: string): Promise<string> =>
@@ -82,7 +82,7 @@ test('with RabbitMQ, a dead letter is sent again by the operator', async () => {
   expect(await countOf()).toBe(1);
 });
 
-test('with RabbitMQ, a search or a drop says that it cannot see the queue, and takes no message', async () => {
+test('with RabbitMQ, searching for or deleting a single waiting task says that the queue cannot be browsed, and consumes no message', async () => {
   await transport.purge('mail');
   await transport.publish([amqpMessage('mail', 'd')]);
   for (const verb of ['get', 'delete']) {
@@ -92,7 +92,7 @@ test('with RabbitMQ, a search or a drop says that it cannot see the queue, and t
   expect(await countOf()).toBe(1);
 });
 
-test('with RabbitMQ, parked tasks are listed and dropped, and the error for the others names maxParked', async () => {
+test('with RabbitMQ, tasks moved to Redis for per-key limits can be listed and deleted, and the error for the other tasks names `maxParked`', async () => {
   const place = brokerOf(withBroker(redis.connection(), rabbit.url));
   const rules = trafficRulesOf({ perKey: { key: 'task' }, maxParked: '1Ki' });
   await new RedisBroker(place).setRules(new Map([['mail', rules]]));

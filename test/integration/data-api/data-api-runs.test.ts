@@ -75,7 +75,7 @@ describe('kubectl get workflowtasks', () => {
     expect(all.map(({ state }) => state)).toEqual(['Failed', 'Failed', 'Succeeded', 'Succeeded']);
   });
 
-  test('pages through a map of thousands of tasks', async () => {
+  test('pages through a `map` step with thousands of tasks', async () => {
     await lab.space.create('Workflow', 'wide', { map: { task: 'add', range: 1_200 }, suspend: true });
     await lab.untilState('wide', 'Suspended');
     const tasks = await itemsOf('workflowtasks', '-l', 'workflow=wide', '--chunk-size=500');
@@ -84,7 +84,7 @@ describe('kubectl get workflowtasks', () => {
     expect(only).toMatchObject([{ workflow: 'wide', member: 7, state: 'Held' }]);
   });
 
-  test('explains an empty result', async () => {
+  test('explains why the list is empty when the Workflow does not exist or its task data has expired', async () => {
     const list = (name: string): Promise<string> =>
       refused('get', 'workflowtasks', '-l', `workflow=${name}`, '--warnings-as-errors');
     expect(await list('nobody')).toContain('there is no Workflow nobody');
@@ -103,7 +103,7 @@ describe('kubectl get pastworkflows', () => {
     ],
   };
 
-  test('finds runs whose Workflow is gone, and shows their details', async () => {
+  test('finds runs whose Workflow was deleted, and shows their details', async () => {
     lab.open('report');
     await lab.space.run('report', spec);
     await lab.space.run('broken', {
@@ -136,7 +136,7 @@ describe('kubectl get pastworkflows', () => {
     expect(await refused('get', 'pastworkflows', '--field-selector', 'since=noon')).toContain('since=24h');
   });
 
-  test('finds runs in PostgreSQL that Redis has dropped', async () => {
+  test('finds runs in the PostgreSQL archive that Redis no longer has', async () => {
     await lab.space.run('archived', { task: 'add', args: [1] });
     await expect.poll(() => lab.resultKeys.keys('arp:past:*:uncopied')).toEqual([]);
     await lab.resultKeys.del(...(await lab.resultKeys.keys('arp:past:*')));

@@ -98,7 +98,7 @@ describe('kubectl get deadletters', () => {
     expect(found).toMatchObject({ kind: 'DeadLetter', queue: 'mail', args: '["user-42",1.0]' });
   });
 
-  test('shows viewers nothing, because arguments may be sensitive', async () => {
+  test('shows read-only users nothing, because task arguments may be sensitive', async () => {
     await bury('mail', [messageOf('one')]);
     expect(await bob.refused(['get', 'deadletters'])).toContain('cannot list resource "deadletters"');
     expect(await bob(['get', 'taskqueues'])).toContain('mail');
@@ -132,7 +132,7 @@ describe('kubectl get deadletters', () => {
     expect(large.slice(-2_000)).toContain('"arpeggio_sent_again":[1,"2026-12-23T08:00:00.000Z"]');
   });
 
-  test('names a connection that does not work, and shows the dead letters of the others', async () => {
+  test('warns about a broker connection that does not work, and shows the dead letters of the other connections', async () => {
     await shop.create('TaskQueue', 'lost', { connection: 'nowhere' });
     await bury('mail', [messageOf('one')]);
     const options = ['get', 'deadletters', '-o', 'name'];
@@ -145,7 +145,7 @@ describe('kubectl get deadletters', () => {
 });
 
 describe('a dead letter', () => {
-  test('is sent again by a label, with the same id and a reset count of worker crashes', async () => {
+  test('is sent again when a user sets a label on it, with the same task id and a reset count of worker crashes', async () => {
     const died = markLost(messageOf('one'), { isDeath: true, suspicion: { death: 'pod.1', atOnce: 1 } }) ?? '';
     await bury('mail', [died, messageOf('two')]);
     await alice(['label', 'deadletters', '--all', 'send=again']);
@@ -167,7 +167,7 @@ describe('a dead letter', () => {
     );
   });
 
-  test('is dropped by deleting it, alone or with all those of its queue', async () => {
+  test('can be deleted alone or with all dead letters of its queue', async () => {
     await bury(
       'mail',
       ['a', 'b', 'c'].map((id) => messageOf(id)),
@@ -203,7 +203,7 @@ describe('a dead letter', () => {
   });
 });
 
-describe('waiting tasks in the data API', () => {
+describe('waiting tasks in `kubectl get queuedtasks`', () => {
   test('are listed from the head of a long queue, in the order in which workers take them', async () => {
     await redis.brokerKeys().lpush('mail', messageOf('a'), messageOf('b', { eta: '2027-01-01T00:00:00Z' }));
     await redis.brokerKeys().lpush('mail\x06\x163', messageOf('c', { priority: 3 }));
@@ -225,7 +225,7 @@ describe('waiting tasks in the data API', () => {
     expect(said).toContain('TaskQueue video: showing the first 500 of 600 tasks; use -l task=NAME or --field-selector');
   });
 
-  test('can be dropped one by one, or for a whole queue at once', async () => {
+  test('can be deleted one by one, or for a whole queue at once', async () => {
     await redis.brokerKeys().lpush('mail', ...['a', 'b', 'c'].map((id) => messageOf(id)));
     const [, second = ''] = (await alice(['get', 'queuedtasks', '-o', 'name'])).split('\n');
     await alice(['delete', second]);
@@ -239,7 +239,7 @@ describe('waiting tasks in the data API', () => {
   });
 });
 
-describe('results in the data API', () => {
+describe('task results in `kubectl get taskresults`', () => {
   test('are found by the ids of their tasks, and listed', async () => {
     const done = { traceback: null, children: [], date_done: '2026-12-23T08:00:00.000000+00:00' };
     const failure = { exc_type: 'ValueError', exc_message: ['no such user'], exc_module: 'builtins' };
@@ -272,8 +272,8 @@ describe('results in the data API', () => {
   });
 });
 
-describe('Kubernetes with the data API', () => {
-  test('can delete a namespace, whose data stays in Redis', async () => {
+describe("a cluster with Arpeggio's aggregated API server", () => {
+  test("can delete a namespace, and the namespace's data stays in Redis", async () => {
     const gone = await openTestNamespace(cluster.api, 'gone', redis.connection(1));
     await gone.create('TaskQueue', 'mail', {});
     await redis.brokerKeys(1).lpush('arp:dead:mail', '{"reason":"Poison","message":"","text":"{}"}');
@@ -283,7 +283,7 @@ describe('Kubernetes with the data API', () => {
     expect(await redis.brokerKeys(1).llen('arp:dead:mail')).toBe(1);
   });
 
-  test('is not affected when the data API is down, because the operator removes its registration until it is back', async () => {
+  test('is not affected when that server is down, because the operator removes the APIService until the server is back', async () => {
     await dataApi.stop();
     const kubeConfig = credentialsIn(chart.kubeconfigPath);
     const client = new KubeClient(kubeConfig);

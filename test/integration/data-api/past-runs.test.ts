@@ -66,7 +66,7 @@ describe('a Workflow that ends before its first task', () => {
     ['overdue', 'DeadlineExceeded', { task: 'add', queue: 'typo', deadline: '1s' }],
     ['invalid', 'Invalid', { task: 'add', args: [{ $result: 'nothing' }] }],
     ['empty', 'Succeeded', { map: { task: 'add', over: [] } }],
-  ])('is a past run with its spec: %s', async (name, state, spec) => {
+  ])('appears in the run history with its spec: %s', async (name, state, spec) => {
     await runAndDelete(name, spec);
     expect(await pastRun(name)).toMatchObject({ workflow: name, state, spec });
   });
@@ -75,7 +75,7 @@ describe('a Workflow that ends before its first task', () => {
 describe('a Workflow that is deleted before it has ended', () => {
   const spec = { chain: [{ task: 'add', args: [1] }, { wait: 'go' }] };
 
-  test('is a past run with the state Deleted, and with its progress', async () => {
+  test('appears in the run history with the state Deleted and its progress', async () => {
     await lab.space.create('Workflow', 'deleted', spec);
     await lab.untilState('deleted', 'WaitingForSignal');
     await lab.delete('deleted');
@@ -83,14 +83,14 @@ describe('a Workflow that is deleted before it has ended', () => {
     await expect.poll(() => pastRun('deleted')).toMatchObject({ state: 'Deleted', message, done: 1, spec });
   });
 
-  test('is recorded even if it never found its queue', async () => {
+  test('appears in the run history even if its queue never existed', async () => {
     await lab.space.create('Workflow', 'stranded', { task: 'add', queue: 'typo' });
     await lab.untilState('stranded', 'NoQueue');
     await lab.delete('stranded');
     await expect.poll(() => pastRun('stranded')).toMatchObject({ state: 'Deleted', tasks: ['add'] });
   });
 
-  test('is recorded under its name if no operator was running, and cannot be resubmitted', async () => {
+  test('appears in the run history by name if no operator was running, and cannot be resubmitted', async () => {
     await lab.space.create('Workflow', 'unseen', spec);
     await lab.untilState('unseen', 'WaitingForSignal');
     await restartOperator({}, () => lab.delete('unseen'));
@@ -99,7 +99,7 @@ describe('a Workflow that is deleted before it has ended', () => {
   });
 });
 
-describe('a past run whose Workflow is gone', () => {
+describe('a run in the history whose Workflow was deleted', () => {
   beforeAll(async () => {
     const parameters = [
       { name: 'rows', type: 'integer' },
@@ -111,7 +111,7 @@ describe('a past run whose Workflow is gone', () => {
     await lab.space.run('night-2', { template: { name: 'train', parameters: { rows: 2 } } });
   });
 
-  test('has its parameters, with their defaults, and its result, and is listed by its template', async () => {
+  test('keeps its parameters, including defaults, and its result, and can be listed by its template', async () => {
     const columns = 'custom-columns=RUN:.workflow,ROWS:.parameters.rows,EXTRA:.parameters.extra,RESULT:.result';
     const listed = await kubectl(
       'get',
@@ -124,14 +124,14 @@ describe('a past run whose Workflow is gone', () => {
     expect(listed.trim().split(/\s+/)).toEqual(['night-2', '2', '100', '102', 'night-1', '1', '100', '101']);
   });
 
-  test('is shown by the commands get, result and why', async () => {
+  test('is shown by `kubectl arpeggio get`, `result` and `why`', async () => {
     const [get, result, why] = await Promise.all(['get', 'result', 'why'].map((verb) => plugin(verb, 'night-1')));
     expect(get?.stdout).toMatch(/^night-1:\w{8} +Succeeded[^]*Parameters: rows=1 extra=100\n[^]*Result: 101\n/);
     expect(result?.stdout).toBe('101\n');
     expect(why?.stdout).toMatch(/^night-1:\w{8} is a past run, which ended as Succeeded/);
   });
 
-  test('is resubmitted with its own parameters, and without the labels of the data API', async () => {
+  test('is resubmitted with its own parameters, and without the labels that the history API adds', async () => {
     expect((await plugin('resubmit', 'night-1', '--name', 'again')).stdout).toBe('again submitted\n');
     expect(await lab.untilState('again', 'Succeeded')).toMatchObject({ result: 101 });
     expect(await kubectl('get', 'awf', 'again', '-o', 'jsonpath={.metadata.labels}')).not.toContain('Succeeded');
@@ -154,12 +154,12 @@ describe('a past run whose Workflow is gone', () => {
     expect((await plugin('resubmit', 'long')).stderr).toMatch(/cannot be resubmitted, because its spec was not kept/);
   });
 
-  test('keeps no result that its status did not show', async () => {
+  test('has no result if the Workflow set `showResult: false`', async () => {
     await runAndDelete('discreet', { task: 'add', args: [7], showResult: false });
     expect(await pastRun('discreet')).not.toHaveProperty('result');
   });
 
-  test('is found by the name of its schedule', async () => {
+  test('can be found by the name of its CronWorkflow', async () => {
     await lab.space.create('CronWorkflow', 'nightly', {
       every: '1m',
       workflow: { template: { name: 'train', parameters: { rows: 5 } } },
@@ -175,7 +175,7 @@ describe('a past run whose Workflow is gone', () => {
   });
 });
 
-describe('the archive in PostgreSQL', () => {
+describe('the archive of finished runs in PostgreSQL', () => {
   async function query(database: string, text: string): Promise<readonly Record<string, unknown>[]> {
     const client = new Client(urlOf(database));
     await client.connect();
@@ -191,7 +191,7 @@ describe('the archive in PostgreSQL', () => {
   const burst = (name: string) => Array.from({ length: 8 }, (_, at) => `${name}-${at}`);
   const runAll = (names: readonly string[]) => Promise.all(names.map((name) => lab.space.run(name, { task: 'add' })));
 
-  test('gets the runs that Redis has when it is switched on', async () => {
+  test('receives the runs that are already in Redis when archiving is switched on', async () => {
     await runAndDelete('earlier', { task: 'add' });
     for (const database of ['first', 'second']) await query('postgres', `CREATE DATABASE ${database}`);
     writeFileSync(urlFile, urlOf('first'));
@@ -199,7 +199,7 @@ describe('the archive in PostgreSQL', () => {
     await expect.poll(() => runsIn('first')).toContain('earlier');
   });
 
-  test('gets all runs when more than maxRuns end together, and Redis then keeps only maxRuns', async () => {
+  test('receives all runs when more than `maxRuns` end together, and Redis then keeps only `maxRuns`', async () => {
     await runAll(burst('burst'));
     await expect.poll(() => runsIn('first')).toEqual(expect.arrayContaining(burst('burst')));
     const [ended = ''] = await lab.resultKeys.keys('arp:past:*:ended');
@@ -213,12 +213,12 @@ describe('the archive in PostgreSQL', () => {
     expect(await runsIn('first')).not.toContain('moved');
   });
 
-  test.each(['TRUNCATE', 'DROP TABLE'])('is filled again after %s', async (command) => {
+  test.each(['TRUNCATE', 'DROP TABLE'])('is filled again from Redis after %s', async (command) => {
     await query('second', `${command} arpeggio_past_runs`);
     await expect.poll(() => runsIn('second')).toContain('moved');
   });
 
-  test('reports its failure and the lost runs in the metrics and in doctor', async () => {
+  test('reports its failure, and the runs that it lost, in the metrics and in `kubectl arpeggio doctor`', async () => {
     writeFileSync(urlFile, urlOf('missing'));
     await expect.poll(metrics).toContain('arpeggio_history_archive_up{namespace="past"} 0');
     // For its first minute, an outage loses nothing.

@@ -63,7 +63,7 @@ async function holder(): Promise<string | undefined> {
   return ((await cluster.api.expect('GET', path, undefined, [404])) as ApiService).spec?.service?.name;
 }
 
-test("a second Helm release neither takes nor removes the first one's APIService, and reports that once", async () => {
+test("a second Helm release neither takes over nor removes the first release's APIService, and reports the conflict once", async () => {
   await releaseOf(dataApiName).ensure('first');
   const warnings: string[] = [];
   const second = releaseOf('staging', { warnings });
@@ -74,7 +74,7 @@ test("a second Helm release neither takes nor removes the first one's APIService
   expect(warnings).toEqual([expect.stringContaining(`${operatorNamespace}/${dataApiName}`)]);
 });
 
-test('the first Helm release gets the APIService back after an outage', async () => {
+test('of two Helm releases, the first gets its APIService back after an outage', async () => {
   const second = releaseOf('staging');
   await second.ensure('second');
   expect(await holder()).toBe('staging');
@@ -83,13 +83,13 @@ test('the first Helm release gets the APIService back after an outage', async ()
   expect(await holder()).toBe(dataApiName);
 });
 
-test('an APIService without a timestamp, as 0.7.0 writes it, is left alone', async () => {
+test('an APIService without a timestamp, as Arpeggio 0.7.0 writes it, is left alone', async () => {
   await releaseOf('without-role').ensure('other');
   await releaseOf(dataApiName).ensure('first');
   expect(await holder()).toBe('without-role');
 });
 
-test('a pod that is replaced keeps the APIService, and the last pod removes it', async () => {
+test('the APIService stays when a pod that serves it is replaced, and the last pod to stop removes it', async () => {
   const release = releaseOf(dataApiName);
   await release.ensure('first');
   await createPod('next', { ...labels, 'pod-template-hash': 'next' });
@@ -106,12 +106,15 @@ test.for([
   ['is terminating', false, { deletionTimestamp: '2030-01-01T00:00:00Z' }, {}],
   ['was evicted by its node', false, {}, { status: { phase: 'Failed' } }],
   ['belongs to another release', false, { labels: { 'app.kubernetes.io/instance': 'staging' } }, {}],
-] as const)('whether another pod that %s can take over the APIService is %s', ([, want, metadata, rest]) => {
-  const pod = { metadata: { name: 'other', ...metadata }, spec: { nodeName: 'cpu' }, ...rest };
-  expect(isSuccessor(pod, { metadata: { name: 'own' } })).toBe(want);
-});
+] as const)(
+  'a stopping pod leaves the APIService only to a pod that can serve it (the other pod %s: %s)',
+  ([, want, metadata, rest]) => {
+    const pod = { metadata: { name: 'other', ...metadata }, spec: { nodeName: 'cpu' }, ...rest };
+    expect(isSuccessor(pod, { metadata: { name: 'own' } })).toBe(want);
+  },
+);
 
-test('a running pod removes the APIService when its namespace is deleted, and no pod registers there again', async () => {
+test('a running pod removes the APIService when its namespace is being deleted, and no pod in that namespace registers it again', async () => {
   const namespace = 'leaving';
   await cluster.api.expect('POST', '/api/v1/namespaces', {
     metadata: { name: namespace, finalizers: ['test.dev/hold'] },

@@ -63,7 +63,7 @@ const said = async (...args: string[]): Promise<string> => {
 const stateOf = async (id: string): Promise<unknown> =>
   (JSON.parse((await lab.resultKeys.get(`celery-task-meta-${id}`)) ?? '{}') as { status?: string }).status;
 
-describe('behind thousands of tasks', () => {
+describe('in a queue with thousands of waiting tasks', () => {
   beforeAll(async () => {
     await lab.brokerKeys.lpush('nobody', ...many(2_000, 'nap'), ...many(700, 'echo'), textOf('urgent', 'nap'));
     const depth = () => kubectl('get', 'tq', 'nobody', '-o', 'jsonpath={.status.waiting}');
@@ -90,7 +90,7 @@ describe('behind thousands of tasks', () => {
     expect(whyQueue).toContain('the waiting tasks are nap (2,001), echo (700)');
   });
 
-  test('a Workflow says where its step waits, and ends when the step is dropped', async () => {
+  test('a Workflow reports where in the queue its task waits, and ends when that task is deleted', async () => {
     await lab.space.create('Workflow', 'last', { chain: [{ task: 'bill', queue: 'nobody' }, { task: 'add' }] });
     await lab.untilStatus('last', ({ steps }) => steps?.some(({ state }) => state === 'Queued') === true);
     expect(await said('why', 'last')).toContain(
@@ -100,7 +100,7 @@ describe('behind thousands of tasks', () => {
     await lab.untilState('last', 'Cancelled');
   });
 
-  test('tasks are dropped by name or id, and only those', async () => {
+  test('deleting tasks by name or id removes only the matching tasks', async () => {
     const [dry, unchosen] = await Promise.all([
       said('tasks', 'drop', '--task', 'nap', '--dry-run'),
       said('tasks', 'drop'),
@@ -121,7 +121,7 @@ describe('behind thousands of tasks', () => {
   });
 });
 
-describe('a queue without a TaskQueue', () => {
+describe('a broker queue that has no TaskQueue', () => {
   const declare = (queue: string, prefix = '', exchange = queue) =>
     lab.brokerKeys.sadd(`${prefix}_kombu.binding.${exchange}`, [exchange, '', queue].join('\x06\x16'));
   beforeAll(async () => {
@@ -139,7 +139,7 @@ describe('a queue without a TaskQueue', () => {
       await lab.brokerKeys.lpush(list, textOf('hidden', 'astray'));
   });
 
-  test('is searched and named, and nothing is dropped from it', async () => {
+  test('is searched and reported by the kubectl plugin, but `kubectl arpeggio tasks drop` deletes nothing from it', async () => {
     const note =
       '3 tasks wait in queue natvie of connection arpeggio, which has no TaskQueue (did the sender mean native?)';
     const [paged, ofQueue, why, doctor, dry] = await Promise.all([
@@ -162,7 +162,7 @@ describe('a queue without a TaskQueue', () => {
     expect(await lab.brokerKeys.llen('natvie')).toBe(3);
   });
 
-  test('may be missed among too many keys or without permission to SCAN, and a warning says so', async () => {
+  test('may be missed if Redis has too many keys or forbids SCAN, and a warning says so', async () => {
     const keys = Array.from({ length: 5_000 }, (_, at) => `filler-${at}`);
     await lab.brokerKeys.mset(...keys.flatMap((key) => [key, '']));
     await lab.brokerKeys.call('ACL', 'SETUSER', 'blind', 'on', '>blind', '~*', '+@all', '-scan');
@@ -174,7 +174,7 @@ describe('a queue without a TaskQueue', () => {
   });
 });
 
-describe('in a queue with perKey and unique', () => {
+describe('in a queue with per-key limits (`perKey`) and deduplication (`unique`)', () => {
   const rules = { perKey: { key: 'args[0]', rateLimit: '1/h' }, unique: [{ task: 'index', debounce: '1h' }] };
   const asViewer = '--as=system:serviceaccount:waiting:view';
   const secret = String.raw`"secret\u001b[2J"`;
@@ -194,7 +194,7 @@ describe('in a queue with perKey and unique', () => {
     await until('a viewer sees the count', within.timeout, async () => (await depth()) === '604');
   });
 
-  test('tasks are found with what they wait for, and only those who may see arguments get a key', async () => {
+  test('waiting tasks are listed with the reason why they wait, and only users who may see arguments see their keys', async () => {
     const [paged, why, merged, keys, doctor, table, ...ofViewer] = await Promise.all([
       listed('-l', 'queue=tenants,task=report', '--chunk-size=250'),
       said('why', 'task/report-599'),
@@ -225,7 +225,7 @@ describe('in a queue with perKey and unique', () => {
     expect(ofViewer.join()).not.toMatch(/secret|quiet/);
   });
 
-  test('a duplicate replaces a dropped primary call, and unschedule returns all parked tasks to their queue', async () => {
+  test('a duplicate takes the place of a deleted call, and `kubectl arpeggio unschedule` returns all held-back tasks to the broker queue', async () => {
     await kubectl('delete', 'queuedtasks', '--field-selector', 'taskId=index-0');
     expect(await stateOf('index-0')).toBe('REVOKED');
     expect((await listed('-l', 'task=index')).map(({ parked }) => parked?.reason)).toEqual(['Debounce', 'Merged']);
@@ -237,7 +237,7 @@ describe('in a queue with perKey and unique', () => {
   });
 });
 
-test('an incomplete search does not claim that a task does not exist', async () => {
+test('a search that could not read the whole queue does not claim that a task does not exist', async () => {
   await lab.space.create('TaskQueue', 'away', { connection: 'nowhere' });
   onTestFinished(async () => {
     await kubectl('delete', 'tq', 'away');
@@ -252,7 +252,7 @@ test('an incomplete search does not claim that a task does not exist', async () 
   expect(await said('tasks', 'show', 'nap-8')).toMatch(/Position: +8\n/);
 });
 
-test('a Celery client does not keep waiting for a dropped task, nor for its chain or chord', async () => {
+test("a Celery client does not keep waiting for a task that was deleted from its queue, nor for that task's chain or chord", async () => {
   const options = { app, connection: lab.connection };
   await runPython(options, 'from waiting import send; send()');
   expect(await said('tasks', 'drop', '--task', 'doomed', '--queue', 'native')).toContain('doomed (6): dropped');
@@ -269,7 +269,7 @@ test('a Celery client does not keep waiting for a dropped task, nor for its chai
   });
 });
 
-test('a canvas that is dropped before it starts gives each of its task ids a final state', async () => {
+test('when a canvas is deleted from its queue before it starts, each of its task ids gets a final state', async () => {
   await lab.space.create('TaskQueue', 'workflows', { canvases: {}, paused: true });
   await expect.poll(() => kubectl('get', 'tq', 'workflows'), within).toContain('Paused');
   const steps = [sig('add', [], { options: { task_id: 'given' } })];
@@ -282,7 +282,7 @@ test('a canvas that is dropped before it starts gives each of its task ids a fin
   expect([await stateOf('sent'), await stateOf('given')]).toEqual(['REVOKED', 'REVOKED']);
 });
 
-test('the operator gives the tasks of an interrupted drop their final state', async () => {
+test('if deleting tasks from a queue is interrupted, the operator still marks the removed tasks as REVOKED', async () => {
   await expect.poll(() => stateOf('orphan'), within).toBe('REVOKED');
   await expect.poll(() => lab.brokerKeys.keys('arp:drops*'), within).toEqual([]);
 });

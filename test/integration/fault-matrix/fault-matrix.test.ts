@@ -39,20 +39,24 @@ afterAll(() => {
   process.stdout.write(`${recoveryTable(outcomes)}\n`);
 });
 
-describe('pools keep their guarantees and recover within a minute', () => {
+describe('worker pools keep their delivery guarantees and recover within a minute', () => {
   for (const row of rows)
-    test.concurrent(`${row.fault} on ${row.broker}`, { timeout: 1_200_000 }, async ({ expect }) => {
-      const folder = mkdtempSync(join(tmpdir(), `arpeggio-fault-${row.fault}-${row.broker}-`));
-      const evidence = `ledgers and logs are in ${folder}`;
-      const outcome = await runRow(row, folder).catch((cause: unknown) => {
-        throw new Error(`${String(cause)}; ${evidence}`, { cause });
-      });
-      outcomes.push(outcome);
-      writeFileSync(join(folder, 'outcome.json'), JSON.stringify(outcome));
-      const broken = outcome.pools.flatMap(({ spec, observation }) =>
-        judge(observation, outcome.control).map((text) => `${nameOf(spec)}: ${text}`),
-      );
-      expect(broken, evidence).toEqual([]);
-      if (process.env['ARPEGGIO_FAULT_KEEP'] !== '1') rmSync(folder, { recursive: true });
-    });
+    test.concurrent(
+      `after the injected fault ${row.fault}, with the broker ${row.broker}`,
+      { timeout: 1_200_000 },
+      async ({ expect }) => {
+        const folder = mkdtempSync(join(tmpdir(), `arpeggio-fault-${row.fault}-${row.broker}-`));
+        const evidence = `ledgers and logs are in ${folder}`;
+        const outcome = await runRow(row, folder).catch((cause: unknown) => {
+          throw new Error(`${String(cause)}; ${evidence}`, { cause });
+        });
+        outcomes.push(outcome);
+        writeFileSync(join(folder, 'outcome.json'), JSON.stringify(outcome));
+        const broken = outcome.pools.flatMap(({ spec, observation }) =>
+          judge(observation, outcome.control).map((text) => `${nameOf(spec)}: ${text}`),
+        );
+        expect(broken, evidence).toEqual([]);
+        if (process.env['ARPEGGIO_FAULT_KEEP'] !== '1') rmSync(folder, { recursive: true });
+      },
+    );
 });

@@ -53,7 +53,7 @@ afterAll(async () => {
   rmSync(top, { recursive: true });
 });
 
-describe('building the images', () => {
+describe("building Arpeggio's container images", () => {
   const build = () => buildImages({ folder: scratch(), architectures: [own], baseImage });
   let images: Awaited<ReturnType<typeof build>>;
   beforeAll(async () => {
@@ -103,8 +103,8 @@ describe('building the images', () => {
   });
 });
 
-describe('in the check before an image is pushed', () => {
-  test('no tag is left in the registry', async () => {
+describe('the check of push access to a registry, before an image is pushed,', () => {
+  test('leaves no tag in the registry', async () => {
     await checkPush(`${registry.host}/checked:1`);
     expect(await pushedDigest(`${registry.host}/checked:1`)).toBeUndefined();
   });
@@ -112,12 +112,12 @@ describe('in the check before an image is pushed', () => {
   test.each([
     ['no login', undefined],
     ['a wrong password', Buffer.from('pusher:wrong').toString('base64')],
-  ])('%s is reported with the remedy', async (_what, wrong) => {
+  ])('reports %s with the advice to run `docker login`', async (_what, wrong) => {
     logIn({ auths: { [registry.host]: { auth: wrong } } });
     await expect(checkPush(`${registry.host}/a:1`)).rejects.toThrow(`Run "docker login ${registry.host}"`);
   });
 
-  test("Docker's credential helper is asked", async () => {
+  test("asks Docker's credential helper for the login", async () => {
     const bin = scratch();
     const answer = JSON.stringify({ Username: REGISTRY_LOGIN.username, Secret: REGISTRY_LOGIN.password });
     const helper = `#!/bin/sh\n[ "$1 $(cat)" = "get ${registry.host}" ] && echo '${answer}'\n`;
@@ -127,7 +127,7 @@ describe('in the check before an image is pushed', () => {
     await checkPush(`${registry.host}/a:1`);
   });
 
-  test('what a credential helper prints in place of JSON is not shown', async () => {
+  test('does not show what a credential helper prints in place of JSON', async () => {
     const bin = scratch();
     writeFileSync(join(bin, 'docker-credential-bare'), '#!/bin/sh\ncat >/dev/null; echo hunter2\n', { mode: 0o755 });
     vi.stubEnv('PATH', `${bin}:${process.env['PATH'] ?? ''}`);
@@ -137,7 +137,7 @@ describe('in the check before an image is pushed', () => {
     expect(said).not.toContain('hunter2');
   });
 
-  test("Podman's login for a part of the registry is found", async () => {
+  test('finds a Podman login that covers only a part of the registry', async () => {
     logIn({});
     const folder = join(process.env['XDG_RUNTIME_DIR'] ?? '', 'containers');
     mkdirSync(folder);
@@ -146,18 +146,18 @@ describe('in the check before an image is pushed', () => {
     await expect(checkPush(`${registry.host}/teams/a:1`)).rejects.toThrow('answers 401');
   });
 
-  test('a registry that needs the repository to exist is reported with advice to create it', async () => {
+  test('advises creating the repository if the registry needs it to exist', async () => {
     const host = await serve((_ask, answer) => answer.writeHead(404).end('{"errors":[{"code":"NAME_UNKNOWN"}]}'));
     await expect(checkPush(`${host}/team/a:1`)).rejects.toThrow('Create the repository team/a');
   });
 
-  test("headers of 21 KB, as from Google's Artifact Registry, are accepted", async () => {
+  test("accepts 21 KB of response headers, as Google's Artifact Registry sends", async () => {
     const headers = { location: '/upload', 'x-session': 'a'.repeat(21_000) };
     const host = await serve((_ask, answer) => answer.writeHead(202, headers).end());
     await expect(checkPush(`${host}/a:1`)).resolves.toBeUndefined();
   });
 
-  test('a server that is no registry is reported', async () => {
+  test('reports a server that is not a registry', async () => {
     const host = await serve((_ask, answer) => answer.end('<html>'));
     await expect(checkPush(`${host}/a:1`)).rejects.toThrow(`${host} does not answer like a registry`);
   });
@@ -196,7 +196,7 @@ describe('a base image', () => {
   });
 });
 
-describe('a registry that wants tokens, is busy once, and keeps its blobs on another server', () => {
+describe('with a registry that requires tokens, is briefly busy, and keeps its blobs on another server', () => {
   const toStore: (string | undefined)[] = [];
   let isForged = false;
   let host: string;
@@ -240,14 +240,14 @@ describe('a registry that wants tokens, is busy once, and keeps its blobs on ano
   test.each([
     ['a password', { auth }],
     ['an identity token', { identitytoken: 'refresh' }],
-  ])('allows push and pull with %s, which the other server never sees', async (_what, login) => {
+  ])('push and pull work with %s, which the blob server never sees', async (_what, login) => {
     logIn({ auths: { [`https://${host}`]: login } });
     const name = await pushEmptyBase(host, ['riscv64']);
     expect((await pullBase(name, 'riscv64', {})).layers).toHaveLength(1);
     expect(new Set(toStore)).toEqual(new Set([undefined]));
   });
 
-  test('cannot deliver a blob that differs from its digest', async () => {
+  test('a blob that differs from its digest is rejected', async () => {
     logIn({ auths: { [host]: { auth } } });
     isForged = true;
     await expect(pullBase(`${host}/base:1`, 'riscv64', {})).rejects.toThrow(/has sent sha256:\w+ in place of sha256:/);

@@ -76,7 +76,7 @@ async function applyOlderCrd(): Promise<void> {
 const firstColumn = (): Promise<string> =>
   run(`kubectl get crd taskqueues.arpeggio.dev -o 'jsonpath={.spec.versions[0].additionalPrinterColumns[0].name}'`);
 
-test('deploy lists all missing prerequisites at once, and changes nothing', async () => {
+test('the deploy script lists all missing prerequisites at once, and changes nothing', async () => {
   await run('kubectl create serviceaccount viewer');
   await run('kubectl create clusterrole reader --verb=get,list --resource=namespaces,storageclasses');
   await run('kubectl create clusterrolebinding viewer --clusterrole=reader --serviceaccount=default:viewer');
@@ -96,7 +96,9 @@ test('deploy lists all missing prerequisites at once, and changes nothing', asyn
   expect(await run('kubectl get crd,namespaces -o name')).not.toMatch(/arpeggio|shop/);
 });
 
-test('deploy names Helm, the cluster and the repositories when all of them are missing', async ({ onTestFinished }) => {
+test('the deploy script names Helm, the cluster and the image repositories when all three are missing', async ({
+  onTestFinished,
+}) => {
   // ECR makes no repository by itself.
   const ecr = createServer((_, answer) => answer.writeHead(404).end('{"errors":[{"code":"NAME_UNKNOWN"}]}'));
   await once(ecr.listen(0, '127.0.0.1'), 'listening');
@@ -108,7 +110,7 @@ test('deploy names Helm, the cluster and the repositories when all of them are m
   for (const name of ['operator', 'worker']) expect(said).toContain(`Create the repository ours/${name}`);
 });
 
-test('deploy refuses a misspelt value, and a connection that the user created, before it builds anything', async () => {
+test('the deploy script refuses a misspelt Helm value, or a connection Secret that the user created, before it builds anything', async () => {
   await expect(deployWith(4, 1, '--set', 'replica=3')).rejects.toThrow(/Nothing was changed[\s\S]*replica/);
   await run('kubectl create secret generic arpeggio --type=arpeggio.dev/connection');
   await expect(deployWith(4, 1, '--redis=default', '--set=redis.persistence.enabled=false')).rejects.toThrow(
@@ -116,13 +118,13 @@ test('deploy refuses a misspelt value, and a connection that the user created, b
   );
 });
 
-test('deploy does not suggest an option that Helm 3.14 lacks', async () => {
+test('the deploy script does not suggest an option that Helm 3.14 lacks', async () => {
   await expect(deployWith(3, 1, '--take-ownership')).rejects.toThrow(
     'for --take-ownership, install Helm 3.17 or newer',
   );
 });
 
-test('deploy asks for a registry, unless it can load images that the nodes can run', async () => {
+test('the deploy script asks for a registry, unless it can load suitable images directly into the nodes', async () => {
   await expect(deployAs(4, 1, [])).rejects.toThrow('a registry, because the nodes are not those of kind');
   vi.stubEnv('ARPEGGIO_LOAD_IMAGE', 'true {archive}');
   await expect(deployAs(4, 1, ['--set=image.pullPolicy=Always', '--architectures=amd64,arm64'])).rejects.toThrow(
@@ -131,7 +133,7 @@ test('deploy asks for a registry, unless it can load images that the nodes can r
 });
 
 test(
-  'Helm 3 installs over CRDs that kubectl made, and Helm 4 upgrades that release with its values',
+  'Helm 3 installs the chart over CRDs that kubectl created, and Helm 4 upgrades that release with its values',
   patience,
   async () => {
     await applyOlderCrd();
@@ -151,7 +153,7 @@ test(
 );
 
 test(
-  "Helm 4 conflicts with a CRD that kubectl created, and both deploy and the manual's steps resolve that",
+  "Helm 4 conflicts with a CRD that kubectl created, and both the deploy script and the manual's steps resolve the conflict",
   patience,
   async () => {
     const command = documentedInstalls(/--force-conflicts/)[0]?.command ?? 'false';
@@ -169,15 +171,19 @@ test(
   },
 );
 
-test('a release from a registry moves to loaded images only with --switch-to-local', patience, async () => {
-  vi.stubEnv('ARPEGGIO_LOAD_IMAGE', 'true {archive}');
-  await expect(deployAs(4, 5, ['--architectures=amd64'])).rejects.toThrow(
-    `a registry, because the installed operator has the image ${open.host}/arpeggio/operator`,
-  );
-  await deployAs(4, 5, ['--architectures=amd64', '--switch-to-local']);
-  const operator = await run(
-    'kubectl get deployment -n arpeggio-system -l app.kubernetes.io/component=operator -o yaml',
-  );
-  for (const name of ['operator', 'worker'])
-    expect(operator).toContain(`localhost/arpeggio/${name}:${version}-555555555555\n`);
-});
+test(
+  'the deploy script switches an installation from registry images to locally loaded images only with `--switch-to-local`',
+  patience,
+  async () => {
+    vi.stubEnv('ARPEGGIO_LOAD_IMAGE', 'true {archive}');
+    await expect(deployAs(4, 5, ['--architectures=amd64'])).rejects.toThrow(
+      `a registry, because the installed operator has the image ${open.host}/arpeggio/operator`,
+    );
+    await deployAs(4, 5, ['--architectures=amd64', '--switch-to-local']);
+    const operator = await run(
+      'kubectl get deployment -n arpeggio-system -l app.kubernetes.io/component=operator -o yaml',
+    );
+    for (const name of ['operator', 'worker'])
+      expect(operator).toContain(`localhost/arpeggio/${name}:${version}-555555555555\n`);
+  },
+);

@@ -42,22 +42,26 @@ function projectOf(files: Files, path = '', env: Readonly<Record<string, string>
   return { root, type, build, probe };
 }
 
-test("an image from init's Dockerfile has the dependency patches of npm 12", { timeout: 900_000 }, async () => {
-  const { type, build, probe } = projectOf({
-    'package.json': { type: 'module' },
-    'tasks.ts': `import isNumber from 'is-number'; export const probe = () => isNumber.patched;`,
-  });
-  await type(`npm12() { npx --yes npm@${versionRanges.npm.newest} "$@"; }
+test(
+  "an image built from the Dockerfile that `arpeggio init` writes has the project's npm 12 dependency patches applied",
+  { timeout: 900_000 },
+  async () => {
+    const { type, build, probe } = projectOf({
+      'package.json': { type: 'module' },
+      'tasks.ts': `import isNumber from 'is-number'; export const probe = () => isNumber.patched;`,
+    });
+    await type(`npm12() { npx --yes npm@${versionRanges.npm.newest} "$@"; }
     npm12 install is-number@7.0.0
     npm12 patch add is-number --edit-dir ${user}/edit
     echo 'module.exports.patched = true;' >> ${user}/edit/index.js
     npm12 patch commit ${user}/edit`);
-  await build();
-  expect(await probe()).toBe('true\n');
-});
+    await build();
+    expect(await probe()).toBe('true\n');
+  },
+);
 
 test.each(['npm', 'pnpm'] as const)(
-  "init's Dockerfile builds a project of the oldest supported %s",
+  'the Dockerfile that `arpeggio init` writes builds a project that uses the oldest supported %s',
   { timeout: 900_000 },
   async (name) => {
     const manager = `${name}@${versionRanges[name].oldest}`;
@@ -71,18 +75,22 @@ test.each(['npm', 'pnpm'] as const)(
   },
 );
 
-test('a project from pnpm init builds without its prepare script', { timeout: 900_000 }, async () => {
-  const { type, build, probe } = projectOf({
-    'tasks.ts': `import isNumber from 'is-number'; export const probe = () => isNumber(1);`,
-  });
-  await type(`npm install --prefix ${user}/pnpm pnpm@${versionRanges.pnpm.newest} && PATH=${user}/pnpm/node_modules/.bin:$PATH
+test(
+  'the Dockerfile that `arpeggio init` writes builds a new pnpm project without running its `prepare` script',
+  { timeout: 900_000 },
+  async () => {
+    const { type, build, probe } = projectOf({
+      'tasks.ts': `import isNumber from 'is-number'; export const probe = () => isNumber(1);`,
+    });
+    await type(`npm install --prefix ${user}/pnpm pnpm@${versionRanges.pnpm.newest} && PATH=${user}/pnpm/node_modules/.bin:$PATH
     pnpm init && pnpm add is-number@7.0.0 && pnpm pkg set scripts.prepare=husky`);
-  await build();
-  expect(await probe()).toBe('true\n');
-});
+    await build();
+    expect(await probe()).toBe('true\n');
+  },
+);
 
 test(
-  "a workspace keeps patch-package of a library's prepare, and an imported devDependency fails the build",
+  "an image built from an npm workspace keeps a library's patch-package patches, and the build fails if a task imports a devDependency",
   { timeout: 900_000 },
   async () => {
     const files = {
@@ -138,7 +146,7 @@ test.each([
   { place: 'a variable', file: '.npmrc', value: '${TOKEN}', options: '' },
   { place: "the user's .npmrc", file: '../npmrc', value: undefined, options: '--secret id=npmrc,src=../npmrc' },
 ])(
-  'a token in $place reaches the package registry, but is in no image layer',
+  'during an image build, an npm token in $place reaches the package registry, but is in no image layer',
   { timeout: 900_000 },
   async ({ file, value, options }) => {
     const token = crypto.randomUUID();

@@ -32,14 +32,17 @@ beforeAll(async () => {
 afterAll(() => cluster.stop());
 
 // Helm takes these CRDs over in the next test, as the manual promises. No other test checks that.
-test.each(documentedInstalls(ways.crds))('the command in $page installs the CRDs: $command', async ({ command }) => {
-  await run(command);
-  await run('kubectl wait --for=condition=Established crd --all');
-  expect(await run('kubectl get crd -o name')).toContain('workflows.arpeggio.dev');
-});
+test.each(documentedInstalls(ways.crds))(
+  'the command documented in $page installs the CRDs: $command',
+  async ({ command }) => {
+    await run(command);
+    await run('kubectl wait --for=condition=Established crd --all');
+    expect(await run('kubectl get crd -o name')).toContain('workflows.arpeggio.dev');
+  },
+);
 
 test.each(documentedInstalls(ways.helmInstall))(
-  'the command in $page installs the chart: $command',
+  'the command documented in $page installs the chart: $command',
   async ({ command }) => {
     await run('helm uninstall arpeggio -n arpeggio-system --ignore-not-found');
     await run(command);
@@ -48,7 +51,7 @@ test.each(documentedInstalls(ways.helmInstall))(
 );
 
 test.each(documentedInstalls(ways.helmUpgrade))(
-  'the command in $page upgrades the chart: $command',
+  'the command documented in $page upgrades the chart: $command',
   async ({ command }) => {
     const { revision } = await release();
     await run(command);
@@ -56,7 +59,7 @@ test.each(documentedInstalls(ways.helmUpgrade))(
   },
 );
 
-test('npm run demo installs the chart with its Redis, and a connection in a new namespace', async () => {
+test('`npm run demo` installs the chart with its Redis, and a connection Secret in a new namespace', async () => {
   await run('helm uninstall arpeggio -n arpeggio-system --ignore-not-found');
   const kubectl = kubectlFor(cluster);
   // Simulated nodes have no disks, and Helm waits until Redis has one.

@@ -41,7 +41,7 @@ test.each([
   ['over an earlier installation', 'npm install -g $FROM && npm install -g $FROM'],
   ['with --location and --prefix', 'npm_config_prefix=$PWD/other npm install --location=global --prefix $PWD $FROM'],
   ['for production', 'NODE_ENV=production npm install -g --omit=dev --no-package-lock $FROM'],
-])('a global installation from Git works %s', async (_how, command) => {
+])('a global npm installation of Arpeggio from Git works %s', async (_how, command) => {
   const cwd = mkdtempSync(join(top, 'prefix-'));
   const env = { npm_config_prefix: cwd, npm_config_cache: join(top, 'cache'), FROM: `git+file://${clone}` };
   await typed(command, { cwd, env });
@@ -49,7 +49,7 @@ test.each([
   expect(readdirSync(join(cwd, 'lib/node_modules'))).toEqual(['arpeggio']);
 });
 
-test('a clone installs its development dependencies, however npm is configured', async () => {
+test('a clone of the repository installs its development dependencies, however npm is configured', async () => {
   const env = { NODE_ENV: 'production', npm_config_dry_run: 'true', npm_config_location: 'global' };
   await typed('node scripts/start.mjs scripts/package.ts', { cwd: clone, env: { ...env, npm_config_prefix: top } });
   expect(readdirSync(join(clone, 'dist/npm'))).toContain('built.mjs');

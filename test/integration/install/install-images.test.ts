@@ -83,15 +83,22 @@ async function expectSources(dockerfile: string, context: string, named: readonl
   }
 }
 
-test.each(builds)('docker $line finds all the files that it needs', { timeout: 900_000 }, async (build) => {
-  expect([build.operands.length, build.tag]).toEqual([1, expect.any(String)]);
-  const context = resolve(REPOSITORY, build.operands[0] ?? '');
-  const text = readFileSync(resolve(REPOSITORY, build.file ?? join(context, 'Dockerfile')), 'utf8');
-  for (const argument of build['build-arg'] ?? [])
-    expect(text).toMatch(new RegExp(`^ARG ${argument.split('=')[0] ?? ''}(=|$)`, 'm'));
-  await expectSources(text, context, build['build-context'] ?? []);
-});
+test.each(builds)(
+  'the documented command `docker $line` finds all the files that it needs',
+  { timeout: 900_000 },
+  async (build) => {
+    expect([build.operands.length, build.tag]).toEqual([1, expect.any(String)]);
+    const context = resolve(REPOSITORY, build.operands[0] ?? '');
+    const text = readFileSync(resolve(REPOSITORY, build.file ?? join(context, 'Dockerfile')), 'utf8');
+    for (const argument of build['build-arg'] ?? [])
+      expect(text).toMatch(new RegExp(`^ARG ${argument.split('=')[0] ?? ''}(=|$)`, 'm'));
+    await expectSources(text, context, build['build-context'] ?? []);
+  },
+);
 
-test.each(calls.filter(({ verb }) => verb === 'push'))('docker $line names an image that was built', ({ operands }) => {
-  expect(builds.map(({ tag }) => [tag])).toContainEqual(operands);
-});
+test.each(calls.filter(({ verb }) => verb === 'push'))(
+  'the documented command `docker $line` names an image that was built',
+  ({ operands }) => {
+    expect(builds.map(({ tag }) => [tag])).toContainEqual(operands);
+  },
+);

@@ -51,7 +51,7 @@ async function expectPrograms(prefix: string, cwd: string): Promise<void> {
 }
 
 test.each(documentedInstalls(ways.package))(
-  'the command in $page builds the npm package: $command',
+  'the command documented in $page builds the npm package: $command',
   patience,
   async ({ command }) => {
     // `npmArchive` runs this command.
@@ -62,7 +62,7 @@ test.each(documentedInstalls(ways.package))(
 
 // One of these installs the archive that the test above has made.
 test.each(documentedInstalls(ways.npm))(
-  'the command in $page installs the npm package in a project: $command',
+  'the command documented in $page installs the npm package in a project: $command',
   patience,
   async ({ command }) => {
     const project = scratch();
@@ -75,7 +75,7 @@ test.each(documentedInstalls(ways.npm))(
 );
 
 test.each(documentedInstalls(ways.npmGlobal))(
-  'the command in $page installs the npm package globally: $command',
+  'the command documented in $page installs the npm package globally: $command',
   patience,
   async ({ command }) => {
     const prefix = scratch();
@@ -85,7 +85,7 @@ test.each(documentedInstalls(ways.npmGlobal))(
 );
 
 test.each(documentedInstalls(ways.singleFile))(
-  'the command in $page builds the kubectl plugin as a single file: $command',
+  'the command documented in $page builds the kubectl plugin as a single file: $command',
   patience,
   async ({ command }) => {
     await typed(command, { cwd: clone });
@@ -100,7 +100,7 @@ test.each(documentedInstalls(ways.singleFile))(
 );
 
 test.each(documentedInstalls(ways.pip))(
-  'the command in $page installs Python packages that can be imported: $command',
+  'the command documented in $page installs Python packages that can be imported: $command',
   patience,
   async ({ command }) => {
     const cwd = scratch();
@@ -115,17 +115,21 @@ test.each(documentedInstalls(ways.pip))(
 
 const ofPackage = [ways.pipFromClone, ways.pipFromGit].flatMap((way) => documentedInstalls(way));
 
-test.each(ofPackage)('the command in $page installs the Python package: $command', patience, async ({ command }) => {
-  const target = scratch();
-  // The environment has the oldest Celery that the package takes, and stays as it is.
-  const bin = dirname(await celeryPython({ release: '5.2.7' }));
-  await typed(`${withClone(command)} --no-deps --target ${target}`, { cwd: scratch(), bin });
-  expect(readdirSync(target).toSorted()).toEqual(['arpeggio_celery', `arpeggio_celery-${version}.dist-info`]);
-  expect(readdirSync(join(target, 'arpeggio_celery'))).toContain('py.typed');
-  const source = [
-    'import arpeggio_celery, celery, importlib.metadata',
-    'arpeggio_celery.install(celery.Celery())',
-    'print(importlib.metadata.requires("arpeggio-celery"))',
-  ].join('; ');
-  expect(await typed(`python -c '${source}'`, { cwd: target, bin })).toBe("['celery>=5.2']\n");
-});
+test.each(ofPackage)(
+  'the command documented in $page installs the Python package: $command',
+  patience,
+  async ({ command }) => {
+    const target = scratch();
+    // The environment has the oldest Celery that the package takes, and stays as it is.
+    const bin = dirname(await celeryPython({ release: '5.2.7' }));
+    await typed(`${withClone(command)} --no-deps --target ${target}`, { cwd: scratch(), bin });
+    expect(readdirSync(target).toSorted()).toEqual(['arpeggio_celery', `arpeggio_celery-${version}.dist-info`]);
+    expect(readdirSync(join(target, 'arpeggio_celery'))).toContain('py.typed');
+    const source = [
+      'import arpeggio_celery, celery, importlib.metadata',
+      'arpeggio_celery.install(celery.Celery())',
+      'print(importlib.metadata.requires("arpeggio-celery"))',
+    ].join('; ');
+    expect(await typed(`python -c '${source}'`, { cwd: target, bin })).toBe("['celery>=5.2']\n");
+  },
+);

@@ -50,29 +50,34 @@ beforeAll(async () => {
 
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-describe.concurrent('a new virtualenv with the wheel', { timeout: 600_000 }, () => {
+describe.concurrent("Arpeggio's Python wheel, installed in a new virtualenv,", { timeout: 600_000 }, () => {
   test.for([
     ['image-thumbnail', { to: 'user-42', message: 'your thumbnail of 16 x 12 is ready' }],
     ['ml-pipeline', { r2: 0.9991, rmse: 2.6556, rows: 47, trainedBy: 'local', beatsBaseline: true }],
-  ] as const)('checks, runs and tests %s in Python as its page says', async ([name, result], { expect }) => {
-    const page = readFileSync(join(root, 'examples', name, 'README.md'), 'utf8');
-    const lines = [...page.slice(page.indexOf('## In Python')).matchAll(/^\$ ((?:arpeggio|pytest).*)/gm)];
-    const [checked, ran, tested] = await Promise.all(
-      lines.map(([, line = '']) => shell(line.replace(/^pytest/, 'python -m pytest'), `examples/${name}`)),
-    );
-    expect(checked).toMatchObject({ code: 0, err: expect.stringMatching(/^0 errors, 0 warnings/) as string });
-    expect(ran).toMatchObject({ code: 0 });
-    expect(JSON.parse(ran?.out ?? '')).toEqual(result);
-    expect(page).toContain(ran?.out);
-    expect(tested).toMatchObject({ code: 0, out: expect.stringMatching(/ [23] passed in/) as string });
-  });
+  ] as const)(
+    'checks, runs and tests the Python version of the example %s as its README says',
+    async ([name, result], { expect }) => {
+      const page = readFileSync(join(root, 'examples', name, 'README.md'), 'utf8');
+      const lines = [...page.slice(page.indexOf('## In Python')).matchAll(/^\$ ((?:arpeggio|pytest).*)/gm)];
+      const [checked, ran, tested] = await Promise.all(
+        lines.map(([, line = '']) => shell(line.replace(/^pytest/, 'python -m pytest'), `examples/${name}`)),
+      );
+      expect(checked).toMatchObject({ code: 0, err: expect.stringMatching(/^0 errors, 0 warnings/) as string });
+      expect(ran).toMatchObject({ code: 0 });
+      expect(JSON.parse(ran?.out ?? '')).toEqual(result);
+      expect(page).toContain(ran?.out);
+      expect(tested).toMatchObject({ code: 0, out: expect.stringMatching(/ [23] passed in/) as string });
+    },
+  );
 
-  test('runs tasks in TypeScript, which import arpeggio, with the same result', async ({ expect }) => {
+  test('also runs TypeScript tasks that import the arpeggio package, with the same result', async ({ expect }) => {
     const ran = await shell('arpeggio run workflow.yaml --tasks tasks.ts --quiet', 'examples/image-thumbnail');
     expect(ran).toEqual({ code: 0, err: '', out: '{"to":"user-42","message":"your thumbnail of 16 x 12 is ready"}\n' });
   });
 
-  test('passes a signal to the program, and its exit code back', async ({ expect }) => {
+  test("forwards a signal to the bundled `arpeggio` program, and returns that program's exit code", async ({
+    expect,
+  }) => {
     const words = ['run', 'examples/scheduled/workflow.yaml', '--tasks', 'examples/scheduled'];
     const file = join(folder, words[1] ?? '');
     writeFileSync(file, readFileSync(file, 'utf8').replace('countdown: 5s', 'countdown: 9m'));
@@ -82,23 +87,26 @@ describe.concurrent('a new virtualenv with the wheel', { timeout: 600_000 }, () 
     expect(await once(child, 'close')).toEqual([143, null]);
   });
 
-  test('has the plugin for kubectl', async ({ expect }) => {
+  test('includes the kubectl plugin', async ({ expect }) => {
     expect(await shell('kubectl-arpeggio --version')).toEqual({ code: 0, out: `${version}\n`, err: '' });
   });
 
-  test.for(['5.7.0', '5.2.7'] as const)('has a fixture that works with Celery %s', async (release, { expect }) => {
-    const PYTHONPATH = packagesOf(await celeryPython({ release }));
-    const line = 'python -m pytest -q -p no:django -p no:cacheprovider -W error::ResourceWarning test_fixture.py';
-    const { code, out } = await shell(line, 'tests', { PYTHONPATH });
-    expect([code, out]).toEqual([0, expect.stringMatching(/^\.+ +\[100%\]\n/)]);
-  });
+  test.for(['5.7.0', '5.2.7'] as const)(
+    'has a pytest fixture that works with Celery %s',
+    async (release, { expect }) => {
+      const PYTHONPATH = packagesOf(await celeryPython({ release }));
+      const line = 'python -m pytest -q -p no:django -p no:cacheprovider -W error::ResourceWarning test_fixture.py';
+      const { code, out } = await shell(line, 'tests', { PYTHONPATH });
+      expect([code, out]).toEqual([0, expect.stringMatching(/^\.+ +\[100%\]\n/)]);
+    },
+  );
 
-  test('has a fixture whose tasks share the database of pytest-django', async ({ expect }) => {
+  test('has a pytest fixture whose tasks share the test database of pytest-django', async ({ expect }) => {
     const { out } = await shell('python -m pytest -q --ds site_of_django.settings test_django.py', 'tests');
     expect(out).toMatch(/\n2 passed/);
   });
 
-  test('adds no overhead to tests that do not use its fixture', async ({ expect }) => {
+  test('adds no overhead to tests that do not use its pytest fixture', async ({ expect }) => {
     expect((await shell('python -m pytest -q test_unused.py', 'tests')).out).toMatch(/\n1 passed/);
   });
 
@@ -118,7 +126,7 @@ for wheel in map(zipfile.ZipFile, sys.argv[1:]):
     expect(await typed(`python -c '${validate}' dist/*.whl`, { cwd: folder, bin })).toBe('arpeggio-cli\n'.repeat(2));
   });
 
-  test('lacks the program on Windows, where its command says what to do', async ({ expect }) => {
+  test('has no bundled program on Windows, where the `arpeggio` command advises using WSL', async ({ expect }) => {
     const target = join(folder, 'windows');
     const asOnWindows = `--platform win_amd64 --only-binary :all: --target ${target}`;
     await typed(`${documentedInstalls(ways.pipWheel)[0]?.command} ${asOnWindows}`, { cwd: folder, bin });
@@ -128,6 +136,6 @@ for wheel in map(zipfile.ZipFile, sys.argv[1:]):
   });
 });
 
-test('pytest leaves no folder of the engine behind', () => {
+test("Arpeggio's pytest fixture leaves no temporary folder behind", () => {
   expect(readdirSync(temporary).filter((name) => name.startsWith('arpeggio-'))).toEqual([]);
 });

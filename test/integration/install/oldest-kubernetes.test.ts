@@ -37,7 +37,7 @@ test(`Helm installs the chart on Kubernetes ${oldest}, which then accepts manife
   expect(await kubectl(['create', '--dry-run=server', '-f', manifests])).toContain('workflow.arpeggio.dev/everything');
 });
 
-test('a pool that was stored before a validation rule existed still accepts a status and other edits', async () => {
+test('on the oldest Kubernetes, a WorkerPool that was stored before a validation rule existed still accepts status updates and other edits', async () => {
   const crd = '/apis/apiextensions.k8s.io/v1/customresourcedefinitions/workerpools.arpeggio.dev';
   const pools = '/apis/arpeggio.dev/v1alpha1/namespaces/default/workerpools';
   const merge = async (path: string, body: object) =>
@@ -62,7 +62,7 @@ test('a pool that was stored before a validation rule existed still accepts a st
   await cluster.api.expect('DELETE', `${pools}/old`);
 });
 
-test('the operator starts the pod of a pool and runs a Workflow, whose tasks the data API lists', async () => {
+test("on the oldest Kubernetes, the operator starts a WorkerPool's pod and runs a Workflow, whose tasks can then be listed", async () => {
   const redis = await startRedis();
   onTestFinished(() => redis.stop());
   const connection = redis.connection();

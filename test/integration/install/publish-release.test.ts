@@ -74,7 +74,7 @@ async function tinyRelease(owner: string, released = version): Promise<Release &
   return { ...release, folder };
 }
 
-test('nothing is pushed if the tag, the key, a file or a published image is wrong', async () => {
+test('publishing a release pushes nothing if the tag, the signing key, a file or an already published image is wrong', async () => {
   const { folder, images } = await tinyRelease('refused');
   const { key } = publisher;
   await expect(publishRelease(folder, { key, tag: 'v0.0.1' })).rejects.toThrow(
@@ -91,7 +91,7 @@ test('nothing is pushed if the tag, the key, a file or a published image is wron
   expect(await pushedDigest(images.worker.name)).toBe(earlier.digest);
 });
 
-test('the same files can be published again, also with a login, and a GitHub release is created only for a tag', async () => {
+test('a release can be published again with the same files, and a GitHub release is created only for a tag', async () => {
   const { folder, images } = await tinyRelease('twice');
   await publishRelease(folder, { key: publisher.key });
   expect(await pushedDigest(images.worker.name)).toBe(images.worker.digest);
@@ -101,7 +101,7 @@ test('the same files can be published again, also with a login, and a GitHub rel
   expect(publisher.outsideCalls).toEqual([]);
 });
 
-test('each image gets its own SBOM, and the provenance of the workflow', async () => {
+test('each released image gets its own SBOM, and a provenance attestation that names the GitHub workflow', async () => {
   const { folder, images, homepage } = await tinyRelease('attested');
   await publishRelease(folder, { key: publisher.key });
   const attested = async (image: string, type: string): Promise<unknown> => {
@@ -137,7 +137,7 @@ test('a release candidate is published as a prerelease', async () => {
   expect(publisher.onGitHub).toMatchObject({ tag_name: 'v1.0.0-rc.1', prerelease: true });
 });
 
-test("a mirror keeps the released chart's digests, and a custom tag or digest replaces them", async () => {
+test('the released chart keeps its image digests with a mirror registry, and a custom tag or digest replaces them', async () => {
   const { folder, images } = await tinyRelease('ann');
   const imagesWith = async (value: string): Promise<string[]> => {
     const chart = `${chartFileOf(version)} --set image.registry=mirror.example,${value}`;
@@ -152,7 +152,7 @@ test("a mirror keeps the released chart's digests, and a custom tag or digest re
   ]);
 });
 
-test("actionlint finds nothing in GitHub's workflows", async () => {
+test('actionlint finds no problem in the GitHub Actions workflows', async () => {
   // Without the checkers that only some machines have, so that all give the same answer.
   expect(await typed('actionlint -shellcheck= -pyflakes= .github/workflows/*', { cwd: REPOSITORY })).toBe('');
 });

@@ -23,17 +23,20 @@ async function pathWith(node: string, manager: string): Promise<string> {
 }
 
 describe.each(rangeEnds)('the %s supported Node', { timeout: 900_000 }, (end) => {
-  test.each(['npm', 'pnpm'] as const)(`runs the package that the ${end} %s has installed`, async (manager) => {
-    const [node, version] = [versionRanges.Node[end], versionRanges[manager][end]];
-    const project = { cwd: mkdtempSync(join(top, 'project-')), bin: await pathWith(node, `${manager}@${version}`) };
-    cpSync(join(REPOSITORY, 'examples/ml-pipeline'), project.cwd, { recursive: true });
-    writeFileSync(join(project.cwd, 'package.json'), '{ "type": "module" }');
-    expect(await typed(`node --version && ${manager} --version`, project)).toBe(`v${node}\n${version}\n`);
-    await typed(`${manager} add ${await npmArchive()}`, project);
-    expect(await typed('node_modules/.bin/arpeggio run train.yaml --tasks . --quiet', project)).toContain(result);
-  });
+  test.each(['npm', 'pnpm'] as const)(
+    `runs Arpeggio's npm package as installed by the ${end} supported %s`,
+    async (manager) => {
+      const [node, version] = [versionRanges.Node[end], versionRanges[manager][end]];
+      const project = { cwd: mkdtempSync(join(top, 'project-')), bin: await pathWith(node, `${manager}@${version}`) };
+      cpSync(join(REPOSITORY, 'examples/ml-pipeline'), project.cwd, { recursive: true });
+      writeFileSync(join(project.cwd, 'package.json'), '{ "type": "module" }');
+      expect(await typed(`node --version && ${manager} --version`, project)).toBe(`v${node}\n${version}\n`);
+      await typed(`${manager} add ${await npmArchive()}`, project);
+      expect(await typed('node_modules/.bin/arpeggio run train.yaml --tasks . --quiet', project)).toContain(result);
+    },
+  );
 
-  test("runs a clone's command line", async () => {
+  test('runs the `arpeggio` command from a clone of the repository', async () => {
     const node = versionRanges['Node in a clone'][end];
     const clone = { cwd: REPOSITORY, bin: await pathWith(node, `npm@${versionRanges.npm[end]}`) };
     const command = 'npm run -s arpeggio -- run examples/ml-pipeline/train.yaml --tasks examples/ml-pipeline --quiet';
@@ -42,7 +45,7 @@ describe.each(rangeEnds)('the %s supported Node', { timeout: 900_000 }, (end) =>
 });
 
 // Node's module hooks differ between releases, and all other tests of the loader run on one.
-describe.each(rangeEnds)('arpeggio run on the %s Node loads', (end) => {
+describe.each(rangeEnds)('`arpeggio run` on the %s supported Node loads the tasks of a project', (end) => {
   const node = versionRanges.Node[end];
   const metadata = { name: 'probe' };
   const workflow = { apiVersion: 'arpeggio.dev/v1alpha1', kind: 'Workflow', metadata, spec: { task: 'probe' } };
@@ -52,7 +55,7 @@ describe.each(rangeEnds)('arpeggio run on the %s Node loads', (end) => {
     expect(await typed('node --version', { cwd: top, bin })).toBe(`v${node}\n`);
   });
 
-  test.each(shapes)('$name', async ({ files, result: expected }) => {
+  test.each(shapes)('with the layout $name', async ({ files, result: expected }) => {
     const cwd = writeProject({ ...files, 'probe.json': workflow });
     onTestFinished(() => rmSync(cwd, { recursive: true }));
     // Node 26 deprecates the `module.register` of one project. Anything else on stderr is a fault.

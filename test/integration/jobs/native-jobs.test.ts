@@ -104,7 +104,7 @@ async function openApp({ release = '5.7.0', env: settings = {}, isOnRabbit = fal
 const statesOf = ({ elements }: CeleryJob): readonly string[] =>
   elements.map(({ kind, task = kind, state }) => `${task} ${state}`);
 
-test('looking up a native chain by its id shows the step that it waits for, while that is queued and while it runs', async () => {
+test('looking up a plain Celery chain by its id shows the task that the chain waits for, while that task is queued and while it runs', async () => {
   const { python, job, cli, startWorker, release, history } = await openApp();
   const id = await python("print((hold.s() | succeed.s(secret='s3cr3t') | succeed.s()).apply_async().id)");
   expect(await cli('tasks', 'show', id)).toMatch(
@@ -124,7 +124,7 @@ test('looking up a native chain by its id shows the step that it waits for, whil
   expect(stored).not.toContain('s3cr3t');
 });
 
-test('a pickled chain is unknown until a worker reads it, and then shows that it has failed', async () => {
+test("the state of a pickled Celery chain is shown as unknown until a worker reads it, and then the chain's failure is shown", async () => {
   const { python, cli, startWorker } = await openApp({ env: { SERIALIZER: 'pickle', BACKEND: 'rpc://' } });
   const id = await python('print((fail.s() | succeed.s()).apply_async().id)');
   expect(await cli('tasks', 'show', id)).toMatch(/it is not known whether .* only a worker can read/);
@@ -140,7 +140,7 @@ test('a pickled chain is unknown until a worker reads it, and then shows that it
     .toMatch(/^in its job, fail \S+ failed[^]*Also: succeed \S+ succeeded/);
 });
 
-test('on RabbitMQ, why and tree answer about a task that waits or has ended, and not about Workflows', async () => {
+test('on RabbitMQ, `kubectl arpeggio why` and `tree` answer for the id of a single task without mistaking it for a Workflow', async () => {
   const { python, cli, startWorker } = await openApp({ isOnRabbit: true });
   await expect.poll(() => cli('why', 'queue/celery'), patiently).toContain('no tasks are waiting');
   const id = await python('print(succeed.delay().id)');
@@ -150,7 +150,7 @@ test('on RabbitMQ, why and tree answer about a task that waits or has ended, and
   await expect.poll(() => cli('tree', id), patiently).toMatch(/succeed \S+ succeeded .*belongs to no run or job/);
 });
 
-test('a step that the delivery limit of a quorum queue has dropped is not promised another attempt', async () => {
+test("`kubectl arpeggio tree` does not claim that a task will run again after a quorum queue's delivery limit has dropped it", async () => {
   const { space, python, cli, startWorker } = await openApp({ isOnRabbit: true, env: { QUORUM_QUEUE: 'limited' } });
   await space.create('TaskQueue', 'limited', { queueType: 'quorum' });
   await startWorker('limited');
@@ -160,7 +160,7 @@ test('a step that the delivery limit of a quorum queue has dropped is not promis
     .toMatch(/Job: +Unknown[^]*requeue \S+ was to run again, but is in no TaskQueue[^]*delivery limit or a TTL/);
 });
 
-test('a caller on rpc:// learns that its task was dropped, and so were the later steps of its chain', async () => {
+test('a caller with the rpc:// result backend learns that its task, and the rest of its chain, was deleted from the queue', async () => {
   const { python, cli, startWorker } = await openApp({
     isOnRabbit: true,
     env: { BACKEND: 'rpc://' },
@@ -178,7 +178,7 @@ print(repr(last.parent.get(timeout=90, propagate=False)), repr(last.get(timeout=
 });
 
 test.runIf(isFullRun)(
-  'a chord whose member was acknowledged early and lost its worker is reported as unable to end',
+  'a Celery chord is reported as unable to finish when a header task was acknowledged early and then lost its worker',
   async () => {
     const { python, job, startWorker } = await openApp();
     const worker = await startWorker('celery', { pool: 'threads', concurrency: 2 });
@@ -194,7 +194,7 @@ test.runIf(isFullRun)(
 );
 
 test.runIf(isFullRun)(
-  'a chord of 10,000 is shown by counts, while it waits and after it has ended',
+  'a Celery chord of 10,000 tasks is summarised as counts, while it waits and after it has ended',
   async () => {
     const { python, job, cli, startWorker } = await openApp();
     const id = await python(
@@ -254,7 +254,7 @@ test.for<readonly [string, number, Setup]>([
     ['the oldest Celery', 40, { release: '5.2.7' }],
   ),
 ])(
-  'the reported states of random native canvases with failures match what their tasks recorded: %s',
+  'the states that Arpeggio reports for random plain Celery canvases with failures match what their tasks recorded: %s',
   { timeout: 900_000 },
   async ([, count, setup]) => {
     const { python, job, calls, startWorker, release } = await openApp(setup);

@@ -106,7 +106,7 @@ const kinds: readonly Kind[] = [
   },
 ];
 
-describe.each(kinds)('keys and unique tasks on $name', (kind) => {
+describe.each(kinds)('per-key limits and deduplication of equal task calls, with Celery workers ($name)', (kind) => {
   const db = kinds.indexOf(kind);
   const pods = new Map<string, BoundProcess>();
   let client: Redis;
@@ -131,12 +131,12 @@ describe.each(kinds)('keys and unique tasks on $name', (kind) => {
   }, 400_000);
   afterAll(() => Promise.all([...pods.values()].map((pod) => pod.stop(0))));
 
-  test.each(kind.rows)('%s', (row) => {
+  test.each(kind.rows)('callers see the expected results in the scenario %s', (row) => {
     expect(seen[row]).toEqual(rows[row]);
   });
 
   if (kind.options.pool === 'threads')
-    test('a message that a stopping worker requeues is the first of its key again', async () => {
+    test('a message that a stopping worker requeues is again the first in line among the messages with its key', async () => {
       const send = (id: string): string => `rare.apply_async(['${id}'], {'tenant': 't'}, task_id='${id}')`;
       await python(`${send('one')}; parked(${send('two')}); print(0)`);
       await pods.get('pod-a')?.stop(90_000);
@@ -149,7 +149,7 @@ describe.each(kinds)('keys and unique tasks on $name', (kind) => {
 
   if (kind !== prefork) return;
 
-  test("the attempt of a duplicate names its primary call, and a duplicate's failure is not a dead letter", async () => {
+  test("the record of a duplicate call names the call that ran in its place, and a duplicate's failure is not dead-lettered", async () => {
     await until(async () => {
       const notes = (await resultKeysOf(connection()).lrange(attemptEventListKey, 0, -1)).flatMap(
         (text) => (JSON.parse(text) as AttemptEventBatch).notes,
@@ -170,7 +170,7 @@ describe.each(kinds)('keys and unique tasks on $name', (kind) => {
     });
   });
 
-  test('a step with a large result shares it with a step of another Workflow, and with a plain call', async () => {
+  test('a Workflow step with a large result shares it with an equal step of another Workflow, and with an equal call from a client', async () => {
     const workflows = await CeleryWorkflows.open(connection(), 'celery', { valuesAbove: 64 * 1024 });
     try {
       const spec = { chain: [{ task: 'first', args: ['large', 'large'] }, { task: 'size' }] };
@@ -188,7 +188,7 @@ describe.each(kinds)('keys and unique tasks on $name', (kind) => {
     }
   });
 
-  test('the callers of a task whose worker is killed get the outcome of its next run', async () => {
+  test("when the worker of a deduplicated task is killed, all callers get the outcome of the task's next execution", async () => {
     const ended = python("both = pair('killed'); notes.set('merged', 1); print(len({value(each) for each in both}))");
     await until(async () => expect(await client.exists('merged')).toBe(1));
     const podUid = (await client.get('worker:killed'))?.replace('celery@', '') ?? '';

@@ -82,8 +82,8 @@ async function connect(name: string): Promise<void> {
 
 const times = <T>(count: number, each: T): T[] => Array.from({ length: count }, () => each);
 
-describe.concurrent('a keyed queue', () => {
-  test('lets later items and other Workflows overtake the steps of a busy key, which a limit or a cancel removes', async () => {
+describe.concurrent('a TaskQueue with per-key limits or deduplication', () => {
+  test('lets tasks with other keys overtake the backlog of a busy key, and removes waiting tasks on a timeout or a cancel', async () => {
     await openQueue('turns', mutex);
     const group = [...times(300, step('turns', 'loud', 'loud')), step('turns', 'late', 'late')];
     await lab.space.create('Workflow', 'loud', { group });
@@ -104,7 +104,7 @@ describe.concurrent('a keyed queue', () => {
     expect(lab.calls('loud')).toHaveLength(1);
   });
 
-  test('keeps the steps of a suspended Workflow parked until it is resumed, while other tasks of their key run', async () => {
+  test('holds back the tasks of a suspended Workflow until it is resumed, while other tasks with the same key run', async () => {
     await openQueue('resting', mutex);
     const group = [step('resting', 'a', 'first'), ...times(50, step('resting', 'a', 'rest'))];
     await lab.space.create('Workflow', 'resting', { group });
@@ -121,7 +121,7 @@ describe.concurrent('a keyed queue', () => {
     expect(lab.calls('rest')).toHaveLength(50);
   });
 
-  test('gives a duplicate step the result of its primary call, and counts it', async () => {
+  test('gives a duplicate Workflow step the result of the equal call that ran, and counts the duplicate', async () => {
     await openQueue('merging', { unique: [{ task: 'gate' }] });
     await lab.space.create('Workflow', 'survivor', step('merging', 'a', 'equal'));
     await lab.untilCalled('equal');
@@ -134,7 +134,7 @@ describe.concurrent('a keyed queue', () => {
     await soon(async () => expect(await metrics()).toMatch(/^arpeggio_queue_merged_total\{[^}]*"merging"[^}]*\} 1$/m));
   });
 
-  test('gives a duplicate step the result of a plain task', async () => {
+  test('gives a duplicate Workflow step the result of an equal task that a client sent directly', async () => {
     await openQueue('plain', { unique: [{ task: 'gate' }] });
     await lab.brokerKeys.lpush('plain', call('by-delay', '["a", "shared"]', '{}', { task: 'gate' }));
     await lab.untilCalled('shared');
@@ -145,7 +145,7 @@ describe.concurrent('a keyed queue', () => {
     expect(lab.calls('shared')).toHaveLength(1);
   });
 
-  test('lets a worker-driven run overtake the runs of a busy key', async () => {
+  test('lets a canvas whose workers send each next step themselves overtake the backlog of a busy key', async () => {
     await openQueue('small', mutex);
     const site = await canvasClientIn(lab, namespace, lab.connection);
     await site.letWorkersDrive('small');
@@ -164,7 +164,7 @@ describe.concurrent('a keyed queue', () => {
     expect(lab.calls('many')).toHaveLength(160);
   });
 
-  test('starts pods only for tasks that can start, finds parked tasks, and returns them to the queue when the rule is removed', async () => {
+  test('scales up only for tasks that may start, and returns held-back tasks to the broker queue when its limits are removed', async () => {
     const unique = [{ task: 'calm', debounce: '1h' }];
     await openQueue('cold', { ...mutex, unique }, { autoscaling: { maxReplicas: 4 } });
     const calm = messagesOf(['c', 'c', 'd'], 'calm');
@@ -186,18 +186,21 @@ describe.concurrent('a keyed queue', () => {
   test.each([
     { name: 'renamed', spec: { queueName: 'other-name' } },
     { name: 'moved', spec: { connection: 'elsewhere' } },
-  ])('returns its parked tasks to the old queue, and reports that, when it is $name', async ({ name, spec }) => {
-    if (spec.connection !== undefined) await connect(spec.connection);
-    await openQueue(name, mutex);
-    const messages = messagesOf(times(250, 'a'));
-    await lab.brokerKeys.lpush(name, ...messages);
-    await untilQueue(name, { parked: 250 });
-    await patchQueue(name, spec);
-    await soon(async () => expect((await lab.brokerKeys.lrange(name, 0, -1)).toReversed()).toEqual(messages));
-    await untilQueue(name, { parked: 0, movedFrom: [{ queueName: name, waiting: 250 }] });
-  });
+  ])(
+    'returns its held-back tasks to the old broker queue, and reports them, when the queue is $name',
+    async ({ name, spec }) => {
+      if (spec.connection !== undefined) await connect(spec.connection);
+      await openQueue(name, mutex);
+      const messages = messagesOf(times(250, 'a'));
+      await lab.brokerKeys.lpush(name, ...messages);
+      await untilQueue(name, { parked: 250 });
+      await patchQueue(name, spec);
+      await soon(async () => expect((await lab.brokerKeys.lrange(name, 0, -1)).toReversed()).toEqual(messages));
+      await untilQueue(name, { parked: 0, movedFrom: [{ queueName: name, waiting: 250 }] });
+    },
+  );
 
-  test('names a header that prevents merging, never its value, and counts the messages without their key', async () => {
+  test('names a message header that prevents deduplication, never its value, and counts the messages that lack a key', async () => {
     await openQueue('headers', { ...mutex, unique: [{ task: 'other' }, { task: 'work', ignoreHeaders: ['locale'] }] });
     const calls = Array.from({ length: 30 }, (_, at) => call(`h-${at}`, '["a"]', '{}', { sent_at: `secret-${at}` }));
     const keyless = Array.from({ length: 25 }, (_, at) => call(`k-${at}`, '[]', '{}', { task: 'keyless' }));
@@ -226,7 +229,7 @@ describe.concurrent('a keyed queue', () => {
     });
   });
 
-  test('warns about workers of 0.4.0, and reports them as too old once the queue uses a newer option', async () => {
+  test('warns about workers of Arpeggio 0.4.0, and reports them as too old once the queue uses a newer option', async () => {
     await openQueue('first', { unique: [{ task: 'work' }] }, { replicas: 1 });
     await soon(async () => expect(await podUidOf('first')).not.toBe(''));
     const released = unpackProgram('64288eb2', 'worker');
@@ -242,7 +245,7 @@ describe.concurrent('a keyed queue', () => {
     }
   });
 
-  test('is not ready while its messages cannot be sorted', async () => {
+  test('is not ready while a Redis error keeps its messages from being sorted by key', async () => {
     await openQueue('faulty', mutex);
     await lab.brokerKeys.set('arp:lines:faulty$workers', 'no sorted set');
     expect(await untilReason('TaskQueue', 'faulty', 'SortingFails')).toMatchObject({ status: 'False' });
@@ -250,7 +253,7 @@ describe.concurrent('a keyed queue', () => {
     await untilReason('TaskQueue', 'faulty', 'Ready');
   });
 
-  test('says that a pool has too old workers, and starts no further pods for them', async () => {
+  test('reports a WorkerPool whose workers are too old to support these features, and starts no further pods for it', async () => {
     await openQueue('old', mutex, { autoscaling: { minReplicas: 1, maxReplicas: 4 } });
     await soon(async () => expect(await podUidOf('old')).not.toBe(''));
     const released = unpackProgram('776d909e', 'worker');
@@ -272,7 +275,7 @@ describe.concurrent('a keyed queue', () => {
   });
 });
 
-test('parked tasks are reported without a pool, and return to their queue when the TaskQueue is deleted while no operator runs', async () => {
+test('tasks held back by per-key limits are reported without a WorkerPool, and are requeued if the TaskQueue is deleted while no operator runs', async () => {
   const { api } = lab.cluster;
   await connect('lone');
   await lab.space.create('TaskQueue', 'lone', { connection: 'lone', perKey: { key: 'kwargs.tenant' } });

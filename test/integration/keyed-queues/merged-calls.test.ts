@@ -94,7 +94,7 @@ const kinds: readonly Kind[] = [
   ...inFullRun({ name: 'Celery 5.2 with threads', rows: ofCelery, options: { release: '5.2.7', pool: 'threads' } }),
 ];
 
-describe.each(kinds)('deduplicated calls on $name', (kind) => {
+describe.each(kinds)('equal task calls that are merged into one execution ($name)', (kind) => {
   const db = kinds.indexOf(kind);
   const stops: (() => Promise<unknown>)[] = [];
   const connectionOf = () =>
@@ -131,7 +131,7 @@ describe.each(kinds)('deduplicated calls on $name', (kind) => {
     rmSync(gates, { recursive: true, force: true });
   });
 
-  test.each(Object.entries(kind.rows))('%s', (row, expected) => {
+  test.each(Object.entries(kind.rows))('every caller sees the expected outcome in the scenario %s', (row, expected) => {
     expect(seen[row]).toEqual(expected);
   });
 
@@ -139,7 +139,7 @@ describe.each(kinds)('deduplicated calls on $name', (kind) => {
 
   if (!kind.hasTypeScript) return;
 
-  test('the TypeScript client finds the primary call, and revokes it for all callers', async () => {
+  test('the TypeScript client finds the call that actually runs, and revokes it for all callers', async () => {
     const client = new Client(connectionOf());
     onTestFinished(() => client.close());
     const task = client.task('unique', { queue: 'celery' });
@@ -155,7 +155,7 @@ describe.each(kinds)('deduplicated calls on $name', (kind) => {
 
   if (kind.isRabbit) return;
 
-  test('the steps of two Workflows share the result of one replacement', async () => {
+  test('equal steps of two Workflows share the result of one task that calls `self.replace()`', async () => {
     const workflows = await CeleryWorkflows.open(connectionOf(), 'celery');
     onTestFinished(() => workflows.close());
     const member = (name: string) => ({ task: 'work', args: [name], kwargs: {}, options: {}, immutable: true });

@@ -119,9 +119,9 @@ const kinds: readonly (readonly [string, Partial<LaunchOptions>])[] = [
   ['early', { pool: 'threads', settings: { acks: 'Early' } }],
 ];
 
-describe.concurrent('a Celery worker on a keyed RabbitMQ queue', () => {
+describe.concurrent('a Celery worker on a RabbitMQ queue with per-key limits or deduplication', () => {
   test.for(kinds)(
-    'keeps round-robin, order and slots, also across broken connections: %s',
+    'serves keys in turn, and keeps the order within a key and its concurrency limit, also across broken connections: %s',
     async ([queue, kind], { expect }) => {
       await setRules(queue, { ...mutex, paused: true });
       const { pod, cuts, book } = await start(`pod-${queue}`, queue, kind);
@@ -159,7 +159,7 @@ describe.concurrent('a Celery worker on a keyed RabbitMQ queue', () => {
     },
   );
 
-  test('shares a per-key mutex with another worker, although one is killed and the other shuts down', async ({
+  test('runs one task per key at a time together with a second worker, even when one is killed and the other shuts down', async ({
     expect,
   }) => {
     await setRules('two', mutex);
@@ -211,7 +211,9 @@ describe.concurrent('a Celery worker on a keyed RabbitMQ queue', () => {
       ({ book, cuts, pod } = await start('pod-main', 'main', { concurrency: 2 }));
     });
 
-    test('a retry returns to its keyed queue, and a chord with deduplicated members ends', async ({ expect }) => {
+    test('returns a retried task to the same queue, and finishes a chord whose header tasks are deduplicated', async ({
+      expect,
+    }) => {
       const { row, begun, areParked } = rowOn('main', 'canvas', expect);
       await setRules('main', { ...rules, paused: true });
       const printed = python(`
@@ -229,7 +231,7 @@ print(chord(members)(app.signature('collect', queue='main')).get(), retried.get(
       ]);
     });
 
-    test('a call that arrives while an equal one runs is not lost, and all its callers get the outcome', async ({
+    test('does not lose a call that arrives while an equal call runs, and gives all callers the outcome', async ({
       expect,
     }) => {
       const { send, gate, open, haveBegun, areParked, returns } = rowOn('main', 'update', expect);
@@ -243,7 +245,7 @@ print(chord(members)(app.signature('collect', queue='main')).get(), retried.get(
       await haveBegun('a a199');
     });
 
-    test('an older duplicate runs instead of expired or revoked calls, and fails together with a poison message', async ({
+    test('runs an older duplicate in place of expired or revoked calls, and fails the duplicates of a poison message with it', async ({
       expect,
     }) => {
       const [gone, poison] = [rowOn('main', 'gone', expect), rowOn('main', 'poison', expect)];
@@ -264,7 +266,9 @@ print(chord(members)(app.signature('collect', queue='main')).get(), retried.get(
       await until(async () => expect(await client.lpop(keys.deadLetters('main'))).toContain(`${poison.row}:b2`));
     });
 
-    test('a plain message may expire while a task that was acknowledged early keeps its key', async ({ expect }) => {
+    test('lets a message of another queue expire while a task that was acknowledged early still blocks its key', async ({
+      expect,
+    }) => {
       const { send, gate, open, haveBegun, endsAs } = rowOn('main', 'early', expect);
       await send('a1 a2', gate, { task: 'early' });
       await haveBegun('a1');
@@ -277,7 +281,7 @@ print(chord(members)(app.signature('collect', queue='main')).get(), retried.get(
       await until(async () => expect(await client.hlen(book)).toBe(0));
     });
 
-    test('a requeued message goes to the back of its per-key queue, and an unreadable one becomes a dead letter', async ({
+    test('puts a requeued message behind the others with its key, and dead-letters a malformed message', async ({
       expect,
     }) => {
       const { send, haveBegun, areParked } = rowOn('main', 'requeue', expect);
@@ -291,7 +295,7 @@ print(chord(members)(app.signature('collect', queue='main')).get(), retried.get(
       await until(async () => expect(await client.hlen(book)).toBe(0));
     });
 
-    test('a running task is recorded as in flight again after Redis has lost the record', async ({ expect }) => {
+    test('records a running task as unacknowledged again after Redis has lost that record', async ({ expect }) => {
       const { row, send, gate, open, haveBegun, returns } = rowOn('main', 'lost', expect);
       await send('a1', gate);
       await haveBegun('a1');
@@ -303,14 +307,16 @@ print(chord(members)(app.signature('collect', queue='main')).get(), retried.get(
       await until(async () => expect(await client.hlen(book)).toBe(0));
     });
 
-    test('a message whose claim got no reply returns to its per-key queue', async ({ expect }) => {
+    test("puts a message back among those with its key if Redis's reply to the fetch request is lost", async ({
+      expect,
+    }) => {
       const { row, haveBegun } = rowOn('main', 'unheard', expect);
       await client.hset(book, 'arp:pod-main.1:main:0', `[${textOf(row, 'a1')}, "", "main"]`);
       cuts[1]?.();
       await haveBegun('a1');
     });
 
-    test('a cordoned worker parks and takes nothing, and afterwards does not run a task that was cancelled meanwhile', async ({
+    test('takes no message while it is marked for removal, and afterwards does not run a task that was cancelled meanwhile', async ({
       expect,
     }) => {
       const { row, send, haveBegun, areParked } = rowOn('main', 'rest', expect);
@@ -324,7 +330,7 @@ print(chord(members)(app.signature('collect', queue='main')).get(), retried.get(
       await haveBegun('a2');
     });
 
-    test("a worker consumes from RabbitMQ only while the operator is not parking the queue's messages", async ({
+    test("consumes from RabbitMQ only while the operator is not itself moving the queue's messages to Redis", async ({
       expect,
     }) => {
       const listeners = async () => (await transport.count(['main'])).get('main')?.listeners;
@@ -334,7 +340,7 @@ print(chord(members)(app.signature('collect', queue='main')).get(), retried.get(
       await until(async () => expect(await listeners()).toBe(1));
     });
 
-    test('adding and removing a per-key rule under load loses, duplicates and reorders no message', async ({
+    test('loses, duplicates and reorders no message when a per-key limit is added and removed under load', async ({
       expect,
     }) => {
       const { row, send, gate, open, begun, areParked } = rowOn('main-plain', 'rule', expect);
@@ -361,7 +367,7 @@ print(chord(members)(app.signature('collect', queue='main')).get(), retried.get(
       await client.set(`${row}:second`, '1');
     });
 
-    test('a worker that is told to leave the queue takes no more of its messages', async ({ expect }) => {
+    test('takes no more messages from the queue once it is told to stop consuming it', async ({ expect }) => {
       const { send, gate, open, begun, haveBegun, areParked } = rowOn('main', 'left', expect);
       await send('a1 a2', gate);
       await haveBegun('a1');
@@ -376,7 +382,9 @@ print(chord(members)(app.signature('collect', queue='main')).get(), retried.get(
       expect(await begun()).toEqual(['a1', 'plain']);
     });
 
-    test('a task that a cold shutdown interrupts is the first of its key again', async ({ expect }) => {
+    test('puts a task that a cold shutdown interrupts first in line among the tasks with its key', async ({
+      expect,
+    }) => {
       const { row, send, gate, haveBegun, areParked } = rowOn('main-plain', 'cold', expect);
       await setRules('main-plain', mutex);
       await send('a1', gate);

@@ -16,7 +16,7 @@ const [newGate, redis, rabbit] = [gateFixture(), redisFixture(), rabbitFixture()
 const until = (check: () => Promise<void>): Promise<void> => vi.waitFor(check, { timeout: 90_000, interval: 30 });
 const queue = 'celery';
 
-test('on RabbitMQ a per-key mutex outlasts its worker, equal calls are merged, and a parked task expires', async () => {
+test('on RabbitMQ, a one-task-per-key limit holds when a worker dies, equal calls are merged, and a held-back task can expire', async () => {
   const connection = withBroker(redis.connection(), rabbit.url);
   const { client, prefix } = brokerOf(connection);
   const transport = openAmqp({ address: rabbit.address, name: 'test' });

@@ -44,7 +44,7 @@ def call(task, id, *args, **options):
 const python = (source: string): Promise<string> =>
   runPython({ app: `${here}client.py`, connection: harness.connection }, `${prelude}${source}`);
 
-test('a per-key mutex holds across two workers, and passes to the task of a worker that was killed', async () => {
+test('a one-task-per-key limit holds across two workers, and the task of a killed worker reruns before the next task with its key', async () => {
   const rules = trafficRulesOf({ perKey: { key: 'args[1]', maxInFlight: 1 } });
   await harness.broker.setRules(new Map([['mutex', rules]]));
   const doomed = await work('doomed', 'mutex');
@@ -64,7 +64,7 @@ call('first', 'a2', 'open', 'a', queue='mutex').delay()`);
   await other.stop('SIGKILL');
 }, 180_000);
 
-describe('equal calls of a Celery client', () => {
+describe('equal calls from a Celery client to a queue with deduplication', () => {
   const unique = [
     ...['first', 'doomed', 'retried', 'declined'].map((task) => ({ task })),
     { task: 'last', key: 'args[0]', keep: 'Last' as const },
@@ -125,7 +125,7 @@ print(json.dumps({each.id: [each.state, each.result] for each in results}, defau
   }, 240_000);
   afterAll(() => monitor.disconnect());
 
-  test('run once, and each caller, chain and chord gets the result, even if the primary call ignores it', () => {
+  test('run once, and each caller, chain and chord gets the result, even if the call that runs has `ignore_result`', () => {
     expect(runsOf('shared')).toBe('shared-1');
     expect(seen).toMatchObject({
       'shared-2': ['SUCCESS', ['open']],
@@ -135,7 +135,7 @@ print(json.dumps({each.id: [each.state, each.result] for each in results}, defau
     });
   });
 
-  test('fail together, with their own errbacks and one dead letter', async () => {
+  test('fail together, each with its own errbacks, and leave one dead letter', async () => {
     expect(runsOf('doomed')).toBe('doomed-1');
     expect(seen).toMatchObject({ 'doomed-2': ['FAILURE', "RangeError('open')"], errback: ['SUCCESS', 'called'] });
     await expect
@@ -143,20 +143,20 @@ print(json.dumps({each.id: [each.state, each.result] for each in results}, defau
       .toEqual([expect.stringContaining('doomed-1')]);
   });
 
-  test('wait for a retry with a countdown', () => {
+  test('all keep waiting when the call that runs retries with a countdown', () => {
     expect([runsOf('retried'), seen['retried-2']]).toEqual(['retried-1', ['SUCCESS', ['open']]]);
   });
 
-  test('see the state that the primary call set before it raised Ignore', () => {
+  test('all see the state that the running call set before it raised Ignore', () => {
     expect([runsOf('declined'), seen['declined-2']]).toEqual(['declined-1', ['DECLINED', { by: 'open' }]]);
   });
 
-  test('lose no update that comes during the run', () => {
+  test('cause a second execution if they arrive while the first is running, so that no update is lost', () => {
     expect(runsOf('update')).toBe('update-1 update-3');
     expect(seen).toMatchObject({ 'update-1': ['SUCCESS', ['update', 1]], 'update-2': ['SUCCESS', ['update', 3]] });
   });
 
-  test.each(['expired', 'revoked'])('run instead of a primary call that is %s', (how) => {
+  test.each(['expired', 'revoked'])('still run when the call that they were merged into is %s', (how) => {
     expect(runsOf(how)).toBe(`${how}-2`);
     expect(seen).toMatchObject({
       [`${how}-1`]: ['REVOKED', expect.anything()],
@@ -168,13 +168,16 @@ print(json.dumps({each.id: [each.state, each.result] for each in results}, defau
     ['update-1', 'Ended', 'SUCCESS'],
     ['doomed-1', 'Ended', 'FAILURE'],
     ['expired-1', 'Gone', 'REVOKED'],
-  ])('are settled for %s as %s before any client sees %s', async (id, how, status) => {
-    const before = await commandsBeforeResult(id, status);
-    expect(before.filter((each) => each.includes(` ${id} ${how} `))).not.toEqual([]);
-  });
+  ])(
+    'are updated before any client sees the final state of the call that they were merged into (call %s, marked %s, state %s)',
+    async (id, how, status) => {
+      const before = await commandsBeforeResult(id, status);
+      expect(before.filter((each) => each.includes(` ${id} ${how} `))).not.toEqual([]);
+    },
+  );
 
   // A stored revoke removes the survivor in Redis, so no worker has to report it.
-  test('get a new primary call before any client sees the old one as REVOKED', async () => {
+  test('have another call chosen to run before any client sees the first call as REVOKED', async () => {
     const before = await commandsBeforeResult('revoked-1', 'REVOKED');
     expect(before).toContainEqual(expect.stringMatching(/^ZADD \S+\$line\$ \d+ revoked-2$/));
   });

@@ -53,7 +53,7 @@ const events = async () =>
 const dropConnections = () =>
   admin.query("SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE usename = 'app'");
 
-test('a stopping worker flushes what its threads, processes and inline tasks have buffered', async () => {
+test('a stopping TypeScript worker flushes the data that tasks have buffered in worker threads, child processes and the main thread', async () => {
   const { worker, run } = await start('inline');
   for (const task of ['inline', 'process', 'thread']) await run(task, task);
   expect(await events()).toEqual([]);
@@ -62,7 +62,7 @@ test('a stopping worker flushes what its threads, processes and inline tasks hav
   expect(worker.output()).not.toMatch(/"level":(40|50)/);
 });
 
-test('hooks run when a thread is recycled, and beside a task that outlasts the drain, which is requeued', async () => {
+test("a TypeScript task module's shutdown hooks run when its thread is recycled, and when a task outlasts the shutdown timeout", async () => {
   const { worker, run, send } = await start('thread', {
     ARPEGGIO_MAX_TASKS_PER_CHILD: '1',
     ARPEGGIO_DRAIN_SECONDS: '1',
@@ -77,30 +77,35 @@ test('hooks run when a thread is recycled, and beside a task that outlasts the d
   expect(await harness.brokerKeys.hlen('unacked')).toBe(0);
 });
 
-describe.each(['thread', 'inline', ...inFullRun('process')])('with %s tasks,', (task) => {
-  test('a dropped connection fails no task, although the database stays down for several loads', async () => {
-    const { worker, run, send, resultOf, leases } = await start(task);
-    const gate = newGate();
-    const running = await send(task, null, gate.path);
-    await harness.meta(running, /PROGRESS/);
-    await admin.query('ALTER ROLE app NOLOGIN');
-    await dropConnections();
-    await expect.poll(worker.output, patiently).toMatch(/"error":"[^"]*terminating connection/);
-    gate.open();
-    const before = await resultOf(running);
-    const waiting = await send(task, null);
-    // A worker without the uncaught error would exit after three failed loads.
-    await expect.poll(() => worker.output().split('; trying again').length, patiently).toBeGreaterThan(3);
-    await expect.poll(leases, patiently).toMatch(/"startupError":"[^:]*could not be loaded: .*not permitted to log in/);
-    await admin.query('ALTER ROLE app LOGIN');
-    expect(await resultOf(waiting)).not.toBe(before);
-    await run(task, 'after');
-    expect(await worker.stop('SIGTERM')).toBe(0);
-    expect(await events()).toEqual(['after']);
-  }, 180_000);
-});
+describe.each(['thread', 'inline', ...inFullRun('process')])(
+  'a TypeScript worker whose tasks run in %s mode',
+  (task) => {
+    test("fails no task when a task module's database connection drops, although several reloads of the module fail", async () => {
+      const { worker, run, send, resultOf, leases } = await start(task);
+      const gate = newGate();
+      const running = await send(task, null, gate.path);
+      await harness.meta(running, /PROGRESS/);
+      await admin.query('ALTER ROLE app NOLOGIN');
+      await dropConnections();
+      await expect.poll(worker.output, patiently).toMatch(/"error":"[^"]*terminating connection/);
+      gate.open();
+      const before = await resultOf(running);
+      const waiting = await send(task, null);
+      // A worker without the uncaught error would exit after three failed loads.
+      await expect.poll(() => worker.output().split('; trying again').length, patiently).toBeGreaterThan(3);
+      await expect
+        .poll(leases, patiently)
+        .toMatch(/"startupError":"[^:]*could not be loaded: .*not permitted to log in/);
+      await admin.query('ALTER ROLE app LOGIN');
+      expect(await resultOf(waiting)).not.toBe(before);
+      await run(task, 'after');
+      expect(await worker.stop('SIGTERM')).toBe(0);
+      expect(await events()).toEqual(['after']);
+    }, 180_000);
+  },
+);
 
-test('a worker without any thread is not ready, and becomes ready again without a task', async () => {
+test('a TypeScript worker is not ready while no thread can load its task modules, and recovers without waiting for a task', async () => {
   const port = await freePort();
   const { run } = await start('thread', { ARPEGGIO_HEALTH_PORT: String(port) });
   const probe = () => probeReadiness(port);
@@ -112,7 +117,7 @@ test('a worker without any thread is not ready, and becomes ready again without 
   await expect.poll(probe, patiently).toBe(200);
 }, 180_000);
 
-test('a restart for inline tasks closes the free slots, and lets a task outlast the drain timeout', async () => {
+test('a TypeScript worker that restarts after an uncaught error on its main thread takes no new task, and lets the running task finish', async () => {
   const { worker, run, send, resultOf, leases } = await start('inline', { ARPEGGIO_DRAIN_SECONDS: '0' });
   const gate = newGate();
   const running = await send('inline', null, gate.path);
@@ -126,7 +131,7 @@ test('a restart for inline tasks closes the free slots, and lets a task outlast 
 }, 180_000);
 
 test.each(inFullRun('SIGTERM' as const))(
-  '%s during such a restart ends the worker within the drain timeout',
+  '%s ends a TypeScript worker within its shutdown timeout, even while it is restarting after an uncaught error',
   async (signal) => {
     const { worker, run, send } = await start('inline', { ARPEGGIO_DRAIN_SECONDS: '0' });
     await harness.meta(await send('inline', 'stuck', newGate().path), /PROGRESS/);
@@ -139,7 +144,7 @@ test.each(inFullRun('SIGTERM' as const))(
 );
 
 test.each(['thread', ...inFullRun('inline')])(
-  'a stray rejection in every %s task fails none, and the lease reports the repeated replacements',
+  'an unhandled rejection in every %s task fails no task, and the TypeScript worker reports its repeated module reloads',
   async (task) => {
     const { worker, run, leases } = await start(task);
     const loads: unknown[] = [];

@@ -262,7 +262,7 @@ const rows: readonly Row[] = [
   },
 ];
 
-test('each alert fires on its condition, and stays silent on a similar healthy one', () => {
+test('each Prometheus alert fires on its condition, and stays silent in a similar healthy situation', () => {
   expect([...new Set(rows.map(({ alert }) => alert))]).toEqual(readAlerts().map(({ alert }) => alert));
   const leads = { 'arpeggio_leader{instance="0"}': '1x100' };
   const tests = rows.flatMap(({ alert, fires, silent, labels = {} }) =>

@@ -70,7 +70,7 @@ test.each([
   { why: 'began an hour after the first TaskQueue', askedAgoMs: 86_400_000, inUseForMs: 3_600_000, warns: true },
   { why: 'began late, but before the asked time', askedAgoMs: -1, inUseForMs: 3_600_000, warns: false },
 ])(
-  'a list of attempts warns of missing data ($warns) if the attempt record $why',
+  'a list of task attempts warns of missing data only if recording began too late (recording $why, warns: $warns)',
   async ({ askedAgoMs, inUseForMs, warns }) => {
     const { fold, turns } = openPlace();
     await fold();
@@ -80,7 +80,7 @@ test.each([
   },
 );
 
-test('attempt events that a leader left half aggregated are counted once by the next leader', async () => {
+test('task attempts that an operator leader had only half counted are counted exactly once by the next leader', async () => {
   const { write, fold, drain, succeeded, warnings } = openPlace();
   await write([noteOf('add')]);
   await expect(fold({ open: () => Promise.reject(new Error('the leader dies')) })).rejects.toThrow('dies');
@@ -91,7 +91,7 @@ test('attempt events that a leader left half aggregated are counted once by the 
   expect(await warnings()).toEqual([]);
 });
 
-test('costs count once whichever leader finishes the aggregation, and the costs of old runs are evicted unless the runs are live', async () => {
+test('task costs are counted once across a change of leader, and the stored costs of old runs are evicted unless they are still running', async () => {
   const { write, fold, kept } = openPlace();
   const runOf = (at: number): string => at.toString(16).padStart(12, '0');
   const stepOf = (at: number): AttemptEvent => {
@@ -123,7 +123,7 @@ test('costs count once whichever leader finishes the aggregation, and the costs 
   ]);
 });
 
-test('records.maxAge limits how long attempts, their counts and the costs of ended runs are kept, and lists warn about it', async () => {
+test('`records.maxAge` limits how long task attempts, their counts and the costs of finished runs are kept, and lists warn of the limit', async () => {
   const { write, fold, kept, turns, client } = openPlace();
   const [maxAgeMs, old, recent] = [600_000, 'a'.repeat(12), 'b'.repeat(12)];
   const cost: CostContext = {
@@ -152,25 +152,28 @@ test('records.maxAge limits how long attempts, their counts and the costs of end
   expect(recordWarnings(await turns.peek(), asked)).toEqual([expect.stringContaining('older than records.maxAge')]);
 });
 
-test.each([true, false])('an attempt that was lost and then ends counts once (its pod exists: %s)', async (hasPod) => {
-  const { write, fold, kept } = openPlace();
-  const slow = noteOf('slow');
-  const { endedAtMs: _end, ...begun } = slow;
-  await write([{ ...begun, attempt: 'Begun' }]);
-  await fold();
-  const signs = { hasPod, isBusy: false, listeningSinceMs: 0, nowMs };
-  const judge = (worker: TrackedWorker) => judgeLiveness({ ...worker, heardAtMs: 0 }, signs);
-  await fold({ swept: ['ml'], open: () => Promise.resolve({ kept, cluster, judge }) });
-  await write([noteOf('add')]);
-  await fold();
-  await write([slow, noteOf('slow')]);
-  expect((await fold()).ended.get('ml')?.get('slow')).toHaveLength(1);
-  expect((await kept.tallies(hour)).get('slow')).toMatchObject({ lost: 1, succeeded: 1 });
-  const search = { sinceMs: 0, untilMs: Infinity, maxMatches: 9, clues: [slow.id], isWanted: () => true };
-  expect(await searchRing(kept, 'succeeded', search)).toContainEqual(expect.objectContaining({ id: slow.id }));
-});
+test.each([true, false])(
+  'a task attempt that was presumed lost and then ends is counted once (its pod exists: %s)',
+  async (hasPod) => {
+    const { write, fold, kept } = openPlace();
+    const slow = noteOf('slow');
+    const { endedAtMs: _end, ...begun } = slow;
+    await write([{ ...begun, attempt: 'Begun' }]);
+    await fold();
+    const signs = { hasPod, isBusy: false, listeningSinceMs: 0, nowMs };
+    const judge = (worker: TrackedWorker) => judgeLiveness({ ...worker, heardAtMs: 0 }, signs);
+    await fold({ swept: ['ml'], open: () => Promise.resolve({ kept, cluster, judge }) });
+    await write([noteOf('add')]);
+    await fold();
+    await write([slow, noteOf('slow')]);
+    expect((await fold()).ended.get('ml')?.get('slow')).toHaveLength(1);
+    expect((await kept.tallies(hour)).get('slow')).toMatchObject({ lost: 1, succeeded: 1 });
+    const search = { sinceMs: 0, untilMs: Infinity, maxMatches: 9, clues: [slow.id], isWanted: () => true };
+    expect(await searchRing(kept, 'succeeded', search)).toContainEqual(expect.objectContaining({ id: slow.id }));
+  },
+);
 
-test('a leader that has been replaced writes and reports no aggregated attempts', async () => {
+test('an operator that has lost the leadership neither writes nor reports task statistics', async () => {
   const { write, fold, kept, succeeded } = openPlace();
   await write([noteOf('add')]);
   const overtaken = await fold({
@@ -185,7 +188,7 @@ test('a leader that has been replaced writes and reports no aggregated attempts'
   expect(await succeeded('add')).toBe(2);
 });
 
-test('gaps are reported when the attempt record overflows or a worker loses attempt events', async () => {
+test('a gap in the task history is reported when its Redis buffer overflows or a worker loses start and end events', async () => {
   const { write, drain, warnings, turns } = openPlace();
   await write([noteOf('add')]);
   await drain();
@@ -204,7 +207,7 @@ test('gaps are reported when the attempt record overflows or a worker loses atte
   ]);
 });
 
-test('batches of attempt events from older workers count, and unreadable entries do not stop the aggregation', async () => {
+test('task events from older workers are counted in the statistics, and malformed events do not stop the counting', async () => {
   const { client, prefix, drain, succeeded, warnings } = openPlace();
   const odd = [null, 7, { attempt: 'Returned', beganAtMs: 'noon' }, { ...noteOf('odd'), id: {}, endedAtMs: 1e300 }];
   await client.lpush(prefix + attemptEventListKey, 'no JSON', JSON.stringify([...odd, noteOf('add')]), '{"notes":7}');
@@ -229,7 +232,7 @@ test('an old failure and its traceback expire, although other tasks keep succeed
   expect(await failuresAfter(9)).toEqual([0, 0, 0]);
 });
 
-test('a flood of attempts is counted in full within storage limits, and evicts neither a failure nor a rare task', async () => {
+test('a flood of task attempts is counted in full within the storage limits, and pushes neither a failure nor a rare task out of the history', async () => {
   const { client, prefix, kept, write, drain, succeeded } = openPlace();
   const [rare, failed] = [
     noteOf('rare', { endedAtMs: nowMs - 1 }),

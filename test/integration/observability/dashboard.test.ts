@@ -87,7 +87,7 @@ test('the dashboard keeps idle connections open for longer than the proxies in f
   expect(headers.get('keep-alive')).toBe('timeout=620');
 });
 
-describe('the dashboard serves only its page without a token, and with one what Kubernetes allows its owner', () => {
+describe("the dashboard's server gives an anonymous caller only the page, and a signed-in caller what Kubernetes RBAC allows", () => {
   test.each<[request: string, expected: readonly number[], body?: object]>([
     ['GET /', [200, 200, 200, 200, 200]],
     ['GET /nothing', [404, 404, 404, 404, 404]],
@@ -116,7 +116,7 @@ describe('the dashboard serves only its page without a token, and with one what 
     [`GET ${core}/secrets`, [401, 401, 403, 403, 403]],
     [`GET ${core}/pods/x/exec`, [401, 401, 403, 403, 403]],
     [`GET ${shop}/workflows/..%2F..%2Fsecrets`, [401, 401, 403, 403, 403]],
-  ])('%s', async (request, expected, body) => {
+  ])('each kind of caller gets the expected HTTP status for %s', async (request, expected, body) => {
     const [method = '', path = ''] = request.split(' ');
     const sent = { method, ...(body === undefined ? {} : { body }) };
     const found: number[] = [];
@@ -195,7 +195,7 @@ describe("the dashboard's stream of changes", () => {
     await changes.return();
   });
 
-  test('is the same from two replicas of the dashboard', async () => {
+  test('is the same from both replicas of the dashboard', async () => {
     const second = await startTestDashboard(cluster);
     try {
       const headers = headersOf('editor');

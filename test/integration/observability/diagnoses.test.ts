@@ -90,7 +90,7 @@ const commandsIn = (printed: string): string[] => [...printed.matchAll(/^ *Try: 
 const stateOf = async (name: string): Promise<unknown> =>
   (await readObject(lab.cluster.api, 'CronWorkflow', namespace, name)).status?.['state'];
 
-test('the suggested command for each reason of a condition targets the right cluster and namespace', async () => {
+test('every command that Arpeggio suggests for a status condition targets the right cluster and namespace', async () => {
   await admin(['create', 'namespace', 'ml']);
   const destination = { options: {}, cluster: { context: 'right one' } };
   const parts = everyReason().flatMap(({ why }) => flattenWhy(withClusterFlags(destination, why)));
@@ -106,7 +106,7 @@ test('the suggested command for each reason of a condition targets the right clu
   }
 });
 
-test('kubectl get shows a pool as stuck once its pod has found no node for a minute', async () => {
+test('`kubectl get` shows a WorkerPool as stuck once its pod has been unschedulable for a minute', async () => {
   const pod = (await admin(['get', 'pods', '-n', namespace, '-o', 'name'])).trim();
   const patch = [{ op: 'replace', path: '/status/conditions/0/lastTransitionTime', value: '2020-01-01T00:00:00Z' }];
   await admin(['patch', pod, '-n', namespace, '--subresource=status', '--type=json', '-p', JSON.stringify(patch)]);
@@ -114,7 +114,7 @@ test('kubectl get shows a pool as stuck once its pod has found no node for a min
   expect(await admin(['get', 'wp', 'gpu', '-n', namespace])).toMatch(/^gpu +Stuck .* Unschedulable /m);
 });
 
-test('a run that is blocked by two broken pools names both, in its status and in why', async () => {
+test('a Workflow that is blocked by two broken WorkerPools names both, in its status and in `kubectl arpeggio why`', async () => {
   const { conditions } = await lab.untilStatus('train', (status) =>
     /cannot be scheduled.*quota: few/.test(status.conditions?.[0]?.message ?? ''),
   );
@@ -126,7 +126,7 @@ test('a run that is blocked by two broken pools names both, in its status and in
   expect((await shell(ofQuota)).stdout).toMatch(/pods +1 +1/);
 });
 
-test('why, the doctor and the metrics agree about schedules and templates', async () => {
+test('`kubectl arpeggio why`, `kubectl arpeggio doctor` and the metrics report the same problems of CronWorkflows and WorkflowTemplates', async () => {
   await expect.poll(() => Promise.all(['sync', 'fails'].map(stateOf)), patiently).toEqual(['Stuck', 'Failing']);
   const run = (
     await admin(['get', 'acwf', 'sync', '-n', namespace, '-o', 'jsonpath={.status.active[0].workflow}'])
@@ -160,7 +160,7 @@ test('why, the doctor and the metrics agree about schedules and templates', asyn
   expect((await shell(explain)).stdout).toContain('gate is due to start at');
 });
 
-test('a run is no longer reported as paused once the suggested command has resumed its queue', async () => {
+test('a Workflow is no longer reported as waiting on a paused queue once the suggested command has resumed the queue', async () => {
   await lab.space.create('TaskQueue', 'held', { paused: true });
   await lab.space.create('Workflow', 'held', { task: 'gate', queue: 'held' });
   const { conditions } = await lab.untilStatus('held', ({ pausedQueue }) => pausedQueue === 'held');

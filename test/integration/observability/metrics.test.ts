@@ -19,7 +19,7 @@ afterAll(async () => {
 const scrape = async (path = '/metrics'): Promise<string> =>
   (await fetch(`http://127.0.0.1:${String(operator.metricsPort)}${path}`)).text();
 
-test('the operator counts the tasks of a Workflow by queue and outcome, and promtool finds no fault', async () => {
+test("the operator's metrics count the tasks of a Workflow by queue and outcome, and pass promtool's checks", async () => {
   await lab.space.create('Workflow', 'counted', {
     chain: [
       {
@@ -68,7 +68,7 @@ test('the operator counts the tasks of a Workflow by queue and outcome, and prom
   expect(await scrape('/')).toContain('/metrics');
 });
 
-test('the wait time and run time of a task that was seen running add up to its total time', async () => {
+test('in the metrics, the wait time and run time of a task that the operator saw running add up to its total time', async () => {
   await lab.space.create('Workflow', 'timed', { task: 'gate', args: ['timed'], queue: 'nobody' });
   await lab.untilStatus('timed', ({ running }) => running === 1);
   const worker = await lab.startWorker({ queues: 'nobody' });

@@ -132,44 +132,50 @@ const kinds: readonly Kind[] = [
 ];
 
 describe.concurrent('a worker', () => {
-  test.each(kinds)('stores the log of each attempt that did not succeed, and of no other: $name', async (kind) => {
-    const worker = await start(kind);
-    const waiting = await send(kind, 'wait');
-    await untilKept(kind, waiting, 'Unfinished');
-    await until(async () => expect((await logsOf(kind, waiting))[0]?.text).toMatch(allLines(waiting)));
-    await until(() => expect(worker.output()).toContain(`printed ${waiting}`));
-    // Where there are two slots, these run beside the one that waits.
-    const [good, bad, again] = [await send(kind, 'return'), await send(kind, 'fail'), await send(kind, 'retry')];
-    if (kind.celery?.concurrency !== 1) await untilResult(again, 'FAILURE');
-    await open(waiting);
-    await untilResult(waiting, 'SUCCESS');
-    for (const log of await untilKept(kind, again, 'Retried', 'Failed')) expect(log.text).toMatch(allLines(again));
-    const [failed] = (await untilKept(kind, bad, 'Failed')) as [StoredLog];
-    expect(failed).toMatchObject({ task: kind.task ?? 'talk', pod: kind.name, retries: 0, isCut: false });
-    expect(failed.text).toMatch(allLines(bad));
-    expect(failed.text).toMatch(kind.celery ? /warned [^]*ValueError: no good/ : /rows=12[^]*RangeError/);
-    expect(failed.text).not.toMatch(new RegExp(`a secret|too fine|${good}|${waiting}|${again}`));
-    await untilKept(kind, waiting);
+  test.each(kinds)(
+    'stores the log of each task attempt that did not succeed, and no log of a successful attempt: $name',
+    async (kind) => {
+      const worker = await start(kind);
+      const waiting = await send(kind, 'wait');
+      await untilKept(kind, waiting, 'Unfinished');
+      await until(async () => expect((await logsOf(kind, waiting))[0]?.text).toMatch(allLines(waiting)));
+      await until(() => expect(worker.output()).toContain(`printed ${waiting}`));
+      // Where there are two slots, these run beside the one that waits.
+      const [good, bad, again] = [await send(kind, 'return'), await send(kind, 'fail'), await send(kind, 'retry')];
+      if (kind.celery?.concurrency !== 1) await untilResult(again, 'FAILURE');
+      await open(waiting);
+      await untilResult(waiting, 'SUCCESS');
+      for (const log of await untilKept(kind, again, 'Retried', 'Failed')) expect(log.text).toMatch(allLines(again));
+      const [failed] = (await untilKept(kind, bad, 'Failed')) as [StoredLog];
+      expect(failed).toMatchObject({ task: kind.task ?? 'talk', pod: kind.name, retries: 0, isCut: false });
+      expect(failed.text).toMatch(allLines(bad));
+      expect(failed.text).toMatch(kind.celery ? /warned [^]*ValueError: no good/ : /rows=12[^]*RangeError/);
+      expect(failed.text).not.toMatch(new RegExp(`a secret|too fine|${good}|${waiting}|${again}`));
+      await untilKept(kind, waiting);
 
-    await floodAndStop(kind, worker);
-    expect(await logsOf(kind, good)).toEqual([]);
-  });
+      await floodAndStop(kind, worker);
+      expect(await logsOf(kind, good)).toEqual([]);
+    },
+  );
 
   const keepsAll = { ARPEGGIO_KEEP_LOGS: 'All' };
   test.each<Kind>([
     { name: 'killed-typescript', env: keepsAll },
     { name: 'killed-celery', env: keepsAll, celery: { pool: 'threads' } },
-  ])('keeps the last lines of a process that was killed, and on request those of a success: $name', async (kind) => {
-    const first = await start(kind);
-    const good = await send(kind, 'linger');
-    await untilKept(kind, good, 'Succeeded');
-    const id = await send(kind, 'die');
-    await until(() => expect(first.hasEnded()).toBe(true));
-    await start(kind);
-    await until(async () => expect((await logsOf(kind, id))[0]?.state).toBe('Lost'));
-    expect((await logsOf(kind, id))[0]?.text).toMatch(allLines(id));
-    await untilKept(kind, good, 'Succeeded');
-  });
+  ])(
+    'keeps the last log lines of a process that was killed, and optionally the log of a successful task: $name',
+    async (kind) => {
+      const first = await start(kind);
+      const good = await send(kind, 'linger');
+      await untilKept(kind, good, 'Succeeded');
+      const id = await send(kind, 'die');
+      await until(() => expect(first.hasEnded()).toBe(true));
+      await start(kind);
+      await until(async () => expect((await logsOf(kind, id))[0]?.state).toBe('Lost'));
+      expect((await logsOf(kind, id))[0]?.text).toMatch(allLines(id));
+      await untilKept(kind, good, 'Succeeded');
+    },
+  );
 
   test.each<Kind & { readonly end: string }>([
     { name: 'lost-thread', end: 'exit' },
@@ -200,7 +206,7 @@ describe.concurrent('a worker', () => {
   test.each<Kind>([
     { name: 'off-typescript', env: keepsNone },
     { name: 'off-celery', env: keepsNone, celery: { pool: 'solo', concurrency: 1 } },
-  ])('stores no logs if its pool disables that: $name', async (kind) => {
+  ])('stores no task logs if its WorkerPool disables log storage: $name', async (kind) => {
     const worker = await start(kind);
     await untilResult(await send(kind, 'fail'), 'FAILURE');
     await worker.stop();

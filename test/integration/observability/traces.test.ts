@@ -49,7 +49,7 @@ async function withCanvasQueue(queue: string, canvases: object) {
   return lab.connection;
 }
 
-test("a run is one trace that contains its tasks, their workers' spans and its waits", async () => {
+test("a Workflow is exported as one OpenTelemetry trace that contains its tasks, their workers' spans and its waits", async () => {
   await lab.space.create('Workflow', 'traced', {
     chain: [
       { task: 'square', args: [3], queue: 'traced' },
@@ -106,7 +106,7 @@ test.each([
   { way: 'broker', digit: '1' },
   { way: 'Kubernetes', digit: '2' },
 ])(
-  "the caller's trace, its state and its baggage go through a canvas of the client, by $way",
+  "the caller's trace id, tracestate and baggage reach the tasks of a canvas that the TypeScript client sends (through: $way)",
   async ({ way, digit }) => {
     const traceId = digit.repeat(32);
     const headers = { traceparent: `00-${traceId}-b7ad6b7169203331-01`, tracestate: 'shop=1', baggage: 'tenant=a' };
@@ -133,7 +133,7 @@ test("kubectl describe prints no control character of a task's error", async () 
   expect(printed).not.toMatch(/[^\n\P{C}]/u);
 });
 
-test('a span has its stable name on request', async () => {
+test("when stable span names are enabled, a Workflow's span name omits the name of the individual run", async () => {
   const traces = new OtlpTraces({ service: 'stable', about: {}, ratio: 1, hasStableNames: true, log: console });
   onTestFinished(() => traces.close());
   const span = { traceId: '3'.repeat(32), isSampled: true, kind: 'Internal', startMs: 1, endMs: 2 } as const;
@@ -144,7 +144,7 @@ test('a span has its stable name on request', async () => {
   await expect.poll(names).toEqual(['workflow', 'send add']);
 });
 
-test('Workflows that name a trace belong to it', async () => {
+test('a Workflow that names a parent trace has its spans in that trace', async () => {
   const traceId = '0af7651916cd43dd8448eb211c80319c';
   const annotations = { 'arpeggio.dev/traceparent': `00-${traceId}-b7ad6b7169203331-01` };
   for (const name of ['one', 'other'])
@@ -161,7 +161,7 @@ test('Workflows that name a trace belong to it', async () => {
   expect(new Set(spans().map(({ spanId }) => spanId)).size).toBe(6);
 });
 
-test('an instrumented Celery worker continues the trace of the run', async () => {
+test('a Celery worker with OpenTelemetry instrumentation continues the trace of the Workflow', async () => {
   const app = new URL('../celery/traced.py', import.meta.url).pathname;
   const options = { app, connection: lab.connection, requirements: withOpenTelemetry };
   await lab.space.create('TaskQueue', 'python', {});
@@ -177,23 +177,26 @@ test('an instrumented Celery worker continues the trace of the run', async () =>
 test.each([
   { queue: 'with-objects', canvases: {} },
   { queue: 'without-objects', canvases: { workflowAfter: '1h' } },
-])("the caller's trace goes on through a canvas of arpeggio_celery: $queue", async ({ queue, canvases }) => {
-  await withCanvasQueue(queue, canvases);
-  const app = new URL('../celery/traced.py', import.meta.url).pathname;
-  const env = { PYTHONPATH: join(REPOSITORY, 'python'), PYTHONDONTWRITEBYTECODE: '1' };
-  const printed = await runPython(
-    { app, connection: lab.connection, requirements: withOpenTelemetry, env },
-    `import arpeggio_celery, traced
+])(
+  "the caller's trace continues through a canvas that the arpeggio_celery package sends (queue $queue)",
+  async ({ queue, canvases }) => {
+    await withCanvasQueue(queue, canvases);
+    const app = new URL('../celery/traced.py', import.meta.url).pathname;
+    const env = { PYTHONPATH: join(REPOSITORY, 'python'), PYTHONDONTWRITEBYTECODE: '1' };
+    const printed = await runPython(
+      { app, connection: lab.connection, requirements: withOpenTelemetry, env },
+      `import arpeggio_celery, traced
 traced.begin()
 arpeggio_celery.install(app, queue='${queue}', fallback=False)
 square = app.signature('square', queue='on-wire')
 with traced.trace.get_tracer('shop').start_as_current_span('upload') as span:
     result = (square.clone((3,)) | square)()
 print(format(span.context.trace_id, '032x'), arpeggio_celery.workflow_name(result))`,
-  );
-  const [traceId, name] = printed.split(' ');
-  const names = (): string[] => collector.spans.filter((span) => span.traceId === traceId).map((span) => span.name);
-  await expect
-    .poll(() => names().toSorted())
-    .toEqual(['run square', 'run square', 'send square', 'send square', `workflow ${name}`]);
-});
+    );
+    const [traceId, name] = printed.split(' ');
+    const names = (): string[] => collector.spans.filter((span) => span.traceId === traceId).map((span) => span.name);
+    await expect
+      .poll(() => names().toSorted())
+      .toEqual(['run square', 'run square', 'send square', 'send square', `workflow ${name}`]);
+  },
+);

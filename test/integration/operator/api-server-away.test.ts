@@ -90,7 +90,7 @@ test.for([
   },
 );
 
-test('an operator that is cut off restores no run after Redis lost its data, until the API server is back', async () => {
+test('an operator that cannot reach the API server restores no Workflow after a Redis data loss until the API server is back', async () => {
   await startChain('flushed');
   interrupt('Refuses');
   await sleep(5_000);
@@ -107,7 +107,7 @@ test('an operator that is cut off restores no run after Redis lost its data, unt
 });
 
 test.runIf(isFullRun)(
-  'a new leader takes over when only the old one is cut off, and carries out a cancel',
+  'when only the leading operator loses the API server, another operator becomes the leader and carries out a cancel',
   async () => {
     await startChain('taken');
     operators.push(await startTestOperator(lab.chart, { environment: { ARPEGGIO_POD_NAME: 'successor' } }));

@@ -51,7 +51,7 @@ afterAll(async () => {
   await Promise.all([cluster.stop(), redis.stop()]);
 });
 
-test('on a fresh installation the attempt record begins before the first task, so no list or search warns', async () => {
+test('on a fresh installation, task history is recorded before the first task, so no list or search warns of missing data', async () => {
   await expect.poll(async () => (await new AttemptEventReader(client, 'demo:').peek()).progress).toBeDefined();
   const [doctor, summary, search] = await Promise.all([
     plugin('doctor'),
@@ -64,14 +64,14 @@ test('on a fresh installation the attempt record begins before the first task, s
   expect(doctor.stderr + summary.stderr + search.stderr).not.toMatch(/warning/i);
 });
 
-test("tasks in Celery's default queue are found without SCAN", async () => {
+test("waiting tasks in Celery's default queue are found even if the Redis account may not use SCAN", async () => {
   const call = { id: 'astray', task: 'add', argsText: '[]' as JsonText, kwargsText: '{}' as JsonText };
   await client.sadd('demo:_kombu.binding.celery', ['celery', '', 'celery'].join('\x06\x16'));
   await client.lpush('demo:celery', encodeTaskMessage({ ...call, queue: 'celery', deliveryTag: 'astray' }));
   expect((await plugin('doctor')).stdout).toContain('in queue celery of connection arpeggio, which has no TaskQueue');
 });
 
-test('a connection without SCAN causes a warning, until the suggested command turns the warning off', async () => {
+test('a Redis account that may not use SCAN causes a warning, until the suggested command turns the warning off', async () => {
   const patiently = { timeout: 60_000, interval: 1_000 };
   const search = async (): Promise<string> => (await plugin('tasks', '--search', 'astray')).stderr;
   await kubectlOf(cluster)(['annotate', 'secret', 'arpeggio', '-n', 'demo', 'arpeggio.dev/ignore-scan-denied-']);
@@ -86,7 +86,7 @@ test('a connection without SCAN causes a warning, until the suggested command tu
   await expect.poll(search, patiently).not.toContain('could not be fully checked');
 });
 
-test('a user with only the role view learns whether an operator runs, also without the data API', async () => {
+test('a user with only the `view` role can learn whether an operator is running, even without the aggregated API server', async () => {
   const admin = kubectlOf(cluster);
   await admin(['create', 'serviceaccount', 'ann', '-n', 'demo']);
   await admin(['create', 'rolebinding', 'ann', '--clusterrole=view', '--serviceaccount=demo:ann', '-n', 'demo']);

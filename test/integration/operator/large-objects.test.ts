@@ -44,7 +44,7 @@ afterAll(async () => {
   await lab.stop();
 });
 
-test('after a restart, a large Workflow is retried, and expires only by its own TTL', async () => {
+test('after an operator restart, a Workflow with a large spec can be retried, and expires only by its own TTL', async () => {
   lab.open('retry');
   await lab.patch('failed', { retryFailed: 1 });
   expect(await lab.untilState('failed', 'Succeeded')).toMatchObject({ result: 'retry' });
@@ -53,12 +53,12 @@ test('after a restart, a large Workflow is retried, and expires only by its own 
   await expect.poll(() => lab.isThere('failed')).toBe(false);
 });
 
-test('after a restart, a large run that waits for a signal can be cancelled', async () => {
+test('after an operator restart, a Workflow with a large spec that waits for a signal can be cancelled', async () => {
   await lab.patch('signalled', { cancel: true });
   expect((await lab.untilState('signalled', 'Cancelled')).waitingFor).toBeUndefined();
 });
 
-test('a large Workflow causes no API requests while it waits for its queue, and then starts', async () => {
+test('a Workflow with a large spec causes no API requests while it waits for its queue, and then starts', async () => {
   await lab.space.create('Workflow', 'early', { ...large('open'), queue: 'late' });
   expect(await lab.untilStatus('early', ({ state }) => state !== undefined)).toMatchObject({ shape: 'fickle' });
   const call = vi.spyOn(KubeClient.prototype, 'call');
@@ -69,7 +69,7 @@ test('a large Workflow causes no API requests while it waits for its queue, and 
   await lab.untilState('early', 'Running');
 });
 
-test('a large Workflow waits for its limit, and then runs', async () => {
+test('a Workflow with a large spec waits for its concurrency limit, and then runs', async () => {
   const limit = { name: 'imports' };
   await create('holder', { task: 'gate', args: ['holder'], limit }, 'Running');
   await create('next', { ...large('open'), limit }, 'WaitingForLimit');
@@ -78,7 +78,7 @@ test('a large Workflow waits for its limit, and then runs', async () => {
   expect(await ttlOf('next')).toBe('24h');
 });
 
-test('a large schedule runs a large template', async () => {
+test('a CronWorkflow with a large spec runs a large WorkflowTemplate', async () => {
   const half = { task: 'fickle', args: [text.slice(0, 300_000), 'half'] };
   lab.open('half');
   await lab.space.create('WorkflowTemplate', 'half', half);
@@ -92,7 +92,7 @@ test('a large schedule runs a large template', async () => {
     .toMatchObject({ status: { conditions: [{ reason: 'Valid' }] } });
 });
 
-test('the default TTL yields to that of a Workflow or its template, and spares Workflows that Argo CD would run again', async () => {
+test('the default TTL applies only if neither a Workflow nor its template sets one, and not to Workflows that Argo CD would recreate', async () => {
   await lab.space.create('WorkflowTemplate', 'kept', { ...small, ttlAfterFinished: '7d' });
   await create('plain', small, 'Succeeded');
   await create('own', { ...small, ttlAfterFinished: '1h' }, 'Succeeded');
@@ -104,7 +104,7 @@ test('the default TTL yields to that of a Workflow or its template, and spares W
   expect(await Promise.all(['plain', 'own', 'templated', 'synced'].map(ttlOf))).toEqual(['24h', '1h', '7d', undefined]);
 });
 
-test('large runs that are suspended or delayed are unloaded, also after a restart and a data loss, and then continue', async () => {
+test("large Workflows that are suspended or delayed are unloaded from the operator's memory, also after a restart or data loss, and later continue", async () => {
   const unload = vi.spyOn(RunEngine.prototype, 'unload');
   const untilUnloaded = async () => {
     const names = () => new Set(unload.mock.calls.map(([{ run }]) => run.settings.run.name));

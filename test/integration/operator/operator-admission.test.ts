@@ -36,14 +36,14 @@ afterAll(async () => {
   await lab.stop();
 });
 
-test("when the operator's memory budget is full, a new Workflow waits as OperatorFull and names the remedy", async () => {
+test('when the operator has no memory left for more Workflows, a new Workflow waits with the reason OperatorFull and names the remedy', async () => {
   const { conditions, home } = await create('early', { task: 'echo', args: [1] }, 'OperatorFull');
   expect(conditions?.[0]?.status).toBe('Unknown');
   expect(conditions?.[0]?.message).toContain('resources.limits.memory');
   expect(home).toBeUndefined();
 });
 
-test('a Workflow that is cancelled while it waits for the memory budget runs its handlers, and no step', async () => {
+test('a Workflow that is cancelled while it waits for operator memory runs its handlers, such as `finally`, but none of its steps', async () => {
   const echo = { task: 'echo' };
   await create('cancelled', { ...echo, linkError: [echo], finally: [echo] }, 'OperatorFull');
   await lab.patch('cancelled', { cancel: true });
@@ -51,7 +51,7 @@ test('a Workflow that is cancelled while it waits for the memory budget runs its
   expect([done, handlers?.map(({ state }) => state)]).toEqual([0, ['Succeeded', 'Succeeded']]);
 });
 
-test('a Workflow that waits for the memory budget is warned if Flux would recreate it after each TTL', async () => {
+test('a Workflow that waits for operator memory gets a warning if Flux would recreate it after each TTL', async () => {
   await lab.cluster.api.expect('POST', collectionPath(resources.workflows, 'full'), {
     apiVersion,
     kind: 'Workflow',
@@ -61,7 +61,7 @@ test('a Workflow that waits for the memory budget is warned if Flux would recrea
   await expect.poll(() => lab.eventsOf('for-ever'), { timeout: 60_000 }).toEqual(['Warning RunsAgainAfterTtl']);
 });
 
-test('another namespace still starts its runs while one has used up its memory budget', async () => {
+test("a namespace still starts its Workflows while another namespace has used up its share of the operator's memory", async () => {
   const quiet = await openTestNamespace(lab.cluster.api, 'quiet', lab.redis.connection(1));
   await quiet.create('TaskQueue', 'default', {});
   await quiet.create('Workflow', 'small', { task: 'echo' });
@@ -70,7 +70,7 @@ test('another namespace still starts its runs while one has used up its memory b
     .toMatchObject({ status: { state: 'Running' } });
 });
 
-test('the next leader counts the started runs against the memory budget, and does not write to waiting Workflows', async () => {
+test('a new leader counts the running Workflows against its memory budget, and does not update the waiting Workflows', async () => {
   const early = () => readObject(lab.cluster.api, 'Workflow', 'full', 'early');
   const before = await early();
   await operator.stop();
@@ -81,14 +81,14 @@ test('the next leader counts the started runs against the memory budget, and doe
   expect(await early()).toEqual(before);
 });
 
-test('Workflows that wait for the memory budget start when a run has ended', async () => {
+test('Workflows that wait for operator memory start when another Workflow has ended', async () => {
   await lab.patch('cancelled', { cancel: false, retryFailed: 1 });
   await expect.poll(() => lab.eventsOf('cancelled'), { timeout: 60_000 }).toContain('Warning OperatorFull');
   await lab.patch('wide-0', { cancel: true });
   for (const name of ['early', 'later', 'cancelled']) expect((await lab.untilState(name, 'Succeeded')).done).toBe(1);
 });
 
-test('runs that wait for a signal free their memory budget, and continue on a signal, a wait limit or a cancel', async () => {
+test('Workflows that wait for a signal free their operator memory, and continue on the signal, a timeout or a cancel', async () => {
   const spec = (wait: object) => ({
     chain: [
       { name: 'model', repeat: { body: { task: 'echo', args: ['kept'], immutable: true }, maxTimes: 4 } },
@@ -119,7 +119,7 @@ test('runs that wait for a signal free their memory budget, and continue on a si
   ]);
 });
 
-test('a waiting Workflow whose queue was deleted does not keep the next one from using freed memory budget', async () => {
+test('a waiting Workflow whose queue was deleted does not keep the next Workflow from using freed operator memory', async () => {
   await create('wide-again', wide, 'Running');
   await lab.space.create('TaskQueue', 'gone', {});
   const group = Array.from({ length: 5_000 }, () => ({ task: 'echo' }));

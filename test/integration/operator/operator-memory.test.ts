@@ -18,7 +18,7 @@ test.for([
   // With this limit, the process aborts if the engine uses the memory budgets of a 1 GiB operator.
   { heap: 'a heap of 48 MiB', heapMib: 48 },
 ])(
-  'an operator with 128 MiB drives and resumes a run with 200 MB of results, with $heap',
+  'an operator with 128 MiB of memory runs and resumes a Workflow with 200 MB of results, with $heap',
   { timeout: 600_000 },
   async ({ heapMib }) => {
     await callRedis(redis.url(), 'FLUSHALL');

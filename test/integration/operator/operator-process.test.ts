@@ -46,7 +46,7 @@ async function ends(child: ChildProcess): Promise<number | null> {
 }
 
 describe('the operator', () => {
-  test('leads, hands over when asked to stop, and is replaced when it is killed', async () => {
+  test('becomes the leader, hands the leadership over when asked to stop, and is replaced when it is killed', async () => {
     const first = await startProcess('pod-1');
     await until('the first leads', 60_000, async () => first.hasLogged('leading') && (await holder()) === 'pod-1');
     const second = await startProcess('pod-2');

@@ -107,7 +107,7 @@ async function pass(step: number): Promise<void> {
   for (const name of names) await lab.untilCalled(`${name}${step + 1}`);
 }
 
-test('operators form no partitions while an operator without partitioning holds the Lease', async () => {
+test('operators do not divide the namespaces among themselves while an operator with partitioning turned off holds the Lease', async () => {
   await startPlain();
   for (const space of spaces) {
     const chain = steps.map((step) => ({ task: 'gate', args: [`${space.name}${step}`], immutable: true }));
@@ -120,7 +120,7 @@ test('operators form no partitions while an operator without partitioning holds 
   expect(await scraped('arpeggio_workflows')).toEqual({ 'pod-1': '', 'pod-2': '' });
 });
 
-test('two operators partition the namespaces once the unpartitioned one has stopped, and namespaces that share a Redis stay together', async () => {
+test('two operators divide the namespaces once the single leader has stopped, and namespaces that share a Redis go to the same operator', async () => {
   await plain?.stop();
   const sizes = async (): Promise<number[]> =>
     Object.values(await readShares()).map((share) => share.split(' ').filter(Boolean).length);
@@ -129,7 +129,7 @@ test('two operators partition the namespaces once the unpartitioned one has stop
   await pass(2);
 });
 
-test('the namespaces are spread when two more operators join, and each operator reports only its own', async () => {
+test('the namespaces are redistributed when two more operators join, and each operator reports only on its own namespaces', async () => {
   await startPods('pod-3', 'pod-4');
   await startPlain();
   await expect
@@ -139,7 +139,7 @@ test('the namespaces are spread when two more operators join, and each operator 
     await expect.poll(() => scraped(metric), patiently).toEqual(await readShares());
 });
 
-test('when the Lease holder is killed, only its namespaces move, and the unpartitioned operator does not lead', async () => {
+test('when the operator that holds the Lease is killed, only its namespaces move, and an operator with partitioning turned off does not lead', async () => {
   const [before, killed] = [await readShares(), await holder()];
   await endPod(killed, 'SIGKILL');
   let after = before;
@@ -152,7 +152,7 @@ test('when the Lease holder is killed, only its namespaces move, and the unparti
   expect(Object.values(after).join(' ').split(' ').toSorted()).toEqual(names.toSorted());
 });
 
-test('each operator keeps the names of its own queues, and leaves those of the others', async () => {
+test("operators that divide the namespaces each store their own queue names in a shared ConfigMap, without overwriting the others' entries", async () => {
   for (const space of spaces) await space.create('TaskQueue', `of-${space.name}`, {});
   const path = `/api/v1/namespaces/${operatorNamespace}/configmaps/${operatorName}-queues`;
   const stored = async (): Promise<unknown> => ((await lab.cluster.api.expect('GET', path)) as { data: object }).data;
@@ -160,7 +160,7 @@ test('each operator keeps the names of its own queues, and leaves those of the o
   await expect.poll(stored, patiently).toEqual(Object.fromEntries(rows));
 });
 
-test('in a rollback, the unpartitioned operator leads only after the last partitioned one stops, and every task has run once', async () => {
+test('on a rollback to a single leader, that operator leads only after the last partitioned operator stops, and every task runs once', async () => {
   const [last = '', ...others] = pods.keys();
   for (const name of others) await endPod(name, 'SIGTERM');
   await expect.poll(readShares, patiently).toEqual({ [last]: names.toSorted().join(' ') });

@@ -102,7 +102,7 @@ describe.each(kinds)('a worker on %s with Celery %s and the pool %s', (place, re
   });
 });
 
-test('a copy of an ended task, which RabbitMQ redelivers after a lost connection, takes no maxInFlight permit', async () => {
+test("a finished task that RabbitMQ redelivers after a lost connection does not count against the queue's `maxInFlight`", async () => {
   const { client, start, send, begun } = await labOn('RabbitMQ', '5.7.0', 'threads', { maxInFlight: 1 });
   await start('pod-a');
   await send('wait', ['one', 'two']);

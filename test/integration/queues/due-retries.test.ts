@@ -18,13 +18,16 @@ const workers: Record<string, (connection: TestConnection) => Promise<{ stop(gra
   },
 };
 
-test.each(Object.entries(workers))('in %s, a due retry goes ahead of later tasks', async (name, start) => {
-  const connection = redis.connection(Object.keys(workers).indexOf(name) + 1);
-  const worker = await start(connection);
-  onTestFinished(async () => {
-    await worker.stop(0);
-  });
-  const source = 'import retrying; print(retrying.count_naps_before_retry(60))';
-  // About seven naps fit into the countdown.
-  expect(Number(await runPython({ app, connection }, source))).toBeLessThan(50);
-});
+test.each(Object.entries(workers))(
+  'in %s, a retry whose countdown has ended runs ahead of tasks that were queued later',
+  async (name, start) => {
+    const connection = redis.connection(Object.keys(workers).indexOf(name) + 1);
+    const worker = await start(connection);
+    onTestFinished(async () => {
+      await worker.stop(0);
+    });
+    const source = 'import retrying; print(retrying.count_naps_before_retry(60))';
+    // About seven naps fit into the countdown.
+    expect(Number(await runPython({ app, connection }, source))).toBeLessThan(50);
+  },
+);

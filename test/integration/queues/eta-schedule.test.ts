@@ -62,7 +62,7 @@ const kinds: readonly Kind[] = [
 ];
 
 test.each(kinds)(
-  'without an operator, Celery $release with $pool on $broker schedules, lists, revokes and runs tasks with an eta',
+  'without an operator, a worker schedules, lists, revokes and runs tasks with an eta (Celery $release, $pool pool, $broker)',
   async (kind) => {
     const at = kinds.indexOf(kind) + 1;
     const { client, connection, python, start, call, resultOf } = lab(kind, `alone${at}`, at);
@@ -91,7 +91,7 @@ test.each(kinds)(
   },
 );
 
-test('tasks that are due together meet the rate limit of their queue', async () => {
+test('tasks whose eta comes at the same moment still obey the rate limit of their queue', async () => {
   const { client, connection, python, start, call } = lab(
     { broker: 'redis', release: '5.7.0', pool: 'threads' },
     'rare',
@@ -105,7 +105,7 @@ test('tasks that are due together meet the rate limit of their queue', async () 
     .toEqual([1, 2]);
 });
 
-describe('the schedule of etas with an operator', () => {
+describe('with an operator, tasks that wait for their eta', () => {
   let cluster: BorrowedCluster;
   let operator: RunningOperator;
   let dataApi: RunningDataApi;
@@ -120,7 +120,7 @@ describe('the schedule of etas with an operator', () => {
     await cluster.stop();
   });
 
-  test.each(['redis', 'rabbit'] as const)('strands no message on %s when no pod runs', async (broker) => {
+  test.each(['redis', 'rabbit'] as const)('are not stranded on %s when no worker pod runs', async (broker) => {
     const name = `eta-${broker}`;
     const kind = { broker, release: '5.7.0', pool: 'threads' } as const;
     const { connection, python, start, call, resultOf } = lab(kind, name, broker === 'redis' ? 8 : 9);
@@ -183,7 +183,7 @@ describe('the schedule of etas with an operator', () => {
   });
 
   test.each(['redis', 'rabbit'] as const)(
-    'makes a pool on %s start one pod to schedule the messages, and more when they are due',
+    'make a WorkerPool on %s start one pod to schedule them, and more pods when they are due',
     async (broker) => {
       const name = `sort-${broker}`;
       const { connection, python } = lab(

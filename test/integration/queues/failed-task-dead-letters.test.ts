@@ -98,7 +98,7 @@ test.each([
   ...inFullRun(['TypeScript', 'RabbitMQ']),
   ['TypeScript', 'Redis'],
 ] as const)(
-  '%s on %s keeps tasks that finally failed as dead letters, up to the limit, and runs them when they are sent again',
+  "a %s worker on %s dead-letters tasks that failed for good, up to the queue's limit, and runs them when they are sent again",
   async (runtime, broker) => {
     const lab = await labOn(runtime, broker === 'RabbitMQ');
     const { queue, other } = lab;

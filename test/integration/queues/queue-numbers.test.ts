@@ -53,7 +53,7 @@ test("a queue's status counts tasks with an eta as scheduled, and counts online 
   await lab.delete('later');
 });
 
-test("a queue's status shows its rates and its oldest wait, including tasks that Workflows hold back", async () => {
+test("a TaskQueue's status shows its throughput and its longest wait, including tasks that Workflows have not yet sent to the broker", async () => {
   const beganMs = Date.now();
   await lab.space.create('Workflow', 'many', gates('slow', 100));
   await lab.untilCalled('slow', 4);
@@ -68,7 +68,7 @@ test("a queue's status shows its rates and its oldest wait, including tasks that
   await expect.poll(async () => (await shown('default')).oldestSince, within).toBeUndefined();
 });
 
-test("a queue's rates and oldest wait are unknown while a worker that reports no counts serves it", async () => {
+test("a TaskQueue's throughput and longest wait are unknown while it is served by a worker that reports no counts", async () => {
   const own = 'nobody';
   await lab.brokerKeys.lpush(own, 'a', 'b');
   await expect.poll(() => shown(own), within).toMatchObject({ waiting: 2, rateOut: '0/m' });
@@ -80,7 +80,7 @@ test("a queue's rates and oldest wait are unknown while a worker that reports no
   await lab.brokerKeys.del('unacked', own);
 });
 
-test("a queue's rates and oldest wait are also reported on RabbitMQ", async () => {
+test("a TaskQueue's status shows its throughput and its longest wait on RabbitMQ", async () => {
   const connection = withBroker(lab.redis.connection(3), rabbit.url);
   const space = await openTestNamespace(lab.cluster.api, 'hare', connection);
   await space.create('TaskQueue', 'default', {});

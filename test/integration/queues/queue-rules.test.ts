@@ -72,7 +72,7 @@ test('maxInFlight applies across all workers, and is restored when Redis has los
   await other.stop('SIGTERM');
 });
 
-test('the preferred pool gets the work first, and the next pool gets it when the preferred one is paused', async () => {
+test('of two WorkerPools on one queue, the preferred pool gets the tasks first, and the other gets them when the preferred pool is paused', async () => {
   await lab.space.create('TaskQueue', 'train', {});
   const autoscaling = { maxReplicas: 2, scaleDownDelay: '1s' };
   await lab.space.create('WorkerPool', 'cpu', { queues: ['train'], image: 'none', autoscaling });
@@ -94,7 +94,7 @@ test('the preferred pool gets the work first, and the next pool gets it when the
   await lab.brokerKeys.del('train');
 });
 
-test('the limits of a TaskQueue are removed with it, even if it was the last one of its connection', async () => {
+test('deleting a TaskQueue removes its limits from Redis, even if it was the last TaskQueue on that Redis', async () => {
   const { api } = lab.cluster;
   const secret = {
     type: 'arpeggio.dev/connection',

@@ -18,8 +18,8 @@ afterAll(async () => {
 });
 beforeEach(() => redis.flushall());
 
-describe('reading the depth of queues', () => {
-  test('counts the messages of all four priorities, only under the prefix', async () => {
+describe('reading queue depths from Redis', () => {
+  test('counts the messages of all four priorities, only under the configured key prefix', async () => {
     for (const [at, key] of queueKeys('gpu').entries()) {
       await redis.lpush(`p:${key}`, ...Array.from({ length: at + 1 }, () => 'x'));
     }
@@ -43,7 +43,7 @@ describe('reading the depth of queues', () => {
     ]);
   });
 
-  test('counts in-flight messages by worker and queue, except those of foreign workers', async () => {
+  test('counts unacknowledged messages by worker and queue, except for workers that Arpeggio does not manage', async () => {
     const uid = '7c9e6679-7425-40de-944b-e07fc1f90ae7';
     const tags = [
       `arp:${uid}.2:gpu:a`,
@@ -62,7 +62,7 @@ describe('reading the depth of queues', () => {
     );
   });
 
-  test('finds each queue that foreign workers serve, also behind many messages of another and behind long ones', async () => {
+  test('finds every queue that unmanaged workers consume, even among many or large unacknowledged messages of another queue', async () => {
     const entry = (queue: string, bytes = 0): string => JSON.stringify([{ body: 'x'.repeat(bytes) }, '', queue]);
     const entries = Array.from({ length: 300 }, (_, at) => [`tag-${at}`, entry('busy', at < 20 ? 10_000 : 0)]);
     const held = Object.fromEntries([...entries, ['tag-last', entry('quiet')]]) as Record<string, string>;
@@ -71,7 +71,7 @@ describe('reading the depth of queues', () => {
     expect(servedElsewhere).toEqual(new Set(['busy', 'quiet']));
   });
 
-  test('reports in-flight messages as unknown when there are too many to scan', async () => {
+  test('reports the number of unacknowledged messages as unknown when there are too many to scan', async () => {
     const pipeline = redis.pipeline();
     for (let i = 0; i <= 20_000; i += 1) pipeline.hset('unacked', `arp:u.1:q:${String(i)}`, '');
     await pipeline.exec();
@@ -80,14 +80,14 @@ describe('reading the depth of queues', () => {
     expect(depths.waiting.get('q')).toBe(0);
   });
 
-  test('reads the lease of the newest process in each pod, and ignores values that are not leases', async () => {
+  test('reads the heartbeat of the newest worker process in each pod, and ignores malformed heartbeats', async () => {
     await redis.mset('arp:i:u1', '2', 'arp:w:u1.1', '{"slots":9,"busy":9}', 'arp:w:u1.2', '{"slots":4,"busy":1}');
     await redis.mset('arp:i:u2', '1', 'arp:i:u3', '1', 'arp:w:u3.1', 'nonsense');
     const { leases } = await readBrokerDepths(redis, '', { queues: [], podUids: ['u1', 'u2', 'u3', 'u4'] });
     expect(leases).toEqual([{ podUid: 'u1', slots: 4, busy: 1 }]);
   });
 
-  test('reports which pods are cordoned, and which workers support cordons', async () => {
+  test('reports which pods are marked to take no more tasks, and which workers support that mark', async () => {
     await new RedisBroker({ client: redis, prefix: 'p:' }).cordon(['u1'], 60_000);
     await redis.mset('p:arp:i:u1', '1', 'p:arp:w:u1.1', '{"slots":4,"busy":1,"canRest":true}');
     const { leases, cordoned } = await readBrokerDepths(redis, 'p:', { queues: [], podUids: ['u1', 'u2'] });
@@ -96,7 +96,7 @@ describe('reading the depth of queues', () => {
     expect(cordoned.get('u1')).toBeGreaterThan(30_000);
   });
 
-  test('sums the held tasks of all shards', async () => {
+  test('adds up the tasks that the operator has not yet sent to the broker, across all its shards', async () => {
     await redis.hset('arp:q:0:gpu', 'run-a', '3', 'run-b', '4');
     await redis.hset('arp:q:255:gpu', 'run-c', '5');
     expect(await readBacklogCounts(redis, '', ['gpu', 'cpu'])).toEqual(

@@ -84,7 +84,7 @@ test.each<readonly [string, string]>([
   ...inFullRun(['Celery', 'RabbitMQ'], ['TypeScript', 'Redis']),
   ['TypeScript', 'RabbitMQ'],
 ])(
-  'a %s worker on %s runs no revoked task, and does not count one against the rate limit',
+  'a %s worker on %s does not run a task that was revoked earlier, nor count that task against the rate limit',
   async (runtime, brokerName) => {
     const connection = withBroker(redis.connection(), brokerName === 'Redis' ? undefined : rabbit.url);
     const { client: brokerClient } = brokerOf(connection);

@@ -16,7 +16,7 @@ test.each<readonly [string, string]>([
   ['pickle', 'RabbitMQ'],
   ...inFullRun(['pickle', 'Redis'], ['msgpack', 'Redis'], ['auth', 'Redis'], ['auth', 'RabbitMQ'], ['secret', 'Redis']),
 ])(
-  'the first worker obeys earlier revokes in %s on %s, but not an earlier shutdown command',
+  'the first worker to start obeys revokes sent while no worker ran, but not an earlier shutdown command (serializer %s, %s)',
   async (serializer, broker) => {
     const lab = await openControlLab(
       withBroker(redis.connection(), broker === 'Redis' ? undefined : rabbit.url),
@@ -44,7 +44,7 @@ app.control.revoke_by_stamped_headers({'method': 'ping'})`);
   },
 );
 
-test('encrypted health checks displace only each other, and why reports the loss', async () => {
+test('when too many encrypted control commands pile up for a pool without pods, a revoke is kept and `kubectl arpeggio why` reports the drops', async () => {
   const lab = await openControlLab(redis.connection(), 'secret');
   const store = new ControlStore(lab.client, lab.prefix);
   await store.addBroadcast({ text: 'a revoke', method: undefined });

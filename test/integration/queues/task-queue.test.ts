@@ -68,7 +68,7 @@ function queue(name: string): { kind: 'TaskQueue'; namespace: string; name: stri
 }
 
 describe('a TaskQueue', () => {
-  test('is ready with a connection, and shows its depth', async () => {
+  test('is ready once it has a connection Secret, and shows its number of waiting tasks', async () => {
     await putSecret({ ...connection, keyPrefix: 'p:', resultKeyPrefix: 'r:' });
     await createQueue('work', { queueName: 'celery' });
     const condition = await untilCondition(cluster.api, { ...queue('work'), reason: 'Ready' });
@@ -85,7 +85,7 @@ describe('a TaskQueue', () => {
     redis.disconnect();
   });
 
-  test('that is paused is named by the Workflows that wait in it, although a pool serves it', async () => {
+  test('that is paused is named as the cause by the Workflows that wait in it, although a WorkerPool serves it', async () => {
     await putSecret(connection);
     await createQueue('closed', { paused: true });
     await create('workerpools', 'WorkerPool', { name: 'all', spec: { queues: ['closed'], replicas: 1 } });
@@ -98,7 +98,7 @@ describe('a TaskQueue', () => {
     );
   });
 
-  test('without a consumer reports that no pool serves it, as do its Workflows, until a pool does', async () => {
+  test('and its Workflows report that no WorkerPool serves the queue, until a pool does', async () => {
     await putSecret(connection);
     await createQueue('lonely');
     await create('workflows', 'Workflow', { name: 'waits', spec: { task: 'x', queue: 'lonely' } });
@@ -188,7 +188,7 @@ describe('a TaskQueue', () => {
       says: /no-such\.localhost/,
     },
   ])(
-    'reports a Secret that $why, and is ready soon after the Secret is fixed',
+    'reports a connection Secret that $why, and is ready soon after the Secret is fixed',
     async ({ data, reason, says, type }) => {
       await putSecret({ ...(data as Record<string, string>) }, type);
       await createQueue('wrong');
@@ -272,7 +272,7 @@ describe('a TaskQueue', () => {
     await own.stop();
   });
 
-  test('may not use a database that another namespace has claimed', async () => {
+  test('may not use a Redis database that another namespace already uses', async () => {
     const redis = brokerKeysOf(connection);
     await redis.set('arp:claim', 'someone-else');
     await putSecret(connection);
@@ -284,7 +284,7 @@ describe('a TaskQueue', () => {
     expect(await redis.get('arp:claim')).toBe(namespace);
   });
 
-  test('may use a database whose namespace is gone', async () => {
+  test('may use a Redis database whose previous namespace was deleted', async () => {
     const redis = brokerKeysOf(connection);
     const short = await openTestNamespace(cluster.api, 'short-lived', connection);
     await short.create('TaskQueue', 'first', {});

@@ -70,7 +70,7 @@ const kinds: readonly (readonly [CeleryRelease, LaunchOptions['pool']])[] = [
 ];
 
 test.each(kinds)(
-  'a pod of %s with the pool %s holds only the messages that it runs',
+  'on RabbitMQ, a Celery %s pod with the %s pool holds only the messages that it is running',
   async (release, pool = 'prefork') => {
     const { client, keys, start, send, begun, read, other } = lab();
     const pod = await start('pod-a', { release, pool, concurrency: 2 });
@@ -88,7 +88,7 @@ test.each(kinds)(
 );
 
 test.each<CeleryRelease>(['5.7.0', ...inFullRun('5.2.7')])(
-  'a pod of %s reports that its processes are still loading',
+  'on RabbitMQ, a Celery %s pod reports that its processes are still initialising',
   async (release) => {
     const { client, start, read } = lab();
     const starting = start('pod-a', { release, env: { SLOW_LOAD: '1' } });
@@ -117,7 +117,7 @@ test("the task of a deleted pod runs in another pod, once the operator has reque
   expect((await read()).taken).toEqual([{ podUid: 'pod-b', incarnation: 1, queue, count: 1 }]);
 });
 
-test('a task that kills its container runs alone and fails after three crashes, while the task that ran beside it succeeds', async () => {
+test('a task that crashes its container is rerun alone and fails after three crashes, while the task that ran beside it succeeds', async () => {
   const { keys, queue, client, broker, start, send, begun } = lab();
   await send(['wait', 'good'], ['kill', 'bad']);
   for (let n = 1; (await server.resultKeys().get('celery-task-meta-bad')) === null; n += 1) {
@@ -146,7 +146,7 @@ test('a task that kills its container runs alone and fails after three crashes, 
   });
 });
 
-test('a cordoned worker finishes its task, and takes no other until the cordon is lifted', async () => {
+test('a worker that the operator marks for removal finishes its task, and takes no other until the mark is lifted', async () => {
   const { client, broker, start, send, begun, read } = lab();
   await start('pod-a', { concurrency: 2 });
   await send(['wait', 'one']);
@@ -162,7 +162,7 @@ test('a cordoned worker finishes its task, and takes no other until the cordon i
 });
 
 test.each<readonly [CeleryRelease, LaunchOptions['pool']]>([['5.7.0', 'prefork'], ...inFullRun(['5.2.7', 'threads'])])(
-  'a busy pod of %s with the pool %s asks Redis only before tasks that need it',
+  'on RabbitMQ, a busy Celery %s pod with the %s pool queries Redis only before the tasks that need a check there',
   async (release, pool = 'prefork') => {
     // First, because ioredis fails if another client's command arrives together with the reply to MONITOR.
     const quiet = server.client();
@@ -222,7 +222,7 @@ test.each<readonly [CeleryRelease, LaunchOptions['pool']]>([['5.7.0', 'prefork']
 
 // Celery before 5.7 forgets its running tasks when the connection breaks.
 test.each<CeleryRelease>(['5.7.0', ...inFullRun('5.2.7')])(
-  'a task of %s runs once although its connection breaks, and a long task is held only by the in-flight record',
+  "a Celery %s task runs once although its RabbitMQ connection breaks, and a long task's message is kept in Redis instead of RabbitMQ",
   async (release) => {
     const { client, keys, queue, broker, start, send, begun, read } = lab();
     const transport = openAmqp({ address: rabbit.address, name: 'test' });
@@ -252,7 +252,7 @@ test.each<CeleryRelease>(['5.7.0', ...inFullRun('5.2.7')])(
   },
 );
 
-test('a long task runs once if its connection broke before it counted as long', async () => {
+test('a long task runs once if its RabbitMQ connection broke before the worker had moved its message to Redis', async () => {
   const { client, keys, start, send, begun, read } = lab();
   await start('pod-a', { concurrency: 2, settings: { holdSeconds: 6 } });
   await send(['wait', 'long']);
@@ -275,7 +275,7 @@ test('a long task runs once if its connection broke before it counted as long', 
 });
 
 test.each(['prefork', 'threads'] as const)(
-  'a task that %s has not begun when the connection breaks runs once',
+  'a task that a Celery %s worker has received but not begun when its RabbitMQ connection breaks runs once',
   async (pool) => {
     const { client, start, send, begun, read } = lab();
     await client.set('open', '1');
@@ -292,7 +292,7 @@ test.each([
   ['5.7.0', 'still runs'],
   ['5.2.7', 'has ended'],
 ] as const)(
-  'a task of %s whose connection broke as it arrived does not begin if its copy %s, but a new call with its id does',
+  'a Celery %s worker that lost its connection as a task arrived skips the task if the redelivered copy %s, but runs a new call with that id',
   async (release, copy) => {
     const { client, queue, other, start, send, begun, read } = lab();
     const link = await openTcpSwitch(rabbit.address.port);
@@ -320,7 +320,7 @@ test.each([
   },
 );
 
-test('a copy that arrives while its task ends in a thread does not run', async () => {
+test('a redelivered copy of a task does not run if it arrives while the original is finishing in a thread', async () => {
   const { client, start, send, begun, read } = lab();
   const pod = await start('pod-a', { pool: 'threads', concurrency: 2, env: { SLOW_END: '1' } });
   await send(['wait', 'one']);
@@ -336,7 +336,7 @@ test('a copy that arrives while its task ends in a thread does not run', async (
   expect(await begun()).toEqual(['one', 'two']);
 });
 
-test("after a fail-over the in-flight record matches the pod's tasks again, and a queue with maxInFlight 1 continues", async () => {
+test('after a Redis fail-over, a pod corrects the list of its unacknowledged tasks in Redis, and a queue with `maxInFlight: 1` continues', async () => {
   const { client, keys, queue, broker, start, send, begun } = lab();
   const book = keys.unackedSet('here:ml:cpu:pod-a.1').unacked;
   await broker.records.setRules(new Map([[queue, { maxInFlight: 1 }]]));
@@ -383,7 +383,7 @@ test('a pod warns before its first task that a task which expires in its queue g
   expect(pod.output()).toMatch(/RabbitMQ deletes a task that expires while it is queued.*PENDING[^]* ready\./);
 });
 
-test('a pod keeps its in-flight record where the operator reads it, whatever the name of the virtual host', async () => {
+test('a pod lists its unacknowledged tasks under the Redis key that the operator reads, whatever the name of the RabbitMQ virtual host', async () => {
   const { start } = lab();
   const name = encodeURIComponent('50 % *?');
   await rabbit.manage('PUT', `/vhosts/${name}`);

@@ -178,7 +178,7 @@ test('killed workers and cut connections lose no task, and only the tasks of kil
   expect(storm.calls().length).toBeGreaterThan(300);
 }, 600_000);
 
-test('the chaos check detects a worker that acknowledges a message before it has recorded it', async () => {
+test('the chaos test detects lost tasks when a deliberately faulty worker acknowledges RabbitMQ messages too early', async () => {
   const storm = await stormOf('hasty', 20, { main: hastyWorker });
   await storm.dieOnce();
   expect(await storm.lost()).not.toEqual([]);

@@ -84,7 +84,7 @@ test('a TaskQueue reports a missing virtual host, and is ready once it exists', 
   await until('Ready');
 });
 
-test('a TaskQueue reports a RabbitMQ queue that drops messages, if the connection names the management API', async () => {
+test("a TaskQueue reports a RabbitMQ queue that is set to drop messages, if the connection Secret has the management API's URL", async () => {
   await rabbit.manage('PUT', '/vhosts/lossy');
   await allow('guest', 'lossy', '.*');
   await rabbit.manage('PUT', '/policies/lossy/short', { pattern: '.*', definition: { 'max-length': 5 } });
@@ -153,7 +153,7 @@ test('a TaskQueue reports an account without permissions, and recreates a delete
   expect(await rabbit.manage('GET', '/queues/bobs/jobs')).toMatchObject({ name: 'jobs' });
 });
 
-describe('tasks in flight finish, and the others wait,', () => {
+describe('with a RabbitMQ fault, running tasks finish and the other tasks wait', () => {
   test.each([
     {
       name: 'while the server has no room on its disk',
@@ -173,7 +173,7 @@ describe('tasks in flight finish, and the others wait,', () => {
       says: ['BrokerUnreachable', /refuses connections: is the server running/],
       end: () => rabbit.restart(),
     },
-  ] as const)('$name', async ({ begin, says: [reason, sentence], end }) => {
+  ] as const)('until the fault ends (fault: $name)', async ({ begin, says: [reason, sentence], end }) => {
     const until = await queueOn('guest:guest', '%2F');
     await until('Ready');
     const own = space;

@@ -61,7 +61,7 @@ with app.connection_for_read() as connection:
   await control.close();
 });
 
-test('the operator finds and revokes tasks of Celery workers, and detects missing tasks and stopping workers', async () => {
+test('on RabbitMQ, the operator finds and revokes the tasks of Celery workers by remote control, and notices missing tasks and stopping workers', async () => {
   const left = vi.fn();
   workers.subscribeToShutdowns({ left, missed: () => undefined });
   await redis.client().zadd(keys.marked, 1, 'cancelled before');
@@ -88,7 +88,7 @@ test('the operator finds and revokes tasks of Celery workers, and detects missin
   });
 });
 
-test("a canvas stays in RabbitMQ until the operator removes it, and its client's revoke reaches the operator", async () => {
+test("a canvas that a client sent stays in RabbitMQ until the operator removes it, and the client's revoke reaches the operator", async () => {
   const options = { transport, questions: workers.questions, client: redis.client(), prefix: 'books:' };
   const [first, second] = [new RabbitCanvases(options), new RabbitCanvases(options)];
   const revoked = vi.fn();

@@ -34,7 +34,7 @@ with app.connection_for_write() as connection:
 `;
 
 describe.each(isFullRun ? rabbitReleases : ['4.2' as const])(
-  "a countdown of Celery's clients over RabbitMQ %s",
+  'a task that a Celery client sends with a countdown over RabbitMQ %s',
   (release) => {
     const rabbit = rabbitFixture(release);
     let transport: AmqpTransport | undefined;

@@ -19,7 +19,7 @@ const redis = redisFixture(() => ({ forOldCelery: true }));
 const rabbit = rabbitFixture();
 const resultOf = (id: string): Promise<string | null> => redis.resultKeys().get(`celery-task-meta-${id}`);
 
-test('a queue is declared with the arguments of its TaskQueue, which reports when they differ', async () => {
+test('a RabbitMQ queue is declared with the arguments in its TaskQueue, and the TaskQueue reports an existing queue with other arguments', async () => {
   const cluster = await borrowCluster();
   const operator = await startTestOperator(cluster.chart);
   onTestFinished(async () => {
@@ -54,7 +54,7 @@ test('a queue is declared with the arguments of its TaskQueue, which reports whe
 });
 
 test.each(['5.7.0', '5.2.7'] as const)(
-  'a pod of Celery %s uses a queue that its app declares with other arguments',
+  'a pod of Celery %s can use an existing RabbitMQ queue although its app declares that queue with other arguments',
   async (release) => {
     const queue = `plain-${release}`;
     await rabbit.manage('PUT', `/queues/VHOST/${queue}`, { durable: true });
@@ -77,7 +77,7 @@ test.each([
   ['without', false],
   ['with', true],
 ])(
-  'a full pod loses no task of a queue that its app declares as auto_delete, and that exists in RabbitMQ %s that flag',
+  'a fully busy pod loses no task of a queue that its app declares as auto_delete, and that exists in RabbitMQ %s that flag',
   async (word, autoDelete) => {
     const queue = `previews-${word}`;
     await rabbit.manage('PUT', `/queues/VHOST/${queue}`, { durable: true, auto_delete: autoDelete });

@@ -112,7 +112,7 @@ test('a waiting task that is cancelled runs in no worker that starts later, whet
   expect(begun.map((call) => (JSON.parse(call) as { at: string }).at)).toEqual(['wanted', 'wanted']);
 });
 
-test('a run whose Redis loses its data sends the running task again, and reports that', async () => {
+test('on RabbitMQ, a Workflow whose Redis loses its data sends the running task again, and reports the data loss', async () => {
   const chain = ['kept', 'next'].map((name) => ({ task: 'gate', args: [name], queue: 'ours' }));
   await space.create('Workflow', 'emptied', { chain });
   await expect.poll(called, within).toContain('kept');

@@ -26,33 +26,36 @@ with Connection(sys.argv[1]) as connection:
     print(json.dumps({name: message.headers[name] for name in ('at', 'big', 'less', 'one', 'part', 'deep', 'timelimit')}))
 `;
 
-describe.each(isFullRun ? rabbitReleases : ['4.2' as const])('headers from Python over RabbitMQ %s', (release) => {
-  const rabbit = rabbitFixture(release);
+describe.each(isFullRun ? rabbitReleases : ['4.2' as const])(
+  'message headers that Python sends over RabbitMQ %s',
+  (release) => {
+    const rabbit = rabbitFixture(release);
 
-  test('keep every digit, and are sent on unchanged', async () => {
-    const python = await celeryPython({});
-    await run(python, ['-c', client, rabbit.url]);
-    const transport = openAmqp({ address: rabbit.address, name: 'test' });
-    const feed = transport.feed(['jobs']);
-    const taken = await feed.take(1);
-    feed.release(taken, 'Done');
-    const decoded = decodeTaskMessage(taken[0]!.text);
-    const headers = decoded.ok ? Object.fromEntries(decoded.value.headers) : {};
-    expect(headers).toEqual({
-      at: '1766509200000',
-      big: '4611686018427387905',
-      less: '-5000000000',
-      one: '1.0',
-      part: '0.25',
-      deep: '{"list":[1,"é",null]}',
+    test('keep every digit of their numbers, and are forwarded unchanged', async () => {
+      const python = await celeryPython({});
+      await run(python, ['-c', client, rabbit.url]);
+      const transport = openAmqp({ address: rabbit.address, name: 'test' });
+      const feed = transport.feed(['jobs']);
+      const taken = await feed.take(1);
+      feed.release(taken, 'Done');
+      const decoded = decodeTaskMessage(taken[0]!.text);
+      const headers = decoded.ok ? Object.fromEntries(decoded.value.headers) : {};
+      expect(headers).toEqual({
+        at: '1766509200000',
+        big: '4611686018427387905',
+        less: '-5000000000',
+        one: '1.0',
+        part: '0.25',
+        deep: '{"list":[1,"é",null]}',
+      });
+      const text = taken[0]!.text.replace(/"timelimit":\[null,null\]/, '"timelimit":[300,200]');
+      expect(await transport.publish([{ queue: 'jobs', priority: 0, text }])).toEqual(['Taken']);
+      const { stdout } = await run(python, ['-c', reader, rabbit.url]);
+      expect(stdout.trim()).toBe(
+        '{"at": 1766509200000, "big": 4611686018427387905, "less": -5000000000, "one": 1.0, "part": 0.25, "deep": {"list": [1, "\\u00e9", null]}, "timelimit": [300, 200]}',
+      );
+      await feed.close();
+      await transport.close();
     });
-    const text = taken[0]!.text.replace(/"timelimit":\[null,null\]/, '"timelimit":[300,200]');
-    expect(await transport.publish([{ queue: 'jobs', priority: 0, text }])).toEqual(['Taken']);
-    const { stdout } = await run(python, ['-c', reader, rabbit.url]);
-    expect(stdout.trim()).toBe(
-      '{"at": 1766509200000, "big": 4611686018427387905, "less": -5000000000, "one": 1.0, "part": 0.25, "deep": {"list": [1, "\\u00e9", null]}, "timelimit": [300, 200]}',
-    );
-    await feed.close();
-    await transport.close();
-  });
-});
+  },
+);

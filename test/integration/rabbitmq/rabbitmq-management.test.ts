@@ -82,7 +82,7 @@ describe.each(isFullRun ? rabbitReleases : ['4.2' as const])('the management cli
   });
 });
 
-test('an old server is asked once about a policy, however many queues have it', async () => {
+test('the RabbitMQ management client asks an old server about a policy only once, however many queues have that policy', async () => {
   const asked: string[] = [];
   const policy = 'lim';
   const server = createServer(({ url = '' }, response) => {

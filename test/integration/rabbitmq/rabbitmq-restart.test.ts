@@ -54,7 +54,7 @@ test('a task that ended just before RabbitMQ was killed does not run again', asy
   expect(await begun()).toEqual(['one', 'two', 'three']);
 });
 
-test('the next task of a chain is sent again if RabbitMQ is killed before it has taken it', async () => {
+test('the next task of a chain is sent again if RabbitMQ is killed before it has accepted the message', async () => {
   await startPod('(wait.si("one") | wait.si("two")).delay()');
   await expect.poll(begun).toEqual(['one']);
   // A server without memory no longer reads what it is sent.
@@ -75,7 +75,7 @@ test('the next task of a chain is sent again if RabbitMQ is killed before it has
   await expect.poll(begun, { timeout: 60_000 }).toEqual(['one', 'two']);
 });
 
-test('a client can send its first canvas during a memory alarm, as with Celery', async () => {
+test('a client can send its first canvas during a RabbitMQ memory alarm, as with plain Celery', async () => {
   await rabbit.ctl('set_vm_memory_high_watermark', 'absolute', '1MB');
   await expect.poll(() => rabbit.ctl('eval', 'rabbit_alarm:get_alarms().')).toContain('memory');
   const source = `

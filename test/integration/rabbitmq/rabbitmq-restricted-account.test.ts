@@ -36,16 +36,16 @@ afterAll(async () => {
   proxy.close();
 });
 
-test('an account without a permission on the probe passes the health check', async () => {
+test('the RabbitMQ health check passes for a restricted account that has no permission on the resource that the check probes', async () => {
   expect(await transport.findFailure()).toBeUndefined();
 });
 
-test('a forbidden queue does not hide the depth of other queues, and does not count as missing', async () => {
+test('a RabbitMQ queue that the account may not access does not hide the depth of other queues, and is not reported as missing', async () => {
   expect(await transport.count(['other', 'shop'])).toEqual(new Map([['shop', { waiting: 0, listeners: 0 }]]));
   await expect(transport.waiting(['other'])).rejects.toMatchObject({ isForbidden: true });
 });
 
-test('a client that may not check the queue for canvases uses it only if Redis has its rules', async () => {
+test('a client that may not check whether the RabbitMQ queue for canvases exists uses it only if the operator has registered it in Redis', async () => {
   await redis.client({ db: 0 }).hset(new BrokerKeys(`arp:amqp:${rabbit.address.vhost}:`).traffic, 'read', '0 0 0 0 1');
   const source = `
 from celery import Celery

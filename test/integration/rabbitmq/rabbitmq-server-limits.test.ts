@@ -71,30 +71,33 @@ const kinds: readonly (readonly [WorkerKind, CeleryRelease | undefined])[] = [
   ),
 ];
 
-test.each(kinds)('a busy and a new worker (%s %s) drain their queue during an alarm', async (kind, release) => {
-  const { start, send, open, begun, connection, resultOf } = lab();
-  const busy = await start(kind, { connection, release });
-  await send('first');
-  await expect.poll(begun, within).toEqual(['first']);
-  await send('second');
-  await send('third', kind === 'TypeScript' ? {} : { task: 'announce' });
-  const endAlarm = await raiseAlarm();
-  const added = await start(kind, { connection, release });
-  await expect.poll(begun, within).toEqual(['first', 'second']);
-  open('first', 'third');
-  await expect.poll(() => resultOf('third'), within).toContain('SUCCESS');
-  open('second');
-  added.child.kill('SIGTERM');
-  await expect.poll(() => added.child.exitCode, within).toBe(0);
-  expect(begun()).toEqual(['first', 'second', 'third']);
+test.each(kinds)(
+  'a busy worker and a newly started worker (%s %s) empty their queue during a RabbitMQ resource alarm',
+  async (kind, release) => {
+    const { start, send, open, begun, connection, resultOf } = lab();
+    const busy = await start(kind, { connection, release });
+    await send('first');
+    await expect.poll(begun, within).toEqual(['first']);
+    await send('second');
+    await send('third', kind === 'TypeScript' ? {} : { task: 'announce' });
+    const endAlarm = await raiseAlarm();
+    const added = await start(kind, { connection, release });
+    await expect.poll(begun, within).toEqual(['first', 'second']);
+    open('first', 'third');
+    await expect.poll(() => resultOf('third'), within).toContain('SUCCESS');
+    open('second');
+    added.child.kill('SIGTERM');
+    await expect.poll(() => added.child.exitCode, within).toBe(0);
+    expect(begun()).toEqual(['first', 'second', 'third']);
 
-  await endAlarm();
-  const ping = `print(*app.control.inspect(timeout=60, pattern='*${busy.podUid}', limit=1).ping() or ['nobody'])`;
-  if (kind !== 'TypeScript') expect(await runPython({ app: gatesApp, connection }, ping)).toContain(busy.podUid);
-});
+    await endAlarm();
+    const ping = `print(*app.control.inspect(timeout=60, pattern='*${busy.podUid}', limit=1).ping() or ['nobody'])`;
+    if (kind !== 'TypeScript') expect(await runPython({ app: gatesApp, connection }, ping)).toContain(busy.podUid);
+  },
+);
 
 test.each([['prefork', '{}'], ...inFullRun(['gevent', '{}'], ['solo', '{"retry": false}'])] as const)(
-  'tasks (%s) that send a task with the options %s end during an alarm, and each message arrives once',
+  'tasks (%s pool) that publish a task with the options %s finish during a RabbitMQ resource alarm, and each message arrives once',
   async (kind, options) => {
     const { start, send, open, begun, connection, resultOf } = lab();
     const operator = republishPorts(connection);
@@ -120,7 +123,7 @@ test.each([['prefork', '{}'], ...inFullRun(['gevent', '{}'], ['solo', '{"retry":
   },
 );
 
-test('a TypeScript worker defers its messages during an alarm, and each arrives once', async () => {
+test('a TypeScript worker postpones publishing during a RabbitMQ resource alarm, and each message arrives once', async () => {
   const { queue, connection } = lab();
   const [worker, operator] = [republishPorts(connection), republishPorts(connection)];
   const publish = publishOrDefer(worker);

@@ -38,17 +38,22 @@ function exampleSpec(): object {
   return objects.find(({ kind }) => kind === 'Workflow')?.spec ?? {};
 }
 
-test.each(['Redis', 'RabbitMQ'])('an example runs on %s with only its Secret changed', async (broker) => {
-  const connection = broker === 'Redis' ? redis.connection(1) : withBroker(redis.connection(2), rabbit.url);
-  const space = await openTestNamespace(cluster.api, `on-${broker.toLowerCase()}`, connection);
-  await space.create('TaskQueue', 'default', {});
-  await space.create('WorkerPool', 'default', { queues: ['default'], image: 'none', replicas: 0 });
-  await space.create('Workflow', 'example', exampleSpec());
-  if (broker === 'RabbitMQ') await untilTasksWait();
-  workers.push(await startWorker({ connection, tasks: join(example, 'tasks.ts'), queues: 'default', podUid: broker }));
-  const ended = { state: 'Succeeded', result: 385 };
-  await expect.poll(() => space.workflowStatus('example')).toMatchObject(ended);
-});
+test.each(['Redis', 'RabbitMQ'])(
+  'an example Workflow runs on %s with only its connection Secret changed',
+  async (broker) => {
+    const connection = broker === 'Redis' ? redis.connection(1) : withBroker(redis.connection(2), rabbit.url);
+    const space = await openTestNamespace(cluster.api, `on-${broker.toLowerCase()}`, connection);
+    await space.create('TaskQueue', 'default', {});
+    await space.create('WorkerPool', 'default', { queues: ['default'], image: 'none', replicas: 0 });
+    await space.create('Workflow', 'example', exampleSpec());
+    if (broker === 'RabbitMQ') await untilTasksWait();
+    workers.push(
+      await startWorker({ connection, tasks: join(example, 'tasks.ts'), queues: 'default', podUid: broker }),
+    );
+    const ended = { state: 'Succeeded', result: 385 };
+    await expect.poll(() => space.workflowStatus('example')).toMatchObject(ended);
+  },
+);
 
 test('without a worker, a task on RabbitMQ waits no longer than its waitLimit, and can be cancelled', async () => {
   const space = await openTestNamespace(cluster.api, 'nobody', withBroker(redis.connection(3), rabbit.url));
@@ -62,7 +67,7 @@ test('without a worker, a task on RabbitMQ waits no longer than its waitLimit, a
   await expect.poll(() => space.workflowStatus('cancelled')).toMatchObject({ state: 'Cancelled' });
 });
 
-test('a map on RabbitMQ sends batches, and stops sending once it exceeds maxFailures', async () => {
+test('a `map` step on RabbitMQ sends its items in batches, and stops sending once more than `maxFailures` have failed', async () => {
   const connection = withBroker(redis.connection(4), rabbit.url);
   const space = await openTestNamespace(cluster.api, 'bounded', connection);
   await space.create('TaskQueue', 'bounded', {});

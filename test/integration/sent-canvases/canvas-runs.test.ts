@@ -55,7 +55,7 @@ async function untilObject(id: string): Promise<void> {
 }
 
 test.each(runKinds)(
-  'a %s run gives its client progress and result, is in the history, and creates no Kubernetes object',
+  "a client's canvas (%s kind) reports progress and result, and appears in the run history, without creating any Kubernetes object",
   async (kind) => {
     const [gate, { Succeeded }] = [`first-${kind}`, await site.store.counts()];
     const canvas = chain(call('gate', 'open'), call('gate', gate));
@@ -79,7 +79,7 @@ test.each(runKinds)(
 );
 
 test.each(runKinds)(
-  'a %s run with a long task gets a Workflow that controls it, and a run that waits in a queue gets none',
+  "a client's canvas (%s kind) gets a Workflow object when a task runs for long, but not while it only waits in a queue",
   async (kind) => {
     const [long, after] = [`long-${kind}`, `after-long-${kind}`];
     const waits = await site.send(call('gate', 'open', { queue: 'nobody' }), { queue: 'curious', kind });
@@ -107,7 +107,7 @@ test.each(runKinds)(
   },
 );
 
-test('a failed run gets its Workflow, whose retry repeats only what failed', async () => {
+test("a client's canvas gets a Workflow object when it fails, and retrying that Workflow repeats only the failed tasks", async () => {
   lab.open('before');
   const id = await site.send(chain(call('gate', 'before'), call('fickle', 'mended')));
   await site.untilEnd(id, 'FAILURE');
@@ -120,25 +120,28 @@ test('a failed run gets its Workflow, whose retry repeats only what failed', asy
   expect((await site.past()).filter(({ summary }) => summary.workflow === nameOf(id))).toHaveLength(1);
 });
 
-test.each(runKinds)('a %s run is cancelled and retried without a Workflow, and gets one on request', async (kind) => {
-  const gate = `steered-${kind}`;
-  const id = await site.send(call('gate', gate), { kind });
-  await lab.untilCalled(gate);
-  expect(await site.kindOf(id)).toBe(kind);
-  await site.store.requestChange(nameOf(id), 'Cancel');
-  await site.untilEnd(id, 'REVOKED');
-  lab.open(gate);
-  await site.store.requestChange(nameOf(id), 'Retry');
-  await site.untilEnd(id, 'SUCCESS');
-  await expect.poll(async () => (await site.store.counts()).Live).toBe(0);
-  expect(await lab.isThere(nameOf(id))).toBe(false);
-  await site.store.requestChange(nameOf(id), 'Workflow');
-  await untilObject(id);
-  expect(await lab.space.workflowStatus(nameOf(id))).toMatchObject({ state: 'Succeeded', round: 1, result: gate });
-  expect(lab.calls(gate)).toHaveLength(2);
-});
+test.each(runKinds)(
+  "a client's canvas (%s kind) can be cancelled and retried without a Workflow object, and gets one on request",
+  async (kind) => {
+    const gate = `steered-${kind}`;
+    const id = await site.send(call('gate', gate), { kind });
+    await lab.untilCalled(gate);
+    expect(await site.kindOf(id)).toBe(kind);
+    await site.store.requestChange(nameOf(id), 'Cancel');
+    await site.untilEnd(id, 'REVOKED');
+    lab.open(gate);
+    await site.store.requestChange(nameOf(id), 'Retry');
+    await site.untilEnd(id, 'SUCCESS');
+    await expect.poll(async () => (await site.store.counts()).Live).toBe(0);
+    expect(await lab.isThere(nameOf(id))).toBe(false);
+    await site.store.requestChange(nameOf(id), 'Workflow');
+    await untilObject(id);
+    expect(await lab.space.workflowStatus(nameOf(id))).toMatchObject({ state: 'Succeeded', round: 1, result: gate });
+    expect(lab.calls(gate)).toHaveLength(2);
+  },
+);
 
-test('a canvas that is too large for a Workflow gets an abridged one at once, and continues under the next leader', async () => {
+test('a canvas that is too large for a Kubernetes object gets an abridged Workflow at once, and continues after a change of leader', async () => {
   await lab.space.create('TaskQueue', 'objects', { canvases: {} });
   const large = { task: 'gate', args: [randomBytes(900_000).toString('hex'), 'open'] };
   const id = await site.send(
@@ -158,7 +161,7 @@ test('a canvas that is too large for a Workflow gets an abridged one at once, an
   await expect.poll(() => site.stored.offloadedUids()).toEqual([]);
 });
 
-test('hidden arguments reach a retry under the next leader, but appear in nothing that a viewer can read', async () => {
+test('arguments hidden by `argsrepr` reach a retry after a change of leader, but appear in nothing that a read-only user can see', async () => {
   const hiding = { argsrepr: '(***)' };
   const id = await site.send(chain(call('gate', 'open'), { ...call('fickle', 'sesame', hiding), immutable: true }));
   const quiet = await site.send(call('gate', 'open', hiding), { kind: 'usual' });
@@ -175,7 +178,7 @@ test('hidden arguments reach a retry under the next leader, but appear in nothin
   expect(JSON.stringify(specs)).not.toContain('sesame');
 });
 
-test('the next leader continues CanvasRuns, and mistakes none for an orphaned run', async () => {
+test('a new operator leader continues the canvases that run without a Workflow object, and deletes none as orphaned', async () => {
   const sendBoth = (canvas: object) => Promise.all(runKinds.map((kind) => site.send(canvas, { kind })));
   const ids = await sendBoth(chain(call('gate', 'across'), call('gate', 'open')));
   const queued = await sendBoth(call('gate', 'open', { queue: 'nobody' }));
@@ -197,7 +200,7 @@ test('the next leader continues CanvasRuns, and mistakes none for an orphaned ru
   for (const id of queued) await site.untilEnd(id, 'REVOKED');
 });
 
-test('the next leader completes an interrupted promotion, and no other Workflow gets the run', async () => {
+test("a new operator leader finishes the interrupted creation of a running canvas's Workflow, and no other Workflow gets that canvas", async () => {
   const id = await site.send(call('gate', 'halfway'), { kind: 'usual' });
   await lab.untilCalled('halfway');
   await operator.stop();
@@ -224,7 +227,7 @@ test('the next leader completes an interrupted promotion, and no other Workflow 
   expect([lab.calls('halfway').length, (await other.workflowStatus(nameOf(id))).runUid]).toEqual([1, undefined]);
 });
 
-test('the next leader completes the takeover of a worker-driven run that the run store has already', async () => {
+test('if the operator stops while taking control of a chain from its workers, the next leader completes this, and each task runs once', async () => {
   const id = await site.send(chain(call('gate', 'between'), call('gate', 'after-between')));
   await lab.untilCalled('between');
   await operator.stop();
@@ -242,7 +245,7 @@ test('the next leader completes the takeover of a worker-driven run that the run
   expect([lab.calls('between').length, lab.calls('after-between').length]).toEqual([1, 1]);
 });
 
-test('a CanvasRun that the leader has loaded survives a loss of all Redis data, and keeps waiting for its TaskQueue', async () => {
+test("a canvas without a Workflow object that is in the operator's memory survives a loss of all Redis data, and keeps waiting for its TaskQueue", async () => {
   const id = await site.send(call('gate', 'open', { queue: 'late' }));
   const stateOf = async () => (await site.store.read(nameOf(id)))?.status?.state;
   await expect.poll(stateOf).toBe('NoQueue');
@@ -253,7 +256,7 @@ test('a CanvasRun that the leader has loaded survives a loss of all Redis data, 
   await site.untilEnd(id, 'SUCCESS').finally(() => worker.stop('SIGKILL'));
 });
 
-test('after a data loss, a run still uses its hidden arguments, but its retry ends as Invalid', async () => {
+test('after Redis loses its data, a canvas still uses its arguments hidden by `argsrepr`, but a retry after an operator restart ends as Invalid', async () => {
   const hidden = { ...call('fickle', 'lost-secret', { argsrepr: '(***)' }), immutable: true };
   const id = await site.send(chain(call('gate', 'wiped'), hidden), { queue: 'objects' });
   await Promise.all([lab.untilCalled('wiped'), untilObject(id)]);
@@ -267,7 +270,7 @@ test('after a data loss, a run still uses its hidden arguments, but its retry en
   expect(JSON.stringify(await lab.untilState(nameOf(id), 'Invalid'))).toContain('send the canvas again');
 });
 
-test('only a limited number of many failed runs get Workflows, and the others can be found and retried', async () => {
+test('when many canvases fail, only a limited number get Workflow objects, and the others can still be found and retried', async () => {
   const before = (await site.objects()).length;
   const ids = await Promise.all(Array.from({ length: 250 }, () => site.send(call('fickle', 'flood'))));
   for (const id of ids) await site.untilEnd(id, 'FAILURE');
@@ -281,7 +284,7 @@ test('only a limited number of many failed runs get Workflows, and the others ca
   await site.untilEnd(name.replace('canvas-', ''), 'SUCCESS');
 });
 
-test('runs get their Workflows when the last TaskQueue is deleted, and end when their namespace is deleted', async () => {
+test('unfinished canvases get Workflow objects when the last TaskQueue is deleted, and end when their namespace is deleted', async () => {
   const open = async (namespace: string, db: number) => {
     const space = await openTestNamespace(lab.cluster.api, namespace, redis.connection(db));
     await space.create('TaskQueue', 'default', {});
@@ -323,7 +326,7 @@ test('runs get their Workflows when the last TaskQueue is deleted, and end when 
   );
 });
 
-test('on RabbitMQ each canvas runs once while the leader changes', async () => {
+test("on RabbitMQ, each canvas that a client sends runs once while the operator's leader changes", async () => {
   const space = await openTestNamespace(lab.cluster.api, 'rabbit', withBroker(redis.connection(3), rabbit.url));
   await space.create('TaskQueue', 'default', {});
   await space.create('TaskQueue', 'patient', { canvases: { workflowAfter: '1h', maxRunning: 20 } });

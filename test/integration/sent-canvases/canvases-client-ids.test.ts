@@ -47,7 +47,7 @@ async function python(source: string): Promise<unknown> {
   );
 }
 
-test('each member of a wide group keeps its client id, also in a group that never starts', async () => {
+test('each task of a large group keeps the task id that the client chose, even in a group that never starts', async () => {
   const shown = await python(`
 wide = lambda name: group(given(f'{name}{n}', divide.si(n, 1)) for n in range(30))
 send(chain(wide('x'), given('fails', divide.si(1, 0)), wide('y'), given('last', load.si(1))))
@@ -55,7 +55,7 @@ show(ends('x0', 'x29', 'fails', 'y0', 'y29', 'last'))`);
   expect(shown).toEqual([0, 29, ...Array.from({ length: 4 }, () => 'ZeroDivisionError')]);
 });
 
-test('a revoke reaches a running task, a task that no worker has received, and a task that is not sent yet', async () => {
+test("a client's revoke stops a task of a canvas whether the task is running, queued or not yet sent", async () => {
   const shown = await python(`
 send(group(
     chain(given('runs', stuck.si('never')), given('after', load.si(1))),
@@ -71,7 +71,7 @@ show([ends('three', 'runs', 'after', 'waits', 'unsent'), notes.exists('test:call
   expect(shown).toEqual([Array.from({ length: 5 }, () => 'TaskRevokedError'), 0]);
 });
 
-test('the client ids of a canvas get a final state when it is refused, expires, is revoked in its queue, or never gets a run', async () => {
+test("all task ids of a client's canvas get a final state when the canvas is rejected, expires, is revoked in its queue, or never starts", async () => {
   const shown = await python(`
 two = lambda name, **options: chain(given(f'{name}1', load.si(1).set(**options)), given(f'{name}2', load.s()))
 send(two('refused'), {'no_such_setting': 1})

@@ -64,7 +64,7 @@ async function sendNarrow(count: number): Promise<void> {
   }
 }
 
-test('maxRunning holds while the operator gets no watch events for the Workflows that it creates', async () => {
+test("a queue's `maxRunning` limit on canvases holds while the operator gets no watch events for the Workflows that it creates", async () => {
   const { cluster, api } = await openLab();
   await operate(cluster, { kubeConfig: api.kubeConfig });
   await untilLooked();
@@ -85,7 +85,7 @@ test('maxRunning holds while the operator gets no watch events for the Workflows
   expect(await redis.brokerKeys().llen('narrow')).toBe(2);
 });
 
-test('maxRunning holds when the new leader has not yet seen the latest Workflows', async () => {
+test("a queue's `maxRunning` limit on canvases holds when a new leader has not yet seen the latest Workflows", async () => {
   const { cluster, api } = await openLab();
   const first = await operate(cluster);
   await untilLooked();

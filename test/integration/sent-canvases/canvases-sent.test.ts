@@ -55,331 +55,334 @@ async function countQuestions(url: string, method: string): Promise<() => number
   return () => count;
 }
 
-describe.each(['Redis', ...inFullRun('RabbitMQ')])('sent canvases on %s', (broker) => {
-  let worker: CeleryWorker;
-  let space: TestNamespace;
+describe.each(['Redis', ...inFullRun('RabbitMQ')])(
+  'canvases that clients send to the operator through %s',
+  (broker) => {
+    let worker: CeleryWorker;
+    let space: TestNamespace;
 
-  /** What the worker and its clients know of the brokers. */
-  const servers = () => ({
-    app,
-    connection: withBroker(redis.connection(db), broker === 'Redis' ? undefined : rabbit.url),
-  });
-  const db = broker === 'Redis' ? 0 : 1;
+    /** What the worker and its clients know of the brokers. */
+    const servers = () => ({
+      app,
+      connection: withBroker(redis.connection(db), broker === 'Redis' ? undefined : rabbit.url),
+    });
+    const db = broker === 'Redis' ? 0 : 1;
 
-  beforeAll(async () => {
-    space = await openTestNamespace(cluster.api, `canvases-${db}`, servers().connection);
-    await space.create('TaskQueue', 'default', { queueName: 'celery' });
-    await space.create('TaskQueue', 'large', { queueName: 'big' });
-    await space.create('TaskQueue', 'workflows', { canvases: {} });
-    await space.create('TaskQueue', 'narrow', { canvases: { maxRunning: 1, ttlAfterFinished: '1h' } });
-    const settings = ['task.track_started=true', 'task.acks_late=true'];
-    worker = await startCeleryWorker({ ...servers(), queues: ['celery', 'big'], concurrency: 4, settings });
-  });
+    beforeAll(async () => {
+      space = await openTestNamespace(cluster.api, `canvases-${db}`, servers().connection);
+      await space.create('TaskQueue', 'default', { queueName: 'celery' });
+      await space.create('TaskQueue', 'large', { queueName: 'big' });
+      await space.create('TaskQueue', 'workflows', { canvases: {} });
+      await space.create('TaskQueue', 'narrow', { canvases: { maxRunning: 1, ttlAfterFinished: '1h' } });
+      const settings = ['task.track_started=true', 'task.acks_late=true'];
+      worker = await startCeleryWorker({ ...servers(), queues: ['celery', 'big'], concurrency: 4, settings });
+    });
 
-  afterAll(() => worker.stop());
+    afterAll(() => worker.stop());
 
-  /** Runs Python as the web part of the project, and reads the JSON that it prints last. */
-  async function python(lines: readonly string[], release: CeleryRelease = '5.7.0'): Promise<unknown> {
-    const source = ['from flows import *', ...lines].join('\n');
-    return JSON.parse((await runPython({ ...servers(), release }, source)).split('\n').at(-1) ?? '') as unknown;
-  }
+    /** Runs Python as the web part of the project, and reads the JSON that it prints last. */
+    async function python(lines: readonly string[], release: CeleryRelease = '5.7.0'): Promise<unknown> {
+      const source = ['from flows import *', ...lines].join('\n');
+      return JSON.parse((await runPython({ ...servers(), release }, source)).split('\n').at(-1) ?? '') as unknown;
+    }
 
-  const workflowOf = (id: string): Promise<Workflow> =>
-    readObject(cluster.api, 'Workflow', space.name, `canvas-${id}`) as Promise<unknown> as Promise<Workflow>;
+    const workflowOf = (id: string): Promise<Workflow> =>
+      readObject(cluster.api, 'Workflow', space.name, `canvas-${id}`) as Promise<unknown> as Promise<Workflow>;
 
-  test('a client runs a template by its name', async () => {
-    const parameters = [{ name: 'first', type: 'integer' }];
-    await space.create('WorkflowTemplate', 'loading', { parameters, task: 'load', args: [{ $parameter: 'first' }] });
-    const call = "app.send_task('arpeggio.run', ['loading'], {'parameters': {'first': 1}}, queue='workflows')";
-    expect(await python([`show(${call}.get(timeout=60))`])).toBe(100);
-  });
+    test('a client runs a WorkflowTemplate by its name', async () => {
+      const parameters = [{ name: 'first', type: 'integer' }];
+      await space.create('WorkflowTemplate', 'loading', { parameters, task: 'load', args: [{ $parameter: 'first' }] });
+      const call = "app.send_task('arpeggio.run', ['loading'], {'parameters': {'first': 1}}, queue='workflows')";
+      expect(await python([`show(${call}.get(timeout=60))`])).toBe(100);
+    });
 
-  const releases: readonly CeleryRelease[] =
-    broker === 'Redis' ? ['5.7.0', ...inFullRun('5.4.0', '5.2.7')] : ['5.7.0', ...inFullRun('5.2.7')];
-  describe.each(releases)('a canvas that a Celery %s client sends', (release) => {
-    test('runs as a Workflow, shows its progress, and gives its result', async () => {
-      const gate = `train-${release}`;
-      const shown = await python(
-        [
-          `result = app.send_task('arpeggio.run', [chain(load.s(1), group(prep.s(i) for i in range(4)), train.s(gate='${gate}'))], queue='workflows')`,
-          "until(lambda: result.state == 'PROGRESS' and result.info['done'] == 5)",
-          'info = result.info',
-          `open_gate('${gate}')`,
-          'total = result.get(timeout=60)',
-          'children = [child.get(timeout=10) for child in result.children]',
-          'show([result.id, info, total, result.state, sorted(map(str, children))])',
-        ],
-        release,
-      );
-      const [id, ...others] = shown as [string];
-      expect(others).toEqual([{ done: 5, total: 6 }, 406, 'SUCCESS', ['100', '100', '101', '102', '103', '406']]);
-      expect(await workflowOf(id)).toMatchObject({
-        spec: {
-          ttlAfterFinished: '24h',
-          chain: [{ task: 'load', args: [1] }, { group: [{}, {}, {}, {}] }, { task: 'train' }],
-        },
-        status: { state: 'Succeeded', result: 406 },
+    const releases: readonly CeleryRelease[] =
+      broker === 'Redis' ? ['5.7.0', ...inFullRun('5.4.0', '5.2.7')] : ['5.7.0', ...inFullRun('5.2.7')];
+    describe.each(releases)('a canvas that a Celery %s client sends', (release) => {
+      test('runs as a Workflow, shows its progress, and gives its result', async () => {
+        const gate = `train-${release}`;
+        const shown = await python(
+          [
+            `result = app.send_task('arpeggio.run', [chain(load.s(1), group(prep.s(i) for i in range(4)), train.s(gate='${gate}'))], queue='workflows')`,
+            "until(lambda: result.state == 'PROGRESS' and result.info['done'] == 5)",
+            'info = result.info',
+            `open_gate('${gate}')`,
+            'total = result.get(timeout=60)',
+            'children = [child.get(timeout=10) for child in result.children]',
+            'show([result.id, info, total, result.state, sorted(map(str, children))])',
+          ],
+          release,
+        );
+        const [id, ...others] = shown as [string];
+        expect(others).toEqual([{ done: 5, total: 6 }, 406, 'SUCCESS', ['100', '100', '101', '102', '103', '406']]);
+        expect(await workflowOf(id)).toMatchObject({
+          spec: {
+            ttlAfterFinished: '24h',
+            chain: [{ task: 'load', args: [1] }, { group: [{}, {}, {}, {}] }, { task: 'train' }],
+          },
+          status: { state: 'Succeeded', result: 406 },
+        });
       });
     });
-  });
 
-  test('each canvas is taken at once, also when one is sent as soon as the one before has ended', async () => {
-    const shown = await python([
-      "send = lambda i: app.send_task('arpeggio.run', [load.s(i)], queue='workflows')",
-      'show([send(i).get(timeout=60) for i in range(12)])',
-    ]);
-    expect(shown).toEqual(Array.from({ length: 12 }, (_, i) => i * 100));
-  });
-
-  test('tasks go to the queues from @task and task_routes, although the canvas message does not name them', async () => {
-    const shown = await python([
-      "result = app.send_task('arpeggio.run', [chain(load.s(1), heavy.s(), cut.s())], queue='workflows')",
-      'show([result.id, result.get(timeout=60)])',
-    ]);
-    const [id, value] = shown as [string, number];
-    expect(value).toBe(100);
-    expect((await workflowOf(id)).spec).toMatchObject({
-      chain: [
-        { task: 'load', args: [1] },
-        { task: 'heavy', queue: 'large', priority: broker === 'Redis' ? 6 : 3 },
-        { task: 'media.cut', queue: 'large' },
-      ],
-    });
-  });
-
-  test.runIf(broker === 'Redis')(
-    'a canvas waits for a worker that is slow to report the routes of its tasks',
-    async () => {
-      await space.create('TaskQueue', 'own', { queueName: 'fresh' });
-      const env = { FURTHER_TASKS: 'fresh' };
-      const slow = await startCeleryWorker({ ...servers(), queues: ['fresh'], concurrency: 1, env });
-      try {
-        // A worker says that it is there before it listens.
-        const workers = new RedisInspector(brokerOf(redis.connection()));
-        const ping = async () => (await workers.inspect([{ method: 'ping', arguments: {} }])).replies.flat();
-        await expect.poll(ping).toHaveLength(2);
-        const questions = await countQuestions(redis.url(), 'registered');
-        process.kill(slow.pid, 'SIGSTOP');
-        const id = await python([
-          "show(app.send_task('arpeggio.run', [app.signature('fresh', (1,))], queue='workflows').id)",
-        ]);
-        await until('the operator asks again', 60_000, () => Promise.resolve(questions() >= 2));
-        process.kill(slow.pid, 'SIGCONT');
-        expect(await python([`show(app.AsyncResult('${String(id)}').get(timeout=60))`])).toBe(1);
-        expect((await workflowOf(String(id))).spec).toMatchObject({ task: 'fresh', queue: 'own', priority: 6 });
-      } finally {
-        process.kill(slow.pid, 'SIGCONT');
-        await slow.stop();
-      }
-    },
-  );
-
-  test('a task gets the arguments, headers, stamps and priority that Celery itself would send', async () => {
-    const shown = await python([
-      "call = lambda priority: seen.s(1.0, {'b': 2 ** 70, 'a': None, '$result': float('nan')}, '\\ud800', 1e21).set(priority=priority, headers={'source': {'n': [1]}})",
-      "def canvas(): sig = group(call(1), call(9 if app.conf.broker_url.startswith('redis') else 10)); sig.stamp(job='j'); return sig",
-      "sent = app.send_task('arpeggio.run', [canvas()], queue='workflows', headers={'tenant': 'acme'})",
-      'show([sent.get(timeout=60), canvas().delay().get(timeout=60)])',
-    ]);
-    const [ours, native] = shown as [unknown[][], unknown[][]];
-    expect(native.map((each) => each.slice(2))).toEqual(
-      [1, broker === 'Redis' ? 9 : 10].map((priority) => [{ n: [1] }, { job: 'j' }, priority]),
-    );
-    expect(ours).toEqual(native.map((each) => each.with(1, 'acme')));
-  });
-
-  test('a flat chain of fan-outs runs', async () => {
-    const shown = await python([
-      'steps = [step for _ in range(12) for step in (group(load.si(1), load.si(2)), train.s())]',
-      "show(app.send_task('arpeggio.run', [chain(*steps)], queue='workflows').get(timeout=90))",
-    ]);
-    expect(shown).toBe(300);
-  });
-
-  test.runIf(broker === 'Redis')('nothing is stored for a canvas with ignore_result, unless it fails', async () => {
-    const shown = await python([
-      "send = lambda canvas: app.AsyncResult(app.send_task('arpeggio.run', [canvas], queue='narrow', ignore_result=True).id)",
-      // The queue runs one at a time, so the first has ended before the second begins.
-      'good, bad = send(load.s(1)), send(divide.s(1, 0))',
-      "until(lambda: bad.state == 'FAILURE')",
-      'show([good.id, good.state])',
-    ]);
-    const [id = '', state] = shown as readonly string[];
-    expect([(await workflowOf(id)).status?.state, state]).toEqual(['Succeeded', 'PENDING']);
-  });
-
-  test('a failure is raised in the client as Celery raises it', async () => {
-    const shown = await python([
-      "result = app.send_task('arpeggio.run', [chain(load.s(1), divide.s(0))], queue='workflows')",
-      'try: result.get(timeout=60)',
-      "except ZeroDivisionError as error: show([str(error), result.state, 'divide' in result.traceback])",
-    ]);
-    expect(shown).toEqual(['division by zero', 'FAILURE', true]);
-  });
-
-  test('a canvas that cannot become a Workflow fails with an explanation, and the queue continues', async () => {
-    const shown = await python([
-      "results = [app.send_task('arpeggio.run', args, queue='workflows') for args in ([chord([load.s(1)])], [], [load.s(1).set(countdown='soon')])]",
-      "results.append(app.send_task('other', queue='workflows'))",
-      'errors = [result.get(timeout=60, propagate=False) for result in results]',
-      'show([[type(error).__name__, str(error)] for error in errors])',
-    ]);
-    expect(shown).toEqual([
-      ['CanvasError', expect.stringContaining('is a chord without a body')],
-      ['CanvasError', expect.stringContaining('takes one canvas and was given 0 arguments')],
-      ['CanvasError', expect.stringContaining('canvas.options.countdown is not a number')],
-      ['NotRegistered', expect.stringContaining('other')],
-    ]);
-  });
-
-  test.runIf(broker === 'Redis')('a message that is not text becomes a dead letter once', async () => {
-    const shown = await python([
-      'from stored_keys import PREFIX, broker',
-      "broker.lpush(PREFIX + 'workflows', b'\\xff')",
-      "until(lambda: broker.llen(PREFIX + 'workflows') == 0)",
-      "show([load.s(1) and broker.llen(PREFIX +'arp:dead:workflows')])",
-    ]);
-    expect(shown).toEqual([1]);
-  });
-
-  test('a client sees its canvas as revoked when the running Workflow is deleted', async () => {
-    const id = String(
-      await python([
-        "result = app.send_task('arpeggio.run', [stuck.si('deleted')], queue='workflows')",
-        "until(lambda: result.state == 'PROGRESS')",
-        'show(result.id)',
-      ]),
-    );
-    await cluster.api.expect('DELETE', `/apis/arpeggio.dev/v1alpha1/namespaces/${space.name}/workflows/canvas-${id}`);
-    const shown = await python([
-      `result = app.AsyncResult('${id}')`,
-      'error = result.get(timeout=60, propagate=False)',
-      "open_gate('deleted')",
-      'show([result.state, type(error).__name__])',
-    ]);
-    expect(shown).toEqual(['REVOKED', 'TaskRevokedError']);
-  });
-
-  describe("a client's revoke", () => {
-    test('cancels a running canvas', async () => {
+    test('the operator picks up each canvas at once, even one that is sent right after the previous canvas has ended', async () => {
       const shown = await python([
-        "result = app.send_task('arpeggio.run', [chain(stuck.si('revoked'), load.si(1))], queue='workflows')",
-        "until(lambda: notes.exists('test:called:revoked'))",
-        'result.revoke()',
-        "until(lambda: result.state == 'REVOKED')",
-        "open_gate('revoked')",
-        'show([result.id, type(result.get(timeout=60, propagate=False)).__name__])',
+        "send = lambda i: app.send_task('arpeggio.run', [load.s(i)], queue='workflows')",
+        'show([send(i).get(timeout=60) for i in range(12)])',
       ]);
-      const [id = '', error] = shown as readonly string[];
-      expect(error).toBe('TaskRevokedError');
-      await until(
-        'the Workflow is cancelled',
-        60_000,
-        async () => (await workflowOf(id)).status?.state === 'Cancelled',
+      expect(shown).toEqual(Array.from({ length: 12 }, (_, i) => i * 100));
+    });
+
+    test('tasks go to the queues from @task and task_routes, although the canvas message does not name them', async () => {
+      const shown = await python([
+        "result = app.send_task('arpeggio.run', [chain(load.s(1), heavy.s(), cut.s())], queue='workflows')",
+        'show([result.id, result.get(timeout=60)])',
+      ]);
+      const [id, value] = shown as [string, number];
+      expect(value).toBe(100);
+      expect((await workflowOf(id)).spec).toMatchObject({
+        chain: [
+          { task: 'load', args: [1] },
+          { task: 'heavy', queue: 'large', priority: broker === 'Redis' ? 6 : 3 },
+          { task: 'media.cut', queue: 'large' },
+        ],
+      });
+    });
+
+    test.runIf(broker === 'Redis')(
+      'a canvas waits for a worker that is slow to report the routes of its tasks',
+      async () => {
+        await space.create('TaskQueue', 'own', { queueName: 'fresh' });
+        const env = { FURTHER_TASKS: 'fresh' };
+        const slow = await startCeleryWorker({ ...servers(), queues: ['fresh'], concurrency: 1, env });
+        try {
+          // A worker says that it is there before it listens.
+          const workers = new RedisInspector(brokerOf(redis.connection()));
+          const ping = async () => (await workers.inspect([{ method: 'ping', arguments: {} }])).replies.flat();
+          await expect.poll(ping).toHaveLength(2);
+          const questions = await countQuestions(redis.url(), 'registered');
+          process.kill(slow.pid, 'SIGSTOP');
+          const id = await python([
+            "show(app.send_task('arpeggio.run', [app.signature('fresh', (1,))], queue='workflows').id)",
+          ]);
+          await until('the operator asks again', 60_000, () => Promise.resolve(questions() >= 2));
+          process.kill(slow.pid, 'SIGCONT');
+          expect(await python([`show(app.AsyncResult('${String(id)}').get(timeout=60))`])).toBe(1);
+          expect((await workflowOf(String(id))).spec).toMatchObject({ task: 'fresh', queue: 'own', priority: 6 });
+        } finally {
+          process.kill(slow.pid, 'SIGCONT');
+          await slow.stop();
+        }
+      },
+    );
+
+    test('a task gets the arguments, headers, stamps and priority that Celery itself would send', async () => {
+      const shown = await python([
+        "call = lambda priority: seen.s(1.0, {'b': 2 ** 70, 'a': None, '$result': float('nan')}, '\\ud800', 1e21).set(priority=priority, headers={'source': {'n': [1]}})",
+        "def canvas(): sig = group(call(1), call(9 if app.conf.broker_url.startswith('redis') else 10)); sig.stamp(job='j'); return sig",
+        "sent = app.send_task('arpeggio.run', [canvas()], queue='workflows', headers={'tenant': 'acme'})",
+        'show([sent.get(timeout=60), canvas().delay().get(timeout=60)])',
+      ]);
+      const [ours, native] = shown as [unknown[][], unknown[][]];
+      expect(native.map((each) => each.slice(2))).toEqual(
+        [1, broker === 'Redis' ? 9 : 10].map((priority) => [{ n: [1] }, { job: 'j' }, priority]),
       );
+      expect(ours).toEqual(native.map((each) => each.with(1, 'acme')));
     });
 
-    test('keeps a canvas that waits for the limit on live runs from starting', async () => {
-      const ids = await python([
-        "send = lambda gate: app.send_task('arpeggio.run', [stuck.si(gate)], queue='narrow')",
-        "first, second, third = send('one'), send('two'), send('three')",
-        "until(lambda: notes.exists('test:called:one'))",
-        'second.revoke()',
-        ...(broker === 'Redis' ? ["until(lambda: second.state == 'REVOKED' and waiting('narrow') == 1)"] : []),
-        'show([first.id, second.id, third.id])',
-      ]);
-      // RabbitMQ keeps the message until it is the next, and does not count those that the operator has looked at.
-      await expect
-        .poll(() => readObject(cluster.api, 'TaskQueue', space.name, 'narrow'))
-        .toMatchObject({ status: { waiting: broker === 'Redis' ? 1 : 2 } });
+    test('a chain of twelve groups, each followed by a task, runs to its result', async () => {
       const shown = await python([
-        `first, second, third = map(app.AsyncResult, ${JSON.stringify(ids)})`,
-        'left = third.state',
-        "open_gate('one'); open_gate('three')",
-        "show([left, first.get(timeout=60), third.get(timeout=60), second.state, notes.exists('test:called:two')])",
+        'steps = [step for _ in range(12) for step in (group(load.si(1), load.si(2)), train.s())]',
+        "show(app.send_task('arpeggio.run', [chain(*steps)], queue='workflows').get(timeout=90))",
       ]);
-      expect(shown).toEqual(['PENDING', 'one', 'three', 'REVOKED', 0]);
+      expect(shown).toBe(300);
     });
 
-    test('cancels a canvas that waits for its countdown, which blocks no other canvas meanwhile', async () => {
+    test.runIf(broker === 'Redis')('nothing is stored for a canvas with ignore_result, unless it fails', async () => {
       const shown = await python([
-        "later = app.send_task('arpeggio.run', [stuck.si('later')], queue='narrow', countdown=3600)",
-        "until(lambda: later.state == 'PROGRESS')",
-        "open_gate('now')",
-        "now = app.send_task('arpeggio.run', [stuck.si('now')], queue='narrow').get(timeout=60)",
-        'later.revoke()',
-        "until(lambda: later.state == 'REVOKED')",
-        "show([now, notes.exists('test:called:later')])",
+        "send = lambda canvas: app.AsyncResult(app.send_task('arpeggio.run', [canvas], queue='narrow', ignore_result=True).id)",
+        // The queue runs one at a time, so the first has ended before the second begins.
+        'good, bad = send(load.s(1)), send(divide.s(1, 0))',
+        "until(lambda: bad.state == 'FAILURE')",
+        'show([good.id, good.state])',
       ]);
-      expect(shown).toEqual(['now', 0]);
+      const [id = '', state] = shown as readonly string[];
+      expect([(await workflowOf(id)).status?.state, state]).toEqual(['Succeeded', 'PENDING']);
     });
 
-    test('changes nothing after the canvas has ended, and the true state replaces the REVOKED that workers stored', async () => {
+    test('a failure is raised in the client as Celery raises it', async () => {
       const shown = await python([
-        "result = app.send_task('arpeggio.run', [divide.s(1, 0)], queue='workflows')",
-        'result.get(timeout=60, propagate=False)',
-        // As a worker of Celery 5.6 does it.
-        "app.backend.store_result(result.id, None, 'REVOKED')",
-        'result.revoke()',
-        "until(lambda: app.AsyncResult(result.id).state == 'FAILURE')",
-        'show(app.AsyncResult(result.id).state)',
+        "result = app.send_task('arpeggio.run', [chain(load.s(1), divide.s(0))], queue='workflows')",
+        'try: result.get(timeout=60)',
+        "except ZeroDivisionError as error: show([str(error), result.state, 'divide' in result.traceback])",
       ]);
-      expect(shown).toBe('FAILURE');
+      expect(shown).toEqual(['division by zero', 'FAILURE', true]);
     });
-  });
 
-  test("a duplicate message creates one Workflow, and a user's Workflow with the same name is not mistaken for it", async () => {
-    await space.create('Workflow', 'canvas-11111111-1111-4111-8111-111111111111', { task: 'load', args: [1] });
-    const shown = await python([
-      "send = lambda id: app.send_task('arpeggio.run', [stuck.si(id)], queue='workflows', task_id=id)",
-      "twice = [send('any id'), send('any id')]",
-      "until(lambda: waiting('workflows') == 0 and notes.exists('test:called:any id'))",
-      "open_gate('any id')",
-      "taken = send('11111111-1111-4111-8111-111111111111').get(timeout=60, propagate=False)",
-      "show([twice[0].get(timeout=60), notes.llen('test:called:any id'), str(taken)])",
-    ]);
-    expect(shown).toEqual([
-      'any id',
-      1,
-      expect.stringMatching(/a Workflow named canvas-1111\S* already exists and was not created for this canvas/),
-    ]);
-  });
-
-  test('a WorkerPool that would consume the canvas queue is reported', async () => {
-    await space.create('TaskQueue', 'served', { canvases: {} });
-    await space.create('WorkerPool', 'thief', { queues: ['served'], image: 'none', replicas: 0 });
-    const { message } = await untilCondition(cluster.api, {
-      kind: 'TaskQueue',
-      namespace: space.name,
-      name: 'served',
-      type: 'Ready',
-      reason: 'TakenByWorkers',
+    test('a canvas that cannot become a Workflow fails with an explanation, and the queue continues', async () => {
+      const shown = await python([
+        "results = [app.send_task('arpeggio.run', args, queue='workflows') for args in ([chord([load.s(1)])], [], [load.s(1).set(countdown='soon')])]",
+        "results.append(app.send_task('other', queue='workflows'))",
+        'errors = [result.get(timeout=60, propagate=False) for result in results]',
+        'show([[type(error).__name__, str(error)] for error in errors])',
+      ]);
+      expect(shown).toEqual([
+        ['CanvasError', expect.stringContaining('is a chord without a body')],
+        ['CanvasError', expect.stringContaining('takes one canvas and was given 0 arguments')],
+        ['CanvasError', expect.stringContaining('canvas.options.countdown is not a number')],
+        ['NotRegistered', expect.stringContaining('other')],
+      ]);
     });
-    expect(message).toContain('the workers of WorkerPool thief would consume them');
-  });
 
-  test('a restarted operator continues running canvases, takes those that were sent meanwhile, and obeys revokes', async () => {
-    const begun = await python([
-      "results = [app.send_task('arpeggio.run', [stuck.si(gate)], queue='workflows') for gate in ('before', 'unwanted')]",
-      "until(lambda: notes.exists('test:called:before', 'test:called:unwanted') == 2)",
-      "until(lambda: all(result.state == 'PROGRESS' for result in results))",
-      'show([result.id for result in results])',
-    ]);
-    const [before, unwanted] = begun as readonly string[];
-    await operator.stop();
-    const sent = await python([
-      `app.control.revoke('${unwanted}')`,
-      "show(app.send_task('arpeggio.run', [load.s(2)], queue='workflows').id)",
-    ]);
-    operator = await startTestOperator(chart);
-    const results = await python([
-      `until(lambda: app.AsyncResult('${unwanted}').state == 'REVOKED')`,
-      "open_gate('before'); open_gate('unwanted')",
-      `show([app.AsyncResult(id).get(timeout=90) for id in ${JSON.stringify([before, sent])}])`,
-    ]);
-    expect(results).toEqual(['before', 200]);
-    await until('the Workflow is cancelled', 60_000, async () => {
-      return (await workflowOf(unwanted ?? '')).status?.state === 'Cancelled';
+    test.runIf(broker === 'Redis')('a message that is not text is dead-lettered once', async () => {
+      const shown = await python([
+        'from stored_keys import PREFIX, broker',
+        "broker.lpush(PREFIX + 'workflows', b'\\xff')",
+        "until(lambda: broker.llen(PREFIX + 'workflows') == 0)",
+        "show([load.s(1) and broker.llen(PREFIX +'arp:dead:workflows')])",
+      ]);
+      expect(shown).toEqual([1]);
     });
-  });
-});
+
+    test('a client sees its canvas as revoked when the running Workflow is deleted', async () => {
+      const id = String(
+        await python([
+          "result = app.send_task('arpeggio.run', [stuck.si('deleted')], queue='workflows')",
+          "until(lambda: result.state == 'PROGRESS')",
+          'show(result.id)',
+        ]),
+      );
+      await cluster.api.expect('DELETE', `/apis/arpeggio.dev/v1alpha1/namespaces/${space.name}/workflows/canvas-${id}`);
+      const shown = await python([
+        `result = app.AsyncResult('${id}')`,
+        'error = result.get(timeout=60, propagate=False)',
+        "open_gate('deleted')",
+        'show([result.state, type(error).__name__])',
+      ]);
+      expect(shown).toEqual(['REVOKED', 'TaskRevokedError']);
+    });
+
+    describe("a client's revoke", () => {
+      test('cancels a running canvas', async () => {
+        const shown = await python([
+          "result = app.send_task('arpeggio.run', [chain(stuck.si('revoked'), load.si(1))], queue='workflows')",
+          "until(lambda: notes.exists('test:called:revoked'))",
+          'result.revoke()',
+          "until(lambda: result.state == 'REVOKED')",
+          "open_gate('revoked')",
+          'show([result.id, type(result.get(timeout=60, propagate=False)).__name__])',
+        ]);
+        const [id = '', error] = shown as readonly string[];
+        expect(error).toBe('TaskRevokedError');
+        await until(
+          'the Workflow is cancelled',
+          60_000,
+          async () => (await workflowOf(id)).status?.state === 'Cancelled',
+        );
+      });
+
+      test("keeps a canvas from starting that is waiting for the queue's limit on running canvases", async () => {
+        const ids = await python([
+          "send = lambda gate: app.send_task('arpeggio.run', [stuck.si(gate)], queue='narrow')",
+          "first, second, third = send('one'), send('two'), send('three')",
+          "until(lambda: notes.exists('test:called:one'))",
+          'second.revoke()',
+          ...(broker === 'Redis' ? ["until(lambda: second.state == 'REVOKED' and waiting('narrow') == 1)"] : []),
+          'show([first.id, second.id, third.id])',
+        ]);
+        // RabbitMQ keeps the message until it is the next, and does not count those that the operator has looked at.
+        await expect
+          .poll(() => readObject(cluster.api, 'TaskQueue', space.name, 'narrow'))
+          .toMatchObject({ status: { waiting: broker === 'Redis' ? 1 : 2 } });
+        const shown = await python([
+          `first, second, third = map(app.AsyncResult, ${JSON.stringify(ids)})`,
+          'left = third.state',
+          "open_gate('one'); open_gate('three')",
+          "show([left, first.get(timeout=60), third.get(timeout=60), second.state, notes.exists('test:called:two')])",
+        ]);
+        expect(shown).toEqual(['PENDING', 'one', 'three', 'REVOKED', 0]);
+      });
+
+      test('cancels a canvas that waits for its countdown, and that canvas blocks no other meanwhile', async () => {
+        const shown = await python([
+          "later = app.send_task('arpeggio.run', [stuck.si('later')], queue='narrow', countdown=3600)",
+          "until(lambda: later.state == 'PROGRESS')",
+          "open_gate('now')",
+          "now = app.send_task('arpeggio.run', [stuck.si('now')], queue='narrow').get(timeout=60)",
+          'later.revoke()',
+          "until(lambda: later.state == 'REVOKED')",
+          "show([now, notes.exists('test:called:later')])",
+        ]);
+        expect(shown).toEqual(['now', 0]);
+      });
+
+      test('changes nothing after the canvas has ended, and the true state replaces the REVOKED that workers stored', async () => {
+        const shown = await python([
+          "result = app.send_task('arpeggio.run', [divide.s(1, 0)], queue='workflows')",
+          'result.get(timeout=60, propagate=False)',
+          // As a worker of Celery 5.6 does it.
+          "app.backend.store_result(result.id, None, 'REVOKED')",
+          'result.revoke()',
+          "until(lambda: app.AsyncResult(result.id).state == 'FAILURE')",
+          'show(app.AsyncResult(result.id).state)',
+        ]);
+        expect(shown).toBe('FAILURE');
+      });
+    });
+
+    test("a canvas that is sent twice creates one Workflow, and a user's Workflow with the same name is not mistaken for it", async () => {
+      await space.create('Workflow', 'canvas-11111111-1111-4111-8111-111111111111', { task: 'load', args: [1] });
+      const shown = await python([
+        "send = lambda id: app.send_task('arpeggio.run', [stuck.si(id)], queue='workflows', task_id=id)",
+        "twice = [send('any id'), send('any id')]",
+        "until(lambda: waiting('workflows') == 0 and notes.exists('test:called:any id'))",
+        "open_gate('any id')",
+        "taken = send('11111111-1111-4111-8111-111111111111').get(timeout=60, propagate=False)",
+        "show([twice[0].get(timeout=60), notes.llen('test:called:any id'), str(taken)])",
+      ]);
+      expect(shown).toEqual([
+        'any id',
+        1,
+        expect.stringMatching(/a Workflow named canvas-1111\S* already exists and was not created for this canvas/),
+      ]);
+    });
+
+    test('a WorkerPool that would consume the queue from which the operator takes canvases is reported', async () => {
+      await space.create('TaskQueue', 'served', { canvases: {} });
+      await space.create('WorkerPool', 'thief', { queues: ['served'], image: 'none', replicas: 0 });
+      const { message } = await untilCondition(cluster.api, {
+        kind: 'TaskQueue',
+        namespace: space.name,
+        name: 'served',
+        type: 'Ready',
+        reason: 'TakenByWorkers',
+      });
+      expect(message).toContain('the workers of WorkerPool thief would consume them');
+    });
+
+    test('a restarted operator continues running canvases, starts the canvases that were sent while it was down, and obeys revokes', async () => {
+      const begun = await python([
+        "results = [app.send_task('arpeggio.run', [stuck.si(gate)], queue='workflows') for gate in ('before', 'unwanted')]",
+        "until(lambda: notes.exists('test:called:before', 'test:called:unwanted') == 2)",
+        "until(lambda: all(result.state == 'PROGRESS' for result in results))",
+        'show([result.id for result in results])',
+      ]);
+      const [before, unwanted] = begun as readonly string[];
+      await operator.stop();
+      const sent = await python([
+        `app.control.revoke('${unwanted}')`,
+        "show(app.send_task('arpeggio.run', [load.s(2)], queue='workflows').id)",
+      ]);
+      operator = await startTestOperator(chart);
+      const results = await python([
+        `until(lambda: app.AsyncResult('${unwanted}').state == 'REVOKED')`,
+        "open_gate('before'); open_gate('unwanted')",
+        `show([app.AsyncResult(id).get(timeout=90) for id in ${JSON.stringify([before, sent])}])`,
+      ]);
+      expect(results).toEqual(['before', 200]);
+      await until('the Workflow is cancelled', 60_000, async () => {
+        return (await workflowOf(unwanted ?? '')).status?.state === 'Cancelled';
+      });
+    });
+  },
+);

@@ -99,8 +99,8 @@ describe.each([
   { namespace: 'rabbit', queue: 'classic', changesLeader: true },
   // It returns what an operator has held in an order of its own.
   { namespace: 'rabbit', queue: 'quorum', changesLeader: false },
-])('the only maxRunning permit of the queue $queue', ({ namespace, queue, changesLeader }) => {
-  test('keeps other canvases waiting in order, and is lent to the canvases that its run sends', async () => {
+])('a queue that runs one canvas at a time (`maxRunning: 1`, queue $queue)', ({ namespace, queue, changesLeader }) => {
+  test("keeps other canvases waiting in order, but starts the canvases that the running canvas's own tasks send", async () => {
     const { send, read, resultOf, untilState, condition } = clientOf(namespace, queue);
     const gate = (name: string): string => `${queue}-${name}`;
     await send(call(gate('outer')));
@@ -135,7 +135,7 @@ describe.each([
   });
 });
 
-test('worker-driven and nested canvases start while the messages of other runs fill the backpressure limit', async () => {
+test('small canvases and canvases sent by running tasks still start while other canvases fill the limit on total message size', async () => {
   const { send, resultOf, untilState, condition } = clientOf('site', 'heavy');
   await send(long('filling'));
   await lab.untilCalled('filling');
@@ -151,7 +151,7 @@ test('worker-driven and nested canvases start while the messages of other runs f
   lab.open('filling');
 });
 
-describe('when a canvas queue has reached its limit of live Workflows', () => {
+describe("when a queue for clients' canvases has reached its limit of unfinished Workflow objects", () => {
   const client = () => clientOf('site', 'plain');
   const waiting: string[] = [];
   const live = async (): Promise<number> => {
@@ -174,7 +174,7 @@ describe('when a canvas queue has reached its limit of live Workflows', () => {
     { kind: 'the call of a template', canvas: '"named"', end: 'SUCCESS' },
     { kind: 'a canvas that hides arguments', canvas: call('open', { argsrepr: '(***)' }), end: 'SUCCESS' },
     { kind: 'a canvas that fails', canvas: { task: 'fickle', args: ['shut'] }, end: 'FAILURE' },
-  ])('$kind begins at once, and gets its Workflow at its end', async ({ canvas, end }) => {
+  ])('$kind still starts at once, and gets its Workflow object when it ends', async ({ canvas, end }) => {
     const { send, untilState, condition } = client();
     const id = await send(canvas);
     await untilState(id, end);
@@ -182,7 +182,7 @@ describe('when a canvas queue has reached its limit of live Workflows', () => {
     await expect.poll(condition).toBe('True NoneHeld');
   });
 
-  test('a result that its client has forgotten does not come back with the Workflow', async () => {
+  test('a result that the client has removed with `forget()` is not stored again when the canvas gets its Workflow', async () => {
     const { send, untilState, resultOf } = client();
     const id = await send(call('open'));
     await untilState(id, 'SUCCESS');
@@ -192,7 +192,7 @@ describe('when a canvas queue has reached its limit of live Workflows', () => {
     expect(await resultOf(id)).toEqual({});
   });
 
-  test('a run gets its Workflow when another one ends, also from the next leader', async () => {
+  test('a running canvas gets its Workflow when another Workflow ends, also after a change of leader', async () => {
     const { send, untilState } = client();
     const [first, second] = [await send(long('first')), await send(call('second'))];
     await Promise.all([lab.untilCalled('first'), lab.untilCalled('second')]);
@@ -208,7 +208,7 @@ describe('when a canvas queue has reached its limit of live Workflows', () => {
     expect([lab.calls('first').length, lab.calls('second').length]).toEqual([1, 1]);
   });
 
-  test('a policy that refuses one Workflow stops neither its run nor the Workflows of others', async () => {
+  test('an admission policy that rejects one Workflow stops neither that canvas nor the Workflows of other canvases', async () => {
     const { send, untilState } = client();
     const last = await send(call('open', { queue: 'nobody' }));
     await expect.poll(() => lab.isThere(`canvas-${last}`)).toBe(true);
@@ -222,7 +222,7 @@ describe('when a canvas queue has reached its limit of live Workflows', () => {
   });
 });
 
-test('a canvas queue reports when a quota keeps its canvases waiting', async () => {
+test("a TaskQueue for clients' canvases reports when a resource quota keeps its canvases waiting", async () => {
   const { send, untilState, condition } = clientOf('rabbit', 'quorum');
   const [quotas, hard] = ['/api/v1/namespaces/rabbit/resourcequotas', { 'count/workflows.arpeggio.dev': '0' }];
   await lab.cluster.api.expect('POST', quotas, { metadata: { name: 'none' }, spec: { hard } });

@@ -49,7 +49,7 @@ describe.each<CeleryRelease>(['5.7.0', '5.4.0', '5.2.7'])('a canvas of a Celery 
     described = printed.split('\n').map((line) => parseLosslessJson(line) as Described);
   });
 
-  test('has the same result as a Workflow as in native Celery', async () => {
+  test('gives the same result when it runs as a Workflow as in plain Celery', async () => {
     expect(described.length).toBeGreaterThan(20);
     const results = await Promise.all(
       described.map(async ({ name, canvas }) => {
@@ -60,7 +60,7 @@ describe.each<CeleryRelease>(['5.7.0', '5.4.0', '5.2.7'])('a canvas of a Celery 
     expect(results).toEqual(described.map(({ name, result }) => ({ name, state: 'Succeeded', result })));
   });
 
-  test('with 10,000 members in a header is one map', async () => {
+  test("with 10,000 tasks in a chord's header is converted to a single `map` step", async () => {
     const printed = await runPython(
       { release, app, connection: redis.connection() },
       'import canvases\ncanvases.wide(10_000)',

@@ -15,7 +15,9 @@ const app = new URL('../celery/given_ids.py', import.meta.url).pathname;
 const redis = redisFixture();
 const rabbit = rabbitFixture();
 
-test('a worker outside pools runs a canvas with given ids, also when it is sent again', async ({ expect }) => {
+test('a Celery worker outside any WorkerPool runs a canvas with client-chosen task ids, also when the same ids are sent again', async ({
+  expect,
+}) => {
   const worker = await startCeleryWorker({ app, connection: redis.connection(3), queues: ['celery'] });
   const workflows = await CeleryWorkflows.open(redis.connection(3), 'celery');
   try {
@@ -36,7 +38,7 @@ test('a worker outside pools runs a canvas with given ids, also when it is sent 
 describe.each<{ release: CeleryRelease; broker: string; db: number }>([
   { release: '5.2.7', broker: 'Redis', db: 1 },
   { release: '5.7.0', broker: 'RabbitMQ', db: 2 },
-])('ids that a client gave, in a pool of Celery $release on $broker', ({ release, broker, db }) => {
+])('task ids that a client chose for the tasks of a canvas (Celery $release, $broker)', ({ release, broker, db }) => {
   let pod: BoundProcess;
   let workflows: CeleryWorkflows;
   const connection = () =>
@@ -84,7 +86,9 @@ describe.each<{ release: CeleryRelease; broker: string; db: number }>([
     },
   );
 
-  test('get the result of the last replacement task, for which the step waits', async ({ expect }) => {
+  test('get the result of the last replacement task after `self.replace()`, and the Workflow waits for that task', async ({
+    expect,
+  }) => {
     const { ended, driver } = await workflows.startPlan(planWithIds({ task: 'replaced', name: 'r', args: ['r'] }));
     await expect
       .poll(() => slotStateAt(driver.run.view.state.slots, driver.run.plan.names.get('r') ?? 0))
@@ -93,7 +97,7 @@ describe.each<{ release: CeleryRelease; broker: string; db: number }>([
     expect((await ended).result).toBe('"r"');
   });
 
-  test('identify the tasks that a cancel stops', async ({ expect }) => {
+  test('are used to stop the running tasks when the Workflow is cancelled', async ({ expect }) => {
     const spec = {
       chain: [
         { task: 'at_gate', name: 'c', args: ['c'] },
@@ -110,7 +114,9 @@ describe.each<{ release: CeleryRelease; broker: string; db: number }>([
     ]);
   });
 
-  test('may be forgotten by the client while no operator runs', async ({ expect }) => {
+  test('may have their results deleted by the client while no operator runs, and the Workflow still gets the result', async ({
+    expect,
+  }) => {
     const [plan, uid] = [planWithIds({ task: 'at_gate', name: 'f', args: ['f'] }), randomUUID()];
     (await workflows.startPlan(plan, uid)).ended.catch(() => undefined);
     await expect.poll(() => callsOf('f')).toEqual(['f']);

@@ -87,7 +87,7 @@ afterAll(async () => {
 });
 
 describe(`${count} random canvases with random task classes, hooks and options (seed ${seed})`, () => {
-  test('go through Arpeggio, unless they opt out or a hook needs Celery', () => {
+  test('are run by Arpeggio, unless they opt out or use a hook that only plain Celery supports', () => {
     const others = runs.filter(({ installed }) => !installed.mayBeNative);
     expect(others.length).toBeGreaterThan(count / 2);
     expect(others.length).toBeLessThan(count);
@@ -99,7 +99,7 @@ describe(`${count} random canvases with random task classes, hooks and options (
   test.each([
     ['as Workflows', 'installed'],
     ['with workflowAfter, where workers drive the small ones', 'direct'],
-  ] as const)('behave for the app as they do without arpeggio_celery, %s', (_, way) => {
+  ] as const)('behave for the app as they do in plain Celery when Arpeggio runs them %s', (_, way) => {
     const lines = canvases.flatMap((canvas, i) => {
       const { native, [way]: ours } = runs[i]!;
       expect(native.facts['canvas raised']).toBeNull();

@@ -52,7 +52,7 @@ function operatorsStepsOf(text: string, uid: string): RecordMeta['steps'] | unde
   return nativeRunOf({ ...driver, ...sender, canvas, uid, nowMs }).steps;
 }
 
-test(`arpeggio_celery and the operator plan random canvases alike (seed ${seed})`, async () => {
+test(`the Python package arpeggio_celery and the operator compute the same execution plan for random canvases (seed ${seed})`, async () => {
   // The test writes the operator's rule itself, and compares raw keys.
   const [client, keys] = [redis.client({ db: 0 }), new BrokerKeys('')];
   await client.hset(keys.traffic, 'workflows', '0 0 0 1 1');

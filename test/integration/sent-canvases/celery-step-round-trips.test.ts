@@ -36,46 +36,48 @@ describe.each([
     { pool: 'eventlet', db: 10, celery: { requirements: withGreenPools } } as const,
     { pool: 'asyncio', db: 8, celery: { requirements: withGreenPools } } as const,
   ),
-] as const)('the end of a step in the pool $pool', ({ pool, db, celery }) => {
-  const workers: BoundProcess[] = [];
-  // The app reads raw keys, so they have no prefix.
-  const servers = (): CeleryOptions => ({
-    app,
-    ...celery,
-    connection: { broker: redis.url(db), results: redis.url(db + 1) },
-  });
+] as const)(
+  'in a chain whose workers send each next task themselves, finishing a task ($pool pool)',
+  ({ pool, db, celery }) => {
+    const workers: BoundProcess[] = [];
+    // The app reads raw keys, so they have no prefix.
+    const servers = (): CeleryOptions => ({
+      app,
+      ...celery,
+      connection: { broker: redis.url(db), results: redis.url(db + 1) },
+    });
 
-  async function python(source: string): Promise<unknown> {
-    const start = 'from driven import *\nfrom counted_steps import *\narpeggio_celery.install(app, fallback=False)';
-    return JSON.parse(await runPython({ ...servers(), env }, `${start}\n${source}`)) as unknown;
-  }
+    async function python(source: string): Promise<unknown> {
+      const start = 'from driven import *\nfrom counted_steps import *\narpeggio_celery.install(app, fallback=False)';
+      return JSON.parse(await runPython({ ...servers(), env }, `${start}\n${source}`)) as unknown;
+    }
 
-  beforeAll(async () => {
-    const [keys, broker] = [new BrokerKeys(''), redis.client({ db })];
-    await broker.hset(keys.traffic, 'workflows', '0 0 0 0 1');
-    await broker.hset(keys.directRule('workflows'), 'rule', JSON.stringify(rule));
-    await redis.client({ db: db + 1 }).sadd(`${rule.indexPrefix}direct`, 'workflows');
-    const released = { podUid: 'released', queues: ['released'], launcher: releasedLauncher('ecaf97a1') };
-    workers.push(await startLaunched({ ...servers(), podUid: 'pod', pool }));
-    workers.push(await startLaunched({ ...servers(), ...released }));
-    // Opens the connections, and loads the scripts.
-    await python("show(trips_of('', (counted.s(1, '') | counted.s('') | hooked.s())()))");
-  });
-  afterAll(() => Promise.all(workers.map((each) => each.stop())));
+    beforeAll(async () => {
+      const [keys, broker] = [new BrokerKeys(''), redis.client({ db })];
+      await broker.hset(keys.traffic, 'workflows', '0 0 0 0 1');
+      await broker.hset(keys.directRule('workflows'), 'rule', JSON.stringify(rule));
+      await redis.client({ db: db + 1 }).sadd(`${rule.indexPrefix}direct`, 'workflows');
+      const released = { podUid: 'released', queues: ['released'], launcher: releasedLauncher('ecaf97a1') };
+      workers.push(await startLaunched({ ...servers(), podUid: 'pod', pool }));
+      workers.push(await startLaunched({ ...servers(), ...released }));
+      // Opens the connections, and loads the scripts.
+      await python("show(trips_of('', (counted.s(1, '') | counted.s('') | hooked.s())()))");
+    });
+    afterAll(() => Promise.all(workers.map((each) => each.stop())));
 
-  test('takes one round trip, also with a callback, a countdown or the state STARTED', async () => {
-    const shown = await python(`
+    test('takes one round trip to Redis, also with a callback, a countdown or the state STARTED', async () => {
+      const shown = await python(`
 show([
     trips_of('chain', (counted.s({'a': 1}, 'chain') | counted.s('chain') | counted.s('chain'))()),
     trips_of('callback', (counted.s(1, 'callback').set(link=echo.s()) | echo.s())()),
     trips_of('countdown', (counted.s(1, 'countdown') | echo.s().set(countdown=0.1))()),
     trips_of('started', (tracked.s(1, 'started') | echo.s())()),
 ])`);
-    expect(shown).toEqual([[1, 1, 1], [1], [1], [1]]);
-  });
+      expect(shown).toEqual([[1, 1, 1], [1], [1], [1]]);
+    });
 
-  test('is claimed first if a hook, a group, a large value or a patched backend needs Celery’s own order', async () => {
-    const shown = await python(`
+    test("takes extra round trips, to keep Celery's order of writes, if there is a hook, a group, a large value or a patched backend", async () => {
+      const shown = await python(`
 trips = [
     trips_of('hook', (counted.s(1, 'hook') | hooked.s())()),
     trips_of('group', (counted.s(1, 'group') | group(echo.s(), echo.s()))()),
@@ -85,11 +87,11 @@ redact.delay(True).get(timeout=100)
 redacted = (echo.s(1) | echo.s())().get(timeout=100)
 redact.delay(False).get(timeout=100)
 show([[each >= 3 for [each] in trips], redacted])`);
-    expect(shown).toEqual([[true, true, true], '*']);
-  });
+      expect(shown).toEqual([[true, true, true], '*']);
+    });
 
-  test('sends the next step once if the reply of Redis is lost, and not at all after a takeover', async () => {
-    const shown = await python(`
+    test("sends the next task once if Redis's reply is lost, and not at all once the operator has taken control of the chain", async () => {
+      const shown = await python(`
 trips_of('lost reply', (counted.s(1, 'lost reply') | note.s('after'))())
 result = (echo.s('taken') | held.s() | note.s('taken'))()
 notes.blpop('taken:began', 100)
@@ -98,32 +100,33 @@ notes.rpush('taken:open', 1)
 drain()
 stored = app.backend.get_task_meta(result.parent.id)
 show([notes.llen('after'), notes.llen('taken'), claims_of(result), stored['status'], 'arpeggio_cleared' in stored])`);
-    expect(shown).toEqual([1, 0, ['Succeeded', null, null], 'SUCCESS', false]);
-  });
+      expect(shown).toEqual([1, 0, ['Succeeded', null, null], 'SUCCESS', false]);
+    });
 
-  test('sends the next step once if the reply is lost and the record of the run is gone', async () => {
-    const shown = await python(`
+    test("sends the next task once if Redis's reply is lost and the chain's record in Redis is gone", async () => {
+      const shown = await python(`
 keys = ['lost reply and record', 'lost reply without record']
 for key in keys:
     trips_of(key, (counted.s(1, key) | note.s(key))())
 show([notes.llen(key) for key in keys])`);
-    expect(shown).toEqual([1, 1]);
-  });
+      expect(shown).toEqual([1, 1]);
+    });
 
-  test('stays a success if a soft time limit interrupts the wait for the reply', async () => {
-    const shown = await python(`
+    test("still counts as a success if a soft time limit interrupts the wait for Redis's reply", async () => {
+      const shown = await python(`
 result = (counted.s(1, 'time limit').on_error(note.s('errback')) | note.s('limited'))()
 trips_of('time limit', result)
 show([result.parent.state, claims_of(result).count('Succeeded'), notes.llen('limited'), notes.llen('errback')])`);
-    expect(shown).toEqual(['SUCCESS', 2, 1, 0]);
-  });
+      expect(shown).toEqual(['SUCCESS', 2, 1, 0]);
+    });
 
-  test('writes the same bytes as a worker of 0.6.0, with which it shares a run', async () => {
-    const shown = await python(`
+    test('writes the same bytes to Redis as a worker of Arpeggio 0.6.0 that runs other tasks of the same chain', async () => {
+      const shown = await python(`
 shared = chain(invert.s(2), *(invert.s().set(queue=queue) for queue in ('released', 'celery', 'released')))()
 show([shared.get(timeout=100), claims_of(shared), written_by('celery'), written_by('released')])`);
-    const [value, claims, written, ofRelease] = shown as unknown[];
-    expect([value, claims]).toEqual([2, ['Succeeded', 'Succeeded', 'Succeeded', 'Succeeded']]);
-    expect(written).toEqual(ofRelease);
-  });
-});
+      const [value, claims, written, ofRelease] = shown as unknown[];
+      expect([value, claims]).toEqual([2, ['Succeeded', 'Succeeded', 'Succeeded', 'Succeeded']]);
+      expect(written).toEqual(ofRelease);
+    });
+  },
+);

@@ -33,36 +33,40 @@ const rabbit = rabbitFixture();
 describe.each([
   { broker: 'Redis', db: 0, release: '5.7.0', pythonVersion: NEWEST_PYTHON },
   ...inFullRun({ broker: 'RabbitMQ', db: 1, release: '5.2.7', pythonVersion: OLDEST_PYTHON }),
-] as const)('worker-driven runs without an operator, on $broker with Celery $release', (row) => {
-  const { broker, db, release, pythonVersion } = row;
-  let worker: BoundProcess;
-  const servers = (): CeleryOptions => ({
-    app,
-    release,
-    pythonVersion,
-    // The test writes the operator's rule itself, and edits raw keys.
-    connection: withBroker(plainConnection(redis.url(db)), broker === 'Redis' ? undefined : rabbit.url),
-  });
+] as const)(
+  'canvases whose workers send each next task themselves, while no operator runs ($broker, Celery $release)',
+  (row) => {
+    const { broker, db, release, pythonVersion } = row;
+    let worker: BoundProcess;
+    const servers = (): CeleryOptions => ({
+      app,
+      release,
+      pythonVersion,
+      // The test writes the operator's rule itself, and edits raw keys.
+      connection: withBroker(plainConnection(redis.url(db)), broker === 'Redis' ? undefined : rabbit.url),
+    });
 
-  async function python(source: string): Promise<unknown> {
-    const start = 'from driven import *\narpeggio_celery.install(app, fallback=False)';
-    return JSON.parse(await runPython({ ...servers(), env }, `${start}\n${source}`)) as unknown;
-  }
+    async function python(source: string): Promise<unknown> {
+      const start = 'from driven import *\narpeggio_celery.install(app, fallback=False)';
+      return JSON.parse(await runPython({ ...servers(), env }, `${start}\n${source}`)) as unknown;
+    }
 
-  beforeAll(async () => {
-    const vhost = decodeURIComponent(new URL(rabbit.url).pathname.slice(1)) || '/';
-    const keys = new BrokerKeys(broker === 'Redis' ? '' : inFlightKeyPrefix('', { vhost }));
-    const client = redis.client({ db });
-    await client.hset(keys.traffic, 'workflows', '0 0 0 0 1');
-    await client.hset(keys.directRule('workflows'), 'rule', JSON.stringify(rule));
-    await client.sadd(`${rule.indexPrefix}direct`, 'workflows');
-    worker = await startLaunched({ ...servers(), podUid: 'pod' });
-    await python("show(app.connection().default_channel.queue_declare('workflows', durable=True, auto_delete=False))");
-  });
-  afterAll(() => worker.stop());
+    beforeAll(async () => {
+      const vhost = decodeURIComponent(new URL(rabbit.url).pathname.slice(1)) || '/';
+      const keys = new BrokerKeys(broker === 'Redis' ? '' : inFlightKeyPrefix('', { vhost }));
+      const client = redis.client({ db });
+      await client.hset(keys.traffic, 'workflows', '0 0 0 0 1');
+      await client.hset(keys.directRule('workflows'), 'rule', JSON.stringify(rule));
+      await client.sadd(`${rule.indexPrefix}direct`, 'workflows');
+      worker = await startLaunched({ ...servers(), podUid: 'pod' });
+      await python(
+        "show(app.connection().default_channel.queue_declare('workflows', durable=True, auto_delete=False))",
+      );
+    });
+    afterAll(() => worker.stop());
 
-  test('chains, flat chords and callbacks finish, and each step is claimed', async () => {
-    const shown = await python(`
+    test("chains, simple chords and callbacks finish, and each task's success is recorded for the operator", async () => {
+      const shown = await python(`
 results = [each() for each in (
     invert.s(2) | invert.s() | echo.s(),
     chord([echo.s(1), echo.s(2)], echo.s()) | echo.s(),
@@ -73,22 +77,22 @@ results.append((echo.s(3) | echo.s()).apply_async(link=[note.s('called'), note.s
 values = [each.get(timeout=100) for each in results]
 drain()
 show([values, notes.lrange('called', 0, -1), sorted({claim for each in results for claim in claims_of(each)})])`);
-    expect(shown).toEqual([[2, [1, 2], [[0.25, 4], 0], [1, 2], 3], ['[3]', '[3]'], ['Succeeded']]);
-  });
+      expect(shown).toEqual([[2, [1, 2], [[0.25, 4], 0], [1, 2], 3], ['[3]', '[3]'], ['Succeeded']]);
+    });
 
-  test('a failure ends the later ids and calls the errbacks once, also in a header', async () => {
-    const shown = await python(`
+    test("a failure gives the later task ids a final state and calls the errbacks once, also in a chord's header", async () => {
+      const shown = await python(`
 failed = (invert.s(0) | echo.s()).on_error(note.s('of chain'))()
 joined = (echo.s(0) | chord([invert.s(), echo.s()], echo.s().on_error(note.s('of chord'))))()
 until(lambda: failed.ready() and joined.ready())
 drain()
 errors = [type(each.result).__name__ for each in (failed, joined)]
 show([claims_of(failed), claims_of(joined), errors[0], notes.llen('of chain'), notes.llen('of chord')])`);
-    expect(shown).toEqual([['Failed', null], ['Succeeded', 'Failed', 'Succeeded', null], 'ZeroDivisionError', 1, 1]);
-  });
+      expect(shown).toEqual([['Failed', null], ['Succeeded', 'Failed', 'Succeeded', null], 'ZeroDivisionError', 1, 1]);
+    });
 
-  test('each way in which a step ends claims its outcome, and only a success whose claim is granted sends the next step', async () => {
-    const shown = await python(`
+    test('however a task ends, its outcome is recorded, and only a recorded success sends the next task', async () => {
+      const shown = await python(`
 from datetime import datetime, timezone
 firsts = {how: act.s(how) for how in ('retry', 'replace', 'copy', 'unstorable', 'change', 'clear', 'replace by group', 'ignore', 'reject', 'die')}
 firsts['time limit'] = act.s('sleep').set(time_limit=0.5)
@@ -104,24 +108,27 @@ drain()
 stored = lambda result: app.backend.get_task_meta(result.id)
 reports = [stored(results['clear'].parent)['arpeggio_cleared'], stored(results['add'].parent[0])['arpeggio_added']]
 show([{how: [*claims_of(each), each.state] for how, each in results.items()}, reports])`);
-    const [goesOn, fails, stops] = [
-      ['Succeeded', 'Succeeded', 'SUCCESS'],
-      ['Failed', null, 'FAILURE'],
-      ['Stopped', null, 'PENDING'],
-    ];
-    const all = (names: readonly string[], end: unknown) => Object.fromEntries(names.map((name) => [name, end]));
-    expect(shown).toEqual([
-      {
-        ...all(['retry', 'replace', 'copy', 'late'], goesOn),
-        ...all(['time limit', 'unstorable'], fails),
-        ...all(['change', 'clear', 'replace by group', 'ignore', 'reject', 'die', 'expired', 'unknown', 'add'], stops),
-      },
-      ['chain', ['added']],
-    ]);
-  });
+      const [goesOn, fails, stops] = [
+        ['Succeeded', 'Succeeded', 'SUCCESS'],
+        ['Failed', null, 'FAILURE'],
+        ['Stopped', null, 'PENDING'],
+      ];
+      const all = (names: readonly string[], end: unknown) => Object.fromEntries(names.map((name) => [name, end]));
+      expect(shown).toEqual([
+        {
+          ...all(['retry', 'replace', 'copy', 'late'], goesOn),
+          ...all(['time limit', 'unstorable'], fails),
+          ...all(
+            ['change', 'clear', 'replace by group', 'ignore', 'reject', 'die', 'expired', 'unknown', 'add'],
+            stops,
+          ),
+        },
+        ['chain', ['added']],
+      ]);
+    });
 
-  test('after a takeover a step stores its result and sends no next step, and without a run record Celery continues the canvas', async () => {
-    const shown = await python(`
+    test("a worker sends no next task once the operator has taken control, and continues as plain Celery if the canvas's record is gone", async () => {
+      const shown = await python(`
 def ends(key, change, error=False):
     result = (held.s(key, error) | echo.s()).on_error(note.s(key))()
     notes.blpop(f'{key}:began', 100)
@@ -132,37 +139,37 @@ def ends(key, change, error=False):
     return [result.parent.state, len(result.parent.children), result.state, notes.llen(key)]
 take_over = lambda record: notes.hset(record, 'owner', 'Operator')
 show([ends('a', take_over), ends('b', take_over, error=True)[::2], notes.llen('b'), ends('c', notes.delete), ends('edits', take_over)[0]])`);
-    expect(shown).toEqual([
-      ['SUCCESS', 1, 'PENDING', 0],
-      ['FAILURE', 'PENDING'],
-      0,
-      ['SUCCESS', 1, 'SUCCESS', 0],
-      'FAILURE',
-    ]);
-  });
+      expect(shown).toEqual([
+        ['SUCCESS', 1, 'PENDING', 0],
+        ['FAILURE', 'PENDING'],
+        0,
+        ['SUCCESS', 1, 'SUCCESS', 0],
+        'FAILURE',
+      ]);
+    });
 
-  test('a later step keeps the progress under its id, and its hooks run once, after the step before', async () => {
-    const shown = await python(`
+    test('a later task keeps the progress stored under its id, and its hooks run once, after the previous task', async () => {
+      const shown = await python(`
 job = str(uuid4())
 shown = (progress.si(job) | state_of.si().set(task_id=job))()
 hooks = (bind_order.s(42) | hooked.s())()
 show([shown.get(timeout=100), hooks.get(timeout=100), claims_of(hooks)])`);
-    expect(shown).toEqual(['PROGRESS', [42, 1], ['Succeeded', 'Succeeded']]);
-  });
+      expect(shown).toEqual(['PROGRESS', [42, 1], ['Succeeded', 'Succeeded']]);
+    });
 
-  test('the result that a takeover reads outlasts a short result_expires', async () => {
-    const shown = await python(`
+    test('the copies of results that the operator needs to continue a canvas outlast a short `result_expires`', async () => {
+      const shown = await python(`
 result = (echo.s(1) | echo.s())()
 result.get(timeout=100)
 drain()
 run = json.loads(record_of(result)['meta'])['uid'][:13]
 copies = notes.keys(f'celery-task-meta-{run}*')
 show([sum(notes.ttl(key) > 3600 for key in copies), 0 < notes.ttl(f'celery-task-meta-{result.id}') <= 3600])`);
-    expect(shown).toEqual([2, true]);
-  });
+      expect(shown).toEqual([2, true]);
+    });
 
-  test('the operator gets a canvas whose record is refused, and no record stays if publishing raises', async () => {
-    const shown = await python(`
+    test('a canvas that the client may not start itself is queued for the operator, and a failed publish leaves no record in Redis', async () => {
+      const shown = await python(`
 from unittest.mock import patch
 records, waiting = lambda: notes.hlen('${rule.indexPrefix}records'), app.connection().SimpleQueue('workflows').qsize
 before = records()
@@ -175,6 +182,7 @@ notes.srem('${rule.indexPrefix}direct', 'workflows')
 (echo.s(1) | echo.s())()
 until(waiting)
 show([*found, records() - before, waiting()])`);
-    expect(shown).toEqual([0, 0, 1]);
-  });
-});
+      expect(shown).toEqual([0, 0, 1]);
+    });
+  },
+);

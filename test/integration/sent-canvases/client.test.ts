@@ -94,7 +94,7 @@ describe.each(Object.entries(ways))('the TypeScript client, connected by %s', (w
   });
   const echo = () => app.task<typeof own.echo>('echo');
 
-  test('dependsOn and a map within a map run on both runtimes', async () => {
+  test('runs `dependsOn` and a map within a map on both Celery and TypeScript workers', async () => {
     const resize = app.task('images.resize', { queue: 'images' });
     const folders = app
       .task<(names: string[][]) => string[][]>('echo')
@@ -112,7 +112,7 @@ describe.each(Object.entries(ways))('the TypeScript client, connected by %s', (w
     ({ code }) => code.includes('// →') && (way !== 'Kubernetes' || !code.includes('need the broker')),
   );
   test.concurrent.each(runnable)(
-    'each line under $heading in the manual gives its documented result',
+    "gives the documented result for each line of the manual's example under $heading",
     async ({ file, code }) => {
       const { seen } = (await import(join(folder, way, file))) as { seen: [unknown, unknown][] };
       expect(seen).toHaveLength(code.split('// →').length - 1);
@@ -120,7 +120,7 @@ describe.each(Object.entries(ways))('the TypeScript client, connected by %s', (w
     },
   );
 
-  test.concurrent('values reach a task and return unchanged', async () => {
+  test.concurrent('passes values to a task and gets them back unchanged', async () => {
     const value = { z: null, a: [Number.NaN, new Date(5), new Uint8Array([255])], $result: 'x', text: '"\n€' };
     for (const canvas of [echo().s(value).set({ queue: 'default' }), chain(echo().s(value), echo().s())]) {
       const back = await (await canvas.delay()).get();
@@ -128,14 +128,14 @@ describe.each(Object.entries(ways))('the TypeScript client, connected by %s', (w
     }
   });
 
-  test.concurrent('a task gets its headers and its queue, alone and in a canvas', async () => {
+  test.concurrent('sends a task with its headers to its queue, alone and in a canvas', async () => {
     const call = app.task<typeof own.header>('header').s('tenant');
     call.set({ headers: { tenant: 7 }, queue: 'default' });
     expect(await (await call.delay()).get()).toEqual([7, 'default']);
     expect(await (await group(call).delay()).get()).toEqual([[7, 'default']]);
   });
 
-  test.concurrent('a canvas shows its progress to another client, outlasts a timeout, and can be revoked', async ({
+  test.concurrent("shows a canvas's progress to another client, leaves it running after a wait times out, and can revoke it", async ({
     expect,
   }) => {
     const { id } = await chain(echo().s(1), app.task('upload').si(10_000), echo().s()).delay();
@@ -149,18 +149,18 @@ describe.each(Object.entries(ways))('the TypeScript client, connected by %s', (w
     expect(await waiting).toMatchObject({ name: 'TaskFailed', type: 'TaskRevokedError' });
   });
 
-  test.concurrent('an errback receives the failure', async ({ expect }) => {
+  test.concurrent("passes a task's failure to its errback", async ({ expect }) => {
     const file = join(folder, way, 'told');
     await app.task('divide').s(1, 0).linkError(app.task<typeof own.told>('told').s(file)).delay();
     await expect.poll(() => readFileSync(file, 'utf8')).toBe('divide(1,0) raised RangeError: division by zero');
   });
 
-  test.concurrent('a template refuses a wrong value', async () => {
+  test.concurrent('gets an error for a WorkflowTemplate parameter of the wrong type', async () => {
     const result = await app.submit('sum', { x: 1, y: 'two' });
     await expect(result.get()).rejects.toThrow(/y.*integer/);
   });
 
-  test.concurrent('a chain fails with the error of its step, and a run with its deadline', async () => {
+  test.concurrent("raises the error of a chain's failed task, and DeadlineExceeded for a canvas that misses its deadline", async () => {
     const failing = await chain(app.task('divide').s(1, 0), echo().s()).delay();
     await expect(failing.get()).rejects.toMatchObject({ type: 'RangeError', message: 'RangeError: division by zero' });
     const late = await group(echo().s(1)).applyAsync([], { queue: 'default', countdown: 3_600, deadline: 1 });
@@ -172,7 +172,7 @@ describe.each([
   ['Redis', onRedis],
   ['RabbitMQ', onRabbit],
 ] as const)('the TypeScript client on %s', (_broker, servers) => {
-  test('tasks wait for a pool at zero, and a revoked or expired one does not run', async () => {
+  test('leaves tasks waiting while their pool has no pods, and a revoked or expired task does not run later', async () => {
     const echo = clientOf(servers()).task('echo', { queue: 'late' });
     const [kept, revoked] = [await echo.delay(1), await echo.delay(2)];
     const expired = await echo.applyAsync([3], { expires: new Date(0) });
@@ -184,7 +184,7 @@ describe.each([
     for (const each of [revoked, expired]) await expect(each.get()).rejects.toMatchObject({ type: 'TaskRevokedError' });
   });
 
-  test('a canvas that no operator would take is not sent', async () => {
+  test('refuses to send a canvas to a queue from which no operator takes canvases', async () => {
     const echo = clientOf({ ...servers(), canvasQueue: 'flows' }).task('echo');
     await expect(group(echo.s(1)).delay()).rejects.toThrow('no TaskQueue accepts canvases on the queue flows');
     expect(await (await echo.applyAsync([1], { queue: 'default' })).get()).toBe(1);
@@ -212,7 +212,7 @@ test('a client reports a wrong password at once, without revealing it', async ()
     expect(await call().catch(String)).toMatch(/^(?!.*hunter2).*the Redis at .*password/);
 });
 
-test('an account that may not read results gets small ones from the status, and advice for larger ones', async () => {
+test("a client whose account may not read task results gets small results from the Workflow's status, and advice for larger ones", async () => {
   const [namespace, metadata] = ['/namespaces/client-redis', { name: 'web' }];
   const rbac = `/apis/rbac.authorization.k8s.io/v1${namespace}`;
   const rules = [{ apiGroups: ['arpeggio.dev'], resources: ['workflows'], verbs: ['create', 'get'] }];

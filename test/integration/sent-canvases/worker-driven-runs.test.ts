@@ -83,7 +83,7 @@ async function sendSmall(steps: readonly object[], meanwhile?: () => Promise<unk
   return id;
 }
 
-describe('metrics and traces equal those of an operator-driven run', () => {
+describe('a canvas whose workers send each next task themselves has the same metrics and traces as one that the operator drives', () => {
   async function counts(): Promise<ReadonlyMap<string, number>> {
     const text = await (await fetch(`http://127.0.0.1:${String(operator.metricsPort)}/metrics`)).text();
     const series =
@@ -129,14 +129,14 @@ describe('metrics and traces equal those of an operator-driven run', () => {
     { how: 'succeeds after a retry by its worker', last: 'twice', isPromoted: false },
     { how: 'fails', last: 'doomed', isPromoted: false },
     { how: 'gets its Workflow while a task runs', last: 'gate', isPromoted: true },
-  ])('for a worker-driven run that $how', async ({ last, isPromoted }) => {
+  ])('when the canvas $how', async ({ last, isPromoted }) => {
     const usual = await toldOf('usual', last, isPromoted);
     expect(usual.metrics).toMatchObject({ 'arpeggio_task_seconds_count{namespace="small",queue="default"}': 2 });
     expect(await toldOf('small', last, isPromoted)).toEqual(usual);
   });
 });
 
-describe.concurrent('a worker-driven run', () => {
+describe.concurrent('a canvas whose workers send each next task themselves', () => {
   const stands = [
     { is: 'queued', task: 'gate', options: { queue: 'crowded' }, state: 'Queued', calls: 0 },
     { is: 'scheduled', task: 'gate', options: { countdown: 3_600 }, state: 'Scheduled', calls: 0 },
@@ -145,19 +145,26 @@ describe.concurrent('a worker-driven run', () => {
   ];
   const rows = stands.flatMap((stand) => ['cancelled', 'revoked'].map((how) => ({ ...stand, how })));
 
-  test.for(rows)('is $how while its task is $is', async ({ task, options, state, calls, how }, { expect }) => {
-    const [gate, next] = [randomUUID(), randomUUID()];
-    const id = await site.send(chain(call(task, gate, options), call('gate', next)));
-    await lab.untilCalled(gate, calls);
-    await expect
-      .poll(async () => [await site.kindOf(id), (await statusOf(id))?.steps?.[0]?.state])
-      .toEqual(['small', state]);
-    if (how === 'cancelled') await site.store.requestChange(nameOf(id), 'Cancel');
-    else await site.revoke(id);
-    await expect.poll(() => site.resultOf(id)).toMatchObject({ status: 'REVOKED' });
-    await expect.poll(() => statusOf(id)).toMatchObject({ state: 'Cancelled', running: 0, held: 0 });
-    expect([lab.calls(gate).length, lab.calls(next).length, await lab.isThere(nameOf(id))]).toEqual([calls, 0, false]);
-  });
+  test.for(rows)(
+    'can be $how while its task is $is, and runs no further task',
+    async ({ task, options, state, calls, how }, { expect }) => {
+      const [gate, next] = [randomUUID(), randomUUID()];
+      const id = await site.send(chain(call(task, gate, options), call('gate', next)));
+      await lab.untilCalled(gate, calls);
+      await expect
+        .poll(async () => [await site.kindOf(id), (await statusOf(id))?.steps?.[0]?.state])
+        .toEqual(['small', state]);
+      if (how === 'cancelled') await site.store.requestChange(nameOf(id), 'Cancel');
+      else await site.revoke(id);
+      await expect.poll(() => site.resultOf(id)).toMatchObject({ status: 'REVOKED' });
+      await expect.poll(() => statusOf(id)).toMatchObject({ state: 'Cancelled', running: 0, held: 0 });
+      expect([lab.calls(gate).length, lab.calls(next).length, await lab.isThere(nameOf(id))]).toEqual([
+        calls,
+        0,
+        false,
+      ]);
+    },
+  );
 
   test('ends when the client revokes a task that waits for its retry', async ({ expect }) => {
     const taskId = randomUUID();
@@ -169,14 +176,14 @@ describe.concurrent('a worker-driven run', () => {
     expect(lab.calls('after-rest')).toEqual([]);
   });
 
-  test('sends a message again that its queue has lost', async ({ expect }) => {
+  test("has a task's message sent again if the queue has lost it", async ({ expect }) => {
     const id = await sendSmall([call('gate', 'open', { queue: 'leaky' })]);
     await expect.poll(() => site.brokerKeys.del('leaky')).toBe(1);
     await expect.poll(() => site.brokerKeys.rpoplpush('leaky', 'default')).not.toBeNull();
     await expect.poll(() => site.resultOf(id)).toMatchObject({ status: 'SUCCESS', result: 'open' });
   });
 
-  test('is taken over when the TaskQueue of a later step is deleted', async ({ expect }) => {
+  test("passes to the operator's control when the TaskQueue of a later task is deleted", async ({ expect }) => {
     const id = await site.send(
       chain(call('gate', 'open', { countdown: 3_600 }), call('gate', 'open', { queue: 'going' })),
     );
@@ -186,7 +193,7 @@ describe.concurrent('a worker-driven run', () => {
     await expect.poll(() => site.kindOf(id)).toBe('usual');
   });
 
-  test('sends the next step once when a step is delivered twice', async ({ expect }) => {
+  test('sends the next task once when a task is delivered twice', async ({ expect }) => {
     const id = await sendSmall([call('gate', 'open', { queue: 'crowded', priority: 3 }), call('gate', 'successor')]);
     const list = 'crowded\x06\x163';
     await expect.poll(() => site.brokerKeys.llen(list)).toBe(1);
@@ -201,7 +208,7 @@ describe.concurrent('a worker-driven run', () => {
     expect(lab.calls('successor')).toHaveLength(1);
   });
 
-  test('leaves as many results as Celery, and none for tasks that ignore theirs', async ({ expect }) => {
+  test('leaves as many stored results as plain Celery, and none for tasks with `ignore_result`', async ({ expect }) => {
     const ids = [randomUUID(), randomUUID(), randomUUID()];
     const [id, steps] = [randomUUID(), ids.map((task_id) => call('gate', 'open', { task_id }))];
     const headers = new Map([[ignoredResultsHeader, stringifyJson(ids.slice(0, 1))]]);
@@ -219,7 +226,7 @@ describe.concurrent('a worker-driven run', () => {
     await expect.poll(keysOfRun).toEqual([]);
   });
 
-  test('waits for a queue whose key has the wrong type, and blocks no other run', async ({ expect }) => {
+  test('waits for a queue whose Redis key has the wrong type, and blocks no other canvas', async ({ expect }) => {
     const id = await sendSmall([call('gate', 'open', { queue: 'spoiled' })], () =>
       site.brokerKeys.set('spoiled', 'text'),
     );
@@ -231,7 +238,7 @@ describe.concurrent('a worker-driven run', () => {
     await expect.poll(() => site.resultOf(id)).toMatchObject({ status: 'SUCCESS' });
   });
 
-  test('that fails runs its errback once, and its retry repeats only what failed', async ({ expect }) => {
+  test('runs its errback once when it fails, and a retry repeats only the failed tasks', async ({ expect }) => {
     lab.open('told');
     const errback = { link_error: [alone(call('gate', 'told'))] };
     const id = await sendSmall([call('gate', 'told'), call('fickle', 'mended', errback)]);
@@ -244,20 +251,20 @@ describe.concurrent('a worker-driven run', () => {
     expect([lab.calls('told').length, lab.calls('mended').length]).toEqual([2, 2]);
   });
 
-  test.for([20_000, 3_000_000])('passes a result of %i bytes on', async (bytes, { expect }) => {
+  test.for([20_000, 3_000_000])('passes a result of %i bytes to the next task', async (bytes, { expect }) => {
     const id = await sendSmall([alone({ task: 'large', args: [bytes] }), { task: 'measure' }]);
     await expect.poll(() => site.resultOf(id)).toMatchObject({ status: 'SUCCESS', result: [bytes] });
   });
 });
 
-test('a run fails when its task is over its time limit', async () => {
+test("a client's canvas fails when one of its tasks exceeds its time limit", async () => {
   const id = await sendSmall([call('gate', 'never', { time_limit: 1 })]);
   await expect
     .poll(() => site.resultOf(id))
     .toMatchObject({ status: 'FAILURE', result: { exc_type: 'TimeLimitExceeded' } });
 });
 
-test('a countdown survives a change of leader, and its run stays worker-driven', async () => {
+test("a task's countdown survives a change of operator leader, and the workers keep sending the canvas's next tasks themselves", async () => {
   const sentAtMs = Date.now();
   const id = await site.send(chain(call('gate', 'open', { countdown: 3 }), call('gate', 'counted')));
   await expect.poll(() => site.kindOf(id)).toBe('small');
@@ -269,7 +276,7 @@ test('a countdown survives a change of leader, and its run stays worker-driven',
   expect(lab.calls('counted')).toHaveLength(1);
 });
 
-test('the next leader finds that a task began to wait for its retry while no operator ran', async () => {
+test('a new operator leader notices that a task began to wait for its retry while no operator ran', async () => {
   const ids = await Promise.all(
     runKinds.map((kind) => site.send(call('later', 'unheard', { queue: 'nobody' }), { kind })),
   );
@@ -283,7 +290,7 @@ test('the next leader finds that a task began to wait for its retry while no ope
   expect(await Promise.all(ids.map(site.kindOf))).toEqual(runKinds);
 });
 
-test('after a loss of data the workers finish a run as Celery would', async () => {
+test("after Redis loses a canvas's state, the workers finish the canvas as plain Celery would", async () => {
   const id = await site.send(chain(call('gate', 'wiped'), call('gate', 'open')));
   await lab.untilCalled('wiped');
   await site.resultKeys.del(await site.resultKeys.keys('arp:canvas:*'));
@@ -352,7 +359,7 @@ async function runWithoutOperator(
 
 test('chains and chords of a client finish while no operator runs', () => runWithoutOperator(redis.connection(), site));
 
-test('canvases beyond the capacity of the engine wait in Redis, and block none of another queue', async () => {
+test("canvases beyond the operator's memory capacity wait in Redis, and do not block canvases for another queue", async () => {
   await operator.stop();
   await operate({ ARPEGGIO_MEMORY_BYTES: String(128 * 1024 * 1024) });
   for (const queue of ['stuck', 'served']) await lab.space.create('TaskQueue', queue, {});
@@ -369,7 +376,7 @@ test('canvases beyond the capacity of the engine wait in Redis, and block none o
   await site.untilEnd(ids.at(-1) ?? '', 'SUCCESS').finally(() => worker.stop('SIGKILL'));
 });
 
-test('on RabbitMQ workers drive runs through a retry, a change of leader and an outage, and one is cancelled', async () => {
+test('on RabbitMQ, canvases whose workers send each next task themselves survive a retry, a change of leader and an outage, and can be cancelled', async () => {
   const space = await openTestNamespace(lab.cluster.api, 'small-rabbit', withBroker(redis.connection(1), rabbit.url));
   await space.create('TaskQueue', 'default', {});
   await space.create('TaskQueue', 'patient', { canvases: { workflowAfter: '1h' } });
