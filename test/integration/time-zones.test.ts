@@ -28,7 +28,7 @@ afterAll(async () => {
   await cluster.stop();
 });
 
-test('the chart mounts the ConfigMap where Node looks for time zones, beside the files of the history', async () => {
+test("the Helm chart mounts a ConfigMap of time zone data where the operator's Node.js looks for it, and keeps the other mounts", async () => {
   const values = ['--set', 'timeZones.configMap=rules,history.postgresSecret=past'];
   const only = ['--show-only', 'templates/operator/deployment.yaml'];
   const text = await runCommand(cluster.helm, ['template', join(REPOSITORY, 'charts/arpeggio'), ...values, ...only]);
@@ -44,16 +44,19 @@ test('the chart mounts the ConfigMap where Node looks for time zones, beside the
 test.each([
   { files: 'broken', folder: broken, timeZoneEdition: process.versions['tz'], offset: '+01:00' },
   { files: 'newer', folder: join(import.meta.dirname, 'time-zones'), timeZoneEdition: '2999a', offset: '+05:00' },
-])('with $files files a schedule follows and names the edition $timeZoneEdition', async (row) => {
-  const { files, folder, timeZoneEdition, offset } = row;
-  const operator = await startOperatorProcess(cluster.chart, files, { [variable]: folder });
-  onTestFinished(async () => {
-    if (operator.child.kill()) await once(operator.child, 'exit');
-  });
-  await expect
-    .poll(async () => (await readObject(cluster.api, 'CronWorkflow', 'default', 'leap')).status)
-    .toMatchObject({ timeZoneEdition, nextRun: expect.stringContaining(`-02-29T12:00:00${offset}`) as string });
-  const warns = (): boolean =>
-    operator.lines.some(({ msg }) => msg.startsWith('the operator uses its built-in time zone database'));
-  await expect.poll(warns).toBe(files === 'broken');
-});
+])(
+  'with $files time zone files mounted, a CronWorkflow uses and reports version $timeZoneEdition of the time zone database',
+  async (row) => {
+    const { files, folder, timeZoneEdition, offset } = row;
+    const operator = await startOperatorProcess(cluster.chart, files, { [variable]: folder });
+    onTestFinished(async () => {
+      if (operator.child.kill()) await once(operator.child, 'exit');
+    });
+    await expect
+      .poll(async () => (await readObject(cluster.api, 'CronWorkflow', 'default', 'leap')).status)
+      .toMatchObject({ timeZoneEdition, nextRun: expect.stringContaining(`-02-29T12:00:00${offset}`) as string });
+    const warns = (): boolean =>
+      operator.lines.some(({ msg }) => msg.startsWith('the operator uses its built-in time zone database'));
+    await expect.poll(warns).toBe(files === 'broken');
+  },
+);

@@ -55,7 +55,7 @@ describe.each(['WebIdentity', 'Container'] as const)('with object store credenti
     expect([await store.get(place), issuer.issued()]).toEqual([undefined, 2]);
   });
 
-  test('a large value goes from a Celery pod to a TypeScript worker and back', async () => {
+  test('a large result goes through the object store from a Celery pod to a TypeScript worker and back', async () => {
     const issuer = await anIssuer();
     const connection = { ...redis.connection(kind.length), values: `${objects.keys.values}&identity=pod` };
     const [app = '', tasks = ''] = ['celery/large.py', 'tasks'].map((path) => new URL(path, import.meta.url).pathname);
@@ -88,7 +88,7 @@ describe.each(['WebIdentity', 'Container'] as const)('with object store credenti
   });
 });
 
-test('a role that does not trust the pod is reported, and so is a pod without a role', async () => {
+test('access to the object store fails with advice if the AWS role does not trust the pod, or if the pod has no role', async () => {
   const { env } = await anIssuer();
   const stranger = storeOfOperator({ ...env.WebIdentity, AWS_ROLE_ARN: 'another' });
   await expect(stranger.removeRun('run')).rejects.toThrow(
@@ -100,7 +100,7 @@ test('a role that does not trust the pod is reported, and so is a pod without a 
 });
 
 test.each(['results/other-team', 'results/teams', 'results', 'other/team'])(
-  "the operator's identity is not lent to a Secret that names %s",
+  'the operator refuses to use its own cloud identity for an object store path that the administrator has not allowed: %s',
   async (where) => {
     const issuer = await anIssuer();
     const store = storeOfOperator(issuer.env.Container, `s3://${where}?endpoint=${objects.endpoint}`);

@@ -61,7 +61,7 @@ describe.each([
     await Promise.all([pod.stop(0), worker.stop('SIGKILL')]);
   });
 
-  test('exchange large values through the volume', async () => {
+  test('exchange large task results through a shared volume', async () => {
     const queue = 'typescript';
     const make = { task: 'make_text', args: [2], immutable: true };
     const { state, result } = await workflows.run({
@@ -74,22 +74,25 @@ describe.each([
   test.each([
     { maker: 'celery', reader: 'typescript', mebibytes: 4, result: [4 * MIB] },
     { maker: 'typescript', reader: 'celery', mebibytes: 6, result: [[3 * MIB], {}] },
-  ])('$reader reads a value that $maker cached, and a missing value is computed again', async (row) => {
-    const make = { task: 'make_text', args: [row.mebibytes], queue: row.maker, cache: { ttl: '1h' } };
-    const spec = { chain: [make, { task: 'measure', queue: row.reader }] };
-    mkdirSync(join(volume, 'team'), { recursive: true });
-    const folders = (): string[] => readdirSync(join(volume, 'team')).filter((name) => name.startsWith('cache-'));
-    const run = async (): Promise<readonly string[]> => {
-      const before = folders();
-      expect(JSON.parse((await workflows.run(spec)).result)).toEqual(row.result);
-      return folders().filter((name) => !before.includes(name));
-    };
-    const [made = ''] = await run();
-    expect(made).not.toBe('');
-    expect(await run()).toEqual([]);
-    rmSync(join(volume, 'team', made), { recursive: true });
-    expect(await run()).toHaveLength(1);
-  });
+  ])(
+    'a $reader worker reads a large result that a $maker worker cached on the volume, and a deleted result is computed again',
+    async (row) => {
+      const make = { task: 'make_text', args: [row.mebibytes], queue: row.maker, cache: { ttl: '1h' } };
+      const spec = { chain: [make, { task: 'measure', queue: row.reader }] };
+      mkdirSync(join(volume, 'team'), { recursive: true });
+      const folders = (): string[] => readdirSync(join(volume, 'team')).filter((name) => name.startsWith('cache-'));
+      const run = async (): Promise<readonly string[]> => {
+        const before = folders();
+        expect(JSON.parse((await workflows.run(spec)).result)).toEqual(row.result);
+        return folders().filter((name) => !before.includes(name));
+      };
+      const [made = ''] = await run();
+      expect(made).not.toBe('');
+      expect(await run()).toEqual([]);
+      rmSync(join(volume, 'team', made), { recursive: true });
+      expect(await run()).toHaveLength(1);
+    },
+  );
 });
 
 describe.each([
@@ -104,8 +107,8 @@ describe.each([
     start: (connection: TestConnection) =>
       startLaunched({ app, podUid: 'pod-a', connection, env }).then((each) => each.child),
   },
-])('a $kind worker', ({ kind, db, start }) => {
-  test('deletes the values that the operator has left to it, and nothing else', async () => {
+])('a $kind worker with a shared volume for large results', ({ kind, db, start }) => {
+  test('deletes the stored results that the operator has marked for deletion, and nothing else', async () => {
     const folder = join(volume, 'team');
     const [left, needed] = [`${kind}-left`, `${kind}-needed`];
     for (const run of [left, needed]) {
@@ -125,7 +128,7 @@ describe.each([
   });
 });
 
-test('a task whose worker lacks the volume fails with an error that says so', async () => {
+test('a task whose worker has not mounted the volume for large results fails with an error that says so', async () => {
   const connection = connectionOf(4);
   const nowhere = { ARPEGGIO_VALUES_PATH: join(volume, 'nowhere') };
   const pod = await startLaunched({ app, podUid: 'pod-a', connection, env: nowhere });
@@ -137,7 +140,7 @@ test('a task whose worker lacks the volume fails with an error that says so', as
   await pod.stop(0);
 });
 
-test('a Celery worker reports a full volume, and the failure names it in place of the time limit', async () => {
+test('a Celery task that cannot store its large result fails with an error about the full volume, not about its time limit', async () => {
   const connection = connectionOf(5);
   const full = { app: join(REPOSITORY, 'test/cluster/waits/waits.py'), env: { ...env, VOLUME_IS_FULL: '1' } };
   const pod = await startLaunched({ ...full, podUid: 'pod-a', connection });
@@ -156,7 +159,7 @@ test('a Celery worker reports a full volume, and the failure names it in place o
   }
 });
 
-test('a TypeScript worker reports a broken volume, and clears the report when the volume works again', async () => {
+test('a TypeScript worker reports a broken volume for large results, and clears the report when the volume works again', async () => {
   const mountPath = join(volume, 'mounted-later');
   const connection = connectionOf(6);
   const worker = await startWorker({

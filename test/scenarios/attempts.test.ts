@@ -26,7 +26,7 @@ function queuesAsked(world: RunWorld): string[] {
 }
 
 describe('the attempts of a task that fails, is lost or waits too long', () => {
-  test('count against a separate limit for each cause, and only a failure escalates to the other queue', async () => {
+  test('count against a separate retry limit for each cause, and only a failure moves the task to the `escalateTo` queue', async () => {
     const world = new RunWorld();
     const asked = queuesAsked(world);
     const retry = { maxRetries: 2, backoff: '1s', jitter: false, escalateTo: 'large' };
@@ -74,7 +74,7 @@ describe('the attempts of a task that fails, is lost or waits too long', () => {
     expect(ids.size).toBe(3);
   });
 
-  test('are retried after a failure but not after a loss, with onLost: Fail', async () => {
+  test('are retried after a failure but not after the loss of a worker, with `onLost: Fail`', async () => {
     const retry = { maxRetries: 1, backoff: '1s', jitter: false, onLost: 'Fail' };
     const { world, driver } = await begun({ task: 'a', retry });
     await world.fail(world.take());
@@ -85,7 +85,7 @@ describe('the attempts of a task that fails, is lost or waits too long', () => {
     expect(status.failures).toMatchObject([{ type: 'WorkerLost' }]);
   });
 
-  test('give null once they are used up, with onFailure: Continue', async () => {
+  test('end with a null result once no retry is left, with `onFailure: Continue`', async () => {
     const retry = { maxRetries: 1, backoff: '1s', jitter: false };
     const { world, driver } = await begun({ group: [{ task: 'boom', retry, onFailure: 'Continue' }] });
     await world.workAll();
@@ -96,7 +96,7 @@ describe('the attempts of a task that fails, is lost or waits too long', () => {
   });
 });
 
-describe('the status of a task that waits to be sent', () => {
+describe('the status of a Workflow whose next task has not run yet', () => {
   test('shows when a retry is due, how the last attempt ended, and what the run waits for', async () => {
     const { world, driver } = await begun({ task: 'a', retry: { backoff: '60s', jitter: false } });
     await world.fail(world.take());
@@ -115,14 +115,14 @@ describe('the status of a task that waits to be sent', () => {
     expect(again).not.toHaveProperty('lastError');
   });
 
-  test('shows the due time and no error during a countdown', async () => {
+  test("shows the due time and no error during a task's countdown", async () => {
     const { world, driver } = await begun({ task: 'a', countdown: '10s' });
     const [row] = (await seen(world, driver)).status.steps ?? [];
     expect(row).toMatchObject({ dueAt: new Date(world.clock.nowMs() + 10_000).toISOString() });
     expect(row).not.toHaveProperty('lastError');
   });
 
-  test('names the handler for which the end of the run waits', async () => {
+  test('names the callback or `finally` task that must finish before the run can end', async () => {
     const spec = { task: 'a', link: [{ task: 'told' }, { task: 'noted' }], finally: [{ task: 'clean' }] };
     const { world, driver } = await begun(spec);
     await world.succeed(world.take(), 1);
@@ -134,8 +134,8 @@ describe('the status of a task that waits to be sent', () => {
   });
 });
 
-describe('a late success of an earlier attempt', () => {
-  test('is accepted, and the newer attempt is withdrawn from its queue', async () => {
+describe('a success that arrives late, from an earlier attempt of a retried task,', () => {
+  test('is accepted, and the newer attempt is removed from its queue', async () => {
     const { world, driver } = await begun({ chain: [{ task: 'a' }, { task: 'b' }] });
     const first = world.take();
     await lose(world, first);
@@ -157,7 +157,7 @@ describe('a late success of an earlier attempt', () => {
     expect(world.take()).toMatchObject({ task: 'b', args: [7] });
   });
 
-  test('ends the backoff of the next attempt', async () => {
+  test('is accepted during the backoff, and the next attempt is never sent', async () => {
     const retry = { backoff: '60s', jitter: false };
     const { world, driver } = await begun({ task: 'a', retry });
     const first = world.take();
@@ -169,10 +169,10 @@ describe('a late success of an earlier attempt', () => {
   });
 });
 
-describe('size limits', () => {
+describe('size limits for task results', () => {
   const megabyte = 'x'.repeat(1024 * 1024 - 2);
 
-  test('a result of 1 MiB is passed on, and one byte more fails the step with advice', async () => {
+  test('a result of 1 MiB is passed on, and one byte more fails the step with advice on what to change', async () => {
     const { world, driver } = await begun({
       chain: [{ task: 'a' }, { task: 'b', onFailure: 'Continue' }, { task: 'c' }],
     });
@@ -198,7 +198,7 @@ describe('size limits', () => {
       chain: [header, { task: 'b', immutable: true, kwargs: { k: { $result: 'all' } } }],
       path: 'spec.chain[1]',
     },
-  ])('a list of more than 16 MiB is not sent as $why', async ({ chain, path }) => {
+  ])('a run fails if a list of more than 16 MiB would have to be sent as $why', async ({ chain, path }) => {
     const { world, driver } = await begun({ chain });
     // The last result is the one too many, so no member is left to stop.
     for (let i = 0; i < 17; i += 1) await world.succeed(world.take(), i === 0 ? 0 : megabyte);
@@ -207,7 +207,7 @@ describe('size limits', () => {
     expect(status.failures).toMatchObject([{ type: 'ResultTooLarge', path }]);
   });
 
-  describe('that the administrator has set', () => {
+  describe('when the administrator has set other limits', () => {
     const payloadLimits = { resultBytes: 2_048, listBytes: 4_096 };
     const atMost = 'x'.repeat(2_046);
     const two = { group: [{ task: 'a' }, { task: 'b' }] };
@@ -217,7 +217,7 @@ describe('size limits', () => {
       return { world, driver: await world.begin(await world.engine({ payloadLimits }), spec) };
     }
 
-    test('decide whether a result or an input list is passed on or fails', async () => {
+    test('those limits decide whether a result or an input list is passed on or fails its step', async () => {
       const { world, driver } = await begunWith({ group: [{ chain: [two, { task: 'c' }] }, { task: 'd' }] });
       const [a, b, d] = [world.take(), world.take(), world.take()];
       for (const taken of [a, b]) await world.succeed(taken, atMost);
@@ -230,7 +230,7 @@ describe('size limits', () => {
       ]);
     });
 
-    test('replace a final result that exceeds them with ResultTooLarge', async () => {
+    test('a final result above the limit is replaced with the error ResultTooLarge', async () => {
       const { world, driver } = await begunWith(two);
       for (let i = 0; i < 2; i += 1) await world.succeed(world.take(), atMost);
       const { root, stored } = await seen(world, driver);
@@ -252,13 +252,16 @@ test.each([
   { result: 'x'.repeat(4_094), shown: true, why: 'of 4,096 bytes' },
   { result: '本'.repeat(1_364), shown: true, why: 'of 4,094 bytes and fewer characters' },
   { result: '本'.repeat(1_365), shown: false, why: 'of 4,097 bytes and fewer characters' },
-])('whether status shows a final result $why is $shown', async ({ result, shown }) => {
-  const { world, driver } = await begun({ task: 'a' });
-  await world.succeed(world.take(), result);
-  expect((await seen(world, driver)).status.result).toBe(shown ? result : undefined);
-});
+])(
+  "a Workflow's status shows its final result only up to 4,096 bytes: for a result $why, shown is $shown",
+  async ({ result, shown }) => {
+    const { world, driver } = await begun({ task: 'a' });
+    await world.succeed(world.take(), result);
+    expect((await seen(world, driver)).status.result).toBe(shown ? result : undefined);
+  },
+);
 
-describe('a waitLimit', () => {
+describe("a step's limit on its time in the queue (`waitLimit`)", () => {
   test('still fails the step if the broker is unreachable when the limit passes', async () => {
     const world = new RunWorld();
     const { broker } = world.ports();
@@ -276,7 +279,7 @@ describe('a waitLimit', () => {
   });
 });
 
-test('a task gets its full timeLimit again each time that a worker starts it', async () => {
+test('a task gets its full `timeLimit` again each time that a worker starts it', async () => {
   const { world, driver } = await begun({ task: 'a', timeLimit: '60s' });
   const { id } = world.take();
   for (let run = 0; run < 2; run += 1) {

@@ -18,8 +18,8 @@ function runAt(place: number): string {
   return message.headers.root_id.slice(0, 8);
 }
 
-describe('backpressure on a queue', () => {
-  test('sends as many tasks as workers will soon take, and one more for each task that ends', async () => {
+describe("the operator's limit on how many Workflow tasks wait in a queue", () => {
+  test('lets through as many tasks as workers will soon take, and one more for each task that ends', async () => {
     const engine = await world.engine();
     await world.begin(engine, wide);
     expect(world.waiting).toHaveLength(46);
@@ -32,7 +32,7 @@ describe('backpressure on a queue', () => {
     expect(world.calls).toHaveLength(1_000);
   });
 
-  test('lets a run of one task through, however many tasks of other runs are held', async () => {
+  test('lets a run with a single task through, however many tasks of other runs are held back', async () => {
     const engine = await world.engine();
     await world.begin(engine, wide, large);
     await world.begin(engine, { task: 'add' }, small);
@@ -40,7 +40,7 @@ describe('backpressure on a queue', () => {
     expect(world.waiting).toHaveLength(47);
   });
 
-  test('gives free capacity to the most urgent run', async () => {
+  test('gives free capacity to the run whose tasks have the highest priority', async () => {
     const engine = await world.engine();
     await world.begin(engine, { map: { task: 'add', range: 1_000, priority: 3 } }, large);
     await world.begin(
@@ -58,7 +58,7 @@ describe('backpressure on a queue', () => {
     expect(latest.filter((run) => run === small.slice(0, 8))).toHaveLength(1);
   });
 
-  test('counts the messages that a run had in flight when another operator takes the run over', async () => {
+  test('still counts the messages that a run had already sent when another operator takes the run over', async () => {
     await world.begin(await world.engine(), wide, large);
     const second = await world.engine();
     // Not all that was here has been begun: what is held is not known.
@@ -68,7 +68,7 @@ describe('backpressure on a queue', () => {
     expect(world.waiting).toHaveLength(46);
   });
 
-  test('holds no tasks of an orphaned run once that run has been ended', async () => {
+  test('stops counting the held-back tasks of a run whose Workflow is gone, once the operator has ended that run', async () => {
     await world.begin(await world.engine(), wide, large);
     const second = await world.engine();
     const [key] = await second.registered();
@@ -76,7 +76,7 @@ describe('backpressure on a queue', () => {
     expect(second.heldBack()).toEqual(new Map());
   });
 
-  test('sends no more tasks of a run that is deleted just before its next pass', async () => {
+  test('lets through no more tasks of a run that is deleted just before the operator processes it again', async () => {
     const engine = await world.engine();
     const driver = await world.begin(engine, wide, large);
     driver.schedule();
@@ -97,7 +97,7 @@ describe('backpressure on a queue', () => {
     expect(new Set(world.waiting.map((_, at) => runAt(at)))).toEqual(new Set([small.slice(0, 8)]));
   });
 
-  test('raises its limit for messages that workers took, but not for those that a cancel withdraws', async () => {
+  test('rises when workers take messages, but not when a cancel removes messages from the queue', async () => {
     const engine = await world.engine();
     const cancelled = await world.begin(engine, wide, large);
     await world.begin(engine, wide, small);
@@ -107,7 +107,7 @@ describe('backpressure on a queue', () => {
     expect(new Set(world.waiting.map((_, at) => runAt(at)))).toEqual(new Set([small.slice(0, 8)]));
   });
 
-  test('does not raise its limit for messages that are withdrawn because they waited too long', async () => {
+  test('does not rise when messages are removed from the queue because they waited too long', async () => {
     const engine = await world.engine();
     await world.begin(engine, { map: { task: 'add', range: 1_000, waitLimit: '1s' } }, large);
     await world.begin(engine, wide, small);
@@ -116,7 +116,7 @@ describe('backpressure on a queue', () => {
     expect(world.waiting).toHaveLength(46);
   });
 
-  test('counts held tasks with the same route together, and sends them all once there is capacity', async () => {
+  test('reports the number of held-back tasks for the queue, and lets them all through once workers have capacity', async () => {
     const engine = await world.engine();
     await world.begin(engine, { group: Array.from({ length: 1_500 }, () => ({ task: 'add' })) });
     expect(engine.heldBack()).toEqual(new Map([['q', 1_454]]));
@@ -127,7 +127,7 @@ describe('backpressure on a queue', () => {
   });
 });
 
-describe('a step that has waited for its delay', () => {
+describe('a Workflow step whose countdown or retry backoff has passed', () => {
   const retried = { task: 'add', retry: { maxRetries: 1, backoff: '10s', jitter: false } };
   const delayed = { task: 'add', countdown: '10s' };
 
@@ -149,15 +149,21 @@ describe('a step that has waited for its delay', () => {
     return advance.mock.calls.flatMap(([, { publishes }]) => publishes.map(({ dispatch }) => 'goesFirst' in dispatch));
   }
 
-  test.each([retried, delayed])('goes ahead of plain tasks that were sent meanwhile: %j', async (spec) => {
-    expect(await publishedFirst(spec, 1)).toEqual([true]);
-  });
+  test.each([retried, delayed])(
+    'is queued ahead of tasks that clients sent directly during the delay: %j',
+    async (spec) => {
+      expect(await publishedFirst(spec, 1)).toEqual([true]);
+    },
+  );
 
-  test.each([retried, delayed])('stays behind plain tasks that were sent earlier: %j', async (spec) => {
-    expect(await publishedFirst(spec, -1)).toEqual([false]);
-  });
+  test.each([retried, delayed])(
+    'stays behind tasks that clients sent directly before the delay began: %j',
+    async (spec) => {
+      expect(await publishedFirst(spec, -1)).toEqual([false]);
+    },
+  );
 
-  test('leaves half of the slots to the plain tasks', async () => {
+  test("goes ahead of directly sent tasks only up to half of the workers' capacity", async () => {
     const first = await publishedFirst({ map: { ...delayed, range: 8 } }, 1);
     expect(first).toEqual([true, true, true, true, true, false, false, false]);
   });

@@ -22,7 +22,7 @@ function withOneCache(tasks: Readonly<Record<string, unknown>>) {
   };
 }
 
-test('after the last step is fixed, only that step runs again, and handlers run every time', async () => {
+test('when a cached Workflow is run again after its last step is fixed, only that step and the callbacks run', async () => {
   let isBroken = true;
   const report = (): number => {
     if (isBroken) throw new Error('broken');
@@ -56,14 +56,14 @@ test.each([
   ['another task', { task: 'g' }, 'g'],
   ['a further argument', { args: [null] }, 'f'],
   ['no cache', { cache: undefined }, 'f'],
-])('the cache runs a call again only if it is a different call, given %s', async (_, changed, runs) => {
+])('a cached task runs again only if the call itself differs, checked for %s', async (_, changed, runs) => {
   const ran = withOneCache({ f: () => 1, g: () => 1 });
   const call = { task: 'f', kwargs: { a: 'ü', b: [{ x: 1, y: 2 }] }, cache: day };
   await ran(call);
   expect(await ran(JSON.parse(JSON.stringify({ ...call, ...changed })) as object)).toBe(runs);
 });
 
-test('an item of a map shares its cache entry with a task that has the same argument, and chunks are cached by item', async () => {
+test("a map's item shares its cache entry with a single call of the same task and argument, also if the map uses chunks", async () => {
   const ran = withOneCache({ f: (x: number) => x });
   expect(await ran({ map: { task: 'f', over: [1, 2, 1], cache: day } })).toBe('f f');
   expect(await ran({ task: 'f', args: [2], cache: day })).toBe('');
@@ -72,7 +72,7 @@ test('an item of a map shares its cache entry with a task that has the same argu
   expect(await ran({ map: { task: 'f', over: [4, 3, 1], chunk: 3, cache: day } })).toBe('');
 });
 
-test('a batch whose results do not match its items is not cached', async () => {
+test("the results of a batch task are not cached if they do not match the batch's items", async () => {
   let isBroken = true;
   const ran = withOneCache({ f: (items: readonly number[]) => (isBroken && items[0] === 2 ? [] : items) });
   const spec = { map: { task: 'f', range: 6, batch: 2, maxParallel: 1, maxFailures: '100%', cache: day } };
@@ -82,7 +82,7 @@ test('a batch whose results do not match its items is not cached', async () => {
   expect(await ran(spec)).toBe('');
 });
 
-describe('cached chunks and batches', () => {
+describe('cached maps that process their items in chunks or batches', () => {
   const tenfold = (items: readonly number[]): number[] => items.map((item) => item * 10);
   const picky = (items: readonly number[]): number[] => {
     if (items.includes(13)) throw new Error('unlucky');
@@ -111,29 +111,32 @@ describe('cached chunks and batches', () => {
     ['other arguments', [1, 2], { args: ['small'] }, '1,2'],
     ['another version', [1, 2], { cache: { ...day, version: '2' } }, '1,2'],
     ['no items', [], {}, ''],
-  ])('compute only the new items, and keep the order: %s', async (_, over, more, computed) => {
-    const { run, batches } = await after(embed([1, 2, 3, 4, 5, 6, 7]), embed(over, more));
-    expect(batches.join(' ')).toBe(computed);
-    expect(run.result).toEqual(tenfold(over));
-  });
+  ])(
+    'compute only the items that are not cached, and keep the order of the results: %s',
+    async (_, over, more, computed) => {
+      const { run, batches } = await after(embed([1, 2, 3, 4, 5, 6, 7]), embed(over, more));
+      expect(batches.join(' ')).toBe(computed);
+      expect(run.result).toEqual(tenfold(over));
+    },
+  );
 
   test.each<[string, object, unknown]>([
     ['a task', { task: 'same' }, [200, 10, 210, 20, 30]],
     ['a map', { map: { task: 'one' } }, [2_000, 100, 2_100, 200, 300]],
     ['further batches', { map: { task: 'other', batch: 2, cache: day } }, [2_000, 100, 2_100, 200, 300]],
     ['a condition', { task: 'same', when: 'result[1] == 10 && result[2] == 210' }, [200, 10, 210, 20, 30]],
-  ])('give their results in order to %s', async (_, next, result) => {
+  ])('pass cached and new results in their original order to %s', async (_, next, result) => {
     const { run } = await after(embed([1, 2, 3]), { chain: [embed([20, 1, 21, 2, 3]), next] });
     expect(run.result).toEqual(result);
     expect(run.calls.at(-1)?.task).not.toBe('embed');
   });
 
-  test('leave null for the items of a batch that failed, and for no cached item between them', async () => {
+  test('give null for the items of a failed batch, and still give the results of cached items between those', async () => {
     const { run } = await after(embed([1, 2, 3]), embed([1, 13, 2, 20, 3], { maxFailures: 1 }));
     expect(run.result).toEqual([10, null, 20, null, 30]);
   });
 
-  test('leave out the cached items in each inner map', async () => {
+  test('skip the cached items also when nested in another map', async () => {
     const nested = {
       map: {
         over: [
@@ -148,12 +151,12 @@ describe('cached chunks and batches', () => {
     expect(run.result).toEqual([tenfold([20, 1, 21]), tenfold([2, 22, 3])]);
   });
 
-  test('compute all items with noCache', async () => {
+  test('compute all items with `noCache`', async () => {
     const { batches } = await after(embed([1, 2, 3]), { ...embed([0, 1, 2, 3]), noCache: true });
     expect(batches).toEqual([[0, 1, 2], [3]]);
   });
 
-  test('compute the new items in one batch, even if looking up all items takes several passes', async () => {
+  test('compute the new items in one batch, even if the operator needs several cycles to look up all items', async () => {
     const old = Array.from({ length: 4_500 }, (_, at) => 100 + at);
     const over = old.flatMap((item) => (item % 45 === 0 ? [-item, item] : [item]));
     const { run, batches } = await after(embed(old, { batch: 300 }), embed(over, { batch: 100 }));
@@ -176,7 +179,7 @@ test('the items of a map within a map are cached one by one', async () => {
   expect(await ran(nested([[3], [4, 1, 2]]))).toBe('f');
 });
 
-test('large values are cached, and as arguments they are compared by their content', async () => {
+test('large results stored outside Redis are cached, and as arguments of a cached task they are compared by content', async () => {
   const ran = withOneCache({
     make: () => 'x'.repeat(2_000),
     again: () => 'x'.repeat(2_000),
@@ -191,7 +194,7 @@ test('large values are cached, and as arguments they are compared by their conte
   expect(await ran(chain({ task: 'make', cache: day }, { when: 'size(result) == 2000' }))).toBe('make long');
 });
 
-test('a sent canvas shares the cache with applied Workflows', async () => {
+test('a canvas that a client sends through the broker shares the result cache with Workflows applied to the cluster', async () => {
   const ran = withOneCache({ add: (x: number, y: number) => x + y });
   const add = new Client().task<(x: number, y: number) => number>('add', { cache: { ttl: 3_600, version: '3' } });
   expect(await ran({ task: 'add', args: [1, 2], cache: { ttl: '1h', version: '3' } })).toBe('add');
@@ -211,6 +214,6 @@ test.each([
   [{ task: 'f', link: [{ task: 'f', cache: day }] }, 'spec.link[0].cache: is not supported within link'],
   [{ task: 'f', linkError: [{ map: { task: 'f', range: 1, cache: day } }] }, 'map.cache: is not supported within link'],
   [{ task: 'f', finally: [{ task: 'f', cache: day }] }, 'spec.finally[0].cache: is not supported within link'],
-])('the cache setting in %j is refused', async (spec, message) => {
+])('a Workflow with an invalid or misplaced `cache` setting is refused: %j', async (spec, message) => {
   await expect(runWorkflow(spec, { tasks: { f: () => 1 } })).rejects.toThrow(message);
 });

@@ -24,7 +24,7 @@ async function work(world: CacheWorld, most = Infinity): Promise<string> {
   return batches.join(' ');
 }
 
-describe('a cached map with batches', () => {
+describe('a map that caches its results and processes its items in batches', () => {
   const over = [20, 1, 21, 2, 22, 3, 23, 24];
 
   async function withThreeItems() {
@@ -34,7 +34,7 @@ describe('a cached map with batches', () => {
     return { world, engine };
   }
 
-  test('has the same batches under the next operator, although the cache has changed', async () => {
+  test('keeps the same batches after an operator restart, although the cache has changed', async () => {
     const { world, engine } = await withThreeItems();
     const spec = embed(over, { maxParallel: 2 });
     await world.start(engine, 'b', spec);
@@ -48,7 +48,7 @@ describe('a cached map with batches', () => {
     expect(await work(world)).toBe('');
   });
 
-  test('names the first item of a batch that failed, and sends that batch again in the next round', async () => {
+  test('names the first item of a failed batch, and sends that batch again when the Workflow is retried', async () => {
     const { world, engine } = await withThreeItems();
     const driver = await world.start(engine, 'b', embed(over));
     await work(world, 1);
@@ -61,7 +61,7 @@ describe('a cached map with batches', () => {
     expect(shown(driver).result).toEqual(tenfold(over));
   });
 
-  test('waits for the items that another run computes, and sends the others', async () => {
+  test('waits for the items that another run is already computing, and sends the other items', async () => {
     const { world, engine } = await opened();
     await world.start(engine, 'a', embed([1, 2]));
     const driver = await world.start(engine, 'b', embed([20, 1, 21, 2]));
@@ -78,7 +78,7 @@ describe('a cached map with batches', () => {
     expect(shown(driver).result).toEqual([200, 10, 20]);
   });
 
-  test('uses the entries that 0.3.0 stored for whole batches', async () => {
+  test('uses the cache entries that Arpeggio 0.3.0 stored for whole batches', async () => {
     const { world, engine } = await withThreeItems();
     const older = [[4, 5], [8]].map((items) => ({
       key: cacheKeyOf({ task: 'embed', args: [JSON.stringify(items) as JsonText], kwargs: '{}' as JsonText }, ''),
@@ -96,7 +96,7 @@ describe('a cached map with batches', () => {
   });
 
   test.each([{ maxEntries: 6 }, { maxBytes: 4_000 }])(
-    'caches whole batches if its items exceed %o, and leaves capacity for other entries',
+    'caches whole batches instead of items if the items would exceed the cache limit %o, so that other entries stay',
     async (bound) => {
       const [world, bounds] = [new CacheWorld(), { ...defaultCacheLimits, ...bound }];
       const store = new MemoryCacheStore({ nowMs: () => world.clock.nowMs(), bounds });
@@ -112,7 +112,7 @@ describe('a cached map with batches', () => {
     },
   );
 
-  test('sends nothing until the status would reveal that Redis has lost its batches', async () => {
+  test("sends no task until the Workflow's status has been written, so that a Redis data loss would be noticed", async () => {
     const { world, engine } = await withThreeItems();
     const driver = await world.start(engine, 'b', embed([20, 1]), { suspended: true });
     driver.run.statusRev = driver.run.rev;
@@ -125,7 +125,7 @@ describe('a cached map with batches', () => {
   });
 });
 
-describe('cached batches whose list does not fit into a message', () => {
+describe('cached map batches whose combined results are too large for a message', () => {
   const old = Array.from({ length: 40 }, (_, at) => at);
   const changed = old.map((item) => (item % 7 === 3 ? item + 100 : item)).toReversed();
 
@@ -145,21 +145,21 @@ describe('cached batches whose list does not fit into a message', () => {
     return { world, run };
   }
 
-  test('give the next step slices of the stored batches, in order', async () => {
+  test('reach the next step from the object store, with cached and new items in order', async () => {
     const { world, run } = await afterFirstRun();
     expect(world.objects.size).toBeGreaterThan(5);
     expect(await run(changed)).toEqual(changed.filter((item) => item > 99));
     expect(world.got.map(([list]) => list)).toEqual([old.map(part), changed.map(part)]);
   });
 
-  test('compute the items of a stored batch again when it is gone', async () => {
+  test('are computed again if their stored results are gone', async () => {
     const { world, run } = await afterFirstRun();
     world.objects.delete([...world.objects.keys()].at(-1) ?? '');
     expect(await run(old.toReversed())).toEqual([39, 38, 37, 36]);
     expect(world.got.at(-1)?.[0]).toEqual(old.toReversed().map(part));
   });
 
-  test('are also cached by item if each batch gets such a list as a named result', async () => {
+  test('can be an argument of another batched map, which is still cached item by item', async () => {
     const world = new JoiningWorld();
     const engine = await world.engine();
     for (const [nth, over] of [
@@ -174,14 +174,14 @@ describe('cached batches whose list does not fit into a message', () => {
     expect(world.called.flatMap(([task, args]) => (task === 'same' ? [args[0]] : []))).toEqual([[1, 2], [3]]);
   });
 
-  test('compute stored items again for a condition, which cannot read them', async () => {
+  test('are computed again if a `when` condition needs them, because a condition cannot read the object store', async () => {
     const { world, run } = await afterFirstRun();
     expect(await run([0, 39], { task: 'sum', when: 'size(result[1]) == 998' })).toEqual([39]);
     expect(world.got.at(-1)?.[0]).toEqual([0, 39].map(part));
   });
 });
 
-describe('the image that computed a cache entry', () => {
+describe('the container image that computed a cached result', () => {
   /** A world whose pools ask for `wanted`, and whose tasks run on `running`. */
   async function withImages() {
     const images = { wanted: ['app:1'], running: ['app:1'] };
@@ -199,7 +199,7 @@ describe('the image that computed a cache entry', () => {
     ['one of two', ['app:1', 'app:2'], 1, '1 from the cache, 1 produced by another image (app:1 or app:2)'],
     ['an unknown one', [], 1, '1 from the cache, 1 produced by an unknown image'],
   ])(
-    'is shown in status, and with sameImage decides whether the entry is a hit: %s',
+    "is shown in the Workflow's status, and with `sameImage` decides whether the cached result is used: %s",
     async (_, running, cachedByOtherImage, words) => {
       const { world, engine, images } = await withImages();
       images.running = running;
@@ -219,7 +219,7 @@ describe('the image that computed a cache entry', () => {
     },
   );
 
-  test('stays in status under the next operator', async () => {
+  test("stays in the Workflow's status after an operator restart", async () => {
     const { world, engine, images, ofEngine } = await withImages();
     const spec = { chain: [{ task: 'load', cache }, { task: 'train' }] };
     await world.start(engine, 'a', spec);
@@ -232,7 +232,7 @@ describe('the image that computed a cache entry', () => {
     expect(shown(driver, before).steps?.[0]).toMatchObject({ cachedByOtherImage: 1, otherImage: 'app:1' });
   });
 
-  test("predicts, with the entry's age, which steps will miss the cache", async () => {
+  test("is used, together with the result's age, to predict which steps will miss the cache", async () => {
     const { world, engine, images, ofEngine } = await withImages();
     await world.start(engine, 'a', { task: 'train', args: [1], cache });
     await world.workAll();

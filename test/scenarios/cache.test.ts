@@ -9,8 +9,8 @@ import { opened, shown, type CacheWorld } from './cache-world.ts';
 const cache = { ttl: '1h' };
 const train = { task: 'train', args: [1], cache };
 
-describe('a cache hit', () => {
-  test('is never sent and never counts as demand, and status shows where its result comes from', async () => {
+describe('a task whose result is found in the cache', () => {
+  test("is never sent and does not scale a pool, and the Workflow's status shows where the result comes from", async () => {
     const { world, engine } = await opened();
     const spec = { chain: [{ map: { task: 'embed', range: 1_200, cache } }, { task: 'sum', cache }] };
     await world.start(engine, 'a', spec);
@@ -39,7 +39,7 @@ describe('a cache hit', () => {
     });
   });
 
-  test('within an inner map counts in the row of each map around it, and once for the run', async () => {
+  test('within nested maps is counted as cached in the status of each enclosing map, and once for the run', async () => {
     const { world, engine } = await opened();
     const spec = { map: { over: [[1, 2], [3]], each: { map: { task: 'embed', cache } } } };
     await world.start(engine, 'a', spec);
@@ -50,7 +50,7 @@ describe('a cache hit', () => {
     expect(shown(second)).toMatchObject({ cached: 3, steps });
   });
 
-  test('has its result under the id of its task, as if a worker had stored it', async () => {
+  test('has that result stored under its own task id, as if a worker had run it', async () => {
     const { world, engine } = await opened();
     await world.start(engine, 'a', train);
     await world.succeed(world.take(), 'model');
@@ -58,7 +58,7 @@ describe('a cache hit', () => {
     expect(await world.results.read([resultTaskId])).toEqual([expect.stringContaining('"result": "model"')]);
   });
 
-  test("does not extend the life of its entry, and needs an entry that is younger than the step's ttl", async () => {
+  test("does not extend the life of the cache entry, and uses the entry only if it is younger than the step's `ttl`", async () => {
     const { world, engine } = await opened();
     await world.start(engine, 'a', train);
     await world.workAll();
@@ -72,7 +72,7 @@ describe('a cache hit', () => {
     expect(world.waiting).toHaveLength(1);
   });
 
-  test('waits while its run is suspended', async () => {
+  test('does not complete while its run is suspended', async () => {
     const { world, engine } = await opened();
     await world.start(engine, 'a', train);
     await world.workAll();
@@ -83,8 +83,8 @@ describe('a cache hit', () => {
   });
 });
 
-describe('equal cached calls at the same time', () => {
-  test('run once, within a run and across runs, and `why` names the run that the others wait for', async () => {
+describe('identical calls of a cached task that are due at the same time', () => {
+  test('run once, within a run and across runs, and `kubectl arpeggio why` names the run that the others wait for', async () => {
     const { world, engine } = await opened();
     const first = await world.start(engine, 'a', { group: [train, train] });
     const second = await world.start(engine, 'b', train);
@@ -105,7 +105,7 @@ describe('equal cached calls at the same time', () => {
     ['fails', (world) => world.fail(world.take())],
     ['is cancelled', (_, __, first) => first.configure({ ...first.run.settings, cancel: true })],
     ['is deleted', (_, engine, first) => engine.withdraw(first)],
-  ])('continue with one of the waiting calls when the first %s', async (_, end) => {
+  ])('wait for the first call, and one of them runs instead when the first %s', async (_, end) => {
     const { world, engine } = await opened();
     const first = await world.start(engine, 'a', { ...train, retry: { backoff: '5m' } });
     const others = [await world.start(engine, 'b', train), await world.start(engine, 'c', train)];
@@ -117,7 +117,7 @@ describe('equal cached calls at the same time', () => {
     expect(world.waiting).toEqual([]);
   });
 
-  test('run once even if a new operator resumes the waiting run first and has no result in memory', async () => {
+  test('run once even if a restarted operator resumes the waiting run first and has no result in memory', async () => {
     const { world, engine } = await opened();
     const spec = { chain: [{ task: 'load' }, train] };
     await world.start(engine, 'a', spec);
@@ -135,7 +135,7 @@ describe('equal cached calls at the same time', () => {
     expect(world.calls).toEqual(['load', 'train']);
   });
 
-  test('continue with a waiting call if no operator ever resumes the run of the first', async () => {
+  test('do not wait forever if no operator ever resumes the run of the first call', async () => {
     const { world, engine } = await opened();
     await world.start(engine, 'a', train);
     world.take();
@@ -146,7 +146,7 @@ describe('equal cached calls at the same time', () => {
     expect(world.waiting).toHaveLength(1);
   });
 
-  test('stay listed as waiting in status until the next operator has checked them again', async () => {
+  test('stay listed as waiting in the status after an operator restart, until the operator has checked them again', async () => {
     const { world, engine } = await opened();
     const spec = { map: { task: 'train', over: [1], cache } };
     await world.start(engine, 'a', spec);
@@ -166,7 +166,7 @@ describe('equal cached calls at the same time', () => {
     ]);
   });
 
-  test('do not wait in a run with noCache, whose result replaces the entry', async () => {
+  test('do not wait for each other in a run with `noCache`, whose result replaces the cache entry', async () => {
     const { world, engine } = await opened();
     await world.start(engine, 'a', train);
     await world.start(engine, 'b', train, { noCache: true });

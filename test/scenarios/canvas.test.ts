@@ -16,7 +16,7 @@ async function ran(spec: object, world = new RunWorld()) {
 
 const boom = { task: 'boom' };
 
-describe('a map', () => {
+describe('a `map` step', () => {
   test.each([
     { why: 'runs over a list', map: { task: 'add', over: [1, 2, 3] }, want: [1, 2, 3] },
     { why: 'passes its own arguments after the item', map: { task: 'add', args: [10], over: [1, 2] }, want: [11, 12] },
@@ -49,7 +49,7 @@ describe('a map', () => {
         [2, 3],
       ],
     },
-  ])('$why', async ({ map, want }) => {
+  ])('returns the expected list of results when it $why', async ({ map, want }) => {
     const { root, stored } = await ran({ map });
     expect(root).toBe('Succeeded');
     expect(stored?.result).toEqual(want);
@@ -77,7 +77,7 @@ describe('a map', () => {
     expect(text).toContain('spec.chain[1]');
   });
 
-  test('sends chunks to Celery’s built-in map and flattens what they return', async () => {
+  test('sends chunks to Celery’s built-in map task and flattens the returned lists', async () => {
     const world = new RunWorld();
     const driver = await world.begin(await world.engine(), { map: { task: 'add', range: 5, chunk: 2 } });
     expect(world.waiting).toHaveLength(3);
@@ -88,7 +88,7 @@ describe('a map', () => {
     expect((JSON.parse(text ?? '') as { result: unknown }).result).toEqual([0, 1, 2, 3, 4]);
   });
 
-  test('calls the handlers of each member, and its own errback once', async () => {
+  test('calls the callbacks and errbacks of each item, and its own errback once', async () => {
     const { calls, root } = await ran({
       map: { each: { task: 'boom', linkError: [{ task: 'each' }] }, over: [1, 2] },
       linkError: [{ task: 'all' }],
@@ -98,8 +98,8 @@ describe('a map', () => {
   });
 });
 
-describe('onFailure: Continue', () => {
-  test('gives null in a list of results, calls the errback, and lets the run continue', async () => {
+describe('a failed step with `onFailure: Continue`', () => {
+  test('gives null in a list of results, has its errback called, and lets the run continue', async () => {
     const group = [
       { task: 'add', args: [1] },
       { ...boom, onFailure: 'Continue', linkError: [{ task: 'told' }] },
@@ -110,7 +110,7 @@ describe('onFailure: Continue', () => {
     expect(calls.map(([task]) => task)).toContain('told');
   });
 
-  test("on a composite element makes the element's result null", async () => {
+  test('has null as its whole result if it consists of several tasks', async () => {
     const group = [boom, { task: 'add', args: [1] }];
     const { root, calls } = await ran({
       chain: [{ chain: [{ group }, { task: 'never' }], onFailure: 'Continue' }, { task: 'add' }],
@@ -121,7 +121,7 @@ describe('onFailure: Continue', () => {
   });
 });
 
-describe('conditions and named results', () => {
+describe('`when` conditions and references to the results of named steps', () => {
   test.each([
     { why: 'is true', first: 5, want: ['big', [5]] },
     { why: "is false, which passes the step's input on", first: 1, want: ['add', [1]] },
@@ -138,7 +138,7 @@ describe('conditions and named results', () => {
     expect(calls.at(-1)).toEqual(['add', [[null, 1]]]);
   });
 
-  test('a condition reads named results and states', async () => {
+  test('a condition can read the results and states of named steps', async () => {
     const spec = {
       chain: [
         { task: 'add', args: [2], name: 'two' },
@@ -160,7 +160,7 @@ describe('conditions and named results', () => {
     expect(JSON.stringify(stored)).toContain('ConditionFailed');
   });
 
-  test('named results are substituted anywhere in the arguments', async () => {
+  test("a reference to a named step's result is substituted anywhere in a task's arguments", async () => {
     const { calls } = await ran({
       chain: [
         { task: 'add', args: [2], name: 'two' },
@@ -177,8 +177,8 @@ describe('conditions and named results', () => {
   });
 });
 
-describe('delays, retries and limits', () => {
-  test('the operator waits for exactly the countdown, also across a restart', async () => {
+describe('delays, retries and time limits in a Workflow', () => {
+  test("the operator waits for exactly a step's countdown, also across a restart", async () => {
     const world = new RunWorld();
     const first = await world.engine();
     await world.begin(first, { task: 'add', args: [1], countdown: '60s' });
@@ -198,7 +198,7 @@ describe('delays, retries and limits', () => {
     expect(world.waiting).toHaveLength(1);
   });
 
-  test('a failed task is retried after its backoff, up to maxRetries times', async () => {
+  test('a failed task is retried after its backoff, up to `maxRetries` times', async () => {
     const world = new RunWorld();
     const retry = { maxRetries: 2, backoff: '10s', jitter: false };
     const driver = await world.begin(await world.engine(), { ...boom, retry });
@@ -213,14 +213,14 @@ describe('delays, retries and limits', () => {
     expect(driver.run.view.evaluation).toMatchObject({ stage: 'Ended', states: ['Failed'] });
   });
 
-  test('a task is retried only for the exceptions that retry.for names', async () => {
+  test('a task is retried only for the exceptions that `retry.for` names', async () => {
     const world = new RunWorld();
     const driver = await world.begin(await world.engine(), { ...boom, retry: { for: ['TimeoutError'] } });
     await world.fail(world.take(), 'ValueError');
     expect(driver.run.view.evaluation.states[0]).toBe('Failed');
   });
 
-  test('a deadline ends the run, and finally gets that outcome', async () => {
+  test('a deadline ends the run, and the `finally` tasks get that outcome', async () => {
     const world = new RunWorld();
     world.settings = { ...world.settings, deadlineMs: 60_000 };
     const spec = { chain: [{ task: 'add' }, { task: 'add' }], finally: [{ task: 'clean' }] };
@@ -243,7 +243,7 @@ describe('delays, retries and limits', () => {
     expect(driver.run.view.state.cancelled).toBe('DeadlineExceeded');
   });
 
-  test('a waitLimit withdraws the message and fails the step, unless a worker has claimed the message', async () => {
+  test('when `waitLimit` passes, the step fails and its message is removed from the queue, unless a worker has taken the message', async () => {
     const world = new RunWorld();
     const group = [
       { task: 'add', args: [1], waitLimit: '10s' },
@@ -257,10 +257,10 @@ describe('delays, retries and limits', () => {
   });
 });
 
-describe('a cancel', () => {
+describe('cancelling a run', () => {
   const spec = { chain: [{ group: [{ task: 'a' }, { task: 'b' }] }, { task: 'c' }], finally: [{ task: 'clean' }] };
 
-  test('withdraws queued tasks, asks running tasks to stop, and reports those that do not stop', async () => {
+  test('removes its queued tasks, asks running tasks to stop, and reports tasks that do not stop', async () => {
     const world = new RunWorld();
     const driver = await world.begin(await world.engine(), spec);
     const running = world.take();
@@ -285,7 +285,7 @@ describe('a cancel', () => {
   });
 });
 
-describe('suspend and maxParallel', () => {
+describe("a Workflow's `suspend` and `maxParallel`", () => {
   test('a suspended run sends nothing, and sends all due tasks when it is resumed', async () => {
     const world = new RunWorld();
     world.settings = { ...world.settings, suspended: true };
@@ -296,7 +296,7 @@ describe('suspend and maxParallel', () => {
     expect(world.waiting).toHaveLength(2);
   });
 
-  test('a cancel overrides a suspension, so finally still runs', async () => {
+  test('a cancel overrides a suspension, so the `finally` tasks still run', async () => {
     const world = new RunWorld();
     world.settings = { ...world.settings, suspended: true };
     const driver = await world.begin(await world.engine(), { task: 'a', finally: [{ task: 'clean' }] });
@@ -305,7 +305,7 @@ describe('suspend and maxParallel', () => {
     expect(world.take().task).toBe('clean');
   });
 
-  test('no more than maxParallel tasks are in flight', async () => {
+  test('no more than `maxParallel` tasks are queued or running at once', async () => {
     const world = new RunWorld();
     world.settings = { ...world.settings, maxParallel: 2 };
     await world.begin(await world.engine(), { map: { task: 'add', range: 5 } });
@@ -315,8 +315,8 @@ describe('suspend and maxParallel', () => {
   });
 });
 
-describe('backpressure', () => {
-  test('keeps few messages in the queue, holds the rest in the operator, and sends more as tasks end', async () => {
+describe('when a run has more due tasks than workers can take, the operator', () => {
+  test('keeps few messages in the queue, holds the other tasks back, and sends more as tasks end', async () => {
     const world = new RunWorld();
     world.slots = 2;
     const driver = await world.begin(await world.engine(), { map: { task: 'add', range: 100 } });
@@ -328,7 +328,7 @@ describe('backpressure', () => {
     expect(world.store.held(uid, run48, 'q')).toBe(0);
   });
 
-  test('sends the tasks of a narrow run beside those of a wide one, and urgent tasks before both', async () => {
+  test('does not make a small run or high-priority tasks wait behind all tasks of the large run', async () => {
     const world = new RunWorld();
     world.slots = 2;
     const engine = await world.engine();
@@ -355,20 +355,23 @@ describe('a task that no worker runs in time', () => {
   test.each([
     { why: 'waitLimit', given: { waitLimit: '10s' }, want: 'WaitLimitExceeded' },
     { why: 'expires', given: { expires: '10s' }, want: 'Expired' },
-  ])('is timed from when it was due, even while the operator holds it: $why', async ({ given, want }) => {
-    const world = new RunWorld();
-    world.slots = 2;
-    const driver = await world.begin(await world.engine(), { map: { task: 'add', range: 100, ...given } });
-    const held = 100 - world.waiting.length;
-    expect(held).toBeGreaterThan(50);
-    await world.clock.advance(10_000);
-    const { failures, failed } = summarise(driver.run.identity, driver.run.view, new Map());
-    expect([failed, failures[0]?.type, world.waiting.length]).toEqual([100, want, 0]);
-  });
+  ])(
+    'fails at its $why limit, counted from when it was due, even while the operator holds it back from the queue',
+    async ({ given, want }) => {
+      const world = new RunWorld();
+      world.slots = 2;
+      const driver = await world.begin(await world.engine(), { map: { task: 'add', range: 100, ...given } });
+      const held = 100 - world.waiting.length;
+      expect(held).toBeGreaterThan(50);
+      await world.clock.advance(10_000);
+      const { failures, failed } = summarise(driver.run.identity, driver.run.view, new Map());
+      expect([failed, failures[0]?.type, world.waiting.length]).toEqual([100, want, 0]);
+    },
+  );
 
   const spec = { chain: [{ task: 'add', expires: '10s' }, { task: 'never' }] };
 
-  test('fails as expired if the operator withdraws it', async () => {
+  test('fails as expired if the operator removes it from the queue at its expiry', async () => {
     const world = new RunWorld();
     const expired: string[] = [];
     const driver = await world.begin(await world.engine({ onExpired: ({ queue }) => expired.push(queue) }), spec);
@@ -390,7 +393,7 @@ describe('a task that no worker runs in time', () => {
     expect(JSON.parse(text ?? '{}')).toMatchObject({ status: 'FAILURE', result: { exc_type: want } });
   });
 
-  test('also fails as expired if a worker finds it expired', async () => {
+  test('fails as expired if a worker finds that it has expired', async () => {
     const world = new RunWorld();
     const driver = await world.begin(await world.engine(), spec);
     await world.revoke(world.take(), 'expired');

@@ -89,8 +89,8 @@ function failureOf(driver: RunDriver): { readonly type: string; readonly message
   return readError(decodeFailure(driver.run.view.state.kept.get(0)).exc);
 }
 
-describe('a Celery task that is neither in its queue nor in the in-flight record', () => {
-  test('does not count as lost while its worker runs it, and is queried at growing intervals', async () => {
+describe("a Workflow's Celery task whose message is neither queued nor held unacknowledged", () => {
+  test('is not treated as lost while its worker runs it, and the operator asks the workers about it at growing intervals', async () => {
     const world = new CeleryWorld();
     const driver = await world.begun();
     const taken = world.takeEarly();
@@ -102,7 +102,7 @@ describe('a Celery task that is neither in its queue nor in the in-flight record
     expect(stateOf(driver)).toBe('Succeeded');
   });
 
-  test('is queried only after a period without events', async () => {
+  test('makes the operator ask the workers about it only after a period without progress', async () => {
     const world = new CeleryWorld();
     await world.begun({ chain: [{ task: 'add', args: [1] }, { task: 'add' }, { task: 'add' }] });
     for (let step = 0; step < 3; step += 1) {
@@ -127,7 +127,7 @@ describe('a Celery task that is neither in its queue nor in the in-flight record
     expect(stateOf(driver)).toBe('Succeeded');
   });
 
-  test('runs again when another process has the name of its worker', async () => {
+  test('runs again when a different process now has the name of its worker', async () => {
     const world = new CeleryWorld();
     await world.begun();
     const lost = world.takeEarly();
@@ -139,7 +139,7 @@ describe('a Celery task that is neither in its queue nor in the in-flight record
     expect(world.take().id).not.toBe(lost.id);
   });
 
-  test('runs again if its worker is unknown and workers come and go, and is given up after three losses', async () => {
+  test('runs again if its worker is unknown and workers keep restarting, and fails with WorkerLost after three such retries', async () => {
     const world = new CeleryWorld();
     const driver = await world.begun();
     for (let attempt = 0; attempt <= 3; attempt += 1) {
@@ -151,7 +151,7 @@ describe('a Celery task that is neither in its queue nor in the in-flight record
     expect(failureOf(driver).type).toBe('WorkerLost');
   });
 
-  test('runs again once if its worker is unknown, and then fails with NoResult if all workers are alive', async () => {
+  test('runs once more if its worker is unknown, and then fails with NoResult if no worker has died', async () => {
     const world = new CeleryWorld();
     world.census = ageing(world);
     const driver = await world.begun();
@@ -164,7 +164,7 @@ describe('a Celery task that is neither in its queue nor in the in-flight record
     expect(failureOf(driver).message).toContain('the worker finished with the task');
   });
 
-  test('fails with NoResult when its worker is alive and has finished with it', async () => {
+  test('fails with NoResult when its worker is alive and has finished the task without a result', async () => {
     const world = new CeleryWorld();
     const driver = await world.begun();
     const taken = world.takeEarly();
@@ -176,7 +176,7 @@ describe('a Celery task that is neither in its queue nor in the in-flight record
     expect(failureOf(driver).message).toContain('celery@a');
   });
 
-  test('fails with NoResult when the worker that stored STARTED is done with it', async () => {
+  test('fails with NoResult when the worker that stored STARTED no longer runs the task', async () => {
     const world = new CeleryWorld();
     const driver = await world.begun({ task: 'add', linkError: [{ task: 'told' }] });
     const taken = world.takeEarly();
@@ -187,7 +187,7 @@ describe('a Celery task that is neither in its queue nor in the in-flight record
     expect(world.take().task).toBe('celery.chord_unlock');
   });
 
-  test('is tried again after NoResult where retry.for names it', async () => {
+  test('is retried after failing with NoResult if `retry.for` names that error', async () => {
     const world = new CeleryWorld();
     await world.begun({ task: 'add', retry: { maxRetries: 1, for: ['NoResult'], backoff: '1s' } });
     const taken = world.takeEarly();
@@ -197,7 +197,7 @@ describe('a Celery task that is neither in its queue nor in the in-flight record
     expect(world.take().id).not.toBe(taken.id);
   });
 
-  test('runs again if it is an errback in a carrier message', async () => {
+  test('runs again if it is an errback that was wrapped in a `celery.chord_unlock` message', async () => {
     const world = new CeleryWorld();
     const driver = await world.begun({ task: 'boom', linkError: [{ task: 'told' }] });
     await world.fail(world.take());
@@ -210,7 +210,7 @@ describe('a Celery task that is neither in its queue nor in the in-flight record
     expect(driver.run.view.evaluation.stage).toBe('Finalizing');
   });
 
-  test('is not resent while some worker does not answer, which is reported once', async () => {
+  test('is not resent while some worker does not answer the operator, and the silent worker is reported once', async () => {
     const world = new CeleryWorld();
     const driver = await world.begun();
     world.silence = '1 of 2 workers did not reply';
@@ -323,7 +323,7 @@ describe('a Celery task that is neither in its queue nor in the in-flight record
     expect(stateOf(driver)).toBe('Succeeded');
   });
 
-  test("is not queried if its broker is not that of the run's home connection", async () => {
+  test("is not looked for among the workers if its queue uses a broker other than the run's own", async () => {
     const world = new CeleryWorld();
     const { router } = world;
     world.router = (task, queue) => ({ ...router(task, queue), queriesWorkers: false });

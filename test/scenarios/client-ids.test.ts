@@ -55,8 +55,8 @@ async function begun(spec: object, idOf?: (name: string) => string) {
 
 const headersOf = ({ raw }: Taken) => (JSON.parse(raw) as { headers: Record<string, unknown> }).headers;
 
-describe('a task id that the client chose', () => {
-  test('is used in the message and in status, also as the root id and the parent id', async () => {
+describe('a task id that a Celery client chose for a task in its canvas', () => {
+  test("is used in the task's message and in the Workflow's status, also as the root id and the parent id", async () => {
     const { site, driver } = await begun({ chain: [task('a'), { group: [task('b'), task('c')] }, task('d')] });
     const lineage: unknown[] = [];
     for (const pick of [0, 1, 0, 0]) {
@@ -76,7 +76,7 @@ describe('a task id that the client chose', () => {
     expect(steps.flatMap(({ taskId }) => taskId ?? [])).toEqual(['a', 'b', 'c', 'd']);
   });
 
-  test('gets the outcome of a later attempt, which has an id of its own', async () => {
+  test("gets the outcome of the task's retry, although the retry runs under another id", async () => {
     const { site } = await begun({ chain: [task('a', again), task('b')] });
     await site.fail(site.take());
     await site.clock.advance(1_100);
@@ -87,7 +87,7 @@ describe('a task id that the client chose', () => {
     expect(headersOf(site.take())['parent_id']).toBe('a');
   });
 
-  test('gets the outcome of a later round', async () => {
+  test("gets the task's new outcome when the Workflow is retried", async () => {
     const { site, driver } = await begun({ chain: [task('a'), task('b')] });
     await site.fail(site.take());
     expect(await site.ends('a', 'b')).toEqual(['FAILURE ValueError', 'FAILURE ValueError']);
@@ -97,7 +97,7 @@ describe('a task id that the client chose', () => {
     expect(await site.ends('a', 'b')).toEqual([1, 2]);
   });
 
-  test('is found by the next operator, which does not treat its message as lost', async () => {
+  test("is recognised after an operator restart, so that the task's message is not treated as lost", async () => {
     const { site, engine, plan } = await begun({ group: [task('a'), task('b')] });
     const [one, other] = [site.take(), site.take()];
     engine.close();
@@ -119,7 +119,7 @@ describe('a task id that the client chose', () => {
     expect(site.take()).toMatchObject({ id: 'b', args: [40, 1] });
   });
 
-  test('belongs to only one of two runs at a time, and each run continues with its own results', async () => {
+  test('may be used by two runs at once, and each run continues with its own results', async () => {
     const { site, engine, plan } = await begun({ chain: [task('a'), task('b')] });
     await site.send(engine, plan, 'c');
     const [first, second] = [site.take(), site.take()];
@@ -131,7 +131,7 @@ describe('a task id that the client chose', () => {
     expect(await site.ends('a')).toEqual([10]);
   });
 
-  test('may appear twice in a canvas, and both tasks run', async () => {
+  test('may appear twice in the canvas, and both tasks run', async () => {
     const spec = { chain: [{ group: [task('a'), task('b', { args: [2] })] }, task('c')] };
     const { site, driver } = await begun(spec, (name) => (name === 'c' ? 'c' : 'same'));
     await site.workAll();
@@ -139,7 +139,7 @@ describe('a task id that the client chose', () => {
   });
 });
 
-describe('every client id gets a final state', () => {
+describe('every task id that a Celery client chose gets a final state in the result backend', () => {
   const [failed, chordError] = ['FAILURE ValueError', 'FAILURE ChordError'];
   const revoked = 'REVOKED TaskRevokedError';
   test.each<[string, object, Record<string, unknown>]>([
@@ -167,7 +167,7 @@ describe('every client id gets a final state', () => {
     expect(await site.ends(...Object.keys(ends))).toEqual(Object.values(ends));
   });
 
-  test('while other tasks of the run go on', async () => {
+  test('even while other tasks of the run are still running', async () => {
     const { site } = await begun({ group: [{ chain: [boom('a'), task('b')] }, task('slow')] });
     await site.fail(site.take());
     expect(await site.ends('b', 'slow')).toEqual([failed, 'PENDING']);
@@ -206,7 +206,7 @@ describe('every client id gets a final state', () => {
     ],
     ['whose value the next one has got', { chain: [task('a'), task('b')] }, [1, 2]],
     ['that failed', { group: [boom('a'), task('b')] }, [failed, 1]],
-  ])('after a loss of data, for a task %s', async (_, spec, ends) => {
+  ])('after a Redis data loss, for a task %s', async (_, spec, ends) => {
     const { site, driver } = await begun(spec);
     const first = site.take();
     await (first.task === 'boom' ? site.fail(first) : site.succeed(first, 1));
@@ -219,26 +219,32 @@ describe('every client id gets a final state', () => {
   });
 });
 
-describe('a revoke of a client id', () => {
+describe('revoking a task by the id that its Celery client chose', () => {
   const revoked = 'REVOKED TaskRevokedError';
 
-  test.each(['a', 'b'])('stops %s in a chain of two whose queue no worker serves yet', async (id) => {
-    const { site, driver } = await begun({ chain: [task('a'), task('b')] });
-    await site.clientRevokes(id);
-    await site.workAll();
-    expect([await site.ends('a', 'b'), driver.isConcluded]).toEqual([[id === 'a' ? revoked : 1, revoked], true]);
-  });
+  test.each(['a', 'b'])(
+    'revokes task %s and any later task of a two-task chain whose queue no worker serves yet',
+    async (id) => {
+      const { site, driver } = await begun({ chain: [task('a'), task('b')] });
+      await site.clientRevokes(id);
+      await site.workAll();
+      expect([await site.ends('a', 'b'), driver.isConcluded]).toEqual([[id === 'a' ? revoked : 1, revoked], true]);
+    },
+  );
 
-  test.each([true, false])('reaches a later attempt that runs only with terminate (%s)', async (terminates) => {
-    const { site } = await begun(task('a', again));
-    await site.fail(site.take());
-    await site.clock.advance(1_100);
-    const second = site.take();
-    await site.clientRevokes('a', terminates);
-    expect(site.revoked.has(second.id)).toBe(terminates);
-  });
+  test.each([true, false])(
+    'stops a running retry of the task only with `terminate` (terminate: %s)',
+    async (terminates) => {
+      const { site } = await begun(task('a', again));
+      await site.fail(site.take());
+      await site.clock.advance(1_100);
+      const second = site.take();
+      await site.clientRevokes('a', terminates);
+      expect(site.revoked.has(second.id)).toBe(terminates);
+    },
+  );
 
-  test('does not affect later attempts if the engine itself sent it', async () => {
+  test("does not affect the task's retries if the operator itself sent the revoke", async () => {
     const { site, driver } = await begun({ chain: [task('a', again), task('b')] });
     const first = site.take();
     const [encodedId] = headersOf(first)['arpeggio_step_id'] as [string];
@@ -249,7 +255,7 @@ describe('a revoke of a client id', () => {
     expect([await site.ends('a', 'b'), driver.isConcluded]).toEqual([[1, 2], true]);
   });
 
-  test('does not affect a resent canvas if the engine itself sent it', async () => {
+  test('does not affect a canvas that is sent again if the operator itself sent the revoke', async () => {
     const { site, engine, plan, driver } = await begun(task('a'));
     const [encodedId] = headersOf(site.take())['arpeggio_step_id'] as [string];
     site.heard.add(['a', encodedId], { atMs: site.clock.nowMs(), terminates: true });
@@ -262,17 +268,20 @@ describe('a revoke of a client id', () => {
   test.each([
     { hours: 2, end: revoked },
     { hours: 4, end: 1 },
-  ])('gives $end to a canvas that is sent $hours hours later', async ({ hours, end }) => {
-    const site = new Site();
-    await site.clientRevokes('a');
-    site.heard.add(['b'], { atMs: 0, heardAtMs: site.clock.nowMs(), terminates: false });
-    await site.clock.advance(hours * 3_600_000);
-    await site.send(await site.open(), planWithIds({ group: [task('a'), task('b')] }));
-    await site.workAll();
-    expect(await site.ends('a', 'b')).toEqual([end, end]);
-  });
+  ])(
+    'is remembered for a limited time: a task sent with that id $hours hours later ends with $end',
+    async ({ hours, end }) => {
+      const site = new Site();
+      await site.clientRevokes('a');
+      site.heard.add(['b'], { atMs: 0, heardAtMs: site.clock.nowMs(), terminates: false });
+      await site.clock.advance(hours * 3_600_000);
+      await site.send(await site.open(), planWithIds({ group: [task('a'), task('b')] }));
+      await site.workAll();
+      expect(await site.ends('a', 'b')).toEqual([end, end]);
+    },
+  );
 
-  test('does not apply to a later round', async () => {
+  test('does not apply when the Workflow is retried later', async () => {
     const { site, driver } = await begun({ chain: [task('a'), task('b')] });
     await site.clientRevokes('a');
     driver.configure({ ...site.settings, retryFailed: 1 });
@@ -282,7 +291,7 @@ describe('a revoke of a client id', () => {
   });
 });
 
-describe('a queued task for which a worker stores REVOKED without holding it', () => {
+describe('when a worker stores REVOKED for a task that it has not received', () => {
   const revoked = 'REVOKED TaskRevokedError';
   /** Celery's workers do this for every id that they are told to revoke, whichever queues they serve. */
   const storeRevoked = (site: Site, id: string) => site.revoke({ id, task: 'add', args: [], raw: '' }, 'revoked');
@@ -302,7 +311,7 @@ describe('a queued task for which a worker stores REVOKED without holding it', (
   }
 
   test.each(['before', 'after'])(
-    'is removed from its queue if the operator receives the revoke %s that result',
+    'the operator removes the task from its queue if it hears the revoke %s that result is stored',
     async (when) => {
       const { site, driver } = await begun({ chain: [task('a'), task('b')] });
       if (when === 'before') site.heard.add(['a'], { atMs: site.clock.nowMs(), terminates: false });
@@ -312,7 +321,7 @@ describe('a queued task for which a worker stores REVOKED without holding it', (
     },
   );
 
-  test('is removed from its queue even if no operator was running at the time', async () => {
+  test('the task is removed from its queue even if no operator was running at the time', async () => {
     const { site, engine, plan } = await begun(task('a'));
     engine.close();
     await storeRevoked(site, 'a');
@@ -321,7 +330,7 @@ describe('a queued task for which a worker stores REVOKED without holding it', (
     expect([site.waiting, driver.isConcluded]).toEqual([[], true]);
   });
 
-  test('is also removed from its queue in an applied Workflow, while other tasks stay', async () => {
+  test('the task is also removed from its queue if it belongs to a Workflow applied with kubectl, while other tasks stay', async () => {
     const site = new Site();
     await site.begin(await site.engine(), { group: [task('a'), task('b')] });
     const [a, b] = [site.take(), site.take()];
@@ -330,7 +339,7 @@ describe('a queued task for which a worker stores REVOKED without holding it', (
     expect(site.waiting).toEqual([b.raw]);
   });
 
-  test('shares one search of the queue with other such tasks', async () => {
+  test('the operator combines its searches of the queue when this happens to several tasks at once', async () => {
     const ids = ['a', 'b', 'c', 'd'];
     const { site, driver, searched, answer } = await withSlowBroker({ group: ids.map((id) => task(id)) });
     for (const id of [...ids, ...ids]) await storeRevoked(site, id);
@@ -339,7 +348,7 @@ describe('a queued task for which a worker stores REVOKED without holding it', (
     expect([site.waiting, searched.length, driver.isConcluded]).toEqual([[], 2, true]);
   });
 
-  test('is searched for once, however many workers store REVOKED', async () => {
+  test('the operator searches the queue for the task once, however many workers store REVOKED', async () => {
     const { site, driver, searched, answer } = await withSlowBroker(task('a'));
     for (const id of ['a', 'a']) await storeRevoked(site, id);
     answer();
@@ -347,7 +356,7 @@ describe('a queued task for which a worker stores REVOKED without holding it', (
     expect([site.waiting, searched.length, driver.isConcluded]).toEqual([[], 1, true]);
   });
 
-  test('ends even if the broker refuses to withdraw it', async () => {
+  test('the task ends even if the broker refuses to remove it from the queue', async () => {
     const site = new Site();
     const broker = { ...site.ports().broker, withdraw: () => Promise.reject(new Error('down')) };
     const driver = await site.send(await site.engine({ broker }), planWithIds(task('a')));
@@ -355,7 +364,7 @@ describe('a queued task for which a worker stores REVOKED without holding it', (
     expect(driver.isConcluded).toBe(true);
   });
 
-  test('is not confused with a task that has just started, whose chain continues', async () => {
+  test("the task's chain still continues if another worker had just started the task and completes it", async () => {
     const { site } = await begun({ chain: [task('a'), task('b')] });
     const taken = site.take();
     await storeRevoked(site, 'a');
@@ -366,7 +375,7 @@ describe('a queued task for which a worker stores REVOKED without holding it', (
     expect(await site.ends('a', 'b')).toEqual([1, 2]);
   });
 
-  test('is not confused with a task that a worker has claimed and dropped, which ends a little later', async () => {
+  test('the task ends a little later if another worker has taken and discarded its message', async () => {
     const { site, driver } = await begun({ chain: [task('a'), task('b')] });
     await site.revoke(site.take(), 'revoked');
     await site.clock.advance(4_000);
@@ -374,7 +383,7 @@ describe('a queued task for which a worker stores REVOKED without holding it', (
   });
 
   test.each(['expired', 'terminated'])(
-    'is not confused with a task that was %s, which needs no search',
+    'the operator does not search the queue if the stored reason is that the task was %s',
     async (why) => {
       const { site, driver, searched } = await withSlowBroker(task('a'));
       await site.revoke(site.take(), why);

@@ -21,20 +21,23 @@ function tasksFailing(times: number) {
   };
 }
 
-describe('a canvas of the TypeScript client', () => {
+describe('a canvas that the TypeScript client builds with `retry` and `finally`', () => {
   const canvas = chain(flaky.s(1).set({ retry: { maxRetries: 2, backoff: 30, jitter: false } }), flaky.s());
   const options = { finally: [cleanUp.s({ folder: null })] };
 
   test.each([
     { failures: 2, state: 'Succeeded', result: 3 },
     { failures: 3, state: 'Failed', result: undefined },
-  ])('is retried, and cleans up after $failures failures', async ({ failures, state, result }) => {
-    const run = await runWorkflow(canvas.toWorkflow(options), { tasks: tasksFailing(failures) });
-    expect([run.state, run.result, Math.round(run.clock.elapsedMs / 1_000)]).toEqual([state, result, 90]);
-    expect(run.callsOf('cleanUp').map(({ args }) => args)).toMatchObject([[{ state }, { folder: null }]]);
-  });
+  ])(
+    'is retried after failures, and runs its `finally` task once at the end ($failures failures)',
+    async ({ failures, state, result }) => {
+      const run = await runWorkflow(canvas.toWorkflow(options), { tasks: tasksFailing(failures) });
+      expect([run.state, run.result, Math.round(run.clock.elapsedMs / 1_000)]).toEqual([state, result, 90]);
+      expect(run.callsOf('cleanUp').map(({ args }) => args)).toMatchObject([[{ state }, { folder: null }]]);
+    },
+  );
 
-  test('shows retry and finally in the same form as a Workflow', () => {
+  test("shows both options in the same form as a Workflow's spec", () => {
     expect(canvas.toWorkflow(options).spec).toMatchObject({
       chain: [{ retry: { maxRetries: 2, backoff: '30s', jitter: false } }, { task: 'flaky' }],
       finally: [{ task: 'cleanUp' }],
@@ -42,7 +45,7 @@ describe('a canvas of the TypeScript client', () => {
     expect(canvas.toYaml(options)).toMatch(/retry:[^]*finally:/);
   });
 
-  test('does not run with a finally that differs from the one in its spec', async () => {
+  test('does not run if somebody has edited the `finally` tasks in the spec of its Workflow', async () => {
     const workflow = canvas.toWorkflow(options);
     const edited = { ...workflow, spec: { ...workflow.spec, finally: [{ task: 'flaky' }] } };
     await expect(runWorkflow(edited, { tasks: tasksFailing(0) })).rejects.toThrow(
@@ -57,7 +60,7 @@ describe('a canvas of the TypeScript client', () => {
     { finally: cleanUp.s(1), says: 'give a list of signatures' },
     { finally: [cleanUp], says: 'finally[0] is a task; give a signature' },
     { finally: [group([flaky.si(1)])], says: 'finally[0] must be a single task' },
-  ])('is refused: $says', async ({ says, ...given }) => {
+  ])('is refused with an explanation if one of these options is invalid: $says', async ({ says, ...given }) => {
     await expect(flaky.s(1).applyAsync([], given as SendOptions)).rejects.toThrow(says);
   });
 });
@@ -65,28 +68,37 @@ describe('a canvas of the TypeScript client', () => {
 test.each<{ options: SendOptions; spec: object }>([
   { options: { retry: { escalateTo: 'Big_Memory' } }, spec: { retry: { escalateTo: 'big' } } },
   { options: { finally: [cleanUp.s(1)] }, spec: { finally: [{ task: 'cleanUp', args: [1] }] } },
-])('a single task with a queue goes through the operator for $spec', async ({ options, spec }) => {
-  let text = '';
-  const send: Sender = (sending) => {
-    ({ text } = messageOf({ ...sending, id: 'id' }, { canvasQueue: 'canvases', servesHighestFirst: false, nowMs: 0 }));
-    return Promise.resolve(app.result('id'));
-  };
-  await sendWith(send, contentsOf(flaky.s(1), 'task').node, [], { queue: 'work', ...options });
-  const message = decodeTaskMessage(text);
-  const taskQueueOf = (queue: string): string => (queue === 'Big_Memory' ? 'big' : queue);
-  const verdict = message.ok && classifyCanvasMessage(message.value, { nowMs: 0, taskQueueOf });
-  expect(verdict).toMatchObject({ verdict: 'Run', translation: { spec, warnings: [] } });
-});
+])(
+  'the TypeScript client sends a single task through the operator, not straight to its queue, if the task has the options $spec',
+  async ({ options, spec }) => {
+    let text = '';
+    const send: Sender = (sending) => {
+      ({ text } = messageOf(
+        { ...sending, id: 'id' },
+        { canvasQueue: 'canvases', servesHighestFirst: false, nowMs: 0 },
+      ));
+      return Promise.resolve(app.result('id'));
+    };
+    await sendWith(send, contentsOf(flaky.s(1), 'task').node, [], { queue: 'work', ...options });
+    const message = decodeTaskMessage(text);
+    const taskQueueOf = (queue: string): string => (queue === 'Big_Memory' ? 'big' : queue);
+    const verdict = message.ok && classifyCanvasMessage(message.value, { nowMs: 0, taskQueueOf });
+    expect(verdict).toMatchObject({ verdict: 'Run', translation: { spec, warnings: [] } });
+  },
+);
 
 test.each([
   { has: 'cache.sameImage', canvas: map(flaky.s().set({ cache: { ttl: '7d', sameImage: true } }), [1, 2]) },
   { has: 'maxFailures in items', canvas: map(flaky.s(), [1, 2], { maxFailures: '1 item' }) },
-])('a canvas with $has runs from its stored form', async ({ canvas }) => {
-  const run = await runWorkflow(canvas.toWorkflow(), { tasks: tasksFailing(0) });
-  expect(run.result).toEqual([2, 3]);
-});
+])(
+  'a canvas that the TypeScript client builds with $has runs correctly after conversion to a Workflow',
+  async ({ canvas }) => {
+    const run = await runWorkflow(canvas.toWorkflow(), { tasks: tasksFailing(0) });
+    expect(run.result).toEqual([2, 3]);
+  },
+);
 
-test('a group without members is still sent if it has a finally', async () => {
+test('the TypeScript client still sends an empty group if the group has `finally` tasks', async () => {
   const sent: unknown[] = [];
   const send: Sender = ({ what }) => (sent.push(what), Promise.resolve(app.result('id')));
   const last = new Canvas({ node: contentsOf(cleanUp.s(1), 'task').node, senders: new Set([send]) });

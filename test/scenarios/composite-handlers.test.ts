@@ -12,8 +12,8 @@ async function configure(world: RunWorld, driver: RunDriver, settings: Partial<R
   await settle();
 }
 
-describe('a chain as handler', () => {
-  test("passes results between its steps, ends before finally, and is not counted among the run's tasks", async () => {
+describe('a chain used as a callback or errback', () => {
+  test("passes results between its steps, ends before the `finally` tasks, and is not counted among the run's tasks", async () => {
     const link = [{ chain: [1, 2].map((n) => ({ task: 'add', args: [n] })) }];
     const { calls, stored, status } = await ran({ task: 'add', args: [5], link, finally: [alone('last')] });
     expect(calls).toEqual([
@@ -30,14 +30,14 @@ describe('a chain as handler', () => {
     ]);
   });
 
-  test("stops at its own failure, which status reports and which does not change the run's outcome", async () => {
+  test("stops when one of its tasks fails, which the Workflow's status reports without changing the run's outcome", async () => {
     const link = [{ chain: [alone('boom'), alone('never')], linkError: [{ task: 'told' }] }];
     const { root, names, calls, status } = await ran({ task: 'a', link });
     expect([root, names, status.failed, status.failedHandler]).toEqual(['Succeeded', ['a', 'boom', 'told'], 0, 'boom']);
     expect(calls.at(-1)?.[1]).toMatchObject([{ task: 'boom' }, { exc_type: 'ValueError' }, null]);
   });
 
-  test('runs to its end after a cancel, with the maps in it', async () => {
+  test('runs to its end after the run is cancelled, including any maps in the chain', async () => {
     const world = new RunWorld();
     const linkError = [{ chain: [{ task: 'told' }, { map: { task: 'undo', range: 2 } }, alone('tell')] }];
     const driver = await world.begin(await world.engine(), { task: 'a', linkError });
@@ -50,7 +50,7 @@ describe('a chain as handler', () => {
     });
   });
 
-  test('runs again from its start in a later round', async () => {
+  test('runs again from its start when the Workflow is retried', async () => {
     const world = new RunWorld();
     const inner = { ...alone('tell'), link: [alone('linked')] };
     const linkError = [{ chain: [{ task: 'told' }, { map: { task: 'undo', range: 1 } }, inner] }];

@@ -17,8 +17,8 @@ function holdNextWrite({ store }: RunWorld) {
   return { arrive: () => resolve(undefined), break: () => reject(new Error('Connection is closed.')) };
 }
 
-describe('a run whose connection is closed in the middle of a pass', () => {
-  test('releases the memory budget of the results that it had received', async () => {
+describe('when a Redis connection is closed while the operator is processing a run', () => {
+  test('the results that the operator had received stop counting against its memory limit', async () => {
     const world = new RunWorld();
     const memory = new RunsMemory({ seen: 1_000 });
     for (let time = 0; time < 3; time += 1) {
@@ -35,7 +35,7 @@ describe('a run whose connection is closed in the middle of a pass', () => {
     expect(memory.seen.limitPerEngine).toBe(1_000);
   });
 
-  test('releases the memory budget of the results that it was about to fetch', async () => {
+  test('the results that the operator was about to fetch stop counting against its memory limit', async () => {
     const world = new RunWorld();
     const memory = new RunsMemory({ held: { run: 0, namespace: 0, all: 0 } });
     const engine = await world.engine({ memory });

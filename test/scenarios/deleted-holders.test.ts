@@ -34,13 +34,13 @@ function report({ results }: RunWorld, { id }: Taken, attempt: AttemptState) {
   return results.store([{ id: latestAttemptEventIdOf(id)!, text: JSON.stringify(event) }]);
 }
 
-test('a deleted run releases its permit at once if no task has started', async () => {
+test('a deleted run frees its place under a concurrency limit at once if none of its tasks has started', async () => {
   const { engine, driver } = await holding();
   await engine.withdraw(driver);
   expect(await usage(engine)).toEqual(free);
 });
 
-test('a deleted run without a limit stores no permit, and does not wait for its tasks', async () => {
+test('a deleted run without a concurrency limit is removed without waiting for its tasks to stop', async () => {
   const { world, engine, driver } = await holding({});
   world.take();
   await engine.withdraw(driver);
@@ -48,7 +48,7 @@ test('a deleted run without a limit stores no permit, and does not wait for its 
   expect((await world.store.read(driver.run.key))?.head).not.toHaveProperty('permit');
 });
 
-test('a deleted run holds its permit until the running task has ended, and sends nothing else', async () => {
+test('a deleted run keeps its place under a concurrency limit until its running task has ended, and sends no more tasks', async () => {
   const { world, engine, driver } = await holding();
   const task = world.take();
   await engine.withdraw(driver);
@@ -59,7 +59,7 @@ test('a deleted run holds its permit until the running task has ended, and sends
   expect([await usage(engine), world.waiting]).toEqual([free, []]);
 });
 
-test('a replacement that runs holds the permit, although the broker counts its step as withdrawn', async () => {
+test('a deleted run keeps its place under a concurrency limit while a task that one of its steps started with `replace` is running', async () => {
   const { world, engine, driver } = await holding();
   const task = world.take();
   const parts = new Map([[`member${partRanSuffix}`, '1']]);
@@ -74,7 +74,7 @@ test('a replacement that runs holds the permit, although the broker counts its s
   expect(await usage(engine)).toEqual(free);
 });
 
-test('a task that does not stop is revoked again, and holds the permit for 30 s', async () => {
+test("a deleted run's task that does not stop is revoked again, and the run keeps its place under a concurrency limit for 30 seconds", async () => {
   const { world, engine, driver } = await holding();
   const { id } = world.take();
   await engine.withdraw(driver);
@@ -86,7 +86,7 @@ test('a task that does not stop is revoked again, and holds the permit for 30 s'
   expect(await usage(engine)).toEqual(free);
 });
 
-test('a stored REVOKED does not release the permit while a worker reports that it runs the task', async () => {
+test('a deleted run keeps its place under a concurrency limit while a worker reports running its task, even if REVOKED is stored', async () => {
   const { world, engine, driver } = await holding();
   const task = world.take();
   await report(world, task, 'Begun');
@@ -103,28 +103,31 @@ describe.each(['cancelled', 'deleted'])('a %s run', (how) => {
   test.each([
     { stored: 'by a worker that does not hold it', why: 'revoked', worker: undefined, isBegunLate: true },
     { stored: 'by its own worker, with result_extended', why: 'terminated', worker: 'celery@pod', isBegunLate: false },
-  ])('waits for the code of a task whose REVOKED was stored $stored', async ({ why, worker, isBegunLate }) => {
-    const { world, engine, driver } = await holding();
-    const task = world.take();
-    const goesOn = async () => world.waiting.length > 0 || (await engine.permitHolders(limitId)).length === 0;
-    if (how === 'deleted') await engine.withdraw(driver);
-    else driver.configure({ ...world.settings, cancel: true });
-    await world.clock.advance(100);
-    if (!isBegunLate) await report(world, task, 'Begun');
-    const resultText = stringifyJson({ exc_type: 'TaskRevokedError', exc_message: [why] });
-    const text = encodeResultMeta({ id: task.id, status: 'REVOKED', resultText, dateDone: null, worker });
-    await world.results.store([{ id: task.id, text }]);
-    await world.clock.advance(1_000);
-    await report(world, task, 'Begun');
-    await world.clock.advance(10_000);
-    expect(await goesOn()).toBe(false);
-    await report(world, task, 'Stopped');
-    await world.clock.advance(250);
-    expect(await goesOn()).toBe(true);
-  });
+  ])(
+    'waits until its task has really stopped, although the state REVOKED was already stored $stored',
+    async ({ why, worker, isBegunLate }) => {
+      const { world, engine, driver } = await holding();
+      const task = world.take();
+      const goesOn = async () => world.waiting.length > 0 || (await engine.permitHolders(limitId)).length === 0;
+      if (how === 'deleted') await engine.withdraw(driver);
+      else driver.configure({ ...world.settings, cancel: true });
+      await world.clock.advance(100);
+      if (!isBegunLate) await report(world, task, 'Begun');
+      const resultText = stringifyJson({ exc_type: 'TaskRevokedError', exc_message: [why] });
+      const text = encodeResultMeta({ id: task.id, status: 'REVOKED', resultText, dateDone: null, worker });
+      await world.results.store([{ id: task.id, text }]);
+      await world.clock.advance(1_000);
+      await report(world, task, 'Begun');
+      await world.clock.advance(10_000);
+      expect(await goesOn()).toBe(false);
+      await report(world, task, 'Stopped');
+      await world.clock.advance(250);
+      expect(await goesOn()).toBe(true);
+    },
+  );
 });
 
-test('the next operator knows which deleted run holds a permit, and restarts its grace period', async () => {
+test('after an operator restart, a deleted run still has its place under a concurrency limit, and its grace period starts again', async () => {
   const { world, engine, driver } = await holding();
   world.take();
   await engine.withdraw(driver);
@@ -139,7 +142,7 @@ test('the next operator knows which deleted run holds a permit, and restarts its
   expect(await usage(next)).toEqual(free);
 });
 
-test('a run that is resumed while its tasks stop is not ended', async () => {
+test('a run that seemed deleted keeps its place under a concurrency limit if the operator resumes it while its tasks are being stopped', async () => {
   const { world, engine, driver } = await holding();
   world.take();
   engine.forget(driver);

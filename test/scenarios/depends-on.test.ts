@@ -7,7 +7,7 @@ import { RunWorld } from './run-world.ts';
 const step = (name: string, own: number, ...dependsOn: string[]) => ({ task: name, name, args: [own], dependsOn });
 const afterSeven = (...group: object[]) => ({ chain: [{ task: 'first', args: [7] }, { group }] });
 
-test('a member is sent as soon as its own parents have ended, with their results in the order of dependsOn', async () => {
+test('a group member with `dependsOn` is sent as soon as its dependencies have ended, and gets their results in the listed order', async () => {
   const world = new RunWorld();
   const group = [step('join', 0, 'b', 'a'), step('a', 1), step('b', 2), step('audit', 0, 'b')];
   const driver = await world.begin(await world.engine(), { group });
@@ -25,7 +25,7 @@ test('a member is sent as soon as its own parents have ended, with their results
   ]);
 });
 
-test('a parent whose condition is false gives its input to a member with one parent, and null to a list', async () => {
+test('a dependency in `dependsOn` that its condition skips passes its input on if it is the only dependency, and gives null among several', async () => {
   const { calls, stored } = await ran(
     afterSeven({ ...step('a', 1), when: 'false' }, step('b', 2), step('one', 0, 'a'), step('both', 0, 'a', 'b')),
   );
@@ -33,12 +33,12 @@ test('a parent whose condition is false gives its input to a member with one par
   expect(stored?.result).toEqual([null, 9, 7, 9]);
 });
 
-test('a failed parent with onFailure: Continue gives null to the members that depend on it', async () => {
+test('a failed group member with `onFailure: Continue` gives null to the members that depend on it', async () => {
   const { calls, root } = await ran({ group: [{ ...step('boom', 1), onFailure: 'Continue' }, step('b', 2, 'boom')] });
   expect([root, calls.at(-1)]).toEqual(['Succeeded', ['b', [null, 2]]]);
 });
 
-test('a failed parent skips only the members that depend on it, and retryFailed runs only what is missing', async () => {
+test('when a group member fails, only the members that depend on it are skipped, and `retryFailed` runs only what is missing', async () => {
   const world = new RunWorld();
   const skipped = { ...step('c', 3, 'a', 'b'), linkError: [{ task: 'told' }] };
   const group = [step('a', 1), step('b', 2), skipped, step('d', 4, 'c'), step('e', 5, 'b')];
@@ -61,7 +61,7 @@ test('a failed parent skips only the members that depend on it, and retryFailed 
   ]);
 });
 
-test('the body of a chord gets all members of its header, and each item of a map has a graph of its own', async () => {
+test("`dependsOn` works within a chord's header, whose body gets all results, and separately for each item of a map", async () => {
   const each = { chord: { header: [step('b', 10, 'a'), step('a', 1)], body: { task: 'sum' } } };
   expect((await ran({ map: { over: [100, 200], each } })).stored?.result).toEqual([212, 412]);
 });

@@ -24,7 +24,7 @@ const seeds = seedsOf(process.env['ARPEGGIO_GRAPH_SEEDS'] ?? usualSeeds);
 const timeout = 180_000 + 1000 * seeds.length;
 
 test(
-  'random dependency graphs make the calls and end in the states that the manual describes',
+  'randomly generated Workflows with `dependsOn` call the tasks and end in the states that the manual describes',
   { timeout },
   async () => {
     const occurred = new Set<string>();

@@ -3,7 +3,7 @@ import { runWorkflow } from '#cli/testing/testing-api.ts';
 import { cleanedUpElementsOf } from '#core/why/runs/cleaned-up-elements.ts';
 import { ComposedRun } from './composed-run.ts';
 
-describe('the retry of an element that aborted', () => {
+describe('`retry` on a group, chord or map that exceeded its `maxFailures`', () => {
   const upload = { task: 'upload' };
   const group = { group: [{ task: 'index' }, upload], maxFailures: 0 };
   const tasks = { index: () => 1, upload: () => Promise.reject(new RangeError('503')) };
@@ -19,13 +19,16 @@ describe('the retry of an element that aborted', () => {
     ['a group', { when: 'error.type != "RangeError"' }, 1, group],
     ['a group', { for: ['TooManyFailures'] }, 3, group],
     ['a group', { when: 'error.type != "TooManyFailures"' }, 1, group],
-  ])('gives %s with %j %i attempts', async (_, policy, attempts, element) => {
-    const run = await runWorkflow({ ...element, retry: { maxRetries: 2, ...policy } }, { tasks });
-    expect(run.calls.filter(({ task }) => task === 'upload')).toHaveLength(attempts);
-    expect(run.failures[0]?.type).toBe('TooManyFailures');
-  });
+  ])(
+    'matches its conditions against the error: %s with the policy %j gets %i attempts',
+    async (_, policy, attempts, element) => {
+      const run = await runWorkflow({ ...element, retry: { maxRetries: 2, ...policy } }, { tasks });
+      expect(run.calls.filter(({ task }) => task === 'upload')).toHaveLength(attempts);
+      expect(run.failures[0]?.type).toBe('TooManyFailures');
+    },
+  );
 
-  test('ignores the error of a member that failed while it was stopped', async () => {
+  test('ignores the error of a member that failed only while it was being stopped', async () => {
     const run = await ComposedRun.begin({ ...group, retry: { ...real, backoff: '1s' } });
     const index = run.world.take();
     await run.fail('RangeError');
@@ -36,7 +39,7 @@ describe('the retry of an element that aborted', () => {
   });
 });
 
-describe('after a finally has run', () => {
+describe("when a Workflow is retried after a step's `finally` cleanup has run", () => {
   const cleaned = (...names: string[]) => ({ chain: names.map((task) => ({ task })), finally: [{ task: 'stop' }] });
   const job = cleaned('start', 'boom');
 
@@ -50,20 +53,23 @@ describe('after a finally has run', () => {
       step: { ...job, chain: [{ map: { task: 'start', range: 1 } }, { task: 'boom' }] },
       path: '',
     },
-  ])('only retrySetup restarts $what, and the warning names it', async ({ step, path }) => {
-    const spec = { chain: [cleaned('earlier'), step, cleaned('later')], finally: [{ task: 'notify' }] };
-    const run = await ComposedRun.begin(spec);
-    await run.world.workAll();
-    const { names, status } = await run.seen();
-    expect(cleanedUpElementsOf({ spec, status }, false)).toEqual([`spec.chain[1]${path}`]);
-    for (const settings of [{ retryFailed: 1 }, { retryFailed: 2, retrySetup: true }]) {
-      await run.configure(settings);
+  ])(
+    '$what restarts from its beginning only with `retrySetup`, and a warning names that step',
+    async ({ step, path }) => {
+      const spec = { chain: [cleaned('earlier'), step, cleaned('later')], finally: [{ task: 'notify' }] };
+      const run = await ComposedRun.begin(spec);
       await run.world.workAll();
-    }
-    expect((await run.seen()).names.slice(names.length).join(' ')).toBe('boom stop notify start boom stop notify');
-  });
+      const { names, status } = await run.seen();
+      expect(cleanedUpElementsOf({ spec, status }, false)).toEqual([`spec.chain[1]${path}`]);
+      for (const settings of [{ retryFailed: 1 }, { retryFailed: 2, retrySetup: true }]) {
+        await run.configure(settings);
+        await run.world.workAll();
+      }
+      expect((await run.seen()).names.slice(names.length).join(' ')).toBe('boom stop notify start boom stop notify');
+    },
+  );
 
-  test('retrySetup with retryItems restarts an item whose failure was tolerated', async () => {
+  test('`retrySetup` with `retryItems` restarts a map item whose failure `maxFailures` had tolerated', async () => {
     const run = await ComposedRun.begin({ map: { range: 1, each: job, maxFailures: 1 } });
     await run.world.workAll();
     await run.configure({ retryFailed: 1, retryItems: true, retrySetup: true });

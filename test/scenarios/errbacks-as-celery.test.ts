@@ -43,7 +43,7 @@ describe.each([
   { of: 'a header', spec: { group: [task], linkError }, ends: ['ignored'] },
   { of: 'a header', spec: { group: [task], linkError }, ends: ['revoked'], told: 'TaskRevokedError' },
   { of: 'a header', spec: { group: [task, task], linkError }, ends: ['ignored', 'raised'], told: 'ValueError' },
-] as const)('the errback of $of that was $ends', ({ spec, ends, ...row }) => {
+] as const)('the errback of $of that ended as $ends', ({ spec, ends, ...row }) => {
   async function toldTypes(asCelery: boolean): Promise<readonly unknown[]> {
     const { world, driver } = await begun(spec, asCelery);
     for (const end of ends) await endings[end](world);
@@ -53,19 +53,23 @@ describe.each([
     return calls.filter(([name]) => name === 'told').map(([, [, exc]]) => (exc as { exc_type: string }).exc_type);
   }
 
-  test('is called only where Celery calls it, if the package sent it', async () => {
+  test('is called only if Celery would call it, when the canvas was sent with the `arpeggio_celery` package', async () => {
     expect(await toldTypes(true)).toEqual('told' in row ? [row.told] : []);
   });
 
-  test('is always called if the package did not send it', async () => expect(await toldTypes(false)).toHaveLength(1));
+  test('is always called when the canvas was not sent with the `arpeggio_celery` package', async () =>
+    expect(await toldTypes(false)).toHaveLength(1));
 });
 
 test.each([
   { asCelery: true, state: 'Queued' },
   { asCelery: false, state: 'Failed' },
-])('a callback that takes an hour is $state, with asCelery $asCelery', async ({ asCelery, state }) => {
-  const { world, driver } = await begun({ task: 'a', link: [{ task: 'slow' }] }, asCelery);
-  await world.succeed(world.take(), 1);
-  await world.clock.advance(3_600_000);
-  expect((await seen(world, driver)).status.handlers).toMatchObject([{ task: 'slow', state }]);
-});
+])(
+  'a callback that has not ended after an hour times out unless the run mimics Celery: it is $state with asCelery $asCelery',
+  async ({ asCelery, state }) => {
+    const { world, driver } = await begun({ task: 'a', link: [{ task: 'slow' }] }, asCelery);
+    await world.succeed(world.take(), 1);
+    await world.clock.advance(3_600_000);
+    expect((await seen(world, driver)).status.handlers).toMatchObject([{ task: 'slow', state }]);
+  },
+);

@@ -40,15 +40,15 @@ async function retriesDue(): Promise<{ readonly engine: RunEngine; readonly driv
   return { engine, driver };
 }
 
-describe('members of a map that retry on another queue', () => {
-  test('free their capacity in the queue that they leave', async () => {
+describe('items of a map that are retried on another queue (`escalateTo`)', () => {
+  test('make room for other tasks in their original queue', async () => {
     world.slots = 10;
     await world.begin(await world.engine(), wide);
     for (let at = 0; at < 5; at += 1) await world.fail(world.take());
     expect(world.waiting).toHaveLength(46);
   });
 
-  test('do not hold up the other members while that queue does not exist', async () => {
+  test('do not hold up the other items while the other queue does not exist', async () => {
     isLargeMissing = true;
     const { engine, driver } = await retriesDue();
     expect(world.waiting).toHaveLength(46);
@@ -63,7 +63,7 @@ describe('members of a map that retry on another queue', () => {
     expect(driver.isConcluded).toBe(true);
   });
 
-  test('do not hold up the other members while that queue is full, and count towards its backlog', async () => {
+  test('do not hold up the other items while the other queue is full, and count towards its backlog', async () => {
     const { engine, driver } = await retriesDue();
     expect(world.waiting).toHaveLength(92);
     expect(engine.heldBack()).toEqual(

@@ -38,10 +38,10 @@ async function begun(spec: object, held: number, ports: Partial<RunPorts> = {}) 
 
 const stateOf = ({ run }: RunDriver): string => run.view.evaluation.states[0] ?? '';
 
-describe("a run whose results exceed the operator's memory budget", () => {
+describe('a run whose results are too large for the operator to keep in memory', () => {
   const large = 'x'.repeat(100 * kib);
 
-  test('fails if a list of its results is too long, without fetching any of them', async () => {
+  test('fails if a list of its results is too large to send, without loading any of them', async () => {
     // With the condition nobody knows that the list is needed, so the map does not stop early.
     const spec = { chain: [{ map: { task: 'big', range: 200 } }, { task: 'count', when: 'true' }] };
     const { world, memory, fetched, driver } = await begun(spec, 1024 * kib);
@@ -58,7 +58,7 @@ describe("a run whose results exceed the operator's memory budget", () => {
     expect(fetched).toEqual([]);
   });
 
-  test('fetches its results when a step needs them, and shows the final result', async () => {
+  test('loads its results from Redis when a step needs them, and shows the final result', async () => {
     const spec = { chain: [{ group: Array.from({ length: 20 }, () => ({ task: 'big' })) }, { task: 'count' }] };
     const { world, memory, fetched, driver } = await begun(spec, 256 * kib);
     for (let i = 0; i < 20; i += 1) await world.succeed(world.take(), `${i} ${large}`);
@@ -71,7 +71,7 @@ describe("a run whose results exceed the operator's memory budget", () => {
     expect((await seen(world, driver)).status).toMatchObject({ state: 'Succeeded', result: 20 });
   });
 
-  test('is resumed without exceeding the budget', async () => {
+  test('is resumed by a new operator without exceeding the memory limit', async () => {
     const spec = { chain: [{ group: Array.from({ length: 20 }, () => ({ task: 'big' })) }, { task: 'count' }] };
     const before = await begun(spec, Infinity);
     const { world } = before;
@@ -87,7 +87,7 @@ describe("a run whose results exceed the operator's memory budget", () => {
     ]);
   });
 
-  test('recomputes a result that the store has lost meanwhile', async () => {
+  test('recomputes a result that Redis has lost meanwhile', async () => {
     const spec = { chain: [{ group: [{ task: 'a' }, { task: 'b' }] }, { task: 'sum' }] };
     const { world, driver } = await begun(spec, 0);
     await world.succeed(world.take(), 1);
@@ -126,12 +126,12 @@ describe("a run whose results exceed the operator's memory budget", () => {
   });
 });
 
-describe('a large payload of a run', () => {
+describe("under the operator's memory limit, a large message or result of a run", () => {
   const spec = { chain: [{ group: Array.from({ length: 3 }, () => ({ task: 'big' })) }, { task: 'count' }] };
   const other = uid.replace('aaaaaaaa', 'bbbbbbbb');
   const most = 'x'.repeat(900 * kib);
 
-  test('waits while other runs of the namespace use up the memory budget, and is sent when they are done', async () => {
+  test('waits while other runs of the namespace use up that limit, and is sent when they are done', async () => {
     const world = new RunWorld();
     const memory = new RunsMemory({ work: { namespace: 1, all: 1 } });
     const engine = await world.engine({ memory });
@@ -153,7 +153,7 @@ describe('a large payload of a run', () => {
     expect([stateOf(first), stateOf(second)]).toEqual(['Active', 'Active']);
   });
 
-  test("is stored once as the run's outcome, however many runs end together", async () => {
+  test("is stored only once as the run's final result, however many runs end together", async () => {
     const world = new RunWorld();
     const memory = new RunsMemory({ work: { namespace: 1, all: 1 } });
     const engine = await world.engine({ memory });

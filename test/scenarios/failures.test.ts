@@ -7,7 +7,7 @@ const boom = { task: 'boom' };
 const add = { task: 'add', args: [1] };
 const goesOn = { onFailure: 'Continue' } as const;
 
-describe('onFailure: Continue gives null for the failure', () => {
+describe('a step with `onFailure: Continue` passes null to the next step', () => {
   test.each([
     {
       why: 'of a chord whose header failed, even if its body may also fail',
@@ -26,7 +26,7 @@ describe('onFailure: Continue gives null for the failure', () => {
     { why: 'of a map that gets no list', element: { map: { task: 'never' } } },
     { why: 'of a nested map that gets no list', element: { chain: [{ map: { task: 'never' } }] } },
     { why: 'of a map of which one member failed', element: { map: { task: 'boom', over: [1] } } },
-  ])('$why', async ({ element }) => {
+  ])('after the failure $why', async ({ element }) => {
     const told = { linkError: [{ task: 'told' }], link: [{ task: 'linked' }] };
     const { root, calls, names, status } = await ran({ chain: [add, { ...element, ...goesOn, ...told }, add] });
     expect(root).toBe('Succeeded');
@@ -39,7 +39,7 @@ describe('onFailure: Continue gives null for the failure', () => {
   });
 });
 
-describe('the status message names the failure', () => {
+describe('the status message of a failed Workflow', () => {
   test.each([
     {
       why: 'of a map that got no list',
@@ -83,7 +83,7 @@ describe('the status message names the failure', () => {
       says: 'spec.map.each.chain[0] for item 1 failed with ConditionFailed: ',
       failed: 1,
     },
-  ])('$why', async ({ spec, says, failed }) => {
+  ])('names the step and the cause for the failure $why', async ({ spec, says, failed }) => {
     const { message, status } = await ran(spec);
     expect(message).toContain(says);
     expect(status.failed).toBe(failed);
@@ -91,7 +91,7 @@ describe('the status message names the failure', () => {
 });
 
 describe('an errback', () => {
-  test('of a chain gets the error that failed the chain, not an earlier one with onFailure: Continue', async () => {
+  test('of a chain gets the error that failed the chain, not an earlier error that `onFailure: Continue` tolerated', async () => {
     const chain = [
       { task: 'boom', args: ['first'], ...goesOn },
       { task: 'boom', args: ['second'] },
@@ -103,7 +103,7 @@ describe('an errback', () => {
     ]);
   });
 
-  test('is called for an item that cannot be unpacked', async () => {
+  test('is called for a map item that cannot be unpacked into arguments', async () => {
     const world = new RunWorld();
     const each = { task: 'add', linkError: [{ task: 'each' }] };
     const spec = { chain: [{ task: 'list' }, { map: { each, unpack: true }, linkError: [{ task: 'all' }] }] };
@@ -119,7 +119,7 @@ describe('an errback', () => {
     ]);
   });
 
-  test('is called for a map that was cancelled before its members were known', async () => {
+  test('is called for a map that was cancelled before its items were known', async () => {
     const world = new RunWorld();
     const spec = { chain: [{ task: 'list' }, { map: { task: 'never' }, linkError: [{ task: 'told' }] }] };
     const driver = await world.begin(await world.engine(), spec);
@@ -133,11 +133,11 @@ describe('an errback', () => {
   });
 });
 
-describe('an element that fails without a failed task', () => {
+describe('a step that fails although none of its tasks has failed', () => {
   test.each([
     { why: 'a map without a list', element: { map: { task: 'add' } } },
     { why: 'a group whose condition cannot be evaluated', element: { group: [{ task: 'add' }], when: 'result.x' } },
-  ])('is reported to finally under its own id: $why', async ({ element }) => {
+  ])("is reported to the `finally` task under the step's own id: $why", async ({ element }) => {
     const { calls } = await ran({ chain: [{ task: 'add', args: [1] }, element], finally: [{ task: 'clean' }] });
     const [, [outcome]] = calls.at(-1) as [string, [{ failed: string[] }]];
     expect(outcome.failed.map((id) => decodeTaskId(id))).toMatchObject([{ step: 2, member: 0, round: 0 }]);

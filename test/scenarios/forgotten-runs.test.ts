@@ -45,7 +45,7 @@ describe('a run that has ended', () => {
     return uid;
   }
 
-  test('is unregistered within five minutes if a former leader wakes up and registers it again', async () => {
+  test('is removed from the list of active runs in Redis within five minutes if a stalled former leader adds it there again', async () => {
     const world = new RunWorld();
     const uid = await endedWorkflow();
     const former = await world.engine();

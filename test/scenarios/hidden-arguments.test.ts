@@ -51,8 +51,8 @@ describe.each<[string, object]>([
     'chunks',
     sig('celery.chunks', [], { kwargs: { task: sig('a'), it: [[secret]], n: 1 }, options: { kwargsrepr: '' } }),
   ],
-])('a value that a client hides, in a call with %s', (_, canvas) => {
-  test('is not in the Workflow, which has the same steps and no warning', () => {
+])('an argument that a Celery client hides with `argsrepr` or `kwargsrepr`, in a call with %s,', (_, canvas) => {
+  test('does not appear in the Workflow object, which still has the same steps and no warning', () => {
     const { workflow, offloadedCanvas, warnings: notes } = read(canvas);
     expect(visibleIn(workflow)).not.toContain(secret);
     expect(notes).toEqual([]);
@@ -62,7 +62,7 @@ describe.each<[string, object]>([
   });
 });
 
-test("a task gets its real arguments and the client's repr, and arguments that are not hidden are shown", async () => {
+test("a task whose client hides its arguments gets the real arguments and the client's `argsrepr`, and other arguments stay visible", async () => {
   const { workflow, offloadedCanvas } = read(chain([logIn({ task_id: 'first' }), sig('next', ['plain'])]));
   expect(workflow.spec).toMatchObject({
     chain: [{ args: ['ann'], kwargs: { '(not shown)': true } }, { args: ['plain'] }],
@@ -81,20 +81,23 @@ test.each([
   ['nested values', { 'a:b': [true, null, "it's\n"] }, true, `({'a:b': [True, None, "it's\\n"]},)`],
   ['a text that is cut within an escape', '"'.repeat(600), true, `('${'"'.repeat(511)}'...,)`],
   ['a hidden result', secret, false, '(...)'],
-])('a step that gets %s has its argsrepr', async (_name, value, showResult, argsrepr) => {
-  const { workflow } = read(chain([sig('a', [1, 'x']), sig('b', [], { kwargs: { customer: 'acme' } })]));
-  const { hidesResults = false } = settingsOf({
-    ...workflow,
-    spec: { ...(workflow.spec as WorkflowSpec), showResult },
-  });
-  const messages = await rawMessagesOf(planOfSent(workflow), {}, value, { hidesResults });
-  expect(messages.map((raw) => JSON.parse(raw) as unknown)).toMatchObject([
-    { headers: { argsrepr: "(1, 'x')", kwargsrepr: '{}' } },
-    { headers: { argsrepr, kwargsrepr: "{'customer': 'acme'}" } },
-  ]);
-});
+])(
+  'the message of a step that receives %s from the previous step has the matching `argsrepr` header',
+  async (_name, value, showResult, argsrepr) => {
+    const { workflow } = read(chain([sig('a', [1, 'x']), sig('b', [], { kwargs: { customer: 'acme' } })]));
+    const { hidesResults = false } = settingsOf({
+      ...workflow,
+      spec: { ...(workflow.spec as WorkflowSpec), showResult },
+    });
+    const messages = await rawMessagesOf(planOfSent(workflow), {}, value, { hidesResults });
+    expect(messages.map((raw) => JSON.parse(raw) as unknown)).toMatchObject([
+      { headers: { argsrepr: "(1, 'x')", kwargsrepr: '{}' } },
+      { headers: { argsrepr, kwargsrepr: "{'customer': 'acme'}" } },
+    ]);
+  },
+);
 
-test('each member of a wide group gets its own repr of its arguments', async () => {
+test('each member of a large group gets an `argsrepr` header for its own arguments', async () => {
   const { workflow, offloadedCanvas } = read(group(times(25, (at) => unlock(secret, { argsrepr: `(${at})` }))));
   const messages = await rawMessagesOf(planOfSent(workflow, offloadedCanvas));
   expect(messages.map((raw) => JSON.parse(raw) as unknown)).toMatchObject(
@@ -102,7 +105,7 @@ test('each member of a wide group gets its own repr of its arguments', async () 
   );
 });
 
-test('a Workflow never runs with placeholders instead of its hidden arguments', () => {
+test('a Workflow whose hidden arguments are no longer available is refused, instead of running with placeholders', () => {
   const { workflow } = read(logIn());
   for (const offloadedCanvas of [undefined, read(logIn({}, 'other')).offloadedCanvas])
     expect(planWorkflow(workflow, offloadedCanvas)).toHaveProperty(
@@ -111,7 +114,7 @@ test('a Workflow never runs with placeholders instead of its hidden arguments', 
     );
 });
 
-test('a call with hidden arguments stores no cache key against which a guess could be checked, and reports that', () => {
+test('a call with hidden arguments stores no cache key from which the arguments could be guessed, and a warning says so', () => {
   const cached = { arpeggio_cache: { ttl: 60 } };
   const hiding = [logIn(cached), unlock(secret, { ...cached, headers: { argsrepr: '' } })];
   const { workflow, offloadedCanvas, warnings: notes } = read(chain([...hiding, unlock('1234', cached)]));
@@ -120,6 +123,6 @@ test('a call with hidden arguments stores no cache key against which a guess cou
   expect(notes).toEqual([expect.stringMatching(/^canvas.tasks\[0] runs without caching.*remove kwargsrepr/)]);
 });
 
-test('a viewer cannot confirm a guessed password from the reference to the hidden arguments', () => {
+test('somebody who can read a Workflow cannot use its reference to the hidden arguments to confirm a guessed password', () => {
   expect(read(logIn()).workflow.spec).not.toEqual(read(logIn()).workflow.spec);
 });

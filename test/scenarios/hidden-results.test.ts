@@ -22,7 +22,7 @@ function shown(driver: RunDriver, showResult: boolean): WorkflowStatus {
   return statusOf(reportOf(driver), { generation: 1, nowMs: 0, timeText: String, showResult });
 }
 
-test('with results hidden, status omits error messages and what tasks report, but shows the kind of failure', async () => {
+test("with results hidden, a Workflow's status omits error messages and what tasks report, but shows the kind of failure", async () => {
   const world = new RunWorld();
   const again = { task: 'again', retry: { backoff: '5m', jitter: false } };
   const spec = { group: [again, { task: 'reports' }, { task: 'fails', linkError: [{ task: 'told' }] }] };
@@ -42,7 +42,7 @@ test('with results hidden, status omits error messages and what tasks report, bu
   expect(discreet.handlers).toMatchObject([{ task: 'told', type: 'ValueError', message: 'ValueError' }]);
 });
 
-test("the engine's own failure messages are always shown, because they contain no values", async () => {
+test("the operator's own failure messages are shown even with results hidden, because they contain no task data", async () => {
   const world = new RunWorld();
   const driver = await world.begin(await world.engine(), { chain: [{ task: 'a' }, { map: { task: 'b' } }] });
   await world.succeed(world.take(), secret);
@@ -54,7 +54,7 @@ test("the engine's own failure messages are always shown, because they contain n
   expect(conditions?.[0]?.message).toContain('make the previous step return a list');
 });
 
-test("a retry.when that cannot be evaluated is reported without the text of the task's error", async () => {
+test("with results hidden, a `retry.when` condition that cannot be evaluated is reported without the text of the task's error", async () => {
   const world = new RunWorld();
   const driver = await world.begin(await world.engine(), { task: 'a', retry: { when: 'int(error.message) > 500' } });
   await store(world, world.take(), 'FAILURE', { exc_type: 'E', exc_message: [secret], exc_module: 'm' });
@@ -64,7 +64,7 @@ test("a retry.when that cannot be evaluated is reported without the text of the 
   expect(JSON.stringify(discreet)).not.toContain(secret);
 });
 
-test("a task's error cannot send control codes to a terminal that shows the status", async () => {
+test("a task's error cannot send control codes to a terminal that shows the Workflow's status", async () => {
   const world = new RunWorld();
   const driver = await world.begin(await world.engine(), { task: 'a\x1bc' });
   const message = 'no\x1b]8;;http://evil\x07link\x1b]8;;\x07\rSucceeded\u202e';
@@ -75,7 +75,7 @@ test("a task's error cannot send control codes to a terminal that shows the stat
   expect(conditions?.[0]?.message).not.toMatch(/[\x00-\x08\x0b-\x1f\u202e]/);
 });
 
-test('the error of a task that retries itself is shown, and its text follows showResults', async () => {
+test("a Workflow's status shows the error of a task that retries itself, but the error's text only if `showResults` allows that", async () => {
   const world = new RunWorld();
   const driver = await world.begin(await world.engine(), { group: [{ task: 'fails' }, { task: 'polls' }] });
   await store(world, world.take(), 'RETRY', { exc_type: 'OSError', exc_message: [secret], exc_module: 'builtins' });
@@ -90,7 +90,7 @@ test('the error of a task that retries itself is shown, and its text follows sho
   );
 });
 
-test('a repeat that runs out of passes suggests no failed task, and keeps its results out of the status', async () => {
+test("a `repeat` loop that uses up its iterations keeps their results out of the Workflow's status, and is not explained as a failed task", async () => {
   const world = new RunWorld();
   const repeat = { body: { task: 'fit', immutable: true }, until: 'result.loss < 0.1', maxTimes: 2 };
   const driver = await world.begin(await world.engine(), { repeat });

@@ -5,7 +5,7 @@ import { slotStateAt } from '#core/workflow/state/slots.ts';
 import { RunWorld } from './run-world.ts';
 
 test.each(['receives', 'misses'])(
-  'the timeLimit of an interrupted step does not count while it is queued, if the operator %s the event',
+  "a step's `timeLimit` stops counting after a stopping worker has requeued the step, when the operator %s the worker's report",
   async (how) => {
     const world = new RunWorld();
     const spec = { task: 'add', timeLimit: '30s' };

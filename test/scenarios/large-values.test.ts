@@ -17,21 +17,21 @@ spec: `;
 const megabytes = (count: number): string => 'x'.repeat(count * 1024 ** 2);
 const long = (text: string): number => text.length;
 
-test('a result above the size limits for Redis reaches the next task unchanged', async () => {
+test('with an object store for large values, a result above the size limits for Redis reaches the next task unchanged', async () => {
   const spec = { chain: [{ task: 'make' }, { task: 'long' }] };
   const run = await runWorkflow(queue + JSON.stringify(spec), { tasks: { make: () => megabytes(3), long } });
   expect(run.failures).toEqual([]);
   expect(run.result).toBe(3 * 1024 ** 2);
 });
 
-test("a result of 2 MiB reaches the next task if the queue's threshold for large values is higher still", async () => {
+test("a result of 2 MiB reaches the next task even if it is below the queue's threshold for storing values outside Redis", async () => {
   const spec = { chain: [{ task: 'make' }, { task: 'long' }] };
   const wide = queue.replace('1Ki', '64Mi') + JSON.stringify(spec);
   const run = await runWorkflow(wide, { tasks: { make: () => megabytes(2), long } });
   expect(run.result).toBe(2 * 1024 ** 2);
 });
 
-test('large values can be mixed with small ones in lists and in named arguments', async () => {
+test('large values stored outside Redis can be mixed with small ones in lists and in named arguments', async () => {
   const spec = {
     chain: [
       {
@@ -53,7 +53,7 @@ test('large values can be mixed with small ones in lists and in named arguments'
   expect(run.result).toEqual([2, 0, 1, 2].map((count) => count * 1024 ** 2));
 });
 
-test('fields of a large value reach a task, and each field has its own cache entry', async () => {
+test('a task can receive single fields of a large result stored outside Redis, and each field has its own cache entry', async () => {
   const of = (field: string) => ({
     task: 'long',
     immutable: true,
@@ -68,7 +68,7 @@ test('fields of a large value reach a task, and each field has its own cache ent
   expect(run.failures).toMatchObject([{ type: 'NoSuchField', message: 'the stored result has no field columns' }]);
 });
 
-test('text that looks like a reference to a large value stays text, wherever it comes from', async () => {
+test('text that looks like a reference to a value stored outside Redis reaches the task as plain text, wherever it comes from', async () => {
   const alike = { 'arpeggio.dev/value': `memory://values/${'0'.repeat(36)}/${'0'.repeat(64)}`, bytes: 5 };
   const spec = {
     chain: [
@@ -89,7 +89,7 @@ test('text that looks like a reference to a large value stays text, wherever it 
   expect(run.result).toEqual([1024 ** 2, alike, alike, { 'arpeggio.dev/mark': 'tag-1', ...alike }]);
 });
 
-test('a condition and a map can read a result that the queue would otherwise store as a large value', async () => {
+test('a `when` condition and a map can read a result that is large enough to be stored outside Redis', async () => {
   const spec = {
     chain: [{ task: 'list' }, { map: { each: { task: 'long' } } }, { task: 'sum', when: 'size(result) == 3' }],
   };
@@ -121,7 +121,7 @@ test('a map runs over the large results of several tasks', async () => {
   expect(run.result).toEqual([2 * 1024 ** 2, 3 * 1024 ** 2]);
 });
 
-test('an errback gets the location of a large argument, and a final result is returned in full', async () => {
+test('an errback gets the storage location of a large argument instead of its content, and a large final result is returned in full', async () => {
   const spec = {
     chain: [{ task: 'make' }, { task: 'fail', onFailure: 'Continue', linkError: [{ task: 'tell' }] }, { task: 'make' }],
   };
@@ -137,7 +137,7 @@ test('an errback gets the location of a large argument, and a final result is re
   expect(run.result).toBe(megabytes(2));
 });
 
-test('a task gets its large argument again when it retries itself, and in a new round', async () => {
+test('a task gets its large argument again when it retries itself, and when the Workflow is retried', async () => {
   let isBroken = true;
   const spec = { chain: [{ task: 'make' }, { task: 'again' }, { task: 'add', args: [1] }] };
   const run = await runWorkflow(queue + JSON.stringify(spec), {
@@ -161,7 +161,7 @@ test('a task gets its large argument again when it retries itself, and in a new 
   expect(run.callsOf('make')).toHaveLength(1);
 });
 
-describe('a list of more than 16 MiB needs no setting', () => {
+describe('with an object store, a list of more than 16 MiB is delivered without further settings', () => {
   const workflow = (spec: object): string => queue.slice(queue.lastIndexOf('apiVersion')) + JSON.stringify(spec);
   const part = (item: number): string => String(item).padEnd(100_000);
   const tasks = {

@@ -7,8 +7,8 @@ const tasks = { echo: (value: unknown) => value };
 const signOff = { wait: 'sign-off', type: 'boolean', groups: ['release-managers'] };
 const approval = { chain: [{ ...signOff, waitLimit: '48h' }, { task: 'echo' }] };
 
-describe('a test with arpeggio/testing', () => {
-  test('can send a signal at any time, and gets an error if the signal is refused', async () => {
+describe("a user's test that runs a Workflow with `arpeggio/testing`", () => {
+  test('can send a signal to a `wait` step at any time, and gets an error if the signal is refused', async () => {
     const run = await startWorkflow(approval, { tasks });
     await run.clock.advance('47h');
     await expect(run.signal('sign-off', 'yes')).rejects.toThrow('must be true or false');
@@ -18,14 +18,14 @@ describe('a test with arpeggio/testing', () => {
     expect(run).toMatchObject({ state: 'Succeeded', result: false });
   });
 
-  test('can answer the wait of every item and pass with the option signals', async () => {
+  test('can answer the `wait` step of every map item and loop iteration with the option `signals`', async () => {
     const spec = { map: { range: 40, each: { repeat: { body: signOff, maxTimes: 2 } } } };
     const run = await runWorkflow(spec, { tasks, signals: { 'sign-off': true } });
     expect(run.result).toEqual(Array(40).fill(true));
     await expect(runWorkflow(spec, { tasks, signals: { 'sign-of': true } })).rejects.toThrow('sign-off');
   });
 
-  test("addresses a wait within a template by the name of the template's step", async () => {
+  test('addresses a `wait` step inside a template by the name of the step that uses the template', async () => {
     const manifest = (kind: string, spec: object) =>
       JSON.stringify({ apiVersion: 'arpeggio.dev/v1alpha1', kind, metadata: { name: kind.toLowerCase() }, spec });
     const chain = [{ name: 'eu', template: { name: 'workflowtemplate' } }];
@@ -34,7 +34,7 @@ describe('a test with arpeggio/testing', () => {
     expect(run.result).toBe(true);
   });
 
-  test('that sends no signal reaches the time limit, or learns that the run cannot finish', async () => {
+  test('and sends no signal sees the `wait` step time out, or is told that the run cannot finish', async () => {
     const run = await runWorkflow(approval, { tasks });
     expect([run.failures[0]?.type, run.clock.elapsedMs / 3_600_000]).toEqual(['WaitLimitExceeded', expect.closeTo(48)]);
     await expect(runWorkflow(signOff, { tasks })).rejects.toThrow(/cannot finish.*sign-off/);
@@ -46,9 +46,12 @@ test.each([
   [['--signal', 'sign-off=yes'], 2, /must be true or false/],
   [['--fail-signal', 'sign-off=wrong data'], 1, /SignalRejected.*wrong data/],
   [[], 1, /--signal sign-off=VALUE/],
-])('arpeggio run %j exits with %i', async (options, code, says) => {
-  const workflow = { apiVersion: 'arpeggio.dev/v1alpha1', kind: 'Workflow', metadata: { name: 'a' }, spec: signOff };
-  const words = ['run', '-', '-t', 'test/scenarios/cli/tasks', ...options];
-  const ended = await startCli(words, { stdin: JSON.stringify(workflow) }).ended;
-  expect([ended.code, ended.err]).toEqual([code, expect.stringMatching(says)]);
-});
+])(
+  '`arpeggio run` of a Workflow that waits for a signal, given the options %j, exits with %i',
+  async (options, code, says) => {
+    const workflow = { apiVersion: 'arpeggio.dev/v1alpha1', kind: 'Workflow', metadata: { name: 'a' }, spec: signOff };
+    const words = ['run', '-', '-t', 'test/scenarios/cli/tasks', ...options];
+    const ended = await startCli(words, { stdin: JSON.stringify(workflow) }).ended;
+    expect([ended.code, ended.err]).toEqual([code, expect.stringMatching(says)]);
+  },
+);

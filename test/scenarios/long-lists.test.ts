@@ -28,7 +28,7 @@ async function ran(spec: object, options = {}) {
   return { world, driver, ...(await seen(world, driver)) };
 }
 
-describe('with a value store, a task gets a list that is too long for a message', () => {
+describe('with an object store, a task receives a list of results that is too long for a message', () => {
   test.each<[what: string, spec: object, got: unknown[]]>([
     ['after a map', { chain: [map(30), reduce] }, [parts(30), {}]],
     ['after batches, of which the last is short', { chain: [batches(30), reduce] }, [parts(30), {}]],
@@ -67,14 +67,14 @@ describe('with a value store, a task gets a list that is too long for a message'
     expect([root, world.got]).toEqual(['Succeeded', [got]]);
   });
 
-  test('while the run stores little more of the list than fits into a message', async () => {
+  test('while the run keeps little more of the list in Redis than fits into a message', async () => {
     const { world, driver } = await ran({ chain: [batches(400), reduce] });
     const kept = [...((await world.store.read(driver.run.key))?.kept.values() ?? [])];
     expect(kept.filter((text) => String(text).includes('....'))).toHaveLength(3);
     expect([world.objects.size, world.got]).toEqual([97, [[parts(400), {}]]]);
   });
 
-  test('even if each result is too small for the store, and the operator never reads the results', async () => {
+  test('even if each result is small enough to stay in Redis, and without the operator reading the results', async () => {
     const spec = { chain: [map(2_500, { task: 'same' }), reduce] };
     const world = new JoiningWorld();
     const engine = await world.engine();
@@ -93,7 +93,7 @@ describe('with a value store, a task gets a list that is too long for a message'
     expect([world.objects.size, world.got]).toEqual([0, [[upTo(2_500), {}]]]);
   });
 
-  test('under a task name that older workers do not know, whose refusal says what to do', async () => {
+  test('under a special task name, so that a worker too old to read the list fails with advice to upgrade', async () => {
     const { world, driver } = await begun({ chain: [map(12), reduce] });
     await world.work(12);
     const { id, raw } = world.take();
@@ -107,7 +107,7 @@ describe('with a value store, a task gets a list that is too long for a message'
   test.each([
     ['the operator still has them in memory', false, 31],
     ['the operator no longer has them', true, 61],
-  ])('after Redis lost the results while it waited, and %s', async (_what, isRestarted, calls) => {
+  ])('after Redis lost the results while the task was queued, and %s', async (_what, isRestarted, calls) => {
     const spec = { chain: [map(30), reduce] };
     const { world, engine, driver } = await begun(spec);
     await world.work(30);
@@ -119,7 +119,7 @@ describe('with a value store, a task gets a list that is too long for a message'
     expect([world.got, world.calls.length - 1]).toEqual([[[parts(30), {}]], calls]);
   });
 
-  test('again after retryFailed, and its errback gets no list', async () => {
+  test('again after `retryFailed`, but its errback does not receive the list', async () => {
     const { world, driver } = await begun({ chain: [map(30), { ...reduce, linkError: [{ task: 'tell' }] }] });
     await world.work(30);
     await world.fail(world.take());
@@ -162,8 +162,8 @@ describe('with a value store, a task gets a list that is too long for a message'
   });
 });
 
-describe('with a value store', () => {
-  test('the operator holds no results of a list that will be too long, and collects their copies', async () => {
+describe('with an object store for large results', () => {
+  test('the operator does not keep results in memory once their list is going to be too long for a message', async () => {
     const [world, shed] = [new RunWorld(), vi.fn<() => void>()];
     const memory = new RunsMemory({}, shed);
     const payloadLimits = { ...defaultPayloadLimits, byReference: 'ForTasks' } as const;
@@ -179,19 +179,19 @@ describe('with a value store', () => {
     expect([world.objects.size, world.take().args]).toEqual([0, [[parts(4), ...parts(5)]]]);
   });
 
-  test('a stored batch with too few results fails', async () => {
+  test('a batch task fails if the list that it has put in the store has too few results', async () => {
     const { message } = await ran({ chain: [batches(15, { task: 'short', batch: 15 }), reduce] });
     expect(message).toMatch(/BatchMismatch: the task received 15 items and returned a list of 14/);
   });
 
-  test('a condition reads a member of a list that is too long', async () => {
+  test('a `when` condition can read one item of a list that is too long for a message', async () => {
     const header = [...written(20), { task: 'part', args: ['last'], name: 'last' }];
     const { world } = await ran({ chord: { header, body: { ...reduce, when: 'size(steps.last.result) == 998' } } });
     expect(world.got).toEqual([[[...parts(20), part('last')], {}]]);
   });
 });
 
-describe('without a value store, a list that is too long', () => {
+describe('without an object store, a list of results that is too long for a message', () => {
   const noStore = { hasStore: false };
 
   test.each<[what: string, spec: object, calls: number, path: string]>([
@@ -233,7 +233,7 @@ describe('without a value store, a list that is too long', () => {
     expect((await seen(world, driver)).root).toBe('Failed');
   });
 
-  test('is delivered after retryFailed once there is a store, and no result is computed twice', async () => {
+  test('is delivered after `retryFailed` once a store is configured, and no result is computed twice', async () => {
     const spec = { chain: [map(30), reduce] };
     const { world, engine } = await begun(spec, noStore);
     await world.work(10);
@@ -256,7 +256,7 @@ describe('without a value store, a list that is too long', () => {
       'a failure turns its members into null',
       { chain: [each(1, { group: [map(20), { task: 'odd' }], onFailure: 'Continue' }), reduce] },
     ],
-  ])('stops nothing if %s', async (_why, spec) => {
+  ])('does not fail the run if %s', async (_why, spec) => {
     expect((await ran(spec, noStore)).root).toBe('Succeeded');
   });
 });

@@ -27,14 +27,17 @@ test.each([
     work: ['1 train at 600'],
   },
   { why: 'no task with a condition', body: { chain: [{ ...train, when: 'true' }] }, work: [] },
-])('during the pause of a repeat, the forecast expects $why', async ({ body, work }) => {
-  const run = await ComposedRun.begin(paused(body));
-  expect(expected(run)).toEqual([]);
-  await run.world.workAll();
-  expect(expected(run)).toEqual(work);
-});
+])(
+  'while a `repeat` loop pauses, the prediction of upcoming work for starting pods early includes $why',
+  async ({ body, work }) => {
+    const run = await ComposedRun.begin(paused(body));
+    expect(expected(run)).toEqual([]);
+    await run.world.workAll();
+    expect(expected(run)).toEqual(work);
+  },
+);
 
-test('the forecast expects work once for each pause, and none after the last pass', async () => {
+test("the prediction of upcoming work includes a `repeat` loop's next iteration once for each pause, and nothing after the last iteration", async () => {
   const run = await ComposedRun.begin(paused(train));
   const found = [];
   for (let pass = 0; pass < 3; pass += 1) {
@@ -45,7 +48,7 @@ test('the forecast expects work once for each pause, and none after the last pas
   expect(found).toEqual([['1 train at 600'], ['1 train at 1200'], []]);
 });
 
-test('the forecast expects the next attempt of an element after its backoff, unless the run is cancelled', async () => {
+test("the prediction of upcoming work includes a failed step's next attempt after its backoff, unless the run is cancelled", async () => {
   const run = await ComposedRun.begin({
     chain: [train, check],
     retry: { backoff: '5m', maxBackoff: '1h', jitter: false },
@@ -57,7 +60,7 @@ test('the forecast expects the next attempt of an element after its backoff, unl
   expect(expected(run)).toEqual([]);
 });
 
-test('the forecast expects the step after a loop at the time when the loop ended in earlier runs', async () => {
+test('the prediction of upcoming work places the step after a loop at the time when the loop ended in earlier runs', async () => {
   const run = await ComposedRun.begin({ chain: [{ repeat: { body: train, maxTimes: 3 } }, check] });
   await run.succeed(1);
   expect(expected(run, [{ 1: { took: 90 } }])).toEqual(['1 check at 90']);

@@ -7,8 +7,8 @@ import { ran } from './ended-run.ts';
 const plusOne = { task: 'add', args: [1] };
 const noWait = { backoff: '0s' };
 
-describe('repeat', () => {
-  test('each pass gets the result of the one before, until the condition is true', async () => {
+describe('a `repeat` loop', () => {
+  test('gives each iteration the result of the previous one, until its `until` condition is true', async () => {
     const { stored, calls, status } = await ran({
       chain: [
         { task: 'first', args: [10] },
@@ -54,11 +54,11 @@ describe('repeat', () => {
       repeat: { body: { ...plusOne, when: 'false' } },
       end: { names: [], root: 'Succeeded' },
     },
-  ])('$why', async ({ repeat, end }) => {
+  ])('ends as its `until` and `maxTimes` say: $why', async ({ repeat, end }) => {
     expect(await ran({ repeat: { body: plusOne, maxTimes: 3, ...repeat } })).toMatchObject(end);
   });
 
-  test('until and later steps read the steps of the last pass by name', async () => {
+  test('lets its `until` condition and later steps read the results of its last iteration by name', async () => {
     const body = { chain: [{ ...plusOne, name: 'inner' }, plusOne] };
     const { calls } = await ran({
       chain: [
@@ -69,7 +69,7 @@ describe('repeat', () => {
     expect(calls.at(-1)).toEqual(['last', [5]]);
   });
 
-  test('each item of a map has its own loop, and a map in a loop may change its length', async () => {
+  test('runs separately for each item of a map, and may contain a map whose length changes between iterations', async () => {
     const perItem = await ran({
       map: { over: [0, 2], each: { repeat: { body: plusOne, until: 'result >= 3', maxTimes: 5 } } },
     });
@@ -85,7 +85,7 @@ describe('repeat', () => {
     expect(await run.seen()).toMatchObject({ stored: { result: [2, 3, 4] }, status: { progress: '4/4' } });
   });
 
-  test('a loop pauses between passes, and a cancel during the pause ends it at once', async () => {
+  test('pauses between iterations, and ends at once if it is cancelled during the pause', async () => {
     const run = await ComposedRun.begin({ repeat: { body: plusOne, maxTimes: 3, pause: '10s' } });
     await run.succeed(1);
     await run.world.clock.advance(9_990);
@@ -104,7 +104,7 @@ describe('repeat', () => {
     expect(run.world.take().args).toEqual([2, 1]);
   });
 
-  test('the stored state and the status do not grow with the passes, and each pass has its own task id', async () => {
+  test("gives each iteration its own task id, while the stored state and the Workflow's status do not grow", async () => {
     const run = await ComposedRun.begin({ repeat: { body: { chain: [plusOne, plusOne] }, maxTimes: 300 } });
     const ids = new Set<string>();
     const sizes = async (passes: number) => {
@@ -124,7 +124,7 @@ describe('repeat', () => {
     expect(ids.size).toBe(506);
   });
 
-  test('the data API lists the latest pass, or the one that a selector names', async () => {
+  test("is listed by the operator's data API with its latest iteration, or with the iteration that a selector names", async () => {
     const run = await ComposedRun.begin({ repeat: { body: { map: { ...plusOne, range: 2 } }, maxTimes: 5 } });
     for (const result of [1, 2, 3, 4]) await run.succeed(result);
     const { identity, view } = run.driver.run;
@@ -146,7 +146,7 @@ describe('repeat', () => {
     ]);
   });
 
-  test('retryFailed resumes within the pass that failed', async () => {
+  test('resumes within the failed iteration after `retryFailed`', async () => {
     const run = await ComposedRun.begin({ repeat: { body: { chain: [{ task: 'a' }, { task: 'b' }] }, maxTimes: 2 } });
     for (const result of [1, 2, 3]) await run.succeed(result);
     await run.fail();
@@ -155,7 +155,7 @@ describe('repeat', () => {
     expect((await run.seen()).stored?.result).toBe(4);
   });
 
-  test('a suspended run sends no further pass, and a deadline ends a loop', async () => {
+  test("starts no further iteration while its run is suspended, and ends at the run's deadline", async () => {
     const run = await ComposedRun.begin({ repeat: { body: plusOne, maxTimes: 9 } });
     await run.configure({ suspended: true, deadlineMs: 1_000 });
     await run.succeed(1);
@@ -163,7 +163,7 @@ describe('repeat', () => {
     expect(await run.seen()).toMatchObject({ names: ['add'], status: { state: 'DeadlineExceeded' } });
   });
 
-  test('passes with equal calls share a cached result', async () => {
+  test('reuses a cached result across iterations that make identical calls', async () => {
     const { names, stored } = await ran({
       repeat: { body: { ...plusOne, immutable: true, cache: { ttl: '1h' } }, maxTimes: 3 },
     });
@@ -174,17 +174,20 @@ describe('repeat', () => {
     { fault: 'restart', args: [3, 1] },
     { fault: 'loseRedis', args: [3, 1] },
     { fault: 'loseAll', args: [1] },
-  ] as const)('after $fault the next call has the arguments $args', async ({ fault, args }) => {
-    const run = await ComposedRun.begin({ repeat: { body: plusOne, until: 'result >= 5', maxTimes: 9 } });
-    for (const result of [1, 2, 3]) await run.succeed(result);
-    await run[fault]();
-    await run.world.workAll();
-    expect([run.world.called[3]?.[1], (await run.seen()).stored?.result]).toEqual([args, 5]);
-  });
+  ] as const)(
+    'still reaches its result after a restart or data loss: after $fault the next call has the arguments $args',
+    async ({ fault, args }) => {
+      const run = await ComposedRun.begin({ repeat: { body: plusOne, until: 'result >= 5', maxTimes: 9 } });
+      for (const result of [1, 2, 3]) await run.succeed(result);
+      await run[fault]();
+      await run.world.workAll();
+      expect([run.world.called[3]?.[1], (await run.seen()).stored?.result]).toEqual([args, 5]);
+    },
+  );
 });
 
-describe('retry on an element', () => {
-  test('the element starts again with its original input after the backoff', async () => {
+describe('`retry` on a step that has several tasks, such as a chain', () => {
+  test('the whole step starts again with its original input after the backoff', async () => {
     const run = await ComposedRun.begin({
       chain: [{ task: 'first' }, { chain: [{ task: 'a' }, { task: 'b' }], retry: { backoff: '5s', jitter: false } }],
     });
@@ -208,7 +211,7 @@ describe('retry on an element', () => {
     { retry: { for: ['KeyError'] }, attempts: 1 },
     { retry: { for: ['ValueError'], when: 'attempt < 1' }, attempts: 2 },
   ])(
-    'the whole run with $retry has $attempts attempts, and its errback and finally run once',
+    'a whole Workflow with the policy $retry gets $attempts attempts, and its errback and `finally` tasks run once',
     async ({ retry, attempts }) => {
       const { names, status, calls } = await ran({
         chain: [
@@ -244,7 +247,7 @@ describe('retry on an element', () => {
     expect((await run.seen()).stored?.result).toEqual([1, 2]);
   });
 
-  test("only the element's last failure counts for onFailure and maxFailures", async () => {
+  test("only the step's last failure counts for `onFailure` and `maxFailures`", async () => {
     const failing = { chain: [{ task: 'boom' }], retry: { ...noWait, maxRetries: 1 } };
     const { stored, names } = await ran({
       group: [failing, { ...failing, onFailure: 'Continue' }, plusOne],
@@ -262,10 +265,10 @@ describe('retry on an element', () => {
   });
 });
 
-describe('finally on an element', () => {
+describe('the `finally` task of a step', () => {
   const clean = { finally: [{ task: 'clean' }] };
 
-  test('runs once for each attempt, before the next attempt and before the next step', async () => {
+  test('runs once for each attempt of the step, before the next attempt and before the next step', async () => {
     const run = await ComposedRun.begin({
       group: [
         { name: 'one', chain: [{ task: 'a' }], retry: noWait, ...clean },
@@ -281,7 +284,7 @@ describe('finally on an element', () => {
     expect(await run.seen()).toMatchObject({ root: 'Succeeded', status: { failedHandler: 'clean' } });
   });
 
-  test('runs after the errbacks within its element have ended', async () => {
+  test('runs after the errbacks within that step have ended', async () => {
     const run = await ComposedRun.begin({
       chain: [{ chain: [{ task: 'a', linkError: [{ task: 'alert' }] }], ...clean }],
     });
@@ -291,7 +294,7 @@ describe('finally on an element', () => {
     expect(run.world.take().task).toBe('clean');
   });
 
-  test('holds back the members that depend on its element until it has ended', async () => {
+  test('must end before the group members that depend on that step start', async () => {
     const run = await ComposedRun.begin({
       group: [
         { name: 'one', task: 'a', ...clean },
@@ -302,7 +305,7 @@ describe('finally on an element', () => {
     expect(run.world.waiting).toHaveLength(1);
   });
 
-  test('runs after a cancel for the elements that had begun, and again after retryFailed', async () => {
+  test('runs after a cancel if the step had begun, and again after `retryFailed`', async () => {
     const run = await ComposedRun.begin({
       map: { range: 3, maxParallel: 1, each: { chain: [{ task: 'a' }], ...clean } },
     });
@@ -322,7 +325,7 @@ describe('finally on an element', () => {
     expect(run.world.calls.slice(2)).toEqual(['a', 'clean', 'a', 'clean', 'a', 'clean']);
   });
 
-  test('does not run for an element that was skipped or whose condition was false', async () => {
+  test('does not run if the step was skipped or its condition was false', async () => {
     const { names } = await ran({
       chain: [{ task: 'a', when: 'false', ...clean }, { task: 'boom' }, { task: 'b', ...clean }],
     });

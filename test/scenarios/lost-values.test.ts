@@ -41,7 +41,7 @@ async function reread(driver: RunDriver): Promise<void> {
 
 const ids = (world: RunWorld): readonly string[] => [...world.taken];
 
-describe("results that Redis loses while the run's state and the operator survive", () => {
+describe("task results that Redis loses while the rest of the run's state survives", () => {
   test('are restored by an operator that still has them in memory, and no task runs again', async () => {
     const { world, driver } = await begun({ chain: [{ group: [{ task: 'a' }, { task: 'b' }] }, { task: 'sum' }] });
     await world.succeed(world.take(), 1);
@@ -54,7 +54,7 @@ describe("results that Redis loses while the run's state and the operator surviv
     expect(driver.run.identity.round).toBe(0);
   });
 
-  test('are recomputed in the current round if a retry needs them as its input', async () => {
+  test("are recomputed without restarting the run if a task's retry needs them as its input", async () => {
     const spec = { chain: [{ task: 'a' }, { task: 'b' }, { task: 'c', retry: { backoff: '1s', jitter: false } }] };
     const before = await begun(spec);
     const { world } = before;
@@ -76,7 +76,7 @@ describe("results that Redis loses while the run's state and the operator surviv
     expect(driver.run.identity.round).toBe(0);
   });
 
-  test('are recomputed for a list, a condition and the final result of a later round', async () => {
+  test('are recomputed when a retried Workflow needs them for a list, a condition or its final result', async () => {
     const spec = {
       chain: [
         { group: [{ task: 'a' }, { task: 'b' }], name: 'both' },
@@ -97,7 +97,7 @@ describe("results that Redis loses while the run's state and the operator surviv
     expect([root, stored?.result]).toEqual(['Succeeded', 3]);
   });
 
-  test('are recomputed in a new round if a map runs over them, because its items may change', async () => {
+  test('are recomputed if a map runs over them, and the whole map runs again because its items may have changed', async () => {
     const spec = { chain: [{ task: 'list' }, { map: { task: 'x', retry: { backoff: '1s', jitter: false } } }] };
     const before = await begun(spec);
     const { world } = before;
@@ -165,7 +165,7 @@ describe("results that Redis loses while the run's state and the operator surviv
       a: { group: [{ task: 'a', retry: { onLost: 'Fail' } }] },
       says: /onLost is Fail/,
     },
-  ])('are not recomputed if onLost is Fail, and the failure names that setting: $why', async ({ a, says }) => {
+  ])('are not recomputed with `onLost: Fail`, and the failure names that setting: $why', async ({ a, says }) => {
     const spec = { chain: [a, { task: 'b', retry: { backoff: '1s', jitter: false } }] };
     const before = await begun(spec);
     const { world } = before;
@@ -184,7 +184,7 @@ describe("results that Redis loses while the run's state and the operator surviv
     expect((await seen(world, driver)).names).toEqual(['a', 'b']);
   });
 
-  test('are not recomputed if a map of tasks that must not run twice ran over them', async () => {
+  test('are not recomputed if that would repeat a map whose tasks have `onLost: Fail`, and the run fails instead', async () => {
     const retry = { onLost: 'Fail', backoff: '1s', jitter: false };
     const spec = { chain: [{ group: [{ task: 'one' }, { task: 'two' }] }, { map: { task: 'x', retry } }] };
     const before = await begun(spec);
@@ -215,7 +215,7 @@ describe("results that Redis loses while the run's state and the operator surviv
   });
 });
 
-test('a closing engine hands over a run whose last write was not acknowledged', async () => {
+test('when the operator closes a Redis connection, it hands over a run whose last write Redis did not acknowledge, so that the run can be resumed', async () => {
   const { world, engine } = await begun({ task: 'a' });
   world.store.advance = () => Promise.reject(new Error('away'));
   await world.succeed(world.take(), 1);

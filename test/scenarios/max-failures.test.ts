@@ -20,7 +20,7 @@ async function retry(world: RunWorld, driver: RunDriver): Promise<void> {
 const takeAll = (world: RunWorld): Taken[] => Array.from({ length: world.waiting.length }, () => world.take());
 const [one, boom] = [{ task: 'add', args: [1] }, { task: 'boom' }];
 
-describe('within maxFailures', () => {
+describe('while the failures in a group, chord or map stay within `maxFailures`', () => {
   test.each([
     ['a group', { group: [one, boom, { chain: [boom, one] }], maxFailures: 2 }, [1, null, null]],
     ['a percentage', { group: [one, boom], maxFailures: '50%' }, [1, null]],
@@ -28,11 +28,11 @@ describe('within maxFailures', () => {
     ['a map', { map: { task: 'boom', range: 2, maxFailures: '100%' } }, [null, null]],
     ['no members', { map: { task: 'boom', range: 0, maxFailures: '0%' } }, []],
     ['an allowed failure', { group: [{ ...boom, onFailure: 'Continue' }, one], maxFailures: 0 }, [null, 1]],
-  ])('failed members give null: %s', async (_, spec, result) => {
+  ])('the step succeeds, with null as the result of each failed member: %s', async (_, spec, result) => {
     expect((await ran(spec)).stored).toMatchObject({ status: 'SUCCESS', result });
   });
 
-  test('the errbacks of a failed member run, and the callbacks of the element', async () => {
+  test('the errbacks of a failed member run, and so do the callbacks of the whole step', async () => {
     const group = [{ ...boom, linkError: [{ task: 'told' }] }];
     const { names, message } = await ran({
       group,
@@ -54,7 +54,7 @@ describe('within maxFailures', () => {
     expect((await seen(world, driver)).stored?.result).toEqual([7]);
   });
 
-  test("retryFailed keeps the nulls that a chord's body has already received", async () => {
+  test("`retryFailed` keeps the nulls that a chord's body has already received for failed members", async () => {
     const { world, driver } = await begun({ chord: { header: [boom, one], body: { task: 'body' }, maxFailures: 1 } });
     await world.fail(world.take());
     await world.succeed(world.take(), 1);
@@ -65,10 +65,10 @@ describe('within maxFailures', () => {
   });
 });
 
-describe('beyond maxFailures', () => {
+describe('when the failures in a group, chord or map exceed `maxFailures`', () => {
   const handlers = { linkError: [{ task: 'told' }], finally: [{ task: 'clean' }] };
 
-  test('queued members are withdrawn, running ones are stopped, and then the handlers get the reason', async () => {
+  test('queued members are removed from their queue, running ones are stopped, and then the errbacks and `finally` tasks get the reason', async () => {
     const { world, driver } = await begun({ map: { task: 'a', range: 10, maxFailures: '19%' }, ...handlers });
     const [first, second, third] = [world.take(), world.take(), world.take()];
     await world.fail(first);
@@ -91,7 +91,7 @@ describe('beyond maxFailures', () => {
     ]);
   });
 
-  test('a failing map of 100,000 items sends few tasks, and calls no errback for those that were never sent', async () => {
+  test('a failing map of 100,000 items sends few tasks, and calls no errback for items that were never sent', async () => {
     const each = { task: 'boom', linkError: [{ task: 'told' }] };
     const { world, driver } = await begun({ map: { each, range: 100_000, maxFailures: 3 } }, 4);
     // A wide run pauses between its turns.
@@ -106,7 +106,7 @@ describe('beyond maxFailures', () => {
     expect(names.filter((name) => name === 'boom')).toHaveLength(4);
   });
 
-  test('only that element aborts: the rest of the run continues, with null if the element may fail', async () => {
+  test("only that step is aborted: the rest of the run continues, with null as the step's result if the step is allowed to fail", async () => {
     const doomed = { map: { task: 'boom', range: 3, maxFailures: 0 }, onFailure: 'Continue' };
     const { stored, names } = await ran({ group: [doomed, one] });
     expect([stored?.result, names]).toEqual([
@@ -124,7 +124,7 @@ describe('beyond maxFailures', () => {
     expect([world.waiting, status.steps?.map(({ state }) => state)]).toEqual([[], ['Cancelled', 'Failed']]);
   });
 
-  test('a task that does not stop is given up after the grace period, also by the next operator', async () => {
+  test('the run stops waiting for a task that does not stop after the grace period, also across an operator restart', async () => {
     const spec = { group: [boom, { task: 'deaf' }], maxFailures: 0 };
     const { world, engine } = await begun(spec);
     const [failing, deaf] = [world.take(), world.take()];
@@ -137,7 +137,7 @@ describe('beyond maxFailures', () => {
     expect((await seen(world, driver)).status).toMatchObject({ state: 'Failed', notStopped: [{ taskId: deaf.id }] });
   });
 
-  test('retryFailed runs all members that did not succeed, and resets the count of failures', async () => {
+  test('`retryFailed` runs all members that did not succeed, and resets the count of failures', async () => {
     const { world, driver } = await begun({ map: { task: 'a', range: 4, maxFailures: 1 } });
     await world.succeed(world.take(), 'kept');
     await world.fail(world.take());
@@ -148,7 +148,7 @@ describe('beyond maxFailures', () => {
     expect((await seen(world, driver)).stored?.result).toEqual(['kept', null, 2, 3]);
   });
 
-  test('a member that got null from its failed parent keeps its result, and retryFailed does not rerun that parent', async () => {
+  test('`retryFailed` reruns neither a member that succeeded with null from a failed dependency, nor that dependency', async () => {
     const child = { chain: [{ task: 'child' }], dependsOn: ['parent'], linkError: [{ task: 'told' }] };
     const late = [
       { task: 'late', name: 'late' },
@@ -169,14 +169,14 @@ describe('beyond maxFailures', () => {
     ]);
   });
 
-  test('a group within a handler aborts too', async () => {
+  test('a group within a callback or errback is aborted too', async () => {
     const { root, stage, names } = await ran({ ...one, link: [{ group: [boom, { task: 'never' }], maxFailures: 0 }] });
     expect([root, stage, names]).toEqual(['Succeeded', 'Ended', ['add', 'boom']]);
   });
 });
 
-describe('maxParallel of a map', () => {
-  test('limits the members in progress and starts them in order, and the others do not count as demand', async () => {
+describe('`maxParallel` on a map', () => {
+  test('limits the items in progress and starts them in order, and the waiting items do not scale up a pool', async () => {
     const each = { chain: [{ task: 'a' }, { task: 'b' }] };
     const { world, driver } = await begun({ group: [{ map: { each, range: 1_000, maxParallel: 2 } }, { task: 'c' }] });
     const [first, second] = [world.take(), world.take()];
@@ -190,7 +190,7 @@ describe('maxParallel of a map', () => {
     expect(takeAll(world)).toMatchObject([{ task: 'a', args: [2] }]);
   });
 
-  test('does not count the wait for a permit towards waitLimit', async () => {
+  test("does not count the time that an item waits for its turn towards the item's `waitLimit`", async () => {
     const { world, driver } = await begun({ map: { task: 'a', range: 2, maxParallel: 1, waitLimit: '1s' } });
     const first = world.take();
     await world.clock.advance(3_000);
@@ -200,8 +200,8 @@ describe('maxParallel of a map', () => {
   });
 });
 
-describe('a map with batch', () => {
-  test('calls the task with lists, and joins the results in order for the next map', async () => {
+describe('a map with `batch`', () => {
+  test('calls its task with lists of items, and joins the results in order for the next map', async () => {
     const batched = { map: { task: 'a', args: ['x'], range: 5, batch: 2, maxFailures: 1 } };
     const { world, driver } = await begun({ chain: [batched, { map: { task: 'b', batch: 9 } }] });
     const [first, second, last] = [world.take(), world.take(), world.take()];
@@ -222,13 +222,13 @@ describe('a map with batch', () => {
     [[1, 2, 3], 'the task received 2 items and returned a list of 3'],
     [{ secret: 1 }, 'the task returned an object instead of a list'],
     [null, 'the task returned null instead of a list'],
-  ])('fails for the result %j', async (result, words) => {
+  ])('fails if its task does not return one result for each item: %j', async (result, words) => {
     const { world, driver } = await begun({ map: { task: 'a', range: 2, batch: 3, retry: {} } });
     await world.succeed(world.take(), result);
     expect((await seen(world, driver)).message).toContain(`for items 0 to 1 failed with BatchMismatch: ${words};`);
   });
 
-  test('may return as much data in one batch as its items could one by one', async () => {
+  test("may return as much data for one batch as the batch's items could return one by one", async () => {
     const { world, driver } = await begun({ map: { task: 'a', range: 4, batch: 2 } });
     const text = (kib: number): string => 'x'.repeat(kib * 1024);
     await world.succeed(world.take(), [text(900), text(900)]);
@@ -236,7 +236,7 @@ describe('a map with batch', () => {
     expect((await seen(world, driver)).status.failures).toMatchObject([{ item: 2, type: 'ResultTooLarge' }]);
   });
 
-  test('has its results checked by the next operator, which fetches the list to do so', async () => {
+  test('still detects a batch with the wrong number of results after an operator restart', async () => {
     const spec = { chain: [{ task: 'list' }, { map: { task: 'a', batch: 3, maxFailures: 1 } }] };
     const { world, engine } = await begun(spec);
     await world.succeed(world.take(), [1, 2]);

@@ -75,8 +75,8 @@ async function sendSmall(canvas: object): Promise<string> {
   return id;
 }
 
-describe.concurrent('a worker-driven run', () => {
-  test('shows its tasks, progress and history like an operator-driven run, and hides the arguments that its client hides', async ({
+describe.concurrent('a canvas whose workers send each next step themselves', () => {
+  test('shows its tasks, progress and history like a canvas that the operator drives, without the arguments that its client hides', async ({
     expect,
   }) => {
     const secret = { task: 'gate', args: ['sesame', 'shown'], options: { argsrepr: '(***)' } };
@@ -130,7 +130,9 @@ describe.concurrent('a worker-driven run', () => {
     expect(await lab.untilState(nameOf(small), 'Succeeded')).toMatchObject({ result: 'open', done: 3 });
   });
 
-  test('shows its tasks throughout a takeover, and can then be cancelled and retried', async ({ expect }) => {
+  test('keeps showing its progress while the operator takes control to cancel it, and can then be retried', async ({
+    expect,
+  }) => {
     const id = await sendSmall(chain(call('gate', 'open'), call('gate', 'steered')));
     await lab.untilCalled('steered');
     const cancelled = arpeggio('cancel', id);
@@ -147,7 +149,7 @@ describe.concurrent('a worker-driven run', () => {
   test.for([
     { queue: 'resting', status: { pausedQueue: 'resting' }, says: 'TaskQueue resting is paused' },
     { queue: 'stuck', status: { stuckPool: 'stuck' }, says: 'WorkerPool stuck cannot run its pods' },
-  ])('reports that $says', async ({ queue, status, says }, { expect }) => {
+  ])('reports in its status that its task waits because $says', async ({ queue, status, says }, { expect }) => {
     const id = await sendSmall(call('gate', 'open', { queue }));
     await expect.poll(async () => (await runOf(id)).status, { interval: 500 }).toMatchObject(status);
     expect((await runOf(id)).status?.conditions?.[0]?.message).toContain(`waiting for a worker: ${says}`);
@@ -155,7 +157,7 @@ describe.concurrent('a worker-driven run', () => {
     expect(await site.kindOf(id)).toBe('small');
   });
 
-  test('names its worker when that has stopped reporting', async ({ expect }) => {
+  test("names the pod that holds its task when that pod's worker has stopped reporting", async ({ expect }) => {
     const path = '/api/v1/namespaces/shown/pods';
     const podOf = async () =>
       ((await lab.cluster.api.expect('GET', path)) as { items: Workflow[] }).items.find(({ metadata }) =>
@@ -172,7 +174,9 @@ describe.concurrent('a worker-driven run', () => {
     expect((await arpeggio('why', id)).stdout).toContain(`is held by the worker in pod ${name}`);
   });
 
-  test('names the injected container of a draining pod that is cut off', async ({ expect }) => {
+  test('names the stopped sidecar container that has cut off its terminating worker pod from Redis', async ({
+    expect,
+  }) => {
     const { api } = lab.cluster;
     const path = '/api/v1/namespaces/shown/pods';
     const podOf = async () =>
@@ -204,7 +208,7 @@ describe.concurrent('a worker-driven run', () => {
         .toMatch(/pod draining .*cut off from Redis .*container mesh .*native sidecar/);
   });
 
-  test('is named after its task, and found by that name behind a thousand newer runs', async ({ expect }) => {
+  test('is named after its task, and can be found by that name after a thousand newer canvases', async ({ expect }) => {
     const id = await sendSmall(chain(call('gate', 'open'), call('gate', 'open', { queue: 'crowded' })));
     await expect.poll(() => site.brokerKeys.llen('crowded')).toBe(1);
     // A list shows any 500 results, and the runs that follow store their progress.

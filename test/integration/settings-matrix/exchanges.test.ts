@@ -136,7 +136,7 @@ afterAll(() => stack.disposeAsync());
 describe.each([
   { broker: 'keeps its data', isReset: false },
   { broker: 'restarts empty', isReset: true },
-])('a RabbitMQ that $broker', ({ isReset }) => {
+])('with a RabbitMQ that $broker', ({ isReset }) => {
   const runs = new Map<string, unknown>();
   const whenBound = new Map<string, unknown>();
 
@@ -159,12 +159,15 @@ describe.each([
   const rows = pools.flatMap((pool) =>
     Object.entries(exchanges).map(([exchange, count]) => ({ ...pool, exchange, count })),
   );
-  test.each(rows)('a pool $pool runs the tasks of a $exchange exchange as a native worker does', (row) => {
-    const expected = { [row.exchange]: row.count };
-    expect([runs.get('native'), runs.get(row.side)]).toMatchObject([expected, expected]);
-  });
+  test.each(rows)(
+    'a worker pool $pool runs the tasks sent to a $exchange exchange, as a plain Celery worker does',
+    (row) => {
+      const expected = { [row.exchange]: row.count };
+      expect([runs.get('native'), runs.get(row.side)]).toMatchObject([expected, expected]);
+    },
+  );
 
-  test('a pool that has reported its bindings needs no pod for them', () => {
+  test('a worker pool that has reported its exchange bindings before gets them declared without starting a pod', () => {
     expect(whenBound.get('asleep')).toBe(0);
   });
 });

@@ -74,7 +74,7 @@ afterAll(async () => {
 });
 
 test.concurrent.for(configurations)(
-  'a pool runs the probe app as a native worker does: $name, Celery $release, $broker',
+  'a worker pool runs a test app with the same behaviour as a plain Celery worker: settings $name, Celery $release, $broker',
   { timeout: 1_200_000 },
   async (configuration, { expect, task }) => {
     const folder = mkdtempSync(join(tmpdir(), `arpeggio-probe-${configuration.name.replaceAll(/\W+/g, '-')}-`));

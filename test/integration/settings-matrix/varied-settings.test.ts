@@ -23,7 +23,7 @@ for text in json.load(sys.stdin):
         varied |= {f'{name}.{key}' for key, value in settings.get(name, {}).items() if value != getattr(Channel, key, None)}
 print(json.dumps(sorted(varied)))`;
 
-test('a setting is listed as working only if the matrix gives it a value other than its default', async () => {
+test('a Celery setting is listed as working only if the compatibility tests give it a value other than its default', async () => {
   const input = JSON.stringify([oldProtocol, ...pairwiseConfigurations(factors).map(({ settings }) => settings)]);
   const printed = execFileSync(await celeryPython({}), ['-c', printNonDefaults], { input, encoding: 'utf8' });
   const varied = new Set(JSON.parse(printed) as readonly string[]);
@@ -32,7 +32,7 @@ test('a setting is listed as working only if the matrix gives it a value other t
   expect(namesWith('NotCompared').filter((name) => varied.has(name))).toEqual([]);
 });
 
-test('the matrix covers every pair among settings, brokers and Celery releases', () => {
+test('the compatibility tests cover every pair of Celery settings, brokers and Celery releases', () => {
   const names = ['task_track_started', 'result_extended', 'worker_direct'];
   const rows = pairwiseConfigurations(names.map((name) => [{ values: { [name]: 'True' } }])).map(
     ({ release, broker, settings }) => [release, broker, ...names.map((name) => `${name}=${settings.includes(name)}`)],

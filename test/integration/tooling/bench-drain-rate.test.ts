@@ -7,7 +7,7 @@ import { startWorker } from '../../support/worker-process.ts';
 const redis = redisFixture();
 const tasks = new URL('../worker/tasks.ts', import.meta.url).pathname;
 
-test('the benchmark gives a rate only for tasks that succeed', async () => {
+test('the benchmark reports a throughput only for tasks that succeed', async () => {
   const url = redis.url();
   const worker = await startWorker({ connection: plainConnection(url), tasks });
   onTestFinished(async () => {

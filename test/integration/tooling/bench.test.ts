@@ -34,28 +34,32 @@ async function bench(words: readonly string[], env: Readonly<Record<string, stri
 
 const reportIn = (file: string): Report => JSON.parse(readFileSync(join(folder, file), 'utf8')) as Report;
 
-it('every row of the benchmark finishes at a tiny size, beside its peers', { timeout: 3_600_000 }, async () => {
-  const words = ['--scale', '--size', '0.002', '--rounds', '1', '--deadline', '600'];
-  const { code, stdout, stderr } = await bench([...words, '--json', join(folder, 'all.json')]);
-  expect(code, stderr + stdout).toBe(0);
-  expect(stdout).toMatch(/, Kubernetes 1\.\d+\.\d+, /);
+it(
+  'every benchmark scenario finishes at a tiny size, for Arpeggio and for the task queues that it is compared with',
+  { timeout: 3_600_000 },
+  async () => {
+    const words = ['--scale', '--size', '0.002', '--rounds', '1', '--deadline', '600'];
+    const { code, stdout, stderr } = await bench([...words, '--json', join(folder, 'all.json')]);
+    expect(code, stderr + stdout).toBe(0);
+    expect(stdout).toMatch(/, Kubernetes 1\.\d+\.\d+, /);
 
-  const { figures, missingPeers } = reportIn('all.json');
-  const ids = (await bench(['--list'])).stdout.trim().split('\n');
-  // The replay runs only when it is named, and `test/unit/tools/scaling-replay.test.ts` covers it.
-  expect([...new Set(figures.map(({ row }) => row)), 'scaling']).toEqual(ids);
-  expect(figures.filter(({ ours, peers }) => ![ours, ...Object.values(peers)].every(Number.isFinite))).toEqual([]);
+    const { figures, missingPeers } = reportIn('all.json');
+    const ids = (await bench(['--list'])).stdout.trim().split('\n');
+    // The replay runs only when it is named, and `test/unit/tools/scaling-replay.test.ts` covers it.
+    expect([...new Set(figures.map(({ row }) => row)), 'scaling']).toEqual(ids);
+    expect(figures.filter(({ ours, peers }) => ![ours, ...Object.values(peers)].every(Number.isFinite))).toEqual([]);
 
-  const mayBeMissing = findProgram('go') === undefined ? ['asynq'] : [];
-  expect(Object.entries(missingPeers).filter(([name]) => !mayBeMissing.includes(name))).toEqual([]);
-  for (const [name, why] of Object.entries(missingPeers))
-    expect(stdout).toContain(`${name} could not be installed: ${why}`);
-  for (const { row, key, peers, ratioTarget } of figures)
-    for (const name of ratioTarget?.of.filter((each) => !(each in missingPeers)) ?? [])
-      expect(peers[name], `${name} in ${row}.${key}`).toBeGreaterThan(0);
-});
+    const mayBeMissing = findProgram('go') === undefined ? ['asynq'] : [];
+    expect(Object.entries(missingPeers).filter(([name]) => !mayBeMissing.includes(name))).toEqual([]);
+    for (const [name, why] of Object.entries(missingPeers))
+      expect(stdout).toContain(`${name} could not be installed: ${why}`);
+    for (const { row, key, peers, ratioTarget } of figures)
+      for (const name of ratioTarget?.of.filter((each) => !(each in missingPeers)) ?? [])
+        expect(peers[name], `${name} in ${row}.${key}`).toBeGreaterThan(0);
+  },
+);
 
-it('rows that cannot finish fail the command, and the table still names the figures that were asked for', async () => {
+it('the benchmark command fails if its scenarios cannot finish, and its table still lists the requested measurements', async () => {
   // No Redis can start without a folder for temporary files.
   const words = ['--headline', '--no-peer', '--json', join(folder, 'failed.json')];
   const { code, stdout } = await bench(words, { TMPDIR: join(folder, 'missing') });

@@ -24,7 +24,7 @@ afterEach(() => {
   rmSync(folder, { recursive: true, force: true });
 });
 
-test('the event loop runs while pip installs', async () => {
+test('the test tooling does not block the event loop while pip installs packages', async () => {
   // `interpreterOf` would install any Python but the machine's in the temporary cache, and return it to later tests.
   vi.stubEnv('ARPEGGIO_TEST_PYTHON', undefined);
   vi.stubEnv('no_proxy', '127.0.0.1');
@@ -43,7 +43,7 @@ test('the event loop runs while pip installs', async () => {
   expect(existsSync(python)).toBe(true);
 });
 
-test('the event loop runs while micromamba installs', async () => {
+test('the test tooling does not block the event loop while micromamba installs packages', async () => {
   const [log, released] = [join(folder, 'log'), join(folder, 'released')];
   // A slow micromamba: it fails unless the test releases it within a minute.
   const script = `#!/bin/sh
@@ -63,7 +63,7 @@ exit 1
   expect(readFileSync(log, 'utf8')).toBe('started\n');
 });
 
-test('a missing micromamba is reported with the packages that need it', async () => {
+test('the test tooling reports a missing micromamba, and names the packages that need it', async () => {
   vi.stubEnv('PATH', folder);
 
   await expect(condaPackages('servers', ['one=1', 'two=2'])).rejects.toThrow(
@@ -71,7 +71,7 @@ test('a missing micromamba is reported with the packages that need it', async ()
   );
 });
 
-test('an installer ends when the process that holds its lock is killed', async () => {
+test('a package installer of the test tooling exits when the process that holds the installation lock is killed', async () => {
   const pidFile = join(folder, 'pid');
   const script = `#!/bin/sh\necho $$ > '${pidFile}'\nkill -9 $PPID\nexec sleep 120\n`;
   writeFileSync(join(folder, 'micromamba'), script, { mode: 0o755 });

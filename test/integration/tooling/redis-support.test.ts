@@ -3,14 +3,14 @@ import { callRedis } from '../../support/redis/call.ts';
 import { startLocalRedis } from '../../support/redis/server-process.ts';
 import type { RunningRedis } from '../../support/redis.ts';
 
-describe('a test Redis from the local binary', () => {
+describe('a Redis that the tests start from the local binary', () => {
   let redis: RunningRedis | undefined;
   afterEach(async () => {
     await redis?.stop();
     redis = undefined;
   });
 
-  test('keeps its data through a kill with an append-only file', async () => {
+  test('keeps its data after being killed if it has an append-only file', async () => {
     redis = await startLocalRedis({ appendOnly: true });
     await callRedis(redis.url, 'SET', 'note', 'do');
     await redis.kill();

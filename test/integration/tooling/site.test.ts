@@ -36,7 +36,7 @@ afterAll(async () => {
 const heading = (name: RegExp): Promise<void> => page.getByRole('heading', { level: 1, name }).waitFor();
 
 test(
-  'the documentation site begins with README, and its menu and search lead to the pages',
+  'the documentation site has the README as its first page, and its menu and search lead to the other pages',
   { timeout: 180_000 },
   async () => {
     await page.goto('./', { waitUntil: 'networkidle' });

@@ -10,21 +10,21 @@ const isAnswering = await isDockerAvailable();
 /** Where an engine is promised (continuous integration), its silence is a failure and not a reason to pass over. */
 const isRequired = process.env['ARPEGGIO_TEST_DOCKER'] === 'required';
 
-describe.skipIf(!isAnswering && !isRequired)('a test Redis in a container', () => {
+describe.skipIf(!isAnswering && !isRequired)('a Redis that the tests start in a container', () => {
   let redis: RunningRedis | undefined;
   afterEach(async () => {
     await redis?.stop();
     redis = undefined;
   });
 
-  test('is used on request when a Docker engine is available', async () => {
+  test('starts and answers when a test asks for a container and a Docker engine is available', async () => {
     expect(isAnswering, 'a Docker engine answers at DOCKER_HOST or the default socket').toBe(true);
     redis = await startRedis({ plain: true, inContainer: true });
     expect(redis.kind).toBe(process.env['ARPEGGIO_TEST_REDIS'] ?? 'container');
     expect(await callRedis(redis.url, 'PING')).toBe('PONG');
   });
 
-  test('keeps its data and its port through a kill with an append-only file', async () => {
+  test('keeps its data and its port after being killed if it has an append-only file', async () => {
     redis = await startContainerRedis({ appendOnly: true, password: 'fa sol' });
     await callRedis(redis.url, 'SET', 'note', 'mi');
     await redis.kill();

@@ -32,8 +32,8 @@ const noted = (word: string): number => readFileSync(notes, 'utf8').split(word).
 const untilNoted = (word: string, times = 1) => expect.poll(() => noted(word), patiently).toBe(times);
 const free = (): void => appendFileSync(notes, 'free\n');
 
-describe('code that a task left running', () => {
-  test('does not hold up the next task, and may finish', async () => {
+describe('in the TypeScript worker, blocking code that a finished task left running in its thread', () => {
+  test('does not hold up the next task, and is allowed to finish', async () => {
     const worker = await work();
     const first = await run('leave', []);
     await untilNoted('blocks');
@@ -47,7 +47,7 @@ describe('code that a task left running', () => {
     expect(noted('innocent')).toBe(1);
   });
 
-  test('blocks at most four threads, after which further tasks wait for one of them', async () => {
+  test('blocks at most four threads, after which further tasks wait for a thread to become free', async () => {
     const worker = await work();
     const threads: unknown[] = [];
     for (let n = 1; n <= 4; n += 1) {
@@ -61,7 +61,7 @@ describe('code that a task left running', () => {
   });
 });
 
-test('a further thread that fails to load the modules once loses no task', async () => {
+test('the TypeScript worker loses no task when an additional thread fails once to load the task modules', async () => {
   const worker = await work(2);
   await harness.send('hold', []);
   await untilNoted('holds');
@@ -70,11 +70,11 @@ test('a further thread that fails to load the modules once loses no task', async
   expect(worker.output()).toContain('could not load the task modules; trying again');
 });
 
-describe('a call into native code that outlasts its time limit', () => {
+describe('in the TypeScript worker, a call into native code that outlasts its time limit', () => {
   const timedOut = { status: 'FAILURE', result: { exc_type: 'TimeLimitExceeded' } };
   const query = () => run('query', [], { timelimit: [5, null] });
 
-  test('is named in the log, and does not keep the worker from ending', async () => {
+  test('is named in the log, and does not keep the worker from exiting', async () => {
     const worker = await work();
     expect(await query()).toMatchObject(timedOut);
     await expect.poll(worker.output, patiently).toMatch(/"task":"query".*a task thread cannot be terminated/);
@@ -82,7 +82,7 @@ describe('a call into native code that outlasts its time limit', () => {
     expect(await worker.stop('SIGTERM')).toBe(0);
   });
 
-  test('makes the worker drain once four such calls are stuck', async () => {
+  test('makes the worker shut down gracefully once four such calls are stuck', async () => {
     const worker = await work(16);
     expect(await Promise.all([query(), query(), query(), query()])).toMatchObject(Array(4).fill(timedOut));
     await expect.poll(() => worker.child.exitCode, patiently).toBe(1);

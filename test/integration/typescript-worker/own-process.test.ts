@@ -58,15 +58,15 @@ async function familyOf(id: string): Promise<readonly number[]> {
   return pids;
 }
 
-describe.concurrent('ownProcess', () => {
-  describe('on a task', { concurrent: false }, () => {
+describe.concurrent("the TypeScript worker's `ownProcess` option", () => {
+  describe('when set on a task', { concurrent: false }, () => {
     const { send, run, placeOf, start } = podOf('task', 4);
     let worker: WorkerProcess;
     beforeAll(async () => {
       worker = await start();
     });
 
-    test('runs the task in a reused process, also within a map, and leaves other tasks in threads', async () => {
+    test('runs the task in a reused child process, also within a map, and leaves other tasks in threads', async () => {
       const { task, kwargsText } = mapCall('where_own', '[1]' as JsonText, { unpack: false });
       // A process that stands still for a second counts as blocked, and the call gets another.
       const isReused = async (): Promise<boolean> => {
@@ -78,7 +78,7 @@ describe.concurrent('ownProcess', () => {
       expect(await placeOf('where')).toEqual({ pid: worker.child.pid, isMainThread: false });
     });
 
-    test('lets the task retry, log anything, and take and return megabytes', async () => {
+    test('lets the task retry, log any value, and take and return megabytes of data', async () => {
       const value = 'é🎼'.repeat(300_000);
       expect((await run('echo', [value])).result === value).toBe(true);
     });
@@ -88,7 +88,7 @@ describe.concurrent('ownProcess', () => {
       expect(result).toMatchObject({ exc_type: 'AbortError' });
     });
 
-    test('fails only the task whose process dies, with the cause and all its output', async () => {
+    test("fails only the task whose process dies, and reports the cause and all of the task's output", async () => {
       const gate = newGate();
       const neighbours = [await send('waits', [gate.path]), await send('waits_in_thread', [gate.path])];
       for (const id of neighbours) await harness.meta(id, /PROGRESS|STARTED/);
@@ -115,7 +115,7 @@ describe.concurrent('ownProcess', () => {
   describe('ends all processes that a task has started', { concurrent: false }, () => {
     const { send, start } = podOf('family', 3);
 
-    test('at its time limit, when it is revoked, and when it crashes', async () => {
+    test('when the task reaches its time limit, is revoked or crashes', async () => {
       await start();
       const [never, crash] = [newGate(), newGate()];
       const [revoked, crashed] = [await send('breeds', [never.path]), await send('breeds', [crash.path])];
@@ -134,7 +134,7 @@ describe.concurrent('ownProcess', () => {
       await untilGone([...pids, ...(JSON.parse(told[1] ?? '') as number[])]);
     });
 
-    test('when the worker is killed, whose next start keeps the log', async () => {
+    test("when the worker is killed, and the restarted worker stores the task's log", async () => {
       const pod = podOf('killed', 1);
       const [worker, gate] = [await pod.start(), newGate()];
       const id = await pod.send('breeds', [gate.path]);
@@ -146,14 +146,14 @@ describe.concurrent('ownProcess', () => {
     });
   });
 
-  describe('on a pool', { concurrent: false }, () => {
+  describe('when set on a worker pool', { concurrent: false }, () => {
     const { send, placeOf, start } = podOf('pool', 1, { ARPEGGIO_OWN_PROCESS: 'true' });
     let worker: WorkerProcess;
     beforeAll(async () => {
       worker = await start();
     });
 
-    test('applies to tasks that do not set it themselves', async () => {
+    test('applies to tasks that do not set the option themselves', async () => {
       expect((await placeOf('where')).pid).not.toBe(worker.child.pid);
       expect(await placeOf('where_thread')).toEqual({ pid: worker.child.pid, isMainThread: false });
     });
@@ -161,22 +161,25 @@ describe.concurrent('ownProcess', () => {
     test.each([
       { careless: 'leaves_own', next: 'waits' },
       { careless: 'leaves_in_thread', next: 'waits_in_thread' },
-    ])('loses no task to a late process.exit: $careless', async ({ careless, next }) => {
-      const [exit, done, end] = [newGate(), newGate(), newGate()];
-      const id = await send(careless, ['exit', exit.path, done.path]);
-      const { pid } = (await harness.meta(id)).result as Place;
-      const other = await send(next, [end.path]);
-      await harness.meta(other, /PROGRESS|STARTED/);
-      exit.open();
-      await expect.poll(() => existsSync(done.path), patiently).toBe(true);
-      end.open();
-      const { status, result } = await harness.meta(other);
-      expect(status).toBe('SUCCESS');
-      // A process that stands still for a second does not get the next task, and is not replaced after it.
-      if (pid !== worker.child.pid && (result as Place).pid === pid) await untilGone([pid]);
-    });
+    ])(
+      'lets the next task succeed when code left by a finished task calls `process.exit`: $careless',
+      async ({ careless, next }) => {
+        const [exit, done, end] = [newGate(), newGate(), newGate()];
+        const id = await send(careless, ['exit', exit.path, done.path]);
+        const { pid } = (await harness.meta(id)).result as Place;
+        const other = await send(next, [end.path]);
+        await harness.meta(other, /PROGRESS|STARTED/);
+        exit.open();
+        await expect.poll(() => existsSync(done.path), patiently).toBe(true);
+        end.open();
+        const { status, result } = await harness.meta(other);
+        expect(status).toBe('SUCCESS');
+        // A process that stands still for a second does not get the next task, and is not replaced after it.
+        if (pid !== worker.child.pid && (result as Place).pid === pid) await untilGone([pid]);
+      },
+    );
 
-    test('gives a task a new process if the previous task left its process blocked, and leaves no process after a drain', async () => {
+    test('gives a task a new process if the previous task left its process blocked, and leaves no process behind at shutdown', async () => {
       const [block, done, end] = [newGate(), newGate(), newGate()];
       const blocked = await placeOf('leaves_own', ['block', block.path, done.path]);
       block.open();
@@ -192,7 +195,7 @@ describe.concurrent('ownProcess', () => {
     });
   });
 
-  test('fails a call that keeps returning to a worker in which no process can load the modules', async () => {
+  test('fails a task with WorkerLostError if its child process can never load the task modules', async () => {
     const broken = newGate();
     const { run, start } = podOf('always-broken', 1, { BROKEN: broken.path });
     await start();
@@ -201,7 +204,7 @@ describe.concurrent('ownProcess', () => {
     expect((await run('where_own')).result).toMatchObject({ exc_type: 'WorkerLostError', exc_message: [message] });
   });
 
-  test('requeues only the call for which no process can load the modules', async () => {
+  test('requeues a task whose child process cannot load the task modules, while the worker keeps running other tasks', async () => {
     const broken = newGate();
     const { send, run, start } = podOf('broken', 1, { BROKEN: broken.path });
     const worker = await start();
@@ -214,7 +217,7 @@ describe.concurrent('ownProcess', () => {
     expect(worker.output()).not.toContain('the worker is draining');
   });
 
-  test('replaces a process after maxTasksPerChild', async () => {
+  test('replaces a child process after `maxTasksPerChild` tasks', async () => {
     const { placeOf, start } = podOf('spent', 1, { ARPEGGIO_OWN_PROCESS: 'true', ARPEGGIO_MAX_TASKS_PER_CHILD: '1' });
     await start();
     const [first, second] = [await placeOf('where'), await placeOf('where')];

@@ -170,14 +170,14 @@ function runsOf(id: string): readonly Run[] {
   return lines.map((line) => JSON.parse(line) as Run);
 }
 
-describe.each(workers)('the priority of a task that is sent by a worker in %s', (worker) => {
+describe.each(workers)('a task sent by a %s worker gets the same priority as in Celery', (worker) => {
   test.each(followers)('%s', async (says, _options, priority) => {
     await harness.meta(`${worker}: ${says}`);
     expect(runsOf(`${worker}: ${says}`)[0]).toMatchObject({ priority });
   });
 });
 
-describe.each(workers)('options of a task mean the same to a worker in %s', (worker) => {
+describe.each(workers)("a %s worker applies Celery's task options as Celery defines them", (worker) => {
   const own = rows.map((row, at) => ({ ...row, at })).filter(({ only = worker }) => only === worker);
   test.each(own)('$says', async ({ at, end, gaps = [] }) => {
     const id = ids[worker]![at]!;
@@ -200,7 +200,7 @@ describe.each(workers)('options of a task mean the same to a worker in %s', (wor
 });
 
 test.each(workers)(
-  'the retry after a soft limit comes no earlier than that limit, on a worker in %s',
+  'a task that retries after its soft time limit does not run again before that limit has passed, on a %s worker',
   async (queue) => {
     // The limit runs from before the task's own note, so that note proves nothing. An idle worker begins at once.
     await harness.untilNothingHeld();
@@ -212,7 +212,7 @@ test.each(workers)(
   },
 );
 
-test.each(workers)('rate_limit spaces out the runs of a worker in %s', async (worker) => {
+test.each(workers)("a task's `rate_limit` spaces out its executions on a %s worker", async (worker) => {
   const limited = rows.flatMap(({ task }, at) => (task === 'limited' ? [ids[worker]![at]!] : []));
   await Promise.all(limited.map((id) => harness.meta(id)));
   const times = limited.map((id) => runsOf(id)[0]!.at);

@@ -24,7 +24,7 @@ const support: CallSupport = {
   onKill: () => undefined,
 };
 
-test("a call is lost if the task modules cannot be loaded again, and the log reports that without the modules' error text", async () => {
+test("if a new worker thread cannot load the task modules, the task is reported as lost, and the log omits the modules' error text", async () => {
   const folder = await mkdtemp(join(tmpdir(), 'tasks-'));
   try {
     const tasksPath = join(folder, 'tasks.mjs');
@@ -45,7 +45,7 @@ test("a call is lost if the task modules cannot be loaded again, and the log rep
   }
 }, 60_000);
 
-test('a task that prints faster than its text is written waits, so that the text does not fill the memory', async () => {
+test('a task in a worker thread is slowed down if it prints faster than stdout is written, so that its output does not fill the memory', async () => {
   const folder = await mkdtemp(join(tmpdir(), 'tasks-'));
   onTestFinished(() => rm(folder, { recursive: true }));
   const tasksPath = join(folder, 'tasks.mjs');
@@ -93,20 +93,20 @@ async function threadsOf(limits: ThreadLimits, calls: number): Promise<readonly 
   }
 }
 
-test('a thread is replaced after its maximum number of tasks, and no task is lost', async () => {
+test('a worker thread is replaced after its maximum number of tasks, and no task is lost', async () => {
   const [first, second, third, fourth, fifth] = await threadsOf({ tasks: 2, kibibytes: Infinity }, 5);
   expect([first, third]).toEqual([second, fourth]);
   expect(new Set([first, third, fifth]).size).toBe(3);
 }, 60_000);
 
-test('a thread is replaced when it keeps too much memory', async () => {
+test('a worker thread is replaced when it retains too much memory', async () => {
   const threads = await threadsOf({ tasks: Infinity, kibibytes: 75 * 1_024 }, 4);
   // With its own 10 MiB or so, a thread has more than 75 MiB after the third task at the latest.
   expect(new Set(threads).size).toBe(2);
   expect(threads[0]).toBe(threads[1]);
 }, 60_000);
 
-test('a burst of calls of a task that has not run before does not start a thread for each call', async () => {
+test('a burst of calls of a task that has not run before does not start a worker thread for each call', async () => {
   const folder = await mkdtemp(join(tmpdir(), 'tasks-'));
   onTestFinished(() => rm(folder, { recursive: true }));
   const tasksPath = join(folder, 'tasks.mjs');
@@ -121,7 +121,7 @@ test('a burst of calls of a task that has not run before does not start a thread
   expect(new Set(outcomes.map((outcome) => JSON.stringify(outcome))).size).toBe(1);
 }, 60_000);
 
-test('another thread is started even if each call waits only briefly for one', async () => {
+test('a second worker thread is started under steady load, even if each task waits only briefly for the first', async () => {
   const folder = await mkdtemp(join(tmpdir(), 'tasks-'));
   onTestFinished(() => rm(folder, { recursive: true }));
   const tasksPath = join(folder, 'tasks.mjs');
@@ -138,7 +138,7 @@ test('another thread is started even if each call waits only briefly for one', a
   expect([...threads].join()).not.toContain('Lost');
 }, 60_000);
 
-test('a thread that runs out of memory is reported with that cause', async () => {
+test('a worker thread that runs out of memory is reported with that cause', async () => {
   const folder = await mkdtemp(join(tmpdir(), 'threads-'));
   try {
     const path = join(folder, 'thread.mjs');
@@ -175,7 +175,7 @@ const stepSource = `import { appendFileSync, existsSync } from 'node:fs';
     return threadId;
   };`;
 
-describe('quick calls that arrive together', () => {
+describe('short task calls that reach the TypeScript worker together', () => {
   let folder: string;
   let runner: ThreadRunner;
   const step = (args: readonly string[] = [], own: Partial<CallSupport> = {}) => {
@@ -211,7 +211,7 @@ describe('quick calls that arrive together', () => {
     await expect.poll(threads, { timeout: 50_000 }).toBe(1);
   }, 60_000);
 
-  test('each get their own outcome and log lines, whether these come by shared memory or by message', async () => {
+  test('each get their own outcome and log lines, however small or large their results are', async () => {
     const long = 'x'.repeat(20_000);
     const hows = [
       '=a',
@@ -233,7 +233,7 @@ describe('quick calls that arrive together', () => {
     expect([seen, logged]).toEqual([hows.map(expected), [1]]);
   }, 60_000);
 
-  test('do not wait for one of them that blocks, and each begins once', async () => {
+  test('do not wait for a call that blocks their thread, and each starts only once', async () => {
     let begun = 0;
     const counted = { begin: () => void (begun += 1) };
     const [before, blocked, after] = [
@@ -250,13 +250,13 @@ describe('quick calls that arrive together', () => {
   test.each([
     { how: 'exit', kind: 'Lost' },
     { how: 'abandon', kind: 'Failed' },
-  ])('succeed before and after one that ends the thread ($how)', { timeout: 60_000 }, async ({ how, kind }) => {
+  ])('succeed before and after a call that ends their thread ($how)', { timeout: 60_000 }, async ({ how, kind }) => {
     const outcomes = await Promise.all([step(['', 'a']), step([how, 'b']), step(['', 'c'])]);
     expect(outcomes.map((outcome) => outcome.kind)).toEqual(['Succeeded', kind, 'Succeeded']);
     expect(await calls()).toEqual(['a', 'b', 'c']);
   });
 
-  test('never begin if they are revoked while they wait behind one that blocks', async () => {
+  test('never start if they are revoked while they wait behind a call that blocks their thread', async () => {
     const ends = async () => {
       await rm(join(folder, 'calls'), { force: true });
       await beQuick();
@@ -273,7 +273,7 @@ describe('quick calls that arrive together', () => {
     await expect.poll(ends, { timeout: 50_000 }).toEqual([['Lost', 'Revoked'], ['c']]);
   }, 60_000);
 
-  test('succeed after an earlier one is killed', async () => {
+  test('succeed after an earlier call is killed', async () => {
     const outcomes = await Promise.all([step(), step(['block'], { onKill: (cut) => cut() }), step(['', 'c'])]);
     expect(outcomes.map(({ kind }) => kind)).toEqual(['Succeeded', 'Lost', 'Succeeded']);
     expect(await calls()).toEqual(['c']);
@@ -293,7 +293,7 @@ const leaveSource = `import { existsSync, writeFileSync } from 'node:fs';
     return threadId;
   };`;
 
-describe('a thread that is blocked by code which a call left running', { timeout: 60_000 }, () => {
+describe('when code that a finished task left running blocks a worker thread', { timeout: 60_000 }, () => {
   let folder: string;
   let runner: ThreadRunner;
   let warnings: string[];
@@ -319,14 +319,14 @@ describe('a thread that is blocked by code which a call left running', { timeout
     await rm(folder, { recursive: true });
   });
 
-  test('loses no call that waits for it when it exits', async () => {
+  test('a task that waits for the thread still succeeds if the thread exits', async () => {
     await block('exit');
     const waiting = leave();
     await writeFile(join(folder, 'free'), '');
     expect(await waiting).toMatchObject({ kind: 'Succeeded' });
   });
 
-  test('does not start the time limit of the call that it keeps waiting', async () => {
+  test('the time limit of a task does not start while the task waits for the thread', async () => {
     await block();
     const begunAfter: number[] = [];
     const begin = (): void => void begunAfter.push(warnings.length);
@@ -334,7 +334,7 @@ describe('a thread that is blocked by code which a call left running', { timeout
     expect(begunAfter).toEqual([1]);
   });
 
-  test('is ended after a minute', async () => {
+  test('the thread is terminated after a minute', async () => {
     await block();
     vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
     const waiting = leave();
@@ -346,7 +346,7 @@ describe('a thread that is blocked by code which a call left running', { timeout
     expect(warnings[1]).toMatch(/for a minute; terminating the thread/);
   });
 
-  test('holds no call back when the runner closes', async () => {
+  test('a task that waits for the thread is reported as lost at shutdown, instead of hanging', async () => {
     for (let n = 0; n < 4; n += 1) await block();
     const waiting = leave();
     await expect.poll(() => warnings.length, { timeout: 50_000 }).toBe(4);

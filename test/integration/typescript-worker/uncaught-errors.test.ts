@@ -33,7 +33,7 @@ test.each([
   // There is one thread: the error comes while the next task runs in it.
   { where: 'in a thread', careless: 'forgets', neighbour: 'waits' },
 ])(
-  'an error from code that a task left running $where is attributed to that task, and the next task continues',
+  'an uncaught error from code that a finished task left running $where is logged for that task, and the next task continues',
   async ({ careless, neighbour }) => {
     const worker = await harness.addWorker({ concurrency: 1 });
     const [bad, end] = [newGate(), newGate()];
@@ -51,22 +51,25 @@ test.each([
   },
 );
 
-test.each(['emits', 'emits_inline'])("an error outside a running task's promise fails the task: %s", async (task) => {
-  await harness.addWorker({ concurrency: 2 });
-  const [bad, end] = [newGate(), newGate()];
-  const other = await harness.send('waits_inline', [end.path]);
-  const id = await harness.send(task, [bad.path]);
-  bad.open();
-  expect(await harness.meta(id)).toMatchObject({
-    status: 'FAILURE',
-    result: { exc_type: 'RangeError', exc_message: ['nobody listens'] },
-  });
-  end.open();
-  expect(await harness.meta(other)).toMatchObject({ status: 'SUCCESS' });
-  expect(await harness.meta(await harness.send('waits', [end.path]))).toMatchObject({ status: 'SUCCESS' });
-});
+test.each(['emits', 'emits_inline'])(
+  'an uncaught error that a running TypeScript task causes outside its returned promise fails only that task: %s',
+  async (task) => {
+    await harness.addWorker({ concurrency: 2 });
+    const [bad, end] = [newGate(), newGate()];
+    const other = await harness.send('waits_inline', [end.path]);
+    const id = await harness.send(task, [bad.path]);
+    bad.open();
+    expect(await harness.meta(id)).toMatchObject({
+      status: 'FAILURE',
+      result: { exc_type: 'RangeError', exc_message: ['nobody listens'] },
+    });
+    end.open();
+    expect(await harness.meta(other)).toMatchObject({ status: 'SUCCESS' });
+    expect(await harness.meta(await harness.send('waits', [end.path]))).toMatchObject({ status: 'SUCCESS' });
+  },
+);
 
-test('an uncaught error of the worker itself is logged, and the worker exits once its tasks have ended', async () => {
+test("an uncaught error in the TypeScript worker's own code is logged, and the worker exits once its tasks have ended", async () => {
   const fault = "process.on('SIGUSR2', () => { throw new Error('a fault of ours') })";
   const env = { NODE_OPTIONS: `--import data:text/javascript,${encodeURIComponent(fault)}` };
   const worker = await harness.addWorker({ env });

@@ -32,7 +32,7 @@ describe("Celery's built-in maps on the TypeScript worker", () => {
     { task: 'inline_ident', items: '[1, 2]', unpack: false, want: [1, 2] },
     { task: 'add', items: '[[1, 2], [3, 4]]', unpack: true, want: [3, 7] },
     { task: 'add', items: '[]', unpack: true, want: [] },
-  ])('$task over $items returns the result for each item', async ({ task, items, unpack, want }) => {
+  ])('a map of the task $task over $items returns the result for each item', async ({ task, items, unpack, want }) => {
     expect(await map(task, items, unpack)).toMatchObject({ status: 'SUCCESS', result: want });
   });
 
@@ -46,12 +46,12 @@ describe("Celery's built-in maps on the TypeScript worker", () => {
     },
     { task: 'nobody', items: '[1]', unpack: false, type: 'NotRegistered', message: ['nobody'] },
     { task: 'add', items: '[1]', unpack: true, type: 'TypeError', message: [expect.stringContaining('not a list')] },
-  ])('$task over $items fails with $type', async ({ task, items, unpack, type, message }) => {
+  ])('a map of the task $task over $items fails with $type', async ({ task, items, unpack, type, message }) => {
     const failed = { status: 'FAILURE', result: { exc_type: type, exc_message: message } };
     expect(await map(task, items, unpack)).toMatchObject(failed);
   });
 
-  test('each call sees the request of the map, under its own name', async () => {
+  test("each call within a map sees the map's task id and its own task name in its request", async () => {
     const { result, task_id: id } = await map('who', '["a", "b"]');
     expect(result).toEqual([
       [id, 'who', 'a'],
@@ -103,7 +103,7 @@ test('an unmodified Celery worker runs the maps that Arpeggio sends, and a failu
   }
 }, 300_000);
 
-describe('intermediate task states', () => {
+describe('custom states that a TypeScript task reports while it runs', () => {
   test('are shown with their meta while the task runs', async () => {
     const gate = newGate();
     const id = await harness.send('held', [gate.path]);
@@ -112,7 +112,7 @@ describe('intermediate task states', () => {
     expect((await harness.meta(id)).result).toBe('rested');
   });
 
-  test('never replace the result, even if the task did not await them', async () => {
+  test("never replace the task's result, even if the task did not await the updates", async () => {
     const ids = await Promise.all(Array.from({ length: 20 }, () => harness.send('chatty', [])));
     for (const id of ids) expect((await harness.meta(id)).result).toMatchObject({ exc_message: ['spent'] });
     await harness.meta(await harness.send('nap', [300]));

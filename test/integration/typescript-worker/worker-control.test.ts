@@ -43,8 +43,8 @@ function python(source: string): Promise<string> {
   return runPython({ app, connection: harness.connection }, source);
 }
 
-describe('time limits', () => {
-  test('a thread that ignores the hard limit is terminated, later steps fail, and the errback is called once', async () => {
+describe('time limits in the TypeScript worker', () => {
+  test('a task that ignores the hard limit has its thread terminated, the later steps of its chain fail, and the errback is called once', async () => {
     await harness.addWorker({ concurrency: 2 });
     const id = await harness.send('stubborn', [], { timelimit: [1, null], ...errback('late-errback') });
     const failed = { exc_type: 'TimeLimitExceeded', exc_message: [1], exc_module: 'billiard.exceptions' };
@@ -55,7 +55,7 @@ describe('time limits', () => {
     await harness.untilNothingHeld();
   });
 
-  test('what an inline task does after its time limit has no effect', async () => {
+  test('a task in the main thread that keeps running after its time limit stays failed', async () => {
     await harness.addWorker({ concurrency: 1 });
     const id = await harness.send('deaf', [], { timelimit: [1, null] });
     expect((await harness.meta(id)).result).toMatchObject({ exc_type: 'TimeLimitExceeded' });
@@ -78,7 +78,7 @@ describe('time limits', () => {
   });
 });
 
-describe('revoked tasks', () => {
+describe('revoked tasks in the TypeScript worker', () => {
   test('that wait in the queue are skipped', async () => {
     await harness.addWorker({ concurrency: 1 });
     const busy = await harness.send('graceful', []);
@@ -109,7 +109,7 @@ describe('revoked tasks', () => {
     },
     { task: 'stubborn', how: 'is ended after five seconds, with its thread', earliestMs: 4_900, isEnded: true },
     { task: 'deaf', how: 'in the main thread is waited for until its code ends', earliestMs: 6_900, isEnded: false },
-  ])('that are running end: $task $how', async ({ task, earliestMs, isEnded }) => {
+  ])('that are running end as REVOKED: the task $task $how', async ({ task, earliestMs, isEnded }) => {
     await harness.addWorker({ concurrency: 1 });
     const { result: thread } = await harness.meta(await harness.send('thread', []));
     const id = await harness.send(task, []);
@@ -124,7 +124,7 @@ describe('revoked tasks', () => {
     await harness.untilNothingHeld();
   });
 
-  test('are terminated in a worker that drains', async () => {
+  test('are terminated even while the worker shuts down', async () => {
     const worker = await harness.addWorker({ concurrency: 1 });
     const id = await harness.send('graceful', []);
     await harness.meta(id, /BUSY/);
@@ -134,7 +134,7 @@ describe('revoked tasks', () => {
     expect(await harness.meta(id)).toMatchObject(revoked('terminated'));
   });
 
-  test('keep running when a client revokes them without terminate, as in Celery', async () => {
+  test('keep running when a client revokes them without `terminate`, as in Celery', async () => {
     await harness.addWorker({ concurrency: 1 });
     const gate = newGate();
     const id = await harness.send('held', [gate.path]);
@@ -198,8 +198,8 @@ print(json.dumps({
   });
 });
 
-describe('the queues of a worker', () => {
-  test('change by remote control, and the answers are those of a Celery worker', async () => {
+describe('when remote control commands change the queues of a TypeScript worker', () => {
+  test('the worker answers `add_consumer` and `cancel_consumer` as a Celery worker does', async () => {
     await harness.addWorker({ concurrency: 1, env: { ARPEGGIO_POOL: 'ours', ARPEGGIO_POD_NAME: 'p-0' } });
     const options = { app: `${folder}long.py`, connection: harness.connection, queues: ['celery-only'] };
     const celery = await startCeleryWorker({ ...options, concurrency: 1 });
@@ -224,7 +224,7 @@ for method, queue in ${JSON.stringify(steps)}:
     ]);
   });
 
-  test('keep their messages when it stops serving them, while its running task finishes', async () => {
+  test('a queue that the worker stops consuming keeps its messages, and the running task finishes', async () => {
     await harness.addWorker({ concurrency: 2, env: { ARPEGGIO_POOL: 'ours', ARPEGGIO_POD_NAME: 'p-0' } });
     const told = (command: string): Promise<string> =>
       python(`
@@ -247,7 +247,7 @@ print(" ".join(q["name"] for q in app.control.inspect(**one).active_queues()["ou
   });
 });
 
-describe('the remote control command hello', () => {
+describe("Celery's remote control command `hello`", () => {
   test.each(['5.7.0', '5.2.7'] as const)(
     'tells a starting Celery %s worker which tasks are revoked',
     async (release) => {
@@ -276,7 +276,7 @@ describe('the remote control command hello', () => {
   test.each([
     { by: 'times, as of Celery up to 5.6', revokedIds: '{"greeted-1": 1.0}', id: 'greeted-1' },
     { by: 'a list', revokedIds: '["greeted-2"]', id: 'greeted-2' },
-  ])('tells the TypeScript worker which tasks are revoked, given as $by', async ({ revokedIds, id }) => {
+  ])('tells the TypeScript worker which tasks are revoked, with the ids given as $by', async ({ revokedIds, id }) => {
     await harness.addWorker();
     await harness.untilWorkersReply(1);
     await python(`print(app.control.inspect(timeout=40, limit=1).hello("celery@else", ${revokedIds}))`);
@@ -334,7 +334,7 @@ describe('a task that Arpeggio revokes ends in an unmodified Celery worker', () 
   );
 });
 
-describe('a worker whose pod is cordoned', () => {
+describe('a TypeScript worker whose pod the operator has cordoned (told to take no more tasks)', () => {
   test('requeues waiting tasks, finishes running ones, and takes no more until the cordon is lifted', async () => {
     // A Celery worker of an earlier test may have been killed with a message, which the books would still show.
     await harness.brokerKeys.flushall();

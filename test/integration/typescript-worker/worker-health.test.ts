@@ -12,7 +12,7 @@ const tasks = new URL('../worker/gated-import.ts', import.meta.url).pathname;
 const newGate = gateFixture();
 const rabbit = rabbitFixture();
 
-test('a worker is alive while it imports its tasks, and ready once it is online', async () => {
+test('a TypeScript worker passes its liveness probe while it imports its tasks, and its readiness probe once it is online', async () => {
   const [redis, port, gate] = [await startRedis(), await freePort(), newGate()];
   const env = { ARPEGGIO_HEALTH_PORT: String(port), IMPORT_GATE: gate.path };
   const starting = startWorker({ connection: redis.connection(), tasks, env });
@@ -30,7 +30,7 @@ test('a worker is alive while it imports its tasks, and ready once it is online'
   await expect.poll(probe, { timeout: 60_000 }).toBe(200);
 });
 
-test('a worker is not ready until it has connected to RabbitMQ', async () => {
+test('a TypeScript worker fails its readiness probe until it has connected to RabbitMQ', async () => {
   const [redis, port, gate] = [await startRedis(), await freePort(), newGate()];
   const proxy = await openFaultyProxy(Number(new URL(rabbit.url).port));
   const connection = withBroker(redis.connection(), withPort(rabbit.url, proxy.port));

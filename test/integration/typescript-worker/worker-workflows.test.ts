@@ -124,11 +124,11 @@ describe('on TypeScript workers, a Workflow', () => {
       spec: { task: 'graceful', timeLimit: '30s', softTimeLimit: '1s' },
       status: { state: 'Succeeded', result: 'SoftTimeLimitExceeded' },
     },
-  ])('ends with the expected status: $name', async ({ name, spec, status }) => {
+  ])('ends with the expected state and result in the case $name', async ({ name, spec, status }) => {
     expect(await space.run(name, spec)).toMatchObject(status);
   });
 
-  test('that is cancelled stops its running tasks, whether or not they cooperate, and withdraws the waiting ones', async () => {
+  test('that is cancelled stops its running tasks, whether or not they cooperate, and removes its waiting tasks from the queue', async () => {
     const tasks = ['graceful', 'stubborn', 'deaf', 'ident', 'ident'].map((task) => ({ task, args: [] }));
     await space.create('Workflow', 'stopped', { group: tasks });
     await until('three run', 60_000, async () => (await brokerKeysOf(redis.connection()).hlen('unacked')) === 3);
@@ -153,22 +153,25 @@ test('on an unmodified Celery worker, a cancelled Workflow stops its running tas
 test.each([
   { page: 'README.md', workflow: 'train', pool: 'training', queues: 'training' },
   { page: 'docs/start/gpu-pipeline.md', workflow: 'ml-pipeline', pool: 'gpu', queues: 'cpu,gpu' },
-])('the manifests of $page request a GPU and train the model', async ({ page, workflow, pool, queues }) => {
-  // The nodes only simulate pods, so a process runs the tasks.
-  const tasks = join(REPOSITORY, 'examples/ml-pipeline/tasks.ts');
-  const trainer = await startWorker({ connection: redis.connection(), tasks, queues });
-  onTestFinished(async () => {
-    await trainer.stop('SIGTERM');
-  });
-  const kubectl = (args: string[], input?: string) => kubectlFor(cluster).run([...args, '-n', space.name], input);
-  for (const [, text] of readFileSync(join(REPOSITORY, page), 'utf8').matchAll(/```yaml\n([\s\S]*?)```/g))
-    await kubectl(['apply', '-f', '-'], text);
+])(
+  'the example manifests in $page request a GPU, and their Workflow trains the model',
+  async ({ page, workflow, pool, queues }) => {
+    // The nodes only simulate pods, so a process runs the tasks.
+    const tasks = join(REPOSITORY, 'examples/ml-pipeline/tasks.ts');
+    const trainer = await startWorker({ connection: redis.connection(), tasks, queues });
+    onTestFinished(async () => {
+      await trainer.stop('SIGTERM');
+    });
+    const kubectl = (args: string[], input?: string) => kubectlFor(cluster).run([...args, '-n', space.name], input);
+    for (const [, text] of readFileSync(join(REPOSITORY, page), 'utf8').matchAll(/```yaml\n([\s\S]*?)```/g))
+      await kubectl(['apply', '-f', '-'], text);
 
-  const patiently = { timeout: 60_000 };
-  await expect
-    .poll(() => space.workflowStatus(workflow), patiently)
-    .toMatchObject({ state: 'Succeeded', result: { r2: 0.9991 } });
-  await expect
-    .poll(() => kubectl(['get', 'deployment', pool, '-o', 'jsonpath={..limits}']), patiently)
-    .toContain('"nvidia.com/gpu":"1"');
-});
+    const patiently = { timeout: 60_000 };
+    await expect
+      .poll(() => space.workflowStatus(workflow), patiently)
+      .toMatchObject({ state: 'Succeeded', result: { r2: 0.9991 } });
+    await expect
+      .poll(() => kubectl(['get', 'deployment', pool, '-o', 'jsonpath={..limits}']), patiently)
+      .toContain('"nvidia.com/gpu":"1"');
+  },
+);

@@ -115,7 +115,7 @@ describe('a TypeScript worker', () => {
     await until(isNothingHeld, 'the last acknowledgement');
   });
 
-  test('waits for an eta, and gives an errback the arguments that it accepts', async () => {
+  test("waits for a task's eta, and calls an errback with the arguments that the errback accepts", async () => {
     await work();
     const eta = new Date(Date.now() + 1_500).toISOString();
     const errback = {
@@ -139,7 +139,7 @@ describe('a TypeScript worker', () => {
     expect((await metaOf(after)).result).toBe(2);
   });
 
-  test('ends a task that blocks its thread at the hard limit', async () => {
+  test('ends a task that blocks its thread when the hard time limit passes', async () => {
     await work({ concurrency: 1 });
     const late = await send('spin', [60_000], { timelimit: [1, null] });
     const after = await send('add', [1, 1]);
@@ -147,7 +147,7 @@ describe('a TypeScript worker', () => {
     expect((await metaOf(after)).result).toBe(2);
   });
 
-  test('keeps its lease while every slot is blocked', async () => {
+  test('keeps renewing its heartbeat in Redis while all its task threads are blocked', async () => {
     const worker = await work({ concurrency: 1, podUid: 'blocked' });
     const spinning = await send('spin', [12_000]);
     // What runs for long says so, though nobody asked that starts be tracked.
@@ -163,7 +163,7 @@ describe('a TypeScript worker', () => {
     await worker.stop('SIGTERM');
   });
 
-  test('renews the message of an inline task that blocks the main thread right after its start', async () => {
+  test('keeps extending the visibility timeout of a task that blocks the main thread right after its start', async () => {
     const gate = newGate();
     await work();
     await send('blocks_inline', [gate.path]);
@@ -177,7 +177,7 @@ describe('a TypeScript worker', () => {
     await until(isNothingHeld, 'the end of the task');
   });
 
-  test('stops a task whose message it no longer holds, and stores no failure for it', async () => {
+  test('stops a task whose unacknowledged message was taken away from the worker, and stores no failure for the task', async () => {
     await work({ concurrency: 1 });
     const id = await send('until_stopped', []);
     await untilBegun(id);
@@ -218,7 +218,7 @@ describe('a TypeScript worker', () => {
     await until(isNothingHeld, 'the acknowledgement');
   });
 
-  test('that is killed and never restarts has its task requeued as soon as its pod is retired', async () => {
+  test('that is killed and never restarts has its task requeued as soon as its pod is declared gone', async () => {
     const first = await work({ podUid: 'retired', concurrency: 1 });
     const gate = newGate();
     const id = await send('waits', [gate.path]);
@@ -231,7 +231,7 @@ describe('a TypeScript worker', () => {
     expect((await metaOf(id)).status).toBe('SUCCESS');
   });
 
-  test('that is killed with eta messages of a queue without a schedule leaves them to the next worker, which runs none too early', async () => {
+  test('that is killed while holding eta messages leaves them to the next worker, which runs none too early', async () => {
     const eta = new Date(Date.now() + 3_600_000).toISOString();
     const areHeld = async (): Promise<true | undefined> => ((await held()) === 2 ? true : undefined);
     await queues.sadd('arp:eta:off', 'celery');
@@ -257,7 +257,7 @@ describe('a TypeScript worker', () => {
     await until(isNothingHeld, 'the acknowledgements');
   });
 
-  test('does not run a message that was lost with its worker three times, until somebody sends it again', async () => {
+  test('dead-letters a message whose worker has died three times, and runs the task only when somebody sends it again', async () => {
     await work();
     const id = await send('add', [1, 1], { headers: new Map([['arpeggio_deliveries', '[0, 3]' as JsonText]]) });
     expect((await metaOf(id)).result).toMatchObject({ exc_type: 'PoisonMessage' });
@@ -271,7 +271,7 @@ describe('a TypeScript worker', () => {
     expect(await metaOf(id, /SUCCESS/)).toMatchObject({ result: 2 });
   });
 
-  test('fails a task with retry.escalateTo after one worker crash, and makes no dead letter of it', async () => {
+  test('fails a task with `retry.escalateTo` after one worker crash, and does not dead-letter its message', async () => {
     await work();
     const headers = Object.entries({ deliveries: '[0, 1]', deaths: '[0, 1]', most_deaths: '1' });
     const own = headers.map(([name, value]) => [`arpeggio_${name}`, value as JsonText] as const);
@@ -292,8 +292,8 @@ describe('a TypeScript worker', () => {
   });
 });
 
-describe('a worker that is asked to stop', () => {
-  test('finishes its running tasks, takes no more, and leaves tasks with an eta in the schedule', async () => {
+describe('a TypeScript worker that is asked to stop', () => {
+  test('finishes its running tasks, takes no more, and leaves tasks with a future eta waiting in Redis', async () => {
     const worker = await work({ concurrency: 1 });
     const gate = newGate();
     const later = await send('add', [2, 2], { eta: new Date(Date.now() + 3_600_000).toISOString() });
@@ -323,7 +323,7 @@ describe('a worker that is asked to stop', () => {
 });
 
 describe('when Redis goes down and comes back', () => {
-  test('the result of a task that ended meanwhile is stored, and new tasks run', async () => {
+  test('a TypeScript worker stores the result of a task that ended meanwhile, and runs new tasks', async () => {
     const worker = await work({ concurrency: 1 });
     const gate = newGate();
     const id = await send('waits', [gate.path]);

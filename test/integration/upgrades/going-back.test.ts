@@ -81,109 +81,113 @@ const listed = [...findRollbacks()[0]!.erased].flatMap(([kind, fields = []]) =>
 const fieldsIn = (objects: readonly { kind: string; spec: object }[]) =>
   objects.flatMap(({ kind, spec }) => pathsIn(spec).map((path) => `${kind} ${path}`));
 
-test("the rollback page has steps for the last release, and the test's objects have every field that a rollback erases", () => {
+test("the manual's rollback page has steps for the last release, and the rollback test uses every field that the page says is erased", () => {
   expect(page).toContain(`**To ${version}`);
   expect(listed.filter((field) => !fieldsIn(manifests).includes(field))).toEqual([]);
 });
 
-test(`going back to ${version} as the page says interrupts no task`, { timeout: 900_000 }, async () => {
-  const [cluster, server] = await Promise.all([startApiCluster(), startRedis()]);
-  onTestFinished(() => cluster.stop());
-  onTestFinished(() => server.stop());
-  const kubectl = kubectlOf(cluster);
-  const env = { KUBECONFIG: cluster.kubeconfigPath };
-  const shell = (line: string) =>
-    runCommand('bash', ['-c', line.replace(/^helm/, cluster.helm).replace(/^kubectl/, cluster.kubectl)], { env });
-  const read = async <T>(words: string) => JSON.parse(await kubectl([...words.split(' '), '-o', 'json'])) as T;
-  const install = async (chart: string): Promise<void> => {
-    const values = '--set dataApi.enabled=false --set dashboard.enabled=false';
-    await shell(`helm upgrade --install arpeggio ${chart} -n ${operatorNamespace} --create-namespace ${values}`);
-  };
-  const installed = async (): Promise<InstalledChart> => {
-    const { spec } = await read<V1Deployment>(`get deployment ${operatorName} -n ${operatorNamespace}`);
-    const fixed = spec!.template.spec!.containers[0]!.env!.filter(({ value }) => value !== undefined);
-    const operatorEnvironment = Object.fromEntries(fixed.map(({ name, value }) => [name, value!]));
-    return { operatorEnvironment, kubeconfigPath: await cluster.asServiceAccount(operatorNamespace, operatorName) };
-  };
-  // The API server takes a moment to serve a changed CRD.
-  const apply = () =>
-    expect
-      .poll(() => kubectl(['apply', '-f', '-'], { apiVersion: 'v1', kind: 'List', items: manifests }), patiently)
-      .toBeTruthy();
-  const storedFields = async () => {
-    const kinds = [...new Set(manifests.map(({ kind }) => kind))].join();
-    const stored = fieldsIn((await read<{ items: typeof manifests }>(`get ${kinds} -n demo`)).items);
-    return listed.filter((field) => stored.includes(field));
-  };
-  const poolOf = (name: string) => read<WorkerPool>(`get workerpool ${name} -n demo`);
-  const podsOf = async (pool: string) => {
-    const { items } = await read<{ items: V1Pod[] }>(`get pods -n demo -l arpeggio.dev/pool=${pool}`);
-    return items
-      .filter(({ metadata }) => metadata?.deletionTimestamp === undefined)
-      .map(({ metadata }) => metadata!.uid!);
-  };
-  const untilRolledOut = async (): Promise<void> => {
-    for (const name of ['plain', 'shop', 'follower']) {
-      const { generation } = (await poolOf(name)).metadata;
-      const status = { rolledOutGeneration: generation, readyReplicas: 1, replicas: 1 };
-      await expect.poll(() => poolOf(name), patiently).toMatchObject({ status });
-    }
-  };
+test(
+  `rolling Arpeggio back to ${version} as the manual describes interrupts no task`,
+  { timeout: 900_000 },
+  async () => {
+    const [cluster, server] = await Promise.all([startApiCluster(), startRedis()]);
+    onTestFinished(() => cluster.stop());
+    onTestFinished(() => server.stop());
+    const kubectl = kubectlOf(cluster);
+    const env = { KUBECONFIG: cluster.kubeconfigPath };
+    const shell = (line: string) =>
+      runCommand('bash', ['-c', line.replace(/^helm/, cluster.helm).replace(/^kubectl/, cluster.kubectl)], { env });
+    const read = async <T>(words: string) => JSON.parse(await kubectl([...words.split(' '), '-o', 'json'])) as T;
+    const install = async (chart: string): Promise<void> => {
+      const values = '--set dataApi.enabled=false --set dashboard.enabled=false';
+      await shell(`helm upgrade --install arpeggio ${chart} -n ${operatorNamespace} --create-namespace ${values}`);
+    };
+    const installed = async (): Promise<InstalledChart> => {
+      const { spec } = await read<V1Deployment>(`get deployment ${operatorName} -n ${operatorNamespace}`);
+      const fixed = spec!.template.spec!.containers[0]!.env!.filter(({ value }) => value !== undefined);
+      const operatorEnvironment = Object.fromEntries(fixed.map(({ name, value }) => [name, value!]));
+      return { operatorEnvironment, kubeconfigPath: await cluster.asServiceAccount(operatorNamespace, operatorName) };
+    };
+    // The API server takes a moment to serve a changed CRD.
+    const apply = () =>
+      expect
+        .poll(() => kubectl(['apply', '-f', '-'], { apiVersion: 'v1', kind: 'List', items: manifests }), patiently)
+        .toBeTruthy();
+    const storedFields = async () => {
+      const kinds = [...new Set(manifests.map(({ kind }) => kind))].join();
+      const stored = fieldsIn((await read<{ items: typeof manifests }>(`get ${kinds} -n demo`)).items);
+      return listed.filter((field) => stored.includes(field));
+    };
+    const poolOf = (name: string) => read<WorkerPool>(`get workerpool ${name} -n demo`);
+    const podsOf = async (pool: string) => {
+      const { items } = await read<{ items: V1Pod[] }>(`get pods -n demo -l arpeggio.dev/pool=${pool}`);
+      return items
+        .filter(({ metadata }) => metadata?.deletionTimestamp === undefined)
+        .map(({ metadata }) => metadata!.uid!);
+    };
+    const untilRolledOut = async (): Promise<void> => {
+      for (const name of ['plain', 'shop', 'follower']) {
+        const { generation } = (await poolOf(name)).metadata;
+        const status = { rolledOutGeneration: generation, readyReplicas: 1, replicas: 1 };
+        await expect.poll(() => poolOf(name), patiently).toMatchObject({ status });
+      }
+    };
 
-  await install(join(REPOSITORY, 'test/released', commit, 'chart.tgz'));
-  await install(join(REPOSITORY, 'charts/arpeggio'));
-  const connection = server.connection(1);
-  const [redis, { client, prefix }] = [brokerKeysOf(connection), brokerOf(connection)];
-  await openTestNamespace(cluster.api, 'demo', connection);
-  onTestFinished(fakeWorkerLeases({ api: cluster.api, namespace: 'demo', except: '' }, client, [prefix]));
-  await kubectl(['apply', '-f', '-'], native);
-  await apply();
-  const today = await startTestOperator(await installed());
-  onTestFinished(() => today.stop());
-  await untilRolledOut();
-  const [plainPods, shopPods] = [await podsOf('plain'), await podsOf('shop')];
-  const claimOf = ([uid]: readonly string[]): string => `arp:${uid}.1:work:1`;
-  for (const pods of [plainPods, shopPods]) await redis.hset('unacked', claimOf(pods), '["{}","","work"]');
-  await expect.poll(() => read(`get taskqueue work -n demo`), patiently).toMatchObject({ status: { inFlight: 2 } });
+    await install(join(REPOSITORY, 'test/released', commit, 'chart.tgz'));
+    await install(join(REPOSITORY, 'charts/arpeggio'));
+    const connection = server.connection(1);
+    const [redis, { client, prefix }] = [brokerKeysOf(connection), brokerOf(connection)];
+    await openTestNamespace(cluster.api, 'demo', connection);
+    onTestFinished(fakeWorkerLeases({ api: cluster.api, namespace: 'demo', except: '' }, client, [prefix]));
+    await kubectl(['apply', '-f', '-'], native);
+    await apply();
+    const today = await startTestOperator(await installed());
+    onTestFinished(() => today.stop());
+    await untilRolledOut();
+    const [plainPods, shopPods] = [await podsOf('plain'), await podsOf('shop')];
+    const claimOf = ([uid]: readonly string[]): string => `arp:${uid}.1:work:1`;
+    for (const pods of [plainPods, shopPods]) await redis.hset('unacked', claimOf(pods), '["{}","","work"]');
+    await expect.poll(() => read(`get taskqueue work -n demo`), patiently).toMatchObject({ status: { inFlight: 2 } });
 
-  await kubectl(['delete', 'workflow/migrate', '-n', 'demo']);
-  const parameters = [
-    { name: 'rate', type: 'number' },
-    { name: 'weights', type: 'array' },
-  ];
-  await kubectl(['apply', '-f', '-'], objectOf('WorkflowTemplate', 'train', { ...template, parameters }));
-  for (const pool of ['shop', 'follower']) await shell(pause.replace('shop', pool));
-  await shell(untilIdle.replace('shop', 'follower'));
-  await expect.poll(async () => JSON.stringify(await poolOf('shop')), patiently).toContain('finishing running tasks');
-  expect(await podsOf('shop')).toEqual(shopPods);
-  await redis.hdel('unacked', claimOf(shopPods));
-  await shell(untilIdle);
-  await kubectl([
-    'patch',
-    'workerpool/follower',
-    '-n',
-    'demo',
-    '--type=merge',
-    '-p',
-    '{"spec":{"image":"shop:1","workloadRef":null}}',
-  ]);
+    await kubectl(['delete', 'workflow/migrate', '-n', 'demo']);
+    const parameters = [
+      { name: 'rate', type: 'number' },
+      { name: 'weights', type: 'array' },
+    ];
+    await kubectl(['apply', '-f', '-'], objectOf('WorkflowTemplate', 'train', { ...template, parameters }));
+    for (const pool of ['shop', 'follower']) await shell(pause.replace('shop', pool));
+    await shell(untilIdle.replace('shop', 'follower'));
+    await expect.poll(async () => JSON.stringify(await poolOf('shop')), patiently).toContain('finishing running tasks');
+    expect(await podsOf('shop')).toEqual(shopPods);
+    await redis.hdel('unacked', claimOf(shopPods));
+    await shell(untilIdle);
+    await kubectl([
+      'patch',
+      'workerpool/follower',
+      '-n',
+      'demo',
+      '--type=merge',
+      '-p',
+      '{"spec":{"image":"shop:1","workloadRef":null}}',
+    ]);
 
-  await today.stop();
-  await shell(rollBack.replace('REVISION', '1'));
-  const [program, chart] = [unpackProgram(commit, 'operator'), await installed()];
-  const released = startBoundProcess([process.execPath, program.main], {
-    cwd: program.folder,
-    env: { ...outOfClusterEnvironment(chart), KUBECONFIG: chart.kubeconfigPath },
-  });
-  onTestFinished(() => released.stop(0).then(() => program.remove()));
-  await expect.poll(storedFields, patiently).toEqual([]);
-  for (const pool of ['shop', 'follower', 'plain']) await shell(resume.replace('shop', pool));
-  await untilRolledOut();
-  expect(await podsOf('plain')).toEqual(plainPods);
-  await kubectl(['wait', '--for=condition=Ready', 'workflowtemplate/train', '-n', 'demo']);
+    await today.stop();
+    await shell(rollBack.replace('REVISION', '1'));
+    const [program, chart] = [unpackProgram(commit, 'operator'), await installed()];
+    const released = startBoundProcess([process.execPath, program.main], {
+      cwd: program.folder,
+      env: { ...outOfClusterEnvironment(chart), KUBECONFIG: chart.kubeconfigPath },
+    });
+    onTestFinished(() => released.stop(0).then(() => program.remove()));
+    await expect.poll(storedFields, patiently).toEqual([]);
+    for (const pool of ['shop', 'follower', 'plain']) await shell(resume.replace('shop', pool));
+    await untilRolledOut();
+    expect(await podsOf('plain')).toEqual(plainPods);
+    await kubectl(['wait', '--for=condition=Ready', 'workflowtemplate/train', '-n', 'demo']);
 
-  await released.stop(0);
-  await install(join(REPOSITORY, 'charts/arpeggio'));
-  await apply();
-  await expect.poll(storedFields, patiently).toEqual(listed);
-});
+    await released.stop(0);
+    await install(join(REPOSITORY, 'charts/arpeggio'));
+    await apply();
+    await expect.poll(storedFields, patiently).toEqual(listed);
+  },
+);

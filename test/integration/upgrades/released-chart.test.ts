@@ -52,7 +52,7 @@ async function isArpeggioServed(): Promise<boolean> {
   return (await cluster.api.call('GET', '/apis/arpeggio.dev/v1alpha1')).status !== 404;
 }
 
-describe.each(testedReleases())('the chart of $version', ({ commit }) => {
+describe.each(testedReleases())('an installation of the Helm chart of Arpeggio $version', ({ commit }) => {
   const released = join(REPOSITORY, 'test', 'released', commit);
   const manifests = readFileSync(join(released, 'manifests.yaml'), 'utf8');
   const objects = manifests.split('\n---\n').length;
@@ -111,7 +111,7 @@ describe.each(testedReleases())('the chart of $version', ({ commit }) => {
     expect(await redisPassword()).toBe(password);
   });
 
-  test('has manifests that apply unchanged after the upgrade, and can be created again', async () => {
+  test('has objects whose manifests still apply unchanged after an upgrade, and can be deleted and created again', async () => {
     const applied = await kubectl(['apply', '-f', '-'], manifests);
     const lines = applied.trim().split('\n');
     expect(lines).toHaveLength(objects);

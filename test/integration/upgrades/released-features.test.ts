@@ -39,7 +39,7 @@ const patiently = { timeout: 120_000, interval: 250 };
 /** The recorder replaces the host name in a message, which changes its size. */
 const withAnySize = (letter: object): object => ({ ...letter, bytes: expect.any(Number) as unknown });
 
-describe.each(testedRecordings(2))('after an upgrade from $version', ({ commit, programs }) => {
+describe.each(testedRecordings(2))('after an upgrade from Arpeggio $version', ({ commit, programs }) => {
   const rabbit = rabbitFixture();
   let lab: FeatureLab;
   let loaded: LoadedFeatures;
@@ -99,13 +99,13 @@ describe.each(testedRecordings(2))('after an upgrade from $version', ({ commit, 
     return status.result;
   }
 
-  describe('dead letters', () => {
+  describe('dead-lettered messages', () => {
     test('show the same details as before', () => {
       expect(loaded.shown.deadletters).toHaveLength(3);
       expect(shownAtFirst.deadletters).toMatchObject(loaded.shown.deadletters.map(withAnySize));
     });
 
-    test('can be sent again, under the id that their client waits for', async () => {
+    test('can be sent again, under the task id that their client waits for', async () => {
       lab.open('poison');
       await kubectlOf(lab.cluster)(['-n', namespace, 'label', 'deadletters', '-l', 'task=gate', 'send=again']);
       const stored = () => callRedis(lab.redis.url, 'GET', 'celery-task-meta-poison');
@@ -114,8 +114,8 @@ describe.each(testedRecordings(2))('after an upgrade from $version', ({ commit, 
     });
   });
 
-  describe('limits', () => {
-    test('hold their tasks back until they are lifted', async () => {
+  describe('the pauses, rate limits and concurrency limits of queues', () => {
+    test('keep holding tasks back until they are lifted', async () => {
       await expect.poll(() => [...lab.calls('narrow-1'), ...lab.calls('narrow-2')], patiently).not.toEqual([]);
       // The free worker looks at all its queues for each of these tasks.
       await lab.space.run('passing', { chain: [1, 2, 3].map((each) => ({ task: 'add', args: [each] })) });
@@ -130,9 +130,9 @@ describe.each(testedRecordings(2))('after an upgrade from $version', ({ commit, 
     });
   });
 
-  describe('large values', () => {
+  describe('large arguments and results stored outside Redis', () => {
     test.each(['bucket', 'volume'] as const)(
-      'in the %s reach their tasks, and go with their Workflow',
+      'in the %s reach their tasks, and are deleted with their Workflow',
       async (place) => {
         expect(await resultOf(place)).toEqual([[[1_100], 1_200]]);
         const stored = async (): Promise<readonly string[]> => Object.keys((await readValues(lab))[place]);
@@ -156,24 +156,24 @@ describe.each(testedRecordings(2))('after an upgrade from $version', ({ commit, 
       { name: 'amqp-waiting', result: 'amqp-waiting' },
       { name: 'amqp-quorum', result: 'amqp-quorum' },
       { name: 'amqp-outbox', result: 'amqp-outbox' },
-    ])('the task of $name runs once', async ({ name, result }) => {
+    ])('the unfinished task of the Workflow $name runs exactly once', async ({ name, result }) => {
       expect(await resultOf(name)).toEqual(result);
       expect(lab.calls(name)).toHaveLength(1);
     });
 
-    test('the cancelled task, which waited before another, did not run', () => {
+    test('a queued task that was cancelled before the upgrade does not run, while the task behind it does', () => {
       expect(lab.calls('amqp-waiting')).toHaveLength(1);
       expect(lab.calls('amqp-cancelled')).toEqual([]);
     });
   });
 
-  describe.each(celeryConnections)('a busy Celery pod on %s', (name) => {
+  describe.each(celeryConnections)('a busy Celery worker pod on %s', (name) => {
     const queue = `${name}-tasks`;
     const timesBegun = async (word: string): Promise<number> =>
       (await begun(name)).filter((each) => each.startsWith(word)).length;
     const open = (word: string): Promise<unknown> => inRedis(name, 'SET', `open:${word}`, '1');
 
-    test("runs the older release's launcher, and keeps it", async () => {
+    test("keeps the older release's worker startup script, so that its pod template does not change", async () => {
       const { template, pod } = pools.get(name)!;
       expect(pod.spec.containers[0].command).toEqual(['python', '-c', ...loaded.launcher]);
       // The second pod shows that the operator has applied the Deployment.
@@ -182,7 +182,7 @@ describe.each(testedRecordings(2))('after an upgrade from $version', ({ commit, 
       expect(await templateOf(name)).toEqual(template);
     });
 
-    test('gets the in-flight task of a worker that died before the upgrade', async () => {
+    test('gets the unacknowledged task of a worker that died before the upgrade', async () => {
       // It may wait for the running task, because the task of a dead worker runs alone.
       await open('busy');
       await expect.poll(() => timesBegun('held'), patiently).toBe(2);
@@ -195,7 +195,7 @@ describe.each(testedRecordings(2))('after an upgrade from $version', ({ commit, 
       await expect.poll(() => timesBegun('long'), patiently).toBe(1);
     });
 
-    test('runs sent canvases to their end, and their client gets the results', async () => {
+    test('runs canvases sent by a Celery client to their end, and the client gets the results', async () => {
       const results = Object.values(canvasIds[name]).map((id) => `app.AsyncResult('${id}').get(timeout=90)`);
       expect(await lab.client(name, `print(${results.join(', ')})`)).toBe('6 6');
     });
@@ -207,7 +207,7 @@ describe.each(testedRecordings(2))('after an upgrade from $version', ({ commit, 
       expect(await resultOf(`${name}-new`)).toEqual([3, 7, 0]);
     });
 
-    test('obeys a limit that the new operator sets', async () => {
+    test('obeys a queue limit that the new operator sets', async () => {
       await lab.change('TaskQueue', `${name}-limited`, { maxInFlight: 2 });
       await lab.client(name, `for i in range(3): app.send_task('wait', [f'limited-{i}'], queue='${name}-limited')`);
       await expect.poll(() => timesBegun('limited'), patiently).toBeGreaterThan(1);
@@ -219,14 +219,14 @@ describe.each(testedRecordings(2))('after an upgrade from $version', ({ commit, 
       await expect.poll(() => timesBegun('limited'), patiently).toBe(3);
     });
 
-    test('reports its in-flight tasks to the new operator', async () => {
+    test('reports its unacknowledged tasks to the new operator', async () => {
       const status = async (): Promise<unknown> =>
         ((await lab.cluster.api.expect('GET', objectPath('TaskQueue', namespace, queue))) as { status: unknown })
           .status;
       await expect.poll(status, patiently).toMatchObject({ inFlight: 1 });
     });
 
-    test('gets its task back after its container died', async () => {
+    test('runs its task again after its container has died and restarted', async () => {
       const pool = pools.get(name)!;
       expect(await timesBegun('long')).toBe(1);
       await pool.container.stop(0);
@@ -235,7 +235,7 @@ describe.each(testedRecordings(2))('after an upgrade from $version', ({ commit, 
       expect(await templateOf(name)).toEqual(pool.template);
     });
 
-    test('is replaced by a pod with the current launcher once the pool is idle', async () => {
+    test('is replaced by a pod with the current worker startup script once its pool is idle', async () => {
       await open('long');
       expect(await resultOf(`${name}-long`)).toBe('long');
       const celery = { runtime: 'Celery', image: 'registry.example/shop:1', celery: { app: 'pods' } };
@@ -247,7 +247,7 @@ describe.each(testedRecordings(2))('after an upgrade from $version', ({ commit, 
     });
   });
 
-  describe('past runs', () => {
+  describe('the history records of finished runs', () => {
     test('in Redis show the same details as before', () => {
       const names = ['past-succeeded', 'past-failed', 'past-uncopied'];
       expect(loaded.shown.pastworkflows).toEqual(

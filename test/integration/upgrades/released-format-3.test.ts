@@ -60,7 +60,7 @@ function lasting(kind: string, objects: readonly Shown[] = []): object {
   return withoutFields(stopped, passing[kind]);
 }
 
-describe.each(testedRecordings(3))('after an upgrade from $version', ({ commit, programs }) => {
+describe.each(testedRecordings(3))('after an upgrade from Arpeggio $version', ({ commit, programs }) => {
   const rabbit = rabbitFixture();
   let lab: ConnectionLab;
   let loaded: LoadedConnections;
@@ -114,12 +114,12 @@ describe.each(testedRecordings(3))('after an upgrade from $version', ({ commit, 
   const waitingIds = async (): Promise<readonly unknown[]> =>
     (await listedByDataApi(lab, 'queuedtasks')).map(({ taskId }) => taskId);
 
-  test.each(format3.shownPaths)('the data API shows the same %s as before', (kind) => {
+  test.each(format3.shownPaths)("the operator's data API lists the same %s as before", (kind) => {
     expect(loaded.shown[kind]).not.toHaveLength(0);
     expect(lasting(kind, shownAtFirst[kind])).toMatchObject(lasting(kind, loaded.shown[kind]));
   });
 
-  test('the new operator joins the old ones in the Lease, and takes their namespaces only when they stay silent', async () => {
+  test('the new operator joins the old operators in the Lease, and takes their namespaces only when they stay silent', async () => {
     const sharesIn = ({ metadata }: LeaseObject): string => metadata.annotations?.['arpeggio.dev/shares'] ?? '';
     const recorded = loaded.objectOf('Lease', operatorName);
     expect(sharesIn(firstLease).replace(/^test-operator_\w+:\n/m, '')).toBe(sharesIn(recorded));
@@ -138,13 +138,13 @@ describe.each(testedRecordings(3))('after an upgrade from $version', ({ commit, 
     { name: 'templated', ends: { result: ['template', 240, 'small'] } },
     { name: 'cache-running', ends: { result: 'equal', cached: 1 } },
     { name: 'cache-waiting', ends: { result: 'equal', cached: 1 } },
-  ])('the run $name ends as it would have without the upgrade', async ({ name, ends }) => {
+  ])('the unfinished Workflow $name ends as it would have without the upgrade', async ({ name, ends }) => {
     const status = await endOf(name);
     expect(status).toMatchObject({ state: 'Succeeded', failed: 0, ...ends });
     expect(status).not.toHaveProperty('lost');
   });
 
-  test('nested maps continue from the checkpoint after Redis has lost their state', async () => {
+  test("nested maps continue from the checkpoint in their Workflow's status after Redis has lost their state", async () => {
     expect(await endOf('nested-lost')).toMatchObject({
       state: 'Succeeded',
       result: [[[], []], [[]]],
@@ -154,18 +154,18 @@ describe.each(testedRecordings(3))('after an upgrade from $version', ({ commit, 
   });
 
   // A new leader takes no such task for lost in its first ten minutes, so this reads what it would go by.
-  test('the task with which a Celery pod replaced a step is still tracked, so that its loss would be noticed', async () => {
+  test('a task that a Celery worker sent with `self.replace()` is still tracked, so that its loss would be noticed', async () => {
     const id = (await lab.space.workflowStatus('vanishing')).steps?.[0]?.taskId ?? '';
     const [field = '', place = ''] = (await callRedis(lab.redis.url, 'HGETALL', openPartsKey + id)) as string[];
     expect(decodeOpenParts(new Map([[field, place]]))).toEqual([{ id, queue: 'nobody', isEndKnown: true }]);
   });
 
-  test('a template starts new runs', async () => {
+  test('an existing WorkflowTemplate starts new runs', async () => {
     const status = await lab.space.run('from-template', { template: { name: 'train', parameters: { rows: 7 } } });
     expect(status).toMatchObject({ state: 'Succeeded', result: [7, 'small', 'changed'] });
   });
 
-  test('new runs get cached results, also a large value', async () => {
+  test('new runs get the results that the older release cached, including a large result stored outside Redis', async () => {
     const cache = { ttl: '12h', version: '3' };
     const small = await lab.space.run('small-again', { task: 'gate', args: ['cached'], cache });
     expect(small).toMatchObject({ result: 'cached', steps: [{ cachedFrom: 'cache-small' }] });
@@ -177,7 +177,7 @@ describe.each(testedRecordings(3))('after an upgrade from $version', ({ commit, 
     expect(Object.keys(readVolume(lab.volume))).toHaveLength(1);
   });
 
-  describe('a CanvasRun', () => {
+  describe('a CanvasRun (a run stored only in Redis, without a Workflow object)', () => {
     test('continues without a Workflow', async () => {
       await expect.poll(runOf('live'), patiently).toMatchObject({ status: { state: 'Succeeded', result: 'live' } });
       await expect.poll(resultOf(runIds.live), patiently).toMatchObject({ status: 'SUCCESS', result: 'live' });
@@ -188,7 +188,7 @@ describe.each(testedRecordings(3))('after an upgrade from $version', ({ commit, 
       await expect.poll(runOf('asked'), patiently).toMatchObject({ status: { state: 'Cancelled' } });
     });
 
-    test('that failed continues under the Workflow that it got', async () => {
+    test('that failed and was given a Workflow object can be retried through that Workflow', async () => {
       await lab.patch(`canvas-${runIds.mended}`, { retryFailed: 1 });
       const { runUid } = loaded.objectOf('Workflow', `canvas-${runIds.mended}`).status!;
       expect(await lab.untilState(`canvas-${runIds.mended}`, 'Succeeded')).toMatchObject({
@@ -206,24 +206,24 @@ describe.each(testedRecordings(3))('after an upgrade from $version', ({ commit, 
     expect(lab.calls('given')).toEqual(['given-1']);
   });
 
-  describe('the schedule of etas', () => {
+  describe('the store in which messages wait for their eta', () => {
     test.each([
       { id: 'delayed-soon', connection: 'arpeggio' },
       { id: 'amqp-soon', connection: 'rabbit' },
-    ] as const)('lets $id run when it is due', async ({ id, connection }) => {
+    ] as const)('lets the task $id run when it is due, and no earlier', async ({ id, connection }) => {
       const result = resultOf(id, lab.connections[connection].results);
       await expect.poll(result, patiently).toMatchObject({ status: 'SUCCESS' });
       const { eta } = loaded.shown['queuedtasks']!.find(({ taskId }) => taskId === id)!;
       expect(Date.parse(String((await result())?.['date_done']))).toBeGreaterThanOrEqual(Date.parse(String(eta)));
     });
 
-    test('returns the message of a queue that was deleted while no operator ran', async () => {
+    test('puts a message back into its broker queue if the TaskQueue was deleted while no operator ran', async () => {
       const messages = () => callRedis(lab.connections.redis.broker, 'LRANGE', 'orphan', '0', '-1');
       await expect.poll(messages, patiently).toEqual([expect.stringContaining('orphan-far')]);
     });
   });
 
-  test('a schedule and its backfill continue from their cursors, and no scheduled time runs twice', async () => {
+  test('a CronWorkflow and its backfill continue where they stopped, and no scheduled time runs twice', async () => {
     const { active = [] } = loaded.objectOf('CronWorkflow', 'often').status!;
     const path = `/apis/arpeggio.dev/v1alpha1/namespaces/${namespace}/workflows?labelSelector=arpeggio.dev/cron-workflow`;
     expect(active).toHaveLength(2);
@@ -247,7 +247,7 @@ describe.each(testedRecordings(3))('after an upgrade from $version', ({ commit, 
     await lab.change('CronWorkflow', 'often', { suspend: true });
   });
 
-  test('a beat goes on from its cursors, and sends the run that RabbitMQ never got', async () => {
+  test('Celery beat continues where it stopped, and sends the due task that RabbitMQ never received', async () => {
     const [daily, often] = loaded.objectOf('WorkerPool', 'timed').status!.beat!.entries;
     const [beats, stop] = await format3.openBeats(lab, BeatLab);
     try {
@@ -267,20 +267,20 @@ describe.each(testedRecordings(3))('after an upgrade from $version', ({ commit, 
     expect(messages.filter(({ properties }) => properties.correlation_id === often!.lastTaskId)).toHaveLength(1);
   });
 
-  describe('attempts', () => {
+  describe('task attempts', () => {
     const statesOf = (id: string) => async () =>
       (await listedByDataApi(lab, 'taskattempts'))
         .filter(({ taskId }) => taskId === id)
         .map(({ state }) => String(state))
         .toSorted();
 
-    test('that were running when their pod was deleted are lost, and pending attempt events are counted once', async () => {
+    test('that were running when their pod was deleted are marked Lost, and those not yet counted are counted once', async () => {
       const { taskId } = loaded.shown['taskattempts']!.find(({ state }) => state === 'Running')!;
       await expect.poll(statesOf(String(taskId)), patiently).toEqual(['Lost', 'Succeeded']);
       expect(await statesOf('unfolded')()).toEqual(['Succeeded']);
     });
 
-    test('add to the counts of their task', async () => {
+    test('are added to the counts that their task had before', async () => {
       const count = (summaries: readonly Shown[] = []) =>
         Number(summaries.find(({ task }) => task === 'slow')?.['succeeded']);
       await lab.space.run('one-more', { task: 'slow', args: [1], queue: 'gpu' });
@@ -290,14 +290,14 @@ describe.each(testedRecordings(3))('after an upgrade from $version', ({ commit, 
     });
   });
 
-  test('a cost that was settled stays, and that of a live run includes what it had used', async () => {
+  test('the final cost of a finished run stays the same, and the cost of a running one includes its usage before the upgrade', async () => {
     const { cost } = await lab.untilStatus('spending', (status) => status.cost?.settled === true, patiently.timeout);
     expect(cost?.steps?.map(({ task }) => task)).toEqual(['slow', 'gate']);
     expect(cost?.steps?.[0]?.gpuSeconds?.running).toBeCloseTo(1.2, 0);
     expect(await lab.space.workflowStatus('settled')).toEqual(loaded.objectOf('Workflow', 'settled').status);
   });
 
-  test("a pool's cost adds to what it had", async () => {
+  test("a worker pool's new cost is added to its cost from before", async () => {
     const usedByRuns = (costs: readonly Shown[] = []): number =>
       (costs.find(({ pool }) => pool === 'gpu')?.['gpuSeconds'] as { runs: number } | undefined)?.runs ?? NaN;
     const now = async () => usedByRuns(await listedByDataApi(lab, 'poolcosts'));
@@ -307,7 +307,7 @@ describe.each(testedRecordings(3))('after an upgrade from $version', ({ commit, 
   test.each([
     { pool: 'python', field: 'podStart' },
     { pool: 'ahead', field: 'ahead' },
-  ] as const)('the operator keeps $field in the status of a pool', async ({ pool, field }) => {
+  ] as const)('the operator keeps the field $field in the status of a WorkerPool', async ({ pool, field }) => {
     const { metadata, status } = loaded.objectOf('WorkerPool', pool);
     expect(status).toHaveProperty(field);
     await lab.change('WorkerPool', pool, { preference: 1 });
@@ -316,8 +316,8 @@ describe.each(testedRecordings(3))('after an upgrade from $version', ({ commit, 
     expect((await now())?.[field]).toEqual(status?.[field]);
   });
 
-  describe('in a program that has installed', () => {
-    test('the older arpeggio_celery, canvases run on both brokers, and ids from before the upgrade can be revoked', async () => {
+  describe('in a client program that still uses', () => {
+    test('the older `arpeggio_celery` package, canvases run on Redis and RabbitMQ, and tasks from before the upgrade can be revoked', async () => {
       const { arpeggio, rabbit: onRabbit } = lab.connections;
       const source = `${importOfWheel(programs.commit)}
 from celery import Celery, group
@@ -348,7 +348,7 @@ show(seen)`;
       await expect.poll(waitingIds, patiently).not.toContain('revoked-1');
     });
 
-    test('the older TypeScript client, canvases run through both brokers and through the Kubernetes API', async () => {
+    test('the older TypeScript client, canvases run through Redis, RabbitMQ and the Kubernetes API', async () => {
       const ways = [
         ['default', lab.connections.arpeggio],
         ['amqp', { ...lab.connections.rabbit, canvasQueue: 'amqp-workflows' }],

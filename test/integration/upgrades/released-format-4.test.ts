@@ -91,7 +91,7 @@ function reworded(objects: readonly Shown[]): readonly Shown[] {
   return JSON.parse(JSON.stringify(objects).replaceAll('nothing is due', 'no task is due')) as Shown[];
 }
 
-describe.each(testedRecordings(4))('after an upgrade from $version', ({ commit, format, programs }) => {
+describe.each(testedRecordings(4))('after an upgrade from Arpeggio $version', ({ commit, format, programs }) => {
   // 0.4.0 did not store the headers of a survivor, so `running-new`, which has one, must not share the outcome of `running`.
   const [once, never] =
     format === 4 ? [[...runOnce, 'running-new'], neverRun] : [runOnce, [...neverRun, 'running-new']];
@@ -176,26 +176,29 @@ describe.each(testedRecordings(4))('after an upgrade from $version', ({ commit, 
   const queueStatus = (name: string) => async () =>
     (await readObject(lab.cluster.api, 'TaskQueue', namespace, name)).status;
 
-  test.each(shownPaths)('the data API shows the same %s as before', (kind) => {
+  test.each(shownPaths)("the operator's data API lists the same %s as before", (kind) => {
     expect(shownByRelease[kind]).not.toHaveLength(0);
     expect(comparable(kind, shownAtFirst[kind]!)).toMatchObject(comparable(kind, reworded(shownByRelease[kind]!)));
   });
 
-  describe('long lists', () => {
-    test.each(['list-growing', 'list-whole'])('%s reaches its task with all members in order', async (name) => {
-      expect(await resultOfWorkflow(name)).toEqual([lengths]);
-      const uid = await lab.uidOf(name);
-      expect(Object.keys(readVolume(lab.volume)).filter((path) => path.includes(uid))).not.toEqual([]);
-    });
+  describe('a list of results that is too long for a message', () => {
+    test.each(['list-growing', 'list-whole'])(
+      'reaches the next task complete and in order in the Workflow %s',
+      async (name) => {
+        expect(await resultOfWorkflow(name)).toEqual([lengths]);
+        const uid = await lab.uidOf(name);
+        expect(Object.keys(readVolume(lab.volume)).filter((path) => path.includes(uid))).not.toEqual([]);
+      },
+    );
   });
 
-  describe('the per-item cache', () => {
-    test('lets a live run combine its cached items with the one that it computes', async () => {
+  describe('the cached results for the individual items of a map', () => {
+    test('are combined with a newly computed item in a run that began before the upgrade', async () => {
       expect(await resultOfWorkflow('items-live')).toEqual([3, 3]);
       expect((await lab.space.workflowStatus('items-live')).steps?.[0]).toMatchObject({ cachedItems: 2 });
     });
 
-    test('serves a new run with another batch size, but only for the same image', async () => {
+    test('are used by a new run with another batch size, but only for the same image', async () => {
       const over = [2, 5, 3, 1];
       const map = { task: 'make_vectors', over, args: [1], batch: 3, cache: { ...cache, sameImage: true } };
       const status = await lab.space.run('small-again', {
@@ -205,7 +208,7 @@ describe.each(testedRecordings(4))('after an upgrade from $version', ({ commit, 
       expect(status.steps?.[0]).toMatchObject({ cachedItems: 3, cachedFrom: 'items-small' });
     });
 
-    test('serves a new run with items that are on the volume', async () => {
+    test('are used by a new run also when they are stored on a volume', async () => {
       const over = lengths.toReversed();
       const chain = [{ map: { task: 'large', over, chunk: 2, cache } }, { task: 'measure' }];
       const status = await lab.space.run('large-again', { chain, defaultQueue: 'volume' });
@@ -214,7 +217,7 @@ describe.each(testedRecordings(4))('after an upgrade from $version', ({ commit, 
     });
   });
 
-  test('stored logs remain when a current worker adds one', async () => {
+  test('stored task logs remain when a current worker stores another log', async () => {
     await lab.serve('arpeggio', 'logging-today', 'new-pod-3', { tasks: loggingTasks.typeScript });
     await lab.client('arpeggio', "app.send_task('talk', ['today', 'fail'], queue='logging-today', task_id='today')");
     const logs = async () =>
@@ -226,7 +229,7 @@ describe.each(testedRecordings(4))('after an upgrade from $version', ({ commit, 
       );
   });
 
-  describe('among the programs of the older release', () => {
+  describe('with workers and tools that are still on the older release', () => {
     const rules = { perKey: { key: 'headers.tenant', maxInFlight: 1 }, unique: [{ task: 'gate' }, { task: 'wait' }] };
 
     /** Each starts a released worker, and returns its task that waits at a gate. */
@@ -264,7 +267,7 @@ describe.each(testedRecordings(4))('after an upgrade from $version', ({ commit, 
         (['typescript', 'celery'] as const).map((runtime) => ({ connection, runtime })),
       ),
     )(
-      'a $runtime worker on $connection obeys the perKey and unique that the new operator sets',
+      'a $runtime worker on $connection obeys the `perKey` limits and `unique` deduplication that the new operator sets',
       async ({ connection, runtime }) => {
         const named = (name: string): string => `${connection}-${runtime}-${name}`;
         await createQueues(lab, connection, { [named('queue')]: rules });
@@ -297,7 +300,7 @@ describe.each(testedRecordings(4))('after an upgrade from $version', ({ commit, 
       },
     );
 
-    test('a TypeScript worker stores and reads the parts of a long list', async () => {
+    test('a TypeScript worker stores and reads a list of results that is too long for a message', async () => {
       await createQueues(lab, 'volume', { 'volume-released': {} });
       await lab.serve('volume', 'volume-released', 'pod-of-volume-released', { main: releasedWorker.main });
       const chain = [{ map: { task: 'large', over: lengths, chunk: 2 } }, { task: 'measure' }];
@@ -306,7 +309,7 @@ describe.each(testedRecordings(4))('after an upgrade from $version', ({ commit, 
       });
     });
 
-    test('the kubectl plugin runs a task, and shows keys and kept logs', async () => {
+    test("the kubectl plugin runs a task, and shows a queue's `perKey` keys and stored task logs", async () => {
       const plugin = (...args: string[]) =>
         runPlugin(programs.commit, lab.cluster.kubeconfigPath, [...args, '-n', namespace]);
       expect(await plugin('call', 'add', '--args', '[20, 22]')).toBe('42');
@@ -315,7 +318,7 @@ describe.each(testedRecordings(4))('after an upgrade from $version', ({ commit, 
     });
   });
 
-  describe('a worker-driven run', () => {
+  describe('a canvas whose workers send each next step themselves', () => {
     test.each([
       { run: 'chain', connection: 'arpeggio', result: 10 },
       { run: 'chord', connection: 'arpeggio', result: [[3, 'small-chord']] },
@@ -324,7 +327,7 @@ describe.each(testedRecordings(4))('after an upgrade from $version', ({ commit, 
       { run: 'rabbit', connection: 'rabbit', result: ['small-rabbit'] },
       { run: 'ended', connection: 'arpeggio', result: 9 },
     ] as const)(
-      'ends as it would have without the upgrade, and needs no Workflow: $run',
+      'ends as it would have without the upgrade, and needs no Workflow object: $run',
       async ({ run, connection, result }) => {
         const name = `canvas-${smallRunIds[run]}`;
         expect(await successOf(connection, smallRunIds[run])).toMatchObject({ result });
@@ -342,76 +345,79 @@ describe.each(testedRecordings(4))('after an upgrade from $version', ({ commit, 
     });
   });
 
-  describe.each(keyedConnections)('keyed and unique calls on %s', (connection) => {
-    const named = (name: string): string => `${connection}-${name}`;
-    const resultOf = async (name: string): Promise<unknown> => (await successOf(connection, named(name)))['result'];
+  describe.each(keyedConnections)(
+    'on %s, calls in queues with `perKey` limits or `unique` deduplication',
+    (connection) => {
+      const named = (name: string): string => `${connection}-${name}`;
+      const resultOf = async (name: string): Promise<unknown> => (await successOf(connection, named(name)))['result'];
 
-    test('are shown under one key for a value and its text', () => {
-      const uuid = keys.uuidText.replaceAll("'", '');
-      const taskOf = (name: string) => shownAtFirst['queuedtasks']?.find(({ taskId }) => taskId === named(name));
-      for (const name of ['uuid-2', 'uuid-3', 'uuid-text'])
-        expect(taskOf(name)).toMatchObject({ parked: { key: uuid, reason: 'MaxInFlight', running: 1 } });
-      expect(taskOf('decimal')).toMatchObject({ parked: { key: '1.50', reason: 'Turn', running: 0 } });
-      expect(shownAtFirst['keybacklogs']?.find(({ queueName }) => queueName === named('mutex'))).toMatchObject({
-        keys: 3,
-        busiestKeys: [
-          { key: uuid, running: 1, waiting: 3 },
-          { key: '7', running: 1, waiting: 3 },
-          { key: '1.50', running: 0, waiting: 1 },
-        ],
+      test('are shown under one key, whether the key was sent as a typed value such as a UUID or as its text', () => {
+        const uuid = keys.uuidText.replaceAll("'", '');
+        const taskOf = (name: string) => shownAtFirst['queuedtasks']?.find(({ taskId }) => taskId === named(name));
+        for (const name of ['uuid-2', 'uuid-3', 'uuid-text'])
+          expect(taskOf(name)).toMatchObject({ parked: { key: uuid, reason: 'MaxInFlight', running: 1 } });
+        expect(taskOf('decimal')).toMatchObject({ parked: { key: '1.50', reason: 'Turn', running: 0 } });
+        expect(shownAtFirst['keybacklogs']?.find(({ queueName }) => queueName === named('mutex'))).toMatchObject({
+          keys: 3,
+          busiestKeys: [
+            { key: uuid, running: 1, waiting: 3 },
+            { key: '7', running: 1, waiting: 3 },
+            { key: '1.50', running: 0, waiting: 1 },
+          ],
+        });
       });
-    });
 
-    test('wait for the permits and primary calls that a worker of the older release held', () => {
-      const held = [...mutexOrders.flat(), 'uuid-text', 'step', 'running', 'running-new', 'last-1', 'last-3'];
-      expect(ranWithoutOperator[connection]?.filter((name) => held.includes(name))).toEqual([]);
-    });
-
-    test.for(mutexOrders)('of the key of %s run in their order', async (names) => {
-      const results = await Promise.all(names.map((name) => successOf(connection, named(name))));
-      expect(results.map(({ result }) => result)).toEqual(names.map(named));
-      const ends = results.map((stored) => Date.parse(String(stored['date_done'])));
-      expect(ends).toEqual(ends.toSorted((one, other) => one - other));
-    });
-
-    test('that were merged get the outcome of their primary call', async () => {
-      for (const [merged, survivor] of Object.entries(survivors))
-        expect([merged, await resultOf(merged), await resultOf(survivor)]).toEqual([
-          merged,
-          named(survivor),
-          named(survivor),
-        ]);
-    });
-
-    test('that differ only in a header or in the type of their key get an outcome', async () => {
-      for (const [name, other] of Object.entries(ambiguous))
-        expect([name, other].map(named)).toContain(await resultOf(name));
-    });
-
-    test('of Workflows go on, and that of a suspended one waits for its resume', async () => {
-      expect(await resultOfWorkflow(named('step'))).toBe(named('step'));
-      await resultOf('number-new');
-      expect(lab.calls(named('suspended'))).toEqual([]);
-      await lab.patch(named('suspended'), { suspend: false });
-      expect(await resultOfWorkflow(named('suspended'))).toBe(named('suspended'));
-    });
-
-    test('wait for the rate of their key and for their debounce, until the rules change', async () => {
-      expect(['rated-2', 'far-1', 'far-2', 'far-3'].flatMap((name) => lab.calls(named(name)))).toEqual([]);
-      await lab.change('TaskQueue', named('rated'), { perKey: { rateLimit: null } });
-      await lab.change('TaskQueue', named('debounced'), {
-        unique: [{ task: 'fickle', key: 'args[0]', keep: 'Last', debounce: '1s' }],
+      test('keep waiting while a worker of the older release holds an earlier call with the same key', () => {
+        const held = [...mutexOrders.flat(), 'uuid-text', 'step', 'running', 'running-new', 'last-1', 'last-3'];
+        expect(ranWithoutOperator[connection]?.filter((name) => held.includes(name))).toEqual([]);
       });
-      expect(await resultOf('rated-2')).toBe(named('rated-2'));
-      for (const name of ['far-1', 'far-2', 'far-3']) expect(await resultOf(name)).toBe(named('far-3'));
-    });
 
-    test('each ran once unless they were merged, and none stays parked', async () => {
-      for (const queue of Object.keys(keyedQueues))
-        await expect.poll(queueStatus(named(queue)), patiently).toMatchObject({ waiting: 0, parked: 0, inFlight: 0 });
-      const timesOf = (names: readonly string[]) => names.map((name) => [name, lab.calls(named(name)).length]);
-      expect(timesOf(once)).toEqual(once.map((name) => [name, 1]));
-      expect(timesOf(never)).toEqual(never.map((name) => [name, 0]));
-    });
-  });
+      test.for(mutexOrders)('that share a key run in their original order: %s', async (names) => {
+        const results = await Promise.all(names.map((name) => successOf(connection, named(name))));
+        expect(results.map(({ result }) => result)).toEqual(names.map(named));
+        const ends = results.map((stored) => Date.parse(String(stored['date_done'])));
+        expect(ends).toEqual(ends.toSorted((one, other) => one - other));
+      });
+
+      test('that were merged as duplicates get the outcome of the call that runs for them', async () => {
+        for (const [merged, survivor] of Object.entries(survivors))
+          expect([merged, await resultOf(merged), await resultOf(survivor)]).toEqual([
+            merged,
+            named(survivor),
+            named(survivor),
+          ]);
+      });
+
+      test('that differ only in a header or in the type of their key get an outcome', async () => {
+        for (const [name, other] of Object.entries(ambiguous))
+          expect([name, other].map(named)).toContain(await resultOf(name));
+      });
+
+      test('that belong to Workflows continue, but the call of a suspended Workflow waits until that Workflow is resumed', async () => {
+        expect(await resultOfWorkflow(named('step'))).toBe(named('step'));
+        await resultOf('number-new');
+        expect(lab.calls(named('suspended'))).toEqual([]);
+        await lab.patch(named('suspended'), { suspend: false });
+        expect(await resultOfWorkflow(named('suspended'))).toBe(named('suspended'));
+      });
+
+      test("keep waiting for their key's rate limit or their debounce period, until the queue's settings change", async () => {
+        expect(['rated-2', 'far-1', 'far-2', 'far-3'].flatMap((name) => lab.calls(named(name)))).toEqual([]);
+        await lab.change('TaskQueue', named('rated'), { perKey: { rateLimit: null } });
+        await lab.change('TaskQueue', named('debounced'), {
+          unique: [{ task: 'fickle', key: 'args[0]', keep: 'Last', debounce: '1s' }],
+        });
+        expect(await resultOf('rated-2')).toBe(named('rated-2'));
+        for (const name of ['far-1', 'far-2', 'far-3']) expect(await resultOf(name)).toBe(named('far-3'));
+      });
+
+      test('each run once unless they were merged as duplicates, and none is left waiting', async () => {
+        for (const queue of Object.keys(keyedQueues))
+          await expect.poll(queueStatus(named(queue)), patiently).toMatchObject({ waiting: 0, parked: 0, inFlight: 0 });
+        const timesOf = (names: readonly string[]) => names.map((name) => [name, lab.calls(named(name)).length]);
+        expect(timesOf(once)).toEqual(once.map((name) => [name, 1]));
+        expect(timesOf(never)).toEqual(never.map((name) => [name, 0]));
+      });
+    },
+  );
 });

@@ -65,7 +65,7 @@ const endingInCelery = { chain: 10, 'python-chord': [3, 4, 5] };
 const runOnce = ['member', 'held', 'not-revoked', 'acme', 'globex', 'scheduled', 'first', 'second'];
 const neverRun = ['by-id', 'by-stamp', 'not-sent', 'acme-merged', 'scheduled-merged'];
 
-describe.each(testedRecordings(5))('after an upgrade from $version', ({ commit, programs }) => {
+describe.each(testedRecordings(5))('after an upgrade from Arpeggio $version', ({ commit, programs }) => {
   const rabbit = rabbitFixture();
   const celeryWorkers: BoundProcess[] = [];
   let lab: ConnectionLab;
@@ -115,7 +115,7 @@ describe.each(testedRecordings(5))('after an upgrade from $version', ({ commit, 
     return status;
   }
 
-  test.each(shownPaths)('the data API shows the same %s as before', async (kind) => {
+  test.each(shownPaths)("the operator's data API lists the same %s as before", async (kind) => {
     expect(shownByRelease[kind]).not.toHaveLength(0);
     const shown = async () => (await allShown(lab, [kind]))[kind];
     await expect
@@ -137,11 +137,11 @@ describe.each(testedRecordings(5))('after an upgrade from $version', ({ commit, 
 
     test.each(
       Object.entries({ ...unaided, ...(connection === 'split' && endingInCelery), chord: [[3, named('member')]] }),
-    )('finish the worker-driven run %s', async (canvas, result) => {
+    )('finish the canvas %s by sending each next step themselves', async (canvas, result) => {
       expect(await resultOf(connection, canvas)).toEqual(result);
     });
 
-    test('obey the stored revokes, also for a task that is sent now', async () => {
+    test('obey the revokes stored before the upgrade, also for a task that is sent afterwards', async () => {
       const send = `task('gate', 'later', '${named('not-sent')}').apply_async(task_id='not-sent')`;
       // The end of a later task shows that the worker has taken the revoked ones.
       await clients.python(connection, `${send}\ntask('add', 'later').delay().get(timeout=90)`);
@@ -162,7 +162,7 @@ describe.each(testedRecordings(5))('after an upgrade from $version', ({ commit, 
     });
     afterAll(() => operator.stop());
 
-    test('a run keeps the permit of its limit, and passes it on in the recorded order', async () => {
+    test('a run keeps its place under a concurrency limit, and the waiting runs follow in their recorded order', async () => {
       const newcomer = { task: 'add', queue: 'split-now', limit: { name: 'release', key: 'acme', overlap: 'Skip' } };
       expect(await lab.space.run('newcomer', newcomer)).toMatchObject({ state: 'Skipped' });
       expect(await clients.plugin('limits')).toMatch(/^release +acme +1\/1 +2 +holder +next, last$/m);
@@ -174,11 +174,14 @@ describe.each(testedRecordings(5))('after an upgrade from $version', ({ commit, 
       expect(['holder', 'next', 'last'].map((gate) => lab.calls(gate).length)).toEqual([1, 1, 1]);
     });
 
-    test.each(['early', 'unnoticed'])('the stored signal of the run %s counts', async (name) => {
-      expect(await endOf(name)).toMatchObject({ result: [true, 3], signals: [{ note: 'fine', verified: true }] });
-    });
+    test.each(['early', 'unnoticed'])(
+      'a signal stored before the upgrade is delivered to the `wait` step of the run %s',
+      async (name) => {
+        expect(await endOf(name)).toMatchObject({ result: [true, 3], signals: [{ note: 'fine', verified: true }] });
+      },
+    );
 
-    test('waiting runs accept signals from clients of the older release', async () => {
+    test('runs at a `wait` step accept signals from clients of the older release', async () => {
       const signal = "app.send_task('arpeggio.signal', ['by-python', 'go', False], queue='split-canvases')";
       await clients.python('split', `${signal}.get(timeout=90)`);
       await clients.typeScript('split', "await app.signal('by-typescript', 'go', false);");
@@ -186,14 +189,14 @@ describe.each(testedRecordings(5))('after an upgrade from $version', ({ commit, 
         expect(await endOf(name)).toMatchObject({ result: [false, 3], signals: [{ verified: false }] });
     });
 
-    test('a retried chain needs a new signal for its second pass', async () => {
+    test('a retried chain with a `wait` step needs a new signal for its second attempt', async () => {
       expect(await lab.space.workflowStatus('retrying')).toMatchObject({ waitingFor: [{ pass: 2 }] });
       await clients.plugin('signal', 'retrying', 'go', '2', '--pass', '2');
       expect(await endOf('retrying')).toMatchObject({ state: 'Succeeded', result: ['retried'] });
       expect(lab.calls('retried')).toHaveLength(1);
     });
 
-    test('a template that is a step runs as it was copied, with its finally', async () => {
+    test('a WorkflowTemplate used as a step runs as it was when the run began, including its `finally` tasks', async () => {
       expect(await endOf('expanded')).toMatchObject({ state: 'Succeeded', result: 10 });
       expect(lab.calls('finally')).toHaveLength(1);
     });
@@ -201,13 +204,16 @@ describe.each(testedRecordings(5))('after an upgrade from $version', ({ commit, 
     test.each([
       { name: 'repeating', result: 24, pass: 4 },
       { name: 'pausing', result: 2, pass: 2 },
-    ])('the loop $name goes on from its pass', async ({ name, result, pass }) => {
-      const status = await endOf(name);
-      expect(status).toMatchObject({ state: 'Succeeded', result });
-      expect(status.steps).toContainEqual(expect.objectContaining({ pass }));
-    });
+    ])(
+      'the `repeat` loop of the run $name continues from the iteration that it had reached',
+      async ({ name, result, pass }) => {
+        const status = await endOf(name);
+        expect(status).toMatchObject({ state: 'Succeeded', result });
+        expect(status.steps).toContainEqual(expect.objectContaining({ pass }));
+      },
+    );
 
-    test('a wait for a signal ends at its waitLimit', async () => {
+    test('a `wait` step that gets no signal ends at its `waitLimit`', async () => {
       expect(await endOf('timing-out')).toMatchObject({ state: 'Failed', failures: [{ type: 'WaitLimitExceeded' }] });
     });
 
@@ -215,14 +221,14 @@ describe.each(testedRecordings(5))('after an upgrade from $version', ({ commit, 
       const named = (name: string): string => `${connection}-${name}`;
       const shownRun = (canvas: string) => () => shownObject(lab, `canvasruns/${runOf(connection, canvas)}`);
 
-      test('worker-driven runs get back the tasks of dead workers', async () => {
+      test('canvases whose workers send each next step themselves get the tasks of dead workers requeued', async () => {
         expect(await resultOf(connection, 'held')).toEqual([named('held')]);
         expect(await resultOf(connection, 'python-held')).toEqual(['held']);
         for (const [canvas, result] of Object.entries(endingInCelery))
           expect(await resultOf(connection, canvas)).toEqual(result);
       });
 
-      test('a worker-driven run that fails is taken over, and can be retried', async () => {
+      test('a canvas whose workers send each next step themselves gets a Workflow object when it fails, and can be retried', async () => {
         const name = runOf(connection, 'failing');
         expect(await endOf(name)).toMatchObject({ state: 'Failed', failures: [{ type: 'RangeError' }] });
         lab.open(named('failing'));
@@ -230,12 +236,12 @@ describe.each(testedRecordings(5))('after an upgrade from $version', ({ commit, 
         expect(await lab.untilState(name, 'Succeeded')).toMatchObject({ result: [named('failing')] });
       });
 
-      test('a worker-driven run can be cancelled', async () => {
+      test('a canvas whose workers send each next step themselves can be cancelled', async () => {
         await clients.plugin('cancel', runOf(connection, 'cancelled'));
         await expect.poll(shownRun('cancelled'), patiently).toMatchObject({ status: { state: 'Cancelled' } });
       });
 
-      test('only calls with equal headers share an outcome, and each other task ran once', async () => {
+      test('deduplicated calls share an outcome only if their headers are equal, and every other task runs once', async () => {
         for (const id of ['acme', 'acme-merged', 'globex', 'scheduled', 'scheduled-merged', 'first', 'second'])
           expect(await storedAs(connection, id)).toMatchObject({ result: named(id.replace('-merged', '')) });
         const calls = [...runOnce, ...neverRun].flatMap((gate) => lab.calls(named(gate)).map(() => gate));
@@ -243,7 +249,7 @@ describe.each(testedRecordings(5))('after an upgrade from $version', ({ commit, 
       });
     });
 
-    test('all other worker-driven runs have succeeded without a Workflow', async () => {
+    test('canvases that workers drive themselves succeed without a Workflow object, unless they failed or were cancelled', async () => {
       const states = async () =>
         (await listedByDataApi(lab, 'canvasruns'))
           .map(({ status }) => (status as WorkflowStatus).state ?? '')
@@ -260,7 +266,7 @@ describe.each(testedRecordings(5))('after an upgrade from $version', ({ commit, 
 
   // The operator has stopped, so only workers can send the steps. It has left the rule for the queues `old`.
   test.each(brokerConnections)(
-    'older clients and workers drive new runs together with current ones on %s',
+    'older and current workers together run new chains that older clients send on %s',
     async (connection) => {
       await Promise.all([
         lab.serve(connection, `${connection}-old`, `old-${connection}`, { main: releasedWorker.main }),

@@ -16,7 +16,7 @@ import { callRedis } from '../../support/redis/call.ts';
 import { startWorker } from '../../support/worker-process.ts';
 import { openWorkflowLab } from '../../support/workflow-lab.ts';
 
-describe.each(testedRecordings(6))('after an upgrade from $version', ({ commit, programs }) => {
+describe.each(testedRecordings(6))('after an upgrade from Arpeggio $version', ({ commit, programs }) => {
   const rabbit = rabbitFixture();
   let lab: ConnectionLab;
   let operator: RunningOperator;
@@ -39,20 +39,26 @@ describe.each(testedRecordings(6))('after an upgrade from $version', ({ commit, 
     test.each([
       { pod: 'failing', reason: 'RepeatedFailures', restarts: 0 },
       { pod: 'fatal', reason: 'FatalError', restarts: 1 },
-    ] as const)('a pod that was ejected for $reason is readmitted after a success', async ({ pod, ...recorded }) => {
-      const fault = join(lab.volume, 'no-fault');
-      const worker = await startDevicePod(lab, { startLaunched, startWorker }, { connection, pod, fault });
-      onTestFinished(async () => {
-        await worker.kill();
-      });
-      await releasedClients(lab, programs.commit).python(connection, `task('score', '${pod}').delay().get(timeout=90)`);
-      await expect
-        .poll(() => ejectionOf(lab, connection, pod))
-        .toMatchObject({ ...recorded, state: 'Readmitted', count: 1, task: 'score' });
-    });
+    ] as const)(
+      'a worker pod that was taken out of service for $reason returns to service after a task succeeds',
+      async ({ pod, ...recorded }) => {
+        const fault = join(lab.volume, 'no-fault');
+        const worker = await startDevicePod(lab, { startLaunched, startWorker }, { connection, pod, fault });
+        onTestFinished(async () => {
+          await worker.kill();
+        });
+        await releasedClients(lab, programs.commit).python(
+          connection,
+          `task('score', '${pod}').delay().get(timeout=90)`,
+        );
+        await expect
+          .poll(() => ejectionOf(lab, connection, pod))
+          .toMatchObject({ ...recorded, state: 'Readmitted', count: 1, task: 'score' });
+      },
+    );
   });
 
-  test('the priority lists that a pool without pods has reported are counted, filled and served', async () => {
+  test('the custom Redis priority lists of a Celery pool at zero pods are still counted, receive new tasks and are consumed', async () => {
     const { redis: connection } = lab.connections;
     await lab.space.create('Workflow', 'urgent', { task: 'add', args: [2, 1], queue: 'python', priority: 5 });
     await untilStatusHas(lab, 'TaskQueue', 'python', /"waiting":3/);
@@ -69,12 +75,12 @@ describe.each(testedRecordings(6))('after an upgrade from $version', ({ commit, 
     expect(await lab.client('redis', source)).toBe('[2, 8]');
   });
 
-  test('a retry that includes its setup continues without running the setup a third time', async () => {
+  test('a run that was retried together with its setup step continues without running that step yet again', async () => {
     expect(await lab.untilState('set-up-again', 'Succeeded')).toMatchObject({ result: 'work' });
     expect([lab.calls('setup').length, lab.calls('work').length]).toEqual([0, 1]);
   });
 
-  test('the next attempt uses a signal that was stored before the upgrade', async () => {
+  test('the next attempt of a retried `wait` step uses a signal that was stored before the upgrade', async () => {
     expect(await lab.untilState('keeping', 'Succeeded')).toMatchObject({ result: 40 });
   });
 });

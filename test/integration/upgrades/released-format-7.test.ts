@@ -13,7 +13,7 @@ import { rabbitFixture } from '../../support/rabbitmq/rabbitmq.ts';
 import { callRedis } from '../../support/redis/call.ts';
 import { openWorkflowLab } from '../../support/workflow-lab.ts';
 
-describe.each(testedRecordings(7))('after an upgrade from $version', ({ commit }) => {
+describe.each(testedRecordings(7))('after an upgrade from Arpeggio $version', ({ commit }) => {
   const rabbit = rabbitFixture();
   let lab: ConnectionLab;
   let loaded: LoadedConnections;
@@ -37,7 +37,7 @@ describe.each(testedRecordings(7))('after an upgrade from $version', ({ commit }
     await lab.stop();
   });
 
-  test('a run continues, and its fencing token gets a new holder', async () => {
+  test('a run continues, and the new operator becomes the holder of its fencing token', async () => {
     await lab.serve('arpeggio', 'default', 'new-default');
     expect(await lab.untilState('fenced', 'Succeeded')).toMatchObject({ result: 9 });
     expect(recordedHolders).not.toEqual([]);
@@ -45,7 +45,7 @@ describe.each(testedRecordings(7))('after an upgrade from $version', ({ commit }
     expect(await holders()).toHaveLength(recordedHolders.length);
   });
 
-  test('the adaptive policy continues from its measurements', async () => {
+  test("a worker pool's adaptive autoscaling continues from its earlier measurements", async () => {
     const recorded = loaded.objectOf('WorkerPool', 'gpu').status!.adaptive!;
     await lab.change('WorkerPool', 'gpu', { autoscaling: { targetWait: '6s' } });
     await expect
@@ -55,12 +55,12 @@ describe.each(testedRecordings(7))('after an upgrade from $version', ({ commit }
     expect(work.ended).toBeGreaterThan(10);
   });
 
-  test('a pool keeps its count of unused pods', async () => {
+  test('a worker pool keeps its count of pods that were started but never used', async () => {
     await lab.change('WorkerPool', 'brief', { autoscaling: { minReplicas: 1 } });
     await expect.poll(() => statusOf('brief')).toMatchObject({ replicas: 1, unusedPods: { count: 3, of: 3 } });
   });
 
-  test('a due message goes behind the one that was due before the upgrade, and ahead of the others', async () => {
+  test('a message whose eta arrives is queued behind one that was due before the upgrade, and ahead of messages without an eta', async () => {
     const waiting = () => callRedis(lab.redis.url, 'LRANGE', 'delayed', '0', '-1') as Promise<string[]>;
     await expect.poll(waiting).toHaveLength(3);
     expect((await waiting()).map(messageId).toReversed()).toEqual(['first', 'second', 'plain']);

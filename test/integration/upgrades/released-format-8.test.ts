@@ -16,7 +16,7 @@ import { startTestOperator } from '../../support/operator.ts';
 import { rabbitFixture } from '../../support/rabbitmq/rabbitmq.ts';
 import { openWorkflowLab } from '../../support/workflow-lab.ts';
 
-describe.each(testedRecordings(8))('after an upgrade from $version', ({ commit }) => {
+describe.each(testedRecordings(8))('after an upgrade from Arpeggio $version', ({ commit }) => {
   const rabbit = rabbitFixture();
   let lab: ConnectionLab;
   let loaded: LoadedConnections;
@@ -38,12 +38,12 @@ describe.each(testedRecordings(8))('after an upgrade from $version', ({ commit }
     await lab.stop();
   });
 
-  test('a queue whose key claim is for another server claims its keys in the current server', async () => {
+  test('a TaskQueue whose ownership of a Redis key prefix was recorded for another server acquires the prefix on the current server', async () => {
     await untilStatusHas(lab, 'TaskQueue', 'later', new RegExp(`"server":"[^"]*:${new URL(lab.redis.url).port}"`));
     await untilStatusHas(lab, 'TaskQueue', 'later', /"isRefused":false/);
   });
 
-  test('a native chain is shown as before, and as one job after its later steps have run', async () => {
+  test('a chain that Celery runs without the operator is shown as before, and as one succeeded job once its later steps have run', async () => {
     const job = () => shownObject(lab, 'celeryjobs/last-step');
     const [{ elements, counts } = {}] = loaded.shown['celeryjobs/last-step'] ?? [];
     expect(elements).toHaveLength(4);
@@ -52,7 +52,7 @@ describe.each(testedRecordings(8))('after an upgrade from $version', ({ commit }
     await expect.poll(job).toMatchObject({ state: 'Succeeded', counts: { total: 3, done: 3 } });
   });
 
-  test('the first pod of a pool obeys the time limit that the pool received without a pod', async () => {
+  test('the first pod of a worker pool obeys a time limit that was set by remote control while the pool had no pods', async () => {
     await lab.client('redis', "app.send_task('nap', ['limited', 60], queue='python', task_id='limited')");
     const { api } = lab.cluster;
     const container = await startContainer(await podOf(api, 'python'), lab.connections.redis, api);
@@ -61,7 +61,7 @@ describe.each(testedRecordings(8))('after an upgrade from $version', ({ commit }
     expect(await lab.client('redis', source)).toBe('SoftTimeLimitExceeded');
   });
 
-  test('the first worker obeys a stored revoke in pickle, and runs the other task', async () => {
+  test('the first worker to start obeys a stored revoke serialized with pickle, and runs the task that was not revoked', async () => {
     const worker = await startLaunched({ ...picklingApp(lab), podUid: 'new-pickle' });
     onTestFinished(() => worker.stop(0).then(() => undefined));
     const states = () => lab.client('rabbit', "print(*(app.AsyncResult(id).state for id in ['revoked', 'kept']))");

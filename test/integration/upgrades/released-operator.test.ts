@@ -21,7 +21,7 @@ import { openWorkflowLab, type WorkflowLab } from '../../support/workflow-lab.ts
 const patiently = { timeout: 90_000, interval: 250 };
 const names = ['a', 'b'];
 
-describe.each(testedReleases(3))('the operator of $version', ({ commit }) => {
+describe.each(testedReleases(3))('during an upgrade or rollback, the operator of Arpeggio $version', ({ commit }) => {
   let program: UnpackedProgram;
   let lab: WorkflowLab;
   let spaces: readonly TestNamespace[];
@@ -72,7 +72,7 @@ describe.each(testedReleases(3))('the operator of $version', ({ commit }) => {
     for (const name of names) await lab.untilCalled(`${name}${step}`);
   }
 
-  test('hands a namespace to the current operator, and the runs of both continue', async () => {
+  test('hands one of its namespaces to the current operator, and the runs in both namespaces continue', async () => {
     for (const space of spaces) {
       const chain = [1, 2, 3].map((step) => ({ task: 'gate', args: [`${space.name}${step}`] }));
       await space.create('Workflow', 'chain', { chain });
@@ -87,7 +87,7 @@ describe.each(testedReleases(3))('the operator of $version', ({ commit }) => {
     expect(await shareSizes()).toEqual({ released: 1, today: 1 });
   });
 
-  test('leaves its other namespaces to the current operator when it stops, and no task runs twice', async () => {
+  test('leaves its remaining namespaces to the current operator when it stops, and no task runs twice', async () => {
     await released.stop(90_000);
     expect(released.child.exitCode).toBe(0);
     expect(released.output()).not.toContain('"level":"error"');
@@ -99,14 +99,14 @@ describe.each(testedReleases(3))('the operator of $version', ({ commit }) => {
     expect(gates.map((gate) => lab.calls(gate).length)).toEqual(gates.map(() => 1));
   });
 
-  test('leaves a CanvasRun to the current operator', async () => {
+  test('leaves a run that is stored only in Redis (a CanvasRun) for the current operator to continue', async () => {
     await expect.poll(() => site.kindOf(sentId)).toBe('usual');
     lab.open('sent');
     await site.untilEnd(sentId, 'SUCCESS');
     expect(lab.calls('sent')).toHaveLength(2);
   });
 
-  test('lets workers finish their runs after a rollback, which the next upgrade then finds', async () => {
+  test('does not disturb canvases that workers drive themselves, and the current operator records their end after the next upgrade', async () => {
     await site.letWorkersDrive('default', 'nobody');
     const ends = await site.send(chainOf(call('gate', 'meanwhile'), call('gate', 'afterwards')));
     const queued = await site.send(call('gate', 'sent', { queue: 'nobody' }));

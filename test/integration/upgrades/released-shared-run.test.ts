@@ -16,7 +16,7 @@ const names = ['old-node', 'new-node', 'old-celery', 'new-celery'];
 const queues = [0, 1, 0, 2, 0, 3, 1, 2, 1, 3, 2, 3, 0].map((at) => names[at]!);
 
 test.each(testedReleases(6))(
-  'workers of $version and current workers share a chain, and run each step once',
+  'workers of Arpeggio $version and current workers share a chain, and run each step once',
   async ({ commit }) => {
     const [connection, released] = [redis.connection(), unpackProgram(commit, 'worker')];
     const node = (name: string, more = {}) =>

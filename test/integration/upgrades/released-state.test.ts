@@ -20,7 +20,7 @@ const gates = [
   ...['lost', 'failed'],
 ];
 
-describe.each(testedRecordings(1))('with the stored state of $version', ({ commit }) => {
+describe.each(testedRecordings(1))('with the state that Arpeggio $version has stored', ({ commit }) => {
   let lab: WorkflowLab;
   let apart: RunningRedis;
   let operator: RunningOperator;
@@ -77,12 +77,12 @@ describe.each(testedRecordings(1))('with the stored state of $version', ({ commi
       expect(status).not.toHaveProperty('lost');
     });
 
-    test('that was being cancelled ends as Cancelled, and runs its finally', async () => {
+    test('that was being cancelled ends as Cancelled, and runs its `finally` tasks', async () => {
       const status = await lab.untilState('cancelling', 'Cancelled', 120_000);
       expect(status.handlers).toMatchObject([{ kind: 'Finally', state: 'Succeeded' }]);
     });
 
-    test('that had failed continues from the failed task on retryFailed', async () => {
+    test('that had failed continues from the failed task when `retryFailed` is set', async () => {
       await lab.patch('failed', { retryFailed: 1 });
       expect(await lab.untilState('failed', 'Succeeded')).toMatchObject({ round: 1, result: ['failed'] });
     });
@@ -100,14 +100,14 @@ describe.each(testedRecordings(1))('with the stored state of $version', ({ commi
     });
   });
 
-  test('tasks that had ended do not run again', () => {
+  test('tasks that had ended before the upgrade do not run again', () => {
     expect(callsOf('map-1', 'each-1', 'chord-1', 'suspended', 'second-1')).toEqual([0, 0, 0, 0, 0]);
     // Of what Redis has lost a message may still be there, and is run.
     const once = gates.filter((gate) => gate !== 'lost');
     expect(callsOf(...once)).toEqual(once.map(() => 1));
   });
 
-  test('queues and pools keep working, with their existing Deployments', async () => {
+  test('TaskQueues and WorkerPools keep working, with their existing Deployments', async () => {
     for (const name of ['default', 'nobody', 'apart', 'prefixed']) {
       await untilCondition(lab.cluster.api, { kind: 'TaskQueue', namespace, name, reason: 'Ready' });
       const pool = await untilCondition(lab.cluster.api, {

@@ -7,7 +7,7 @@ import { openWorkflowLab, type WorkflowLab } from '../../support/workflow-lab.ts
 
 /** Images that users built on a released worker go on serving this operator. */
 
-describe.each(testedReleases())('with the worker of $version and the current operator', ({ commit }) => {
+describe.each(testedReleases())('with a worker of Arpeggio $version and the current operator', ({ commit }) => {
   let released: UnpackedProgram;
   let lab: WorkflowLab;
   let operator: RunningOperator;
@@ -31,7 +31,7 @@ describe.each(testedReleases())('with the worker of $version and the current ope
     return lab.startWorker({ queues: queue, podUid: `pod-of-${queue}`, ...(main === undefined ? {} : { main }) });
   }
 
-  test('a canvas with every kind of element runs, with its handlers', async () => {
+  test('a canvas with every kind of step runs, including its callbacks and other handlers', async () => {
     const status = await lab.space.run('canvas', {
       chain: [
         { group: [1, 2, 3].map((x) => ({ task: 'square', args: [x] })) },

@@ -60,7 +60,7 @@ test.each([
   { runtime: 'Celery', broker: 'RabbitMQ', at: 2 },
   ...inFullRun({ runtime: 'TypeScript', broker: 'RabbitMQ', at: 3 }, { runtime: 'Celery', broker: 'Redis', at: 4 }),
 ])(
-  'an adaptive pool finishes a short backlog with one $runtime pod on $broker, also under a new operator',
+  'a pool with adaptive autoscaling clears a short backlog with only one $runtime pod on $broker, also after an operator restart',
   async (row) => {
     const [isCelery, queue] = [row.runtime === 'Celery', `short${row.at}`];
     const connection =
@@ -111,7 +111,7 @@ test.each([
   },
 );
 
-test('a GPU that only the adaptive policy keeps goes to a pool whose task waits for it', async () => {
+test('an idle pod that adaptive autoscaling keeps warm gives up its GPU to another pool whose task is waiting for one', async () => {
   const connection = server.connection(5);
   const space = await openTestNamespace(cluster.api, 'adaptive-gpu', connection);
   // The cluster has one GPU of this product.
@@ -147,7 +147,7 @@ test('a GPU that only the adaptive policy keeps goes to a pool whose task waits 
     .toContainEqual(expect.objectContaining({ type: 'PodsSchedulable', reason: 'AllScheduled' }));
 });
 
-test('maxIdle is refused without the adaptive policy', async () => {
+test('a WorkerPool with `maxIdle` is refused unless its autoscaling policy is Adaptive', async () => {
   const space = await openTestNamespace(cluster.api, 'max-idle', server.connection(6));
   const spec = { queues: ['a'], autoscaling: { maxReplicas: 1, maxIdle: '5m' } };
   await expect(space.create('WorkerPool', 'a', spec)).rejects.toThrow('maxIdle needs policy Adaptive');

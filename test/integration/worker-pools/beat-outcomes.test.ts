@@ -61,11 +61,11 @@ test.each([
   { story: '1 1✗+✓✓ 2 ✓✓ 2✗+✓✓ 3 ✓✓', runs: 2, why: 'are found among many other calls that succeed' },
   { story: '1 1✗ 2 2✓+✓✓ 3 3✗', runs: 1, why: 'do not count as consecutive if a success may have gone unseen' },
   { story: '1 1✗ leader 2 2✗ leader', runs: 2, why: 'count once under each new leader' },
-])('the failures of a beat entry $why', async ({ story, runs }) => {
+])("in a pool's status, the consecutive failures of a Celery beat entry $why", async ({ story, runs }) => {
   expect((await failingAfter(story))?.runs).toBe(runs);
 });
 
-test('the error message of a beat entry is shown only if results are shown', async () => {
+test("a pool's status shows the error message of a failed Celery beat task only if showing task results is enabled", async () => {
   expect(await failingAfter('1 1✗')).toEqual({ runs: 1, taskId: '1', error: "KeyError('shop')" });
   expect(await failingAfter('1 1✗', false)).toEqual({ runs: 1, taskId: '1', error: 'KeyError' });
 });

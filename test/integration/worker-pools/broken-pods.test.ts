@@ -63,57 +63,62 @@ const setups = [
 ] as const;
 const otherPools = inFullRun(['solo', 'RabbitMQ'], ['threads', 'Redis'], ['gevent', 'Redis'], ['asyncio', 'Redis']);
 
-describe.each([...setups, ...otherPools])('a broken %s pod on %s', (runtime, broker) => {
-  test('is ejected and reported, fails no item of a Workflow, and restarts once it is proven broken', async () => {
-    const pool = await open(runtime, broker, { replicas: 2, concurrency: 1 });
-    const { name, broken } = pool;
-    const runMap = async (run: string, range: number) => {
-      await pool.space.create('Workflow', run, {
-        defaultQueue: name,
-        map: { task: 'score', range, retry: { maxRetries: 3 } },
-      });
-      await expect.poll(async () => (await pool.statusOfRun(run))?.state, patiently).toBe('Succeeded');
-    };
-    /** Keeps the pod out however slow the test is. */
-    const holdEjection = async (number: number) => {
-      await expect.poll(broken.ejection, patiently).toMatchObject({ count: number });
-      await broken.ejectUntil(Date.now() + 3_600_000);
-    };
-    await pool.warmUp('score');
-    broken.break();
-    await Promise.all([runMap('first', 40), holdEjection(1)]);
-    expect(broken.failures()).toBe(6);
+describe.each([...setups, ...otherPools])(
+  'a %s worker pod on %s that fails all its tasks while other pods succeed',
+  (runtime, broker) => {
+    test('is taken out of service before any item of a Workflow runs out of retries, and restarts its worker once the fault is confirmed', async () => {
+      const pool = await open(runtime, broker, { replicas: 2, concurrency: 1 });
+      const { name, broken } = pool;
+      const runMap = async (run: string, range: number) => {
+        await pool.space.create('Workflow', run, {
+          defaultQueue: name,
+          map: { task: 'score', range, retry: { maxRetries: 3 } },
+        });
+        await expect.poll(async () => (await pool.statusOfRun(run))?.state, patiently).toBe('Succeeded');
+      };
+      /** Keeps the pod out however slow the test is. */
+      const holdEjection = async (number: number) => {
+        await expect.poll(broken.ejection, patiently).toMatchObject({ count: number });
+        await broken.ejectUntil(Date.now() + 3_600_000);
+      };
+      await pool.warmUp('score');
+      broken.break();
+      await Promise.all([runMap('first', 40), holdEjection(1)]);
+      expect(broken.failures()).toBe(6);
 
-    const entry = { pod: broken.name, node: broken.node, task: 'score', errorType: 'AcceleratorError' };
-    await expect.poll(pool.shown, patiently).toMatchObject({ ...entry, state: 'Ejected' });
-    await expect
-      .poll(pool.read, patiently)
-      .toMatchObject({ status: { why: 'PodEjected', slots: { busy: 0, free: 1 } } });
-    const named = `pod ${broken.name} on node ${broken.node} is ejected`;
-    expect(whyPool(await pool.read()).sentence).toMatch(new RegExp(`^${named}.*CUDA error: device fault`));
-    const events = `/apis/events.k8s.io/v1/namespaces/${name}/events?fieldSelector=reason=PodEjected`;
-    await expect.poll(async () => JSON.stringify(await cluster.api.expect('GET', events)), patiently).toContain(named);
-    await expect
-      .poll(async () => (await fetch(`http://127.0.0.1:${String(operator.metricsPort)}/metrics`)).text(), patiently)
-      .toContain(`worker_pod="${broken.name}",worker_node="${broken.node}",error_type="AcceleratorError"} 1`);
+      const entry = { pod: broken.name, node: broken.node, task: 'score', errorType: 'AcceleratorError' };
+      await expect.poll(pool.shown, patiently).toMatchObject({ ...entry, state: 'Ejected' });
+      await expect
+        .poll(pool.read, patiently)
+        .toMatchObject({ status: { why: 'PodEjected', slots: { busy: 0, free: 1 } } });
+      const named = `pod ${broken.name} on node ${broken.node} is ejected`;
+      expect(whyPool(await pool.read()).sentence).toMatch(new RegExp(`^${named}.*CUDA error: device fault`));
+      const events = `/apis/events.k8s.io/v1/namespaces/${name}/events?fieldSelector=reason=PodEjected`;
+      await expect
+        .poll(async () => JSON.stringify(await cluster.api.expect('GET', events)), patiently)
+        .toContain(named);
+      await expect
+        .poll(async () => (await fetch(`http://127.0.0.1:${String(operator.metricsPort)}/metrics`)).text(), patiently)
+        .toContain(`worker_pod="${broken.name}",worker_node="${broken.node}",error_type="AcceleratorError"} 1`);
 
-    await expect.poll(broken.ejection, patiently).toHaveProperty('confirmedMs');
-    await broken.ejectUntil(0);
-    await expect.poll(pool.shown, patiently).toMatchObject({ state: 'Probation' });
-    expect(broken.exitCode()).toBeNull();
-    await runMap('second', 60);
-    await expect.poll(broken.exitCode, patiently).toBe(0);
-    expect(broken.failures()).toBe(7);
-    broken.repair();
-    await broken.restart();
-    await expect
-      .poll(() => pool.call('score', 4).then(pool.shown), patiently)
-      .toMatchObject({ state: 'Readmitted', restarts: 1 });
-  });
-});
+      await expect.poll(broken.ejection, patiently).toHaveProperty('confirmedMs');
+      await broken.ejectUntil(0);
+      await expect.poll(pool.shown, patiently).toMatchObject({ state: 'Probation' });
+      expect(broken.exitCode()).toBeNull();
+      await runMap('second', 60);
+      await expect.poll(broken.exitCode, patiently).toBe(0);
+      expect(broken.failures()).toBe(7);
+      broken.repair();
+      await broken.restart();
+      await expect
+        .poll(() => pool.call('score', 4).then(pool.shown), patiently)
+        .toMatchObject({ state: 'Readmitted', restarts: 1 });
+    });
+  },
+);
 
-describe.each(isFullRun ? setups : setups.slice(0, 1))('a %s pool on %s', (runtime, broker) => {
-  test('counts the retries of sent canvases for an exception, and no retries for polling', async () => {
+describe.each(isFullRun ? setups : setups.slice(0, 1))('a %s worker pool on %s', (runtime, broker) => {
+  test('takes a pod out of service whose tasks keep retrying after an exception, but not one whose tasks retry to poll', async () => {
     const pool = await open(runtime, broker, { replicas: 2, concurrency: 2 });
     const { broken } = pool;
     await pool.space.create('TaskQueue', 'workflows', { canvases: { workflowAfter: '1h' } });
@@ -132,7 +137,7 @@ describe.each(isFullRun ? setups : setups.slice(0, 1))('a %s pool on %s', (runti
     await expect.poll(() => pool.call('retrying', 10).then(broken.exitCode), patiently).toBe(0);
   });
 
-  test('of one pod restarts its worker for a fatal error, after its running task', async () => {
+  test('with one pod restarts the worker after an error listed as fatal, once its running task has ended', async () => {
     const ejection = { fatalErrors: [{ type: 'builtins.RuntimeError', message: 'CUDA error:' }] };
     const pool = await open(runtime, broker, { replicas: 1, concurrency: 2, ejection });
     const [{ broken }, gate] = [pool, join(pool.folder, 'gate')];
@@ -163,15 +168,18 @@ test.each([
   ['prefork', otherErrors],
   ['TypeScript', disabled],
   ...inFullRun(['prefork', disabled], ['TypeScript', otherErrors]),
-] as const)('a %s worker keeps taking tasks with ejection %j', async (runtime, ejection) => {
-  const { broken, call } = await open(runtime, 'Redis', { replicas: 1, concurrency: 1, ejection });
-  broken.break();
-  expect(await call('score', 10)).toBe(10);
-  expect(await broken.ejection()).toBeNull();
-});
+] as const)(
+  'a %s worker that fails every task stays in service if its `ejection` setting excludes the failures: %j',
+  async (runtime, ejection) => {
+    const { broken, call } = await open(runtime, 'Redis', { replicas: 1, concurrency: 1, ejection });
+    broken.break();
+    expect(await call('score', 10)).toBe(10);
+    expect(await broken.ejection()).toBeNull();
+  },
+);
 
 test.for(['prefork', 'TypeScript'] as const)(
-  'the only %s pod of a pool that may undo its release leaves a backlog waiting after its first failures',
+  'with `undoFailingRelease`, the only %s pod of a pool pauses after its first failures instead of failing the whole backlog',
   async (runtime) => {
     const spec = { replicas: 1, concurrency: 1, undoFailingRelease: true };
     const { broken, call } = await open(runtime, 'Redis', spec);

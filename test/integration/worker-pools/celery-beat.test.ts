@@ -70,8 +70,8 @@ async function afterMoreRuns(lab: BeatLab): Promise<void> {
   await expect.poll(sentOf(lab, 'often'), patiently).toBeGreaterThan(before + 2);
 }
 
-describe("a pool's beat on Redis", () => {
-  test('an entry that expires reports its queue before its first run', async () => {
+describe("a worker pool's Celery beat on Redis", () => {
+  test('an entry with `expires` reports its queue before its first task is sent', async () => {
     const SETTINGS = JSON.stringify({ task_routes: { 'periodic.*': { queue: 'mail' } } });
     const { lab } = await open({ ENTRIES: 'expiring', SETTINGS });
     lab.start();
@@ -80,7 +80,7 @@ describe("a pool's beat on Redis", () => {
   });
 
   test.each(['5.7.0', '5.2.7'] as const)(
-    'with Celery %s, entries that were due while no beat ran are sent once, and their other runs count as missed',
+    'with Celery %s, an entry that was due several times while no beat ran is sent once, and the other times count as missed',
     async (release) => {
       const python = await celeryPython({ release });
       const { lab, sent } = await open({ ENTRIES: 'daily yearly urgent unfit' }, () => ({ python }));
@@ -106,7 +106,7 @@ describe("a pool's beat on Redis", () => {
     },
   );
 
-  test('a beat that is killed just before or just after it sends neither loses nor repeats the run', async () => {
+  test('a beat that is killed just before or just after it sends a task neither loses nor repeats that task', async () => {
     const { lab, names } = await open({ ENTRIES: 'daily' });
     await seenDaysAgo(lab, 1.5);
     await killed(lab.start({ env: { DIE: 'before sending' } }));
@@ -140,7 +140,7 @@ describe("a pool's beat on Redis", () => {
     expect(Math.min(...spans)).toBeGreaterThan(0.3);
   });
 
-  test('a beat survives a Redis that goes down and comes back empty', async () => {
+  test('a beat keeps working after Redis goes down and comes back empty', async () => {
     const link = await openTcpSwitch(Number(new URL(redis.url()).port));
     onTestFinished(link.close);
     const { lab, client } = await open({ ENTRIES: 'often daily' }, (direct) => ({
@@ -166,7 +166,7 @@ describe("a pool's beat on Redis", () => {
     await afterMoreRuns(lab);
   });
 
-  test('a run that is later than beat_cron_starting_deadline shows as missed at once', async () => {
+  test('a periodic task that is later than `beat_cron_starting_deadline` allows is shown as missed at once', async () => {
     const { lab, names } = await open({ ENTRIES: 'yearly', SETTINGS: '{"beat_cron_starting_deadline":0}' });
     await seenDaysAgo(lab, 1461);
     lab.start();
@@ -174,7 +174,7 @@ describe("a pool's beat on Redis", () => {
     expect(await names()).toEqual([]);
   });
 
-  test('a scheduler that does not exist is reported with the remedy', async () => {
+  test('a scheduler class that does not exist is reported with the remedy', async () => {
     const { lab } = await open({});
     const beat = lab.start({ scheduler: 'django' });
     await expect.poll(() => beat.child.exitCode, patiently).toBe(78);
@@ -182,12 +182,12 @@ describe("a pool's beat on Redis", () => {
   });
 });
 
-describe("a pool's beat on RabbitMQ", () => {
+describe("a worker pool's Celery beat on RabbitMQ", () => {
   async function openOnRabbit(queue: string, env: Record<string, string>) {
     return open({ QUEUE: queue, ...env }, (onRedis) => ({ connection: withBroker(onRedis, rabbit.url) }));
   }
 
-  test('a run whose beat is killed before or after RabbitMQ has it runs once', async () => {
+  test('a periodic task runs once, whether beat is killed before or after RabbitMQ receives its message', async () => {
     const { lab, connection, client } = await openOnRabbit('killed', { ENTRIES: 'daily' });
     await seenDaysAgo(lab, 1.5);
     await killed(lab.start({ env: { DIE: 'before RabbitMQ has it' } }));
@@ -210,7 +210,7 @@ describe("a pool's beat on RabbitMQ", () => {
     expect((await ran()).filter((line) => line.startsWith('daily'))).toEqual([`daily ${daily?.lastTaskId}`]);
   });
 
-  test('a full queue is reported, and its run is sent when there is room', async () => {
+  test('a full queue is reported, and the periodic task is sent when there is room', async () => {
     const path = `/queues/${rabbit.address.vhost}/full`;
     await rabbit.manage('PUT', path, {
       durable: true,
@@ -229,7 +229,7 @@ describe("a pool's beat on RabbitMQ", () => {
   });
 });
 
-test('django-celery-beat follows its database, and sends each run once although it is killed before it saves', async () => {
+test('django-celery-beat follows changes in its database, and sends each due task once even if it is killed before saving its state', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'arpeggio-django-'));
   onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
   const env = { DATABASE: join(folder, 'site.sqlite') };
@@ -269,7 +269,7 @@ PeriodicTask.objects.create(name='often', task='note', args='["often"]', interva
   expect((await names()).filter((name) => name !== 'often')).toEqual(['once']);
 });
 
-test('a row of django-celery-beat that is made anew, set back or enabled again is a new entry', async () => {
+test('a django-celery-beat task whose database row is recreated, reset or re-enabled is scheduled afresh', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'arpeggio-django-'));
   onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
   const env = { DATABASE: join(folder, 'site.sqlite') };

@@ -16,7 +16,7 @@ const patiently = { timeout: 60_000 };
 let count = 0;
 
 test.each(['prefork', ...inFullRun('threads', 'TypeScript')] as const)(
-  'an ejected %s pod requeues a call that is in flight when its verdict changes to Wait',
+  'a %s pod taken out of service for repeated failures requeues a task that it was still fetching, instead of failing it',
   async (runtime) => {
     count += 1;
     const [name, direct] = [`latency-${count}`, redis.connection(count)];

@@ -46,7 +46,7 @@ async function beatText(namespace: string): Promise<string> {
   return text;
 }
 
-test('a step that expires in Redis before the first pod is ready is counted as expired for its pool', async ({
+test("a Workflow's task that expires in Redis before the first pod is ready is counted in its pool's `expiredTasks`", async ({
   expect,
 }) => {
   const space = await openTestNamespace(cluster.api, 'steps', redis.connection(3));
@@ -62,7 +62,7 @@ test('a step that expires in Redis before the first pod is ready is counted as e
 });
 
 test.concurrent.for(['redis', 'rabbitmq'])(
-  'on %s, an expired beat entry is counted, and with startBeforeExpiry it runs, as does a task with a countdown',
+  'on %s, a beat task that expires while its pool has no pods is counted, and with `startBeforeExpiry` a pod starts in time',
   { timeout: 400_000 },
   async (name, { expect, onTestFinished }) => {
     const connection = name === 'redis' ? redis.connection(1) : withBroker(redis.connection(2), rabbit.url);

@@ -58,8 +58,8 @@ async function openReleasedPool(context: Pick<TestContext, 'expect' | 'onTestFin
   return { ...lab, status, report, untilState, untilRunning, events, why: async () => whyPool(await lab.pool()) };
 }
 
-describe.concurrent('a release that fails its tasks', { timeout: 600_000 }, () => {
-  test("is reported and left running, and is undone once the pool's spec asks for that", async (context) => {
+describe.concurrent('a new release of a worker pool whose tasks keep failing', { timeout: 600_000 }, () => {
+  test('is reported and left running, and is rolled back once `undoFailingRelease` is set', async (context) => {
     const { expect } = context;
     const lab = await openReleasedPool(context, {});
     await lab.untilRunning('shop:2');
@@ -76,7 +76,7 @@ describe.concurrent('a release that fails its tasks', { timeout: 600_000 }, () =
     await lab.untilRunning('shop:2');
   });
 
-  test('stays undone at zero pods and after a change of its connection, until the template changes', async (context) => {
+  test('stays rolled back at zero pods and after a change of the connection Secret, until the pod template changes', async (context) => {
     const { expect } = context;
     const lab = await openReleasedPool(context, { replicas: 3, undoFailingRelease: true });
     await lab.report('shop:2', 5, missingModule);
@@ -104,7 +104,7 @@ describe.concurrent('a release that fails its tasks', { timeout: 600_000 }, () =
     expect((await lab.status())?.releaseHealth).toMatchObject({ image: 'shop:3', previous: { image: 'shop:1' } });
   });
 
-  test('in a GPU pool of one pod is undone, and again after a restart', async (context) => {
+  test('is rolled back in a GPU pool of one pod, and again after `kubectl rollout restart`', async (context) => {
     const lab = await openReleasedPool(context, { accelerator: {}, undoFailingRelease: true });
     for (const _ of ['release', 'restart']) {
       await lab.untilRunning('shop:2');
@@ -117,7 +117,7 @@ describe.concurrent('a release that fails its tasks', { timeout: 600_000 }, () =
     await lab.untilState('Verified');
   });
 
-  test('is rolled out again if the restored release fails too, and the pool says so', async (context) => {
+  test("is rolled out again if the restored release fails too, and the pool's status says so", async (context) => {
     const { expect } = context;
     const lab = await openReleasedPool(context, { undoFailingRelease: true });
     await lab.untilRunning('shop:2');
@@ -136,7 +136,7 @@ describe.concurrent('a release that fails its tasks', { timeout: 600_000 }, () =
     expect(await lab.events('ReleaseResumed')).toContain('bad input or an outage');
   });
 
-  test('is reported but not undone if the ReplicaSet of the previous release is gone', async (context) => {
+  test('is reported but not rolled back if the ReplicaSet of the previous release is gone', async (context) => {
     const { expect } = context;
     const lab = await openReleasedPool(context, { undoFailingRelease: true });
     await lab.untilRunning('shop:2');
@@ -152,19 +152,23 @@ describe.concurrent('a release that fails its tasks', { timeout: 600_000 }, () =
   });
 });
 
-test('a new operator keeps a release undone, and replaces no pod', { timeout: 600_000 }, async (context) => {
-  const { expect } = context;
-  const lab = await openReleasedPool(context, { undoFailingRelease: true });
-  await lab.untilRunning('shop:2');
-  await lab.report('shop:2', 5, missingModule);
-  await lab.untilRunning('shop:1');
-  await lab.untilState('Undone');
-  const [uids, { releaseHealth } = {}] = [await lab.uids(), await lab.status()];
-  await operator.stop();
-  operator = await startTestOperator(cluster.chart);
-  await lab.change({ preference: 1 });
-  await expect
-    .poll(lab.status, patiently)
-    .toMatchObject({ observedGeneration: 3, releaseHealth, why: 'ReleaseUndone' });
-  expect(await lab.uids()).toEqual(uids);
-});
+test(
+  "a restarted operator keeps a pool's failing release rolled back, and replaces no pod",
+  { timeout: 600_000 },
+  async (context) => {
+    const { expect } = context;
+    const lab = await openReleasedPool(context, { undoFailingRelease: true });
+    await lab.untilRunning('shop:2');
+    await lab.report('shop:2', 5, missingModule);
+    await lab.untilRunning('shop:1');
+    await lab.untilState('Undone');
+    const [uids, { releaseHealth } = {}] = [await lab.uids(), await lab.status()];
+    await operator.stop();
+    operator = await startTestOperator(cluster.chart);
+    await lab.change({ preference: 1 });
+    await expect
+      .poll(lab.status, patiently)
+      .toMatchObject({ observedGeneration: 3, releaseHealth, why: 'ReleaseUndone' });
+    expect(await lab.uids()).toEqual(uids);
+  },
+);

@@ -155,7 +155,7 @@ async function open(runtime: 'TypeScript' | 'prefork' | 'gevent' | 'solo', optio
 const metrics = async () => (await fetch(`http://127.0.0.1:${String(operator.metricsPort)}/metrics`)).text();
 const required = { accelerator: { check: 'Require' } };
 
-describe.each(['prefork', 'TypeScript'] as const)('a %s pool', (runtime) => {
+describe.each(['prefork', 'TypeScript'] as const)('a %s worker pool with GPUs', (runtime) => {
   test("finds a GPU driver that is only in GKE's folder, and shows the GPU utilization of the pool and of a step", async () => {
     const pool = await open(runtime, { layout: 'GKE', state: { gpus: [{ percent: 60, mebibytes: 3_072 }] } });
     await pool.start();
@@ -175,7 +175,7 @@ describe.each(['prefork', 'TypeScript'] as const)('a %s pool', (runtime) => {
     expect(await metrics()).toMatch(new RegExp(`gpu_utilization_ratio{namespace="${pool.name}".*} 0.6\n`));
   });
 
-  test('without a driver keeps taking tasks, and names the error, the node and the remedy', async () => {
+  test('but no driver keeps taking tasks, and reports the error, the node and the remedy', async () => {
     const pool = await open(runtime, { layout: 'Nowhere' });
     await pool.start();
     expect(await (await pool.send('describe')).get()).toMatchObject({ device: 'cpu', searchPath: '/of/the/image' });
@@ -202,7 +202,7 @@ describe.each(['prefork', 'TypeScript'] as const)('a %s pool', (runtime) => {
     await expect.poll(async () => (await pool.condition())?.message, patiently).toMatch(/is lost.*Unknown Error/);
   });
 
-  test('with a required check exits once, and starts when its GPUs work', async () => {
+  test('whose health check is required has its worker exit while the GPUs are missing, and start once they work', async () => {
     const pool = await open(runtime, { spec: required, state: { gpus: [] } });
     await expect(pool.start()).rejects.toThrow(/DevicesMissing/);
     const [task, starting] = [await pool.send('describe'), pool.start()];
@@ -213,7 +213,7 @@ describe.each(['prefork', 'TypeScript'] as const)('a %s pool', (runtime) => {
   });
 
   test.each([{ nvml: 'Hang' }, ...inFullRun({ nvml: 'Crash' } as const)] as const)(
-    'with a required check keeps taking tasks while the driver does %j',
+    'whose health check is required keeps taking tasks while the driver hangs or crashes: %j',
     async (state) => {
       const pool = await open(runtime, { spec: required, times: { timeoutMs: 5_000 } });
       await pool.start();
@@ -232,17 +232,20 @@ describe.each(['prefork', 'TypeScript'] as const)('a %s pool', (runtime) => {
       ['DriverFailed', { cuda: 803, nvml: 18 }, /mismatch/i] as const,
       ['GpuLost', { gpus: [fallenOffTheBus] }, /GPU is lost/] as const,
     ) as readonly (readonly [string, DriverState, RegExp])[],
-  )('reports %s for a driver that does %j from the start, and takes tasks', async (reason, state, error) => {
-    const pool = await open(runtime, { state, times: { timeoutMs: 5_000 } });
-    await pool.start();
-    await expect.poll(pool.condition, patiently).toMatchObject({ reason });
-    expect((await pool.condition())?.message).toMatch(error);
-    await pool.send('hold', pool.gate('a'));
-    await pool.begun('a');
-  });
+  )(
+    'reports %s for a driver that is faulty from the start (%j), and still takes tasks',
+    async (reason, state, error) => {
+      const pool = await open(runtime, { state, times: { timeoutMs: 5_000 } });
+      await pool.start();
+      await expect.poll(pool.condition, patiently).toMatchObject({ reason });
+      expect((await pool.condition())?.message).toMatch(error);
+      await pool.send('hold', pool.gate('a'));
+      await pool.begun('a');
+    },
+  );
 
   test.each(inFullRun(['Mig', { migDevices: 1 }] as const, ['Shared', { processes: 1 }] as const))(
-    'shows no utilization for a GPU that is %s',
+    'shows no utilization for a GPU that is partitioned or shared: %s',
     async (unknownBecause, gpu) => {
       const pool = await open(runtime, { state: { gpus: [{ ...gpu, percent: 90, mebibytes: 1_024 }] } });
       await pool.start();
@@ -262,7 +265,7 @@ test.each([
   ['TypeScript', 'Redis'],
   ...inFullRun(['prefork', 'RabbitMQ'], ['TypeScript', 'RabbitMQ'], ['gevent', 'Redis'], ['solo', 'Redis']),
 ] as const)(
-  'a %s pod on %s that loses a required GPU finishes its task, takes no more, and gets a sibling',
+  'a %s pod on %s that loses a required GPU finishes its task and takes no more, and its pool starts another pod',
   async (runtime, broker) => {
     const [concurrency, autoscaling] = [runtime === 'solo' ? 1 : 2, { minReplicas: 1, maxReplicas: 2 }];
     const pool = await open(runtime, { broker, spec: { ...required, concurrency, autoscaling } });
@@ -289,7 +292,7 @@ test.each([
   },
 );
 
-test('with perTask, each step gets the figures of its own GPU, and without it, steps that overlap get none', async () => {
+test('with `perTask`, each step shows the utilization of its own GPU, and without it, steps that overlap in a pod show none', async () => {
   const state = {
     gpus: [
       { percent: 80, mebibytes: 2_048 },

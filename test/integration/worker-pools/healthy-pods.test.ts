@@ -74,26 +74,29 @@ describe.each([
     ['gevent', 'RabbitMQ', undefined],
     ['solo', 'Redis', undefined],
   ),
-] as const)('a %s pod on %s beside a busy sibling (release: %s)', (runtime, broker, release) => {
-  test('is not ejected by five bad inputs, and runs other tasks when more have ejected it', async () => {
-    const { send, sendTimes, free, endLongTask } = await openWithBusySibling([runtime, broker], release);
-    await sendTimes(5, 'convert', null);
-    await (await send('convert', '')).get({ timeout: 30 });
-    expect((await free.ejection())?.state).toBeUndefined();
+] as const)(
+  'a healthy %s pod on %s beside a busy pod of the same pool (older Arpeggio release: %s)',
+  (runtime, broker, release) => {
+    test('stays in service after five bad inputs, and still runs other tasks when more bad inputs take it out of service for that task', async () => {
+      const { send, sendTimes, free, endLongTask } = await openWithBusySibling([runtime, broker], release);
+      await sendTimes(5, 'convert', null);
+      await (await send('convert', '')).get({ timeout: 30 });
+      expect((await free.ejection())?.state).toBeUndefined();
 
-    const bad = await sendTimes(30, 'convert', null);
-    await expect.poll(free.ejection, patiently).toMatchObject({ state: 'Ejected' });
-    await free.ejectUntil(Date.now() + 3_600_000);
-    const good = await send('convert', '');
-    await (await send('score')).get({ timeout: 30 });
-    expect(await good.state).toBe('PENDING');
-    expect(await free.ejection()).toMatchObject({ state: 'Ejected' });
+      const bad = await sendTimes(30, 'convert', null);
+      await expect.poll(free.ejection, patiently).toMatchObject({ state: 'Ejected' });
+      await free.ejectUntil(Date.now() + 3_600_000);
+      const good = await send('convert', '');
+      await (await send('score')).get({ timeout: 30 });
+      expect(await good.state).toBe('PENDING');
+      expect(await free.ejection()).toMatchObject({ state: 'Ejected' });
 
-    endLongTask();
-    await good.get();
-    for (const call of bad) await expect(call.get()).rejects.toThrow('not a video');
-  });
-});
+      endLongTask();
+      await good.get();
+      for (const call of bad) await expect(call.get()).rejects.toThrow('not a video');
+    });
+  },
+);
 
 test.each(
   inFullRun(
@@ -104,7 +107,7 @@ test.each(
     ['TypeScript', 'Redis', 'keyed'],
   ),
 )(
-  'a %s pod on %s (%s) with many bad inputs serves other queues, and returns while its sibling completes nothing',
+  'a healthy %s pod on %s (%s) taken out of service by bad inputs serves other queues, and returns if no other pod completes the task',
   async (runtime, broker, kind) => {
     const { send, sendTimes, sendToOtherQueue, free } = await openWithBusySibling([runtime, broker, kind]);
     const bad = await sendTimes(80, 'convert', null);
@@ -124,15 +127,18 @@ test.each(
 test.each([
   ['prefork', 'Redis'],
   ...inFullRun(['TypeScript', 'RabbitMQ'], ['prefork', 'RabbitMQ'], ['TypeScript', 'Redis']),
-] as const)("a provider's rate limit ejects no %s pod on %s", async (runtime, broker) => {
-  const { start, sendTimes, folder } = await open(runtime, broker);
-  const pods = await Promise.all([start('a'), start('b')]);
-  for (const call of await sendTimes(50, 'mail', folder)) await call.get();
-  for (const pod of pods) expect((await pod.ejection())?.state).toBeUndefined();
-});
+] as const)(
+  "failures caused by an external API's rate limit take no %s pod on %s out of service",
+  async (runtime, broker) => {
+    const { start, sendTimes, folder } = await open(runtime, broker);
+    const pods = await Promise.all([start('a'), start('b')]);
+    for (const call of await sendTimes(50, 'mail', folder)) await call.get();
+    for (const pod of pods) expect((await pod.ejection())?.state).toBeUndefined();
+  },
+);
 
 test.each([['prefork', false], ...inFullRun(['prefork', true], ['threads', false], ['asyncio', false])] as const)(
-  'a %s worker restarts for a fatal error that cannot be unpickled (retried: %s)',
+  'a %s worker restarts after an error listed in `fatalErrors`, even if the error cannot be unpickled (task retried: %s)',
   async (runtime, retries) => {
     const { start, send } = await open(runtime, 'Redis');
     const pod = await start('a', { ejection: JSON.stringify({ fatalErrors: [{ type: 'DeviceFault' }] }) });

@@ -44,7 +44,7 @@ async function depths(): Promise<{ waiting: unknown; held: unknown }> {
   return { waiting: status?.['waiting'], held: status?.['held'] };
 }
 
-test('held tasks scale a pool from zero like waiting ones, also after a restart, and stop counting when their run ends', async () => {
+test('tasks that the operator holds back from a queue scale a pool from zero like queued tasks, and stop counting when their run ends', async () => {
   // No node has such a disk: the pods stay away, and with them the slots that would let more be published.
   await namespace.create('WorkerPool', 'scorers', {
     queues: ['work'],

@@ -74,7 +74,7 @@ async function printed(show = showBeat, ...words: readonly string[]): Promise<st
   return text;
 }
 
-test('a pool at zero has one pod for its beat, and a task that the beat sends starts a worker', async () => {
+test('a pool with no workers keeps one pod for Celery beat, and a task that beat sends starts a worker', async () => {
   await kubectl('apply', '-f', join(example, 'beat.yaml'));
   await beatIs('timed', 'BeatStarting');
   await untilCondition(cluster.api, { kind: 'WorkerPool', namespace: 'shop', name: 'timed', reason: 'ScaledToZero' });
@@ -90,7 +90,7 @@ test('a pool at zero has one pod for its beat, and a task that the beat sends st
   expect(await printed()).toMatch(/^timed +nightly-sum +30 3 \* \* \* Europe\/Berlin .*:30:00Z +\d +0$/m);
 });
 
-test('a beat entry whose task keeps failing is reported as a problem of its pool', async () => {
+test('a Celery beat entry whose task keeps failing is reported as a problem of its pool', async () => {
   const tasks = join(REPOSITORY, 'test/integration/beat-tasks');
   const worker = await startWorker({ connection: redis.connection(), tasks, queues: 'timed', concurrency: 1 });
   onTestFinished(() => worker.stop('SIGKILL').then(() => undefined));
@@ -107,7 +107,7 @@ test('a beat entry whose task keeps failing is reported as a problem of its pool
   expect((await beatIs('timed', 'Sending')).message).toContain('but the task of entry add keeps failing');
 });
 
-test('a second pool with the same app reports that its beat sends nothing', async () => {
+test("a second pool with the same Celery app reports that its beat sends nothing, because the first pool's beat is running", async () => {
   await space.create('WorkerPool', 'twin', timed.spec);
   expect((await beatIs('twin', 'SentByOtherPool')).message).toContain(
     'pod beat-1 of pool timed is already running Celery beat',
@@ -115,7 +115,7 @@ test('a second pool with the same app reports that its beat sends nothing', asyn
   expect(await printed()).toContain('pool twin: pod beat-1 of pool timed is already running Celery beat');
 });
 
-test('removing and adding beat ends and starts its pod, and leaves the workers alone', async () => {
+test('removing and adding `beat` in a WorkerPool stops and starts the beat pod, and leaves the workers alone', async () => {
   const { template } = (await deployment('timed')).spec;
   await setBeat(null);
   await expect.poll(replicas('timed-beat'), patiently).toBe(0);
@@ -125,7 +125,7 @@ test('removing and adding beat ends and starts its pod, and leaves the workers a
   await expect.poll(replicas('timed-beat'), patiently).toBe(1);
 });
 
-test("a Deployment that has the beat's name but another owner is left alone", async () => {
+test("the operator leaves alone a Deployment that has the name of a pool's beat Deployment but another owner", async () => {
   await kubectl('create', 'deployment', 'taken-beat', '--image=other', '--replicas=0');
   await space.create('WorkerPool', 'taken', { ...timed.spec, celery: { app: 'other', beat: {} } });
   expect((await beatIs('taken', 'BeatCannotRun')).message).toContain(

@@ -59,7 +59,7 @@ function openPool(context: Pick<TestContext, 'expect' | 'onTestFinished'>, spec:
   return openPoolLab({ cluster, server }, context, spec, quota);
 }
 
-describe.concurrent('a pool', { timeout: 600_000 }, () => {
+describe.concurrent('a WorkerPool', { timeout: 600_000 }, () => {
   test('whose queues are all deleted shrinks to minReplicas, and spares its busy pods', async ({
     expect,
     onTestFinished,
@@ -82,7 +82,10 @@ describe.concurrent('a pool', { timeout: 600_000 }, () => {
     await expect.poll(lab.uids, patiently).toHaveLength(4);
   });
 
-  test('at a full quota removes its idle pod first, and completes the release', async ({ expect, onTestFinished }) => {
+  test('at a full ResourceQuota removes its idle pod first to make room, and completes its rollout', async ({
+    expect,
+    onTestFinished,
+  }) => {
     const lab = await openPool({ expect, onTestFinished }, { replicas: 3, ...cpu('100m') }, '300m');
     await expect.poll(lab.running, patiently).toEqual(Array(3).fill('shop:1'));
     const [idle, ...busy] = await lab.uids();
@@ -101,14 +104,17 @@ describe.concurrent('a pool', { timeout: 600_000 }, () => {
     await expect.poll(strategy, patiently).toEqual({ maxSurge: '25%', maxUnavailable: '25%' });
   });
 
-  test('that requests more pods than its quota allows completes a release', async ({ expect, onTestFinished }) => {
+  test('that requests more pods than its ResourceQuota allows still completes a rollout', async ({
+    expect,
+    onTestFinished,
+  }) => {
     const lab = await openPool({ expect, onTestFinished }, { replicas: 10, ...cpu('100m') }, '200m');
     await expect.poll(lab.running, patiently).toEqual(['shop:1', 'shop:1']);
     await lab.change({ image: 'shop:2' });
     await expect.poll(lab.running, patiently).toEqual(['shop:2', 'shop:2']);
   });
 
-  test('at a full quota restores its only pod if the new one cannot start, until it is corrected', async ({
+  test('at a full ResourceQuota restores its only pod if the new version cannot start, and keeps that pod until the spec is corrected', async ({
     expect,
     onTestFinished,
   }) => {
@@ -128,7 +134,7 @@ describe.concurrent('a pool', { timeout: 600_000 }, () => {
     await lab.until('Ready');
   });
 
-  test('restores its pod if the new one still does not fit, and tries again after a restart', async ({
+  test('restores its old pod if the new pod still exceeds the ResourceQuota, and tries again after `kubectl rollout restart`', async ({
     expect,
     onTestFinished,
   }) => {
@@ -143,7 +149,7 @@ describe.concurrent('a pool', { timeout: 600_000 }, () => {
     await lab.until('Ready');
   });
 
-  test('at a full quota restores its pods again if a restart tries the same broken release', async ({
+  test('at a full ResourceQuota restores its old pods again if a restart retries the same broken rollout', async ({
     expect,
     onTestFinished,
   }) => {
@@ -160,7 +166,7 @@ describe.concurrent('a pool', { timeout: 600_000 }, () => {
     await expect.poll(async () => JSON.stringify((await lab.deployment()).spec), patiently).toContain('restartedAt');
   });
 
-  test('at a full quota completes a release whose pods were first refused for another cause', async ({
+  test('at a full ResourceQuota completes a rollout whose pods were at first rejected for another reason', async ({
     expect,
     onTestFinished,
   }) => {
@@ -172,7 +178,7 @@ describe.concurrent('a pool', { timeout: 600_000 }, () => {
     await expect.poll(lab.running, patiently).toEqual(['shop:2']);
   });
 
-  test('with a GPU restores its only pod, and scales with it until the release is corrected', async ({
+  test('with a GPU restores its only pod after a failed rollout, and scales with the old template until the spec is corrected', async ({
     expect,
     onTestFinished,
   }) => {
@@ -203,7 +209,7 @@ describe.concurrent('a pool', { timeout: 600_000 }, () => {
     await expect.poll(lab.message, patiently).toMatch(/persistentvolumeclaim "typo" not found.* were restored/);
   });
 
-  test('whose Deployment is paused keeps scaling, and says why its release waits', async ({
+  test('whose Deployment is paused keeps scaling, and says why its rollout waits', async ({
     expect,
     onTestFinished,
   }) => {
@@ -223,7 +229,7 @@ describe.concurrent('a pool', { timeout: 600_000 }, () => {
     ['refused', { podLabels: { team: 'shop' } }],
     ['taken back', unpullable],
   ] as const)(
-    'whose release is %s names the new queue that no pod serves',
+    'whose rollout is %s reports that no pod serves the newly added queue',
     async ([, change], { expect, onTestFinished }) => {
       const lab = await openPool({ expect, onTestFinished }, { replicas: 1, accelerator: {} });
       await lab.space.create('TaskQueue', 'more', {});
@@ -235,7 +241,10 @@ describe.concurrent('a pool', { timeout: 600_000 }, () => {
     },
   );
 
-  test('with the adaptive policy names a full quota as the obstacle', async ({ expect, onTestFinished }) => {
+  test('with adaptive autoscaling reports a full ResourceQuota as the reason why it cannot scale up', async ({
+    expect,
+    onTestFinished,
+  }) => {
     const autoscaling = { policy: 'Adaptive', maxReplicas: 3 };
     const lab = await openPool({ expect, onTestFinished }, { autoscaling, ...cpu('100m') }, '100m');
     await lab.redis.lpush('work', '{}', '{}', '{}', '{}');
@@ -243,7 +252,7 @@ describe.concurrent('a pool', { timeout: 600_000 }, () => {
     await expect.poll(obstacle, patiently).toContain('ResourceQuota');
   });
 
-  test('reports only the error of its current template', async ({ expect, onTestFinished }) => {
+  test('reports only the error of its current pod template', async ({ expect, onTestFinished }) => {
     const celery = { runtime: 'Celery', celery: { app: 'shop', beat: { resources: {} } } };
     const lab = await openPool({ expect, onTestFinished }, { replicas: 1, ...celery, ...unpullable }, '1');
     const messages = async () => JSON.stringify((await lab.pool()).status?.conditions);
@@ -264,93 +273,99 @@ describe.concurrent('a pool', { timeout: 600_000 }, () => {
   });
 });
 
-describe.for(['the chart', '0.7.0'])('with the role of %s, a pool', { timeout: 600_000 }, (role) => {
-  const isOld = role === '0.7.0';
-  const autoscaling = { maxReplicas: 2, scaleDownDelay: '1s' };
+describe.for(['the chart', '0.7.0'])(
+  'when the operator has the RBAC role of %s, a WorkerPool',
+  { timeout: 600_000 },
+  (role) => {
+    const isOld = role === '0.7.0';
+    const autoscaling = { maxReplicas: 2, scaleDownDelay: '1s' };
 
-  beforeAll(async () => {
-    if (!isOld) return undefined;
-    const path = '/apis/rbac.authorization.k8s.io/v1/clusterroles/arpeggio-operator';
-    const { rules } = (await cluster.api.expect('GET', path)) as { rules: { resources: string[] }[] };
-    const setRules = (some: object[]) =>
-      cluster.api.call('PATCH', path, { rules: some }, 'application/merge-patch+json');
-    await setRules(rules.filter(({ resources }) => !resources.join().includes('scale')));
-    return () => setRules(rules);
-  });
+    beforeAll(async () => {
+      if (!isOld) return undefined;
+      const path = '/apis/rbac.authorization.k8s.io/v1/clusterroles/arpeggio-operator';
+      const { rules } = (await cluster.api.expect('GET', path)) as { rules: { resources: string[] }[] };
+      const setRules = (some: object[]) =>
+        cluster.api.call('PATCH', path, { rules: some }, 'application/merge-patch+json');
+      await setRules(rules.filter(({ resources }) => !resources.join().includes('scale')));
+      return () => setRules(rules);
+    });
 
-  test.concurrent.for([
-    { reason: 'DeploymentRefused', change: { resources: { requests: { memmory: '1Gi' } }, verifyTemplate: true } },
-    { reason: 'LabelNotAllowed', change: { podLabels: { team: 'shop' } } },
-  ])(
-    'keeps scaling with its previous template after $reason',
-    async ({ reason, change }, { expect, onTestFinished }) => {
+    test.concurrent.for([
+      { reason: 'DeploymentRefused', change: { resources: { requests: { memmory: '1Gi' } }, verifyTemplate: true } },
+      { reason: 'LabelNotAllowed', change: { podLabels: { team: 'shop' } } },
+    ])(
+      'keeps scaling with its previous pod template after a change fails with $reason',
+      async ({ reason, change }, { expect, onTestFinished }) => {
+        const lab = await openPool({ expect, onTestFinished }, { autoscaling });
+        await lab.until('ScaledToZero');
+        await lab.change({ image: 'shop:2', ...change });
+        await lab.until(reason);
+        await lab.redis.lpush('work', '{}', '{}');
+        await expect.poll(lab.running, patiently).toEqual(['shop:1', 'shop:1']);
+        await lab.redis.del('work');
+        await expect.poll(lab.running, patiently).toEqual([]);
+        expect(whyPool(await lab.pool()).sentence).toMatch(
+          /^WorkerPool cpu keeps scaling with its previous pod template/,
+        );
+      },
+    );
+
+    test.concurrent(`under an admission policy that denies every update of its Deployment ${isOld ? 'names the missing permission' : 'keeps scaling'}`, async ({
+      expect,
+      onTestFinished,
+    }) => {
       const lab = await openPool({ expect, onTestFinished }, { autoscaling });
       await lab.until('ScaledToZero');
-      await lab.change({ image: 'shop:2', ...change });
-      await lab.until(reason);
+      const { name } = lab.space;
+      const matchConstraints = {
+        namespaceSelector: { matchLabels: { 'kubernetes.io/metadata.name': name } },
+        resourceRules: [
+          { apiGroups: ['apps'], apiVersions: ['v1'], operations: ['UPDATE'], resources: ['deployments'] },
+        ],
+      };
+      const specs = {
+        policies: { matchConstraints, validations: [{ expression: "'team' in object.metadata.labels" }] },
+        policybindings: { policyName: name, validationActions: ['Deny'] },
+      };
+      for (const [plural, spec] of Object.entries(specs)) {
+        const path = `/apis/admissionregistration.k8s.io/v1/validatingadmission${plural}`;
+        await cluster.api.expect('POST', path, { metadata: { name }, spec });
+        onTestFinished(() => cluster.api.expect('DELETE', `${path}/${name}`).then(() => undefined));
+      }
+      const update = () => lab.kubectl('label deployment cpu a=b --dry-run=server').catch(String);
+      await expect.poll(update, patiently).toContain('denied');
       await lab.redis.lpush('work', '{}', '{}');
-      await expect.poll(lab.running, patiently).toEqual(['shop:1', 'shop:1']);
+      await expect
+        .poll(lab.message, patiently)
+        .toMatch(isOld ? /cannot be resized.*deployments\/scale/ : /keeps scaling/);
+      await expect.poll(lab.running, patiently).toEqual(isOld ? [] : ['shop:1', 'shop:1']);
       await lab.redis.del('work');
       await expect.poll(lab.running, patiently).toEqual([]);
-      expect(whyPool(await lab.pool()).sentence).toMatch(
-        /^WorkerPool cpu keeps scaling with its previous pod template/,
-      );
-    },
-  );
+    });
 
-  test.concurrent(`under a policy that refuses every update ${isOld ? 'names the missing permission' : 'keeps scaling'}`, async ({
-    expect,
-    onTestFinished,
-  }) => {
-    const lab = await openPool({ expect, onTestFinished }, { autoscaling });
-    await lab.until('ScaledToZero');
-    const { name } = lab.space;
-    const matchConstraints = {
-      namespaceSelector: { matchLabels: { 'kubernetes.io/metadata.name': name } },
-      resourceRules: [{ apiGroups: ['apps'], apiVersions: ['v1'], operations: ['UPDATE'], resources: ['deployments'] }],
-    };
-    const specs = {
-      policies: { matchConstraints, validations: [{ expression: "'team' in object.metadata.labels" }] },
-      policybindings: { policyName: name, validationActions: ['Deny'] },
-    };
-    for (const [plural, spec] of Object.entries(specs)) {
-      const path = `/apis/admissionregistration.k8s.io/v1/validatingadmission${plural}`;
-      await cluster.api.expect('POST', path, { metadata: { name }, spec });
-      onTestFinished(() => cluster.api.expect('DELETE', `${path}/${name}`).then(() => undefined));
-    }
-    const update = () => lab.kubectl('label deployment cpu a=b --dry-run=server').catch(String);
-    await expect.poll(update, patiently).toContain('denied');
-    await lab.redis.lpush('work', '{}', '{}');
-    await expect
-      .poll(lab.message, patiently)
-      .toMatch(isOld ? /cannot be resized.*deployments\/scale/ : /keeps scaling/);
-    await expect.poll(lab.running, patiently).toEqual(isOld ? [] : ['shop:1', 'shop:1']);
-    await lab.redis.del('work');
-    await expect.poll(lab.running, patiently).toEqual([]);
-  });
+    test.concurrent('reverts a `kubectl scale` of its Deployment, but yields to a leftover HorizontalPodAutoscaler and reports it', async ({
+      expect,
+      onTestFinished,
+    }) => {
+      const lab = await openPool({ expect, onTestFinished }, { replicas: 2 });
+      const replicas = async () => (await lab.deployment()).spec?.replicas;
+      const findings = async () => findTroubles({ pools: [await lab.pool()] }).map(({ why }) => why.command);
+      await lab.until('Ready');
+      await lab.kubectl('scale deployment cpu --replicas=1');
+      await expect.poll(replicas, patiently).toBe(2);
+      await lab.kubectl('autoscale deployment cpu --name=leftover --max=1');
+      const command = isOld ? 'get horizontalpodautoscalers' : 'delete horizontalpodautoscaler leftover';
+      await expect.poll(findings, patiently).toEqual([`kubectl ${command} -n ${lab.space.name}`]);
+      expect([await replicas(), (await lab.pool()).status?.why]).toEqual([1, 'OtherScaler']);
+      if (isOld) return;
+      await lab.kubectl(command);
+      await expect.poll(replicas, patiently).toBe(2);
+      await expect.poll(findings, patiently).toEqual([]);
+    });
+  },
+);
 
-  test.concurrent('undoes a kubectl scale, but yields to a leftover autoscaler and names it', async ({
-    expect,
-    onTestFinished,
-  }) => {
-    const lab = await openPool({ expect, onTestFinished }, { replicas: 2 });
-    const replicas = async () => (await lab.deployment()).spec?.replicas;
-    const findings = async () => findTroubles({ pools: [await lab.pool()] }).map(({ why }) => why.command);
-    await lab.until('Ready');
-    await lab.kubectl('scale deployment cpu --replicas=1');
-    await expect.poll(replicas, patiently).toBe(2);
-    await lab.kubectl('autoscale deployment cpu --name=leftover --max=1');
-    const command = isOld ? 'get horizontalpodautoscalers' : 'delete horizontalpodautoscaler leftover';
-    await expect.poll(findings, patiently).toEqual([`kubectl ${command} -n ${lab.space.name}`]);
-    expect([await replicas(), (await lab.pool()).status?.why]).toEqual([1, 'OtherScaler']);
-    if (isOld) return;
-    await lab.kubectl(command);
-    await expect.poll(replicas, patiently).toBe(2);
-    await expect.poll(findings, patiently).toEqual([]);
-  });
-});
-
-describe('the connection Secret', { timeout: 600_000 }, () => {
+describe("a WorkerPool's broker connection Secret", { timeout: 600_000 }, () => {
   type Lab = Awaited<ReturnType<typeof openPool>>;
 
   /** Proves that the pool was reconciled after the operator had read the Secret, which it does every five seconds. */
@@ -364,7 +379,7 @@ describe('the connection Secret', { timeout: 600_000 }, () => {
     await lab.until(reason);
   }
 
-  test('replaces the pods of workers and beat only when its data changes, also while no operator runs', async ({
+  test('causes the worker and beat pods to be replaced only when its data changes, also if it changed while no operator ran', async ({
     expect,
     onTestFinished,
   }) => {
@@ -398,7 +413,7 @@ describe('the connection Secret', { timeout: 600_000 }, () => {
   });
 
   test.for(testedReleases(7))(
-    'keeps the digest that operator $version computed, and the pod that it restored at a full quota',
+    'keeps the checksum that operator $version computed, so an upgrade does not replace a pod restored after a failed rollout',
     async ({ commit }, { expect, onTestFinished }) => {
       const stateOf = async ({ deployment, uids }: Lab) => {
         const annotations = (await deployment()).metadata!.annotations!;

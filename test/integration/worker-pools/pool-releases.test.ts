@@ -67,7 +67,7 @@ function pool(name: string): { kind: 'WorkerPool'; namespace: string; name: stri
   return { kind: 'WorkerPool', namespace: namespace.name, name };
 }
 
-describe('the launcher of a Celery pool', () => {
+describe('the script that starts the workers of a Celery pool', () => {
   const patiently = { timeout: 60_000 };
   // No simulated kubelet overwrites the status of a pod that is not scheduled.
   const spec = { queues: ['work'], runtime: 'Celery', image: 'shop:1', replicas: 1, nodeSelector: { no: 'node' } };
@@ -90,7 +90,7 @@ describe('the launcher of a Celery pool', () => {
     await expect.poll(events, patiently).toContain(cause);
   }
 
-  test('is in one ConfigMap for workers and beat, which comes back when a pod lacks it', async () => {
+  test('is in one ConfigMap for workers and beat, which is recreated when a pod finds it missing', async () => {
     await createPool({ beat: {} });
     await expect.poll(arePodsSmall, patiently).toEqual([true, true]);
     const owned = [{ immutable: true, metadata: { ownerReferences: [{ kind: 'WorkerPool', name: 'cpu' }] } }];
@@ -103,7 +103,7 @@ describe('the launcher of a Celery pool', () => {
     expect(await arePodsSmall()).toEqual([true, true]);
   });
 
-  test('is embedded if the ConfigMap has other content, even while tasks wait', async () => {
+  test('is embedded in the pod spec instead if its ConfigMap has the wrong content, even while tasks wait', async () => {
     await redis.lpush('work', '{}');
     await createPool();
     await expect.poll(arePodsSmall, patiently).toEqual([true]);
@@ -111,7 +111,7 @@ describe('the launcher of a Celery pool', () => {
     await expectEmbedded('the existing one has other content');
   });
 
-  test('is embedded if a quota allows no ConfigMap', async () => {
+  test('is embedded in the pod spec instead if a ResourceQuota allows no ConfigMap', async () => {
     const quota = { metadata: { name: 'none' }, spec: { hard: { configmaps: '0' } } };
     await cluster.api.expect('POST', path('resourcequotas'), quota);
     await merge(path('resourcequotas/none/status'), { status: { ...quota.spec, used: quota.spec.hard } });
@@ -122,13 +122,13 @@ describe('the launcher of a Celery pool', () => {
   });
 });
 
-describe('a release', () => {
+describe('a new pod template of a WorkerPool', () => {
   const autoscaling = { maxReplicas: 1, scaleDownDelay: '1s' };
   const change = (spec: object) => merge(objectPath('WorkerPool', namespace.name, 'cpu'), { spec });
   const statusOf = async () => (await readObject(cluster.api, 'WorkerPool', namespace.name, 'cpu')).status;
   const patiently = { timeout: 60_000 };
 
-  test('that cannot start is still reported at zero pods, until a pod starts', async () => {
+  test('whose pods cannot start is still reported after the pool has scaled to zero, until a pod starts', async () => {
     await namespace.create('WorkerPool', 'cpu', { queues: ['work'], autoscaling });
     await redis.lpush('work', '{}');
     await untilCondition(cluster.api, { ...pool('cpu'), reason: 'Ready' });
@@ -155,7 +155,7 @@ describe('a release', () => {
     await untilCondition(cluster.api, { ...pool('cpu'), reason: 'ScaledToZero' });
   });
 
-  test("whose startup hook raises shows the error in the pool's status, and fails with failOnStartupError", async () => {
+  test("whose Celery startup hook raises shows the error in the pool's status, and is marked Failed with `failOnStartupError`", async () => {
     const spec = { queues: ['work'], runtime: 'Celery', image: 'model:1', celery: { app: 'model' } };
     await namespace.create('WorkerPool', 'cpu', { ...spec, supplementalGroups: [44], mountSharedMemory: false });
     await untilCondition(cluster.api, { ...pool('cpu'), reason: 'Ready' });
@@ -176,7 +176,7 @@ describe('a release', () => {
   });
 
   // The last test, because it leaves another operator running.
-  test('is verified by one pod, but not while the pool is paused, nor after an upgrade of the operator', async () => {
+  test('is tried out by one pod with `verifyTemplate`, but not while the pool is paused, nor after an upgrade of the operator', async () => {
     await namespace.create('WorkerPool', 'cpu', { queues: ['work'], autoscaling, verifyTemplate: true, paused: true });
     await untilCondition(cluster.api, { ...pool('cpu'), reason: 'Paused' });
     expect([await replicas('cpu'), await statusOf()]).toMatchObject([0, { template: { state: 'Unverified' } }]);

@@ -134,31 +134,34 @@ test.for<Setup>([
       queue: { unique: [{ task: 'train' }, { task: 'train_early' }] },
     }),
   ),
-])('tasks of a stopping $pool pod on $broker resume elsewhere while it finishes another (%#)', async (setup) => {
-  const { space, connection, path, startPod, send, untilBegun, resultOf } = await openLab(setup);
-  const plain = {
-    TypeScript: ['train_in_process', 'train_inline'],
-    asyncio: ['train_async', 'train_early'],
-  }[setup.pool as string] ?? ['train', 'train_early'];
-  const { child } = await startPod('b', 5);
-  if (setup.pool === 'prefork' && setup.queue === undefined) await allowDirectSending(space, ['default'], connection);
-  await space.create('Workflow', 'fit', strictStep(path('step')));
-  const canvasId = await send([
-    ...[...plain, 'outlast'].map((task) => `app.send_task('${task}', ['${path(task)}'], task_id='${task}')`),
-    `print((app.signature('train', ['${path('canvas')}']) | app.signature('echo')).delay().id)`,
-  ]);
-  await untilBegun([...plain, 'outlast', 'step', 'canvas']);
+])(
+  'tasks that a terminating $pool pod on $broker gives up resume in another pod, while it finishes its remaining task (%#)',
+  async (setup) => {
+    const { space, connection, path, startPod, send, untilBegun, resultOf } = await openLab(setup);
+    const plain = {
+      TypeScript: ['train_in_process', 'train_inline'],
+      asyncio: ['train_async', 'train_early'],
+    }[setup.pool as string] ?? ['train', 'train_early'];
+    const { child } = await startPod('b', 5);
+    if (setup.pool === 'prefork' && setup.queue === undefined) await allowDirectSending(space, ['default'], connection);
+    await space.create('Workflow', 'fit', strictStep(path('step')));
+    const canvasId = await send([
+      ...[...plain, 'outlast'].map((task) => `app.send_task('${task}', ['${path(task)}'], task_id='${task}')`),
+      `print((app.signature('train', ['${path('canvas')}']) | app.signature('echo')).delay().id)`,
+    ]);
+    await untilBegun([...plain, 'outlast', 'step', 'canvas']);
 
-  child.kill('SIGTERM');
-  await startPod('c');
-  const ids = [...plain, canvasId];
-  await expect.poll(() => Promise.all(ids.map(resultOf))).toMatchObject(ids.map(() => ({ result: resumed })));
-  await expect.poll(() => space.workflowStatus('fit')).toMatchObject({ result: resumed, cost: interruptedOnce });
+    child.kill('SIGTERM');
+    await startPod('c');
+    const ids = [...plain, canvasId];
+    await expect.poll(() => Promise.all(ids.map(resultOf))).toMatchObject(ids.map(() => ({ result: resumed })));
+    await expect.poll(() => space.workflowStatus('fit')).toMatchObject({ result: resumed, cost: interruptedOnce });
 
-  writeFileSync(path('outlast.end'), '');
-  await expect.poll(() => child.exitCode).toBe(0);
-  expect(await resultOf('outlast')).toMatchObject({ result: 'finished' });
-});
+    writeFileSync(path('outlast.end'), '');
+    await expect.poll(() => child.exitCode).toBe(0);
+    expect(await resultOf('outlast')).toMatchObject({ result: 'finished' });
+  },
+);
 
 test.for(
   inFullRun<Setup[]>(
@@ -166,7 +169,7 @@ test.for(
     ...onBoth({ pool: 'threads', launch: { release: '5.4.0' } }),
     ...onBoth({ pool: 'prefork', launch: { settings: { acks: 'Early' }, args: ['--pool-start-method=spawn'] } }),
   ),
-)('the only task of a stopping $pool pod on $broker resumes in the next pod', async (setup) => {
+)('the only task of a terminating $pool pod on $broker resumes in the next pod', async (setup) => {
   const { space, path, startPod, untilBegun } = await openLab(setup);
   const { child } = await startPod('b');
   await space.create('Workflow', 'fit', strictStep(path('step')));
@@ -178,7 +181,7 @@ test.for(
 });
 
 test.for<Setup>([{ pool: 'solo', broker: 'Redis' }, ...inFullRun<Setup[]>({ pool: 'TypeScript', broker: 'RabbitMQ' })])(
-  'a $pool task and why get the deadline of an eviction, and the run shows the killed attempt',
+  'a task in an evicted $pool pod can read the termination deadline, and `kubectl arpeggio why` shows it and the killed attempt',
   async (setup) => {
     const { space, path, startPod, why } = await openLab(setup);
     const { pod, child, remove } = await startPod('b');
@@ -207,20 +210,23 @@ test.for<Setup>([{ pool: 'solo', broker: 'Redis' }, ...inFullRun<Setup[]>({ pool
 test.for<Setup>([
   { pool: 'threads', broker: 'Redis' },
   ...inFullRun<Setup[]>({ pool: 'TypeScript', broker: 'RabbitMQ' }),
-])('why gives the deadline of a $pool pod that runs several members of a map', async (setup) => {
-  const dataApi = await startTestDataApi(cluster, '127.7.1.188');
-  onTestFinished(() => dataApi.stop());
-  const { space, path, startPod, untilBegun, why } = await openLab(setup);
-  const { pod, remove } = await startPod('b', 2);
-  await space.create('Workflow', 'fit', { map: { task: 'outlast', over: [path('one'), path('two')] } });
-  await untilBegun(['one', 'two']);
-  const deadline = await remove(600);
-  await expect
-    .poll(() => why('fit'), { interval: 1_000 })
-    .toContain(`pod ${pod} is stopping: its tasks have until ${deadline}`);
-});
+])(
+  '`kubectl arpeggio why` shows the termination deadline of a $pool pod that runs several tasks of a map',
+  async (setup) => {
+    const dataApi = await startTestDataApi(cluster, '127.7.1.188');
+    onTestFinished(() => dataApi.stop());
+    const { space, path, startPod, untilBegun, why } = await openLab(setup);
+    const { pod, remove } = await startPod('b', 2);
+    await space.create('Workflow', 'fit', { map: { task: 'outlast', over: [path('one'), path('two')] } });
+    await untilBegun(['one', 'two']);
+    const deadline = await remove(600);
+    await expect
+      .poll(() => why('fit'), { interval: 1_000 })
+      .toContain(`pod ${pod} is stopping: its tasks have until ${deadline}`);
+  },
+);
 
-test('a task that asks for the deadline runs to its end on a plain Celery worker', async () => {
+test("a task that asks for its pod's termination deadline still runs to its end on a plain Celery worker", async () => {
   const { space, connection, path, untilBegun } = await openLab({ pool: 'solo', broker: 'Redis' });
   const worker = await startCeleryWorker({ connection, app, queues: [space.name], pool: 'solo' });
   onTestFinished(() => worker.stop());

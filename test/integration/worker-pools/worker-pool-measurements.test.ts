@@ -80,7 +80,7 @@ function measuredIn({ lastDecision }: WorkerPoolStatus) {
   return { seconds: Number(seconds), begun: Number(begun), tasks: waiting + held + inFlight };
 }
 
-test('a pool with targetWait has enough pods for each task to start in time', async () => {
+test('a pool with `targetWait` has enough pods for each task to start within that time', async () => {
   await namespace.create('TaskQueue', 'short', {});
   const autoscaling = { maxReplicas: 100, targetWait: '10s', scaleDownDelay: '1s' };
   await namespace.create('WorkerPool', 'short', { queues: ['short'], autoscaling });
@@ -111,7 +111,7 @@ test('a pool with targetWait has enough pods for each task to start in time', as
   expect(status.lastDecision?.replicas).toBeLessThanOrEqual(Math.ceil(60 / begun) + 1);
 });
 
-test('a pool with GPUs reports for how long they were busy and idle', async () => {
+test('a pool with GPUs reports for how long its GPUs were busy and idle', async () => {
   await namespace.create('TaskQueue', 'train', {});
   const autoscaling = { maxReplicas: 1, scaleDownDelay: '1s' };
   await namespace.create('WorkerPool', 'gpu', {
@@ -147,7 +147,7 @@ test('a pool with GPUs reports for how long they were busy and idle', async () =
   expect(deviceTime?.unknownSeconds).toBe(0);
 });
 
-test('the time of short tasks on a GPU counts, also if another operator takes over before it is written', async () => {
+test("short tasks count towards a pool's GPU busy time, even if the leading operator changes before that time is written to the status", async () => {
   await namespace.create('TaskQueue', 'brief', {});
   const spec = { queues: ['brief'], concurrency: 1, accelerator: { count: 1 } };
   await namespace.create('WorkerPool', 'brief', { ...spec, replicas: 0 });
@@ -181,7 +181,7 @@ test('the time of short tasks on a GPU counts, also if another operator takes ov
 });
 
 /** No worker comes online in these pods. So their start is never measured, and they start 54 minutes ahead. */
-describe.concurrent('a pool with startAhead', () => {
+describe.concurrent('a pool that starts pods ahead of expected work (`startAhead`)', () => {
   const patiently = { timeout: 60_000 };
   const autoscaling = { maxReplicas: 5, scaleDownDelay: '1h', startAhead: '1h' };
   const decisionOf = async (pool: string) => (await statusOf(pool)).lastDecision;
@@ -199,7 +199,9 @@ describe.concurrent('a pool with startAhead', () => {
     await cluster.api.call('PATCH', path, { spec: { suspend: true } }, 'application/merge-patch+json');
   }
 
-  test('starts a pod for a timer, and gives it up without delay when the run is suspended', async ({ expect }) => {
+  test('starts a pod for a step with a countdown, and removes the pod at once when the run is suspended', async ({
+    expect,
+  }) => {
     await open('timed');
     await namespace.create('Workflow', 'later', { task: 'train', queue: 'timed', countdown: '30m' });
     await expect
@@ -210,7 +212,9 @@ describe.concurrent('a pool with startAhead', () => {
     expect(await decisionOf('timed')).not.toHaveProperty('message');
   });
 
-  test('charges a run with the pod that was held for it, although its step never comes', async ({ expect }) => {
+  test("adds the idle time of a pod started for a run to that run's cost, even if the expected step never runs", async ({
+    expect,
+  }) => {
     await namespace.create('TaskQueue', 'held', {});
     await namespace.create('WorkerPool', 'held', { queues: ['held'], autoscaling, accelerator: { count: 1 } });
     await namespace.create('Workflow', 'never', { task: 'train', queue: 'held', countdown: '30m' });
@@ -232,7 +236,7 @@ describe.concurrent('a pool with startAhead', () => {
       .toMatchObject({ settled: true, steps: [{ task: 'train', gpuSeconds: { running: 0 } }] });
   });
 
-  test('starts pods for the next run of a schedule', async ({ expect }) => {
+  test('starts pods for the next run of a CronWorkflow', async ({ expect }) => {
     await open('scheduled');
     const workflow = { map: { task: 'train', queue: 'scheduled', over: [1, 2, 3] } };
     const offset = `${(new Date().getUTCMinutes() + 30) % 60}m`;
@@ -242,7 +246,9 @@ describe.concurrent('a pool with startAhead', () => {
     await expect.poll(() => decisionOf('scheduled'), patiently).toMatchObject({ replicas: 0 });
   });
 
-  test('starts Celery pods on RabbitMQ for the countdown of a client, and for a timer', async ({ expect }) => {
+  test("starts Celery pods on RabbitMQ for a client's task with a countdown, and for a Workflow with a countdown", async ({
+    expect,
+  }) => {
     const connection = withBroker(server.connection(2), rabbit.url);
     const celery = { app: new URL('../celery/pods.py', import.meta.url).pathname, connection };
     const worker = await startLaunched({ ...celery, podUid: 'earlier', queues: ['mail'] });
@@ -263,7 +269,7 @@ describe.concurrent('a pool with startAhead', () => {
     await expect.poll(decision, patiently).toMatchObject(ahead(2, 'and 1 more'));
   });
 
-  test('starts a pod for a delayed message, and for a step based on the timing of an earlier run', async ({
+  test('starts a pod for a delayed message, and for a step that is expected from the timing of an earlier run', async ({
     expect,
   }) => {
     await Promise.all([open('delayed'), open('second'), namespace.create('TaskQueue', 'first', {})]);

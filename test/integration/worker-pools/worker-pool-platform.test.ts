@@ -44,7 +44,7 @@ async function podOf(pool: string): Promise<{ metadata: { name: string } } | und
   return (list as { items: { metadata: { name: string } }[] }).items[0];
 }
 
-test("a pool's pod gets the given labels, sidecars, volumes, claims and node rules, and stays restricted", async () => {
+test("a pool's pod gets the labels, sidecars, volumes, resource claims and node placement of the pool's spec, and stays restricted", async () => {
   const spot = { key: 'capacity', operator: 'In', values: ['spot'] };
   const apart = { labelSelector: { matchLabels: { app: 'web' } }, topologyKey: 'kubernetes.io/hostname' };
   const podAntiAffinity = { preferredDuringSchedulingIgnoredDuringExecution: [{ weight: 5, podAffinityTerm: apart }] };
@@ -100,13 +100,13 @@ test("a pool's pod gets the given labels, sidecars, volumes, claims and node rul
 test.each([
   ['unlisted', 'azure.workload.identity/use', /allowedPodLabels/],
   ['reserved', 'app.kubernetes.io/name', /it is reserved for the operator/],
-])('a label that is %s is refused', async (name, label, says) => {
+])('a WorkerPool starts no pod if its `podLabels` has a label that is %s', async (name, label, says) => {
   await space.create('WorkerPool', name, { queues: ['work'], replicas: 1, podLabels: { [label]: 'true' } });
   expect((await until(name, 'LabelNotAllowed')).message).toMatch(says);
   expect(await podOf(name)).toBeUndefined();
 });
 
-test("a pool's own ports are added to the worker's port, its probe replaces the worker's, and both can be removed", async () => {
+test("ports in a pool's spec are added to the worker's port, a probe replaces the default probe, and both can be removed again", async () => {
   const ports = [{ name: 'metrics', containerPort: 9091, protocol: 'TCP' }];
   const health = { name: 'health', containerPort: 8080, protocol: 'TCP' };
   const path = `/apis/arpeggio.dev/v1alpha1/namespaces/${namespace}/workerpools/probed`;
@@ -148,18 +148,23 @@ const specOfDeployment = async (name: string) =>
 test.each([
   { labelled: 'template', labels: { 'kueue.x-k8s.io/queue-name': 'default' }, replicas: 0 },
   { labelled: 'pod', labels: { 'kueue.x-k8s.io/managed': 'true' }, replicas: 1 },
-])('old pods free their quota first if Kueue itself has labelled the $labelled', async (row) => {
-  const { labelled: name, labels, replicas } = row;
-  await space.create('WorkerPool', name, { queues: ['work'], replicas });
-  await expect.poll(() => specOfDeployment(name)).toMatchObject({ strategy: { rollingUpdate: { maxSurge: '25%' } } });
-  if (name === 'template') await merge(deploymentPath(name), { spec: { template: { metadata: { labels } } } });
-  else {
-    await expect.poll(() => podOf(name)).toBeDefined();
-    await merge(`/api/v1/namespaces/${namespace}/pods/${(await podOf(name))!.metadata.name}`, { metadata: { labels } });
-  }
-  const rollingUpdate = { maxSurge: 0, maxUnavailable: 1 };
-  await expect.poll(() => specOfDeployment(name)).toMatchObject({ strategy: { rollingUpdate } });
-});
+])(
+  "a pool's rollout stops old pods before starting new ones, to free their quota, if Kueue has labelled the $labelled",
+  async (row) => {
+    const { labelled: name, labels, replicas } = row;
+    await space.create('WorkerPool', name, { queues: ['work'], replicas });
+    await expect.poll(() => specOfDeployment(name)).toMatchObject({ strategy: { rollingUpdate: { maxSurge: '25%' } } });
+    if (name === 'template') await merge(deploymentPath(name), { spec: { template: { metadata: { labels } } } });
+    else {
+      await expect.poll(() => podOf(name)).toBeDefined();
+      await merge(`/api/v1/namespaces/${namespace}/pods/${(await podOf(name))!.metadata.name}`, {
+        metadata: { labels },
+      });
+    }
+    const rollingUpdate = { maxSurge: 0, maxUnavailable: 1 };
+    await expect.poll(() => specOfDeployment(name)).toMatchObject({ strategy: { rollingUpdate } });
+  },
+);
 
 /** This release of Kubernetes cannot switch the feature off, so a policy removes the claims as older ones do. */
 async function dropClaimsOf(pools: readonly string[]): Promise<() => Promise<unknown>> {
@@ -194,7 +199,7 @@ async function dropClaimsOf(pools: readonly string[]): Promise<() => Promise<unk
 }
 const resourceClaims = [{ name: 'gpu', resourceClaimTemplateName: 'one-gpu' }];
 
-test('a pool whose resource claims the API server drops reports that, and runs no pod until they are kept', async () => {
+test('a pool reports that the API server drops the resource claims of its pods, and runs no pod until the claims are accepted', async () => {
   const switchOn = await dropClaimsOf(['new', 'changed']);
   const poolPath = (name: string): string => objectPath('WorkerPool', namespace, name);
   await space.create('WorkerPool', 'new', { queues: ['work'], replicas: 1, resourceClaims });
@@ -214,7 +219,7 @@ test('a pool whose resource claims the API server drops reports that, and runs n
       .toMatchObject({ replicas: 1, template: { spec: { resourceClaims } } });
 });
 
-test('a failing init container is reported, with the command for its log', async () => {
+test("a pool reports a failing init container, with the command that shows the container's log", async () => {
   const initContainers = [{ name: 'fetch', image: 'fetch' }];
   await space.create('WorkerPool', 'failing', {
     queues: ['work'],

@@ -134,7 +134,7 @@ describe('a WorkerPool', () => {
     });
   });
 
-  test('counts in-flight tasks as demand', async () => {
+  test('counts tasks that workers have taken and not yet acknowledged when it decides how many pods it needs', async () => {
     await namespace.create('WorkerPool', 'taken', {
       queues: ['work'],
       autoscaling: { maxReplicas: 5, scaleDownDelay: '1s' },
@@ -183,7 +183,7 @@ describe('a WorkerPool', () => {
     });
   });
 
-  test('removes no busy pod, but cordons the surplus ones', async () => {
+  test('removes no busy pod when it scales down, but stops the surplus pods from taking more tasks', async () => {
     const autoscaling = { maxReplicas: 2, scaleDownDelay: '1s' };
     await push('work', 8);
     await namespace.create('WorkerPool', 'full', { queues: ['work'], concurrency: 4, autoscaling });
@@ -207,7 +207,7 @@ describe('a WorkerPool', () => {
       why: 'has ended for good',
       end: (pod: Pod) => merge(`${podPath(pod)}/status`, { status: { phase: 'Failed', reason: 'Evicted' } }),
     },
-  ])('requeues the messages of a pod that $why', async ({ end }) => {
+  ])('requeues the unacknowledged messages of a pod that $why', async ({ end }) => {
     await namespace.create('WorkerPool', 'lost', { queues: ['work'], replicas: 1 });
     await untilCondition(cluster.api, { ...pool('lost'), reason: 'Ready' });
     const [pod] = await pods();
@@ -220,7 +220,7 @@ describe('a WorkerPool', () => {
     expect(await redis.lindex('work', 0)).toContain('a-task');
   });
 
-  test('requeues the messages of a pod that vanished unobserved, but not while its worker is alive', async () => {
+  test("requeues the messages of a pod whose deletion the operator missed, but not while the pod's worker is alive", async () => {
     await namespace.create('WorkerPool', 'orphan', { queues: ['work'], replicas: 0 });
     const [dead, alive] = ['5f0c8a52-6f9f-4f43-9a0e-8f9a2f7c1d01', '5f0c8a52-6f9f-4f43-9a0e-8f9a2f7c1d02'];
     await redis.set(`arp:w:${alive}.1`, '{}');
@@ -231,7 +231,7 @@ describe('a WorkerPool', () => {
     expect(await redis.hkeys('unacked')).toEqual([`arp:${alive}.1:work:1`]);
   });
 
-  test('with fixed replicas keeps that number of pods, and follows kubectl scale', async () => {
+  test('with fixed `replicas` keeps that number of pods, and follows `kubectl scale`', async () => {
     await namespace.create('WorkerPool', 'fixed', { queues: ['work'], replicas: 2 });
     await untilCondition(cluster.api, { ...pool('fixed'), reason: 'Ready' });
     await merge(`${objectPath('WorkerPool', namespace.name, 'fixed')}/scale`, { spec: { replicas: 3 } });
@@ -262,7 +262,7 @@ describe('a WorkerPool', () => {
     });
   });
 
-  test('that can run no pod leaves the work to another pool, and takes it back when it recovers', async () => {
+  test("that can run no pod leaves its queue's tasks to another pool, and takes them again when it recovers", async () => {
     const autoscaling = { maxReplicas: 3, scaleDownDelay: '1s' };
     const resources = { requests: { memory: '2Gi' } };
     const quota = `/api/v1/namespaces/${namespace.name}/resourcequotas`;
@@ -288,7 +288,7 @@ describe('a WorkerPool', () => {
     expect(await replicas('large')).toBe(2);
   });
 
-  test('with an accelerator runs on a node that has the model', async () => {
+  test('with an `accelerator` runs on a node that has the requested GPU model', async () => {
     const accelerator = { products: ['NVIDIA-L4'] };
     await namespace.create('WorkerPool', 'gpu', { queues: ['work'], replicas: 1, accelerator });
     await untilCondition(cluster.api, { ...pool('gpu'), reason: 'Ready' });
@@ -335,7 +335,7 @@ describe('a WorkerPool', () => {
     await until('what nobody tells is not shown as zero', 30_000, async () => !('slots' in (await shown())));
   });
 
-  test('that names a queue which does not exist waits for it', async () => {
+  test('that names a TaskQueue which does not exist waits for that queue to be created', async () => {
     await namespace.create('WorkerPool', 'early', { queues: ['later'], replicas: 1 });
     const condition = await untilCondition(cluster.api, { ...pool('early'), reason: 'QueueNotFound' });
     expect(condition.message).toContain('TaskQueue later');
@@ -343,7 +343,7 @@ describe('a WorkerPool', () => {
     await untilCondition(cluster.api, { ...pool('early'), reason: 'Ready' });
   });
 
-  test('starts no worker until its connection is usable, and then starts one at once', async () => {
+  test('starts no worker until its broker connection is usable, and then starts one at once', async () => {
     await namespace.create('TaskQueue', 'elsewhere', { connection: 'other' });
     await namespace.create('WorkerPool', 'waits', { queues: ['elsewhere'], replicas: 2 });
     const condition = await untilCondition(cluster.api, { ...pool('waits'), reason: 'ConnectionNotReady' });
@@ -375,7 +375,7 @@ describe('a WorkerPool', () => {
     expect(await replicas('foreign')).toBe(1);
   });
 
-  test('takes its Deployment back when a restore has dropped the owner', async () => {
+  test('adopts its Deployment again when a restore from backup has dropped the owner reference', async () => {
     await namespace.create('WorkerPool', 'restored', { queues: ['work'], replicas: 0 });
     await expect.poll(() => replicas('restored')).toBe(0);
     const { metadata, spec } = (await cluster.api.call('GET', deploymentPath('restored'))).body as {

@@ -65,7 +65,7 @@ const specOf = (name: string, fields: object = {}) => ({
 });
 const createPool = (name: string, fields?: object) => space.create('WorkerPool', `${name}-pool`, specOf(name, fields));
 
-test("a followed root pod with a hostPath becomes a restricted pod with the user's labels, and the status lists what was left out", async () => {
+test('a pool that copies an existing Deployment (`workloadRef`) drops its root user and hostPath volume, and lists these changes in its status', async () => {
   const env = [
     { name: 'TOKEN', value: 'not-for-status' },
     { name: 'CPUS', valueFrom: { resourceFieldRef: { containerName: 'main', resource: 'limits.cpu' } } },
@@ -105,7 +105,7 @@ test("a followed root pod with a hostPath becomes a restricted pod with the user
   expect((await read('shop')).metadata.generation).toBe(1);
 });
 
-test('a new template in the followed Deployment is a release of the workers and the beat, and a rollback restores the earlier release', async () => {
+test("a new pod template in the Deployment that a pool's `workloadRef` names is rolled out to workers and beat, and so is a rollback", async () => {
   await createDeployment('app');
   await createPool('app', { celery: { app: 'shop', beat: {} } });
   const hash = async () => (await statusOf('app'))?.template?.hash;
@@ -121,7 +121,7 @@ test('a new template in the followed Deployment is a release of the workers and 
   await expect.poll(hash).toBe(first);
 });
 
-test('a Workflow that is applied with a new template waits for that release, and then starts', async () => {
+test("a Workflow applied together with a change to the Deployment in a pool's `workloadRef` starts only after the pool's rollout", async () => {
   await space.create('TaskQueue', 'waits', {});
   await createDeployment('waits');
   await createPool('waits', { queues: ['waits'] });
@@ -138,7 +138,7 @@ test('a Workflow that is applied with a new template waits for that release, and
   await expect.poll(state).toBe('Running');
 });
 
-test('a pool keeps its last template when the Deployment is gone, also across a restart of the operator', async () => {
+test('a pool keeps its last pod template when the Deployment in its `workloadRef` is deleted, also across a restart of the operator', async () => {
   await createPool('gone');
   expect((await until('gone', 'WorkloadNotFound', 'Ready')).message).toContain('there is no Deployment gone');
   await createDeployment('gone');
@@ -157,7 +157,7 @@ test('a pool keeps its last template when the Deployment is gone, also across a 
     .toMatchObject([{ image: 'shop:1', workingDir: '/edited' }]);
 });
 
-test('a privileged release is refused, and the pool keeps scaling with its previous template', async () => {
+test('a pool refuses a privileged pod template from the Deployment in its `workloadRef`, and keeps scaling with its previous template', async () => {
   await createDeployment('risky');
   await createPool('risky');
   await expect.poll(imageOf('risky-pool')).toBe('shop:1');
@@ -168,7 +168,7 @@ test('a privileged release is refused, and the pool keeps scaling with its previ
   expect(await imageOf('risky-pool')()).toBe('shop:1');
 });
 
-test("a pool's condition reports the replicas and a new queue of the followed Deployment, and is removed with workloadRef", async () => {
+test("a pool's condition warns if the Deployment in its `workloadRef` still has replicas or consumes a queue that no pool serves", async () => {
   await createDeployment('drift');
   await createPool('drift');
   await patch(`${deployments}/drift`, { spec: { replicas: 2 } });
@@ -187,11 +187,11 @@ test("a pool's condition reports the replicas and a new queue of the followed De
 test.each([
   ['its own name', specOf('refused'), "must differ from the pool's name"],
   ['the TypeScript runtime', { queues: ['work'], workloadRef: { name: 'a' } }, 'workloadRef needs runtime: Celery'],
-])('the API server refuses a workloadRef with %s', async (_what, spec, says) => {
+])('the API server refuses a WorkerPool that has a `workloadRef` with %s', async (_what, spec, says) => {
   await expect(space.create('WorkerPool', 'refused', spec)).rejects.toThrow(says);
 });
 
-test('only a user who may update a Deployment may make a pool follow it', async () => {
+test("only a user who may update a Deployment may name it in a pool's `workloadRef`", async () => {
   const kubectl = (words: string, input?: string) =>
     kubectlFor(cluster).run([...words.split(' '), '-n', namespace], input);
   await kubectl('create role pools --verb=create --resource=workerpools.arpeggio.dev,pods');
@@ -210,7 +210,7 @@ test('only a user who may update a Deployment may make a pool follow it', async 
   expect(await create('theirs')).toContain('needs the right to update Deployment theirs');
 });
 
-test('with the role of 0.8.0 a pool follows its Deployment, and its Services are unknown', async () => {
+test("without permission to list Services, as in 0.8.0, the operator still applies a pool's `workloadRef` and omits Services from the status", async () => {
   const path = '/apis/rbac.authorization.k8s.io/v1/clusterroles/arpeggio-operator';
   const { rules } = (await cluster.api.expect('GET', path)) as { rules: { resources: string[] }[] };
   onTestFinished(async () => {

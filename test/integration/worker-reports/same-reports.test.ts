@@ -43,7 +43,7 @@ describe.concurrent.each([
   const redis = redisFixture();
 
   test(
-    'reports the same as the other runtime in each situation',
+    'sends the operator the same status reports as workers in the other language, in each situation from idle to disconnected',
     { timeout: 300_000 },
     async ({ expect, onTestFinished }) => {
       const [queue, podUid, isRabbit] = [runtime, 'pod-a', broker === 'RabbitMQ'];

@@ -68,8 +68,8 @@ const rolledOut = async (): Promise<void> => {
 const stuck = { schedulerName: 'absent' };
 const unstuck = { schedulerName: null };
 
-describe('while a release is rolling out', () => {
-  test('Workflows from kubectl and submit wait, and kubectl get and why show that', async () => {
+describe('while a worker pool is rolling out a new release', () => {
+  test('Workflows from `kubectl` and `kubectl arpeggio submit` wait for the rollout, which `kubectl get` and `kubectl arpeggio why` show', async () => {
     await changePool({ replicas: 1, image: 'shop:1' });
     await rolledOut();
     await changePool({ image: 'shop:2', ...stuck });
@@ -86,13 +86,13 @@ describe('while a release is rolling out', () => {
     expect(lab.calls('now')).toEqual([]);
   });
 
-  test('runs that programs create, runs that opt out with Never and runs on other pools do not wait', async () => {
+  test('runs that programs create, runs with `waitForRelease: Never` and runs on other pools do not wait', async () => {
     expect(await lab.space.run('program', task)).not.toHaveProperty('releases');
     await kubectl('apply -f -', run('never', { waitForRelease: 'Never' }), run('other', { queue: 'nobody' }));
     await Promise.all([lab.untilState('never', 'Succeeded'), lab.untilState('other', 'Running')]);
   });
 
-  test('a cancel or a deadline ends the wait, also for a run whose program asked to wait', async () => {
+  test('a cancel or a deadline ends a run that waits for the rollout, also if a program created the run and asked it to wait', async () => {
     await lab.space.create('Workflow', 'cancelled', { ...task, waitForRelease: 'Preferred' });
     await kubectl('apply -f -', run('late', { deadline: '2s' }));
     await lab.untilState('cancelled', 'WaitingForRelease');
@@ -100,7 +100,7 @@ describe('while a release is rolling out', () => {
     await Promise.all([lab.untilState('cancelled', 'Cancelled'), lab.untilState('late', 'DeadlineExceeded')]);
   });
 
-  test('a run starts after ten minutes without rollout progress and reports that, also under a new operator', async () => {
+  test('a waiting run starts with a warning after ten minutes without rollout progress, also after an operator restart', async () => {
     await operator.stop();
     const { releases = [] } = await lab.space.workflowStatus('created');
     const progressAt = new Date(Date.now() - 601_000).toISOString().replace(/\.\d+/, '');
@@ -111,7 +111,7 @@ describe('while a release is rolling out', () => {
     expect(await lab.space.workflowStatus('applied')).toMatchObject({ state: 'WaitingForRelease' });
   });
 
-  test('a run starts and reports it if the release is undone, unless the run requires that release', async () => {
+  test('a waiting run starts with a warning if the release is rolled back, unless it has `waitForRelease: Required`', async () => {
     await changePool({ image: 'shop:1', ...unstuck });
     expect(olderRelease(await lab.untilState('applied', 'Succeeded'))).toMatchObject({
       reason: 'ReleaseUndone',
@@ -122,13 +122,13 @@ describe('while a release is rolling out', () => {
     expect(status.state).toBe('WaitingForRelease');
   });
 
-  test('a run that requires its release starts with the next one that works', async () => {
+  test('a run with `waitForRelease: Required` starts after the next release that works', async () => {
     await changePool({ image: 'shop:3' });
     expect(olderRelease(await lab.untilState('required', 'Succeeded'))).toBeUndefined();
   });
 });
 
-test('a release that the operator refuses does not hold a run back', async () => {
+test('a change to a worker pool that the operator refuses to roll out does not make a new run wait', async () => {
   await rolledOut();
   await changePool({ podAnnotations: { 'not-allowed': 'x' } });
   await kubectl('apply -f -', run('refused'));
@@ -137,14 +137,14 @@ test('a release that the operator refuses does not hold a run back', async () =>
   await changePool({ podAnnotations: null });
 });
 
-test('restarting a pool does not count as a release', async () => {
+test('restarting a worker pool does not make a new run wait for the rollout', async () => {
   await rolledOut();
   await kubectl('rollout restart deployment/default');
   await kubectl('create -f -', run('restarted'));
   expect(await lab.untilState('restarted', 'Succeeded')).not.toHaveProperty('releases');
 });
 
-test('a run that requires its release sends no more tasks while that is undone', async () => {
+test("a run with `waitForRelease: Required` sends no more tasks while its pool's release is rolled back", async () => {
   await rolledOut();
   await changePool({ image: 'shop:4', ...stuck });
   const chain = ['first', 'second'].map((name) => ({ task: 'gate', args: [name] }));
@@ -163,7 +163,7 @@ test('a run that requires its release sends no more tasks while that is undone',
   await lab.untilState('held', 'Succeeded');
 });
 
-test('a run whose release is undone after its start says that it may have used older code', async () => {
+test("a run warns that it may have used older code if its pool's release is rolled back after the run's start", async () => {
   await rolledOut();
   await changePool({ image: 'shop:6', ...stuck });
   const policies = ['Preferred', 'Required'].map((policy) => [`late-${policy.toLowerCase()}`, policy] as const);
@@ -182,7 +182,9 @@ test('a run whose release is undone after its start says that it may have used o
   }
 });
 
-test('a sent canvas waits for a release only if it asks to', async ({ onTestFinished }) => {
+test("a canvas that a client sends through the broker waits for a pool's rollout only if it asks to", async ({
+  onTestFinished,
+}) => {
   await lab.space.create('TaskQueue', 'workflows', { canvases: { workflowAfter: '1h' } });
   await rolledOut();
   await changePool({ image: 'shop:canvas', ...stuck });
@@ -197,7 +199,7 @@ test('a sent canvas waits for a release only if it asks to', async ({ onTestFini
   expect(await waiting.get({ timeout: 90 })).toBe('waits');
 });
 
-test('the wait for a release counts towards the deadline of the run', async () => {
+test("the time that a run waits for a pool's rollout counts towards the run's deadline", async () => {
   await rolledOut();
   await changePool({ image: 'shop:slow', ...stuck });
   await kubectl('create -f -', objectOf('Workflow', 'hurried', { task: 'gate', args: ['hurried'], deadline: '2h' }));
@@ -212,7 +214,7 @@ test('the wait for a release counts towards the deadline of the run', async () =
   await lab.untilState('hurried', 'DeadlineExceeded');
 });
 
-describe('the order of objects within one apply', () => {
+describe('a Workflow applied just before the change that it depends on', () => {
   const templateOf = (name: string, value: string): string => {
     lab.open(value);
     return objectOf('WorkflowTemplate', name, { task: 'fickle', args: [value] });
@@ -239,7 +241,7 @@ describe('the order of objects within one apply', () => {
   test.for([
     ['a template', 'whole', { template: { name: 'whole' } }],
     ['a template as a step', 'step', { chain: [task, { template: { name: 'step' } }] }],
-  ] as const)('does not matter for %s', async ([, template, spec]) => {
+  ] as const)('runs the new version of %s', async ([, template, spec]) => {
     await kubectl('create -f -', templateOf(template, 'old'));
     const name = await applyBefore(template, spec, (value) => {
       lab.open(value);
@@ -248,7 +250,7 @@ describe('the order of objects within one apply', () => {
     expect(await lab.untilState(name, 'Succeeded')).toMatchObject({ result: name });
   });
 
-  test('does not matter for a pool', async () => {
+  test('waits for the rollout of the changed worker pool', async () => {
     await rolledOut();
     const name = await applyBefore('pool', task, (tag) => changePool({ image: `shop:${tag}`, ...stuck }));
     await lab.untilState(name, 'WaitingForRelease');
@@ -256,7 +258,7 @@ describe('the order of objects within one apply', () => {
     await lab.untilState(name, 'Succeeded');
   });
 
-  test("does not matter for a slow Helm upgrade that follows the manual's recipe", async () => {
+  test("waits for the change during a slow Helm upgrade that follows the manual's recipe", async () => {
     const page = readFileSync(join(REPOSITORY, 'docs/operate/new-images.md'), 'utf8');
     const chart = mkdtempSync(join(sharedTempFolder(), 'chart-'));
     // Helm sends these after the Workflows, and needs seconds for them.

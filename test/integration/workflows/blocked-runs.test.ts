@@ -11,7 +11,7 @@ const conditions = [
 const exited = { state: { waiting: { reason: 'CrashLoopBackOff' } }, lastState: { terminated: { exitCode: 0 } } };
 const containerStatuses = [{ name: 'worker', image: 'a', imageID: '', ready: false, restartCount: 3, ...exited }];
 
-test('the STATE column shows why a pool cannot start, until the run ends', async () => {
+test("the STATE column of `kubectl get workflows` shows why a run's worker pool cannot start, until the run ends", async () => {
   const lab = await openWorkflowLab('blocked');
   const operator = await startTestOperator(lab.chart);
   onTestFinished(async () => {

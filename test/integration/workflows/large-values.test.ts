@@ -99,12 +99,12 @@ test('results that are too large for Redis reach the next tasks, alone and in li
   expect(status.result).toEqual([[MIB, 0, 1.5 * MIB], 4]);
 });
 
-test('status and the result store show where a large final result is', async () => {
+test("a Workflow's status and the result backend show where a final result that is too large for Redis is stored", async () => {
   const status = await space.run('shows', { task: 'make_text', args: [2] });
   expect((await stored(status))?.length).toBe(2 * MIB + 2);
 });
 
-test('large values are deleted when their Workflow and their results are gone, even if no operator ran then', async () => {
+test('large results in the object store are deleted once their Workflow and its Redis results are gone, even if no operator ran then', async () => {
   const readable = await space.run('readable', { task: 'make_text', args: [2] });
   await cluster.api.expect('DELETE', objectPath('Workflow', 'values', 'readable'));
   const one = await space.run('one', { task: 'make_text', args: [2] });
@@ -119,7 +119,7 @@ test('large values are deleted when their Workflow and their results are gone, e
   expect(await stored(readable)).toBeDefined();
 });
 
-test('a cached value outlives its Workflow, and is deleted when neither its cache entry nor a Workflow needs it', async () => {
+test('a large cached result outlives its Workflow, and is deleted when neither its cache entry nor a Workflow needs it', async () => {
   const spec = { task: 'make_text', args: [3], cache: { ttl: '1h' } };
   /** The value of a plain Workflow shows that the operator has looked since. */
   const untilSwept = async (name: string): Promise<void> => {
@@ -145,7 +145,7 @@ test('a cached value outlives its Workflow, and is deleted when neither its cach
   expect(await stored(again)).toBeDefined();
 });
 
-test('with cached batches in the object store, only changed items are computed, and the batches are deleted with their last user', async () => {
+test('a map whose batches are cached in the object store computes only changed items, and the batches are deleted once nothing uses them', async () => {
   const [count, batch, length] = [200, 10, 5_400];
   const specOf = (items: readonly number[]): object => ({
     defaultQueue: 'small',
@@ -193,12 +193,12 @@ test('a TaskQueue reports that its object store refuses the account, until the a
   await untilCondition(cluster.api, { ...queue, reason: 'Ready' });
 });
 
-test('a queue without largeValues enforces the size limits for Redis', async () => {
+test('a TaskQueue without `largeValues` enforces the size limits for values stored in Redis', async () => {
   const status = await space.run('refuses', { task: 'make_text', args: [2], queue: 'small' });
   expect(status.failures).toMatchObject([{ type: 'ResultTooLarge' }]);
 });
 
-test('a long list outlives its workers and its operator, and its parts are deleted with the Workflow', async () => {
+test('a list of results too long for a message survives worker and operator restarts, and its stored parts are deleted with the Workflow', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'arpeggio-deaths-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const each = { queue: 'small', args: [folder] };

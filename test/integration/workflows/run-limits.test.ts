@@ -40,7 +40,7 @@ const poll = <T>(read: () => Promise<T>) => expect.poll(read, { timeout: 60_000,
 const read = async (name: string) =>
   (await lab.cluster.api.expect('GET', lab.pathOf(name))) as Workflow & { readonly spec: WorkflowSpec };
 
-describe('a concurrency limit of runs', () => {
+describe('a limit on how many Workflows run at once', () => {
   const release = (name: string, tenant: string, more: object = {}) =>
     lab.space.create('Workflow', name, { template: { name: 'release', parameters: { tenant, gate: name } }, ...more });
   const gated = (gate: string, limit: object, more: object = {}) => ({ task: 'gate', args: [gate], limit, ...more });
@@ -51,11 +51,11 @@ describe('a concurrency limit of runs', () => {
     await kubectl(applying, template('release', spec));
   });
 
-  test('needs a name if the Workflow has no template', async () => {
+  test('must have a name if the Workflow does not use a WorkflowTemplate', async () => {
     expect(await kubectl.refused(applying, workflow('wrong', gated('a', {})))).toContain('limit.name is required');
   });
 
-  test('serves a key in order, through a restart, a data loss, a cancel, a deletion and a retry', async () => {
+  test('starts waiting runs with the same key in order, despite a restart, a Redis data loss, a cancel, a deletion and a retry', async () => {
     await release('z-first', 'acme');
     await lab.untilCalled('z-first');
     await operator.stop();
@@ -89,7 +89,7 @@ describe('a concurrency limit of runs', () => {
     await lab.untilState('y-cancelled', 'Succeeded');
   });
 
-  test('is not free until the tasks of a deleted holder have stopped, also if no operator saw the deletion', async () => {
+  test('admits the next run only when the tasks of a deleted run have stopped, also if no operator saw the deletion', async () => {
     const limit = { name: 'deleted' };
     const why = async (name: string) => (await plugin('why', name, ...here)).stdout;
     const message = async (name: string) => (await read(name)).status?.conditions?.[0]?.message;
@@ -118,7 +118,7 @@ describe('a concurrency limit of runs', () => {
     await lab.untilState('second', 'Succeeded', 20_000);
   });
 
-  test('does not skip a run that was created after the last task of the holder had returned', async () => {
+  test('with `overlap: Skip` does not skip a run that was created after the last task of the previous run had returned', async () => {
     const limit = { name: 'in-turn', overlap: 'Skip' };
     await lab.space.create('Workflow', 'returned', gated('returned', limit));
     await lab.untilCalled('returned');
@@ -131,7 +131,7 @@ describe('a concurrency limit of runs', () => {
     expect((await read('next-in-turn')).status?.state).toBe('Succeeded');
   });
 
-  test('skips a new run, or replaces the holder once its finally has ended, but not for an invalid run', async () => {
+  test("skips a new run with `overlap: Skip`, and with `Replace` starts a valid new run once the old run's `finally` tasks have ended", async () => {
     const [skip, replace] = ['Skip', 'Replace'].map((overlap) => ({ name: 'sync', overlap })) as [object, object];
     const last = { finally: [{ task: 'gate', immutable: true, args: ['old-finally'] }] };
     await lab.space.create('Workflow', 'old', gated('old', replace, last));
@@ -154,7 +154,7 @@ describe('a concurrency limit of runs', () => {
     expect([(await read('old')).status?.state, lab.calls('skipped')]).toEqual(['Cancelled', []]);
   });
 
-  test('is held while a template step waits for a signal, and such a run can be replaced', async () => {
+  test('still counts a run that waits for a signal inside a template, and lets a run with `overlap: Replace` cancel it', async () => {
     const wide = { map: { task: 'echo', range: 100_000 } };
     await kubectl(applying, template('approval', { chain: [{ wait: 'sign-off' }, wide] }));
     await lab.space.create('Workflow', 'asking', {
@@ -171,7 +171,7 @@ describe('a concurrency limit of runs', () => {
     expect((await read('asking')).status?.state).toBe('Cancelled');
   });
 
-  test('holds for sent canvases, in the order of their messages, and for the runs of a schedule', async () => {
+  test('also applies to canvases sent through the broker, in the order of their messages, and to the runs of a CronWorkflow', async () => {
     await lab.space.create('TaskQueue', 'limited', { canvases: { workflowAfter: '1h' } });
     const ids = ['c', 'b', 'a'].map((letter) => `${letter}${randomUUID().slice(1)}`);
     const messages = ids.map((id, at) => {

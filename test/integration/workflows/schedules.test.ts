@@ -45,7 +45,7 @@ async function runsOf(name: string): Promise<readonly Workflow[]> {
 /** It has no time during the test: its next one is half a year away. */
 const never = { every: '8760h', offset: `${Math.floor((Date.now() / 3_600_000 + 4_380) % 8_760)}h` };
 
-test('a schedule starts runs, skips those that overlap, and shows both in status, events and metrics', async () => {
+test('a CronWorkflow starts runs, skips those that would overlap, and shows both in its status, events and metrics', async () => {
   await create('CronWorkflow', 'busy', { every: '1s', overlap: 'Skip', workflow: { task: 'gate', args: ['busy'] } });
   await lab.untilCalled('busy');
   await expect.poll(() => lab.eventsOf('busy')).toContain('Warning Overlap');
@@ -60,7 +60,7 @@ test('a schedule starts runs, skips those that overlap, and shows both in status
   await lab.cluster.api.expect('DELETE', `${pathOf('CronWorkflow')}/busy`);
 });
 
-test('a schedule with Replace cancels the previous run, and the history limit deletes it', async () => {
+test('a CronWorkflow with the policy Replace cancels its previous run, which the history limit then deletes', async () => {
   const workflow = { task: 'gate', args: ['replaced'] };
   await create('CronWorkflow', 'fresh', { every: '2s', overlap: 'Replace', history: { failed: 1 }, workflow });
   await expect.poll(async () => (await statusOf('fresh')).started).toBeGreaterThanOrEqual(3);
@@ -71,7 +71,7 @@ test('a schedule with Replace cancels the previous run, and the history limit de
   lab.open('replaced');
 });
 
-test('a backfill waits for its template, and gives each run its times in the zone of the schedule', async () => {
+test("a CronWorkflow's backfill waits for a missing template, and gives each run its scheduled times in the CronWorkflow's time zone", async () => {
   const parameters = { day: { $schedule: 'time' }, since: { $schedule: 'previousTime' } };
   const backfill = { from: '2025-03-29T00:00:00Z', to: '2025-03-30T12:00:00Z' };
   const timing = { cron: ['30 2 29,30 3 *'], timeZone: 'Europe/Berlin' };
@@ -90,7 +90,7 @@ test('a backfill waits for its template, and gives each run its times in the zon
   ]);
 });
 
-test('a Workflow that a stalled operator creates for a scheduled time that is already handled is deleted, and its task does not run', async () => {
+test("a duplicate Workflow that a stalled operator creates for a CronWorkflow's past scheduled time is deleted, and its task does not run", async () => {
   const workflow = { task: 'fickle', args: ['double'] };
   await create('CronWorkflow', 'settled', { ...never, workflow });
   await expect.poll(() => statusOf('settled')).toMatchObject({ state: 'Scheduled' });
@@ -102,7 +102,7 @@ test('a Workflow that a stalled operator creates for a scheduled time that is al
   expect(lab.calls('double')).toEqual([]);
 });
 
-test('a run that the API server refuses waits, and begins when the cause is gone', async () => {
+test("a CronWorkflow's run that the API server refuses to create waits, and begins when the cause is gone", async () => {
   lab.open('refused');
   const spec = { every: '1s', overlap: 'Wait', workflow: { task: 'fickle', args: ['refused'] } };
   await create('CronWorkflow', 'refused', { ...spec, workflowLabels: { team: 'no label' } });
@@ -113,7 +113,7 @@ test('a run that the API server refuses waits, and begins when the cause is gone
   await lab.cluster.api.expect('DELETE', `${pathOf('CronWorkflow')}/refused`);
 });
 
-test('mistakes in a schedule are refused by the API server, or reported in the condition Ready', async () => {
+test('mistakes in a CronWorkflow are refused by the API server, or reported in its Ready condition', async () => {
   const workflow = { task: 'a' };
   for (const [spec, words] of [
     [{ workflow }, 'exactly one of cron and every'],

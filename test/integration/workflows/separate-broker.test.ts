@@ -50,46 +50,49 @@ const states = [
   { db: 2, what: 'read-only', command: 'REPLICAOF', enter: ['127.0.0.1', '1'], leave: ['NO', 'ONE'] },
 ] as const;
 
-test.each(states)('Workflows end while their broker is $what, and none of their tasks runs later', async (state) => {
-  const name = `apart-${state.what.replaceAll(' ', '-')}`;
-  const space = await openTestNamespace(cluster.api, name, results.connection(state.db), {
-    broker: broker.connection(state.db).broker,
-  });
-  const list = results.connection().keyPrefix + name;
-  const inBroker = (command: string, ...args: readonly string[]): Promise<unknown> =>
-    callRedis(broker.connection(state.db).broker, command, ...args);
-  await space.create('TaskQueue', name, { routes: ['*'] });
-  // A run that has begun has its connection open.
-  await space.create('Workflow', 'before', { task: 'before' });
-  await until('it is sent', 90_000, async () => (await inBroker('LLEN', list)) === 1);
-  await inBroker(state.command, ...state.enter);
+test.each(states)(
+  'Workflows can end while their broker (a server other than the result backend) is $what, and none of their tasks runs later',
+  async (state) => {
+    const name = `apart-${state.what.replaceAll(' ', '-')}`;
+    const space = await openTestNamespace(cluster.api, name, results.connection(state.db), {
+      broker: broker.connection(state.db).broker,
+    });
+    const list = results.connection().keyPrefix + name;
+    const inBroker = (command: string, ...args: readonly string[]): Promise<unknown> =>
+      callRedis(broker.connection(state.db).broker, command, ...args);
+    await space.create('TaskQueue', name, { routes: ['*'] });
+    // A run that has begun has its connection open.
+    await space.create('Workflow', 'before', { task: 'before' });
+    await until('it is sent', 90_000, async () => (await inBroker('LLEN', list)) === 1);
+    await inBroker(state.command, ...state.enter);
 
-  await space.create('Workflow', 'cancelled', { chain: [{ task: 'a' }, { task: 'b' }] });
-  await space.create('Workflow', 'late', { task: 'late', deadline: '3s' });
-  await space.create('Workflow', 'waited', { task: 'waited', waitLimit: '2s' });
-  const stuck = await untilStatus(
-    space,
-    'cancelled',
-    (status) => status.conditions?.[0]?.reason === 'ConnectionNotReady',
-  );
-  expect(stuck.conditions?.[0]?.message).toContain('are retried until the broker accepts them');
-  const path = objectPath('Workflow', name, 'cancelled');
-  const patched = await cluster.api.call('PATCH', path, { spec: { cancel: true } }, 'application/merge-patch+json');
-  expect(patched.status).toBe(200);
+    await space.create('Workflow', 'cancelled', { chain: [{ task: 'a' }, { task: 'b' }] });
+    await space.create('Workflow', 'late', { task: 'late', deadline: '3s' });
+    await space.create('Workflow', 'waited', { task: 'waited', waitLimit: '2s' });
+    const stuck = await untilStatus(
+      space,
+      'cancelled',
+      (status) => status.conditions?.[0]?.reason === 'ConnectionNotReady',
+    );
+    expect(stuck.conditions?.[0]?.message).toContain('are retried until the broker accepts them');
+    const path = objectPath('Workflow', name, 'cancelled');
+    const patched = await cluster.api.call('PATCH', path, { spec: { cancel: true } }, 'application/merge-patch+json');
+    expect(patched.status).toBe(200);
 
-  for (const [workflow, reason] of [
-    ['cancelled', 'Cancelled'],
-    ['late', 'DeadlineExceeded'],
-    ['waited', 'Failed'],
-  ] as const) {
-    const { conditions } = await untilStatus(space, workflow, ({ finishedAt }) => finishedAt !== undefined);
-    expect(conditions?.[0]).toMatchObject({ status: 'False', reason });
-  }
+    for (const [workflow, reason] of [
+      ['cancelled', 'Cancelled'],
+      ['late', 'DeadlineExceeded'],
+      ['waited', 'Failed'],
+    ] as const) {
+      const { conditions } = await untilStatus(space, workflow, ({ finishedAt }) => finishedAt !== undefined);
+      expect(conditions?.[0]).toMatchObject({ status: 'False', reason });
+    }
 
-  await inBroker(state.command, ...state.leave);
-  await space.create('Workflow', 'after', { task: 'after' });
-  await until('the next one is sent', 90_000, async () => Number(await inBroker('LLEN', list)) > 1);
-  const waiting = (await inBroker('LRANGE', list, '0', '-1')) as string[];
-  const tasks = waiting.map((text) => (JSON.parse(text) as { headers: { task: string } }).headers.task);
-  expect(tasks.toSorted()).toEqual(['after', 'before']);
-});
+    await inBroker(state.command, ...state.leave);
+    await space.create('Workflow', 'after', { task: 'after' });
+    await until('the next one is sent', 90_000, async () => Number(await inBroker('LLEN', list)) > 1);
+    const waiting = (await inBroker('LRANGE', list, '0', '-1')) as string[];
+    const tasks = waiting.map((text) => (JSON.parse(text) as { headers: { task: string } }).headers.task);
+    expect(tasks.toSorted()).toEqual(['after', 'before']);
+  },
+);

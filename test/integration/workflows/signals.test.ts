@@ -73,7 +73,7 @@ const outcomeOf = (sending: Promise<{ readonly outcome: string }>): Promise<stri
     (error: unknown) => (error instanceof SignalRefused ? `Refused: ${error.message}` : Promise.reject(error as Error)),
   );
 
-test('an early signal is kept, the first one wins, and wrong ones are refused at once', async () => {
+test('a signal sent before its `wait` step is due is kept, only the first signal counts, and invalid signals are refused at once', async () => {
   await lab.space.create('Workflow', 'early', { chain: [{ task: 'gate', args: ['early'] }, signOff] });
   expect(await signal('early', 'sign-off', 'true')).toMatch(/^0 .*kept until its step is due/);
   expect(await signal('early', 'sign-off', 'true')).toMatch(/^0 .*accepted before/);
@@ -87,7 +87,7 @@ test('an early signal is kept, the first one wins, and wrong ones are refused at
   expect(await outcomeOf(client.signal('early', 'sign-off', false))).toMatch(/^Refused/);
 });
 
-test('a signal for a run that waits for its limit is kept through a restart', async () => {
+test('a signal for a run that waits for its concurrency limit is kept through an operator restart', async () => {
   const spec = { chain: [{ task: 'echo' }, signOff, { wait: 'amount' }], limit: { name: 'one' } };
   await lab.space.create('Workflow', 'holder', { wait: 'model', type: 'string', limit: spec.limit });
   await lab.space.create('Workflow', 'queued', spec);
@@ -113,7 +113,7 @@ test('a signal for a run that waits for its limit is kept through a restart', as
   });
 });
 
-test('a signal is kept while the TaskQueue is missing, and visibly refused while the template is missing', async () => {
+test('a signal for a Workflow is kept while its TaskQueue is missing, and refused with an error while its template is missing', async () => {
   await lab.space.create('Workflow', 'homeless', { chain: [{ task: 'echo', queue: 'late' }, signOff] });
   await lab.space.create('Workflow', 'unknown', { chain: [{ template: { name: 'late' } }, signOff] });
   await Promise.all([lab.untilState('homeless', 'NoQueue'), lab.untilState('unknown', 'TemplateNotFound')]);
@@ -140,7 +140,7 @@ test('a signal is kept while the TaskQueue is missing, and visibly refused while
   await kubectl(['delete', 'taskqueues.arpeggio.dev', 'elsewhere', ...here]);
 });
 
-test('a redelivered signal counts only for the loop pass of its first delivery', async () => {
+test('a signal message that the broker redelivers is not applied again to the next iteration of a loop', async () => {
   await lab.space.create('Workflow', 'looping', { repeat: { body: signOff, maxTimes: 2 } });
   await lab.untilState('looping', 'WaitingForSignal');
   const [id, redis, listener] = [randomUUID(), redisClient(lab.redis.url), redisClient(lab.redis.url)];
@@ -168,7 +168,7 @@ test('a redelivered signal counts only for the loop pass of its first delivery',
   expect(await outcomeOf(client.signal('looping', 'sign-off', false))).toBe('Accepted');
 });
 
-test('the plugin lists and explains a waiting run, and can fail its step', async () => {
+test('the kubectl plugin lists and explains a run that waits for a signal, and can fail its `wait` step', async () => {
   await lab.space.create('Workflow', 'doubtful', { ...signOff, waitLimit: '48h' });
   await lab.untilState('doubtful', 'WaitingForSignal');
   expect((await plugin('get', '--waiting', ...here)).stdout).toMatch(
@@ -185,7 +185,7 @@ test('the plugin lists and explains a waiting run, and can fail its step', async
   expect(signals).toMatchObject([{ rejected: true }]);
 });
 
-test('of signals that race a timeout or a cancel, exactly those that were accepted count', async () => {
+test('when signals race a timeout or a cancel, a signal takes effect exactly if its sender was told that it was accepted', async () => {
   const races = [0, 1, 2, 3].flatMap((at) => [`timeout-${at}`, `cancel-${at}`]);
   await Promise.all(
     races.map(async (name, at) => {
@@ -205,7 +205,7 @@ test('of signals that race a timeout or a cancel, exactly those that were accept
   );
 });
 
-test('earlier results survive a wait during which all expiring keys of the run expire', async () => {
+test("the results of earlier steps survive a `wait` step that outlasts the TTL of the run's Redis keys", async () => {
   const model = { task: 'echo', args: ['weights'], name: 'model' };
   const publish = { task: 'echo', immutable: true, args: [{ $result: 'model' }] };
   await lab.space.create('Workflow', 'lasting', { chain: [model, signOff, publish] });
@@ -224,7 +224,7 @@ test('earlier results survive a wait during which all expiring keys of the run e
   expect([JSON.stringify(result), lost]).toEqual([expect.stringContaining('weights'), undefined]);
 });
 
-test('only users with the permission and the group can approve, and the past run records who did', async () => {
+test("only users with the RBAC permission and the required group can approve a `wait` step, and the run's history records who did", async () => {
   await lab.space.create('Workflow', 'release', { ...signOff, groups: ['release-managers'] });
   const approving = ['release', 'sign-off', 'true', '--note', 'metrics fine'];
   const manager = '--as-group=release-managers';
@@ -249,7 +249,7 @@ test('only users with the permission and the group can approve, and the past run
   ]);
 });
 
-test('the signal of a step is attributed to its Workflow, whatever sender it names', async () => {
+test("a signal that a Workflow's step sends is attributed to that Workflow, whatever sender the step names", async () => {
   await lab.space.create('Workflow', 'unguarded', signOff);
   const step = { task: 'arpeggio.signal', queue: 'workflows', args: ['unguarded', 'sign-off', true] };
   await lab.space.create('Workflow', 'sending', { ...step, kwargs: { sender: 'ann' } });
@@ -258,7 +258,7 @@ test('the signal of a step is attributed to its Workflow, whatever sender it nam
   await lab.untilState('sending', 'Succeeded');
 });
 
-test('the role arpeggio-run starts a template, but has no access to Secrets, pods or signals', async () => {
+test('the RBAC role `arpeggio-run` can start a WorkflowTemplate, but has no access to Secrets, pods or signals', async () => {
   await lab.space.create('WorkflowTemplate', 'greet', { task: 'echo' });
   expect(await plugin('submit', 'greet', '--wait', '--as=bo', ...here)).toMatchObject({ code: 0 });
   const rules = await kubectl(['auth', 'can-i', '--list', '--as=bo', ...here]);
@@ -266,7 +266,7 @@ test('the role arpeggio-run starts a template, but has no access to Secrets, pod
   expect(rules).not.toMatch(/secrets|pods|signals|patch|update/);
 });
 
-test('retry warns of a finally that has run, and --setup restarts its element with a new approval', async () => {
+test("`kubectl arpeggio retry` warns if a chain's `finally` cleanup has already run, and with `--setup` restarts the chain from its first step", async () => {
   await lab.space.create('Workflow', 'batch', {
     chain: [{ chain: [signOff, { wait: 'job', waitLimit: '1ms' }], finally: [{ task: 'echo' }] }],
   });
@@ -279,7 +279,7 @@ test('retry warns of a finally that has run, and --setup restarts its element wi
   await lab.delete('batch');
 });
 
-test('the dashboard shows waiting runs and the passes of a loop, and sends signals as its user', async () => {
+test('the dashboard shows runs that wait for a signal and the iterations of a loop, and sends signals as the logged-in user', async () => {
   const body = { chain: [{ task: 'echo', args: ['draft'], immutable: true }, signOff] };
   const review = { name: 'review', repeat: { body, until: 'result', maxTimes: 5 } };
   await lab.space.create('Workflow', 'article', {
@@ -344,7 +344,7 @@ test('the dashboard shows waiting runs and the passes of a loop, and sends signa
   await page.getByText('2 failed', { exact: true }).waitFor();
 });
 
-test('why shows the last result of a repeat that has run out of passes', async () => {
+test('`kubectl arpeggio why` shows the last result of a `repeat` loop that has used up its iterations', async () => {
   const body = {
     chain: [
       { task: 'echo', args: [7], immutable: true },

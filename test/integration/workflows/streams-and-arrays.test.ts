@@ -72,13 +72,13 @@ const binary = { binary: true };
 const stream = { stream: true };
 
 describe.each(['numpy', 'old', 'typescript', 'process'] as const)(
-  'a list that is too large for a message, in the pool %s',
+  'a list that is too large for a message, on the workers of the pool %s,',
   (place) => {
     test.each([
       { of: 'single results', map: task('pad', place) },
       { of: 'chunks', map: task('pad', place, { chunk: 3 }) },
       { of: 'batches', map: task('pad_all', place, { batch: 3 }) },
-    ])('arrives whole and in order when it consists of $of, as a list and item by item', async ({ map }) => {
+    ])('arrives whole and in order when it consists of $of, both as a list and as an iterator', async ({ map }) => {
       const readers = { group: [task('show', place), task('show', place, stream)] };
       const got = await endOf(place, { map: { ...map, range: 20 } }, readers);
       expect(got).toEqual([[numbers(20)], [{ iterator: numbers(20) }]]);
@@ -86,38 +86,44 @@ describe.each(['numpy', 'old', 'typescript', 'process'] as const)(
   },
 );
 
-describe.each(['numpy', 'old', 'typescript', 'laptop'] as const)('streams and binary values in %s', (place) => {
-  test('stream makes iterators of short lists from other steps, and of nothing else', async () => {
-    const first = task('show', place, { name: 'first', args: [1, [2]] });
-    const own = { args: [[3], { $result: 'first' }, [{ $result: 'first' }]], kwargs: { named: { $result: 'first' } } };
-    const iterator = { iterator: [1, [2]] };
-    const got = await endOf(place, first, task('show', place, { ...stream, ...own }));
-    expect(got).toEqual([iterator, [3], iterator, [[1, [2]]], { named: iterator }]);
-    expect(await endOf(place, task('pad', place, { args: [1] }), task('show', place, stream))).toEqual(['1']);
-  });
+describe.each(['numpy', 'old', 'typescript', 'laptop'] as const)(
+  'the step options `stream` and `binary` on the workers of the pool %s',
+  (place) => {
+    test('`stream` turns lists that come from other steps into iterators, even short lists, and leaves other arguments as they are', async () => {
+      const first = task('show', place, { name: 'first', args: [1, [2]] });
+      const own = {
+        args: [[3], { $result: 'first' }, [{ $result: 'first' }]],
+        kwargs: { named: { $result: 'first' } },
+      };
+      const iterator = { iterator: [1, [2]] };
+      const got = await endOf(place, first, task('show', place, { ...stream, ...own }));
+      expect(got).toEqual([iterator, [3], iterator, [[1, [2]]], { named: iterator }]);
+      expect(await endOf(place, task('pad', place, { args: [1] }), task('show', place, stream))).toEqual(['1']);
+    });
 
-  test('the bytes of a chunk travel in binary, and a further map gets one item each', async () => {
-    const maps = [task('raw', place, { ...binary, range: 3, chunk: 2 }), task('show', place, { chunk: 2 })];
-    expect(await endOf(place, ...maps.map((map) => ({ map })))).toEqual([['bytes 00'], ['bytes 01'], ['bytes 02']]);
-  });
+    test('bytes that a chunked map returns are passed in binary, and the next map gets them item by item', async () => {
+      const maps = [task('raw', place, { ...binary, range: 3, chunk: 2 }), task('show', place, { chunk: 2 })];
+      expect(await endOf(place, ...maps.map((map) => ({ map })))).toEqual([['bytes 00'], ['bytes 01'], ['bytes 02']]);
+    });
 
-  test('a condition reads the metrics beside a model, and the next step still gets the model', async () => {
-    const gated = (when: string) =>
-      endOf(
-        place,
-        task('trained', place, { ...binary, name: 'fit', args: [0.75] }),
-        task('show', place, { when, immutable: true, args: [{ $result: 'fit.model' }] }),
-      );
-    const model = place === 'old' ? 'bytes 77656967687473' : 'float32 [1,2]';
-    expect(await gated('result.accuracy > 0.5')).toEqual([model]);
-    expect(JSON.stringify(await gated('size(result.losses) > 0'))).toContain('is only in the value store');
-  });
+    test('a `when` condition can read a small field of a binary result, and the next step still gets the binary field', async () => {
+      const gated = (when: string) =>
+        endOf(
+          place,
+          task('trained', place, { ...binary, name: 'fit', args: [0.75] }),
+          task('show', place, { when, immutable: true, args: [{ $result: 'fit.model' }] }),
+        );
+      const model = place === 'old' ? 'bytes 77656967687473' : 'float32 [1,2]';
+      expect(await gated('result.accuracy > 0.5')).toEqual([model]);
+      expect(JSON.stringify(await gated('size(result.losses) > 0'))).toContain('is only in the value store');
+    });
 
-  test('a binary batch with too few rows fails', async () => {
-    const got = await endOf(place, { map: task('too_few', place, { ...binary, range: 3, batch: 3 }) });
-    expect(JSON.stringify(got)).toContain('the task received 3 items and returned a list of 2');
-  });
-});
+    test('a batch task fails if the array that it returns has too few rows', async () => {
+      const got = await endOf(place, { map: task('too_few', place, { ...binary, range: 3, batch: 3 }) });
+      expect(JSON.stringify(got)).toContain('the task received 3 items and returned a list of 2');
+    });
+  },
+);
 
 test.each([
   { from: 'numpy', to: 'numpy', want: rows },
@@ -127,20 +133,26 @@ test.each([
   { from: 'process', to: 'process', want: rows },
   { from: 'laptop', to: 'laptop', want: rows },
   { from: 'numpy', to: 'old', want: [0, 1, 2].map((at) => [at, at + 0.5]) },
-] as const)('the items of batches that return arrays in $from are their rows in $to', async ({ from, to, want }) => {
-  const map = task('embed', from, { ...binary, range: 3, batch: 2 });
-  const got = await endOf(from, { map }, { group: [task('show', to), task('show', to, stream)] });
-  expect(got).toEqual([[want], [{ iterator: want }]]);
-});
+] as const)(
+  'arrays that batch tasks return in the pool $from reach the pool $to as one row for each item',
+  async ({ from, to, want }) => {
+    const map = task('embed', from, { ...binary, range: 3, batch: 2 });
+    const got = await endOf(from, { map }, { group: [task('show', to), task('show', to, stream)] });
+    expect(got).toEqual([[want], [{ iterator: want }]]);
+  },
+);
 
-test('megabytes of bytes leave a task process and reach another unchanged', async () => {
+test("megabytes of binary data pass unchanged from one task's process to another's", async () => {
   const map = task('megabyte', 'process', { ...binary, over: [1, 2, 3] });
   expect(await endOf('process', { map }, task('byte_sums', 'process', stream))).toEqual([1e6, 2e6, 3e6]);
 });
 
-test.each(['numpy', 'laptop'] as const)('every kind of array keeps its type on a round trip in %s', async (place) => {
-  expect(await endOf(place, task('all_kinds', place, binary), task('differences', place))).toEqual([]);
-});
+test.each(['numpy', 'laptop'] as const)(
+  'every kind of array keeps its type when it is passed from one task to the next in the pool %s',
+  async (place) => {
+    expect(await endOf(place, task('all_kinds', place, binary), task('differences', place))).toEqual([]);
+  },
+);
 
 const matrix = [
   [1, 2],
@@ -155,7 +167,7 @@ test.each([
   expect(got).toEqual([{ ...want, mask: [true, false], raw: 'bytes 00ff', score: 0.5 }]);
 });
 
-test('a result without arrays travels as JSON in spite of binary', async () => {
+test('a result without arrays is passed as JSON even if its step sets `binary`', async () => {
   expect(await endOf('numpy', task('make', 'numpy', { ...binary, args: ['number'] }))).toEqual([0.5, 2]);
 });
 
@@ -166,51 +178,57 @@ test.each([
   { kind: 'dates', from: 'numpy', to: 'old', says: /ValueUnavailable.*M8.*add numpy to the image/ },
   { kind: 'shared', from: 'storeless', to: 'numpy', says: /ValueNotStored.*add the values key/ },
 ] as const)(
-  'an array of the kind $kind from $from to $to fails with a specific error',
+  'passing an unsupported array ($kind) from the pool $from to the pool $to fails with an error that explains why',
   async ({ kind, from, to, says }) => {
     const got = await endOf(from, task('make', from, { ...binary, args: [kind] }), task('show', to));
     expect(JSON.stringify(got)).toMatch(says);
   },
 );
 
-describe.each(['numpy', 'old', 'laptop'] as const)('a Celery task in %s', (place) => {
-  test('that retries with headers of its own gets its items again from the first', async () => {
-    const map = task('raw', place, { ...binary, range: 2 });
-    const got = await endOf(place, { map }, task('show_again', place, stream));
-    expect(got).toEqual([{ iterator: ['bytes 00', 'bytes 01'] }]);
-  });
+describe.each(['numpy', 'old', 'laptop'] as const)(
+  'a Celery task with `stream` or `binary` in the pool %s',
+  (place) => {
+    test('that retries with headers of its own gets its streamed list again from the first item', async () => {
+      const map = task('raw', place, { ...binary, range: 2 });
+      const got = await endOf(place, { map }, task('show_again', place, stream));
+      expect(got).toEqual([{ iterator: ['bytes 00', 'bytes 01'] }]);
+    });
 
-  const all = { iterator: numbers(12) };
-  test.each([
-    { how: 'retry', want: [all] },
-    { how: 'retry by name', want: [all] },
-    { how: 'replace', want: [all] },
-    { how: 'replace by a chain', want: [[all], all] },
-    { how: 'replace by a chord', want: [[[0, all]], all] },
-  ])('passes its whole stream on in a $how', async ({ how, want }) => {
-    const map = task('pad', place, { range: 12 });
-    expect(await endOf(place, { map }, task('pass_on', place, { ...stream, args: [how] }))).toEqual(want);
-  });
+    const all = { iterator: numbers(12) };
+    test.each([
+      { how: 'retry', want: [all] },
+      { how: 'retry by name', want: [all] },
+      { how: 'replace', want: [all] },
+      { how: 'replace by a chain', want: [[all], all] },
+      { how: 'replace by a chord', want: [[[0, all]], all] },
+    ])('passes its whole streamed list on when it does a $how', async ({ how, want }) => {
+      const map = task('pad', place, { range: 12 });
+      expect(await endOf(place, { map }, task('pass_on', place, { ...stream, args: [how] }))).toEqual(want);
+    });
 
-  test('that returns its stream returns the whole list', async () => {
-    const returning = task('pass_on', place, { ...stream, args: ['return'] });
-    const got = await endOf(place, { map: task('pad', place, { range: 5 }) }, returning, task('show', place));
-    expect(got).toEqual([numbers(5)]);
-  });
+    test('that returns its input iterator has the whole list as its result', async () => {
+      const returning = task('pass_on', place, { ...stream, args: ['return'] });
+      const got = await endOf(place, { map: task('pad', place, { range: 5 }) }, returning, task('show', place));
+      expect(got).toEqual([numbers(5)]);
+    });
 
-  test('that replaces itself passes binary on', async () => {
-    const got = await endOf(place, task('handed_over', place, { ...binary, args: [1] }));
-    expect(got).toHaveProperty(['arpeggio.dev/value']);
-  });
-});
+    test('that replaces itself passes the `binary` option on to its replacement', async () => {
+      const got = await endOf(place, task('handed_over', place, { ...binary, args: [1] }));
+      expect(got).toHaveProperty(['arpeggio.dev/value']);
+    });
+  },
+);
 
-test.each(['replace', 'replace by a chain'])('a stream reaches TypeScript in a %s', async (how) => {
-  const passing = task('pass_on', 'numpy', { ...stream, args: [how, 'typescript'] });
-  const got = await endOf('numpy', { map: task('pad', 'numpy', { range: 12 }) }, passing);
-  expect((got as unknown[]).at(-1)).toEqual({ iterator: numbers(12) });
-});
+test.each(['replace', 'replace by a chain'])(
+  "a Celery task's streamed list reaches a TypeScript task as an iterator after a %s",
+  async (how) => {
+    const passing = task('pass_on', 'numpy', { ...stream, args: [how, 'typescript'] });
+    const got = await endOf('numpy', { map: task('pad', 'numpy', { range: 12 }) }, passing);
+    expect((got as unknown[]).at(-1)).toEqual({ iterator: numbers(12) });
+  },
+);
 
-test('a TypeScript task that retries gets its items again from the first', async () => {
+test('a TypeScript task that retries gets its streamed list again from the first item', async () => {
   const map = task('pad', 'typescript', { range: 12 });
   const got = await endOf('typescript', { map }, task('show_again', 'typescript', stream));
   expect(got).toEqual([{ iterator: numbers(12) }]);

@@ -57,7 +57,7 @@ const echoing = (name: string, version = 1, more: object = {}) =>
     ...more,
   });
 
-describe('kubectl apply', () => {
+describe('`kubectl apply`', () => {
   const withParameter = (parameter: object) => ({ parameters: [{ name: 'v', ...parameter }], task: 'echo' });
 
   const losingNull = { chain: [{ template: { name: 'a', parameters: { v: { a: null } } } }] };
@@ -74,11 +74,11 @@ describe('kubectl apply', () => {
     ],
     [{ chain: [{ task: 'echo', quue: 'a' }] }, 'unknown field'],
     [{ task: 'echo', chain: [] }, 'give exactly one of'],
-  ])('refuses the template %j', async (spec, says) => {
+  ])('refuses an invalid WorkflowTemplate: %j', async (spec, says) => {
     expect(await kubectl.refused(applying, template('wrong', spec))).toContain(says);
   });
 
-  test('accepts a template with a default of every type', async () => {
+  test('accepts a WorkflowTemplate with a parameter default of every type', async () => {
     const defaults = { string: '', integer: 2, number: 1, boolean: false, array: [1], object: { a: 1 } };
     const parameters = Object.entries(defaults).map(([type, value]) => {
       return { name: type, type, default: value, enum: [value] };
@@ -94,11 +94,11 @@ describe('kubectl apply', () => {
       { template: { name: 'a', parameters: { v: { a: null } } } },
       'tasks would not receive the null values in template.parameters',
     ],
-  ])('refuses the Workflow %j', async (spec, says) => {
+  ])('refuses a Workflow that uses a template incorrectly: %j', async (spec, says) => {
     expect(await kubectl.refused(applying, workflow('wrong', spec))).toContain(says);
   });
 
-  test('leaves a deeper mistake to the operator, which shows it on the template and on its Workflow', async () => {
+  test('accepts a template with a mistake that the schema cannot detect, which the operator then reports on the template and its Workflow', async () => {
     await kubectl(applying, template('typo', { task: 'echo', args: [use('rose')] }));
     await poll(() => kubectl(['get', 'awft', 'typo', '-o', 'wide', ...here])).toMatch(
       /Invalid .*spec.args: uses "rose"/,
@@ -108,8 +108,8 @@ describe('kubectl apply', () => {
   });
 });
 
-describe('a Workflow with spec.template', () => {
-  test('waits for its template, runs it, and can be applied again, but not changed', async () => {
+describe('a Workflow that names a WorkflowTemplate in `spec.template`', () => {
+  test('waits until the template exists and then runs it, and can be applied again but not changed', async () => {
     const early = workflow('early', { template: { name: 'late', parameters: { rows: 240 } } });
     await kubectl(applying, early);
     await lab.untilState('early', 'TemplateNotFound');
@@ -121,14 +121,14 @@ describe('a Workflow with spec.template', () => {
     await expect(lab.patch('early', { template: { resolved: null }, task: null })).rejects.toThrow('spec is immutable');
   });
 
-  test('can be cancelled while it waits', async () => {
+  test('can be cancelled while it waits for the template', async () => {
     await lab.space.create('Workflow', 'orphan', { template: { name: 'never' } });
     await lab.untilState('orphan', 'TemplateNotFound');
     await lab.patch('orphan', { cancel: true });
     await lab.untilState('orphan', 'Cancelled');
   });
 
-  test('keeps its template through a change, a new leader, a loss of data, a retry and a restore', async () => {
+  test('keeps its copy of the template despite an edit of the template, an operator restart, a Redis data loss, a retry and a restore', async () => {
     const steps = (version: number) => [
       { task: 'gate', args: ['kept-1'] },
       { task: 'fickle', args: ['kept-2'] },
@@ -162,12 +162,12 @@ describe('a Workflow with spec.template', () => {
   });
 });
 
-describe('kubectl arpeggio submit', () => {
+describe('`kubectl arpeggio submit`', () => {
   beforeAll(async () => {
     await kubectl(applying, echoing('train'));
   });
 
-  test('runs a template by its name', async () => {
+  test('runs a WorkflowTemplate given by name', async () => {
     const { code, stdout } = await plugin('submit', 'train', '-p', 'rows=240', '--wait', ...here);
     expect([code, stdout]).toEqual([0, expect.stringMatching(/^train-\w{5} submitted/)]);
     expect((await read(stdout.split(' ')[0] ?? '')).status?.result).toEqual([1, 240]);
@@ -176,13 +176,13 @@ describe('kubectl arpeggio submit', () => {
   test.each([
     [['train', '-p', 'rows=many'], 'WorkflowTemplate train: parameter rows=many must be an integer, but is text'],
     [['trian'], 'there is no WorkflowTemplate trian in namespace templates; did you mean train?'],
-  ])('creates no Workflow for %j', async (words, says) => {
+  ])('reports an error and creates no Workflow for the wrong arguments %j', async (words, says) => {
     const { code, stderr } = await plugin('submit', ...words, '--name', 'refused', ...here);
     expect([code, stderr]).toEqual([2, `error: ${says}\n`]);
     expect(await lab.isThere('refused')).toBe(false);
   });
 
-  test("runs the template of a file, not the cluster's", async () => {
+  test('runs the WorkflowTemplate in a given file, not the version in the cluster', async () => {
     const file = join(REPOSITORY, 'examples', 'ml-pipeline', 'template.yaml');
     const { stdout } = await plugin('submit', file, '-p', 'rows=80', '-o', 'json', ...here);
     const { spec, metadata } = JSON.parse(stdout) as Awaited<ReturnType<typeof read>>;
@@ -191,7 +191,7 @@ describe('kubectl arpeggio submit', () => {
   });
 });
 
-describe('arpeggio.run with the name of a template', () => {
+describe('calling the built-in task `arpeggio.run` with the name of a WorkflowTemplate', () => {
   beforeAll(async () => {
     await lab.space.create('TaskQueue', 'workflows', { canvases: { workflowAfter: '1h' } });
     await kubectl(applying, echoing('called', 1, { ttlAfterFinished: '2h' }));
@@ -209,7 +209,7 @@ describe('arpeggio.run with the name of a template', () => {
     return { id, end: JSON.parse(await stored()) };
   }
 
-  test('gives the result under the id of the message', async () => {
+  test("stores the Workflow's result under the task id of the call", async () => {
     const { id, end } = await call('called', { parameters: { rows: 3 }, max_parallel: 2 });
     expect(end).toMatchObject({ status: 'SUCCESS', result: [1, 3] });
     expect((await read(`canvas-${id}`)).spec).toMatchObject({ maxParallel: 2, ttlAfterFinished: '2h' });
@@ -220,20 +220,23 @@ describe('arpeggio.run with the name of a template', () => {
     ['Not a name', {}, 'spec.template.name: is not a valid object name'],
     ['called', { parameters: { rows: '3' } }, 'rows: must be an integer, but is text'],
     ['called', { rows: 3 }, 'besides the template, it accepts parameters'],
-  ])('fails at once for %s with %j', async (name, kwargs, says) => {
-    const result = { exc_type: 'CanvasError', exc_message: [expect.stringContaining(says) as string] };
-    expect((await call(name, kwargs)).end).toMatchObject({ status: 'FAILURE', result });
-  });
+  ])(
+    'fails at once with an explanation for a wrong name or wrong arguments: %s with %j',
+    async (name, kwargs, says) => {
+      const result = { exc_type: 'CanvasError', exc_message: [expect.stringContaining(says) as string] };
+      expect((await call(name, kwargs)).end).toMatchObject({ status: 'FAILURE', result });
+    },
+  );
 });
 
-describe('a template as a step', () => {
+describe('a Workflow that uses WorkflowTemplates as steps', () => {
   const step = (name: string, parameters: object = {}) => ({ template: { name, parameters } });
   const readyOf = (name: string) => kubectl(['get', 'awft', name, '-o', 'wide', ...here]);
   const spec = { chain: [{ name: 'three', task: 'echo', args: [3] }, step('middle', { rows: { $result: 'three' } })] };
   const middle = { parameters: [{ name: 'rows', type: 'array' }], group: [step('leaf', { rows: use('rows') })] };
   const leaf = (version: number) => echoing('leaf', version, { parameters: middle.parameters, immutable: true });
 
-  test('waits for all templates, is copied once, and leaves the file as it was applied', async () => {
+  test('waits until all nested templates exist, copies them once, and can be applied again unchanged', async () => {
     await kubectl(applying, template('middle', middle));
     await poll(() => readyOf('middle')).toMatch(/TemplateNotFound .*no WorkflowTemplate leaf/);
     await kubectl(applying, workflow('nested', spec));
@@ -257,7 +260,7 @@ describe('a template as a step', () => {
     expect((await plugin('get', 'nested', ...here)).stdout).toContain('template leaf');
   });
 
-  test('is resubmitted with the current templates, and runs from a schedule and inside a template with a limit', async () => {
+  test('uses the current templates when it is resubmitted, and also runs from a CronWorkflow and inside another template', async () => {
     await kubectl(applying, leaf(2));
     await plugin('resubmit', 'nested', '--name', 'nested-again', ...here);
     expect((await lab.untilState('nested-again', 'Succeeded')).result).toEqual([[2, [3]]]);
@@ -270,7 +273,7 @@ describe('a template as a step', () => {
     await kubectl(['delete', 'cronworkflows.arpeggio.dev', 'nested', ...here]);
   });
 
-  test('shows a cycle on each of its templates, and on a run', async () => {
+  test('reports a cycle among the templates, as does each template in the cycle', async () => {
     await kubectl(applying, template('ping', { chain: [step('pong')] }));
     await kubectl(applying, template('pong', { chain: [step('ping')] }));
     await poll(() => readyOf('ping')).toMatch(/Invalid .*ping → pong → ping/);
@@ -279,7 +282,7 @@ describe('a template as a step', () => {
   });
 });
 
-test('the form of the dashboard checks the values, starts a run, and shows it', async () => {
+test("the dashboard's form for a WorkflowTemplate validates the parameters, starts a run, and shows that run", async () => {
   const parameters = [
     { name: 'rows', type: 'integer', description: '<b>How many</b>' },
     { name: 'model', type: 'string', default: 'small', enum: ['small', 'large'] },
@@ -326,7 +329,7 @@ test('the form of the dashboard checks the values, starts a run, and shows it', 
   await page.getByRole('region', { name: 'Graph' }).getByText('template leaf').waitFor();
 });
 
-test("the operator's cache of an optional kind without a CRD is synced and empty, and names the remedy", async () => {
+test('the operator continues without an optional resource kind whose CRD is missing, and says which CRD to apply', async () => {
   const client = new KubeClient(credentialsIn(lab.cluster.kubeconfigPath));
   const scope = { resource: { ...resources.workflowTemplates, plural: 'absentkinds', kind: 'AbsentKind' } };
   const warned: string[] = [];
@@ -343,7 +346,7 @@ test("the operator's cache of an optional kind without a CRD is synced and empty
   expect([reflector.size, warned]).toEqual([0, ['a Kubernetes resource is unavailable; continuing without it']]);
 });
 
-test('an operator that may not read templates serves other Workflows, reports the problem, and recovers without a restart', async () => {
+test('an operator without permission to read WorkflowTemplates runs other Workflows, reports the problem, and recovers without a restart', async () => {
   const setResources = (...plurals: string[]) => {
     const patch = JSON.stringify([{ op: 'replace', path: '/rules/0/resources', value: plurals }]);
     return kubectl(['patch', 'clusterrole', 'arpeggio-operator', '--type=json', '-p', patch]);

@@ -21,7 +21,7 @@ const waiting = (queue: string, count: number): Promise<void> =>
   until(`${count} messages wait in ${queue}`, 60_000, async () => (await lab.brokerKeys.llen(queue)) === count);
 
 describe('suspending a Workflow', () => {
-  test('sends no more tasks until it is resumed, and lets sent tasks continue', async () => {
+  test('stops further tasks from being sent until the Workflow is resumed, and lets sent tasks continue', async () => {
     await lab.space.create('Workflow', 'held', { chain: [gate('held-1'), gate('held-2')] });
     await lab.untilCalled('held-1');
     await lab.patch('held', { suspend: true });
@@ -37,7 +37,7 @@ describe('suspending a Workflow', () => {
     await lab.untilEvents('held', ['Normal Resumed', 'Normal SuspendRequested']);
   });
 
-  test('at its creation holds all its tasks, also across a change of leader', async () => {
+  test('at its creation holds back all its tasks, also across a change of the leading operator', async () => {
     await lab.space.create('Workflow', 'born', { task: 'add', args: [1, 2], queue: 'nobody', suspend: true });
     await lab.untilState('born', 'Suspended');
     await operator.stop();
@@ -52,7 +52,7 @@ describe('suspending a Workflow', () => {
 });
 
 describe('cancelling a Workflow', () => {
-  test('withdraws waiting tasks, stops running ones, calls errbacks and finally, and keeps successful results', async () => {
+  test('removes its queued tasks, stops running ones, runs errbacks and `finally` tasks, and keeps successful results', async () => {
     await lab.space.create('Workflow', 'stopped', {
       chain: [
         { task: 'add', args: [1] },
@@ -101,7 +101,7 @@ describe('cancelling a Workflow', () => {
 });
 
 describe('the deadline of a Workflow', () => {
-  test('ends a run that takes longer, and can be extended while the run is live', async () => {
+  test('ends a run that takes longer, and can be extended while the run is in progress', async () => {
     await lab.space.create('Workflow', 'late', { task: 'add', args: [1], queue: 'nobody', deadline: '1h' });
     await waiting('nobody', 1);
     await lab.patch('late', { deadline: '2s' });
@@ -112,8 +112,8 @@ describe('the deadline of a Workflow', () => {
   });
 });
 
-describe('retryFailed', () => {
-  test('reruns the failed tasks and the steps after them in a new round', async () => {
+describe('retrying a Workflow with `retryFailed`', () => {
+  test('runs the failed tasks again, and then the steps after them', async () => {
     await lab.space.create('Workflow', 'again', {
       chain: [gate('again-1'), { task: 'fickle', args: ['again-2'], immutable: true }, gate('again-3')],
       finally: [{ task: 'fickle', args: ['again-4'], immutable: true }],
@@ -147,7 +147,7 @@ describe('retryFailed', () => {
     expect(await lab.untilState('reopened', 'Succeeded')).toMatchObject({ round: 1, retried: 7 });
   });
 
-  test('is required to undo a cancel, and works under a new operator', async () => {
+  test('is the only way to undo a cancel, and works after an operator restart', async () => {
     const spec = { chain: [gate('taken-1'), { task: 'add', args: [5], immutable: true }] };
     await lab.space.create('Workflow', 'taken', spec);
     await lab.untilCalled('taken-1');
@@ -161,7 +161,7 @@ describe('retryFailed', () => {
     expect(await lab.untilState('taken', 'Succeeded')).toMatchObject({ result: 5, round: 1 });
   });
 
-  test('continues from the status when Redis no longer has a run that ended long ago', async () => {
+  test("continues from the Workflow's status when Redis no longer has a run that ended long ago", async () => {
     const fickle = { task: 'fickle', args: ['old-2'], immutable: true };
     await lab.space.create('Workflow', 'old', { chain: [gate('old-1'), fickle, gate('old-3')] });
     lab.open('old-1');
@@ -174,7 +174,7 @@ describe('retryFailed', () => {
     expect(['old-1', 'old-2', 'old-3'].map((name) => lab.calls(name).length)).toEqual([1, 2, 1]);
   });
 
-  test('starts no round for a run that stays cancelled and reports that, and the TTL still deletes the run', async () => {
+  test('is refused with an event while `cancel` is still set, and the TTL still deletes the Workflow', async () => {
     await lab.space.create('Workflow', 'still', { task: 'add', args: [1], queue: 'nobody' });
     await waiting('nobody', 1);
     // Asked for while it ran, before anybody thought of a cancel.
@@ -191,7 +191,7 @@ describe('retryFailed', () => {
     await until('it is deleted', 60_000, async () => !(await lab.isThere('still')));
   });
 
-  test('says what to set when the deadline leaves no time for another round', async () => {
+  test('says what to set when the deadline leaves no time for the retry', async () => {
     await lab.space.create('Workflow', 'brief', { task: 'add', args: [1], queue: 'nobody', deadline: '1h' });
     await waiting('nobody', 1);
     await lab.patch('brief', { deadline: '1s' });
@@ -221,7 +221,7 @@ describe('retryFailed', () => {
 });
 
 describe('in a running Workflow', () => {
-  test('maxParallel holds the other tasks back, and the status counts them', async () => {
+  test('`maxParallel` holds back tasks beyond the limit, and the status counts the held tasks', async () => {
     const names = ['p1', 'p2', 'p3', 'p4', 'p5'];
     await lab.space.create('Workflow', 'narrow', { group: names.map((name) => gate(name)), maxParallel: 2 });
     await lab.untilCalled('p2');
@@ -248,7 +248,7 @@ describe('in a running Workflow', () => {
     await lab.untilState('urgent', 'Cancelled');
   });
 
-  test('only the state and the numbers from update_state reach the status', async () => {
+  test('the status shows the state and progress numbers that a task reports with `update_state`, but no other data from it', async () => {
     await lab.space.create('Workflow', 'telling', { task: 'reporting', args: ['telling'] });
     await lab.untilCalled('telling');
     const status = await lab.untilStatus('telling', ({ steps }) => steps?.[0]?.report !== undefined);
@@ -262,7 +262,7 @@ describe('in a running Workflow', () => {
     expect(ended).not.toHaveProperty('detailedProgress');
   });
 
-  test('a failed member of a map is reported with its index and where it ran, or when it is retried', async () => {
+  test('the status reports a failed item of a map with its index and worker, or with the time of its next retry', async () => {
     for (const name of ['member-0', 'member-2']) lab.open(name);
     const map = { task: 'fickle', over: ['member-0', 'member-1', 'member-2'] };
     await lab.space.create('Workflow', 'patient', { map: { ...map, retry: { maxRetries: 1, backoff: '10m' } } });
@@ -275,13 +275,13 @@ describe('in a running Workflow', () => {
     );
   });
 
-  test('showResult: false keeps the result out of status', async () => {
+  test('`showResult: false` keeps the result out of the status', async () => {
     const status = await lab.space.run('discreet', { task: 'add', args: [4], showResult: false });
     expect(status).not.toHaveProperty('result');
     expect(await lab.resultKeys.get(`celery-task-meta-${status.resultTaskId ?? ''}`)).toContain('"result": 4');
   });
 
-  test('the status shows a countdown while the run waits for nothing else', async () => {
+  test("the status shows a step's countdown while the run waits for nothing else", async () => {
     await lab.space.create('Workflow', 'later', { task: 'add', args: [1], countdown: '1h' });
     const { nextDueAt = '', startedAt = '' } = await lab.untilStatus(
       'later',
@@ -297,7 +297,7 @@ describe('in a running Workflow', () => {
 });
 
 describe('deleting a Workflow', () => {
-  test('withdraws its waiting tasks, even if no operator led at the time', async () => {
+  test('removes its waiting tasks from their queue, even if no operator was running at the time', async () => {
     await lab.space.create('Workflow', 'forgotten', {
       chain: [{ group: [1, 2, 3].map((x) => ({ task: 'add', args: [x], queue: 'nobody' })) }, { task: 'add' }],
     });
@@ -308,7 +308,7 @@ describe('deleting a Workflow', () => {
     await waiting('nobody', 0);
   });
 
-  test('withdraws its waiting tasks, even if its Redis was down at the time', async () => {
+  test('removes its waiting tasks from their queue, even if its Redis was down at the time', async () => {
     await lab.space.create('Workflow', 'away', { task: 'add', args: [1], queue: 'nobody' });
     await waiting('nobody', 1);
     await lab.redis.kill();

@@ -72,7 +72,7 @@ describe('when Redis loses all data while the operator runs', () => {
     expect(callsOf('h1')).toEqual([1]);
   });
 
-  test('a run that waits for a countdown keeps it, and then continues', async () => {
+  test('a run that waits for a countdown keeps the remaining delay, and then continues', async () => {
     const after = (countdown: string) => ({
       chain: [
         { task: 'add', args: [1] },
@@ -91,7 +91,7 @@ describe('when Redis loses all data while the operator runs', () => {
     await lab.untilState('timer', 'Cancelled');
   });
 
-  test('a run survives a server that restarts empty', async () => {
+  test('a run survives a Redis server that restarts empty', async () => {
     await lab.space.create('Workflow', 'restarted', { chain: [gate('r1'), gate('r2')] });
     lab.open('r1');
     await lab.untilCalled('r2');
@@ -107,7 +107,7 @@ describe('when Redis loses all data while the operator runs', () => {
 });
 
 describe('when Redis loses all data while no operator runs', () => {
-  test('a run continues from its status, and repeats only tasks whose lost results are needed', async () => {
+  test("a run continues from its Workflow's status, and repeats only tasks whose lost results are needed", async () => {
     const immutable = { immutable: true };
     await lab.space.create('Workflow', 'remembered', {
       chain: [gate('m1'), gate('m2', immutable), gate('m3'), gate('m4'), gate('m5', immutable)],
@@ -128,7 +128,7 @@ describe('when Redis loses all data while no operator runs', () => {
     expect(callsOf('m1', 'm2', 'm3', 'm5')).toEqual([1, 2, 2, 1]);
   });
 
-  test('a run continues from an older copy of its state that is restored', async () => {
+  test('a run continues after an outdated backup of its Redis state is restored', async () => {
     await lab.space.create('Workflow', 'older', { chain: [gate('o1'), gate('o2'), gate('o3')] });
     const key = await headOf('older').then((head) => head.slice(0, -1));
     lab.open('o1');
@@ -150,7 +150,7 @@ describe('when Redis loses all data while no operator runs', () => {
   });
 });
 
-test("the eviction of only a run's state slots is noticed although no task ends, and the slots are written back", async () => {
+test("the operator notices that Redis has evicted the key with a run's task states although no task ends, and the run recovers", async () => {
   await lab.space.create('Workflow', 'evicted', { chain: [gate('e1'), gate('e2')] });
   const slots = (await headOf('evicted')).replace(/h$/, 's');
   lab.open('e1');
@@ -162,7 +162,7 @@ test("the eviction of only a run's state slots is noticed although no task ends,
   expect(callsOf('e1', 'e2')).toEqual([1, 2]);
 });
 
-test('a value that someone removed is computed again in the same round', async () => {
+test("a step's result that somebody deleted from Redis is computed again, without a retry of the whole Workflow", async () => {
   await lab.space.create('Workflow', 'value', { chain: [gate('v1'), gate('v2'), gate('v3')] });
   const kept = (await headOf('value')).replace(/h$/, 'o');
   lab.open('v1');
@@ -181,7 +181,7 @@ test('a value that someone removed is computed again in the same round', async (
   expect(callsOf('v1', 'v2', 'v3')).toEqual([2, 2, 1]);
 });
 
-describe('results that someone removes while the operator runs', () => {
+describe('task results that somebody deletes from Redis while the operator runs', () => {
   const three = (name: string): readonly string[] => [1, 2, 3].map((each) => `${name}-${each}`);
 
   test.each([
@@ -205,24 +205,27 @@ describe('results that someone removes while the operator runs', () => {
       field: '2:0',
       isList: true,
     },
-  ])('are put back, and nothing runs again: $name', async ({ name, spec, field, isList }) => {
-    const names = three(name);
-    await lab.space.create('Workflow', name, spec(names));
-    const [first = ''] = names;
-    lab.open(first);
-    await lab.untilStatus(name, ({ done }) => done === 1);
-    const head = await headOf(name);
-    const kept = head.replace(/h$/, 'o');
-    expect(await (field === undefined ? lab.resultKeys.del(kept) : lab.resultKeys.hdel(kept, field))).toBe(1);
-    // As if another operator had written meanwhile: what stands is read before the next decision.
-    await lab.resultKeys.hincrby(head, 'rev', 1);
-    for (const each of names) lab.open(each);
-    await expectTold(name, { times: 1, sentAgain: 0, runAgain: 0 });
-    expect(await lab.space.workflowStatus(name)).toMatchObject({ round: 0, result: isList ? [names] : names.at(-1) });
-    expect(callsOf(...names)).toEqual([1, 1, 1]);
-  });
+  ])(
+    "are restored from the operator's memory, and no task runs again: $name",
+    async ({ name, spec, field, isList }) => {
+      const names = three(name);
+      await lab.space.create('Workflow', name, spec(names));
+      const [first = ''] = names;
+      lab.open(first);
+      await lab.untilStatus(name, ({ done }) => done === 1);
+      const head = await headOf(name);
+      const kept = head.replace(/h$/, 'o');
+      expect(await (field === undefined ? lab.resultKeys.del(kept) : lab.resultKeys.hdel(kept, field))).toBe(1);
+      // As if another operator had written meanwhile: what stands is read before the next decision.
+      await lab.resultKeys.hincrby(head, 'rev', 1);
+      for (const each of names) lab.open(each);
+      await expectTold(name, { times: 1, sentAgain: 0, runAgain: 0 });
+      expect(await lab.space.workflowStatus(name)).toMatchObject({ round: 0, result: isList ? [names] : names.at(-1) });
+      expect(callsOf(...names)).toEqual([1, 1, 1]);
+    },
+  );
 
-  test('are computed again for a new round if the operator no longer has them', async () => {
+  test('are computed again when the Workflow is retried, if the operator no longer has them in memory', async () => {
     await lab.space.create('Workflow', 'again', { chain: [gate('again-1'), { task: 'fickle', args: ['again-2'] }] });
     lab.open('again-1');
     await lab.untilState('again', 'Failed');
@@ -281,7 +284,7 @@ describe('with two operators', () => {
     for (const child of children.splice(0)) child.kill('SIGKILL');
   });
 
-  test('every task of a run that both drive ends once, and a repeated task can be recognised by its id', async () => {
+  test('a chain that both operators drive at once succeeds, and a task that is sent twice has the same id both times', async () => {
     const names = Array.from({ length: 12 }, (_, index) => `b${index}`);
     await lab.space.create('Workflow', 'both', { chain: names.map((name) => gate(name, { immutable: true })) });
     await lab.untilCalled('b0');

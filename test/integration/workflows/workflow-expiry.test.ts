@@ -19,8 +19,8 @@ afterAll(async () => {
 const gone = (name: string): Promise<void> =>
   until(`${name} is deleted`, 60_000, async () => !(await lab.isThere(name)));
 
-describe('ttlAfterFinished', () => {
-  test('deletes a Workflow once it has ended and the time has passed, not before', async () => {
+describe("a Workflow's `ttlAfterFinished`", () => {
+  test('deletes the Workflow once it has ended and the time has passed, not before', async () => {
     await lab.space.create('Workflow', 'short', { task: 'gate', args: ['short'], ttlAfterFinished: '3s' });
     await lab.untilCalled('short');
     lab.open('short');
@@ -47,7 +47,7 @@ describe('ttlAfterFinished', () => {
     await gone('left');
   });
 
-  test('also deletes a Workflow that could never run', async () => {
+  test('also deletes a Workflow that was never able to run', async () => {
     await lab.space.create('Workflow', 'invalid', {
       chain: [{ chain: [{ chain: [{ chain: [{ tsak: 'add' }] }] }] }],
       ttlAfterFinished: '1s',

@@ -124,17 +124,17 @@ describe("the API server's validation of a Workflow", () => {
       says: 'unknown field "spec.finally[0].chain"',
     },
     { why: 'args are no list', spec: { task: 'a', args: 'x' }, says: 'spec.args: Invalid value' },
-  ])('refuses it when $why', async ({ spec, says }) => {
+  ])('refuses the Workflow when $why', async ({ spec, says }) => {
     expect(await kubectl.refused(['create', '-f', '-'], workflow('bad', spec))).toContain(says);
   });
 
-  test('leaves mistakes below the second level to the operator', async () => {
+  test('accepts mistakes in steps nested more than two levels deep, and leaves those to the operator', async () => {
     const spec = { chain: [{ group: [{ chain: [{ taks: 'a' }] }] }] };
     expect(await kubectl(['create', '-f', '-'], workflow('deep', spec))).toContain('created');
   });
 });
 
-test('a Workflow accepts every field, on every level that the schema validates', async () => {
+test('the API server accepts and keeps every field of a Workflow, at every nesting level that the schema validates', async () => {
   const task = {
     task: 'a',
     args: [1],
@@ -223,11 +223,11 @@ describe('the API server, for an existing Workflow,', () => {
       fields: { retryFailed: 2 },
       says: 'retryFailed cannot be changed while cancel is true, because no retry would start; set cancel to false',
     },
-  ])('refuses a request $why', async ({ fields, says }) => {
+  ])('refuses an invalid update, namely a request $why', async ({ fields, says }) => {
     expect(await kubectl.refused(ask(fields))).toContain(says);
   });
 
-  test('accepts a higher retryFailed', async () => {
+  test('accepts an increase of `retryFailed`', async () => {
     await kubectl(ask({ cancel: null, retryFailed: 2 }));
     await kubectl(ask({ cancel: true }));
     await kubectl(ask({ cancel: true, suspend: true, deadline: '1h' }));
@@ -235,7 +235,7 @@ describe('the API server, for an existing Workflow,', () => {
   });
 });
 
-describe('numbers in arguments', () => {
+describe("when the API server stores a number in a Workflow's task arguments", () => {
   // What the API server keeps: integers of 64 bits; everything else becomes a double, and loses .0.
   test.each([
     { written: '1', kept: '1' },
@@ -245,7 +245,7 @@ describe('numbers in arguments', () => {
     { written: '9223372036854775807', kept: '9223372036854775807' },
     { written: '12345678901234567890123', kept: '1.2345678901234568e+22' },
     { written: 'null', kept: 'null' },
-  ])('$written is kept as $kept, in the schema and below it', async ({ written, kept }) => {
+  ])('$written is kept as $kept, both in top-level and in deeply nested steps', async ({ written, kept }) => {
     const path = '/apis/arpeggio.dev/v1alpha1/namespaces/default/workflows';
     const name = `number-${written.replaceAll(/[^0-9a-z]/g, '-')}`;
     const task = `{"task":"a","args":[${written}],"kwargs":{"n":${written}}}`;

@@ -90,7 +90,7 @@ describe('a Workflow', () => {
       result: [null, { a: null, b: [null] }],
     },
     { name: 'no-tasks', spec: { group: [] }, result: [] },
-  ])('$name succeeds with its result', async ({ name, spec, result }) => {
+  ])('succeeds with the expected result for the canvas $name', async ({ name, spec, result }) => {
     const status = await space.run(name, spec);
     expect(status).toMatchObject({ state: 'Succeeded', result });
     expect(status.progress).toBe(`${status.total}/${status.total}`);
@@ -137,7 +137,7 @@ describe('a Workflow', () => {
     expect(versions.size - 1).toBeLessThanOrEqual(wholeSeconds < 5 ? Math.min(5, 2 + wholeSeconds) : 2 + wholeSeconds);
   });
 
-  test('fails with its failing step, calls errbacks with (request, exc, traceback), links and finally', async () => {
+  test('fails when a step fails, calls its errbacks with (request, exc, traceback), and runs its `finally` tasks', async () => {
     const status = await space.run('failing', {
       chain: [
         { task: 'add', args: [1], link: [{ task: 'echo' }] },
@@ -176,7 +176,7 @@ describe('a Workflow', () => {
     expect(await resultOf(last?.taskId)).toEqual([{ state: 'Failed', reason: 'Failed', failed: [failedId] }, 'clean']);
   });
 
-  test('goes on under another operator, and no task runs twice', async () => {
+  test('continues under another operator, and no task runs twice', async () => {
     await space.create('Workflow', 'handed-over', {
       chain: [{ task: 'slow', args: [1_500] }, { task: 'slow', args: [500], immutable: true }, { task: 'echo' }],
     });
@@ -195,7 +195,7 @@ describe('a Workflow', () => {
     for (const step of status['steps'] as object[]) expect(step).not.toHaveProperty('attempt');
   });
 
-  test('runs a task again whose worker was killed in the middle of it', async () => {
+  test('runs a task again if the worker was killed in the middle of that task', async () => {
     const podUid = randomUUID();
     const queue = 'fragile';
     await space.create('TaskQueue', queue, {});
@@ -238,13 +238,13 @@ describe('when a Workflow has a problem', () => {
       state: 'Failed',
       message: /spec\.chain\[0\].*ResultTooLarge.*exceeds the limit of 65536.*payloads\.maxResultBytes/,
     },
-  ])('$why is reported in its condition', async ({ name, spec, state, message }) => {
+  ])('its condition names the problem: $why', async ({ name, spec, state, message }) => {
     const status = await space.run(name, spec);
     expect(status.state).toBe(state);
     expect(status.conditions?.[0]?.message).toMatch(message);
   });
 
-  test('a task without a TaskQueue waits and is reported, can be cancelled, and runs once a TaskQueue takes it', async () => {
+  test('a task without a TaskQueue waits and is reported, can be cancelled, and runs once a TaskQueue for it exists', async () => {
     const lonely = await openTestNamespace(cluster.api, 'lonely', redis.connection(5));
     const waiting = { task: 'add', args: [1] };
     const names = { waits: waiting, stops: waiting, hurries: { ...waiting, deadline: '1s' } };
@@ -278,7 +278,7 @@ describe('when a Workflow has a problem', () => {
     );
   });
 
-  test('a missing connection Secret is reported, and creating it fixes the run', async () => {
+  test('a missing connection Secret is reported, and the run proceeds once the Secret is created', async () => {
     const name = 'secretless';
     const late = await openTestNamespace(cluster.api, name, redis.connection(6));
     const secret = `/api/v1/namespaces/${name}/secrets`;
@@ -298,7 +298,7 @@ describe('when a Workflow has a problem', () => {
     await untilCondition(cluster.api, { ...what, reason: 'Running', withinMs: 60_000 });
   });
 
-  test('deleting a Workflow takes its waiting messages back and is not held up', async () => {
+  test('deleting the Workflow completes without delay, and removes its waiting messages from the queue', async () => {
     await space.create('TaskQueue', 'nobody', {});
     await space.create('Workflow', 'deleted', {
       group: [1, 2, 3].map((x) => ({ task: 'add', args: [x], queue: 'nobody' })),
@@ -313,7 +313,7 @@ describe('when a Workflow has a problem', () => {
     expect((await cluster.api.call('GET', objectPath('Workflow', space.name, 'deleted'))).status).toBe(404);
   });
 
-  test('a run that is in neither Redis nor its status is reported as lost, and does not start again', async () => {
+  test("a run whose state is in neither Redis nor the Workflow's status is reported as lost, and does not start again", async () => {
     await space.create('TaskQueue', 'idle', {});
     await space.create('Workflow', 'lost', { task: 'add', args: [1], queue: 'idle' });
     const what = { kind: 'Workflow', namespace: space.name, name: 'lost', type: 'Succeeded' } as const;

@@ -91,48 +91,51 @@ async function openSite({ wrong, seconds, runtime, name, rabbit }: (typeof rows)
 
 const nap = (seconds: number, options = {}) => ({ task: 'nap', args: [seconds], immutable: true, options });
 
-test.each(rows)('a $wrong clock $seconds s off changes no outcome with $runtime on $broker', async (row) => {
-  const { space, client, send, servers, pool, succeeds } = await openSite(row);
-  const etaMs = Date.now() + 8_000;
-  const eta = isoOf(etaMs);
-  const notBeforeEta = async (what: string, ended: Promise<unknown>): Promise<void> => {
-    await ended;
-    expect(Date.now(), what).toBeGreaterThanOrEqual(etaMs);
-  };
+test.each(rows)(
+  'tasks keep their outcomes and etas when the $wrong clock is off by $seconds seconds, with $runtime workers on $broker',
+  async (row) => {
+    const { space, client, send, servers, pool, succeeds } = await openSite(row);
+    const etaMs = Date.now() + 8_000;
+    const eta = isoOf(etaMs);
+    const notBeforeEta = async (what: string, ended: Promise<unknown>): Promise<void> => {
+      await ended;
+      expect(Date.now(), what).toBeGreaterThanOrEqual(etaMs);
+    };
 
-  const workflow = async (): Promise<void> => {
-    const step = { task: 'nap', args: [0], immutable: true };
-    const steps = [
-      { ...step, expires: '60s' },
-      { ...step, eta, expires: isoOf(etaMs + 60_000) },
-    ];
-    const { state, startedAt = '' } = await space.run('timed', { chain: steps }, within.timeout);
-    expect(state).toBe('Succeeded');
-    expect(Math.abs(Date.parse(startedAt) - etaMs)).toBeLessThan(60_000);
-  };
-  const sentCanvas = async (): Promise<void> => {
-    const id = randomUUID();
-    await send('patient', messageOf(chain(nap(12, { time_limit: 40, expires: 60 }), nap(0)), 'patient', id));
-    await succeeds(id);
-    // The operator takes over a run whose step seems to be over its time limit.
-    await expect.poll(() => client.hasEndedSmall(id), within).toBe(true);
-  };
-  const plainTask = async (queue: string): Promise<void> => {
-    const [id, texts] = [randomUUID(), { argsText: stringifyJson([0]), kwargsText: stringifyJson({}) }];
-    await send(queue, encodeTaskMessage({ id, task: 'nap', ...texts, queue, deliveryTag: id, eta }));
-    await succeeds(id);
-  };
-  // As in Celery, the eta of a plain task follows the worker's clock.
-  const plainQueues = row.wrong === 'redis' ? ['default', 'keyed'] : [];
-  await Promise.all([
-    notBeforeEta('the Workflow', workflow()),
-    sentCanvas(),
-    ...plainQueues.map((queue) => notBeforeEta(`a plain task in ${queue}`, plainTask(queue))),
-  ]);
+    const workflow = async (): Promise<void> => {
+      const step = { task: 'nap', args: [0], immutable: true };
+      const steps = [
+        { ...step, expires: '60s' },
+        { ...step, eta, expires: isoOf(etaMs + 60_000) },
+      ];
+      const { state, startedAt = '' } = await space.run('timed', { chain: steps }, within.timeout);
+      expect(state).toBe('Succeeded');
+      expect(Math.abs(Date.parse(startedAt) - etaMs)).toBeLessThan(60_000);
+    };
+    const sentCanvas = async (): Promise<void> => {
+      const id = randomUUID();
+      await send('patient', messageOf(chain(nap(12, { time_limit: 40, expires: 60 }), nap(0)), 'patient', id));
+      await succeeds(id);
+      // The operator takes over a run whose step seems to be over its time limit.
+      await expect.poll(() => client.hasEndedSmall(id), within).toBe(true);
+    };
+    const plainTask = async (queue: string): Promise<void> => {
+      const [id, texts] = [randomUUID(), { argsText: stringifyJson([0]), kwargsText: stringifyJson({}) }];
+      await send(queue, encodeTaskMessage({ id, task: 'nap', ...texts, queue, deliveryTag: id, eta }));
+      await succeeds(id);
+    };
+    // As in Celery, the eta of a plain task follows the worker's clock.
+    const plainQueues = row.wrong === 'redis' ? ['default', 'keyed'] : [];
+    await Promise.all([
+      notBeforeEta('the Workflow', workflow()),
+      sentCanvas(),
+      ...plainQueues.map((queue) => notBeforeEta(`a plain task in ${queue}`, plainTask(queue))),
+    ]);
 
-  const named = async () => ({
-    redis: (await servers())?.[0]?.clockOffsetSeconds?.redis,
-    worker: (await pool())?.wrongClocks?.[0]?.offsetSeconds,
-  });
-  await expect.poll(named, within).toEqual({ [row.wrong]: expect.closeTo(row.seconds, -1) as number });
-});
+    const named = async () => ({
+      redis: (await servers())?.[0]?.clockOffsetSeconds?.redis,
+      worker: (await pool())?.wrongClocks?.[0]?.offsetSeconds,
+    });
+    await expect.poll(named, within).toEqual({ [row.wrong]: expect.closeTo(row.seconds, -1) as number });
+  },
+);

@@ -6,8 +6,8 @@ const examples = ['image-thumbnail', 'ml-pipeline', 'risky-division', 'sum-of-sq
   (name) => `examples/${name}/workflow.yaml`,
 );
 
-describe('arpeggio check', () => {
-  test('finds nothing wrong with the examples, and draws them', async () => {
+describe('`arpeggio check`', () => {
+  test('finds nothing wrong with the example Workflows, and draws their graphs', async () => {
     const tasks = examples.flatMap((file) => ['--tasks', dirname(file)]);
     const { code, out, err } = await arpeggio('check', ...examples, 'examples/pools.yaml', ...tasks);
     expect(code).toBe(0);
@@ -39,7 +39,7 @@ describe('arpeggio check', () => {
     expect(err).toContain("write rateLimit. timeLimit is '10m'; give seconds above 0: 600");
   });
 
-  test('prints a graph that can be pasted with --graph mermaid, and valid JSON with --output json', async () => {
+  test('prints a Mermaid graph with `--graph mermaid`, and valid JSON with `--output json`', async () => {
     const mermaid = await arpeggio('check', 'examples/sum-of-squares/workflow.yaml', '-g', 'mermaid');
     expect(mermaid.out).toMatch(/^flowchart TD\n/);
     const json = await arpeggio(

@@ -50,20 +50,23 @@ test.each([
   { format: 'esm', outfile: 'dist/tasks.mjs', minify: false },
   { format: 'cjs', outfile: 'dist/tasks.cjs', minify: true },
   ...inFullRun({ format: 'cjs', outfile: 'dist/tasks.js', minify: false }),
-] as const)('a copy of arpeggio in the bundle $outfile has context, retries, Reject and Ignore', async (options) => {
-  const cwd = project({ 'tasks.ts': tasks });
-  await build({
-    ...options,
-    absWorkingDir: cwd,
-    entryPoints: ['tasks.ts'],
-    bundle: true,
-    platform: 'node',
-    logLevel: 'error',
-  });
-  await expectTasksToWork(cwd);
-});
+] as const)(
+  'tasks bundled with their own copy of the arpeggio package in $outfile can use their context, retries, Reject and Ignore',
+  async (options) => {
+    const cwd = project({ 'tasks.ts': tasks });
+    await build({
+      ...options,
+      absWorkingDir: cwd,
+      entryPoints: ['tasks.ts'],
+      bundle: true,
+      platform: 'node',
+      logLevel: 'error',
+    });
+    await expectTasksToWork(cwd);
+  },
+);
 
-test.each(['commonjs', ...inFullRun('module')])('the output of tsc runs as %s', async (type) => {
+test.each(['commonjs', ...inFullRun('module')])('tasks compiled by `tsc` run in a package of type %s', async (type) => {
   const cwd = project({ 'package.json': { type } });
   const compilerOptions = { module: type === 'module' ? ts.ModuleKind.ESNext : ts.ModuleKind.CommonJS };
   mkdirSync(join(cwd, 'dist'));
@@ -72,7 +75,7 @@ test.each(['commonjs', ...inFullRun('module')])('the output of tsc runs as %s', 
   await expectTasksToWork(cwd);
 });
 
-test('importTasks gives a test under vitest the tasks of a project with aliases and decorators', async () => {
+test('`importTasks` lets a vitest test load the tasks of a project that uses path aliases and decorators', async () => {
   const cwd = project({
     'tsconfig.json': { compilerOptions: { paths: { '@/*': ['./lib/*'] } } },
     'lib/size.ts': 'const same = <T,>(kind: T) => kind;\n@same export class Size { static small = 21; }',

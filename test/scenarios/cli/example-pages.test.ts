@@ -26,9 +26,13 @@ function comparable(text: string): readonly string[] {
   );
 }
 
-test.each(shown())('$page shows the output that the command prints now', async ({ argv, said }) => {
-  const { out, err } = await new CliProcess(argv).ended;
-  expect(comparable(err + out)).toEqual(comparable(said));
-});
+test.each(shown())(
+  'the example output in the documentation page $page matches what the command prints now',
+  async ({ argv, said }) => {
+    const { out, err } = await new CliProcess(argv).ended;
+    expect(comparable(err + out)).toEqual(comparable(said));
+  },
+);
 
-test('some pages with example output are found', () => expect(shown().length).toBeGreaterThan(3));
+test('the check of example output in the documentation finds several pages to compare', () =>
+  expect(shown().length).toBeGreaterThan(3));

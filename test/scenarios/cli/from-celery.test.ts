@@ -13,8 +13,8 @@ const printed = (input: unknown, ...options: readonly string[]) => {
   return startCli(['from-celery', '-', ...options], { stdin }).ended;
 };
 
-describe('arpeggio from-celery', () => {
-  test('prints a canvas as a Workflow that passes arpeggio check', async () => {
+describe('`arpeggio from-celery`', () => {
+  test('prints a Celery canvas as a Workflow that passes `arpeggio check`', async () => {
     const canvas = { ...call('celery.chain'), kwargs: { tasks: [call('load', [1.5]), call('train', ['yes'])] } };
     const { code, out, err } = await printed(canvas, '--name', 'nightly');
     expect({ code, err }).toEqual({ code: 0, err: '' });
@@ -35,7 +35,7 @@ describe('arpeggio from-celery', () => {
     expect(checked.err).toBe('0 errors, 0 warnings (1 valid Workflow, 0 TaskQueues, 0 WorkerPools)\n');
   });
 
-  test('prints the TaskQueues of an app, and warns of settings that they cannot express', async () => {
+  test('prints TaskQueues for a Celery app, and warns of settings that TaskQueues cannot express', async () => {
     const conf = { 'celery@a': { task_routes: { 'video.*': { queue: 'gpu', priority: 1 } } } };
     const { code, out, err } = await printed(conf);
     expect(code).toBe(0);

@@ -25,7 +25,7 @@ function projectOf(files: Files, path = '') {
   };
 }
 
-test('init writes objects that pass check and a Workflow that runs, and a second init changes nothing', async () => {
+test('`arpeggio init` writes manifests that pass `arpeggio check` and a Workflow that runs, and running it again changes nothing', async () => {
   const { arpeggio, read } = projectOf(shop);
   const first = await arpeggio('init');
   expect(first.code, first.err).toBe(0);
@@ -46,7 +46,7 @@ test('init writes objects that pass check and a Workflow that runs, and a second
 });
 
 test.each(['Dockerfile', '.dockerignore'])(
-  'init keeps the %s of another image, and gives its own files other names',
+  "`arpeggio init` keeps a project's existing %s, and gives its own files other names",
   async (file) => {
     const { arpeggio, read } = projectOf({ ...shop, [file]: 'theirs' });
     const { out } = await arpeggio('init', '--image', 'registry.example/shop:2', '--worker-image', 'mirror/worker:1');
@@ -63,16 +63,19 @@ test.each([
   { file: '.dockerignore', others: {} },
   { file: '.containerignore', others: {} },
   { file: 'Dockerfile.dockerignore', others: { Dockerfile: 'theirs' } },
-])("the ignore file begins with the patterns of the project's $file", async ({ file, others }) => {
-  const theirs = '\uFEFFsecrets/\r\n# keys\r\n*.pem\r\n!ca.pem';
-  const { arpeggio, read } = projectOf({ ...shop, ...others, [file]: theirs, 'workflow.yaml': '' });
-  expect((await arpeggio('init')).err).toContain(`has the patterns of ${file};`);
-  const patterns = patternsOf(read('arpeggio.Dockerfile.dockerignore'));
-  expect(patterns.slice(0, 4)).toEqual(['secrets/', '*.pem', '!ca.pem', '**/node_modules']);
-  expect(patterns.slice(-2)).toEqual(['!patches/*.patch', '!tsconfig*.json']);
-});
+])(
+  "the Docker ignore file that `arpeggio init` writes begins with the patterns of the project's $file",
+  async ({ file, others }) => {
+    const theirs = '\uFEFFsecrets/\r\n# keys\r\n*.pem\r\n!ca.pem';
+    const { arpeggio, read } = projectOf({ ...shop, ...others, [file]: theirs, 'workflow.yaml': '' });
+    expect((await arpeggio('init')).err).toContain(`has the patterns of ${file};`);
+    const patterns = patternsOf(read('arpeggio.Dockerfile.dockerignore'));
+    expect(patterns.slice(0, 4)).toEqual(['secrets/', '*.pem', '!ca.pem', '**/node_modules']);
+    expect(patterns.slice(-2)).toEqual(['!patches/*.patch', '!tsconfig*.json']);
+  },
+);
 
-test("a package's ignore file has each package's patterns below its path, and those of the workspace", async () => {
+test("in a monorepo, the Docker ignore file from `arpeggio init` has the root's patterns and each package's patterns under that package's path", async () => {
   const files = {
     'package.json': { workspaces: ['jobs'] },
     'package-lock.json': { packages: { jobs: {} } },
@@ -92,7 +95,7 @@ test("a package's ignore file has each package's patterns below its path, and th
   expect(patterns.slice(0, 5)).toEqual(['api/key.json', 'apps/web/certs', 'jobs/*.pem', '!jobs/ca.pem', 'secrets/']);
 });
 
-test('the ignore file keeps the patches of each package that runs patch-package', async () => {
+test('the Docker ignore file from `arpeggio init` does not exclude the patches of packages that run `patch-package`', async () => {
   const { arpeggio, read } = projectOf({
     ...shop,
     '.dockerignore': '**/*.patch',
@@ -104,7 +107,7 @@ test('the ignore file keeps the patches of each package that runs patch-package'
   expect(patternsOf(read('arpeggio.Dockerfile.dockerignore'))).toContain('!library/other/patches/*.patch');
 });
 
-test('init warns of the patterns that an ignore file of an earlier run lacks', async () => {
+test("`arpeggio init` warns if the Docker ignore file that it wrote earlier lacks some of the project's ignore patterns", async () => {
   const files = { '.dockerignore': '.git\nsecrets/\n*.pem\n!ca.pem', 'arpeggio.Dockerfile.dockerignore': '.git' };
   const { err } = await projectOf({ ...shop, ...files, 'workflow.yaml': '' }).arpeggio('init');
   expect(err).toMatch(/warning: arpeggio.Dockerfile.dockerignore lacks .*: secrets\/, \*\.pem; /);
@@ -124,16 +127,19 @@ test.each([
     },
     steps: /pnpm@10\.1\.2'\n.* pnpm install --prod --frozen-lockfile --filter '\{\.\/apps\/jobs\}\.\.\.'/s,
   },
-])("a package of a workspace of $manager is built from the workspace's root", async ({ root, steps }) => {
-  const { arpeggio, read, has } = projectOf(
-    { ...root, 'apps/jobs/package.json': {}, 'apps/jobs/tasks.ts': add },
-    'apps/jobs',
-  );
-  expect((await arpeggio('init')).out).toContain('docker build -f Dockerfile -t jobs:1 ../..\n');
-  expect(read('Dockerfile')).toMatch(steps);
-  expect(read('Dockerfile')).toContain('ENV ARPEGGIO_TASKS="/app/tasks/apps/jobs/tasks.ts"\n');
-  expect(has('Dockerfile.dockerignore')).toBe(true);
-});
+])(
+  "`arpeggio init` builds the image of a package in a $manager workspace from the workspace's root",
+  async ({ root, steps }) => {
+    const { arpeggio, read, has } = projectOf(
+      { ...root, 'apps/jobs/package.json': {}, 'apps/jobs/tasks.ts': add },
+      'apps/jobs',
+    );
+    expect((await arpeggio('init')).out).toContain('docker build -f Dockerfile -t jobs:1 ../..\n');
+    expect(read('Dockerfile')).toMatch(steps);
+    expect(read('Dockerfile')).toContain('ENV ARPEGGIO_TASKS="/app/tasks/apps/jobs/tasks.ts"\n');
+    expect(has('Dockerfile.dockerignore')).toBe(true);
+  },
+);
 
 test.each([
   { what: 'the sources', tsconfig: {}, module: 'src/tasks.ts' },
@@ -142,14 +148,17 @@ test.each([
     tsconfig: { emitDecoratorMetadata: true },
     module: 'dist/tasks.js',
   },
-])('init chooses $what as the task module among sources, compiled output and tests', async ({ tsconfig, module }) => {
-  const others = { 'dist/tasks.js': add, 'test/fake-tasks.ts': add, 'tsconfig.json': { compilerOptions: tsconfig } };
-  const { arpeggio, read } = projectOf({ ...shop, ...others, 'workflow.yaml': '' });
-  await arpeggio('init');
-  expect(read('Dockerfile')).toContain(`ENV ARPEGGIO_TASKS="/app/tasks/${module}"\n`);
-});
+])(
+  '`arpeggio init` chooses $what as the task module in a project with sources, compiled output and tests',
+  async ({ tsconfig, module }) => {
+    const others = { 'dist/tasks.js': add, 'test/fake-tasks.ts': add, 'tsconfig.json': { compilerOptions: tsconfig } };
+    const { arpeggio, read } = projectOf({ ...shop, ...others, 'workflow.yaml': '' });
+    await arpeggio('init');
+    expect(read('Dockerfile')).toContain(`ENV ARPEGGIO_TASKS="/app/tasks/${module}"\n`);
+  },
+);
 
-test("init advises to move a base of tsconfig.json to the workspace's root, where all packages find it", async () => {
+test("`arpeggio init` advises moving a package that tsconfig.json extends into the dependencies of the workspace's root", async () => {
   const files = {
     'package.json': {},
     'pnpm-lock.yaml': 'importers:\n  apps/jobs: {}',
@@ -160,7 +169,7 @@ test("init advises to move a base of tsconfig.json to the workspace's root, wher
   expect((await projectOf(files, 'apps/jobs').arpeggio('init')).err).toContain('dependencies in ../../package.json');
 });
 
-test('init warns of a tsconfig.json that extends a devDependency', async () => {
+test('`arpeggio init` warns of a tsconfig.json that extends a devDependency', async () => {
   const { arpeggio } = projectOf({
     ...shop,
     'package.json': { devDependencies: { '@tsconfig/node24': '1', '@tsconfig/node2': '1' } },
@@ -192,11 +201,14 @@ test.each<{ what: string; files: Files; manager: RegExp }>([
     files: { 'pnpm-lock.yaml': 'importers:', 'node_modules/.modules.yaml': 'packageManager: pnpm@9.15.0' },
     manager: /'pnpm@9\.15\.0'/,
   },
-])('the build uses $what', async ({ files, manager }) => {
-  const { arpeggio, read } = projectOf({ ...shop, ...files, 'workflow.yaml': '' });
-  await arpeggio('init');
-  expect(read('Dockerfile')).toMatch(manager);
-});
+])(
+  'the Dockerfile from `arpeggio init` installs dependencies with the right package manager: $what',
+  async ({ files, manager }) => {
+    const { arpeggio, read } = projectOf({ ...shop, ...files, 'workflow.yaml': '' });
+    await arpeggio('init');
+    expect(read('Dockerfile')).toMatch(manager);
+  },
+);
 
 test.each([
   { last: '.package-lock.json', says: /npm ci/ },
@@ -204,7 +216,7 @@ test.each([
   { last: '.yarn-integrity', says: /was installed by Yarn/ },
   { last: '.yarn-state.yml', says: /was installed by Yarn/ },
 ])(
-  'with several lock files, init uses the package manager that installed last and wrote $last',
+  'with several lock files, `arpeggio init` goes by the package manager that installed last and wrote $last',
   async ({ last, says }) => {
     const { root, arpeggio, read } = projectOf({
       ...shop,
@@ -227,25 +239,31 @@ test.each([
   { npmrc: '//npm.example/:_authToken=${TOKEN}', options: '--secret id=TOKEN,env=TOKEN ', isCopied: true },
   { npmrc: '//npm.example/:_authToken = abc', options: '--secret id=project-npmrc,src=./.npmrc ', isCopied: false },
   { npmrc: 'registry=https://a:b@npm.example', options: '--secret id=project-npmrc,src=./.npmrc ', isCopied: false },
-])('with $npmrc in .npmrc, credentials reach the build only as secrets', async ({ npmrc, options, isCopied }) => {
-  const { arpeggio, read } = projectOf({ ...shop, '.npmrc': npmrc, 'workflow.yaml': '' });
-  expect((await arpeggio('init')).out).toContain(`docker build ${options}-t shop-js:1 .`);
-  expect(patternsOf(read('.dockerignore')).includes('.npmrc')).toBe(!isCopied);
-});
+])(
+  '`arpeggio init` passes npm credentials to the image build only as build secrets, given $npmrc in .npmrc',
+  async ({ npmrc, options, isCopied }) => {
+    const { arpeggio, read } = projectOf({ ...shop, '.npmrc': npmrc, 'workflow.yaml': '' });
+    expect((await arpeggio('init')).out).toContain(`docker build ${options}-t shop-js:1 .`);
+    expect(patternsOf(read('.dockerignore')).includes('.npmrc')).toBe(!isCopied);
+  },
+);
 
 test.each([
   { patterns: '**/.npmrc', isMounted: true },
   { patterns: '/.*', isMounted: true },
   { patterns: '*\n!.npmrc', isMounted: false },
   { patterns: 'web/.npmrc\n.n.mrc', isMounted: false },
-])('an .npmrc is a build secret if the project ignores it: $patterns', async ({ patterns, isMounted }) => {
-  const files = { '.npmrc': 'legacy-peer-deps=true', '.dockerignore': patterns, 'workflow.yaml': '' };
-  const { arpeggio, read } = projectOf({ ...shop, ...files });
-  const texts = [(await arpeggio('init')).out, read('arpeggio.Dockerfile')];
-  expect(texts.map((text) => text.includes('id=project-npmrc'))).toEqual([isMounted, isMounted]);
-});
+])(
+  "`arpeggio init` mounts .npmrc as a build secret only if the project's .dockerignore excludes it: $patterns",
+  async ({ patterns, isMounted }) => {
+    const files = { '.npmrc': 'legacy-peer-deps=true', '.dockerignore': patterns, 'workflow.yaml': '' };
+    const { arpeggio, read } = projectOf({ ...shop, ...files });
+    const texts = [(await arpeggio('init')).out, read('arpeggio.Dockerfile')];
+    expect(texts.map((text) => text.includes('id=project-npmrc'))).toEqual([isMounted, isMounted]);
+  },
+);
 
-test('a token that is added to .npmrc after init fails the build before any file is copied', async () => {
+test('a token that is added to .npmrc after `arpeggio init` fails the image build before any file is copied', async () => {
   const { root, arpeggio, read } = projectOf({ ...shop, 'workflow.yaml': '' });
   await arpeggio('init');
   const [, command = ''] = /^RUN --mount=type=bind,target=\/context (.*?)\nCOPY \. \./ms.exec(read('Dockerfile')) ?? [];
@@ -259,7 +277,7 @@ test('a token that is added to .npmrc after init fails the build before any file
   expect([status, stderr]).toEqual([1, expect.stringContaining('run arpeggio init again')]);
 });
 
-test('init warns of each devDependency that a script of the installation runs', async () => {
+test('`arpeggio init` warns of each devDependency that an install script runs', async () => {
   const { arpeggio } = projectOf({
     ...shop,
     'package.json': {
@@ -276,7 +294,7 @@ test('init warns of each devDependency that a script of the installation runs', 
   ]);
 });
 
-test('init warns of each devDependency that the tasks import, and of skipped commands of prepare', async () => {
+test('`arpeggio init` warns of each devDependency that the tasks import, and of commands in `prepare` scripts that the build skips', async () => {
   const devDependencies = { words: '1', types: '1', shared: '1', arpeggio: '1' };
   const files = {
     'package.json': { dependencies: { shared: '1' }, scripts: { prepare: 'husky && patch-package' } },
@@ -297,7 +315,7 @@ test('init warns of each devDependency that the tasks import, and of skipped com
   ]);
 });
 
-test('init shows only the first lines that the modules print', async () => {
+test('`arpeggio init` shows only the first lines that the task modules print while they load', async () => {
   const noisy = `const report = () => console.error('connect ECONNREFUSED');
     for (let n = 0; n < 1000; n += 1) report();
     setInterval(report, 1); ${add}`;
@@ -306,7 +324,7 @@ test('init shows only the first lines that the modules print', async () => {
   expect(err).toContain('the task modules printed more');
 });
 
-test('if a module cannot be loaded, init writes everything except the Workflow', async () => {
+test('if a task module cannot be loaded, `arpeggio init` writes everything except the Workflow', async () => {
   const { arpeggio, has } = projectOf({ ...shop, 'src/tasks.ts': 'throw new Error("DATABASE_URL is not set");' });
   const { code, err } = await arpeggio('init');
   expect(err).toMatch(/run init again: .*DATABASE_URL is not set/s);
@@ -340,9 +358,12 @@ test.each<{ what: string; files: Files; path?: string; argv?: string[]; says: st
     files: { ...shop, 'package.json': { dependencies: { arpeggio: 'git+file:///clone' } } },
     says: 'install it with --save-dev',
   },
-])('a folder with $what gets an error with the remedy, and no file', async ({ files, path, argv = [], says }) => {
-  const { arpeggio, has } = projectOf(files, path);
-  const { code, err } = await arpeggio('init', ...argv);
-  expect(err).toContain(says);
-  expect([code, has('Dockerfile')]).toEqual([2, false]);
-});
+])(
+  'in a folder with $what, `arpeggio init` fails with a remedy and writes no Dockerfile',
+  async ({ files, path, argv = [], says }) => {
+    const { arpeggio, has } = projectOf(files, path);
+    const { code, err } = await arpeggio('init', ...argv);
+    expect(err).toContain(says);
+    expect([code, has('Dockerfile')]).toEqual([2, false]);
+  },
+);

@@ -27,9 +27,11 @@ async function run(source: string, spec: object, command = ['run', '--concurrenc
   return { ...ended, notes: readFileSync(notes, 'utf8') };
 }
 
-describe.each(['{}', '{ ownProcess: true }', '{ inline: true }'])('with the task options %s,', (options) => {
-  test('a run ends with all hooks and handlers, although some fail and a timer stays', async () => {
-    const source = `let isUsed = false;
+describe.each(['{}', '{ ownProcess: true }', '{ inline: true }'])(
+  'under `arpeggio run`, with the task options %s,',
+  (options) => {
+    test('all shutdown hooks and process exit handlers run and the command ends, although some of them fail and a timer is still active', async () => {
+      const source = `let isUsed = false;
       const later = (text) => new Promise((resolve) => setTimeout(() => resolve(isUsed && note(text)), 150));
       setInterval(() => undefined, 1000);
       onShutdown(() => later('closed'));
@@ -39,14 +41,14 @@ describe.each(['{}', '{ ownProcess: true }', '{ inline: true }'])('with the task
       process.on('beforeExit', () => void later('beforeExit'));
       process.on('exit', () => isUsed && note('exit'));
       export const track = task(${options}, () => (isUsed = true));`;
-    const ended = await run(source, { task: 'track' });
-    expect(ended).toMatchObject({ code: 0, out: 'true\n', notes: 'flushed;closed;beforeExit;exit;' });
-    expect(ended.err).toContain('a shutdown hook failed: Error: cannot flush');
-    expect(ended.err).toContain('process.exit was called during the shutdown');
-  });
+      const ended = await run(source, { task: 'track' });
+      expect(ended).toMatchObject({ code: 0, out: 'true\n', notes: 'flushed;closed;beforeExit;exit;' });
+      expect(ended.err).toContain('a shutdown hook failed: Error: cannot flush');
+      expect(ended.err).toContain('process.exit was called during the shutdown');
+    });
 
-  test('the next task gets new modules after an uncaught error', async () => {
-    const source = `import { EventEmitter } from 'node:events';
+    test('the next task gets freshly loaded task modules after an uncaught error', async () => {
+      const source = `import { EventEmitter } from 'node:events';
       let [isDropped, isDead] = [false, false];
       const { promise: died, resolve } = Promise.withResolvers();
       setInterval(() => {
@@ -58,19 +60,20 @@ describe.each(['{}', '{ ownProcess: true }', '{ inline: true }'])('with the task
       onShutdown(() => isDead && note('closed'));
       export const drop = task(${options}, () => ((isDropped = true), died));
       export const query = task(${options}, () => (isDead ? 'dead' : 'ok'));`;
-    const ended = await run(source, { chain: [{ task: 'drop' }, { task: 'query', immutable: true }] });
-    expect(ended).toMatchObject({ code: 0, out: '"ok"\n', notes: 'closed;' });
-    expect(ended.err).toContain('uncaught error in a task module: Error: connection lost');
-  });
-});
+      const ended = await run(source, { chain: [{ task: 'drop' }, { task: 'query', immutable: true }] });
+      expect(ended).toMatchObject({ code: 0, out: '"ok"\n', notes: 'closed;' });
+      expect(ended.err).toContain('uncaught error in a task module: Error: connection lost');
+    });
+  },
+);
 
-test('a thread whose task has failed with an uncaught error runs its hooks', async () => {
+test('a worker thread runs its shutdown hooks after its task has failed with an uncaught error', async () => {
   const source = `onShutdown(() => note('closed'));
     export const fail = () => new Promise(() => setImmediate(() => { throw new Error('no'); }));`;
   expect(await run(source, { task: 'fail' })).toMatchObject({ code: 1, notes: 'closed;' });
 });
 
-test('an error without an async context replaces an idle thread, and a failing handler of exit is logged', async () => {
+test('an idle worker thread shuts down after an uncaught error that belongs to no task, and a failing `exit` handler is logged', async () => {
   const source = `let calls = 0;
     onShutdown(() => calls > 0 && note('closed'));
     process.on('exit', () => { throw new Error('cannot flush'); });
@@ -83,12 +86,12 @@ test('an error without an async context replaces an idle thread, and a failing h
   expect(ended.err).toMatch(/uncaught error .*: Error: lost[^]*a shutdown hook failed: Error: cannot flush/);
 });
 
-test('arpeggio check runs the hooks, and ends although a module keeps a timer', async () => {
+test("`arpeggio check` runs the task modules' shutdown hooks, and exits although a module keeps a timer active", async () => {
   const source = `setInterval(() => undefined, 1000); onShutdown(() => note('closed')); export const add = () => 1;`;
   expect(await run(source, { task: 'add' }, ['check'])).toMatchObject({ code: 0, notes: 'closed;' });
 });
 
-test('a hook that hangs is logged with its source location, and the other hooks are still called', async () => {
+test('a shutdown hook that hangs is logged with its source location, and the other hooks are still called', async () => {
   const [other, onError] = [vi.fn(), vi.fn()];
   onShutdown(other);
   onShutdown(() => new Promise(() => undefined));
@@ -98,7 +101,7 @@ test('a hook that hangs is logged with its source location, and the other hooks 
   expect(onError.mock.calls).toMatchObject([[{ isInShutdown: true, traceback }]]);
 });
 
-test('the test kit runs each hook once, and leaves the handlers of the process alone', async () => {
+test("the test helper `runShutdownHooks` runs each shutdown hook once, and does not call the process's exit handlers", async () => {
   const [hook, handler] = [vi.fn(), vi.fn()];
   process.on('beforeExit', handler);
   onTestFinished(() => void process.off('beforeExit', handler));

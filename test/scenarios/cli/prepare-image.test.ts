@@ -26,7 +26,7 @@ function prepare(files: Files, tasks = '') {
   return { folder, status, stderr, run };
 }
 
-test('a prepared project compiles only the files that have changed since', async () => {
+test('a project that was precompiled for a worker image compiles only the files that have changed since', async () => {
   const { folder, status, run } = prepare({
     'tasks.ts': `import { Size } from './size'; export const probe = async () => Size.Small + (await import('./late')).Late.One;`,
     'size.ts': 'export enum Size { Small = 20 }',
@@ -37,11 +37,14 @@ test('a prepared project compiles only the files that have changed since', async
   expect(await run()).toEqual({ result: 31, compiled: 1 });
 });
 
-test.each(inFullRun(...shapes))('the build accepts and compiles $name', async ({ files, result }) => {
-  const { status, stderr, run } = prepare(files);
-  expect({ status, stderr }).toEqual({ status: 0, stderr: '' });
-  expect(await run()).toEqual({ result, compiled: 0 });
-});
+test.each(inFullRun(...shapes))(
+  'the build of a worker image accepts and precompiles this kind of project: $name',
+  async ({ files, result }) => {
+    const { status, stderr, run } = prepare(files);
+    expect({ status, stderr }).toEqual({ status: 0, stderr: '' });
+    expect(await run()).toEqual({ result, compiled: 0 });
+  },
+);
 
 const prisma = {
   'tasks.ts': `import '@prisma/client';`,
@@ -50,7 +53,7 @@ const prisma = {
 const generated = 'node_modules/.prisma/client/default.js';
 const lockOf = (entry: object) => ({ packages: { 'node_modules/odd': entry } });
 
-test('the build runs no code, and only warns of optional imports', () => {
+test("the build of a worker image runs none of the project's code, and only warns of missing optional imports", () => {
   const exit = `require('node:fs').writeFileSync('ran', ''); process.exit(3);`;
   const { folder, status, stderr } = prepare({
     ...prisma,
@@ -69,7 +72,7 @@ test('the build runs no code, and only warns of optional imports', () => {
   expect(warned).toEqual(['wrapped', 'tried', 'below', 'caught']);
 });
 
-test('the build accepts a generated client of Prisma 4, which has no file default.js', () => {
+test('the build of a worker image accepts a generated client of Prisma 4, which has no file default.js', () => {
   const { status, stderr } = prepare({
     ...prisma,
     'node_modules/@prisma/client/index.js': `module.exports = require('.prisma/client/index');`,
@@ -122,7 +125,7 @@ test.each<{ what: string; files: Files; tasks?: string; says: RegExp }>([
     },
     says: /node_modules\/odd lacks its patch/,
   },
-])('the build fails with $what', ({ files, tasks, says }) => {
+])('the build of a worker image fails with an explanation for $what', ({ files, tasks, says }) => {
   const { status, stderr } = prepare(files, tasks);
   expect(stderr).toMatch(says);
   expect(status).toBe(1);

@@ -21,8 +21,8 @@ function project(files: Files) {
   return { folder, cli, result };
 }
 
-describe('arpeggio run loads', () => {
-  test.each(shapes)('$name', async ({ files, result }) => {
+describe('`arpeggio run`', () => {
+  test.each(shapes)('loads and runs the tasks of this kind of project: $name', async ({ files, result }) => {
     expect(await project(files).result()).toEqual(result);
   });
 });
@@ -39,13 +39,13 @@ const compiled = {
   'size.ts': 'export enum Size { Small = 21 }',
 };
 
-test('compiled tasks get keyword arguments and their context in a thread, in a process and inline', async () => {
+test('compiled TypeScript tasks get keyword arguments and their context in a worker thread, in a child process and in the main thread', async () => {
   const names = ['thread', 'own', 'inline'];
   const group = names.map((task) => ({ task, kwargs: { factor: 2, size: 4 } }));
   expect(await project(compiled).result({ group })).toEqual(names.map((name) => [name, 8]));
 });
 
-test('a CommonJS project is not advised to change its type', async () => {
+test('`arpeggio check` does not advise a CommonJS project to set "type": "module"', async () => {
   const files = {
     'package.json': {},
     'tasks.ts': `export { probe } from './old';`,
@@ -56,22 +56,25 @@ test('a CommonJS project is not advised to change its type', async () => {
   expect(code).toBe(0);
 });
 
-test('arpeggio check knows the tasks of a project that must be compiled', async () => {
+test('`arpeggio check` finds the tasks of a project that must be compiled first', async () => {
   const { out, err } = await project(compiled).cli(['check'], { group: [{ task: 'own' }, { task: 'prob' }] });
   expect(out + err).toMatch(/group\[1\].*probe/s);
   expect(out + err).not.toContain('group[0]');
 });
 
-test.each(['commonjs', ...inFullRun('module')])('a traceback names the original line in a %s package', async (type) => {
-  const { cli } = project({
-    'package.json': { type },
-    'tasks.ts': `export { probe } from 'packed';`,
-    'node_modules/packed/index.ts': `enum A { B }\ninterface C {\n}\nexport function probe() {\n  throw new Error('no' + A.B);\n}`,
-  });
-  expect((await cli(['run'])).err).toContain('node_modules/packed/index.ts:5:');
-});
+test.each(['commonjs', ...inFullRun('module')])(
+  'the traceback of a compiled task names the line in the original source, in a %s package',
+  async (type) => {
+    const { cli } = project({
+      'package.json': { type },
+      'tasks.ts': `export { probe } from 'packed';`,
+      'node_modules/packed/index.ts': `enum A { B }\ninterface C {\n}\nexport function probe() {\n  throw new Error('no' + A.B);\n}`,
+    });
+    expect((await cli(['run'])).err).toContain('node_modules/packed/index.ts:5:');
+  },
+);
 
-test('the compile cache follows changes of the source, drops old entries, and is optional', async () => {
+test('the cache of compiled task modules follows changes of the source, drops old entries, and is not needed to run tasks', async () => {
   const { folder, result } = project(compiled);
   const cache = join(folder, '.tmp', `arpeggio-compiled-${process.getuid?.()}`);
   mkdirSync(cache);
@@ -87,7 +90,7 @@ test('the compile cache follows changes of the source, drops old entries, and is
   expect(await result(undefined, '.tmp/kept')).toBe(22);
 });
 
-describe('the error for a project that cannot be loaded names the file and a remedy', () => {
+describe('`arpeggio run` names the file and a remedy when it cannot load a project', () => {
   const decorated = 'const mark = () => undefined;\n@mark class A {}\nthrow new Error("cannot inject");';
   test.each<{ name: string; files: Files; said: RegExp }>([
     {
@@ -124,7 +127,7 @@ describe('the error for a project that cannot be loaded names the file and a rem
         said: /tasks\.mts:1: SyntaxError: .*write `import type` or `export type`/,
       },
     ),
-  ])('$name', async ({ files, said }) => {
+  ])('because of this problem: $name', async ({ files, said }) => {
     const { code, err } = await project(files).cli(['run']);
     expect(err).toMatch(said);
     expect(code).toBe(2);

@@ -19,7 +19,7 @@ function fileOf(name: string, text: string): string {
   return path;
 }
 
-test('a run pulled from a cluster continues locally, and keeps the results of the steps that succeeded', async () => {
+test('a run downloaded from a cluster continues locally, and keeps the results of the steps that succeeded', async () => {
   const spec = { chain: [{ task: 'load', countdown: '24h' }, { map: { task: 'square' } }, { task: 'sum' }] };
   const workflow = { apiVersion: 'arpeggio.dev/v1alpha1', kind: 'Workflow', metadata: { name: 'nightly' }, spec };
   const results = [
@@ -32,7 +32,7 @@ test('a run pulled from a cluster continues locally, and keeps the results of th
   expect(await arpeggio('run', '--from', pulled, '--tasks', module)).toMatchObject({ code: 0, out: '309\n' });
 });
 
-test('a file that is not a pulled run is refused with advice on how to pull one', async () => {
+test('a file that is not a run downloaded from a cluster cannot be continued locally, and the error says how to download one', async () => {
   const { code, err } = await arpeggio('run', '--from', fileOf('other.json', '{}'), '--tasks', 'none');
   expect([code, err]).toEqual([
     2,

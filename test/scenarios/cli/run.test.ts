@@ -17,7 +17,7 @@ function run(spec: object, ...options: readonly string[]): Promise<Ended> {
   return startCli(['run', '-', '-t', tasks, ...options], { stdin: workflow(spec) }).ended;
 }
 
-describe('the examples', () => {
+describe('`arpeggio run` with the example Workflows', () => {
   test.each([
     { file: 'sum-of-squares', name: 'sum-of-squares', out: /^385\n$/ },
     { file: 'risky-division', name: 'safe-division', out: /^2.5\n$/ },
@@ -29,7 +29,7 @@ describe('the examples', () => {
     { file: 'dynamic-map', name: 'dynamic-map', out: /^.+\n$/ },
     { file: 'dynamic-map', name: 'chunked-map', out: /^25\n$/ },
     { file: 'dynamic-map', name: 'batched-map', out: /^\[1, ?2, ?3, ?4(, ?null){4}, ?9\]\n$/ },
-  ])('$name runs, and prints only its result to stdout', async ({ file, name, out }) => {
+  ])('the example $name runs, and prints only its result to stdout', async ({ file, name, out }) => {
     const ended = await arpeggio(
       'run',
       `examples/${file}/workflow.yaml`,
@@ -42,7 +42,7 @@ describe('the examples', () => {
     expect(ended.err).toMatch(/Succeeded in .*: \d+ of \d+ tasks succeeded(, \d+ [a-z ]+)*\n/);
   });
 
-  test('search-index reuses the cache file of an earlier run, and overwrites no other file', async () => {
+  test('the example search-index reuses the cache file of an earlier run, and overwrites no other file', async () => {
     const folder = mkdtempSync(join(tmpdir(), 'arpeggio-cache-'));
     const example = ['run', 'examples/search-index/workflow.yaml', '-t', 'examples/search-index', '--cache-file'];
     const [file, other] = [join(folder, 'cache'), join(folder, 'notes')];
@@ -59,7 +59,7 @@ describe('the examples', () => {
     rmSync(folder, { recursive: true });
   });
 
-  test('a cache file keeps the items of binary batches', async () => {
+  test('`--cache-file` keeps the results for the individual items of batches that return binary arrays', async () => {
     const folder = mkdtempSync(join(tmpdir(), 'arpeggio-cache-'));
     const runOver = (over: readonly number[]): Promise<Ended> => {
       const map = { task: 'as_arrays', over, batch: 3, binary: true, cache: { ttl: '1h' } };
@@ -72,7 +72,7 @@ describe('the examples', () => {
     rmSync(folder, { recursive: true });
   });
 
-  test('risky-division exits with 1, names the failed step, and prints no result', async () => {
+  test('the example risky-division exits with 1, names the failed step, and prints no result', async () => {
     const file = 'examples/risky-division/workflow.yaml';
     const argv = ['run', file, '--tasks', 'examples/risky-division', '--name', 'risky-division'];
     // From the sources: the bundle has no run-task.ts that a stack could name.
@@ -83,15 +83,15 @@ describe('the examples', () => {
     expect(ended.err).not.toContain('run-task.ts');
   });
 
-  test('a failure outside any task is reported once, with its path', async () => {
+  test("a failure outside any task is reported once, with its path in the Workflow's spec", async () => {
     const { code, err } = await run({ chain: [{ task: 'word' }, { map: { task: 'word' } }] });
     expect(code).toBe(1);
     expect(err).toContain('\nspec.chain[1] failed with NotAList: the input of the map is not a list');
   });
 });
 
-describe('the output of arpeggio run', () => {
-  test('has a line for each state change, and labels the output of tasks with their names', async () => {
+describe('when it runs a Workflow locally, `arpeggio run`', () => {
+  test('prints a line for each state change, and labels the output of tasks with their names', async () => {
     const { code, err, out } = await run({
       chain: [{ task: 'talkative', args: ['hi'] }, { task: 'talkative_inline' }, { task: 'talkative_apart' }],
     });
@@ -108,13 +108,13 @@ describe('the output of arpeggio run', () => {
     expect(err).toMatch(/^ +\d+\.\d\ds {2}Succeeded {3}talkative {2}spec\.chain\[0\]/m);
   });
 
-  test('keeps stdout for the result, even if a task bypasses console.log', async () => {
+  test('prints only the result to stdout, even if a task writes there without `console.log`', async () => {
     const { code, out, err } = await run({ task: 'noisy' }, '-q', '-o', 'text');
     expect({ code, out }).toEqual({ code: 0, out: 'quiet\n' });
     expect(err).toBe('from a child\nto the descriptor\n');
   });
 
-  test("leaves tasks all of the user's environment variables, and adds none of Arpeggio's", async () => {
+  test("passes all of the user's environment variables to tasks, and adds none of Arpeggio's", async () => {
     const env = { ...process.env, 'shop.url': 'http://shop/?a=b c' };
     const argv = ['run', '-', '-t', tasks, '-q'];
     const { out } = await startCli(argv, { stdin: workflow({ task: 'environment' }), env }).ended;
@@ -127,7 +127,7 @@ describe('the output of arpeggio run', () => {
     expect(ours(given)).toEqual(ours(env));
   });
 
-  test('is also correct if the shell passes the file as an open descriptor', () => {
+  test('can read the Workflow from a file that the shell passes as an open descriptor', () => {
     const command = 'exec "$0" cli/arpeggio.mjs run /dev/fd/9 -t "$1" -q 9<"$2"';
     const file = 'examples/sum-of-squares/workflow.yaml';
     const said = execFileSync('sh', ['-c', command, process.execPath, 'examples/sum-of-squares', file], { cwd: root });
@@ -137,11 +137,11 @@ describe('the output of arpeggio run', () => {
   test.each([
     [['--quiet'], '"a word"\n', ''],
     [['-q', '-o', 'text'], 'a word\n', ''],
-  ])('is only the result with %j', async (options, out, err) => {
+  ])('prints nothing but the result with the options %j', async (options, out, err) => {
     expect(await run({ task: 'word' }, ...options)).toEqual({ code: 0, out, err });
   });
 
-  test('is the full status that kubectl would show with --output status, also for a failed run', async () => {
+  test('with `--output status` prints the full status that kubectl would show, also for a failed run', async () => {
     const { code, out } = await run({ chain: [{ task: 'third_time' }, { task: 'word' }] }, '-q', '-o', 'status');
     expect(code).toBe(1);
     expect(JSON.parse(out)).toMatchObject({
@@ -151,7 +151,7 @@ describe('the output of arpeggio run', () => {
     });
   });
 
-  test('lists each failed item and its error with --output failures, even those that status omits', async () => {
+  test('with `--output failures` lists each failed item and its error, even items that the status omits', async () => {
     const over = Array.from({ length: 43 }, (_, at) => `text ${at}`);
     const { code, out, err } = await run(
       { map: { task: 'word', over, batch: 2, maxFailures: '100%' } },
@@ -163,12 +163,12 @@ describe('the output of arpeggio run', () => {
     expect([code, err]).toEqual([0, expect.stringContaining('22 tasks failed in total; -o failures lists each')]);
   });
 
-  test('keeps all digits of a numeric result', async () => {
+  test('prints all digits of a numeric result', async () => {
     expect(await run({ task: 'large' }, '-q')).toMatchObject({ code: 0, out: '1152921504606846977\n' });
   });
 });
 
-describe('a local run', () => {
+describe('a Workflow run locally with `arpeggio run`', () => {
   test('supports maps, named results, conditions, retries, timers and undeclared queues', async () => {
     const spec = {
       chain: [
@@ -190,7 +190,7 @@ describe('a local run', () => {
     expect(await run({ group: [] }, '-q')).toMatchObject({ code: 0, out: '[]\n' });
   });
 
-  test('exits with 130 if its own file sets cancel', async () => {
+  test("exits with 130 if the Workflow's own file sets `cancel`", async () => {
     expect(await run({ task: 'word', cancel: true })).toMatchObject({ code: 130, out: '' });
   });
 
@@ -202,7 +202,7 @@ describe('a local run', () => {
   });
 });
 
-describe('cancelling', () => {
+describe('cancelling `arpeggio run`', () => {
   const spec = {
     group: [{ task: 'polite' }, { task: 'leisurely' }],
     linkError: [{ task: 'on_fail' }],
@@ -239,14 +239,14 @@ describe('cancelling', () => {
     expect(await process.ended).toMatchObject({ code: 143 });
   });
 
-  test('--timeout cancels the run, and exits with 124', async () => {
+  test('`--timeout` cancels the run, and exits with 124', async () => {
     const { code, err } = await run({ task: 'polite', finally: [{ task: 'tidy' }] }, '--timeout', '500ms');
     expect(code).toBe(124);
     expect(err).toContain('--timeout 500ms expired: cancelling');
     expect(err).toContain('tidy after Cancelled');
   });
 
-  test('--timeout may be longer than the maximum delay of a Node timer', async () => {
+  test('`--timeout` may be longer than the maximum delay of a Node timer', async () => {
     expect(await run({ task: 'twice', args: [2] }, '-q', '--timeout', '720h')).toEqual({
       code: 0,
       out: '4\n',
@@ -255,7 +255,7 @@ describe('cancelling', () => {
   });
 });
 
-describe('the command line of arpeggio run', () => {
+describe('the command `arpeggio run`', () => {
   const two = `${workflow({ task: 'word' }, 'one')}\n---\n${workflow({ task: 'word' }, 'two')}`;
   test.each([
     { why: 'no file', argv: ['run', 'nowhere.yaml', '-t', tasks], said: 'there is no file nowhere.yaml' },
@@ -312,7 +312,7 @@ describe('the command line of arpeggio run', () => {
       stdin: workflow({ task: 'word' }),
       said: 'the module is broken on purpose',
     },
-  ])('exits with 2 and a remedy for: $why', async ({ argv, stdin = '', said }) => {
+  ])('exits with 2 and suggests a remedy when it is used wrongly: $why', async ({ argv, stdin = '', said }) => {
     const ended = await startCli(argv, { stdin }).ended;
     expect(ended).toEqual({ code: 2, out: '', err: expect.stringContaining(said) as string });
   });
@@ -336,7 +336,7 @@ describe('the command line of arpeggio run', () => {
   });
 });
 
-describe('a module that cannot be loaded', () => {
+describe('a task module that `arpeggio run` cannot load', () => {
   test.each([
     {
       file: 'data.json',
@@ -348,7 +348,7 @@ describe('a module that cannot be loaded', () => {
     { file: 'throws.ts', text: '\n\nthrow new TypeError("at load");', said: ':3: TypeError: at load' },
     { file: 'text.mjs', text: 'throw "just text";', said: ' threw just text' },
     { file: 'far.ts', text: 'import "./nowhere.ts";', said: ":1: Error: Cannot find module '" },
-  ])('is reported with its location and a remedy, and without a stack: $file', async ({ file, text, said }) => {
+  ])('is reported with its location and a remedy, and without a stack trace: $file', async ({ file, text, said }) => {
     const folder = mkdtempSync(join(tmpdir(), 'arpeggio-cli-'));
     const path = join(folder, file);
     writeFileSync(path, text);
@@ -361,7 +361,7 @@ describe('a module that cannot be loaded', () => {
   });
 });
 
-test('tasks are loaded from several modules and folders together', async () => {
+test('`arpeggio run` loads tasks from several modules and folders together', async () => {
   const spec = { chain: [{ task: 'numbers' }, { task: 'total' }] };
   const { ended } = startCli(
     ['run', '-', '-q', '-t', `${root}/${tasks}/more-tasks.mjs`, '-t', 'examples/sum-of-squares'],

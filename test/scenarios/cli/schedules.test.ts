@@ -3,7 +3,7 @@ import { startCli } from './bundled-cli.ts';
 
 const piped = (stdin: string, ...words: readonly string[]) => startCli([...words, '-'], { stdin }).ended;
 
-test('from-celery --beat prints schedules for which check shows the next five times', async () => {
+test('`arpeggio from-celery --beat` prints CronWorkflows for which `arpeggio check` shows the next five run times', async () => {
   const entries = {
     friday: { task: 'report', schedule: '<crontab: */30 7 13 * fri (m/h/dM/MY/d)>' },
     dusk: { task: 'report', schedule: '<solar: sunset at latitude 1, longitude: 2>' },
@@ -27,7 +27,7 @@ test('from-celery --beat prints schedules for which check shows the next five ti
   expect(out).toMatch(/friday: \*\/30 7 13 \* fri, Asia\/Tokyo\n( {2}Fri \d{4}-\d\d-13T07:[03]0:00\+09:00\n){5}$/);
 });
 
-test('check names the line of each mistake in a schedule, also of values for a template', async () => {
+test('`arpeggio check` names the line of each mistake in a CronWorkflow, including wrong parameters for its template', async () => {
   const head = (kind: string, name: string) =>
     `apiVersion: arpeggio.dev/v1alpha1\nkind: ${kind}\nmetadata: { name: ${name} }\nspec:\n`;
   const file = [
@@ -44,7 +44,7 @@ test('check names the line of each mistake in a schedule, also of values for a t
   ]);
 });
 
-test('check warns of a cron step that is larger than the range of its field', async () => {
+test('`arpeggio check` warns of a step value in a cron expression that is larger than the range of its field', async () => {
   const spec = { cron: ['*/60 * * * *', '*/90 * * * *', '0 */24 * * *', '0 */36 * * *'], workflow: { task: 'a' } };
   const schedule = { apiVersion: 'arpeggio.dev/v1alpha1', kind: 'CronWorkflow', metadata: { name: 'one' }, spec };
   const { code, err } = await piped(JSON.stringify(schedule), 'check');
@@ -54,7 +54,7 @@ test('check warns of a cron step that is larger than the range of its field', as
   ]);
 });
 
-test('run starts one run of a CronWorkflow, for the time of --at', async () => {
+test('`arpeggio run` runs a CronWorkflow once, for the scheduled time given with `--at`', async () => {
   const words = 'run examples/scheduled/cron-workflow.yaml -t examples/scheduled -n every-minute --at 2026-01-31T02:30';
   const { code, out, err } = await startCli(words.split(' ')).ended;
   expect([code, JSON.parse(out)]).toMatchObject([0, { startedAt: '2026-01-31T02:30:00Z' }]);
