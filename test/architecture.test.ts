@@ -42,7 +42,7 @@ function cyclesIn(imports: ReadonlyMap<string, readonly string[]>): string[] {
 const present = readdirSync(root).filter((name) => layers.includes(name));
 const sources = present.flatMap(sourcesBelow);
 
-describe('the import rules between layers', () => {
+describe('the import rules between the layers of the source code', () => {
   let result: ICruiseResult;
   beforeAll(async () => {
     const { forbidden, options } = createRequire(import.meta.url)('../.dependency-cruiser.cjs') as {
@@ -83,7 +83,7 @@ describe('the import rules between layers', () => {
     expect(cyclesIn(imports)).toEqual([]);
   });
 
-  test('let only cli/local and cli/testing import the engine or the worker runtime from another program', () => {
+  test("allow only cli/local and cli/testing to import the operator's engine or the worker runtime from outside their own top-level folders", () => {
     const programs = /^(core|io|operator|worker-image|cli|examples)\//;
     const takers = result.modules.filter(({ source, dependencies }) =>
       dependencies.some(
@@ -99,7 +99,7 @@ describe('the import rules between layers', () => {
     ]);
   });
 
-  test('report a file that breaks a rule', async () => {
+  test('are enforced by a tool that does report a forbidden import', async () => {
     const forbidden = [
       { name: 'probe', severity: 'error' as const, from: { path: '^scripts/bundle[.]ts$' }, to: { path: '^scripts/' } },
     ];
@@ -113,7 +113,7 @@ describe('the import rules between layers', () => {
   });
 });
 
-test('report an import cycle, but not two import paths to the same file', () => {
+test('the check for import cycles reports a real cycle, but not two import paths to the same file', () => {
   const imports = { a: ['b', 'c'], b: ['c', 'd'], c: [], d: ['e'], e: ['b'], f: ['f'] };
   expect(cyclesIn(new Map(Object.entries(imports)))).toEqual(['b → d → e → b', 'f → f']);
 });

@@ -120,7 +120,7 @@ async function watchPods(pool: string, forMs: number): Promise<{ readonly podMs:
 }
 
 test.concurrent.for(['TypeScript', 'Celery'] as const)(
-  'a burst that one %s pod finishes before another could start adds at most two pods',
+  'the autoscaler adds at most two pods for a burst of tasks that one %s pod finishes before a new pod could start',
   async (runtime, { expect }) => {
     const name = runtime.toLowerCase();
     await openPool(name, runtime, 40, '5s');
@@ -138,7 +138,7 @@ test.concurrent.for(['TypeScript', 'Celery'] as const)(
   },
 );
 
-test('the scaling model that replays traces agrees with real pods within 15 %', async () => {
+test('the autoscaling simulator predicts the pod time and task waiting times of a real cluster within 15 %', async () => {
   // On many traces this short, a report that comes a second later decides on a pod, and the model differs from itself
   // by more than 15 %. On this one, it differs by about 7 % at most when pod starts of 37 to 50 s are off by 1.5 s.
   // A change of the policy can move those thresholds, and may need another seed.

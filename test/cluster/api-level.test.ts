@@ -132,7 +132,7 @@ describe('a test cluster with a real API server and simulated nodes', () => {
     }
   });
 
-  test('answers kubectl', async () => {
+  test('can be used with kubectl', async () => {
     const version = await runCommand(cluster.kubectl, [
       '--kubeconfig',
       cluster.kubeconfigPath,
@@ -143,7 +143,7 @@ describe('a test cluster with a real API server and simulated nodes', () => {
     expect((JSON.parse(version) as { serverVersion: { gitVersion: string } }).serverVersion.gitVersion).toBe('v1.36.3');
   });
 
-  test('stops when the process that started it ends in any way', async () => {
+  test('stops when the process that started the cluster ends, however that process ends', async () => {
     const directory = mkdtempSync(join(tmpdir(), 'arpeggio-api-'));
     const program = `
       import { startApiCluster } from ${JSON.stringify(join(import.meta.dirname, '../../tools/cluster/api-level.ts'))};

@@ -37,7 +37,7 @@ export function testAppliedReleases(lab: EffectsLab): void {
   });
 
   test.for(runtimes)(
-    'each run on $name pods uses the release that it was applied with, and reports that release',
+    'a Workflow applied together with a new version of a $name worker pool runs on that version, and reports the image that it ran on',
     async (row, { expect }) => {
       const { name, mountPath, image, runtime } = row;
       const train = { task: 'train', queue: name };
@@ -86,7 +86,9 @@ export function testAppliedReleases(lab: EffectsLab): void {
     },
   );
 
-  test('the dashboard shows the image of a step, and marks a run on two releases', async ({ expect }) => {
+  test("the dashboard shows the image that a step ran on, and warns when a Workflow's steps ran on two versions of a worker pool", async ({
+    expect,
+  }) => {
     const page = await plugin.openDashboard(`#/workflows/${lab.namespace}/celery-across?step=spec.chain[0]`);
     const textOf = (selector: string) => () => page.locator(selector).allInnerTexts();
     await expect.poll(textOf('.run-head'), patiently).toEqual([expect.stringContaining('steps ran on 2 releases')]);

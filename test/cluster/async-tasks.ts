@@ -34,7 +34,7 @@ export function testAsyncTasks(lab: EffectsLab, broker: 'Redis' | 'RabbitMQ'): v
   afterAll(() => lab.kubectl('delete', 'workflow,workerpool,taskqueue', '--all'));
 
   // Each Python starts in a rollout, and each finishes its tasks in one.
-  test(`async def tasks on ${broker} end once, with rollouts between the oldest and the newest Python`, async ({
+  test(`each \`async def\` task on ${broker} completes exactly once while its pool rolls between the oldest and newest supported Python`, async ({
     expect,
   }) => {
     const oldest = await mountPython(lab, OLDEST_PYTHON, withOldestGreenlet);

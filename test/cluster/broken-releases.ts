@@ -37,50 +37,56 @@ export function testBrokenReleases(lab: EffectsLab): void {
     { name: 'celery', releaseOf: celeryRelease, broken: 'broken' },
     { name: 'typescript', releaseOf: typescriptRelease, broken: 'broken' },
     { name: 'slow-typescript', releaseOf: typescriptRelease, broken: 'late' },
-  ])('a $name release that cannot be imported leaves the only pod of a pool running', async (row, { expect }) => {
-    const { name, releaseOf, broken } = row;
-    const greet = { task: 'greet', queue: name };
-    await lab.apply(queueOf(name), poolOf(name, name, { replicas: 1, ...releaseOf('good') }));
-    expect(await lab.run(`${name}-before`, { chain: [greet] })).toMatchObject({ result: 'hello' });
-    await lab.kubectl('rollout', 'status', `deployment/${name}`, '--timeout=240s');
-    const [healthy] = await lab.podsOf(name);
+  ])(
+    "rolling out a $name worker whose code cannot be imported leaves the pool's only healthy pod running",
+    async (row, { expect }) => {
+      const { name, releaseOf, broken } = row;
+      const greet = { task: 'greet', queue: name };
+      await lab.apply(queueOf(name), poolOf(name, name, { replicas: 1, ...releaseOf('good') }));
+      expect(await lab.run(`${name}-before`, { chain: [greet] })).toMatchObject({ result: 'hello' });
+      await lab.kubectl('rollout', 'status', `deployment/${name}`, '--timeout=240s');
+      const [healthy] = await lab.podsOf(name);
 
-    await lab.apply(poolOf(name, name, { replicas: 1, ...releaseOf(broken) }));
-    const path = 'jsonpath={.items[*].status.containerStatuses[0].restartCount}';
-    const restarts = async (): Promise<number> =>
-      Math.max(
-        ...(await lab.kubectl('get', 'pods', '-l', `arpeggio.dev/pool=${name}`, '-o', path)).split(' ').map(Number),
-      );
-    await expect.poll(restarts, patiently).toBeGreaterThanOrEqual(2);
+      await lab.apply(poolOf(name, name, { replicas: 1, ...releaseOf(broken) }));
+      const path = 'jsonpath={.items[*].status.containerStatuses[0].restartCount}';
+      const restarts = async (): Promise<number> =>
+        Math.max(
+          ...(await lab.kubectl('get', 'pods', '-l', `arpeggio.dev/pool=${name}`, '-o', path)).split(' ').map(Number),
+        );
+      await expect.poll(restarts, patiently).toBeGreaterThanOrEqual(2);
 
-    const staying = (await lab.podsOf(name)).filter(({ metadata }) => metadata.deletionTimestamp === undefined);
-    expect(staying.map(({ metadata }) => metadata.name)).toContain(healthy?.metadata.name);
-    expect(await lab.run(`${name}-after`, { chain: [greet] })).toMatchObject({ result: 'hello' });
-  });
+      const staying = (await lab.podsOf(name)).filter(({ metadata }) => metadata.deletionTimestamp === undefined);
+      expect(staying.map(({ metadata }) => metadata.name)).toContain(healthy?.metadata.name);
+      expect(await lab.run(`${name}-after`, { chain: [greet] })).toMatchObject({ result: 'hello' });
+    },
+  );
 
   test.for([
     { name: 'celery-gpu', releaseOf: celeryRelease },
     { name: 'typescript-gpu', releaseOf: typescriptRelease },
-  ])('the pool $name gets its only pod back after a broken release', async ({ name, releaseOf }, { expect }) => {
-    const accelerator = { resource: `example.com/${name}` };
-    const release = (code: string) => poolOf(name, name, { replicas: 1, accelerator, ...releaseOf(code) });
-    const greet = { chain: [{ task: 'greet', queue: name }] };
-    await offerDevices(lab.stage.kubectl, accelerator.resource, 1);
-    await lab.apply(queueOf(name), release('good'));
-    expect(await lab.run(`${name}-before`, greet)).toMatchObject({ result: 'hello' });
-    await lab.kubectl('rollout', 'status', `deployment/${name}`, '--timeout=240s');
+  ])(
+    'the one-GPU worker pool $name is rolled back to a working pod after a rollout of code that cannot be imported',
+    async ({ name, releaseOf }, { expect }) => {
+      const accelerator = { resource: `example.com/${name}` };
+      const release = (code: string) => poolOf(name, name, { replicas: 1, accelerator, ...releaseOf(code) });
+      const greet = { chain: [{ task: 'greet', queue: name }] };
+      await offerDevices(lab.stage.kubectl, accelerator.resource, 1);
+      await lab.apply(queueOf(name), release('good'));
+      expect(await lab.run(`${name}-before`, greet)).toMatchObject({ result: 'hello' });
+      await lab.kubectl('rollout', 'status', `deployment/${name}`, '--timeout=240s');
 
-    await lab.apply(release('broken'));
-    const ready = async () => (await lab.poolStatus(name)).conditions?.find(({ type }) => type === 'Ready');
-    await expect.poll(async () => (await ready())?.message, patiently).toMatch(/not.in.this.image.* were restored/s);
-    expect(await lab.run(`${name}-after`, greet)).toMatchObject({ result: 'hello' });
-    await expect.poll(() => lab.podsOf(name), patiently).toHaveLength(1);
+      await lab.apply(release('broken'));
+      const ready = async () => (await lab.poolStatus(name)).conditions?.find(({ type }) => type === 'Ready');
+      await expect.poll(async () => (await ready())?.message, patiently).toMatch(/not.in.this.image.* were restored/s);
+      expect(await lab.run(`${name}-after`, greet)).toMatchObject({ result: 'hello' });
+      await expect.poll(() => lab.podsOf(name), patiently).toHaveLength(1);
 
-    await lab.apply(release('good'));
-    await expect.poll(ready, patiently).toMatchObject({ reason: 'Ready' });
-  });
+      await lab.apply(release('good'));
+      await expect.poll(ready, patiently).toMatchObject({ reason: 'Ready' });
+    },
+  );
 
-  test('a pool at zero detects a release that cannot be imported, and still reports it without pods', async ({
+  test('a worker pool scaled to zero detects that its new code cannot be imported, and keeps reporting the failure without any pod', async ({
     expect,
   }) => {
     const autoscaling = { maxReplicas: 1, scaleDownDelay: '1s' };

@@ -60,7 +60,7 @@ export function testCeleryApp(lab: EffectsLab): void {
 
   beforeAll(() => applyCeleryApp(lab.stage.kubectl));
 
-  test("the app's Workflows run on pools that start from zero pods", async () => {
+  test("Workflows of a Celery app's tasks run on worker pools that start from zero pods", async () => {
     const { kubectl } = lab.stage;
     await applyCeleryWorkflows(kubectl);
     const seen = await watchWorkflows(kubectl, lab.namespace, { withinMs: 480_000, tell: () => undefined });
@@ -71,9 +71,10 @@ export function testCeleryApp(lab: EffectsLab): void {
     expect(new Set([...seen.pods.values()].map(({ pool }) => pool))).toEqual(new Set(['cpu', 'gpu', 'io']));
   });
 
-  test('doctor reports no finding of the level Bad', () => expectNoBadFinding(lab.stage.cluster, lab.namespace));
+  test("`kubectl arpeggio doctor` finds no serious problem in the Celery app's setup", () =>
+    expectNoBadFinding(lab.stage.cluster, lab.namespace));
 
-  test("the app's native canvases run on the same pools as its Workflows", async () => {
+  test("canvases that Celery runs without the operator use the same worker pools as the app's Workflows", async () => {
     expect((await runNativeCanvases(lab.stage.kubectl)).split('\n')).toContain("model: {'r2': 0.993, 'houses': 36}");
   });
 
@@ -83,14 +84,16 @@ export function testCeleryApp(lab: EffectsLab): void {
     expect(shown).toMatchObject({ state: 'SUCCESS', result: { r2: 0.993, houses: 36 } });
   });
 
-  test("a slow canvas becomes a Workflow, and the app's website shows its progress", async () => {
+  test("a slow canvas sent by the app's website gets a Workflow object, and the website shows its progress", async () => {
     const { name, shown } = JSON.parse(await python(SHOW_SLOW_CANVAS)) as { name: string; shown: object[] };
     expect(shown).toContainEqual({ state: 'PROGRESS', ready: false, done: 0, total: 2 });
     expect(shown.at(-1)).toMatchObject({ state: 'SUCCESS', result: 201 });
     expect(await lab.untilOver(name)).toMatchObject({ state: 'Succeeded', progress: '2/2' });
   });
 
-  test('a pod that is killed loses no task, neither of a Workflow nor of a native canvas', async ({ expect }) => {
+  test('killing a worker pod loses no task, neither of a Workflow nor of a canvas that Celery runs without the operator', async ({
+    expect,
+  }) => {
     const files = Array.from({ length: 200 }, (_, at) => `${at}.jpg`);
     const native = await python(`print(chain(upload_files.s(${JSON.stringify(files)}), add.s(1))().parent.id)`);
     await lab.applyCanvas('upload', { task: 'tasks.upload_files', args: [files] });
@@ -109,7 +112,10 @@ export function testCeleryApp(lab: EffectsLab): void {
     expect(await lab.untilOver('upload')).toMatchObject({ state: 'Succeeded', failed: 0, result: 200 });
   });
 
-  test('a task that fails is found with kubectl arpeggio, and in a browser', async ({ expect, onTestFinished }) => {
+  test('a failed task can be found with `kubectl arpeggio` and in the dashboard', async ({
+    expect,
+    onTestFinished,
+  }) => {
     // The log goes with the pod, and the plugin and the browser may take longer to start than an idle pod stays.
     const keepPods = async (scaleDownDelay: string): Promise<void> => {
       const patch = JSON.stringify({ spec: { autoscaling: { scaleDownDelay } } });
@@ -176,7 +182,7 @@ export function testCeleryAppWithoutOperator(lab: EffectsLab): void {
       JSON.stringify({ spec: { autoscaling: { minReplicas } } }),
     );
 
-  test('a chain and a chord finish, and the dashboard shows them when the operator returns', async ({
+  test("a Celery app's chain and chord finish without the operator, and the dashboard shows both once the operator is back", async ({
     expect,
     onTestFinished,
   }) => {

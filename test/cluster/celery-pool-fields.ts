@@ -40,7 +40,7 @@ export function testCeleryPoolFields(lab: EffectsLab): void {
     for (const { devices } of seen) expect(devices).toMatch(/^[01]$/);
   });
 
-  test('every page of the dashboard shows the run, the queue or the pool of a Celery task on GPUs', async () => {
+  test("the dashboard's pages show the Workflow, queue and worker pool of a Celery task that ran on GPUs", async () => {
     const { stage, namespace } = lab;
     const { steps = [] } = await lab.statusOf('devices');
     const taskId = steps.find(({ task }) => task === 'prefetched')?.taskId ?? '';

@@ -22,7 +22,7 @@ async function redisUrlOf({ stage, namespace }: EffectsLab): Promise<string> {
 /** The pools run one after the other: a new worker could learn the revokes from a running one. */
 export function testDeduplication(lab: EffectsLab): void {
   test.for(['Celery', 'TypeScript'] as const)(
-    'every way to call a unique %s task gets exactly one correct outcome, however the task ends, in a pool that starts from zero',
+    'a deduplicated (`unique`) %s task gives each caller exactly one correct outcome, however the task is called and however it ends',
     async (runtime, { expect }) => {
       const [queue, url, prefix] = [runtime.toLowerCase(), await redisUrlOf(lab), `${lab.namespace}:`];
       if (runtime === 'Celery') await lab.kubectl('create', 'configmap', 'table', `--from-file=${tableTasks}`);

@@ -29,7 +29,7 @@ export function testExamples(examples: EffectsLab): void {
     expect(verdicts.length).toBeGreaterThan(5);
   });
 
-  test('every step that succeeded did so at its first attempt, and its result is where Celery looks for it', async () => {
+  test('every successful step of the examples needed only one attempt, and its result is where Celery looks for it', async () => {
     const steps = [...seen.workflows].flatMap(([name, { steps: of = [] }]) => of.map((each) => ({ name, ...each })));
     // A map is one row; the ids of its members are not shown.
     const tasks = steps.filter(({ taskId, state }) => taskId !== undefined && state === 'Succeeded');
@@ -38,7 +38,7 @@ export function testExamples(examples: EffectsLab): void {
     for (const { taskId } of tasks) expect((await examples.resultOf(taskId))?.status).toBe('SUCCESS');
   });
 
-  test('doctor reports no finding of the level Bad', () =>
+  test("`kubectl arpeggio doctor` finds no serious problem in the examples' setup", () =>
     expectNoBadFinding(examples.stage.cluster, examples.namespace));
 
   test('the errback receives the failed task and its error', async () => {
@@ -49,7 +49,7 @@ export function testExamples(examples: EffectsLab): void {
     expect(told?.result).toBe(`divide ${failed ?? 'unknown'} failed with ZeroDivisionError: division by zero`);
   });
 
-  test('the clean-up task receives the state Succeeded, and removes the files that the tasks left', async () => {
+  test("the image example's clean-up task is told that the Workflow succeeded, and removes the files that the other tasks left", async () => {
     const { handlers = [] } = seen.workflows.get('image-thumbnail') ?? {};
     const told = await examples.resultOf(handlers.find(({ task }) => task === 'clean_up')?.taskId);
     expect(told?.result).toEqual({ removed: 2, after: 'Succeeded' });

@@ -27,7 +27,7 @@ export function testFairness(lab: EffectsLab): void {
     expect(share).toBeLessThan(0.6);
   });
 
-  test('a chain does not wait behind a wide map of longer tasks, and kubectl shows all numbers of their queue', async ({
+  test("a chain does not wait behind another Workflow's thousands of longer tasks in the same queue, and kubectl shows the queue's statistics", async ({
     expect,
   }) => {
     const run = 'beside';

@@ -8,7 +8,7 @@ const AT_ONCE = ['--grace-period=0', '--force'];
 
 /** Kills the leader of this namespace, which its other namespaces notice too. */
 export function testKilledOperator(lab: EffectsLab): void {
-  test('the next operator continues the run, every task runs exactly once, and maxInFlight holds across two pools throughout', async ({
+  test("a replacement operator continues a running Workflow, every task runs exactly once, and a queue's `maxInFlight` is never exceeded", async ({
     expect,
   }) => {
     const run = 'operator-dies';
@@ -83,7 +83,7 @@ export function testInterruptedWorkers(lab: EffectsLab): void {
     expect((await lab.marksOf(run)).toSorted()).toEqual(['a', 'b', 'c', 'd', 'e']);
   });
 
-  test('a busy pod finishes its task in a rollout, and requeues it after drainTimeout when it is drained', async ({
+  test('a busy worker pod finishes its task during a rollout, but requeues the task after `drainTimeout` when the pod is evicted', async ({
     expect,
   }) => {
     const leaving = async () => (await lab.podsOf('rolled')).filter(({ metadata }) => metadata.deletionTimestamp);

@@ -75,7 +75,7 @@ const describeWorker = (namespace: string) =>
   shell(`kubectl exec -n ${namespace} deployment/shop-worker-pool -- \
     python -c 'import os; print(os.getuid(), os.environ["HOME"], os.path.exists("/node"))'`);
 
-test("a pool with workloadRef follows its chart's image through an upgrade and a rollback under load, and each task runs once", async () => {
+test("a worker pool whose `workloadRef` names a Helm chart's Deployment follows an upgrade and a rollback under load, and each task runs once", async () => {
   await helm(`install shop ${app}/chart -n shop --create-namespace --wait`);
   await shell(`kubectl run site -n shop --image=${imageOf(1)} --env=SHOP_REDIS=${urlOf(0)} --restart=Never \
     --command -- python -c 'import shop; shop.send_until_stopped()'`);
@@ -111,7 +111,7 @@ test("a pool with workloadRef follows its chart's image through an upgrade and a
   expect(await shell(`kubectl get -n shop deployment/shop-worker ${managers}`)).not.toContain('arpeggio');
 });
 
-test('a pool with workloadRef keeps root and hostPath only in a namespace that the chart lists', async () => {
+test("a worker pool copies the root user and hostPath volumes of its `workloadRef` Deployment only in namespaces that Arpeggio's chart allows", async () => {
   await helm(`install shop ${app}/chart -n listed --create-namespace --set workers=0,redis=${urlOf(1)}`);
   await shell('kubectl delete -n listed deployment/shop-beat');
   await follow('listed', urlOf(1));
@@ -119,7 +119,7 @@ test('a pool with workloadRef keeps root and hostPath only in a namespace that t
   expect((await describeWorker('shop')).trim()).toBe('1000 /cache False');
 });
 
-test("a pool that runs beat reports a second beat in the app's chart until that beat is stopped", async () => {
+test("a worker pool that runs Celery beat reports a second beat in the app's Helm chart until that second beat is stopped", async () => {
   await shell(`kubectl patch -n shop workerpool/shop-worker-pool --type=merge -p '{"spec":{"celery":{"beat":{}}}}'`);
   await expect.poll(conditionOf('BeatSending'), slowly).toBe('SecondBeat');
   expect(await plugin('doctor', '-n', 'shop')).toMatch(/second beat .* Deployment shop-beat\./);

@@ -63,10 +63,10 @@ spec:
 
 /** Makes and publishes a release, installs from its files alone, and leaves the cluster as it was. */
 export function fromRelease(site: () => Site): void {
-  describe('a release', () => {
+  describe('a published release of Arpeggio', () => {
     const released = testReleaseFiles(site);
 
-    test('install.yaml and the plugin run a workflow on pods of the published images', async () => {
+    test('runs a Workflow on its published images, using only its install.yaml and its kubectl plugin', async () => {
       const cwd = released.scratch();
       symlinkSync(site().kubectl, join(cwd, 'kubectl'));
       writeFileSync(join(cwd, 'own.yaml'), USERS_OWN);

@@ -201,7 +201,7 @@ describe('a test cluster of two real nodes', () => {
     }
   });
 
-  test('is not changed by a second "up"', async () => {
+  test('is not changed by running the `up` command a second time', async () => {
     // Containers' helpers come and go at any time, and begin as copies of their parents: of each name the first counts.
     const parts = (): Map<string, string> => {
       const found = clusterProcesses(folder).filter(({ name }) =>
@@ -220,7 +220,7 @@ describe('a test cluster of two real nodes', () => {
     expect(run('get', 'namespace', 'kube-system', '-o', 'jsonpath={.metadata.uid}')).toBe(uid);
   });
 
-  test('keeps running when an old cluster that had its slot before a reboot is taken down', async () => {
+  test('keeps running when a stale cluster, which had the same cluster number before a reboot, is taken down', async () => {
     const forgotten = mkdtempSync('/tmp/arpeggio-full-');
     writeState(forgotten, { level: 'full', slot: slotNow().number });
     await stopFullLevel(forgotten);
@@ -239,7 +239,7 @@ describe('a test cluster of two real nodes', () => {
     await until('a pod runs', 240_000, () => Promise.resolve(phaseOf('again') === 'Succeeded'));
   });
 
-  test('starts after an "up" that was killed halfway, even if a kubelet exits during the start', async () => {
+  test('starts after an `up` command that was killed halfway, even if a kubelet exits during the start', async () => {
     await stopFullLevel(folder);
     const half = spawn(process.execPath, [join(REPOSITORY, 'tools/cluster/main.ts'), 'up'], {
       env: { ...process.env, ARPEGGIO_CLUSTER_DIR: folder },

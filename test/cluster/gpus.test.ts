@@ -141,8 +141,8 @@ const pools = [
 const forBoth = (run: (name: string, runtime: string) => Promise<unknown>) =>
   Promise.all(pools.map(([name, runtime]) => run(name, runtime)));
 
-describe('a pool with whole GPUs', () => {
-  test("gives tasks the driver in GKE's folder, passes the manual's check command, and shows its GPU use", async () => {
+describe('a worker pool whose pods get whole GPUs', () => {
+  test('lets tasks use the NVIDIA driver where GKE installs it, passes the documented GPU check, and shows its GPU utilization', async () => {
     await offer(1);
     const page = readFileSync(join(REPOSITORY, 'docs/operate/gpus-and-nodes.md'), 'utf8');
     const confirm = /^kubectl (wait .*)$/m.exec(page)?.[1] ?? '';
@@ -162,7 +162,7 @@ describe('a pool with whole GPUs', () => {
     });
   });
 
-  test('counts a release without the driver as failed, and gives it no task', async () => {
+  test('reports its pod template as failed if the pods lack the GPU driver', async () => {
     await forBoth(async (name, runtime) => {
       await applyPool(name, runtime, 'none', { autoscaling: { maxReplicas: 1 }, verifyTemplate: true });
       const template = { state: 'Failed', failure: { reason: 'GpuUnusable' } };
@@ -172,7 +172,7 @@ describe('a pool with whole GPUs', () => {
     });
   });
 
-  test("adds a pod when one loses its GPU in the GPU Operator's layout, and lets that one finish its task", async () => {
+  test("adds a pod when a pod's GPU fails under NVIDIA's GPU Operator, and lets the affected pod finish its task", async () => {
     for (const [name, runtime] of pools) {
       await offer(1);
       await applyPool(name, runtime, 'the GPU Operator', { concurrency: 2, autoscaling: { maxReplicas: 2 } });
@@ -198,7 +198,7 @@ describe('a pool with whole GPUs', () => {
   });
 });
 
-test('time-sliced GPUs pass the GPU check, and their use is shown as unknown', async () => {
+test('a worker pool on time-sliced GPUs passes the GPU health check, and shows its GPU utilization as unknown', async () => {
   await offer(4);
   await forBoth(async (name, runtime) => {
     await applyPool(name, runtime, 'the GPU Operator');

@@ -43,7 +43,7 @@ export function testInit(lab: EffectsLab): void {
   });
   afterAll(() => rmSync(scratch, { recursive: true }));
 
-  test('init: a Django project with an entrypoint, its own result store and a queue in a decorator runs in pools', async () => {
+  test('`arpeggio init` generates working pools for a Django project with an entrypoint, its own result backend and a queue named in a task decorator', async () => {
     const { code, stdout, stderr } = await init(IMAGE, '--app', 'shop', '--env-from', 'secret/shop');
     expect(code, stderr).toBe(0);
     await apply(stdout);
@@ -56,7 +56,7 @@ export function testInit(lab: EffectsLab): void {
     expect(conditions).toContainEqual(expect.objectContaining({ type: 'SettingsSafe', reason: 'AllSafe' }));
   });
 
-  test('init skips an entrypoint that ignores its arguments, and notes that in the generated file', async () => {
+  test('`arpeggio init` skips an image entrypoint that ignores its arguments, and notes this in the generated file', async () => {
     const { stdout, stderr } = await init(IMAGE, '--app=shop', '--env=SHOP_SECRET=s', '--env=SHOP_IGNORES_ARGUMENTS=1');
     expect(stdout, stderr).toContain('ENTRYPOINT did not start Python');
     expect(stdout).toContain('keep: [ResultBackend]');
@@ -67,11 +67,14 @@ export function testInit(lab: EffectsLab): void {
     { words: [WORKER_IMAGE, '--app=shop', '--no-entrypoint'], says: /cannot start python or .*python3 .*--python/ },
     { words: [IMAGE, '--app=shop', '--no-entrypoint'], says: /cannot be imported: KeyError: 'SHOP_SECRET'.*--env/ },
     { words: [IMAGE, '--app=shop', '--env-from=secret/none'], says: /secret "none" not found/ },
-  ])('init reports the error $says, and leaves no pod behind', async ({ words, says }) => {
-    const { code, stdout, stderr } = await init(...words);
-    expect({ code, stdout }).toEqual({ code: 2, stdout: '' });
-    expect(stderr).toMatch(says);
-    await lab.kubectl('wait', '--for=delete', 'pods', '-l', 'app.kubernetes.io/name=arpeggio-init', '--timeout=2m');
-    expect(await leftPods()).toBe('');
-  });
+  ])(
+    '`arpeggio init` explains why it cannot inspect an image, and leaves no pod behind: $says',
+    async ({ words, says }) => {
+      const { code, stdout, stderr } = await init(...words);
+      expect({ code, stdout }).toEqual({ code: 2, stdout: '' });
+      expect(stderr).toMatch(says);
+      await lab.kubectl('wait', '--for=delete', 'pods', '-l', 'app.kubernetes.io/name=arpeggio-init', '--timeout=2m');
+      expect(await leftPods()).toBe('');
+    },
+  );
 }

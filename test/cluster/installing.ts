@@ -13,7 +13,7 @@ import { patiently, type EffectsLab } from './effects-lab.ts';
 const page = readFileSync(join(REPOSITORY, 'docs/start/installing.md'), 'utf8');
 
 export function testInstalling(lab: EffectsLab): void {
-  test('npm run deploy starts the operator without a registry, and then replaces it with other images from a registry', () => {
+  test('`npm run deploy` starts the operator without a registry, and later replaces its images with images from a registry', () => {
     const { local, pushed } = lab.stage.installation;
     expect(local.said).toMatch(/^Images: .* for (amd|arm)64\n +loaded into the kind cluster kind.*\n.* is new/m);
     const loaded: unknown = expect.stringMatching(/^localhost\/arpeggio\/operator:.+-[\da-f]{12}$/);
@@ -24,7 +24,7 @@ export function testInstalling(lab: EffectsLab): void {
     expect(pushed.images).toEqual([pulled, pulled]);
   });
 
-  test("README: a Celery app's first task has run after five commands, two of which are git clone and cd", () => {
+  test("following the README runs a Celery app's first task in five commands, including `git clone` and `cd`", () => {
     expect(restOfReadme).toHaveLength(2);
     expect([deployOfReadme, ...restOfReadme].filter((command) => /[&|;<\n]/.test(command))).toEqual([]);
     const [init, call] = lab.stage.installation.outputs;
@@ -33,13 +33,13 @@ export function testInstalling(lab: EffectsLab): void {
     expect(readmeBlock).toContain(`${restOfReadme[1]}\n5\n`);
   });
 
-  test("after README's commands, neither doctor nor the dashboard shows a warning or an error", () => {
+  test("after the README's commands, neither `kubectl arpeggio doctor` nor the dashboard shows a warning or an error", () => {
     const { doctor, dashboardWarnings } = lab.stage.installation;
     expect.soft(doctor).toMatch(cleanDoctor);
     expect(dashboardWarnings).toEqual([]);
   });
 
-  test('a Celery client on this machine works with exactly the settings that deploy and init print', async ({
+  test('a Celery client outside the cluster works with exactly the settings that `npm run deploy` and `arpeggio init` print', async ({
     onTestFinished,
   }) => {
     const { site, installation } = lab.stage;
@@ -68,7 +68,7 @@ print(app.send_task("tasks.add", (20, 22)).get(timeout=240))`;
   });
 
   // So `init --apply` runs a second time.
-  test('docs/start/installing.md: every command works as it is written, and doctor finds no problem', async ({
+  test('docs/start/installing.md: every command works as it is written, and `kubectl arpeggio doctor` finds no problem', async ({
     expect,
   }) => {
     const isDeploy = (command: string): boolean => command.startsWith('npm run deploy');
@@ -115,7 +115,7 @@ export function testFailingPods(lab: EffectsLab): void {
   const listens = 'net.createServer().listen(8080)';
 
   test.each(['Deployment', 'StatefulSet'])(
-    'npm run deploy reports that a %s cannot pull its image, and continues once that is fixed',
+    '`npm run deploy` reports that a %s cannot pull its image, and continues once the image is fixed',
     async (kind) => {
       const [name, absent] = [kind.toLowerCase(), `${lab.stage.site.registry}/absent:1`];
       await expect(waitFor(kind, name, running(listens, absent))).rejects.toThrow(
@@ -126,7 +126,7 @@ export function testFailingPods(lab: EffectsLab): void {
     },
   );
 
-  test('npm run deploy reports at once that no node fits, and shows the log of a pod that exits', async () => {
+  test('`npm run deploy` reports at once that a pod fits on no node, and shows the log of a pod that exits', async () => {
     const said: string[] = [];
     const pod = { ...running('console.log("last" + " words"); process.exit(3)'), nodeSelector: { crashes: 'here' } };
     const labelled: Promise<unknown>[] = [];

@@ -12,7 +12,7 @@ const MIB = 1024 ** 2;
 
 /** Results that are too large for Redis, between pods of both runtimes on both nodes. Each store has a namespace. */
 export function testLargeValues(onVolume: EffectsLab, inBucket: EffectsLab): void {
-  test('large values are stored on a volume that pods of both runtimes mount, and are deleted with their Workflow', async ({
+  test('large task arguments and results are stored on a volume shared by Celery and TypeScript pods, and are deleted with their Workflow', async ({
     expect,
   }) => {
     const lab = onVolume;
@@ -29,7 +29,7 @@ export function testLargeValues(onVolume: EffectsLab, inBucket: EffectsLab): voi
     await lab.clear();
   });
 
-  test('large values are stored in an S3-compatible server and deleted with their Workflow, and another queue refuses them', async ({
+  test('large task results are stored in S3 and deleted with their Workflow, and fail the task in a queue that has no such storage', async ({
     expect,
     onTestFinished,
   }) => {

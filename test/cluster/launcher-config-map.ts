@@ -18,7 +18,7 @@ async function podSizes(lab: EffectsLab, pool: string): Promise<number[]> {
 
 /** Needs the tasks of `createDeviceTasks`. */
 export function testLauncherConfigMap(lab: EffectsLab): void {
-  test('the manifest of a Celery pod is under 20 KB, and the pod is replaced even after its ConfigMap was deleted', async () => {
+  test('the manifest of a Celery worker pod is under 20 KB, and the pod can be replaced even after the ConfigMap with its startup code was deleted', async () => {
     const task = { task: 'look', args: [0], queue: 'small' };
     await lab.apply(queueOf('small'), celeryPoolOf('small', {}, { concurrency: 1 }));
     expect(await lab.run('small', task)).toMatchObject({ state: 'Succeeded' });
@@ -92,7 +92,7 @@ export function testLauncherUpgrade(lab: EffectsLab): void {
     }
   }
 
-  test('a busy pod of 0.5.0 survives the upgrade, and a small pod replaces it once it is idle', async () => {
+  test("a busy Celery pod created by Arpeggio 0.5.0 survives the operator's upgrade, and is replaced by a pod with a smaller manifest once idle", async () => {
     await createDeviceTasks(lab);
     await withoutOperator(startBusyPoolOnRelease);
     const name = (await lab.podsOf('old'))[0]?.metadata.name ?? '';
@@ -107,7 +107,7 @@ export function testLauncherUpgrade(lab: EffectsLab): void {
     await expect.poll(areLarge, patiently).toEqual([false]);
   });
 
-  test('a pod starts while no operator runs', async () => {
+  test('a Celery worker pod can start while no operator is running', async () => {
     await withoutOperator(async () => {
       await lab.kubectl('scale', 'deployment/old', '--replicas=2');
       await expect.poll(readyPods, { ...patiently, interval: 2_000 }).toBe('true true');

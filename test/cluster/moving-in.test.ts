@@ -108,7 +108,7 @@ async function follow(steps: string, yaml: string): Promise<void> {
   }
 }
 
-test('a Deployment with an HPA moves to a pool and back by the printed steps, and each task runs once', async () => {
+test('the printed migration steps move workers from a Deployment with an HPA to a worker pool and back, and each task runs once', async () => {
   const inspect = {
     exec: { command: ['.venv/bin/python', '-m', 'celery', '-A', 'shop', 'inspect', 'ping'] },
     initialDelaySeconds: 3_600,
@@ -162,7 +162,7 @@ test('a Deployment with an HPA moves to a pool and back by the printed steps, an
   expect(begun.toSorted((one, other) => one - other)).toEqual([...Array(sent).keys()]);
 });
 
-test('init finds the worker command inside a script, and can-stop fails until the pool serves each queue', async () => {
+test("`arpeggio init` finds a worker command inside a script, and `arpeggio can-stop` fails until the pool serves all of the old worker's queues", async () => {
   const script = 'export SHOP_REDIS=${SHOP_REDIS%0}2; .venv/bin/python -m celery -A shop worker -Q mail -c 3';
   const env = [
     { name: 'SHOP_REDIS', value: `redis://:${PASSWORD}@redis.default.svc:6379/0` },
@@ -203,7 +203,7 @@ test('init finds the worker command inside a script, and can-stop fails until th
   await shell('kubectl delete -n shop deployment/jobs workerpool/jobs-pool --wait=false');
 });
 
-test('a worker that is process 1 stops for a SIGTERM that came before Python started', async () => {
+test('a worker that runs as PID 1 stops on a SIGTERM that arrived before Python started', async () => {
   const slowStart =
     '[ "$1" = -S ] || { echo waiting; until [ -e /tmp/go ]; do sleep 1; done; }; exec .venv/bin/python "$@"';
   const spec = {
@@ -251,12 +251,12 @@ test.each([
     words: ['-n', 'plain', '--python=roots-uv run python'],
     says: /user 1000 cannot reach \/root\/.local\/bin: /,
   },
-])('init recognizes $what', async ({ words, says }) => {
+])('`arpeggio init` recognizes how Python is set up in an image: $what', async ({ words, says }) => {
   const { stdout, stderr } = await plugin('init', IMAGE, '--app=shop', ...words);
   expect(stdout + stderr).toMatch(says);
 });
 
-test('init and doctor refuse a connection whose results are not in a Redis', async () => {
+test('`arpeggio init` and `arpeggio doctor` reject a connection Secret whose result backend is not Redis', async () => {
   await shell(
     'kubectl create secret generic arpeggio -n plain --type=arpeggio.dev/connection --from-literal=broker=redis://redis.default.svc --from-literal=results=rpc://',
   );
@@ -264,7 +264,7 @@ test('init and doctor refuse a connection whose results are not in a Redis', asy
   expect((await plugin('doctor', '-n', 'plain')).stdout).toMatch(/Bad .*no valid connection: .*results/);
 });
 
-test("a pool with the name of another Deployment does not count that Deployment's pod", async () => {
+test("a worker pool with the same name as an unrelated Deployment does not count that Deployment's pod as its own", async () => {
   await apply({
     apiVersion: 'arpeggio.dev/v1alpha1',
     kind: 'WorkerPool',
@@ -275,7 +275,7 @@ test("a pool with the name of another Deployment does not count that Deployment'
   await expect.poll(status, slowly).toMatch(/^0 .*DeploymentNotOurs/);
 });
 
-test('a TypeScript pool meets the pod policies, and its worker stops when it runs as process 1', async () => {
+test("a TypeScript worker pod passes the namespace's admission policies, and shuts down cleanly when the worker runs as PID 1", async () => {
   const apiVersion = 'arpeggio.dev/v1alpha1';
   const spec = {
     queues: ['node'],

@@ -20,7 +20,9 @@ export function testNewPassword(lab: EffectsLab): void {
     if (status >= 400) throw new Error(`the Secret was not changed: ${JSON.stringify(body)}`);
   }
 
-  test('tasks that run while the password changes end in their own pods, in both runtimes', async ({ expect }) => {
+  test('Celery and TypeScript tasks that are running when the Redis password changes finish in the pods in which they started', async ({
+    expect,
+  }) => {
     await Promise.all([setPassword('first'), createDeviceTasks(lab)]);
     await lab.apply(
       ...pools.map((name) => queueOf(name)),

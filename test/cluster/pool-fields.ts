@@ -4,7 +4,7 @@ import { offerDevices } from './stage.ts';
 
 /** The fields of a WorkerPool that need no certain node, each by its effect in real pods. */
 export function testPoolFields(lab: EffectsLab): void {
-  test('a task that runs out of memory goes to the retry queue at once, and its attempt shows the cause', async ({
+  test('a task that runs out of memory is retried at once in its `escalateTo` queue, and the failed attempt shows the cause', async ({
     expect,
   }) => {
     const run = 'too-little-memory';
@@ -29,7 +29,7 @@ export function testPoolFields(lab: EffectsLab): void {
       .toContain("('out of memory (limit 384Mi): ");
   });
 
-  test('a worker thread is replaced after the configured number of tasks, and after a task that leaves it too large', async () => {
+  test('a worker thread is replaced after the configured number of tasks, and after a task that leaves the thread using too much memory', async () => {
     await lab.apply(
       queueOf('leaky'),
       poolOf('leaky', 'leaky', { concurrency: 1, replicas: 1, maxTasksPerChild: 3, maxMemoryPerChild: '80Mi' }),
@@ -45,7 +45,7 @@ export function testPoolFields(lab: EffectsLab): void {
     expect(await lab.marksOf('leaks')).toEqual(['1', '2', '3', '1', '2', '1']);
   });
 
-  test('a Workflow names the pool whose pods cannot run, and a less preferred pool takes the work', async ({
+  test("a Workflow's status names the worker pool whose pods cannot start, and a pool with a lower `preference` takes the tasks", async ({
     expect,
   }) => {
     const run = 'stuck';
@@ -66,7 +66,9 @@ export function testPoolFields(lab: EffectsLab): void {
 
 /** That pods go to the node with the device says something only while both nodes take pods. */
 export function testGpuPools(lab: EffectsLab): void {
-  test('the preferred pool runs the work on its GPU, and the next pool gets only the overflow', async ({ expect }) => {
+  test('of two worker pools on one queue, the preferred pool runs the tasks on its GPU, and the other gets only the overflow', async ({
+    expect,
+  }) => {
     const run = 'by-preference';
     const autoscaling = { maxReplicas: 1 };
     await lab.apply(
@@ -90,7 +92,7 @@ export function testGpuPools(lab: EffectsLab): void {
     for (const name of [run, `${run}-more`]) await lab.untilOver(name);
   });
 
-  test('a pool on a MIG slice learns how long tasks take, keeps its pod until it is paused, and counts its device time', async ({
+  test('a worker pool on a MIG slice of a GPU measures task durations, keeps its idle pod until the pool is paused, and reports its GPU time', async ({
     expect,
   }) => {
     const statusOf = () => lab.poolStatus('slice');

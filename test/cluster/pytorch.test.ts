@@ -40,7 +40,7 @@ afterAll(async () => {
   rmSync(checkpoints, { recursive: true });
 });
 
-test('arpeggio run trains and classifies with the command from the PyTorch start page', async () => {
+test('`arpeggio run` trains a model and classifies with it, using the command from the PyTorch getting-started page', async () => {
   const page = readFileSync(join(REPOSITORY, 'docs/start/pytorch.md'), 'utf8');
   const words = /^arpeggio (run .*)$/m.exec(page)?.[1]?.split(' ') ?? [];
   const env = { MODEL: pytorch.model, CHECKPOINTS: checkpoints, OMP_NUM_THREADS: '1', PYTHONDONTWRITEBYTECODE: '1' };
@@ -159,14 +159,14 @@ describe('the PyTorch example on real pods', () => {
     console.log(await kubectl.run(['logs', '-l', 'arpeggio.dev/pool', '--prefix', '--tail=60']));
   });
 
-  test('a pool at zero starts a pod, and the run succeeds', async () => {
+  test('a worker pool scaled to zero starts a pod, and the Workflow succeeds', async () => {
     await expect.poll(() => statusOf('workerpools/tickets'), patiently).toMatchObject({ replicas: 0 });
     await start('from-zero');
     expect(await expectRightEnd('from-zero')).toEqual({ attempt: 0, resumedAt: 0 });
     await expectNoBadFinding(cluster, 'default');
   });
 
-  test('after a cancelled training, the same pod completes the next run', async () => {
+  test('after a cancelled training, the same pod completes the next Workflow', async () => {
     await applyPool(one);
     await expect.poll(() => statusOf('workerpools/tickets'), patiently).toMatchObject({ replicas: 1 });
     const pods = await untilReady(1);
@@ -191,7 +191,7 @@ describe('the PyTorch example on real pods', () => {
     expect(await readyPods()).toEqual(pods);
   });
 
-  test('an evicted training resumes in a new pod without a retry, and the run shows the interruption', async () => {
+  test('an evicted training resumes in a new pod without using a retry, and the Workflow shows the interruption', async () => {
     const name = await startSlowly('evicted');
     const eviction = { apiVersion: 'policy/v1', kind: 'Eviction', metadata: { name } };
     await api?.expect('POST', `/api/v1/namespaces/default/pods/${name}/eviction`, eviction);
@@ -204,7 +204,7 @@ describe('the PyTorch example on real pods', () => {
     expect((await plugin('tasks', '--state', 'requeued')).stdout).toContain('Interrupted');
   });
 
-  test('a pod with a CUDA error restarts its worker, and the run succeeds', async () => {
+  test('a pod with a CUDA error restarts its worker, and the Workflow succeeds', async () => {
     await applyPool(two);
     const [broken = '', healthy = ''] = Object.keys(await untilReady(2));
     writeFileSync(join(checkpoints, `broken-${broken}`), '');
@@ -214,7 +214,7 @@ describe('the PyTorch example on real pods', () => {
     expect(await statusOf('workerpools/tickets')).toMatchObject({ ejections: [{ pod: broken, node: 'gpu' }] });
   });
 
-  test('a release whose model cannot load fails in only one pod, the pool names the error, and the run succeeds', async () => {
+  test("a rollout whose model cannot load stops at the first pod, the pool's status names the error, and the Workflow still succeeds", async () => {
     const before = await untilReady(2);
     await applyPool({ ...two, env: [...(pool.spec.env ?? []), { name: 'MODEL', value: '/models/missing' }] });
     const failure = { reason: 'StartupFailed', message: expect.stringContaining('/models/missing') as string };

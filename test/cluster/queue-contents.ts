@@ -47,7 +47,7 @@ export function testQueueContents(lab: EffectsLab): void {
 
 /** The operator applies the limits for dead letters only now and then, so this mostly waits. */
 export function testKeptDeadLetters(lab: EffectsLab): void {
-  test('unreadable messages become dead letters, the queue keeps the newest, and kubectl shows and drops them', async ({
+  test('unreadable messages become dead letters, the newest dead letters are kept, and kubectl can list and delete them', async ({
     expect,
   }) => {
     const untilDead = (dead: number) =>

@@ -3,7 +3,7 @@ import { patiently, poolOf, queueOf, type EffectsLab } from './effects-lab.ts';
 
 /** The fields of a TaskQueue, each by its effect in real pods. */
 export function testQueueFields(lab: EffectsLab): void {
-  test('a paused queue starts no pod and is named as the cause, and its tasks start one by one when it resumes', async ({
+  test("a paused queue starts no pod and is named in the waiting Workflow's status, and after resuming runs its tasks within `maxInFlight`", async ({
     expect,
   }) => {
     const run = 'one-by-one';
@@ -24,7 +24,7 @@ export function testQueueFields(lab: EffectsLab): void {
     expect(new Set(marks.map((mark) => mark.split(' ')[2])).size).toBe(1);
   });
 
-  test('a queue accepts only its own tasks, retries them by its policy, and starts them at its rate limit', async ({
+  test('a TaskQueue accepts only the tasks that it lists, and applies its retry policy and its rate limit to those tasks', async ({
     expect,
   }) => {
     await lab.apply(

@@ -82,7 +82,7 @@ function lane(name: string, declare: () => void): void {
 /** It brings its own Redis. */
 const celeryApp = new EffectsLab(() => stage, CELERY_NAMESPACE);
 
-if (isFullRun) describe('on a cluster without Arpeggio', () => fromRelease(() => site));
+if (isFullRun) describe('on a cluster where Arpeggio is not yet installed', () => fromRelease(() => site));
 
 // To notice a lost node takes two minutes. All tests that need only one node run on the other meanwhile.
 withArpeggio('on one node, while the other is lost', () => {

@@ -56,7 +56,7 @@ export function testReleaseFiles(site: () => { readonly registry: string; readon
     rmSync(top, { recursive: true });
   });
 
-  test('every file has a signed checksum, and is attached to the release of the tag', async () => {
+  test('every file of an Arpeggio release has a signed checksum, and is attached to the release for the Git tag', async () => {
     const signed = ['SHA256SUMS', 'SHA256SUMS.sigstore.json'];
     const checked = (await asPublisher('sha256sum --check SHA256SUMS')).trim().split('\n');
     expect([...checked.map((line) => line.replace(': OK', '')), ...signed].toSorted()).toEqual(
@@ -70,7 +70,7 @@ export function testReleaseFiles(site: () => { readonly registry: string; readon
     expect(publisher.onGitHub).toMatchObject(page);
   });
 
-  test("both images and the chart are signed and in the owner's registry, and no other host was contacted", async () => {
+  test("publishing a release pushes both images and the Helm chart, signed, to the repository owner's registry, and contacts no other host", async () => {
     const names = ['operator', 'worker', 'charts/arpeggio'].map((name) => `${site().registry}/ann/${name}:${version}`);
     const found = await Promise.all(names.map(async (name) => `${name}@${(await pushedDigest(name)) ?? ''}`));
     expect(found.slice(0, 2)).toEqual(pinned());
@@ -80,7 +80,7 @@ export function testReleaseFiles(site: () => { readonly registry: string; readon
     expect(publisher.outsideCalls).toEqual([]);
   });
 
-  test('install.yaml is the published chart, names the images by digest, and has no password', async () => {
+  test("a release's install.yaml is rendered from the published Helm chart, names the images by digest, and contains no password", async () => {
     const chart = `oci://${release.registry}/charts/arpeggio --version ${version} --plain-http`;
     const cwd = scratch();
     await asPublisher(`helm pull ${chart} && cmp *.tgz ${dist}/arpeggio-chart-${version}.tgz`, cwd);
@@ -115,7 +115,7 @@ export function testReleaseFiles(site: () => { readonly registry: string; readon
     },
   );
 
-  test('the bill of materials lists the contents of each file, and no development dependency', () => {
+  test("a release's software bill of materials lists the contents of each released file, and no development dependency", () => {
     const { components, dependencies } = JSON.parse(read(`arpeggio-${version}.cdx.json`)) as Bill;
     const refs = components.map((component) => component['bom-ref']);
     expect(refs).toEqual(expect.arrayContaining(dependencies.flatMap(({ dependsOn }) => dependsOn)));

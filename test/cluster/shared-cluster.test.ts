@@ -146,7 +146,7 @@ afterAll(async () => {
   await stopFullLevel(folder);
 });
 
-test("two teams with equal Secrets reach their own Redis, and a connection cannot name another team's", async () => {
+test("two teams with identical connection Secrets each reach the Redis in their own namespace, and neither can point at the other's Redis", async () => {
   for (const team of ['billing', 'shop']) {
     expect(await kubectl(`-n ${team} exec deploy/redis -- redis-cli get app-eu-arp:claim`)).toContain(team);
     await expect.poll(() => callBacklog('GET', team), patiently).toBe(200);
@@ -165,7 +165,7 @@ async function connectToBilling(namespace: string, prefix: string): Promise<void
   await kubectl(`-n ${namespace} create service externalname redis --external-name=redis.billing.svc.cluster.local`);
 }
 
-test("a queue with an overlapping prefix can neither read nor purge another team's messages", async () => {
+test("a TaskQueue whose Redis key prefix overlaps another team's can neither read nor purge that team's messages", async () => {
   await create('billing', 'TaskQueue', 'mail');
   await create('billing', 'Workflow', 'letters', { map: { task: 'send', queue: 'mail', over: [1, 2, 3] } });
   await expect.poll(async () => (await read(pathOf('billing', 'taskqueues/mail'))).status?.waiting, patiently).toBe(3);
@@ -178,7 +178,7 @@ test("a queue with an overlapping prefix can neither read nor purge another team
   await runChain('beside-overlap');
 });
 
-test("a copy of another team's Secret stays refused when that team's Redis restarts empty", async () => {
+test("a namespace that copies another team's connection Secret is still denied that team's Redis after the Redis restarts empty", async () => {
   await connectToBilling('shop-copy', 'app-eu-');
   await create('shop-copy', 'TaskQueue', 'default');
   for (const round of [1, 2]) {
@@ -190,7 +190,7 @@ test("a copy of another team's Secret stays refused when that team's Redis resta
   await runChain('beside-copy');
 });
 
-test('100 ended Workflows of 900 KB crash no pod, even when the operator restarts', async () => {
+test("100 finished Workflows of 900 KB each crash none of Arpeggio's pods, even when the operator restarts", async () => {
   const restarts = () => kubectl(`-n ${system} get pods -o jsonpath={..restartCount}`);
   for (let batch = 0; batch < 10; batch += 1) {
     const names = Array.from({ length: 10 }, (_, index) => `import-${batch}-${index}`);
@@ -208,7 +208,7 @@ test('100 ended Workflows of 900 KB crash no pod, even when the operator restart
   expect(await restarts()).toMatch(/^[0 ]+$/);
 });
 
-test('twelve connections in a dead DNS zone report a DNS failure, and delay no other after a restart', async () => {
+test('twelve broker connections in a dead DNS zone report a DNS failure, and delay no healthy connection after the operator restarts', async () => {
   const namespaces = Array.from({ length: 12 }, (_, index) => `shop-dns-${index}`);
   for (const namespace of namespaces) {
     await connect(namespace, 'redis.dead');
@@ -220,7 +220,7 @@ test('twelve connections in a dead DNS zone report a DNS failure, and delay no o
     await expect.poll(() => readiness(namespace), patiently).toMatch(/^False BrokerUnreachable .*DNS fails/);
 });
 
-test('a second Helm release leaves the APIService to the first, and reports that', async () => {
+test("a second Helm release of Arpeggio does not take over the first release's APIService, and warns that another release serves it", async () => {
   const { uid } = (await read(apiService)).metadata;
   const values = 'crds.install=false,watchNamespaces={staging},replicas=1,dataApi.replicas=1,dashboard.enabled=false';
   const warning = 'another release serves the data API';
@@ -234,7 +234,7 @@ test('a second Helm release leaves the APIService to the first, and reports that
   expect((await read(apiService)).metadata.uid).toBe(uid);
 });
 
-test('a rolling restart and the replacement of deleted pods keep the APIService', async () => {
+test("Arpeggio's APIService stays registered during a rolling restart and while deleted pods are replaced", async () => {
   const { uid } = (await read(apiService)).metadata;
   await replacePods('data-api');
   await kubectl(`-n ${system} delete pods -l app.kubernetes.io/component=data-api`);
@@ -242,7 +242,7 @@ test('a rolling restart and the replacement of deleted pods keep the APIService'
   expect((await read(apiService)).metadata.uid).toBe(uid);
 });
 
-test('scaling to zero removes the APIService, and scaling up restores it', async () => {
+test('scaling Arpeggio to zero pods removes its APIService, and scaling up restores the APIService', async () => {
   await kubectl(`-n ${system} scale deployments --all --replicas=0`);
   await expect.poll(holder, patiently).toBeUndefined();
   await deleteNewNamespace('after-scaling');

@@ -147,34 +147,42 @@ test('docs/start/typescript.md leads to a result, and no task is lost to a dropp
 test.each([
   { manager: 'npm', install: 'npm install', range: '*', root: { workspaces: ['packages/*'] } },
   { manager: 'pnpm', install: 'npx --yes pnpm@10.34.11 install', range: 'workspace:*', root: {} },
-])('the commands that init prints run a package of a workspace of $manager', async ({ manager, ...each }) => {
-  const workspace = join(user, manager);
-  writeFiles(workspace, {
-    // Like husky, the script cannot run in the image.
-    'package.json': { ...each.root, private: true, scripts: { prepare: 'arpeggio --version' } },
-    '.env': 'SECRET=1',
-    'pnpm-workspace.yaml': 'packages: [packages/*]',
-    'packages/words/package.json': { name: 'words', version: '1.0.0', main: 'index.ts', dependencies: { ms: '2.1.3' } },
-    'packages/words/index.ts': "import ms from 'ms';\nexport const inWords = (time: number): string => ms(time);",
-    'packages/jobs/package.json': {
-      name: `${manager}-jobs`,
-      dependencies: { words: each.range },
-      devDependencies: { arpeggio: `file:${archive}` },
-    },
-    'packages/jobs/tasks.ts': `import { existsSync } from 'node:fs';
+])(
+  'the commands that `arpeggio init` prints deploy and run the tasks of a package inside a workspace managed by $manager',
+  async ({ manager, ...each }) => {
+    const workspace = join(user, manager);
+    writeFiles(workspace, {
+      // Like husky, the script cannot run in the image.
+      'package.json': { ...each.root, private: true, scripts: { prepare: 'arpeggio --version' } },
+      '.env': 'SECRET=1',
+      'pnpm-workspace.yaml': 'packages: [packages/*]',
+      'packages/words/package.json': {
+        name: 'words',
+        version: '1.0.0',
+        main: 'index.ts',
+        dependencies: { ms: '2.1.3' },
+      },
+      'packages/words/index.ts': "import ms from 'ms';\nexport const inWords = (time: number): string => ms(time);",
+      'packages/jobs/package.json': {
+        name: `${manager}-jobs`,
+        dependencies: { words: each.range },
+        devDependencies: { arpeggio: `file:${archive}` },
+      },
+      'packages/jobs/tasks.ts': `import { existsSync } from 'node:fs';
       import { current } from 'arpeggio';
       import { inWords } from 'words';
       export const report = () => [current().request.task, inWords(60_000), existsSync('../../.env')].join();`,
-  });
-  await type(each.install, workspace);
-  const project = join(workspace, 'packages/jobs');
-  const commands = (await type('npx --no -- arpeggio init', project)).match(/^ {2}.*/gm) ?? [];
-  await type(commands.join('\n'), project);
-  expect(await type(`kubectl arpeggio result ${manager}-jobs`)).toBe('"report,1m,false"\n');
-  await type('kubectl delete -f pools.yaml', project);
-});
+    });
+    await type(each.install, workspace);
+    const project = join(workspace, 'packages/jobs');
+    const commands = (await type('npx --no -- arpeggio init', project)).match(/^ {2}.*/gm) ?? [];
+    await type(commands.join('\n'), project);
+    expect(await type(`kubectl arpeggio result ${manager}-jobs`)).toBe('"report,1m,false"\n');
+    await type('kubectl delete -f pools.yaml', project);
+  },
+);
 
-test("the worker runs on the user's own base image, and files in a read-only HOME stay readable", async () => {
+test("the TypeScript worker runs on the user's own base image, and files in a read-only HOME stay readable", async () => {
   const base = 'localhost/own-base:1';
   await provideLocal({
     name: base,

@@ -56,7 +56,7 @@ export function testWaits(lab: EffectsLab): void {
   }
 
   test.for(all)(
-    'kubectl arpeggio why names the cause of a wait: $name',
+    '`kubectl arpeggio why` names the reason why a task is waiting: $name',
     async ({ name, ask = name, says }, { expect }) => {
       const sentence = async (): Promise<string | undefined> => {
         if (!says.test(latest.get(ask)?.sentence ?? '')) await askAll();
@@ -70,7 +70,9 @@ export function testWaits(lab: EffectsLab): void {
     },
   );
 
-  test('the status of a Workflow and of its queue name the same cause', async ({ expect }) => {
+  test('the status of a waiting Workflow and the status of its queue give the same reason for the wait', async ({
+    expect,
+  }) => {
     const cause = 'WorkerPool no-image cannot run its pods: the image';
     const said = async () => [await lab.statusOf('no-image'), await lab.queueStatus('no-image')];
     const saying = (reason: string): object => ({
@@ -81,8 +83,8 @@ export function testWaits(lab: EffectsLab): void {
     await expect.poll(said, patiently).toMatchObject([saying('Running'), saying('WorkerPoolStuck')]);
   });
 
-  describe('the commands that kubectl arpeggio why suggests', () => {
-    test('run as they are printed, in the context that was given', async ({ expect }) => {
+  describe('the fixes that `kubectl arpeggio why` suggests for a waiting task', () => {
+    test('are commands that run as printed, in the kubectl context that was given', async ({ expect }) => {
       for (const { name } of all.filter(({ command }) => command !== 'None')) {
         const command = commands.get(name) ?? '';
         expect(command.split(' ').at(-1), name).toBe(context);
@@ -91,7 +93,7 @@ export function testWaits(lab: EffectsLab): void {
     });
 
     const mendable = all.filter(({ command }) => command === undefined);
-    test.for(mendable)('end the wait: $name', async ({ name, isOfClient }, { expect }) => {
+    test.for(mendable)('get the task to run: $name', async ({ name, isOfClient }, { expect }) => {
       if (isOfClient) expect(await lab.untilMarks(name, 1)).toEqual(['a']);
       else await expect.poll(() => lab.statusOf(name), patiently).toMatchObject({ state: 'Succeeded', failed: 0 });
     });

@@ -9,7 +9,7 @@ const pushHuge = `
 redis.call('SETRANGE', 'filler', 7e7, 'x')
 return redis.call('LPUSH', 'flows', '{"body": "' .. redis.call('GET', 'filler') .. '"' .. ARGV[1] .. '}')`;
 
-test('a canvas message that is too large to read is identified by its id, and can be removed or made a dead letter', async () => {
+test('a canvas message that is too large to read can still be identified by its task id, and be removed or turned into a dead letter', async () => {
   const client = server.client();
   const options = { client, openSubscriber: () => server.client(), db: 0, prefix: '' };
   const canvases = new RedisCanvases(options);

@@ -4,7 +4,7 @@ import { redisFixture } from '../support/redis/fixture.ts';
 
 const redis = redisFixture();
 
-test('no later command overtakes a Lua script that the server of a new connection has not loaded', async () => {
+test('Redis commands keep their order even if one is a Lua script that the server has not yet loaded', async () => {
   const push = redisScript("return redis.call('RPUSH', KEYS[1], ARGV[1])");
   for (const list of ['first', 'second']) {
     const client = redis.client();

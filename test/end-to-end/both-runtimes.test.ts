@@ -16,7 +16,7 @@ const python = (task: string, more: object = {}) => ({ task, queue: 'python', ..
 describe.each([
   { setup: 'two databases, two prefixes and a password', plain: false },
   { setup: 'one database and neither a prefix nor a password', plain: true },
-])('with $setup', ({ plain }) => {
+])('a Workflow with both Celery and TypeScript tasks, with $setup', ({ plain }) => {
   const redis = redisFixture(() => ({ plain }));
   let connection: TestConnection;
   let typescript: WorkerProcess;
@@ -45,7 +45,7 @@ describe.each([
     expect(await runPython({ app, connection }, read)).toBe("{'total': 30}");
   });
 
-  test('a chord waits for both runtimes, and for a task that retries', async () => {
+  test('a chord waits for header tasks on both kinds of worker, and for a task that retries', async () => {
     const header = [python('second_try', { args: [5] }), { task: 'square', args: [3] }];
     expect(await workflows.run({ chord: { header, body: { task: 'total' } } })).toMatchObject({ result: '14' });
   });
@@ -53,11 +53,14 @@ describe.each([
   test.each([
     ['Celery', python('refuse'), { task: 'square' }, 'ValueError'],
     ['TypeScript', { task: 'total', args: [null] }, python('receipt'), 'TypeError'],
-  ])('a task that fails in %s stops its chain, and finally still runs', async (runtime, failing, next, type) => {
-    const spec = { chain: [failing, next], finally: [python('clean_up', { kwargs: { after: runtime } })] };
-    const { state, result, summary } = await workflows.run(spec);
-    expect([state, JSON.parse(result)]).toMatchObject(['Failed', { exc_type: type }]);
-    expect(summary).toMatchObject({ succeeded: 0, failed: 1 });
-    expect(await redis.client().get(`test:cleaned:${runtime}`)).toBe('1');
-  });
+  ])(
+    'a task that fails in %s stops its chain, and the `finally` tasks still run',
+    async (runtime, failing, next, type) => {
+      const spec = { chain: [failing, next], finally: [python('clean_up', { kwargs: { after: runtime } })] };
+      const { state, result, summary } = await workflows.run(spec);
+      expect([state, JSON.parse(result)]).toMatchObject(['Failed', { exc_type: type }]);
+      expect(summary).toMatchObject({ succeeded: 0, failed: 1 });
+      expect(await redis.client().get(`test:cleaned:${runtime}`)).toBe('1');
+    },
+  );
 });

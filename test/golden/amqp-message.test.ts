@@ -46,9 +46,9 @@ function onTheWire({ properties, body }: Captured): AmqpMessage {
 const routeOf = ({ delivery_info: { exchange, routing_key: routingKey } }: Captured) => ({ exchange, routingKey });
 
 describe('a message that Celery sent to RabbitMQ', () => {
-  test('is recorded for every case', () => expect(messages.length).toBe(9));
+  test('exists as a recorded fixture for every test case', () => expect(messages.length).toBe(9));
 
-  test.each(messages)('$name converts to the text that it would have on Redis, and back without change', ({ captured }) => {
+  test.each(messages)('converts to the JSON that it would be on Redis, and back without change: $name', ({ captured }) => {
     const sent = onTheWire(captured);
     const text = textFromAmqp(sent, routeOf(captured));
     const decoded = decodeTaskMessage(text);
@@ -59,7 +59,7 @@ describe('a message that Celery sent to RabbitMQ', () => {
     expect(amqpFromText(text)).toEqual({ ...sent, headers: { ...headers, ...routed } });
   });
 
-  test('differs from the one in Redis only by its ids', () => {
+  test('differs only in its ids from the same message sent to Redis', () => {
     const [redis] = capture('publish-plain').messages;
     const rabbit = messages.find(({ name }) => name === 'classic-plain.json[0]');
     const [ours, celerys] = [amqpFromText(wireText(redis!.message)), onTheWire(rabbit!.captured)];
@@ -69,34 +69,34 @@ describe('a message that Celery sent to RabbitMQ', () => {
   });
 });
 
-describe('an AMQP message with unusual headers', () => {
+describe("converting messages between AMQP and kombu's JSON format", () => {
   const sent = onTheWire(messages[0]!.captured);
   const route = { exchange: '', routingKey: 'celery' };
 
-  test('has its task id before any user field that is named id', () => {
+  test('puts the task id before any custom header field that is also named `id`', () => {
     const text = textFromAmqp({ ...sent, headers: { a: { id: 'x' }, ...sent.headers } }, route);
     expect(/"id":"([^"]*)"/.exec(text)?.[1]).toBe(sent.headers['id']);
   });
 
-  test("keeps the digits of its numbers, and accepts Python's NaN", () => {
+  test("keeps the exact digits of numbers in headers, and accepts Python's NaN", () => {
     const text = textFromAmqp(sent, route);
     const digits = text.replace('"lang"', '"n":12345678901234567890,"f":1.0,"lang"');
     expect(textFromAmqp(amqpFromText(digits)!, route)).toContain('"n":12345678901234567890,"f":1.0');
     expect(amqpFromText(text.replace('"lang"', '"n":NaN,"lang"'))!.headers['n']).toBeNaN();
   });
 
-  test('is marked as redelivered in the field that Celery uses on Redis', () => {
+  test('marks a redelivered message in the field that Celery uses on Redis', () => {
     const text = textFromAmqp({ ...sent, headers: { ...sent.headers, redelivered: true } }, route);
     const decoded = decodeTaskMessage(text);
     expect(decoded.ok && decoded.value.redelivered).toBe(true);
   });
 
-  test('is sent with a body that is not encoded as text', () => {
+  test('accepts a JSON message whose body is not base64-encoded', () => {
     const text = '{"body": "[[], {}, null] ü", "headers": {"id": "a"}}';
     expect(Buffer.from(amqpFromText(text)!.body, 'base64').toString()).toBe('[[], {}, null] ü');
   });
 
-  test.each(['', '[]', '{"body": 1, "headers": {}}', '{"body": "", "headers": []}'])('is not created from the invalid text %j', (text) => {
+  test.each(['', '[]', '{"body": 1, "headers": {}}', '{"body": "", "headers": []}'])('produces no AMQP message from the invalid text %j', (text) => {
     expect(amqpFromText(text)).toBeUndefined();
   });
 });

@@ -84,7 +84,7 @@ function read(command: string[], given: Record<string, string>) {
   return Object.fromEntries(Object.entries(all).map(([key, value]) => [key, value ?? null]));
 }
 
-test("generated commands and variables are read as Celery's own parser reads them, also within sh -c", async () => {
+test("Arpeggio reads random `celery` command lines and environment variables as Celery's own parser does, also inside `sh -c`", async () => {
   const cases = fc.sample(commands, 400);
   const input = JSON.stringify(cases);
   const output = execFileSync(await celeryPython({}), [join(import.meta.dirname, 'parse_commands.py')], { input });

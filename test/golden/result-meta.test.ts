@@ -19,9 +19,9 @@ function pythonText(value: unknown): string {
 }
 
 describe('a result that Celery stored', () => {
-  test('is recorded for every case', () => expect(results.length).toBeGreaterThanOrEqual(50));
+  test('exists as a recorded fixture for every test case', () => expect(results.length).toBeGreaterThanOrEqual(50));
 
-  test.each(results)('$name is read and written again byte for byte', ({ key, meta }) => {
+  test.each(results)('is read and written again byte for byte: $name', ({ key, meta }) => {
     const stored = pythonText(meta);
     const decoded = decodeResultMeta(stored);
     if (!decoded.ok) throw new Error(decoded.error.message);
@@ -31,7 +31,7 @@ describe('a result that Celery stored', () => {
     expect(key).toBe(resultKeyPrefix + id);
   });
 
-  test.each(results)('$name shows its state in the first 32 bytes', ({ meta }) => {
+  test.each(results)('has its task state within the first 32 bytes: $name', ({ meta }) => {
     expect(statusOf(pythonText(meta).slice(0, 32))).toBe(meta['status']);
   });
 });
@@ -48,12 +48,12 @@ describe('an exception that the TypeScript worker stores', () => {
       name: 'run-unencodable',
       ours: celeryException('EncodeError', "TypeError('Object of type set is not JSON serializable')"),
     },
-  ])('equals the one that Celery stored in $name', ({ name, ours }) => {
+  ])('equals the exception that Celery stored in the recording $name', ({ name, ours }) => {
     const stored = capture(name).results!.at(-1)!.meta['result'];
     expect(encodeException(ours)).toBe(JSON.stringify(stored));
   });
 
-  test('is quoted within another as Python quotes it', () => {
+  test("is quoted inside a ChordError's message as Python quotes it", () => {
     const boom = { type: 'Boom', messageText: '["kaput", 42]' as JsonText, module: 'tasks' };
     const [last] = capture('run-chord-fail').results!.filter(({ meta }) => pythonText(meta).includes('ChordError'));
     expect(pythonText(last!.meta)).toContain(`raised ${exceptionRepr(boom)}`);

@@ -43,7 +43,7 @@ interface Case {
   readonly stores: readonly number[];
 }
 
-describe('the TypeScript worker stores and publishes the same as Celery did', () => {
+describe('after a task, the TypeScript worker stores the same results and publishes the same messages as Celery', () => {
   test.each<Case>([
     { name: 'run-plain', of: 0, outcome: done('3'), publishes: [], stores: [0] },
     { name: 'run-fail', of: 0, outcome: boom, publishes: [], stores: [0] },

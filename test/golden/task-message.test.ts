@@ -31,19 +31,19 @@ const messages = readable.flatMap(({ name, messages }) =>
 );
 
 describe('a message that Celery wrote', () => {
-  test('is recorded for every case', () => expect(messages.length).toBe(82));
+  test('exists as a recorded fixture for every test case', () => expect(messages.length).toBe(82));
 
-  test.each(messages)('$name is read and written again unchanged', ({ message }) => {
+  test.each(messages)('is read and written again unchanged: $name', ({ message }) => {
     expect(comparable(rewritten(message))).toBe(comparable(message));
   });
 
-  test.each(messages)('$name goes to the list where Celery put it', ({ list, message }) => {
+  test.each(messages)('is routed to the Redis list in which Celery put it: $name', ({ list, message }) => {
     const { priority, delivery_info: delivery } = message.properties;
     expect(queueKey(String(delivery['routing_key']), Number(priority))).toBe(list);
   });
 });
 
-describe('a message that Arpeggio builds from a call', () => {
+describe('a message that Arpeggio builds for a task call', () => {
   const base = { queue: 'celery', replyTo: 'd55553fd-3cca-3394-9b62-4d92707a9ac6' };
   const none = text({});
 
@@ -85,7 +85,7 @@ describe('a message that Arpeggio builds from a call', () => {
   });
 });
 
-describe('the message that Arpeggio builds for a map', () => {
+describe('the message that Arpeggio builds for an item of a `map` step', () => {
   test.each([
     { name: 'publish-map', index: 0, task: 'demo.ident', items: [1, 2, 3], unpack: false },
     { name: 'publish-starmap', index: 0, task: 'demo.add', items: [[1, 2], [3, 4]], unpack: true },
@@ -109,7 +109,7 @@ describe('the message that Arpeggio builds for a map', () => {
   });
 });
 
-describe('the message that carries an errback', () => {
+describe('the message with which Arpeggio makes a worker call an errback', () => {
   const [recorded] = capture('errback-carrier').messages;
   const carrier = {
     groupId: 'grp-1',

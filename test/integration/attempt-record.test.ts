@@ -48,7 +48,7 @@ describe.concurrent.each<{ release: CeleryRelease; broker: string; db: number }>
   { release: '5.7.0', broker: 'Redis', db: 1 },
   ...inFullRun({ release: '5.2.7', broker: 'Redis', db: 2 }),
   { release: '5.6.3', broker: 'RabbitMQ', db: 3 },
-])('a pool of Celery $release on $broker', ({ release, broker, db }) => {
+])('a pool of Celery $release workers on $broker', ({ release, broker, db }) => {
   let options: Omit<LaunchOptions, 'podUid'>;
   let pod: BoundProcess;
   /** A worker that a user started. It writes no notes, and hears every revoke. */
@@ -84,7 +84,7 @@ describe.concurrent.each<{ release: CeleryRelease; broker: string; db: number }>
   });
 
   describe('with one test running at a time', { concurrent: false }, () => {
-    test('a step waits for the tasks that replace it, also beyond the time after which a silent task counts as lost', async ({
+    test('a step whose task calls `replace()` waits for the replacement tasks, even beyond the timeout after which a silent task counts as lost', async ({
       expect,
     }) => {
       const runs = await Promise.all(
@@ -107,7 +107,7 @@ describe.concurrent.each<{ release: CeleryRelease; broker: string; db: number }>
     }, 600_000);
 
     test.for(['large task', 'large group', 'large chain'])(
-      'the large result of a replacement goes to the value store: %s',
+      'the large result of a task that calls `replace()` is stored on the volume for large values: %s',
       async (shape, { expect }) => {
         const { result, summary } = await workflows.run({
           chain: [{ task: 'replace', args: [shape, shape] }, { task: 'length' }],
@@ -122,9 +122,12 @@ describe.concurrent.each<{ release: CeleryRelease; broker: string; db: number }>
       { shape: 'failing', want: /no good/ },
       { shape: 'ending in a group', want: /^\[1, ?2\]$/ },
       { shape: 'chunks', want: /^\[\[1, ?2\], ?\[3\]\]$/ },
-    ])('a step ends although Celery may store nothing under its id: $shape', async ({ shape, want }, { expect }) => {
-      expect((await workflows.run({ chain: [{ task: 'replace', args: [shape, shape] }] })).result).toMatch(want);
-    });
+    ])(
+      'a step whose task calls `replace()` ends even if Celery stores no result under its id: $shape',
+      async ({ shape, want }, { expect }) => {
+        expect((await workflows.run({ chain: [{ task: 'replace', args: [shape, shape] }] })).result).toMatch(want);
+      },
+    );
 
     test.for([
       { how: 'Ignore', step: { task: 'ignore', args: ['Ignore'] } },
@@ -135,12 +138,16 @@ describe.concurrent.each<{ release: CeleryRelease; broker: string; db: number }>
       expect(await callsOf(how)).toHaveLength(1);
     });
 
-    test('a result that a task stored itself before it raised Ignore counts', async ({ expect }) => {
+    test('a result that a task stored itself before raising Ignore becomes the result of its step', async ({
+      expect,
+    }) => {
       const { state, result } = await workflows.run({ chain: [{ task: 'ignore', args: ['own', 'SUCCESS'] }] });
       expect([state, result]).toEqual(['Succeeded', '"stored by the task"']);
     });
 
-    test('the attempt record has the outcome of each attempt, and no argument or result', async ({ expect }) => {
+    test('the worker reports the outcome of each task attempt to Redis, without any argument or result', async ({
+      expect,
+    }) => {
       const retrying = await workflows.start({ chain: [{ task: 'retry' }] });
       for (const step of [{ task: 'fail', args: ['a secret'] }, { task: 'reject' }])
         expect((await workflows.run({ chain: [step] })).state).toBe('Failed');
@@ -161,7 +168,7 @@ describe.concurrent.each<{ release: CeleryRelease; broker: string; db: number }>
       expect(JSON.stringify(await recordIn(workflows.resultKeys))).not.toMatch(/a secret|xxx/);
     });
 
-    test('cancelling a run removes the pending retry of its step from the schedule', async ({ expect }) => {
+    test('cancelling a run removes the retry of a step that is waiting for its countdown', async ({ expect }) => {
       const scheduled = async (): Promise<number> => {
         const [names] = await workflows.brokerKeys.keys('*arp:eta:names');
         return names === undefined ? 0 : workflows.brokerKeys.zcard(names);
@@ -174,7 +181,7 @@ describe.concurrent.each<{ release: CeleryRelease; broker: string; db: number }>
       await expect.poll(scheduled).toBe(before);
     });
 
-    test('cancelling a run ends the tasks that replaced its step', async ({ expect }) => {
+    test('cancelling a run ends the tasks that a step started with `replace()`', async ({ expect }) => {
       const run = await workflows.start({ chain: [{ task: 'replace', args: ['group', 'cancelled'] }] });
       await expect.poll(() => callsOf('cancelled')).toHaveLength(2);
       await expect.poll(() => stateOf(run)).toBe('Running');
@@ -184,7 +191,7 @@ describe.concurrent.each<{ release: CeleryRelease; broker: string; db: number }>
       await expect.poll(async () => (await callsOf('cancelled')).filter(isAlive)).toEqual([]);
     });
 
-    test('cancelling a run ends a replacement task that waits for its eta', async ({ expect }) => {
+    test('cancelling a run ends a task that was started with `replace()` and waits for its eta', async ({ expect }) => {
       const run = await workflows.start({ chain: [{ task: 'replace', args: ['tomorrow', 'tomorrow'] }] });
       const scheduled = async (): Promise<readonly string[]> => {
         const [key = ''] = await workflows.brokerKeys.keys('*arp:eta:entries:celery');
@@ -198,7 +205,9 @@ describe.concurrent.each<{ release: CeleryRelease; broker: string; db: number }>
       expect(await callsOf('tomorrow')).toEqual([]);
     });
 
-    test('a draining pod still reports attempts, and stops a cancelled task', async ({ expect }) => {
+    test('a pod that is shutting down still reports its task attempts, and stops a cancelled task', async ({
+      expect,
+    }) => {
       const draining = await startLaunched({ ...options, podUid: 'pod-b', queues: ['own'] });
       try {
         const run = await workflows.start({ chain: [{ task: 'wait', args: ['drained'], queue: 'own' }] });
@@ -240,7 +249,7 @@ describe.concurrent.each<{ release: CeleryRelease; broker: string; db: number }>
   });
 });
 
-test('a TypeScript worker writes the same attempt record as a Celery worker, and its long tasks are Running without STARTED', async () => {
+test("a TypeScript worker reports task attempts as a Celery worker does, so a long task shows as Running without Celery's STARTED state", async () => {
   const connection = redis.connection(4);
   const tasks = new URL('tasks', import.meta.url).pathname;
   const env = { ARPEGGIO_TRACK_STARTED: 'false' };
@@ -268,11 +277,11 @@ test('a TypeScript worker writes the same attempt record as a Celery worker, and
   }
 });
 
-describe('the attempt record in Redis', () => {
+describe('the Redis list to which workers report task attempts', () => {
   const note = { attempt: 'Begun', id: 'a', task: 't', queue: 'q', worker: 'w', retries: 0, beganAtMs: 2 } as const;
   const head = { atMs: 2, worker: 'w', namespace: 'ml', podUid: 'u', startedAtMs: 1, serial: 1 };
 
-  test('drops its oldest batches when it exceeds its size limit', async () => {
+  test('drops its oldest entries when it exceeds its size limit', async () => {
     const client = redis.client();
     const record = new AttemptEventWriter(client, 'full:');
     for (let at = 0; at < 6; at += 1)

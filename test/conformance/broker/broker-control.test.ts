@@ -16,7 +16,7 @@ function text(id: string): string {
   return encodeTaskMessage({ id, task: 'demo.add', argsText, kwargsText, queue: 'deep', deliveryTag: `t-${id}` });
 }
 
-test('a withdrawn message too deep in its list to remove is marked for TypeScript workers and revoked for Celery', async () => {
+test('a cancelled message that is too deep in its Redis list to remove is flagged for TypeScript workers and revoked for Celery workers', async () => {
   const own = client();
   const broker = new RedisBroker({ client: own, prefix: 'team:' });
   const podUid = 'pod';

@@ -81,7 +81,7 @@ describe.each([
   { name: 'in memory', open: inMemory },
   { name: 'in Redis', open: () => onRedis('') },
   { name: 'in Redis under a prefix', open: () => onRedis('team:') },
-])('inspecting the workers of a broker $name', ({ open }) => {
+])("asking workers through Celery's `inspect` commands which tasks they hold, with a broker $name", ({ open }) => {
   async function asked(answers: readonly ControlHandler[], ids: readonly string[], isOneSilent = false) {
     const { broker, consume } = open();
     const workers = await Promise.all(
@@ -100,7 +100,7 @@ describe.each([
     return census;
   }
 
-  test('finds their running tasks, and asks nothing more once all ids are found', async () => {
+  test('finds their running tasks, and sends no further command once all wanted task ids are found', async () => {
     const running = answering({ active: [{ id: 'a' }, { id: 'of another' }] });
     expect(await asked([running, answering({ active: [] })], ['a'])).toEqual({
       holders: new Map([['a', 'pool@0']]),
@@ -108,7 +108,7 @@ describe.each([
     });
   });
 
-  test('finds their reserved and scheduled tasks, and their uptime', async () => {
+  test('finds their prefetched tasks, their tasks with an eta, and their uptime', async () => {
     const keeping = answering({ ...idle, query_task: { a: ['reserved', {}] }, stats: { uptime: 90 } });
     const waiting = answering({ ...idle, scheduled: [{ eta: '', request: { id: 'b' } }] });
     expect(await asked([keeping, waiting], ['a', 'b', 'c'])).toEqual({
@@ -126,7 +126,7 @@ describe.each([
     });
   });
 
-  test('asks about the ids that no worker runs, without fetching task arguments', async () => {
+  test('sends `query_task` only for task ids that no worker is running, and fetches no task arguments', async () => {
     const heard: unknown[] = [];
     const noting = (answer: unknown) => (args: unknown) => {
       heard.push(args);
@@ -140,7 +140,7 @@ describe.each([
   test.each([
     { why: 'one of them is silent', silent: undefined },
     { why: 'one of them fails to answer', silent: { error: "TypeError('not serializable')" } },
-  ])('is inconclusive while $why', async ({ silent }) => {
+  ])('gives an inconclusive answer while $why', async ({ silent }) => {
     const census = await asked(
       [answering({ ...idle, active: [{ id: 'a' }] }), answering({ active: silent })],
       ['a', 'b'],
@@ -150,7 +150,7 @@ describe.each([
     expect(whyNot(census)).toContain('1 of 2 workers did not reply');
   });
 
-  test('is inconclusive if no worker answers, because remote control may be off', async () => {
+  test('gives an inconclusive answer if no worker replies, because remote control may be off', async () => {
     expect(whyNot(await asked([], ['a']))).toContain('no worker is currently listening');
   });
 
@@ -165,7 +165,7 @@ describe.each([
   });
 });
 
-describe('inspecting workers through Redis', () => {
+describe("asking workers on Redis through Celery's `inspect` commands which tasks they hold", () => {
   async function withWorker(ask: (own: Redis) => Promise<void>): Promise<void> {
     const own = client();
     const worker = await onRedis('').consume('pod-x');
@@ -174,7 +174,7 @@ describe('inspecting workers through Redis', () => {
     worker.close();
   }
 
-  test('sends nothing to the workers of an app that refuses JSON, and reads its revokes from Redis', async () => {
+  test('sends no command to the workers of an app that does not accept JSON, whose revoked task ids are read from Redis instead', async () => {
     const options = { client: client(), prefix: 'pickle:', db: 0, openSubscriber: () => client() };
     await options.client.zadd('pickle:arp:wire-formats', 0, JSON.stringify({ queues: ['q'], accept: ['pickle'] }));
     await options.client.zadd('pickle:arp:eta:revoked', Date.now(), 'unwanted', 0, 'expired');
@@ -191,7 +191,7 @@ describe('inspecting workers through Redis', () => {
     for (const worker of [pod, outside]) worker.close();
   });
 
-  test('leaves no keys behind', async () => {
+  test('leaves no Redis keys behind', async () => {
     await withWorker(async (own) => {
       await new RedisBroker({ client: own, prefix: '', settleMs: 0 }).queryWorkers(new Set(['a']));
       expect(await own.smembers('_kombu.binding.reply.celery.pidbox')).toEqual([]);
@@ -204,7 +204,7 @@ describe('inspecting workers through Redis', () => {
     { separator: '\x06\x16', bindings: 1 },
     { separator: ':', bindings: 0 },
   ])(
-    'binds its reply list for workers of older releases only if no app uses another separator: $bindings',
+    'adds a kombu reply binding for older Arpeggio workers only if no app uses a custom kombu separator (bindings added: $bindings)',
     async (row) => {
       const [own, prefix] = [client(), `bound${row.bindings}:`];
       await own.sadd(`${prefix}_kombu.binding.celery.pidbox`, ['', '', 'celery@a.celery.pidbox'].join(row.separator));
@@ -218,14 +218,14 @@ describe('inspecting workers through Redis', () => {
     },
   );
 
-  test('is inconclusive just after connecting, when workers may still be reconnecting', async () => {
+  test('gives an inconclusive answer just after connecting to Redis, when workers may still be reconnecting', async () => {
     await withWorker(async (own) => {
       const census = await new RedisBroker({ client: own, prefix: '' }).queryWorkers(new Set(['a']));
       expect(whyNot(census)).toContain('less than 35 s');
     });
   });
 
-  test('is inconclusive if the client reconnected meanwhile', async () => {
+  test('gives an inconclusive answer if the Redis client reconnected while waiting for replies', async () => {
     const own = client();
     const worker = await onRedis('').consume('pod-y');
     const stats = (): object => {
@@ -241,7 +241,7 @@ describe('inspecting workers through Redis', () => {
     expect(said).toMatch(/may still be reconnecting|did not respond/);
   });
 
-  test('names the permission that an account lacks', async () => {
+  test('names the permission that the Redis account lacks', async () => {
     await withWorker(async (own) => {
       await own.call('ACL', 'SETUSER', 'mute', 'on', '>secret', '~*', '+@all', 'resetchannels');
       const census = await new RedisBroker({ client: client('mute:secret'), prefix: '', settleMs: 0 }).queryWorkers(
@@ -252,7 +252,7 @@ describe('inspecting workers through Redis', () => {
   });
 });
 
-describe('the offline event of a worker', () => {
+describe("Celery's `worker-offline` event", () => {
   /** As Celery 5.7 says it; only what is read of it. */
   function farewell(nodename: string): string {
     const body = JSON.stringify({ hostname: nodename, type: 'worker-offline', pid: 7 });
@@ -266,7 +266,7 @@ describe('the offline event of a worker', () => {
   test.each([
     { where: 'without a prefix', prefix: '', channel: '/0.celeryev/worker.offline' },
     { where: 'under a prefix', prefix: 'team:', channel: 'team:/0.celeryev/worker.offline' },
-  ])('is received $where, also after a reconnect', async ({ prefix, channel }) => {
+  ])('is received from Redis $where, also after a reconnect', async ({ prefix, channel }) => {
     const own = client();
     const left: string[] = [];
     const missed = vi.fn();
@@ -300,7 +300,7 @@ describe('the offline event of a worker', () => {
   });
 });
 
-test('an operator that listens for revoked canvases is not counted as a worker', async () => {
+test("an operator that subscribes to Celery's remote control channel to hear revokes is not counted as a worker", async () => {
   const canvases = new RedisCanvases({ client: client(), openSubscriber: () => client(), db: 0, prefix: 'listened:' });
   const revoked: string[] = [];
   await canvases.subscribeToRevokes((ids) => revoked.push(...ids));

@@ -142,7 +142,7 @@ export function brokerSuite(
       expect(new Set(taken.map(({ tag }) => tag)).size).toBe(50);
     });
 
-    test('delivers nothing to a cordoned pod until it is uncordoned, and keeps serving other pods', async () => {
+    test('delivers nothing to a worker pod that is cordoned (told to take no more tasks) until it is uncordoned, and keeps serving other pods', async () => {
       const { worker, broker, ids, podUid, queue, consume } = await queueOf(3);
       const [held] = await worker.claim(1);
       await broker.cordon([podUid], 60_000);
@@ -168,7 +168,7 @@ export function brokerSuite(
       expect([`${parts.podUid}.${parts.n}`, parts.queue]).toEqual([worker.incarnation, queue]);
     });
 
-    test('removes a settled message, and keeps its result and its next messages', async () => {
+    test("removes a finished task's message, stores the task's result and publishes its follow-up messages", async () => {
       const { worker, broker, results, queue, podUid } = await queueOf(1);
       const [taken] = await worker.claim(1);
       const text = '{"status": "SUCCESS", "result": 1.0}';
@@ -209,14 +209,14 @@ export function brokerSuite(
       expect(again[0]!.text).toContain('"body"');
     });
 
-    test('leaves a live worker the messages that it holds', async () => {
+    test('does not take messages away from a worker that is still alive', async () => {
       const { worker, broker, podUid } = await queueOf(2);
       await worker.claim(2);
       expect(await broker.requeueFromDeadWorkers(podUid)).toBe(0);
       expect(await broker.requeueFromDeadWorkers('nobody')).toBe(0);
     });
 
-    test('requeues all messages of a retired pod, and only once if the pod is retired twice', async () => {
+    test('requeues all messages of a pod that is reported as gone, and only once if the pod is reported twice', async () => {
       const { worker, broker, queue, podUid } = await queueOf(2);
       await worker.claim(2);
       expect(await broker.retire(podUid)).toBe(2);
@@ -224,7 +224,7 @@ export function brokerSuite(
       expect((await broker.waiting([queue])).get(queue)).toBe(2);
     });
 
-    test('gives the messages of an unresponsive worker to others, and lets it claim new ones when it recovers', async () => {
+    test('gives the messages of an unresponsive worker to other workers, and delivers new messages to that worker when it recovers', async () => {
       const { worker, broker, heldTags, queue, podUid, consume } = await queueOf(3);
       const [first] = await worker.claim(1);
       expect(await broker.requeueFromUnresponsive(podUid)).toBe(1);
@@ -238,7 +238,7 @@ export function brokerSuite(
       expect(await heldTags()).toContain(next!.tag);
     });
 
-    test('retires the workers of a live pod only up to the given incarnation', async () => {
+    test("requeues the messages of a pod's earlier worker processes, but not those of the process that was started after them", async () => {
       const { worker, broker, queue, podUid, consume } = await queueOf(2);
       await worker.claim(1);
       const next = await consume(podUid, [queue]);
@@ -251,7 +251,7 @@ export function brokerSuite(
       expect(Number((await consume(podUid, [queue])).incarnation.slice(podUid.length + 1))).toBe(5);
     });
 
-    test('counts no death for the messages of a worker that was asked to stop', async () => {
+    test('does not count a worker crash against the messages of a worker that was asked to stop', async () => {
       const { worker, broker, queue, podUid, consume } = await queueOf(1);
       await worker.claim(1);
       await broker.retire(podUid, 'Stopped');
@@ -270,22 +270,28 @@ export function brokerSuite(
       expect((await worker.claim(1)).map(idOf)).toEqual(['later']);
     });
 
-    test.runIf(canSearch)('finds waiting and in-flight messages, and no others', async () => {
-      const { worker, broker, queue, ids } = await queueOf(3);
-      const [held, done] = await worker.claim(2);
-      await worker.settle([{ ...nothing, tag: done!.tag }]);
-      const found = await broker.find(queue, new Set([...ids, 'unknown']));
-      expect([...found].sort()).toEqual([idOf(held!), ids[2]!]);
-    });
+    test.runIf(canSearch)(
+      'finds a message by its task id only while the message is queued or held by a worker',
+      async () => {
+        const { worker, broker, queue, ids } = await queueOf(3);
+        const [held, done] = await worker.claim(2);
+        await worker.settle([{ ...nothing, tag: done!.tag }]);
+        const found = await broker.find(queue, new Set([...ids, 'unknown']));
+        expect([...found].sort()).toEqual([idOf(held!), ids[2]!]);
+      },
+    );
 
-    test.runIf(canSearch)('withdraws waiting messages, and leaves those in flight', async () => {
-      const { worker, broker, queue, ids } = await queueOf(4);
-      await worker.claim(1);
-      expect(await broker.withdraw(queue, new Set([ids[0]!, ids[2]!]))).toEqual(new Set([ids[2]]));
-      expect((await worker.claim(9)).map(idOf)).toEqual([ids[1], ids[3]]);
-    });
+    test.runIf(canSearch)(
+      'removes queued messages by task id, and leaves messages that workers already hold',
+      async () => {
+        const { worker, broker, queue, ids } = await queueOf(4);
+        await worker.claim(1);
+        expect(await broker.withdraw(queue, new Set([ids[0]!, ids[2]!]))).toEqual(new Set([ids[2]]));
+        expect((await worker.claim(9)).map(idOf)).toEqual([ids[1], ids[3]]);
+      },
+    );
 
-    test.runIf(canSearch)('finds and withdraws messages of every priority', async () => {
+    test.runIf(canSearch)('finds and removes queued messages of every priority by task id', async () => {
       const { broker, consume } = await open();
       const queue = fresh('q');
       const ids = [0, 3, 5, 6, 9].map((priority) => `${queue}-${priority}`);
@@ -317,7 +323,7 @@ export function brokerSuite(
       ]);
     });
 
-    test('marks a revoked message as withdrawn after its worker has requeued it', async () => {
+    test('flags a revoked message as cancelled when it is delivered again after a requeue', async () => {
       const { worker, broker, queue, podUid, ids, consume } = await queueOf(2);
       await worker.claim(2);
       await broker.revoke(new Set([ids[0]!]));
@@ -329,7 +335,7 @@ export function brokerSuite(
       ]);
     });
 
-    test('wakes an idle worker', async () => {
+    test('wakes an idle worker when a message arrives', async () => {
       const { worker, broker, queue } = await queueOf(0);
       const waiting = worker.awaitWork(new AbortController().signal);
       await broker.publish([message(queue, 'x')]);
@@ -338,7 +344,7 @@ export function brokerSuite(
       worker.close();
     });
 
-    test('ends the wait of an idle worker that is asked to stop', async () => {
+    test('lets an idle worker stop waiting for messages when the worker is asked to stop', async () => {
       const { worker } = await queueOf(0);
       const stop = new AbortController();
       const waiting = worker.awaitWork(stop.signal);

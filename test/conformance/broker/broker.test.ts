@@ -69,7 +69,7 @@ brokerSuite('the broker in Redis, results elsewhere', () => onRedis('', 2, 'else
 brokerSuite('the broker in Redis under a prefix', () => onRedis('team:', 0, 'same server'));
 retrySuite(client);
 
-describe("the in-flight record in kombu's format", () => {
+describe("taking messages from Redis and tracking them in kombu's `unacked` keys", () => {
   async function worker(queue: string) {
     const own = client();
     const results = { db: 1, prefix: '', expiresSeconds: 60 };
@@ -86,7 +86,7 @@ describe("the in-flight record in kombu's format", () => {
     return Number(seconds) * 1_000 + Number(microseconds) / 1_000;
   }
 
-  test('holds a claimed message in a form that kombu can read', async () => {
+  test('an unacknowledged message is stored in a form that kombu can read', async () => {
     const { own, consumer } = await worker('books1');
     await own.lpush('books1', '{"body": "e30=", "headers": {}}');
     const beforeMs = await nowMs(own);
@@ -98,7 +98,7 @@ describe("the in-flight record in kombu's format", () => {
     expect(score).toBeLessThan(afterMs / 1_000 + 1);
   });
 
-  test('holds valid JSON even for a message that is not JSON', async () => {
+  test('the stored entry is valid JSON even for a message that is not JSON', async () => {
     const { own, consumer } = await worker('books2');
     await own.lpush('books2', 'no "json"');
     const [taken] = await consumer.claim(1);
@@ -112,14 +112,14 @@ describe("the in-flight record in kombu's format", () => {
     });
   });
 
-  test('lets a worker claim although one of its lists is a key of another type', async () => {
+  test('a worker still gets messages when one of its priority lists is a Redis key of the wrong type', async () => {
     const { own, consumer } = await worker('books3');
     await own.set('books3', 'not a list');
     await own.lpush('books3\x06\x163', '{"id": "x"}');
     expect(await consumer.claim(5)).toHaveLength(1);
   });
 
-  test('gets fresh scores when a lease is renewed, which also reports the messages that are no longer held', async () => {
+  test("a worker's heartbeat refreshes the timestamps of its unacknowledged messages, and reports those that the worker no longer holds", async () => {
     const { own, consumer } = await worker('books4');
     await own.lpush('books4', '{"id": "x"}', '{"id": "y"}');
     const [first, second] = await consumer.claim(2);
@@ -137,7 +137,7 @@ describe("the in-flight record in kombu's format", () => {
     expect(leases).toEqual([{ podUid: 'books-books4', slots: 2, busy: 2, room: 1, ...abilities }]);
   });
 
-  test("gets a pod's lost incarnation counter back from a lease, which never lowers the counter", async () => {
+  test("a worker's heartbeat restores its pod's counter of worker starts if Redis has lost it, and never lowers the counter", async () => {
     const { own, consumer } = await worker('books8');
     const [podUid = '', number] = consumer.incarnation.split('.');
     const lease = new RedisLease(own, '', consumer.incarnation);
@@ -153,7 +153,7 @@ describe("the in-flight record in kombu's format", () => {
   test.each([
     { list: 'books5', how: 'on the list of the highest priority, without a poll', looks: 0 },
     { list: 'books6\x06\x169', how: 'on another priority, at the next poll', looks: 1 },
-  ])('lets a plain LPUSH wake an idle worker: $how', async ({ list, looks }) => {
+  ])('a plain LPUSH wakes an idle worker: $how', async ({ list, looks }) => {
     const { own, consumer } = await worker(list.slice(0, 6));
     const gone = AbortSignal.timeout(60_000);
     vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] });
@@ -166,7 +166,7 @@ describe("the in-flight record in kombu's format", () => {
     expect(await consumer.claim(1)).toHaveLength(1);
   });
 
-  test('keeps the number of tasks that a worker died with, even if requeueing them was interrupted', async () => {
+  test('a requeued message records how many tasks its worker was running when it died, even if the requeueing was interrupted', async () => {
     const { own, consumer } = await worker('books9');
     const text = '{"body": "e30=", "headers": {"id": "left"}, "properties": {}}';
     await own.lpush('books9', text, text);
@@ -184,7 +184,7 @@ describe("the in-flight record in kombu's format", () => {
     expect(headers).toEqual([0, 1].map(() => expect.objectContaining({ arpeggio_deaths: [0, 0] }) as object));
   });
 
-  test('counts a task as started if its eta came before the first lease renewal, although claim scores are whole seconds', async () => {
+  test('a worker crash counts against a task whose eta passed before the first heartbeat, although timestamps are rounded to whole seconds', async () => {
     const { own, consumer } = await worker('books10');
     await own.lpush('books10', '{"headers": {"id": "due", "eta": "1970-01-01T00:00:12.5Z"}, "properties": {}}');
     const [taken] = await consumer.claim(1);
@@ -193,7 +193,7 @@ describe("the in-flight record in kombu's format", () => {
     expect(JSON.parse((await own.lpop('books10'))!)).toMatchObject({ headers: { arpeggio_deaths: [0, 1] } });
   });
 
-  test('lets a worker that leaves messages in the queue wake the next worker', async () => {
+  test('a worker that leaves messages in the queue wakes the next worker', async () => {
     const { own, consumer } = await worker('books7');
     await own.lpush('books7', '{"id": "x"}', '{"id": "y"}');
     await consumer.claim(1);
@@ -203,7 +203,7 @@ describe("the in-flight record in kombu's format", () => {
   });
 });
 
-describe('suspects at the front of a Redis list', () => {
+describe('tasks at the front of a Redis list that must run alone because their last worker crashed', () => {
   const message = (id: string, bytes = 0): string =>
     `{"body": "${'x'.repeat(bytes)}", "headers": {"id": "${id}"}, "properties": {}}`;
   const idsOf = (deliveries: readonly Delivery[]): readonly (string | undefined)[] =>
@@ -227,7 +227,7 @@ describe('suspects at the front of a Redis list', () => {
     return { own, first, second, third };
   }
 
-  test('are skipped by busy workers even while the server is full', async () => {
+  test('are skipped by busy workers even while Redis is out of memory', async () => {
     const { own, first, second } = await busyWorkers('full', 0);
     await own.config('SET', 'maxmemory', '1');
     onTestFinished(async () => {
@@ -237,7 +237,7 @@ describe('suspects at the front of a Redis list', () => {
     expect(idsOf(await first.claim(9))).toEqual(['a']);
   });
 
-  test('are not skipped repeatedly if they are large, because that would block the server', async () => {
+  test('are not skipped in rapid succession if their messages are large, because that would block Redis', async () => {
     const { first, second, third } = await busyWorkers('large', 4_000_000);
     expect(await first.claim(1, 1)).toEqual([]);
     let askedMs = 0;
@@ -254,7 +254,7 @@ describe('suspects at the front of a Redis list', () => {
   });
 });
 
-describe('settling a task in Redis', () => {
+describe('finishing a task in Redis (storing its result, sending follow-up messages and acknowledging)', () => {
   const next = { queue: 'left-next', priority: 0, text: 'next' };
   const dead = { queue: 'left', reason: 'r', message: 'm', text: 't' };
 
@@ -270,23 +270,26 @@ describe('settling a task in Redis', () => {
   test.each([
     { why: 'a result', key: 'celery-task-meta-odd', db: 1 },
     { why: 'a dead letter', key: 'arp:dead:left', db: 0 },
-  ])('writes everything or nothing when the key of $why has another type', async ({ key, db }) => {
-    const { own, consumer } = await consumerWith({ db: 1, prefix: '', expiresSeconds: 60 });
-    const at = client(db);
-    await Promise.all([client(1).del('celery-task-meta-odd'), own.del('arp:dead:left')]);
-    await at.hset(key, 'of', 'another type');
-    const left = { publications: [next], results: [{ id: 'odd', text: '{}' }], deadLetters: [dead], tag: undefined };
-    await expect(consumer.settle([left])).rejects.toMatchObject({ isRefusal: true });
-    expect([await own.llen('left-next'), await client(1).exists('celery-task-meta-odd')]).toEqual([0, db]);
-    await at.del(key);
-    await consumer.settle([left]);
-    expect(await own.llen('left-next')).toBe(1);
-  });
+  ])(
+    'writes nothing if the Redis key for $why has the wrong type, and succeeds once the key is deleted',
+    async ({ key, db }) => {
+      const { own, consumer } = await consumerWith({ db: 1, prefix: '', expiresSeconds: 60 });
+      const at = client(db);
+      await Promise.all([client(1).del('celery-task-meta-odd'), own.del('arp:dead:left')]);
+      await at.hset(key, 'of', 'another type');
+      const left = { publications: [next], results: [{ id: 'odd', text: '{}' }], deadLetters: [dead], tag: undefined };
+      await expect(consumer.settle([left])).rejects.toMatchObject({ isRefusal: true });
+      expect([await own.llen('left-next'), await client(1).exists('celery-task-meta-odd')]).toEqual([0, db]);
+      await at.del(key);
+      await consumer.settle([left]);
+      expect(await own.llen('left-next')).toBe(1);
+    },
+  );
 
   test.each([
     ['SUCCESS', 'SUCCESS'],
     ['STARTED', 'FAILURE'],
-  ])('with a failure over a compressed %s leaves %s, and sends the next message once', async (before, after) => {
+  ])('never replaces a compressed SUCCESS result with a failure: a stored %s ends up as %s', async (before, after) => {
     const store = new RedisResultStore({ client: client(1), openSubscriber: () => client(1), prefix: '' });
     const { own, consumer } = await consumerWith({ db: 1, prefix: '', expiresSeconds: 60, store });
     const parts = [Buffer.from('\0celery-compressed\0application/x-gzip\0'), deflateSync(`{"status": "${before}"}`)];
@@ -296,7 +299,7 @@ describe('settling a task in Redis', () => {
     expect([await store.read(['compressed']), await own.llen('left-next')]).toEqual([[`{"status": "${after}"}`], 1]);
   });
 
-  test('keeps a SUCCESS that the same call has stored, among thousands of results and tags', async () => {
+  test('does not overwrite a SUCCESS result stored earlier in the same batch of thousands of tasks', async () => {
     const { own, consumer } = await consumerWith({ db: 0, prefix: '', expiresSeconds: 60 });
     await own.lpush('left', ...Array.from({ length: 2_500 }, () => '{}'));
     const [success, revoked] = ['{"status": "SUCCESS"}', '{"status": "REVOKED"}'];
@@ -310,7 +313,7 @@ describe('settling a task in Redis', () => {
     expect(held.filter((tag) => tag.startsWith('arp:left.'))).toEqual([]);
   });
 
-  test('sends the next message once, however often storing the result on another server is retried', async () => {
+  test('sends the follow-up message once, however often storing the result on another server is retried', async () => {
     const results = new MemoryResultStore();
     const store = results.store.bind(results);
     results.store = () => Promise.reject(new Error('away'));
@@ -338,7 +341,7 @@ describe('settling a task in Redis', () => {
     { why: 'a result', key: 'celery-task-meta-odd', server: other },
     { why: 'a dead letter', key: 'arp:dead:left', server: redis },
   ])(
-    'with results on another server delays only that task, and sends once, when the key of $why has another type',
+    'with a separate result server delays only the affected task when the Redis key for $why has the wrong type',
     async ({ key, server }) => {
       const { own, consumer, store, left, isHeld } = await elsewhere();
       await server.client().hset(key, 'of', 'another type');
@@ -373,7 +376,7 @@ describe('settling a task in Redis', () => {
       mend: ['acl', 'setuser', 'default', '+setex'],
     },
   ])(
-    'with results on another server can be retried after a time in which that server $why',
+    'with a separate result server fails while that server $why, and succeeds when retried afterwards',
     async ({ spoil, mend }) => {
       const { own, there, consumer, store, left, isHeld } = await elsewhere();
       // The store's own client leaves a server that refuses it as a replica, and connects again.
@@ -394,7 +397,7 @@ describe('settling a task in Redis', () => {
 });
 
 describe('the Redis broker', () => {
-  test('reports no message as absent while a list is too long to read completely', async () => {
+  test('assumes that a message is still queued if the list is too long to search completely', async () => {
     const own = client();
     const broker = new RedisBroker({ client: own, prefix: 'deep-' });
     expect(await broker.find('q', new Set(['lost']))).toEqual(new Set());
@@ -402,7 +405,7 @@ describe('the Redis broker', () => {
     expect(await broker.find('q', new Set(['lost']))).toEqual(new Set(['lost']));
   });
 
-  test('distinguishes a permanent refusal from a temporary failure to answer', async () => {
+  test('distinguishes a publish that Redis rejects permanently from a temporary connection failure', async () => {
     const own = client();
     const broker = new RedisBroker({ client: own, prefix: 'odd-' });
     await own.set('odd-q', 'a string');
@@ -417,7 +420,7 @@ describe('the Redis broker', () => {
     await expect(broker.publish(publications)).rejects.toMatchObject({ name: 'BrokerUnavailable', isRefusal: false });
   });
 
-  test('pushes messages to the given lists, and to their wake-up lists', async () => {
+  test('pushes messages to the given Redis lists, and signals the idle workers that wait for those lists', async () => {
     const own = client();
     const broker = new RedisBroker({ client: own, prefix: '' });
     await broker.push([1, 2].map((n) => ({ list: 'named', bell: 'arp:bell:named', message: `m${n}` })));

@@ -48,7 +48,7 @@ test.each([
   [3, 5],
   [450, 1_500],
   [1_500, 450],
-])('%i due messages go ahead of %i later ones, in the order in which they were due', async (due, later) => {
+])('%i messages whose eta has come are queued ahead of %i messages sent later, in eta order', async (due, later) => {
   const { broker, send, store, release, waiting } = await lab();
   await store(named('due', due));
   await send(named('later', later));
@@ -57,7 +57,7 @@ test.each([
   expect((await broker.waiting(['jobs'])).get('jobs')).toBe(due + later);
 });
 
-test('thousands of due messages all go ahead of a long backlog', async () => {
+test('thousands of messages whose eta has come are all queued ahead of a long backlog', async () => {
   const { send, store, release, waiting } = await lab();
   await store(named('due', 1_500));
   await send(named('later', 1_500));
@@ -67,7 +67,7 @@ test('thousands of due messages all go ahead of a long backlog', async () => {
   expect(ids.slice(1_500)).toEqual(named('later', 1_500));
 });
 
-test('a due message stays behind earlier due ones, while workers claim and requeue messages', async () => {
+test('messages whose eta has come keep their eta order in the queue, while workers take and requeue messages', async () => {
   const { client, consumer, send, store, releaseFirst, waiting } = await lab();
   await store(['a', 'b', 'c', 'd']);
   await releaseFirst();
@@ -81,7 +81,7 @@ test('a due message stays behind earlier due ones, while workers claim and reque
   expect(await waiting()).toEqual(['d', 'x', 'y']);
 });
 
-test('a due message goes ahead only within its priority', async () => {
+test('a message whose eta has come is queued ahead of others only within its own priority', async () => {
   const { consumer, send, store, release } = await lab();
   await store(['due'], 3);
   await Promise.all([send(['urgent'], 0), send(['equal'], 3), send(['low'], 6)]);
@@ -93,7 +93,7 @@ test.each<[string, Rules, string]>([
   ['a paused queue delivers no due message', { paused: true }, ''],
   ['a due message counts towards maxInFlight', { maxInFlight: 1 }, 'due'],
   ['with perKey, a due message goes behind the waiting ones', { perKey: { key: 'kwargs.tenant' } }, 'later due'],
-])('%s', async (_, rules, expected) => {
+])("a queue's settings also apply to a message whose eta has come: %s", async (_, rules, expected) => {
   const { client, consumer, setRules, store, release } = await lab();
   await store(['due']);
   await setRules(rules);

@@ -56,7 +56,7 @@ async function startPair() {
 const takesCalls = (verdict: unknown) => verdict !== 'Wait' && verdict !== 'Skip:score';
 const read = () => readBrokerDepths(client, 'p:', { queues: [], podUids: ['a'] });
 
-test('three failures in a row pause a pod, and three more eject it, with a cordon that scale-down ignores', async () => {
+test('a worker pod pauses after three task failures in a row, and is taken out of service after three more, without being marked for scale-down', async () => {
   const { broken } = await startPair();
   expect([await broken.fail(), await broken.fail(), await broken.fail()]).toEqual(['Serve', 'Serve', 'Pause']);
   expect((await read()).ejections).toBeUndefined();
@@ -69,7 +69,7 @@ test('three failures in a row pause a pod, and three more eject it, with a cordo
   for (const key of await client.keys('p:arp:health:*')) expect(await client.pttl(key)).toBeGreaterThan(0);
 });
 
-test('in a pool that may undo its release, a pod waits for the verdict after its first 5 and 15 failures', async () => {
+test('in a pool with automatic rollback, a new pod pauses after its 5th and 15th task failure, so that the rollback can be decided', async () => {
   const pod = await startPod('a', 'ml:gpu', true);
   const pausedAfter: number[] = [];
   for (let failures = 1; failures <= 40; failures += 1) {
@@ -82,7 +82,7 @@ test('in a pool that may undo its release, a pod waits for the verdict after its
   expect([pausedAfter, (await read()).ejections]).toEqual([[5, 15], undefined]);
 });
 
-test('a pod waits for no verdict if it has completed the task, or its pool does not undo releases', async () => {
+test('a failing pod does not pause for a rollback decision if it has completed the task before, or its pool has no automatic rollback', async () => {
   const [working, other] = [await startPod('a', 'ml:gpu', true), await startPod('b', 'ml:cpu')];
   await working.succeed();
   expect([await working.failTimes(5), await other.failTimes(5)]).toEqual(['Serve', 'Serve']);
@@ -93,25 +93,28 @@ test.each([
   { taskMs: 30_000, isFatal: false, failures: 10 },
   { taskMs: 1_000, isFatal: true, failures: 3 },
   { taskMs: 30_000, isFatal: true, failures: 5 },
-])('a broken pod fails only $failures of 1,000 tasks of $taskMs ms (fatal: $isFatal)', async (row) => {
-  const pair = await startPair();
-  await pair.healthy.setBusy();
-  let failures = 0;
-  for (let done = 0; done + failures < 1_000; done += 1) {
-    for (let verdict = await pair.broken.report(); takesCalls(verdict) && failures < 1_000; failures += 1) {
-      verdict = await pair.broken.fail('call', row.isFatal);
-      if (verdict === 'Pause') nowMs += 1_000;
-      if (verdict !== 'Restart') continue;
-      pair.broken = await startPod('a');
-      verdict = pair.broken.first;
+])(
+  'a broken pod is taken out of service early enough to fail only $failures of 1,000 tasks of $taskMs ms (fatal error: $isFatal)',
+  async (row) => {
+    const pair = await startPair();
+    await pair.healthy.setBusy();
+    let failures = 0;
+    for (let done = 0; done + failures < 1_000; done += 1) {
+      for (let verdict = await pair.broken.report(); takesCalls(verdict) && failures < 1_000; failures += 1) {
+        verdict = await pair.broken.fail('call', row.isFatal);
+        if (verdict === 'Pause') nowMs += 1_000;
+        if (verdict !== 'Restart') continue;
+        pair.broken = await startPod('a');
+        verdict = pair.broken.first;
+      }
+      nowMs += row.taskMs;
+      await pair.healthy.succeed();
     }
-    nowMs += row.taskMs;
-    await pair.healthy.succeed();
-  }
-  expect(failures).toBe(row.failures);
-});
+    expect(failures).toBe(row.failures);
+  },
+);
 
-test('only an attempt that began after the ejection readmits the pod, and resets its ejection period', async () => {
+test('a pod taken out of service for failing tasks counts as healthy again only after a successful task that started after its removal', async () => {
   const { broken } = await startPair();
   await broken.failSix();
   nowMs += 15_000;
@@ -123,7 +126,7 @@ test('only an attempt that began after the ejection readmits the pod, and resets
   expect((await read()).ejections?.get('a')).toMatchObject({ count: 2, untilMs: nowMs + 15_000 });
 });
 
-test('a pod stays in service unless a pod of its own pool has recently completed the same task', async () => {
+test('a pod that keeps failing a task stays in service unless another pod of the same pool has recently completed that task', async () => {
   const { broken, healthy } = await startPair();
   nowMs += 3_600_000;
   await healthy.report({ succeeded: { other: 0 } });
@@ -134,7 +137,7 @@ test('a pod stays in service unless a pod of its own pool has recently completed
 });
 
 test.each(['fails too', 'drains', 'dies', 'is cordoned'] as const)(
-  'an ejected pod returns to service when its sibling %s',
+  'a pod taken out of service for failing tasks returns when the only other pod of its pool %s',
   async (how) => {
     const { broken, healthy } = await startPair();
     expect(await broken.failSix()).toBe('Wait');
@@ -158,7 +161,7 @@ async function secondsOut(pod: Awaited<ReturnType<typeof startPod>>, eachSecond?
   return Infinity;
 }
 
-test('an ejected pod returns within a minute if its busy sibling completes nothing, and stays in service until it does', async () => {
+test("a pod taken out of service for failing tasks returns within a minute if the pool's other pod is busy but completes nothing", async () => {
   const { broken, healthy } = await startPair();
   await healthy.setBusy();
   await broken.failSix();
@@ -168,7 +171,7 @@ test('an ejected pod returns within a minute if its busy sibling completes nothi
   expect(takesCalls(await broken.fail())).toBe(false);
 });
 
-test('a pod that has returned in an idle pool is ejected by its next failure', async () => {
+test('in an idle pool, a failing pod that has just returned to service is taken out again by its next task failure', async () => {
   const { broken } = await startPair();
   await broken.failSix();
   nowMs += 15_000;
@@ -181,7 +184,7 @@ test('a pod that has returned in an idle pool is ejected by its next failure', a
 test.each([
   ['its sibling keeps completing the task', (at: number) => at % 50 === 0, []],
   ['one of its calls has succeeded elsewhere', (at: number) => at === 1, ['call']],
-])('an ejected pod stays out of service while %s', async (_, completesAt, retried) => {
+])('a pod taken out of service for failing tasks stays out while %s', async (_, completesAt, retried) => {
   const { broken, healthy } = await startPair();
   await healthy.setBusy();
   await broken.failSix();
@@ -189,7 +192,7 @@ test.each([
 });
 
 test.each(['has a free slot', 'completes the task', 'could take many skipped calls'] as const)(
-  'an ejected pod skips only the failing task, and requeues those calls when its sibling %s',
+  "a pod that keeps failing one task skips only that task, and hands the skipped calls back when the pool's other pod %s",
   async (how) => {
     const { broken, healthy } = await startPair();
     await healthy.setBusy();
@@ -207,7 +210,7 @@ test.each(['has a free slot', 'completes the task', 'could take many skipped cal
   },
 );
 
-test('a pod that keeps failing a second task takes no tasks at all', async () => {
+test('a pod that already skips one failing task takes no tasks at all once it keeps failing a second task', async () => {
   const { broken, healthy } = await startPair();
   await healthy.setBusy();
   await broken.failSix();
@@ -215,7 +218,7 @@ test('a pod that keeps failing a second task takes no tasks at all', async () =>
   expect([await failOther(), await failOther(), await failOther()]).toEqual(['Skip:score', 'Skip:score', 'Wait']);
 });
 
-test('after a pause has cured an error, the next pause needs four times as many failures in a row', async () => {
+test("after a short pause has ended a pod's task failures, its next pause needs four times as many failures in a row", async () => {
   const { broken } = await startPair();
   for (const streak of [3, 12, 48]) {
     expect([await broken.failTimes(streak - 1), await broken.fail()]).toEqual(['Serve', 'Pause']);
@@ -224,7 +227,7 @@ test('after a pause has cured an error, the next pause needs four times as many 
   }
 });
 
-test('the end of an ejection leaves the cordon of a scale-down in place', async () => {
+test('a failing pod that is chosen for scale-down while out of service still takes no tasks when its time out of service ends', async () => {
   const { broken } = await startPair();
   await broken.failSix();
   await client.set('p:arp:rest:a', '1');
@@ -234,7 +237,7 @@ test('the end of an ejection leaves the cordon of a scale-down in place', async 
   expect(await client.get('p:arp:rest:a')).toBe('1');
 });
 
-test('at most half of a pool is ejected', async () => {
+test("at most half of a pool's pods are taken out of service for failing tasks", async () => {
   const { broken } = await startPair();
   const verdicts = [];
   for (const pod of [broken, await startPod('c'), await startPod('d'), await startPod('e')])
@@ -242,7 +245,7 @@ test('at most half of a pool is ejected', async () => {
   expect(verdicts).toEqual(['Wait', 'Wait', 'Serve', 'Serve']);
 });
 
-test('a worker restarts if it fails again after a success elsewhere, and the newly failed call also succeeds elsewhere', async () => {
+test('a worker is restarted if it fails a call again after returning to service, and its failed calls all succeed on another pod', async () => {
   const { broken, healthy } = await startPair();
   await broken.failSix(['1', '2', '3']);
   // So far, a short outage looks the same.
@@ -258,7 +261,7 @@ test('a worker restarts if it fails again after a success elsewhere, and the new
   expect((await startPod('a')).first).toBe('SlowStart');
 });
 
-test("a tenant's outage that spans two ejections restarts no worker when its calls succeed at last", async () => {
+test("a worker is not restarted when calls that it failed during one tenant's long outage finally succeed on another pod", async () => {
   const { broken, healthy } = await startPair();
   await broken.failSix();
   nowMs += 15_000;
@@ -268,7 +271,7 @@ test("a tenant's outage that spans two ejections restarts no worker when its cal
   expect(await broken.report()).toBe('Wait');
 });
 
-test('an outage of all pods leaves them in service, and hardly delays a later ejection', async () => {
+test('when all pods of a pool fail their tasks, none is taken out of service, and a single broken pod is still detected quickly afterwards', async () => {
   const { broken, healthy } = await startPair();
   for (let at = 0; at < 100; at += 1) expect([await broken.fail(), await healthy.fail()]).toEqual(['Serve', 'Serve']);
   expect([await healthy.succeed('call'), await broken.succeed()]).toEqual(['Serve', 'Serve']);
@@ -276,7 +279,7 @@ test('an outage of all pods leaves them in service, and hardly delays a later ej
 });
 
 test.each([0.3, 0.7])(
-  'a task that fails at random (rate %d) costs a pool under a fiftieth of its capacity, and no restart',
+  "a task that fails at random (rate %d) keeps a pool's pods out of service under 2 percent of the time, and restarts no worker",
   async (rate) => {
     const pods = Object.values(await startPair());
     const [verdicts, failed]: [unknown[], string[]] = [[], []];
@@ -294,7 +297,7 @@ test.each([0.3, 0.7])(
   },
 );
 
-test('a fatal error restarts the only pod of a pool each time, and does not keep it ejected', async () => {
+test("a fatal task error restarts the worker of a pool's only pod each time, and does not keep the pod out of service", async () => {
   let pod = await startPod('a');
   for (let at = 0; at < 3; at += 1) {
     expect(await pod.fail('call', true)).toBe('Restart');
@@ -303,7 +306,9 @@ test('a fatal error restarts the only pod of a pool each time, and does not keep
   }
 });
 
-test('a pod is ejected although Redis is full', async ({ onTestFinished }) => {
+test('a pod that keeps failing tasks is taken out of service even while Redis is out of memory', async ({
+  onTestFinished,
+}) => {
   const { broken } = await startPair();
   await client.config('SET', 'maxmemory', '1');
   onTestFinished(() => client.config('SET', 'maxmemory', '0').then(() => undefined));

@@ -48,14 +48,14 @@ async function operatorBroker() {
   return broker;
 }
 
-test('the operator reads 20 empty queues and five Celery pods with 14 commands at most', async () => {
+test('the operator needs at most 14 Redis commands to poll 20 empty queues and five Celery pods', async () => {
   const broker = await operatorBroker();
   expect(await commandsOf(() => broker.readDepths({ queues, podUids }))).toBeLessThanOrEqual(14);
   expect(await commandsOf(async () => expect(await broker.hasMessages?.(queues)).toBe(false))).toBe(1);
 });
 
 test.each([...queueKeys('q7'), 'arp:lines:q7$texts', 'unacked', `unacked:${bookOf('c')}`])(
-  'between two full readings, the operator notices a message in %j',
+  "the operator's quick check of idle queues notices a message in the Redis key %j",
   async (key) => {
     const broker = await operatorBroker();
     await open().lpush(`p:${key}`, 'message');
@@ -77,7 +77,7 @@ test('an idle worker does not poll every list and schedule, and still finds any 
   expect(await consumer.claim(1)).toMatchObject([{ queue: 'q3' }]);
 });
 
-test('retiring 100 pods at once scans the records of all workers only a few times', async () => {
+test("requeueing the messages of 100 stopped pods at once scans all workers' unacknowledged messages only a few times", async () => {
   const [broker, client] = [await operatorBroker(), open()];
   await client.config('RESETSTAT');
   await Promise.all(Array.from({ length: 100 }, (_, at) => broker.retire(`pod-${at}`, 'Stopped')));

@@ -65,7 +65,7 @@ async function lab(count: number) {
   return { client, seen, workers, stop, untilBlocked, watchersKey };
 }
 
-test('a message wakes four watchers and one standby worker, however many workers are idle', async () => {
+test('a new message in Redis wakes at most five idle workers, however many workers are idle', async () => {
   const { client, seen, untilBlocked } = await lab(30);
   for (let sent = 1; sent <= 10; sent += 1) {
     await client.lpush('p:q', '{}');
@@ -75,14 +75,14 @@ test('a message wakes four watchers and one standby worker, however many workers
   expect(seen.claims).toBeLessThanOrEqual(50);
 });
 
-test('a burst reaches all workers on standby without a poll', async () => {
+test("a burst of messages wakes all idle workers without polling, including those that do not block on the queue's Redis lists", async () => {
   const { client, seen } = await lab(30);
   await client.lpush('p:q', ...Array.from({ length: 31 }, () => '{}'));
   await until(() => seen.taken === 30);
   expect(await client.llen('p:q')).toBe(1);
 });
 
-test('when all watchers die, a poll finds the next message, and other workers take over once the watcher set expires', async () => {
+test("when all idle workers that block on a queue's Redis lists die, the other idle workers find the next message by polling and later replace them", async () => {
   const { client, seen, workers, stop, untilBlocked, watchersKey } = await lab(7);
   await client.multi().del(watchersKey).sadd(watchersKey, 'a', 'b', 'c', 'd').exec();
   workers.slice(0, 4).forEach(stop);
@@ -99,14 +99,14 @@ test('when all watchers die, a poll finds the next message, and other workers ta
   await until(() => seen.taken === 2);
 });
 
-test('watchers that stop are replaced without a poll', async () => {
+test("when the idle workers that block on a queue's Redis lists stop, other idle workers replace them without polling", async () => {
   const { client, workers, stop, watchersKey } = await lab(6);
   workers.slice(0, 4).forEach(stop);
   await until(async () => (await client.scard(watchersKey)) === 2);
   expect((await client.smembers(watchersKey)).toSorted().join()).toMatch(/pod-4.*pod-5/);
 });
 
-test('a watcher that gets a task hands its role to a standby worker, so that tasks spread over all workers', async () => {
+test("a worker that gets a task leaves blocking on the queue's Redis lists to another idle worker, so that tasks spread over all workers", async () => {
   const { client, workers, stop, watchersKey } = await lab(2);
   const taker = workers[0]!;
   workers.forEach(stop);
@@ -118,7 +118,7 @@ test('a watcher that gets a task hands its role to a standby worker, so that tas
   expect(await client.smembers(watchersKey)).toEqual(['other']);
 });
 
-test('an idle worker blocks on a priority list from which another worker has taken a message', async () => {
+test('an idle worker starts blocking on the Redis list of a priority once another worker has taken a message from that list', async () => {
   const { client, seen, workers, untilBlocked } = await lab(2);
   await client.lpush(`p:${priorityList}`, '{}');
   expect(await workers[0]!.claim(1)).toHaveLength(1);
@@ -129,7 +129,7 @@ test('an idle worker blocks on a priority list from which another worker has tak
   await until(() => seen.taken === 2);
 });
 
-test('a watcher notices at its next poll that another priority list is in use', async () => {
+test('an idle worker that blocks on a queue notices at its next poll that the Redis list of another priority is in use', async () => {
   const { client, seen, untilBlocked } = await lab(1);
   await client.set(`p:arp:used:${priorityList}`, '');
   vi.advanceTimersByTime(250);
@@ -140,7 +140,7 @@ test('a watcher notices at its next poll that another priority list is in use', 
   expect(seen.claims).toBe(1);
 });
 
-test('all idle workers become watchers if their account may not read the set of watchers', async () => {
+test("all idle workers block on the queue's lists if their Redis account may not read which workers already do so", async () => {
   const { client, seen } = await lab(6);
   await client.call('ACL', 'SETUSER', 'default', '-smembers', '-srem', '-mget');
   onTestFinished(async () => {

@@ -54,23 +54,26 @@ async function observedBroker(between: (words: string) => Promise<unknown> = () 
   return { client, broker, read, most };
 }
 
-describe('the work of one Redis call in a large fleet', () => {
+describe('with very many workers or messages, a single Redis call', () => {
   test.each([
     { runtime: 'Celery', pods: 2_000, slots: 2 },
     { runtime: 'Celery', pods: 150, slots: 100 },
     { runtime: 'TypeScript', pods: 2_000, slots: 2 },
-  ] as const)('is bounded when reading $pods cordoned $runtime pods with $slots tasks each', async (fleet) => {
-    const podUids = await seedBusyFleet(admin, { ...fleet, bodyBytes: 10 });
-    const { broker, read, most } = await observedBroker();
-    await broker.records.cordon(podUids, 60_000);
-    const reading = await read(podUids);
-    expect(inFlightOf(reading, fleetQueue)).toBe(fleet.pods * fleet.slots);
-    expect([reading.leases.length, reading.cordoned?.size]).toEqual([fleet.pods, fleet.pods]);
-    expect(most.commands).toBeLessThan(1_000);
-    expect(most.entries).toBeLessThan(5_000);
-  });
+  ] as const)(
+    'does bounded work when the operator reads $pods $runtime pods that are marked for scale-down and run $slots tasks each',
+    async (fleet) => {
+      const podUids = await seedBusyFleet(admin, { ...fleet, bodyBytes: 10 });
+      const { broker, read, most } = await observedBroker();
+      await broker.records.cordon(podUids, 60_000);
+      const reading = await read(podUids);
+      expect(inFlightOf(reading, fleetQueue)).toBe(fleet.pods * fleet.slots);
+      expect([reading.leases.length, reading.cordoned?.size]).toEqual([fleet.pods, fleet.pods]);
+      expect(most.commands).toBeLessThan(1_000);
+      expect(most.entries).toBeLessThan(5_000);
+    },
+  );
 
-  test('is bounded when pods die, fail or have their keys renewed', async () => {
+  test("does bounded work when a pod dies, a task fails or the expiry of the pods' keys is renewed", async () => {
     const podUids = await seedBusyFleet(admin, { runtime: 'Celery', pods: 2_000, slots: 1, bodyBytes: 10 });
     const { client, broker, most } = await observedBroker();
     expect(await broker.retire(podUids[0] ?? '', 'Died')).toBe(1);
@@ -83,7 +86,7 @@ describe('the work of one Redis call in a large fleet', () => {
     expect(most.commands).toBeLessThan(1_100);
   });
 
-  test('is bounded when the messages of one pod are found among 32,000 in the shared hash', async () => {
+  test("does bounded work to find one pod's messages among 32,000 in the shared `unacked` hash", async () => {
     const [dead = '', silent = '', restarted = ''] = await seedBusyFleet(admin, {
       runtime: 'TypeScript',
       pods: 500,
@@ -109,7 +112,7 @@ describe('the work of one Redis call in a large fleet', () => {
     expect(most.entries).toBeLessThan(5_000);
   });
 
-  test('includes no tags of other pods when a worker of a large fleet reconnects', async () => {
+  test('returns no delivery tags of other pods when a worker reconnects', async () => {
     const [podUid = ''] = await seedBusyFleet(admin, { runtime: 'TypeScript', pods: 500, slots: 4, bodyBytes: 10 });
     const { client, most } = await observedBroker();
     const results = { db: 0, prefix: '', expiresSeconds: 60 };
@@ -125,7 +128,7 @@ describe('the work of one Redis call in a large fleet', () => {
     expect(most.entries).toBeLessThan(20);
   });
 
-  test('is bounded by the size of large messages', async () => {
+  test('handles only a limited number of bytes when the messages are large', async () => {
     const podUids = await seedBusyFleet(admin, { runtime: 'Celery', pods: 1, slots: 40, bodyBytes: 200_000 });
     const { broker, read, most } = await observedBroker();
     expect(inFlightOf(await read(podUids), fleetQueue)).toBe(40);
@@ -134,7 +137,7 @@ describe('the work of one Redis call in a large fleet', () => {
     expect(most.bytes).toBeLessThan(1_500_000);
   });
 
-  test("is bounded for a redelivery on RabbitMQ, which still finds an older worker's message", async () => {
+  test('does bounded work to check a RabbitMQ redelivery, and still finds that a worker of an older version holds the message', async () => {
     await seedBusyFleet(admin, { runtime: 'Celery', pods: 2_000, slots: 1, bodyBytes: 10 });
     await admin.multi().hset('arp:books', 'older', '{}').hset('unacked:older', 'held.0', '[]').exec();
     const { client, most } = await observedBroker();
@@ -153,7 +156,7 @@ describe('the work of one Redis call in a large fleet', () => {
   });
 });
 
-describe('reading queue depths in several calls', () => {
+describe('counting queued and running tasks over several Redis calls, while messages move,', () => {
   const idlePods = Array.from({ length: 500 }, () => randomUUID());
   const [first = '', last = ''] = [idlePods[0], idlePods.at(-1)];
   const recordOf = (podUid: string): string => `unacked:${unackedSetOf(podUid)}`;
@@ -179,13 +182,13 @@ describe('reading queue depths in several calls', () => {
     return (load?.waiting ?? Number.NaN) + (load?.inFlight.get('pool') ?? 0);
   }
 
-  test('counts a message that returns to its list before its pod is read', async () => {
+  test('counts a message that is requeued before the pod that held it is read', async () => {
     await claim(last);
     const reading = await readWhile(first, () => admin.multi().del(recordOf(last)).lpush(fleetQueue, '{}').exec());
     expect(demandOf(reading)).toBe(1);
   });
 
-  test('counts a message that moves to an already read pod, until a later reading', async () => {
+  test('counts a message that moves to a pod that was already read, and drops it from a later count', async () => {
     await claim(last);
     const reading = await readWhile(first, async () => {
       await claim(first);
@@ -197,13 +200,13 @@ describe('reading queue depths in several calls', () => {
     expect([demandOf(later), ...changedQueues(reading, later)]).toEqual([0, fleetQueue]);
   });
 
-  test('counts a short task that has ended by the end of the reading', async () => {
+  test('counts a short task that ends before the last call', async () => {
     await claim(first);
     const reading = await readWhile(last, () => admin.del(recordOf(first)));
     expect(reading.taken).toMatchObject([{ podUid: first, count: 1 }]);
   });
 
-  test('does not show a pod as cordoned and idle whose worker has started and claimed meanwhile', async () => {
+  test('does not report a pod as idle and ready for scale-down if its worker has started and taken a message meanwhile', async () => {
     const reading = await readWhile(first, async () => {
       await claim(last);
       await admin.set(`arp:rest:${last}`, '1', 'PX', 60_000);
@@ -211,7 +214,7 @@ describe('reading queue depths in several calls', () => {
     expect(reading.cordoned).toEqual(new Map());
   });
 
-  test('finds the messages of pods that no longer exist, and the queues of workers outside of pools', async () => {
+  test('finds the messages of pods that no longer exist, and the queues served by Celery workers that Arpeggio does not manage', async () => {
     await claim('gone');
     await admin.hset('unacked', 'tag', JSON.stringify([{}, '', 'native']));
     const reading = await (await observedBroker()).read(idlePods);

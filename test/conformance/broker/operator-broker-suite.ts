@@ -91,17 +91,20 @@ export function operatorBrokerSuite({ secret, client: openClient, prefixKey, tra
       expect(await waiting.count()).toBe(4);
     });
 
-    test.runIf(traits.canListWaiting)('are found by their fingerprint, and removed only once', async () => {
-      const { waiting } = await queueOf(['a', 0], ['b', 9], ['c', 0]);
-      const { mark } = (await searchAll(waiting))[2]!.entry;
-      const drop = () => searchAll(waiting, { matches: (each) => each.mark === mark, withMarks: true, drops: true });
-      expect([formatPositions(await drop()), await drop()]).toEqual([['3 c'], []]);
-      expect(formatPositions(await searchAll(waiting))).toEqual(['1 b', '2 a']);
-    });
+    test.runIf(traits.canListWaiting)(
+      'can be looked up by a fingerprint of the message, and are removed only once',
+      async () => {
+        const { waiting } = await queueOf(['a', 0], ['b', 9], ['c', 0]);
+        const { mark } = (await searchAll(waiting))[2]!.entry;
+        const drop = () => searchAll(waiting, { matches: (each) => each.mark === mark, withMarks: true, drops: true });
+        expect([formatPositions(await drop()), await drop()]).toEqual([['3 c'], []]);
+        expect(formatPositions(await searchAll(waiting))).toEqual(['1 b', '2 a']);
+      },
+    );
   });
 
   describe('dead letters', () => {
-    test('are counted, found by their fingerprint with the oldest first, and removed only once', async () => {
+    test('are counted, can be looked up by a fingerprint of the message (oldest first), and are removed only once', async () => {
       const { dead, bury } = await queueOf();
       for (const id of ['a', 'b', 'c']) await bury(id);
       const mark = await markOf(dead, 1);
@@ -131,12 +134,12 @@ export function operatorBrokerSuite({ secret, client: openClient, prefixKey, tra
     });
   });
 
-  test('reports the traits of the broker, and no failure', async () => {
+  test('reports which features the broker supports, and no failure for a healthy broker', async () => {
     const { broker } = await open();
     expect([broker.traits, await broker.findFailure()]).toEqual([traits, undefined]);
   });
 
-  test('offers prepare only on a broker whose queues must be declared', async () => {
+  test('has a `prepare` method for creating queues only if the broker needs queues to be declared', async () => {
     const { broker } = await open();
     const count = async () => (await broker.readDepths({ queues: ['unmade'], podUids: [] })).waiting.get('unmade');
     expect(await count()).toBe(broker.prepare === undefined ? 0 : undefined);
@@ -144,11 +147,14 @@ export function operatorBrokerSuite({ secret, client: openClient, prefixKey, tra
     expect(await count()).toBe(0);
   });
 
-  test.runIf(traits.mayDropWaiting)('reports that a queue which it declared drops no messages', async () => {
-    const { broker, queue } = await queueOf();
-    const read = async () => [...(await broker.readQueueFacts!([queue, 'missing']))];
-    await expect.poll(read).toMatchObject([[queue, { loss: undefined }]]);
-  });
+  test.runIf(traits.mayDropWaiting)(
+    'reports that a queue which the operator declared has no setting that drops messages',
+    async () => {
+      const { broker, queue } = await queueOf();
+      const read = async () => [...(await broker.readQueueFacts!([queue, 'missing']))];
+      await expect.poll(read).toMatchObject([[queue, { loss: undefined }]]);
+    },
+  );
 
   test('counts in-flight messages by the exact name of their queue', async () => {
     const { broker, client, keys } = await open({ [prefixKey]: 'names:' });
@@ -162,7 +168,7 @@ export function operatorBrokerSuite({ secret, client: openClient, prefixKey, tra
     expect(servedElsewhere).toEqual(new Set(['größe 1']));
   });
 
-  test('stores queue rules and cordons, and finds worker leases', async () => {
+  test("stores queue limits and which pods must take no more tasks, and tells whether a worker's heartbeat key exists", async () => {
     const { broker, client, keys, queue } = await queueOf();
     const read = () => broker.readDepths({ queues: [queue], podUids: ['pod'] });
     await broker.records.setRules(new Map([[queue, { maxInFlight: 2 }]]));
@@ -190,13 +196,13 @@ export function operatorBrokerSuite({ secret, client: openClient, prefixKey, tra
     expect(await client.ttl(keys.workerStarts('dying'))).toBeGreaterThan(86_400);
   });
 
-  test('shares its stored rules only between connections with the same Redis and prefix', async () => {
+  test('shares stored queue settings only between connections with the same Redis and key prefix', async () => {
     const { rulesLocation } = await open();
     const others = [await open(), await open({}, 'two'), await open({ [prefixKey]: 'b:' })];
     expect(others.map((each) => each.rulesLocation === rulesLocation)).toEqual([true, false, false]);
   });
 
-  test('leaves the Redis client open when it is closed', async () => {
+  test('does not close the shared Redis client when the broker client is closed', async () => {
     const { broker, client } = await open();
     await broker.close();
     expect(await client.ping()).toBe('PONG');

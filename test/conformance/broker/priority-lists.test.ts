@@ -35,33 +35,36 @@ async function consumerOf(queue: string): Promise<Consumer> {
   return consumer;
 }
 
-describe('a message in the custom priority lists of a Celery app', () => {
+describe("a message in a Celery app's non-default Redis priority lists", () => {
   test.each([
     { how: 'with another sep', separator: ':', declared: [':'] },
     { how: 'with two', separator: ':', declared: [':', '\x06\x16'] },
     { how: 'with other priority_steps', separator: '\x06\x16', declared: [] },
-  ])('$how is counted, found, withdrawn and claimed, highest priority first', async ({ how, separator, declared }) => {
-    const own = client();
-    const queue = how.replaceAll(' ', '-');
-    for (const each of declared) await declare(own, queue, each);
-    await own.lpush(`${queue}${separator}8`, message('low', 8));
-    await own.lpush(`${queue}${separator}1`, message('high', 1), message('gone', 1));
-    const broker = new RedisBroker({ client: own, prefix: '' });
-    expect(await broker.waiting([queue])).toEqual(new Map([[queue, 3]]));
-    expect(await broker.find(queue, new Set(['low', 'none']))).toEqual(new Set(['low']));
-    expect(await broker.withdraw(queue, new Set(['gone']))).toEqual(new Set(['gone']));
-    const lists = new QueueLists({ client: own, prefix: '' });
-    await lists.learn([queue]);
-    const depths = await readBrokerDepths(own, '', {
-      queues: ['none', queue],
-      podUids: [],
-      separators: lists.separators([queue]),
-    });
-    expect(depths.waiting.get(queue)).toBe(2);
-    expect(depths.lists).toEqual(new Map([[queue, [`${queue}${separator}1`, `${queue}${separator}8`]]]));
-    const taken = await (await consumerOf(queue)).claim(9);
-    expect(taken.map(({ text }) => (JSON.parse(text) as { id: string }).id)).toEqual(['high', 'low']);
-  });
+  ])(
+    'is counted, found, removed and consumed, highest priority first: a queue $how',
+    async ({ how, separator, declared }) => {
+      const own = client();
+      const queue = how.replaceAll(' ', '-');
+      for (const each of declared) await declare(own, queue, each);
+      await own.lpush(`${queue}${separator}8`, message('low', 8));
+      await own.lpush(`${queue}${separator}1`, message('high', 1), message('gone', 1));
+      const broker = new RedisBroker({ client: own, prefix: '' });
+      expect(await broker.waiting([queue])).toEqual(new Map([[queue, 3]]));
+      expect(await broker.find(queue, new Set(['low', 'none']))).toEqual(new Set(['low']));
+      expect(await broker.withdraw(queue, new Set(['gone']))).toEqual(new Set(['gone']));
+      const lists = new QueueLists({ client: own, prefix: '' });
+      await lists.learn([queue]);
+      const depths = await readBrokerDepths(own, '', {
+        queues: ['none', queue],
+        podUids: [],
+        separators: lists.separators([queue]),
+      });
+      expect(depths.waiting.get(queue)).toBe(2);
+      expect(depths.lists).toEqual(new Map([[queue, [`${queue}${separator}1`, `${queue}${separator}8`]]]));
+      const taken = await (await consumerOf(queue)).claim(9);
+      expect(taken.map(({ text }) => (JSON.parse(text) as { id: string }).id)).toEqual(['high', 'low']);
+    },
+  );
 });
 
 describe('a message for the Celery workers of a queue', () => {
@@ -74,7 +77,7 @@ describe('a message for the Celery workers of a queue', () => {
     return lists;
   };
 
-  test('goes to the priority list that the workers declared, or that the connection specifies', async () => {
+  test('goes to the Redis priority list that the workers declared, or that the connection Secret specifies', async () => {
     const own = client();
     await declare(own, 'one', ':');
     await declare(own, 'both', ':');
@@ -87,7 +90,7 @@ describe('a message for the Celery workers of a queue', () => {
     expect((await listsOf('one')).listFor('one', 4)).toBe('one\x06\x163');
   });
 
-  test("is moved, in order, if it was sent before the workers' lists were known", async () => {
+  test("is moved to the workers' Redis priority list, in order, if it was sent before their list names were known", async () => {
     const own = client();
     const old = 'late\x06\x163';
     await own.lpush(old, message('a', 4), message('b', 4));
@@ -105,7 +108,7 @@ test.each([
   { pools: [], left: 0 },
   { pools: [{ metadata: {}, spec: { queues: ['gpu'] } }], left: 1 },
 ])(
-  'the operator moves messages from a list that no worker reads, unless a pool serves the queue: $left stay',
+  'the operator moves messages out of a Redis priority list that no worker reads, unless a worker pool serves the queue ($left left behind)',
   async ({ pools, left }) => {
     const own = client();
     const queueName = `stalled${left}`;
@@ -138,7 +141,7 @@ test.each([
   },
 );
 
-test('the newest report of a pool determines the priority lists, unless the connection specifies them', async () => {
+test("a queue's Redis priority lists are named as its workers most recently reported, unless the connection Secret specifies the names", async () => {
   const options = { client: client(), prefix: 'reported:' };
   const report = (at: number, separator: string, steps: number[]) =>
     options.client.zadd('reported:arp:wire-formats', at, JSON.stringify({ queues: ['q'], separator, steps }));
@@ -157,7 +160,7 @@ test('the newest report of a pool determines the priority lists, unless the conn
   expect(await options.client.lrange('reported:q:2', 0, -1)).toEqual([message('q/2', 2)]);
 });
 
-test("a pool's report of its priority lists survives a data loss, and is removed with the pool", async () => {
+test('the priority list names that a worker pool reported survive a loss of Redis data, and are removed with the pool', async () => {
   const [options, keys] = [{ client: client(), prefix: 'lasting:' }, new BrokerKeys('lasting:')];
   const lists = new QueueLists(options);
   const report = { queues: ['q', 'foreign'], separator: ':', steps: [0, 3] };

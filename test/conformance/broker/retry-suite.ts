@@ -42,20 +42,23 @@ export function retrySuite(client: () => Redis): void {
   test.each([
     ['REVOKED', 'REVOKED'],
     ['STARTED', 'RETRY'],
-  ])('after %s, a failure that may be retried leaves %s under the client id', async (before, after) => {
-    const [id, stepId] = [`late-${before}`, `step-${before}`];
-    const { results, status, consume } = lab(id);
-    await results.store([{ id, text: encodeResultMeta(metaOf(id, before)) }]);
-    const headers = new Map([[stepIdHeader, encodeStepIdHeader(stepId, id)]]).set(mayRetryHeader, nullText);
-    const ended = metaOf(id, 'FAILURE');
-    const store = resultsUnderBothIds({ id, headers } as never, { kind: 'Lost', message: 'killed' }, [ended]);
-    const worker = await consume({ results: { db: 0, prefix: '', expiresSeconds: 60, store: results } });
-    await worker.settle([settlementOf({ tag: id, queue: id, text: '{}' }, { ...noEffects, store, ended })]);
-    expect([await status(), ...(await results.read([stepId]))]).toEqual([after, expect.stringContaining('FAILURE')]);
-  });
+  ])(
+    "if a task's state is %s, a failure that its Workflow may retry leaves %s under the task id that the Celery client knows",
+    async (before, after) => {
+      const [id, stepId] = [`late-${before}`, `step-${before}`];
+      const { results, status, consume } = lab(id);
+      await results.store([{ id, text: encodeResultMeta(metaOf(id, before)) }]);
+      const headers = new Map([[stepIdHeader, encodeStepIdHeader(stepId, id)]]).set(mayRetryHeader, nullText);
+      const ended = metaOf(id, 'FAILURE');
+      const store = resultsUnderBothIds({ id, headers } as never, { kind: 'Lost', message: 'killed' }, [ended]);
+      const worker = await consume({ results: { db: 0, prefix: '', expiresSeconds: 60, store: results } });
+      await worker.settle([settlementOf({ tag: id, queue: id, text: '{}' }, { ...noEffects, store, ended })]);
+      expect([await status(), ...(await results.read([stepId]))]).toEqual([after, expect.stringContaining('FAILURE')]);
+    },
+  );
 
-  describe('a late RETRY state does not replace the result of the retry', () => {
-    test("if another broker carries the retry, even when that broker's reply is lost", async () => {
+  describe('a RETRY state that is written late does not overwrite the result of the retried task', () => {
+    test("if the retry is sent through a separate broker, even when that broker's confirmation is lost", async () => {
       const { fail, status, consume } = lab('carried');
       const before: string[] = [];
       const send = async (): Promise<ReadonlySet<object>> => {
@@ -74,7 +77,7 @@ export function retrySuite(client: () => Redis): void {
       expect([...before, await status()]).toEqual(['RETRY', 'FAILURE', 'FAILURE']);
     });
 
-    test('if results are on another server', async () => {
+    test('if results are stored on a different server than the broker', async () => {
       const { own, results, fail, status, consume } = lab('elsewhere');
       const runNext = async (): Promise<unknown> => (await own.rpop('elsewhere')) !== null && fail();
       const store = async (writes: readonly ResultWrite[]) => runNext().then(() => results.store(writes));

@@ -74,7 +74,7 @@ async function openLab(redis: RedisFixture, url: string) {
 export function scheduleSuite(name: 'Redis' | 'RabbitMQ', redis: RedisFixture, url: () => string): void {
   const lab = () => openLab(redis, url());
 
-  test('samples etas without removing any message from its queue, even one whose id has a result', async () => {
+  test('samples the etas of queued messages without removing any message, even one whose task id already has a result', async () => {
     const { queue, broker, send, claim } = await lab();
     expect(await broker.schedule.sampleEtas(queue)).toEqual([]);
     await redis
@@ -87,7 +87,7 @@ export function scheduleSuite(name: 'Redis' | 'RabbitMQ', redis: RedisFixture, u
     expect([await claim(), await claim()].map(({ text }) => messageId(text))).toEqual(['early', 'work']);
   });
 
-  test('reports the due times of the messages of the next minutes', async () => {
+  test('reports the due times of the messages that are due in the next minutes', async () => {
     const { queue, broker, later } = await lab();
     await later('in an hour');
     await later('in ten minutes', 600_000);
@@ -108,7 +108,7 @@ export function scheduleSuite(name: 'Redis' | 'RabbitMQ', redis: RedisFixture, u
     expect((await broker.schedule.expiring(queue, 400_000)).dueAtMs).toEqual([]);
   });
 
-  test('takes an early message from its worker, and returns it unchanged only when it is due', async () => {
+  test('takes a message with a future eta from its worker, and returns the message to its queue unchanged only when it is due', async () => {
     const { queue, schedule, claim, later, counts, releaseUntil } = await lab();
     expect([await later('tomorrow'), await later('soon', 1, 3)]).toEqual(['Stored', 'Stored']);
     expect(await counts()).toEqual({ waiting: 0, taken: 0, scheduled: 2 });
@@ -120,7 +120,7 @@ export function scheduleSuite(name: 'Redis' | 'RabbitMQ', redis: RedisFixture, u
     if (name === 'Redis') expect([text, messagePriority(text)]).toEqual([textOf(queue, 'soon', 3), 3]);
   });
 
-  test('keeps one copy of a message that is stored twice, and both messages with one id and different etas', async () => {
+  test('keeps one copy of a message that is stored twice, but keeps both of two messages with the same id and different etas', async () => {
     const { send, claim, store, counts } = await lab();
     await send('same');
     const delivery = await claim();
@@ -132,7 +132,7 @@ export function scheduleSuite(name: 'Redis' | 'RabbitMQ', redis: RedisFixture, u
     expect(await counts()).toMatchObject({ scheduled: 2 });
   });
 
-  test('lets its messages be found and withdrawn, and keeps nothing of a withdrawn one', async () => {
+  test('lets its messages be found and removed by task id, and keeps nothing of a removed message', async () => {
     const { queue, broker, later, keysLeft } = await lab();
     await later('step');
     const ids = new Set(['step']);
@@ -141,7 +141,7 @@ export function scheduleSuite(name: 'Redis' | 'RabbitMQ', redis: RedisFixture, u
     expect(await keysLeft()).toEqual([]);
   });
 
-  test('returns a revoked message at once and marked as revoked, and accepts none that is already revoked', async () => {
+  test('returns a revoked message to its queue at once, flagged as revoked, and accepts no message that is already revoked', async () => {
     const { broker, claim, later, releaseUntil } = await lab();
     await later('ab');
     await later('a');
@@ -152,7 +152,7 @@ export function scheduleSuite(name: 'Redis' | 'RabbitMQ', redis: RedisFixture, u
     expect(await later('early')).toBe('Revoked');
   });
 
-  test('returns all messages when it is turned off, and accepts messages again when it is turned on', async () => {
+  test('returns all messages to their queue when turned off, and accepts messages again when turned on', async () => {
     const { queue, broker, claim, store, later, counts } = await lab();
     await later('one');
     await broker.schedule.setEnabled(queue, false);

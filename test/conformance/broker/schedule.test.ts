@@ -6,9 +6,10 @@ import { eta, HOUR, scheduleSuite, textOf } from './schedule-suite.ts';
 const redis = redisFixture();
 let last = 0;
 
-describe('the schedule with Redis', () => scheduleSuite('Redis', redis, () => redis.url()));
+describe('the store for messages with a future eta, with a Redis broker,', () =>
+  scheduleSuite('Redis', redis, () => redis.url()));
 
-describe('a due message on its way to RabbitMQ', () => {
+describe('a message whose eta has come and that is being moved from Redis to RabbitMQ', () => {
   function lending(send: (schedule: RedisSchedule) => Promise<boolean | undefined>) {
     const batches: number[] = [];
     const schedule: RedisSchedule = new RedisSchedule({
@@ -29,7 +30,7 @@ describe('a due message on its way to RabbitMQ', () => {
   };
 
   test.each([false, undefined])(
-    'stays in the schedule, and can be found, if the confirmation of its arrival is %s',
+    'stays in Redis, and can be found, if RabbitMQ does not confirm the publish (confirmation: %s)',
     async (fate) => {
       const { schedule } = lending(() => Promise.resolve(fate));
       await schedule.store([early('one')]);
@@ -38,7 +39,7 @@ describe('a due message on its way to RabbitMQ', () => {
     },
   );
 
-  test('stays in the schedule if a worker with a slower clock stores it again before its sender has confirmed it', async () => {
+  test('stays in Redis if a worker with a slower clock stores the message there again before the move is confirmed', async () => {
     const { schedule, count } = lending((own) => own.store([early('one', HOUR)]).then(() => true));
     await schedule.store([early('one')]);
     await schedule.releaseAll();

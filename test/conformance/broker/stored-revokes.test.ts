@@ -60,7 +60,7 @@ function openRevokes() {
   };
 }
 
-describe.each(['TypeScript', 'Celery'])('a worker in %s on Redis', (runtime) => {
+describe.each(['TypeScript', 'Celery'])('a %s worker on a Redis broker', (runtime) => {
   async function lab(rules: Rules = {}) {
     const opened = await openLab(() => redis.client(), rules);
     const python = runtime === 'Celery' ? await launcher.open(redis.url(), opened.broker, 'pod', ['jobs']) : undefined;
@@ -77,19 +77,22 @@ describe.each(['TypeScript', 'Celery'])('a worker in %s on Redis', (runtime) => 
   test.each<[string, Rules]>([
     ['plain', {}],
     ['keyed', { perKey: { key } }],
-  ])('learns which %s messages were revoked before it started, by id or by stamp', async (_kind, rules) => {
-    const { send, take, revoke, revokeStamps } = await lab(rules);
-    await revoke('a1', 'a4');
-    await revokeStamps({ campaign: ['spring', 7] });
-    await revokeStamps(['campaign=autumn']);
-    await send([ofTenant('a1'), ofTenant('a2'), ofTenant('a3', stamped('spring')), ofTenant('a4')]);
-    await send(
-      [stamped(['other', 7]), stamped('7'), stamped('autumn')].map((each, at) => ofTenant(`a${at + 5}`, each)),
-    );
-    expect(shown(await take())).toBe('a1! a2 a3! a4! a5! a6 a7!');
-  });
+  ])(
+    'learns which messages of a %s queue were revoked before the worker started, by task id or by stamped header',
+    async (_kind, rules) => {
+      const { send, take, revoke, revokeStamps } = await lab(rules);
+      await revoke('a1', 'a4');
+      await revokeStamps({ campaign: ['spring', 7] });
+      await revokeStamps(['campaign=autumn']);
+      await send([ofTenant('a1'), ofTenant('a2'), ofTenant('a3', stamped('spring')), ofTenant('a4')]);
+      await send(
+        [stamped(['other', 7]), stamped('7'), stamped('autumn')].map((each, at) => ofTenant(`a${at + 5}`, each)),
+      );
+      expect(shown(await take())).toBe('a1! a2 a3! a4! a5! a6 a7!');
+    },
+  );
 
-  test('recognizes a revoked id that JSON escapes, and one in a message of protocol 1', async () => {
+  test("recognizes a revoked task id that needs JSON escaping, and a revoked id in a message of Celery's protocol 1", async () => {
     const { send, take, revoke } = await lab();
     await revoke('grün', 'old');
     const ofProtocol1 = JSON.stringify({ body: '', headers: {}, properties: { correlation_id: 'old' } });
@@ -97,7 +100,7 @@ describe.each(['TypeScript', 'Celery'])('a worker in %s on Redis', (runtime) => 
     expect((await take()).map(({ isWithdrawn }) => isWithdrawn)).toEqual([true, true]);
   });
 
-  test('gets a debounced call at once when it is revoked, and a merged call takes its place', async () => {
+  test('gets a revoked call to discard without waiting for its `debounce`, and a duplicate of that call waits in its place', async () => {
     const { send, tend, take, revoke } = await lab({ unique: [{ task: 'work', keep: 'Last', debounce: '1h' }] });
     await send(['a', 'b', 'c'].map((id) => call(id)));
     expect(await tend()).toMatchObject({ parked: 3, startable: 0 });
@@ -107,7 +110,7 @@ describe.each(['TypeScript', 'Celery'])('a worker in %s on Redis', (runtime) => 
     expect(await tend()).toMatchObject({ parked: 1, startable: 0 });
   });
 
-  test('discards hundreds of revoked messages while their key and their queue wait for their rate limits', async () => {
+  test("discards hundreds of revoked messages without waiting for the queue's rate limit or the `perKey` rate limit", async () => {
     const { send, tend, take, revoke, client } = await lab({ rateLimit: '1/h', perKey: { key, rateLimit: '1/h' } });
     const ids = Array.from({ length: 450 }, (_each, at) => `a${at}`);
     await send([...ids, 'alive'].map((id) => ofTenant(id)));
@@ -136,7 +139,7 @@ describe.each(['TypeScript', 'Celery'])('a worker in %s on Redis', (runtime) => 
     expect(await take()).toEqual([]);
   });
 
-  test('discards revoked messages at the front of a rate-limited plain queue, unless the queue is paused', async () => {
+  test('discards revoked messages at the front of a rate-limited queue without `perKey` or `unique`, unless the queue is paused', async () => {
     const { send, take, revoke, setRules } = await lab({ rateLimit: '1/h' });
     await send([call('a'), call('b'), call('c', '[]', '{}', expired), call('d')]);
     expect(idsOf(await take())).toBe('a');
@@ -147,7 +150,7 @@ describe.each(['TypeScript', 'Celery'])('a worker in %s on Redis', (runtime) => 
     expect(shown(await take())).toBe('b! c');
   });
 
-  test('runs a merged call instead of an expired one, without waiting for the rate limit', async () => {
+  test('runs the duplicate of an expired `unique` call without waiting for the rate limit', async () => {
     const { send, take } = await lab({ perKey: { key, rateLimit: '1/h' }, unique: [{ task: 'work' }] });
     await send([ofTenant('a1', expired), ofTenant('a2')]);
     expect(idsOf(await take())).toBe('a1 a2');
@@ -156,31 +159,34 @@ describe.each(['TypeScript', 'Celery'])('a worker in %s on Redis', (runtime) => 
   test.each<[string, Rules]>([
     ['plain', {}],
     ['keyed', { perKey: { key } }],
-  ])('runs a %s id again once its message is discarded and the queue has been idle', async (_kind, rules) => {
-    const { send, tend, take, revoke, expire, pass, client } = await lab(rules);
-    await send([ofTenant('a')]);
-    await tend();
-    await revoke('a');
-    expect(shown(await take())).toBe('a!');
-    await pass(60_000);
-    // The message may come back from a lost worker.
-    expect(await expire('Backlog')).toBe('Done');
-    await send([ofTenant('a')]);
-    expect(shown(await take())).toBe('a!');
-    await pass(60_000);
-    expect(await expire('Idle')).toBe('NoneLeft');
-    expect(
-      await client.exists(
-        keys.revoked,
-        keys.marked,
-        keys.revokeCutoffs,
-        keys.revokeMarks('jobs'),
-        keys.discarded('jobs'),
-      ),
-    ).toBe(0);
-    await send([ofTenant('a')]);
-    expect(shown(await take())).toBe('a');
-  });
+  ])(
+    'runs a revoked task id again in a %s queue, once the revoked message is discarded and the queue has been idle',
+    async (_kind, rules) => {
+      const { send, tend, take, revoke, expire, pass, client } = await lab(rules);
+      await send([ofTenant('a')]);
+      await tend();
+      await revoke('a');
+      expect(shown(await take())).toBe('a!');
+      await pass(60_000);
+      // The message may come back from a lost worker.
+      expect(await expire('Backlog')).toBe('Done');
+      await send([ofTenant('a')]);
+      expect(shown(await take())).toBe('a!');
+      await pass(60_000);
+      expect(await expire('Idle')).toBe('NoneLeft');
+      expect(
+        await client.exists(
+          keys.revoked,
+          keys.marked,
+          keys.revokeCutoffs,
+          keys.revokeMarks('jobs'),
+          keys.discarded('jobs'),
+        ),
+      ).toBe(0);
+      await send([ofTenant('a')]);
+      expect(shown(await take())).toBe('a');
+    },
+  );
 
   test.each([
     { hours: 2, activity: 'Idle', taken: 'a!' },
@@ -190,7 +196,7 @@ describe.each(['TypeScript', 'Celery'])('a worker in %s on Redis', (runtime) => 
     { hours: 167, activity: 'Backlog', taken: 'a!' },
     { hours: 169, activity: 'Backlog', taken: 'a' },
   ] as const)(
-    'claims $taken (! means revoked) $hours hours after the revoke, in a queue whose activity is $activity',
+    'forgets a revoke after hours, or a week with a backlog: $hours hours later in a queue that is $activity, it gets $taken (! means revoked)',
     async ({ hours, activity, taken }) => {
       const { send, take, revoke, expire, pass } = await lab();
       await revoke('a');
@@ -227,7 +233,7 @@ const scheduledUnique: Rules = { unique: [{ task: 'work', includeScheduled: true
 const farEta = { eta: '2100-01-01T00:00:00Z' };
 
 describe('a day after a revoke, in a queue that is never idle', () => {
-  test('the revoked id runs again, although another call is parked all the time', async () => {
+  test('the revoked task id can run again, although another call has been waiting under `unique` the whole time', async () => {
     const { send, tend, take, revoke, pass, expire } = await openWithWorker(scheduledUnique);
     await send([call('loop', '[1]', '{}', farEta)]);
     await tend();
@@ -238,7 +244,7 @@ describe('a day after a revoke, in a queue that is never idle', () => {
     expect(await take()).toBe('nightly');
   });
 
-  test('a revoked message that is still parked is discarded, even if it was parked after the revoke', async () => {
+  test('a revoked message that still waits in a per-key queue is discarded, even if it was moved there after the revoke', async () => {
     const { send, tend, take, revoke, pass, expire } = await openWithWorker({ perKey: { key } });
     await send([ofTenant('a1')]);
     await revoke('a1');
@@ -250,7 +256,7 @@ describe('a day after a revoke, in a queue that is never idle', () => {
     expect(await take()).toBe('a1!');
   });
 
-  test('a revoked stamp applies until the parked messages have left', async () => {
+  test('a revoke by stamped header still applies until the older messages have left the per-key queues', async () => {
     const { send, tend, take, revokeStamps, pass, expire } = await openWithWorker({ perKey: { key } });
     await send([ofTenant('a1', stamped('spring'))], 6);
     await tend();
@@ -267,7 +273,7 @@ describe('a day after a revoke, in a queue that is never idle', () => {
     expect(await take()).toBe('a2');
   });
 
-  test('a revoked stamp applies to a message that was in the schedule, but not to a new one with an eta', async () => {
+  test('a revoke by stamped header applies to a message that was already waiting for its eta, but not to a new message with an eta', async () => {
     const { take, viaSchedule, revokeStamps, pass, expire } = await openWithWorker({});
     await viaSchedule('old', stamped('spring'), async () => {
       await revokeStamps({ campaign: 'spring' });
@@ -279,23 +285,26 @@ describe('a day after a revoke, in a queue that is never idle', () => {
     expect(await take()).toBe('new');
   });
 
-  test.each(['purged', 'revoked again after its discard'])('the id runs again if its message was %s', async (how) => {
-    const { send, tend, take, revoke, pass, expire, lines, client } = await openWithWorker({ perKey: { key } });
-    await send([ofTenant('a')]);
-    await tend();
-    await revoke('a');
-    await (how === 'purged' ? lines.withdraw('jobs', ['a']) : take());
-    await pass(60_000);
-    if (how !== 'purged') await revoke('a');
-    await pass(24 * hour);
-    await expire('Active');
-    expect(await client.exists(keys.marked, keys.revokeMarks('jobs'))).toBe(0);
-    await send([ofTenant('a')]);
-    expect(await take()).toBe('a');
-  });
+  test.each(['purged', 'revoked again after its discard'])(
+    'the revoked task id can run again if its message was %s',
+    async (how) => {
+      const { send, tend, take, revoke, pass, expire, lines, client } = await openWithWorker({ perKey: { key } });
+      await send([ofTenant('a')]);
+      await tend();
+      await revoke('a');
+      await (how === 'purged' ? lines.withdraw('jobs', ['a']) : take());
+      await pass(60_000);
+      if (how !== 'purged') await revoke('a');
+      await pass(24 * hour);
+      await expire('Active');
+      expect(await client.exists(keys.marked, keys.revokeMarks('jobs'))).toBe(0);
+      await send([ofTenant('a')]);
+      expect(await take()).toBe('a');
+    },
+  );
 });
 
-test('a full Redis stores every kind of revoke', async () => {
+test('every kind of revoke is stored even while Redis is out of memory', async () => {
   const { send, take, revoke, revokeStamps, revokeUnique, client } = await openWithWorker({});
   const many = Array.from({ length: 20 }, (_each, at) => `many${at}`);
   await send([call('a'), call('many0'), call('b', '[]', '{}', stamped('spring')), call('c')]);
@@ -311,7 +320,7 @@ test('a full Redis stores every kind of revoke', async () => {
   expect(await take()).toBe('a! many0! b! c!');
 });
 
-test('a revoke that only a worker receives releases the duplicates of a parked call', async () => {
+test('revoking a waiting `unique` call lets its duplicate run, even if only a worker, and not the operator, receives the revoke', async () => {
   const { send, tend, take, schedule } = await openWithWorker(scheduledUnique);
   await send([call('a', '[]', '{}', farEta)]);
   await tend();
@@ -320,8 +329,8 @@ test('a revoke that only a worker receives releases the duplicates of a parked c
   expect(await take()).toBe('a! b');
 });
 
-describe('revoke_unique', () => {
-  test('ends a waiting group of equal calls even if only the operator receives it', async () => {
+describe('the `revoke_unique` remote control command', () => {
+  test('revokes a waiting call together with its duplicates, even if only the operator receives the command', async () => {
     const { send, tend, revokeUnique, worker } = await openWithWorker(scheduledUnique);
     expect(isRevoke({ ...revokeRequest(['b']), method: revokeUniqueCommand })).toBe(true);
     await send(['a', 'b'].map((id) => call(id, '[]', '{}', farEta)));
@@ -332,7 +341,7 @@ describe('revoke_unique', () => {
     expect(shown([merged!, named!])).toBe('a b!');
   });
 
-  test('discards the waiting tasks of the replacement, which have other ids', async () => {
+  test('also discards the queued tasks that the call has replaced itself with, which have other task ids', async () => {
     const { send, take, revokeUnique, worker, client } = await openWithWorker({ unique: [{ task: 'work' }] });
     await send([call('a')]);
     const first = await worker('other');
@@ -349,7 +358,7 @@ describe('revoke_unique', () => {
   });
 });
 
-test('a revoke marks no running task, which a Celery worker would terminate, and removes no mark of a cancel', async () => {
+test('a plain revoke does not flag a running task for termination, and does not remove the flag of a task that was cancelled earlier', async () => {
   const { send, worker, broker, client } = await openLab(() => redis.client(), { perKey: { key } });
   const { revoke, expire, pass } = openRevokes();
   const taker = await worker();
@@ -363,7 +372,7 @@ test('a revoke marks no running task, which a Celery worker would terminate, and
   expect(await client.zrange(keys.marked, '0', '-1')).toEqual(['cancelled']);
 });
 
-test("a worker of 0.4.0 is told to discard a parked message that was revoked, regardless of its key's rate limit", async () => {
+test("a worker of Arpeggio 0.4.0 is told to discard a revoked message from a per-key queue, regardless of the key's rate limit", async () => {
   const { send, tend, client } = await openLab(() => redis.client(), { perKey: { key, rateLimit: '1/h' } });
   const program = unpackProgram('64288eb2', 'worker');
   const source = readFileSync(program.main, 'utf8');
@@ -380,25 +389,28 @@ test("a worker of 0.4.0 is told to discard a parked message that was revoked, re
   expect(JSON.parse(facts)).toMatchObject({ withdrawn: [0] });
 });
 
-describe.each(['TypeScript', 'Celery'])('a worker in %s on RabbitMQ', (runtime) => {
+describe.each(['TypeScript', 'Celery'])('a %s worker on a RabbitMQ broker', (runtime) => {
   const open = () =>
     runtime === 'Celery' ? rabbitLauncher.open('Current', redis.url(), 'pod') : typeScriptTaker(redis.client(), 'pod');
 
-  test.each([undefined, { everyMs: hour }])('discards revoked messages under the queue rules %o', async (rules) => {
-    const [worker, { revoke, revokeStamps }] = [await open(), openRevokes()];
-    const { broker } = await openLab(() => redis.client(), {});
-    await broker.setRules(new Map([[rabbitQueue, rules]]));
-    await revoke('a');
-    await revokeStamps({ campaign: 'spring' });
-    const texts = [
-      ofTenant('a'),
-      ofTenant('b', stamped('spring')),
-      ofTenant('c', expired),
-      ofTenant('d'),
-      ofTenant('e'),
-    ];
-    const verdicts: string[] = [];
-    for (const text of texts) verdicts.push(await worker.take(text.replace('{', '{"content-encoding":"utf-8",')));
-    expect(verdicts).toEqual(['Withdrawn', 'Withdrawn', 'Run', 'Run', rules === undefined ? 'Run' : 'Shut']);
-  });
+  test.each([undefined, { everyMs: hour }])(
+    'discards revoked messages whether or not the queue has a rate limit: %o',
+    async (rules) => {
+      const [worker, { revoke, revokeStamps }] = [await open(), openRevokes()];
+      const { broker } = await openLab(() => redis.client(), {});
+      await broker.setRules(new Map([[rabbitQueue, rules]]));
+      await revoke('a');
+      await revokeStamps({ campaign: 'spring' });
+      const texts = [
+        ofTenant('a'),
+        ofTenant('b', stamped('spring')),
+        ofTenant('c', expired),
+        ofTenant('d'),
+        ofTenant('e'),
+      ];
+      const verdicts: string[] = [];
+      for (const text of texts) verdicts.push(await worker.take(text.replace('{', '{"content-encoding":"utf-8",')));
+      expect(verdicts).toEqual(['Withdrawn', 'Withdrawn', 'Run', 'Run', rules === undefined ? 'Run' : 'Shut']);
+    },
+  );
 });

@@ -32,7 +32,7 @@ const done = ({ tag }: Delivery): Settlement => ({ publications: [], results: []
 
 /** What every broker promises of tasks that were in a worker's hands when it died. */
 export function suspectsSuite(name: string, open: () => Promise<WithTakers>): void {
-  describe(`tasks that were running when their worker died (suspects), ${name}`, () => {
+  describe(`tasks suspected of crashing a worker because they were running when it died, ${name}`, () => {
     async function lab() {
       const { broker, consume } = await open();
       last += 1;
@@ -53,7 +53,7 @@ export function suspectsSuite(name: string, open: () => Promise<WithTakers>): vo
       return { broker, send, worker, dieWith, podUid };
     }
 
-    test('each run alone and before other tasks, with no death counted', async () => {
+    test('each run again alone and before other tasks, and the crash is counted against none of them', async () => {
       const { send, worker, dieWith } = await lab();
       await dieWith('a', 'b');
       await send('c');
@@ -66,7 +66,7 @@ export function suspectsSuite(name: string, open: () => Promise<WithTakers>): vo
       expect((await next.claim(9)).map(seen)).toEqual([{ id: 'c', deaths: 0, atOnce: undefined }]);
     });
 
-    test('are cleared once a worker dies with one of them alone, for which the death is counted', async () => {
+    test('are no longer suspected once one of them crashes a worker while running alone, and the crash counts against that task', async () => {
       const { broker, worker, dieWith } = await lab();
       await dieWith('bad', 'good', 'well');
       expect(ids(await (await worker('alone')).claim(9))).toEqual(['bad']);
@@ -78,13 +78,13 @@ export function suspectsSuite(name: string, open: () => Promise<WithTakers>): vo
       expect(ids(await next.claim(9))).toEqual(['good', 'well']);
     });
 
-    test('have the death counted at once if the worker ran only one task', async () => {
+    test('have the crash counted against them at once if the worker was running only one task', async () => {
       const { worker, dieWith } = await lab();
       await dieWith('bad');
       expect((await (await worker()).claim(9)).map(seen)).toEqual([{ id: 'bad', deaths: 1, atOnce: 1 }]);
     });
 
-    test('go to an idle worker at once, while only one of the busy workers stops claiming to become free', async () => {
+    test('go to an idle worker at once, while only one busy worker stops taking messages so that it can run one alone', async () => {
       const { send, worker, dieWith } = await lab();
       await send('x');
       await send('y');
@@ -101,7 +101,7 @@ export function suspectsSuite(name: string, open: () => Promise<WithTakers>): vo
       expect(ids(await other.claim(9, 3))).toEqual(['e']);
     });
 
-    test('are not displaced by higher priorities on the worker that is becoming free for them', async () => {
+    test('are not overtaken by higher-priority messages on the worker that is finishing its other tasks to run one alone', async () => {
       const { send, worker, broker } = await lab();
       await send('a', { priority: 9 });
       await send('b', { priority: 9 });
@@ -113,7 +113,7 @@ export function suspectsSuite(name: string, open: () => Promise<WithTakers>): vo
       expect(ids(await next.claim(9))).toEqual(['a']);
     });
 
-    test('do not include a message that waited for its eta, which is requeued unchanged', async () => {
+    test('do not include a message that was only waiting for its eta, which is requeued unchanged', async () => {
       const { send, worker, broker } = await lab();
       const eta = '2100-01-01T00:00:00+00:00';
       await send('runs');
@@ -128,7 +128,7 @@ export function suspectsSuite(name: string, open: () => Promise<WithTakers>): vo
       expect(waits!.text).toBe(before[1]!.text);
     });
 
-    test('stay suspects when the worker that runs one is asked to stop', async () => {
+    test('stay suspected when the worker that runs one of them is asked to stop', async () => {
       const { worker, dieWith, broker } = await lab();
       await dieWith('a', 'b');
       await (await worker('scaled in')).claim(9);
@@ -140,7 +140,7 @@ export function suspectsSuite(name: string, open: () => Promise<WithTakers>): vo
       expect(ids(await next.claim(9))).toEqual(['b']);
     });
 
-    test('stay suspects when they are sent to the back of their queue', async () => {
+    test('stay suspected when they are sent to the back of their queue', async () => {
       const { worker, dieWith } = await lab();
       await dieWith('a', 'b');
       const next = await worker();
@@ -152,7 +152,7 @@ export function suspectsSuite(name: string, open: () => Promise<WithTakers>): vo
       }
     });
 
-    test('run a few at a time if there are very many', async () => {
+    test('run a few at a time instead of alone if there are very many', async () => {
       const { worker, dieWith } = await lab();
       const names = Array.from({ length: 70 }, (_, index) => `n${index}`);
       await dieWith(...names);

@@ -20,7 +20,7 @@ function lab() {
 
 beforeEach(() => redis.client().flushall());
 
-test('claiming from a queue with thousands of tasks in flight is cheap, and finds every free permit', async () => {
+test('with thousands of tasks running under `maxInFlight`, taking a message needs few Redis lookups, and all freed capacity gets used', async () => {
   const { client, broker, worker, fill } = lab();
   const lookups = async (): Promise<number> =>
     Number(/cmdstat_hexists:calls=(\d+)/.exec(await client.info('commandstats'))?.[1] ?? 0);
@@ -41,7 +41,7 @@ test('claiming from a queue with thousands of tasks in flight is cheap, and find
   for (const each of [busy, idle]) each.close();
 });
 
-test('workers poll a queue with a high rate limit rarely, and then claim all that the elapsed time allows', async () => {
+test('workers poll a queue with a high rate limit rarely, and then take as many messages as the elapsed time allows', async () => {
   const { broker, worker, fill } = lab();
   await broker.setRules(new Map([['q', { everyMs: 1 }]]));
   await fill(1_000);
@@ -52,7 +52,7 @@ test('workers poll a queue with a high rate limit rarely, and then claim all tha
 });
 
 test.each(['before', 'while'])(
-  'a task that ends %s its worker waits for a queue at its limit makes the worker poll again',
+  'a worker polls again when its own task ends %s it waits for a queue that is at its `maxInFlight` limit',
   async (when) => {
     const { broker, worker, fill } = lab();
     await broker.setRules(new Map([['q', { maxInFlight: 1 }]]));

@@ -60,7 +60,7 @@ export function trafficSuite(name: string, open: () => Promise<BrokerUnderTest>)
       expect(await first.claim(9)).toHaveLength(rest.length);
     });
 
-    test('the permits of a dead worker are released', async () => {
+    test("the tasks of a dead worker stop counting against the queue's `maxInFlight`", async () => {
       const { broker, send, worker, one } = await lab();
       await broker.setRules(new Map([[one, { maxInFlight: 2 }]]));
       await send(one, 4);

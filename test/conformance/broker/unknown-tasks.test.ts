@@ -55,8 +55,8 @@ function inMemory(): Promise<Inquiries> {
 describe.each([
   ['Redis', onRedis],
   ['memory', inMemory],
-])('on %s', (_, open) => {
-  test('a worker asks the operator about a task that it does not know, and gets an answer', async () => {
+])('a worker that receives an unregistered task (broker: %s)', (_, open) => {
+  test('asks the operator whether other workers have the task, and gets an answer', async () => {
     const { ask, answer, heard: hear } = await open();
     const first = await ask(asked);
     expect(first.known).toBeUndefined();
@@ -73,11 +73,11 @@ describe.each([
   });
 });
 
-test('questions about unknown tasks and their answers do not stay in Redis', async () => {
+test("workers' questions to the operator about unregistered tasks, and the answers, do not stay in Redis", async () => {
   for (const key of ['p:arp:unknown', 'p:arp:places']) expect(await client.pttl(key)).toBeGreaterThan(0);
 });
 
-test('without an operator, a task that a worker does not know counts as available nowhere', async () => {
+test('without an operator, a worker that receives an unregistered task is told that no other worker has the task', async () => {
   const { known, requestedAtMs } = await queryTaskLocation(client, 'q:', asked);
   expect(known).toEqual({ availability: 'Nowhere', atMs: requestedAtMs });
   expect(await unknownIn('q:')).toEqual([]);

@@ -45,7 +45,7 @@ async function renewPermit(): Promise<void> {
   await worker.compare();
 }
 
-test('a task starts and ends while Redis refuses writes, and is counted and recorded as ended afterwards', async () => {
+test('a busy Celery worker on RabbitMQ runs a task while Redis refuses writes, and records the task in Redis afterwards', async () => {
   await broker.setRules(new Map([[queue, { weight: 3 }]]));
   await client.zadd(keys.revoked, Date.now(), 'another task');
   await renewPermit();
@@ -57,7 +57,7 @@ test('a task starts and ends while Redis refuses writes, and is counted and reco
   expect(await client.hget(`${keys.traffic}:taken`, queue)).toBe('2');
 });
 
-test('a running task and its end are recorded without a further message or report', async () => {
+test("a Celery worker that batches its Redis writes records a task's start and end even if no further message arrives", async () => {
   await worker.take(one);
   await expect.poll(() => client.hkeys(worker.book)).toEqual(['one.0']);
   expect(await other.take(one, 'Again')).toBe('Held');
@@ -74,13 +74,13 @@ describe.each<[string, () => Promise<unknown>, string, string?]>([
   ['a revoke', () => revoke('two'), 'Withdrawn'],
   ['one of many revokes', () => revoke(...Array.from({ length: 500 }, (_, at) => `id-${at}`), 'two'), 'Withdrawn'],
   ['a revoke of a stamp', () => revoke('\n["campaign","spring"]'), 'Withdrawn', one],
-])('%s', (_what, store, verdict, text = two) => {
-  test('applies to the first message of a worker', async () => {
+])('a Celery worker on RabbitMQ that batches its Redis writes obeys %s', (_what, store, verdict, text = two) => {
+  test('from its very first message', async () => {
     await store();
     expect(await worker.take(text)).toBe(verdict);
   });
 
-  test('applies to a busy worker from its next batch on', async () => {
+  test('from its next batch on, if the worker is already busy', async () => {
     await renewPermit();
     await store();
     await renewPermit();
@@ -89,7 +89,7 @@ describe.each<[string, () => Promise<unknown>, string, string?]>([
 });
 
 test.each([{ maxInFlight: 1 }, { everyMs: 600_000 }])(
-  'a task that started just as the limit %o was set counts against that limit',
+  'a task that a Celery worker on RabbitMQ started just as the queue limit %o was set counts against that limit',
   async (rules) => {
     await renewPermit();
     await broker.setRules(new Map([[queue, rules]]));
@@ -99,13 +99,13 @@ test.each([{ maxInFlight: 1 }, { everyMs: 600_000 }])(
   },
 );
 
-test('a redelivered message is checked for duplicates even if the worker has a permit', async () => {
+test('a message that RabbitMQ redelivers is checked against running tasks, even by a worker that may start new messages without asking Redis', async () => {
   await other.take(one);
   await renewPermit();
   expect(await worker.take(one, 'Again')).toBe('Copy');
 });
 
-test('a message on a closed channel does not start once a batch has shown that its redelivered copy started', async () => {
+test('a message from a closed RabbitMQ channel does not start once the worker has learned that its redelivered copy started elsewhere', async () => {
   await renewPermit();
   await worker.take(two);
   await worker.compare();
@@ -115,7 +115,7 @@ test('a message on a closed channel does not start once a batch has shown that i
   expect(await worker.take(one, 'Overtaken')).toBe('Held');
 });
 
-test('a requeued message is not dropped for the end of an earlier, equal call', async () => {
+test('a message requeued to RabbitMQ still runs, although an earlier identical message has already finished', async () => {
   await worker.take(one);
   await worker.finish(one, 10);
   await worker.take(one);
@@ -123,7 +123,7 @@ test('a requeued message is not dropped for the end of an earlier, equal call', 
   expect(await other.take(one, 'Again')).toBe('Run');
 });
 
-test('a message that is acknowledged to RabbitMQ before its batch is written is stored whole in the in-flight record', async () => {
+test("a running task's whole message is saved in Redis if it is acknowledged to RabbitMQ before the worker's next batched write", async () => {
   await worker.take(one);
   await worker.release(one);
   expect(await client.hgetall(worker.book)).toEqual({ 'one.0!': expect.stringContaining('"task": "demo"') as string });

@@ -93,7 +93,7 @@ describe.each(runtimes.flatMap((a) => runtimes.map((b) => [a, b] as const)))(
       ['a dead letter that was sent again', message('one', { [resentHeader]: [1, '2020-01-01T00:00:00.000Z'] })],
       ['a task with unusual names', message('a.b#"ü"', { task: 'größe', replaced_task_nesting: 1 }, '["€"]')],
       ['a compressed task', compressed(one)],
-    ])('a redelivered copy of %s runs neither during nor after the original', async (_what, text) => {
+    ])('a redelivered copy of %s runs neither while the original is running nor afterwards', async (_what, text) => {
       expect(await first.take(text)).toBe('Run');
       expect(await second.take(text, 'Again')).toBe(besideHolder[a]);
       await first.finish(text, 10);
@@ -108,7 +108,7 @@ describe.each(runtimes.flatMap((a) => runtimes.map((b) => [a, b] as const)))(
       ['a call with another eta', message('one', { eta: '2020-01-01T00:00:00+00:00' })],
       ['its dead letter', message('one', { [resentHeader]: [1, '2020-01-01T00:00:00.000Z'] })],
     ])(
-      'the end of a task does not block %s, even if RabbitMQ marks that message as redelivered',
+      'a finished task does not prevent %s from running under the same id, even if RabbitMQ marks that message as redelivered',
       async (_what, text) => {
         await first.take(one);
         await first.finish(one, 3_600);
@@ -120,12 +120,12 @@ describe.each(runtimes.flatMap((a) => runtimes.map((b) => [a, b] as const)))(
       expect([await first.take(one), await second.take(message('one', {}, '[1]'))]).toEqual(['Run', 'Run']);
     });
 
-    test('an equal call runs at the same time as the first only in Celery, as it does natively', async () => {
+    test('an identical message that is sent twice runs concurrently only if the second worker is Celery, which normally allows that', async () => {
       await first.take(one);
       expect(await second.take(one)).toBe(b === 'Celery' ? 'Run' : 'Copy');
     });
 
-    test('an equal call runs after the first, even if it has to be requeued', async () => {
+    test('an identical message that is sent after the first has finished also runs, even if it has to be requeued', async () => {
       await first.take(one);
       await first.finish(one, 10);
       await broker.cordon([second.podUid], 60_000);
@@ -141,7 +141,7 @@ describe.each(runtimes.flatMap((a) => runtimes.map((b) => [a, b] as const)))(
       expect([await second.take(one, 'Overtaken'), await second.take(one)]).toEqual(['Ended', 'Run']);
     });
 
-    test('a requeued message does not run once its redelivered copy has, even after the record of that end expires', async () => {
+    test('a requeued message does not run after its redelivered copy has finished, even once Redis no longer remembers that the copy finished', async () => {
       await first.take(one, 'Again');
       await first.finish(one, 10);
       await client.del('arp:done', ...(await client.keys('arp:call:*')));
@@ -159,13 +159,13 @@ describe.each(runtimes.flatMap((a) => runtimes.map((b) => [a, b] as const)))(
       expect(answers).toMatchObject([refused, refused]);
     });
 
-    test('a message that the first worker passed on runs on the second', async () => {
+    test('a message that the first worker handed back unfinished runs on the second worker', async () => {
       await first.take(one);
       await first.finish(one, 0);
       expect(await second.take(one, 'Again')).toBe('Run');
     });
 
-    test('the message of a worker presumed dead runs again, and a late end on that worker does not take it from the second', async () => {
+    test('the message of a worker presumed dead runs on the second worker, which keeps it even if the first worker then finishes', async () => {
       await first.take(one);
       await broker.retire(first.podUid, 'Stopped');
       expect(await second.take(one, 'Again')).toBe('Run');
@@ -173,27 +173,27 @@ describe.each(runtimes.flatMap((a) => runtimes.map((b) => [a, b] as const)))(
       expect(await (await open(a)).take(one, 'Again')).toBe(besideHolder[b]);
     });
 
-    test('after a worker dies, a stored result stops the redelivered copy, unless both workers are Celery, which has work left after a result', async () => {
+    test('if the first worker dies after storing the result, the redelivered copy does not run, unless both workers are Celery', async () => {
       await first.take(one);
       await succeed('one');
       await broker.retire(first.podUid, 'Stopped');
       expect(await second.take(one, 'Again')).toBe(a === 'Celery' && b === 'Celery' ? 'Run' : 'Ended');
     });
 
-    test('a redelivered copy is dropped once only the in-flight record has the message', async () => {
+    test('a redelivered copy is dropped if the first worker has already acknowledged the running task to RabbitMQ and saved it in Redis', async () => {
       await first.take(one);
       await first.release(one);
       expect(await second.take(one, 'Again')).toBe('Copy');
     });
 
-    test('only the first sending of a periodic task runs, however often it is delivered', async () => {
+    test('if Celery beat sends the same occurrence of a periodic task twice, only the first message runs, even when it is redelivered', async () => {
       const [early, late] = ['early', 'late'].map((each) => message('one', { [beatSendingHeader]: each }));
       await first.take(early!);
       await first.finish(early!, 0);
       expect([await second.take(late!), await second.take(early!, 'Again')]).toEqual(['Ended', 'Run']);
     });
 
-    test('both workers share the maxInFlight of a queue, and a redelivered copy takes no permit', async () => {
+    test("both workers share the queue's `maxInFlight`, and a redelivered copy does not count against the limit", async () => {
       await broker.setRules(new Map([[queue, { maxInFlight: 1 }]]));
       await first.take(one);
       await first.release(one);
@@ -202,7 +202,7 @@ describe.each(runtimes.flatMap((a) => runtimes.map((b) => [a, b] as const)))(
       expect(await second.take(message('two'))).toBe('Run');
     });
 
-    test('both workers share the rate limit of a queue, and a redelivered copy uses none of it', async () => {
+    test("both workers share the queue's rate limit, and a redelivered copy does not count against the limit", async () => {
       await first.take(one);
       await first.finish(one, 10);
       await broker.setRules(new Map([[queue, { everyMs: 600_000 }]]));
@@ -210,7 +210,7 @@ describe.each(runtimes.flatMap((a) => runtimes.map((b) => [a, b] as const)))(
       expect([await second.take(message('two')), await first.take(message('three'))]).toEqual(['Run', 'Shut']);
     });
 
-    test('a running task that Redis has lost is recorded again, with its permit', async () => {
+    test('a running task whose record Redis has lost is recorded again, and counts against `maxInFlight` again', async () => {
       await broker.setRules(new Map([[queue, { maxInFlight: 1 }]]));
       const failOver = await snapshot();
       await first.take(one);
@@ -228,7 +228,7 @@ describe.each(runtimes)('a %s worker on RabbitMQ', (runtime) => {
     worker = await open(runtime);
   });
 
-  test('claims nothing from a paused queue', async () => {
+  test('starts no task from a paused queue', async () => {
     await broker.setRules(new Map([[queue, { isPaused: true }]]));
     expect([await worker.take(one), await idsOf(worker)]).toEqual(['Shut', []]);
   });
@@ -238,7 +238,7 @@ describe.each(runtimes)('a %s worker on RabbitMQ', (runtime) => {
     expect([await worker.take(one), await worker.take(message('two'))]).toEqual(['Withdrawn', 'Run']);
   });
 
-  test('counts once that a Celery worker died with a message', async () => {
+  test('counts exactly one worker crash against a message that a dead Celery worker held', async () => {
     const dead = await open('Celery');
     await dead.take(one);
     await broker.retire(dead.podUid, 'Died');
@@ -247,7 +247,7 @@ describe.each(runtimes)('a %s worker on RabbitMQ', (runtime) => {
     expect(await client.keys(keys.lost('*'))).toEqual([]);
   });
 
-  test("keeps the record of a task's end for longer if a redelivered copy waits at a worker that may be busy", async () => {
+  test('makes Redis remember a finished task for longer when the worker holds a redelivered copy of that task', async () => {
     const holder = await open('Celery');
     await holder.take(one);
     await worker.take(one, 'Again');
@@ -255,14 +255,14 @@ describe.each(runtimes)('a %s worker on RabbitMQ', (runtime) => {
     expect(await client.ttl((await client.keys(keys.call('*')))[0]!)).toBeGreaterThan(600);
   });
 
-  test('does not record a message again that the operator has requeued', async () => {
+  test('does not record a message as running again after the operator has requeued the message', async () => {
     await worker.take(one);
     await broker.requeueFromUnresponsive(worker.podUid);
     await worker.compare();
     expect(await idsOf(worker)).toEqual([]);
   });
 
-  test('loses no message that only the in-flight record had, if Redis loses its data and the worker dies later', async () => {
+  test('does not lose a running task already acknowledged to RabbitMQ, if Redis loses its data and the worker dies later', async () => {
     await worker.take(one);
     await worker.release(one);
     await client.flushall();
@@ -272,7 +272,7 @@ describe.each(runtimes)('a %s worker on RabbitMQ', (runtime) => {
     expect(await client.llen(runtime === 'Celery' ? keys.toRepublish : queue)).toBe(1);
   });
 
-  test('needs no more Redis commands for a plain task than a worker of an older release', async () => {
+  test('needs no more Redis commands for an ordinary task than a worker of an older Arpeggio version', async () => {
     const run = async (text: string): Promise<void> => {
       await worker.take(text);
       await worker.finish(text, 10);
@@ -296,7 +296,7 @@ describe.each(runtimes)('a %s worker on RabbitMQ', (runtime) => {
       return isReleasedFirst ? [released, worker] : [worker, released];
     }
 
-    test('a redelivered copy runs neither during nor after the original', async () => {
+    test('does not run a redelivered copy while the original is running or afterwards, and neither does the older worker', async () => {
       const [first, second] = await both();
       await first.take(one);
       expect(await second.take(one, 'Again')).toBe(besideHolder[runtime]);
@@ -304,7 +304,7 @@ describe.each(runtimes)('a %s worker on RabbitMQ', (runtime) => {
       expect(await second.take(one, 'Again')).toBe('Ended');
     });
 
-    test('a message that the first worker passed on runs on the second', async () => {
+    test('cooperates with the older worker: a message that one hands back unfinished runs on the other', async () => {
       const [first, second] = await both();
       await first.take(one);
       await first.finish(one, 0);
@@ -313,7 +313,7 @@ describe.each(runtimes)('a %s worker on RabbitMQ', (runtime) => {
   });
 });
 
-describe('a Celery worker', () => {
+describe('a Celery worker on RabbitMQ, which tracks its running tasks in Redis,', () => {
   const sentAgain = async () =>
     (await client.lrange(keys.toRepublish, 0, -1)).map((each) => JSON.parse(each) as Envelope);
   const marked = [{ headers: { id: 'one', [republishedHeader]: true } }];
@@ -321,19 +321,22 @@ describe('a Celery worker', () => {
   test.each([
     ['runs a task again', {}, marked],
     ['does not repeat a task without a result', { ignore_result: true }, []],
-  ])("releases the permit and %s if Redis has lost the task's end", async (_what, headers, sent) => {
-    const [worker, text] = [await open('Celery'), message('one', headers)];
-    await broker.setRules(new Map([[queue, { maxInFlight: 1 }]]));
-    await worker.take(text);
-    const failOver = await snapshot();
-    await worker.finish(text, 10);
-    await failOver();
-    await worker.compare();
-    expect(await sentAgain()).toMatchObject(sent);
-    expect(await worker.take(message('two'))).toBe('Run');
-  });
+  ])(
+    "frees the task's share of `maxInFlight` and %s if a Redis failover has lost that the task finished",
+    async (_what, headers, sent) => {
+      const [worker, text] = [await open('Celery'), message('one', headers)];
+      await broker.setRules(new Map([[queue, { maxInFlight: 1 }]]));
+      await worker.take(text);
+      const failOver = await snapshot();
+      await worker.finish(text, 10);
+      await failOver();
+      await worker.compare();
+      expect(await sentAgain()).toMatchObject(sent);
+      expect(await worker.take(message('two'))).toBe('Run');
+    },
+  );
 
-  test('records a message again that only the in-flight record had, after Redis has lost the entry', async () => {
+  test('saves a message already acknowledged to RabbitMQ in Redis again, after a Redis failover has lost the message', async () => {
     const worker = await open('Celery');
     await worker.take(one);
     const failOver = await snapshot();
@@ -343,7 +346,7 @@ describe('a Celery worker', () => {
     expect([await client.hkeys(worker.book), await sentAgain()]).toEqual([['one.0!'], []]);
   });
 
-  test('republishes a message that only the in-flight record had, if its task is passed on', async () => {
+  test('republishes a message already acknowledged to RabbitMQ if the worker hands its task back unfinished', async () => {
     const worker = await open('Celery');
     await worker.take(one);
     await worker.release(one);
@@ -351,7 +354,7 @@ describe('a Celery worker', () => {
     expect([await idsOf(worker), await sentAgain()]).toMatchObject([[], marked]);
   });
 
-  test("records a task's end later if Redis refused it, and does not repeat the task", async () => {
+  test('records a finished task later if Redis refused the write, and does not repeat the task', async () => {
     const worker = await open('Celery');
     await worker.take(one);
     await client.config('SET', 'min-replicas-to-write', '1');
@@ -361,7 +364,7 @@ describe('a Celery worker', () => {
     expect([await idsOf(worker), await sentAgain(), await worker.take(one, 'Again')]).toEqual([[], [], 'Ended']);
   });
 
-  test('does not make a redelivered copy wait for a message whose claim failed halfway', async () => {
+  test('lets a redelivered copy run at once if recording the original message in Redis failed halfway', async () => {
     const [worker, other] = [await open('Celery'), await open('Celery')];
     await client.set(keys.marked, 'no sorted set');
     await expect(worker.take(one)).rejects.toThrow('WRONGTYPE');

@@ -59,7 +59,7 @@ suspectsSuite('in Redis, taken by the launcher', () =>
   Promise.resolve({ broker: brokerOf(), consume: (podUid, queues) => openTaker('Celery', podUid, queues) }),
 );
 
-describe('a Celery worker that acknowledges within its next request', () => {
+describe('a Celery worker that acknowledges a task and fetches the next message in one Redis request', () => {
   async function lab() {
     const client = redis.client();
     const worker = await launcher.open(redis.url(), brokerOf(), 'pod', ['ü']);
@@ -69,7 +69,7 @@ describe('a Celery worker that acknowledges within its next request', () => {
     return { client, worker, tags };
   }
 
-  test('reuses the permit of the ended task for the message that it claims', async () => {
+  test("gets the next message even at the queue's `maxInFlight` limit, because the finished task no longer counts", async () => {
     await brokerOf().setRules(new Map([['ü', { maxInFlight: 1 }]]));
     const { client, worker, tags } = await lab();
     await client.lpush('ü', message('next'));
@@ -79,7 +79,7 @@ describe('a Celery worker that acknowledges within its next request', () => {
     expect(await client.zrange(worker.book.replace('unacked', 'unacked_index'), '0', '-1')).toEqual([taken[0]!.tag]);
   });
 
-  test('keeps the acknowledgement for later while the server takes no writes', async () => {
+  test('keeps the acknowledgement for later while Redis accepts no writes', async () => {
     const { client, worker, tags } = await lab();
     await client.config('SET', 'min-replicas-to-write', '1');
     onTestFinished(async () => {
@@ -90,7 +90,7 @@ describe('a Celery worker that acknowledges within its next request', () => {
   });
 });
 
-describe.each(runtimes)('a %s worker that claims messages from Redis', (runtime) => {
+describe.each(runtimes)('a %s worker that takes messages from Redis', (runtime) => {
   const other = runtime === 'Celery' ? 'TypeScript' : 'Celery';
   const unanswered = runtime === 'Celery' ? /closed|reset/i : 'the broker did not respond';
 
@@ -102,7 +102,7 @@ describe.each(runtimes)('a %s worker that claims messages from Redis', (runtime)
     return { client, link, send, broker: brokerOf(), worker: await openTaker(runtime, 'pod', queues, link.port) };
   }
 
-  test('gets the highest priority of all its queues first, in order, and no more than it requests', async () => {
+  test('gets the highest-priority messages of all its queues first, in order, and no more than it requests', async () => {
     const { client, send, worker } = await lab(['q', 'r']);
     await client.lpush('q\x06\x169', message('last', 9));
     await client.lpush('r\x06\x163', message('middle', 3));
@@ -113,7 +113,7 @@ describe.each(runtimes)('a %s worker that claims messages from Redis', (runtime)
     expect(await client.hgetall('arp:traffic:taken')).toEqual({ q: '4', r: '1' });
   });
 
-  test("keeps each message in its in-flight record, in kombu's format, until the task ends", async () => {
+  test("keeps each message in kombu's `unacked` format in Redis until the task ends", async () => {
     const { client, worker } = await lab();
     await client.lpush('q', message('a'), 'no "json"');
     const [first, second] = await worker.claim(2);
@@ -139,7 +139,7 @@ describe.each(runtimes)('a %s worker that claims messages from Redis', (runtime)
     expect(await client.hlen(worker.book)).toBe(0);
   });
 
-  test('has its messages requeued in order when its pod is gone, even more than ten', async () => {
+  test('has its messages requeued in order when its pod is gone, even if there are more than ten', async () => {
     const { client, send, broker, worker } = await lab();
     const ids = Array.from({ length: 12 }, (_each, at) => `n${at}`);
     await send(...ids);
@@ -148,7 +148,7 @@ describe.each(runtimes)('a %s worker that claims messages from Redis', (runtime)
     expect((await client.lrange('q', 0, -1)).map(messageId).toReversed()).toEqual(ids);
   });
 
-  test('gets no message once its pod is cordoned', async () => {
+  test('gets no message once its pod is marked for scale-down', async () => {
     const { send, broker, worker } = await lab();
     await send('a');
     await broker.cordon(['pod'], 60_000);
@@ -157,14 +157,14 @@ describe.each(runtimes)('a %s worker that claims messages from Redis', (runtime)
     expect([idsOf(await worker.claim(9)), worker.isCordoned]).toEqual([['a'], false]);
   });
 
-  test('learns on claiming a message that its task was cancelled', async () => {
+  test('learns on taking a message that the task was cancelled', async () => {
     const { client, send, worker } = await lab();
     await send('a', 'b');
     await client.zadd('arp:marked', 1, 'b');
     expect((await worker.claim(9)).map(({ isWithdrawn }) => isWithdrawn)).toEqual([undefined, true]);
   });
 
-  test(`obeys the limits of a queue together with a worker in ${other}`, async () => {
+  test(`shares the limits of a queue with a ${other} worker`, async () => {
     const { send, broker, worker } = await lab();
     const neighbour = await openTaker(other, 'other', ['q']);
     await send('a', 'b', 'c', 'd', 'e');
@@ -179,7 +179,7 @@ describe.each(runtimes)('a %s worker that claims messages from Redis', (runtime)
     expect(idsOf([...(await worker.claim(9)), ...(await neighbour.claim(9))])).toEqual(['d']);
   });
 
-  test('is not stopped by a key of another type, two queues that share a list, or a full server', async () => {
+  test('still gets messages despite a Redis key of the wrong type, two queues that share a list, and a Redis that is out of memory', async () => {
     const { client, worker } = await lab(['q', 'q\x06\x163']);
     await client.set('q', 'no list');
     await client.lpush('q\x06\x163', message('a'), message('b'));
@@ -191,7 +191,7 @@ describe.each(runtimes)('a %s worker that claims messages from Redis', (runtime)
     expect(await client.hlen(worker.book)).toBe(2);
   });
 
-  test('gets the messages of a lost reply again, in order', async () => {
+  test("gets the same messages again, in order, if Redis's reply to its request was lost", async () => {
     const { client, link, worker } = await lab();
     const texts = [message('first'), 'no "json"', message('last')];
     await client.lpush('q', ...texts);
@@ -205,7 +205,7 @@ describe.each(runtimes)('a %s worker that claims messages from Redis', (runtime)
     expect(await client.hlen(worker.book)).toBe(3);
   });
 
-  test('claims nothing with a request that reaches Redis after the worker gave up on it', async () => {
+  test('takes no message with a request that reaches Redis after the worker has timed out', async () => {
     const { client, link, send, worker } = await lab();
     const request = link.hold('request', (data) => data.includes('"atWork"'));
     const lost = worker.claim(2);
@@ -219,7 +219,7 @@ describe.each(runtimes)('a %s worker that claims messages from Redis', (runtime)
     expect(idsOf(await worker.claim(9))).toEqual(['second']);
   });
 
-  test('releases, after a reconnect, the permit of a task whose end the server has lost', async () => {
+  test('stops counting a finished task against `maxInFlight` after a reconnect, if Redis has lost the acknowledgement', async () => {
     const { client, send, broker, worker } = await lab();
     await broker.setRules(new Map([['q', { maxInFlight: 2 }]]));
     await send('ended', 'running', 'next');
@@ -236,7 +236,7 @@ describe.each(runtimes)('a %s worker that claims messages from Redis', (runtime)
     expect(idsOf(await worker.claim(9))).toEqual(['next']);
   });
 
-  test('requeues messages later if the server refused writes at first', async () => {
+  test('requeues messages later if Redis refused writes at first', async () => {
     const { client, send, worker } = await lab();
     await send('first', 'second');
     const taken = await worker.claim(2);

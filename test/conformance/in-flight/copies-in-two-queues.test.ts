@@ -57,7 +57,7 @@ describe.each(runtimes.flatMap((a) => runtimes.map((b) => [a, b] as const)))(
     });
 
     test.each(['First', 'Again'] as const)(
-      'both queues run the task at the same time: delivery %s',
+      "both workers run their queue's copy at the same time, even if the second copy is a redelivery (delivery: %s)",
       async (arrival) => {
         expect([await first.take(order), await second.take(order, arrival, 'audit')]).toEqual(['Run', 'Run']);
       },
@@ -66,27 +66,33 @@ describe.each(runtimes.flatMap((a) => runtimes.map((b) => [a, b] as const)))(
     test.each([
       ['requeued', order],
       ['republished straight to its queue', sentThrough('', order)],
-    ])('a message that was %s runs after the other queue has stored the result', async (_how, text) => {
-      await first.take(order);
-      await client.set('celery-task-meta-order', '{"status": "SUCCESS", "result": 1}');
-      await first.finish(order, 3_600);
-      expect(await second.take(text, 'Again', 'audit')).toBe('Run');
-    });
+    ])(
+      "one queue's copy that was %s still runs after the other queue's copy has stored the result",
+      async (_how, text) => {
+        await first.take(order);
+        await client.set('celery-task-meta-order', '{"status": "SUCCESS", "result": 1}');
+        await first.finish(order, 3_600);
+        expect(await second.take(text, 'Again', 'audit')).toBe('Run');
+      },
+    );
 
-    test.each([queue, 'audit'])('a redelivery is recognized in each queue when %s ends first', async (early) => {
-      const third = await open(a);
-      await first.take(order);
-      await second.take(order, 'First', 'audit');
-      const redeliver = async () => [await third.take(order, 'Again'), await third.take(order, 'Again', 'audit')];
-      const finish = (from: string) => (from === queue ? first : second).finish(order, 10, from);
-      expect(await redeliver()).toEqual([besideHolder[a], besideHolder[b]]);
-      await finish(early);
-      expect(await redeliver()).toEqual(early === queue ? ['Ended', besideHolder[b]] : [besideHolder[a], 'Ended']);
-      await finish(early === queue ? 'audit' : queue);
-      expect(await redeliver()).toEqual(['Ended', 'Ended']);
-    });
+    test.each([queue, 'audit'])(
+      'a redelivered message runs again in neither queue when the copy in the queue %s finishes first',
+      async (early) => {
+        const third = await open(a);
+        await first.take(order);
+        await second.take(order, 'First', 'audit');
+        const redeliver = async () => [await third.take(order, 'Again'), await third.take(order, 'Again', 'audit')];
+        const finish = (from: string) => (from === queue ? first : second).finish(order, 10, from);
+        expect(await redeliver()).toEqual([besideHolder[a], besideHolder[b]]);
+        await finish(early);
+        expect(await redeliver()).toEqual(early === queue ? ['Ended', besideHolder[b]] : [besideHolder[a], 'Ended']);
+        await finish(early === queue ? 'audit' : queue);
+        expect(await redeliver()).toEqual(['Ended', 'Ended']);
+      },
+    );
 
-    test('the end in the second queue is recorded after that in the first has expired', async () => {
+    test("the second queue's copy is recorded as finished even if the record of the first queue's copy has expired", async () => {
       await first.take(order);
       await second.take(order, 'First', 'audit');
       await first.finish(order, 10);
@@ -97,7 +103,7 @@ describe.each(runtimes.flatMap((a) => runtimes.map((b) => [a, b] as const)))(
       expect([await first.take(order, 'Again', 'audit'), await first.take(order, 'Again')]).toEqual(['Ended', 'Run']);
     });
 
-    test('a message that its worker has given up runs, although the task has ended in the other queue', async () => {
+    test("a copy that its worker handed back unfinished still runs, although the other queue's copy has finished", async () => {
       await first.take(order);
       await second.take(order, 'First', 'audit');
       await second.finish(order, 0, 'audit');
@@ -118,7 +124,7 @@ describe.each(runtimes)('a %s worker, with a task that is routed to two queues,'
   });
 
   test.each([[[queue]], [[queue, 'audit']]])(
-    'counts a death only against the messages that the dead worker held: %s',
+    'counts a worker crash only against the copies that the dead worker held: %s',
     async (held) => {
       const [dead, worker] = [await open('Celery'), await open(runtime)];
       for (const from of held) await dead.take(order, 'First', from);
@@ -131,7 +137,7 @@ describe.each(runtimes)('a %s worker, with a task that is routed to two queues,'
     },
   );
 
-  test('recognizes the redelivery of a task that a worker of 0.8.0 runs, and runs the other queue', async () => {
+  test("does not run a redelivery of the copy that a worker of Arpeggio 0.8.0 is running, but runs the other queue's copy", async () => {
     const [older, worker] = [await open('WithoutQueueMarks'), await open(runtime)];
     await older.take(order);
     expect([await worker.take(order, 'Again'), await worker.take(order, 'Again', 'audit')]).toEqual(['Held', 'Run']);
@@ -139,7 +145,7 @@ describe.each(runtimes)('a %s worker, with a task that is routed to two queues,'
     expect(await worker.take(order, 'Again')).toBe('Ended');
   });
 
-  test('leaves a record by which a worker of 0.8.0 recognizes a redelivery', async () => {
+  test('records the task in Redis so that a worker of Arpeggio 0.8.0 recognizes a redelivery', async () => {
     const [older, worker] = [await open('WithoutQueueMarks'), await open(runtime)];
     await worker.take(order);
     expect(await older.take(order, 'Again')).toBe(besideHolder[runtime]);
@@ -148,10 +154,10 @@ describe.each(runtimes)('a %s worker, with a task that is routed to two queues,'
   });
 });
 
-describe('when a TypeScript worker dies', () => {
+describe('when a task is routed to two queues and the TypeScript worker with one copy dies', () => {
   const storeResult = () => client.set('celery-task-meta-order', '{"status": "SUCCESS", "result": 1}');
 
-  test('after storing the result, only the other queue runs the task', async () => {
+  test("after storing the result, only the other queue's copy runs", async () => {
     const [dead, worker] = [await open('TypeScript'), await open('TypeScript')];
     await dead.take(order);
     await Promise.all([storeResult(), client.del(dead.book)]);
@@ -162,7 +168,7 @@ describe('when a TypeScript worker dies', () => {
     ['from Redis', order, 'AgainFromRedis'],
     ['republished', sentThrough('', order), 'Again'],
   ] as const)(
-    "during the task, the requeued copy runs despite the other queue's result: %s",
+    "during the task, its requeued copy runs even though the other queue's copy has stored a result: %s",
     async (_how, text, arrival) => {
       const [dead, worker] = [await open('TypeScript'), await open('TypeScript')];
       await dead.take(order);
@@ -172,7 +178,7 @@ describe('when a TypeScript worker dies', () => {
   );
 });
 
-test('a busy Celery worker, which records in batches, tracks the copies of a task in two queues separately', async () => {
+test("a busy Celery worker that batches its Redis writes tracks a task's copies in two queues separately", async () => {
   const [busy, other] = [await open('Busy'), await open('Celery')];
   await busy.take(message('earlier'));
   await busy.finish(message('earlier'), 10);

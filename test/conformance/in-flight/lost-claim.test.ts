@@ -70,7 +70,7 @@ test('a message whose acknowledgement Redis has lost is requeued after the worke
   direct.disconnect();
 });
 
-test('a message stays in the in-flight record while the key of its queue is not a list', async () => {
+test('an unacknowledged message of a stopped pod is kept until it can be requeued, if the Redis key of its queue is not a list', async () => {
   const direct = client(Number(new URL(redis.url).port));
   await direct.flushall();
   const results = { db: 0, prefix: '', expiresSeconds: 60 };

@@ -68,7 +68,7 @@ async function startWorker(index: number) {
   return { gates, started, requeued, waiting: () => server.brokerKeys(index).llen('q') };
 }
 
-test('a worker claims the next message while it stores a result, and starts it only afterwards', async () => {
+test('a worker fetches the next message while it stores a result, and starts the next task only after the result is stored', async () => {
   const { gates, started, requeued, waiting } = await startWorker(0);
   await expect.poll(waiting, within).toBe(0);
   expect(started).toEqual(['a']);
@@ -77,7 +77,7 @@ test('a worker claims the next message while it stores a result, and starts it o
   expect(requeued()).toBe(0);
 });
 
-test('a worker that cannot store a result requeues the next message, and leaves it to others', async () => {
+test('a worker that cannot store a result requeues the message that it has prefetched, and leaves that message to other workers', async () => {
   const { gates, started, requeued, waiting } = await startWorker(1);
   await expect.poll(waiting, within).toBe(0);
   gates[0].reject(new BrokerUnavailable('it is away'));
@@ -88,7 +88,7 @@ test('a worker that cannot store a result requeues the next message, and leaves 
   expect(requeued()).toBe(1);
 });
 
-test('a worker with one task claims its next step before Redis has answered the settlement', async () => {
+test("a worker with one task asks for the chain's next message before Redis has confirmed the finished task's result and acknowledgement", async () => {
   const consumer = await openConsumer(3);
   await server.brokerKeys(3).lpop('q');
   const [first] = await consumer.claim(2);
@@ -103,7 +103,7 @@ test('a worker with one task claims its next step before Redis has answered the 
   expect(await claiming).toMatchObject([{ text: '{"step": 2}' }]);
 });
 
-test('no claim is pipelined behind a task that is sent again, or for a queue with limits', async () => {
+test('a worker does not fetch the next message while finishing a task if that task is being retried or the queue has limits', async () => {
   const consumer = await openConsumer(2);
   const publications = [{ queue: 'q', priority: 0, text: '{}' }];
   const ended = { publications, results: [{ id: 'a', text: '{}' }], deadLetters: [], tag: 'tag' };

@@ -173,7 +173,7 @@ function headersOf({ text }: Taken) {
   return (JSON.parse(text) as { readonly headers: Headers }).headers;
 }
 
-test(`in ${sequences} random sequences no outcome crosses tenants, no equal calls overlap, and every call ends`, async () => {
+test(`in ${sequences} random sequences of deduplicated calls, no result reaches another tenant, no equal calls run at once, and every call ends`, async () => {
   const client = redis.client();
   for (let seed = 1; seed <= sequences; seed += 1) {
     await client.flushall();

@@ -36,9 +36,9 @@ const withHeaders = (id: string, headers: object): string => call(id, '[1]', '{}
 const inMs = (ms: number): string => new Date(Date.now() + ms).toISOString();
 const HOUR_MS = 3_600_000;
 
-describe('deduplication of calls with application headers', () => {
+describe('deduplication (`unique`) of calls with custom message headers', () => {
   test.each([{}, { key: 'args[0]' }])(
-    'runs the calls of different tenants one at a time, and shares outcomes only within a tenant: %j',
+    'runs equal calls with different tenant headers one at a time, and shares results only within a tenant: %j',
     async (key) => {
       const { send, drain, client } = await lab({ unique: [{ task: 'work', ...key }] });
       await send(['n1', 's1', 'n2', 'w1', 's2'].map((id) => withHeaders(id, { _schema_name: id[0] })));
@@ -54,13 +54,13 @@ describe('deduplication of calls with application headers', () => {
     [{ headers: { tenant: 'a' } }, { headers: { tenant: 'b' } }],
     [{ tenant: [] }, { tenant: {} }],
     [{ 'task id': 1 }, { 'task id': 2 }],
-  ])('keeps calls with %j and %j separate', async (one, two) => {
+  ])('does not merge a call with the headers %j and a call with the headers %j', async (one, two) => {
     const { send, drain } = await lab({ unique: [{ task: 'work' }] });
     await send([withHeaders('one', one), withHeaders('two', two)]);
     expect(await drain()).toEqual(['one', 'two']);
   });
 
-  test('keeps calls separate whose tenant ids differ beyond the precision of a double', async () => {
+  test('does not merge calls whose tenant ids differ only beyond the precision of a double', async () => {
     const { send, drain } = await lab({ unique: [{ task: 'work' }] });
     await send(['2', '3'].map((id) => withHeaders(id, { org: 0 }).replace('"org":0', `"org":900719925474099${id}`)));
     expect(await drain()).toEqual(['2', '3']);
@@ -71,13 +71,13 @@ describe('deduplication of calls with application headers', () => {
     [[], { headers: { 'sentry-trace': 'x' }, stamps: {}, tenant: null }],
     [['Sent-At', 'log_*'], { sent_at: 1, log_user: 'x' }],
     [['*'], { tenant: 'x', stamps: { tenant: 'x' } }],
-  ])('with ignoreHeaders %j ignores %j', async (ignoreHeaders, headers) => {
+  ])('with `ignoreHeaders` %j merges calls that differ only in the headers %j', async (ignoreHeaders, headers) => {
     const { send, drain } = await lab({ unique: [{ task: 'work', ...(ignoreHeaders[0] ? { ignoreHeaders } : {}) }] });
     await send([withHeaders('one', {}), withHeaders('two', headers)]);
     expect(await drain()).toEqual(['one', 'two=one']);
   });
 
-  test('keeps a retry as the primary call although a header has changed', async () => {
+  test("gives a retried call's result to its duplicates, although a header has changed in the retry", async () => {
     const { send, claim, release, drain } = await lab({ unique: [{ task: 'work' }] });
     await send([withHeaders('one', { sent: 1 }), withHeaders('two', { sent: 1 }), withHeaders('other', { sent: 2 })]);
     const first = await claim();
@@ -86,7 +86,7 @@ describe('deduplication of calls with application headers', () => {
     expect(await drain()).toEqual(['one', 'two=one other']);
   });
 
-  test('treats a call with the id of a replaced primary call as a new call', async () => {
+  test('treats a call that reuses the id of a task that has replaced itself as a new call, which has to wait', async () => {
     const { send, claim, release, client } = await lab({ unique: [{ task: 'work' }] });
     await send([withHeaders('export', { tenant: 'north' })]);
     const first = await claim();
@@ -98,7 +98,7 @@ describe('deduplication of calls with application headers', () => {
 
   const ordered = { perKey: { key: 'task', maxInFlight: 1, strictOrder: true } };
   test.each([{}, ordered])(
-    'reports a header that always differs until a call is merged, with the rules %j',
+    'reports a header that differs in every call and so prevents merging, until a call is merged (queue settings: %j)',
     async (rules) => {
       const { send, tend } = await lab({ ...rules, unique: [{ task: 'work' }] });
       await send([1, 2, 3, 4].map((sent) => withHeaders(`m${sent}`, { app: 'shop', sent })));
@@ -109,10 +109,10 @@ describe('deduplication of calls with application headers', () => {
   );
 });
 
-describe('deduplication with includeScheduled', () => {
+describe('deduplication (`unique`) with `includeScheduled`, which also merges calls that have an eta,', () => {
   const rule = { task: 'work', includeScheduled: true };
 
-  test('runs calls with a countdown once, not before the first eta, and ends them all then', async () => {
+  test("runs equal calls once, not before the first call's eta, and then gives all of them the result", async () => {
     const { send, tend, claim, finish } = await lab({ unique: [rule] });
     const eta = inMs(500);
     await send([withHeaders('one', { eta }), withHeaders('two', { eta: inMs(HOUR_MS) }), withHeaders('three', {})]);
@@ -128,7 +128,7 @@ describe('deduplication with includeScheduled', () => {
     ]);
   });
 
-  test('with keep Last does not run an older call with a longer countdown after a newer one', async () => {
+  test('under `keep: Last` does not run an older call with a longer countdown after a newer call', async () => {
     const { send, drain, client } = await lab({ unique: [{ ...rule, keep: 'Last' }] });
     await send([withHeaders('older', { eta: inMs(HOUR_MS) }), withHeaders('newer', {})]);
     expect(await drain()).toEqual(['newer', 'older=newer']);
@@ -138,7 +138,7 @@ describe('deduplication with includeScheduled', () => {
   test.each([
     ['its own eta', {}, { eta: inMs(HOUR_MS) }, []],
     ['no eta of the withdrawn call', { eta: inMs(HOUR_MS) }, {}, ['two']],
-  ])('makes the call that follows a withdrawn one wait for %s', async (_name, one, two, runs) => {
+  ])('makes the duplicate of a cancelled call wait for %s', async (_name, one, two, runs) => {
     const { send, tend, lines, drain } = await lab({ unique: [rule] });
     await send([withHeaders('one', one), withHeaders('two', two)]);
     await tend();
@@ -146,7 +146,7 @@ describe('deduplication with includeScheduled', () => {
     expect(await drain()).toEqual(runs);
   });
 
-  test('keeps a task that reschedules itself to one series of calls when it is started again', async () => {
+  test('does not start a second series of calls when a task that keeps rescheduling itself is started again', async () => {
     const { send, claim, finish, tend, drain } = await lab({ unique: [rule] });
     await send([withHeaders('start1', {})]);
     const first = await claim();
@@ -157,7 +157,7 @@ describe('deduplication with includeScheduled', () => {
     expect([await drain(), await tend()]).toMatchObject([[], { parked: 3, merged: 2, startable: 0 }]);
   });
 
-  test('makes no call wait for the eta of an equal call that was revoked before it was parked', async () => {
+  test('makes no call wait for the eta of an equal call that was already revoked on arrival', async () => {
     const { send, claim, client } = await lab({ unique: [rule] });
     await client.zadd(new BrokerKeys('').revoked, Date.now(), 'revoked');
     await send([withHeaders('revoked', { eta: inMs(HOUR_MS) }), withHeaders('next', {})]);
@@ -168,7 +168,7 @@ describe('deduplication with includeScheduled', () => {
     ]);
   });
 
-  test('turned off sends a call with a countdown to the schedule', async () => {
+  test('can be turned off, so that a call with a countdown waits for its eta like any other message', async () => {
     const { send, tend, drain } = await lab({ unique: [{ task: 'work' }] });
     await send([withHeaders('one', { eta: inMs(HOUR_MS) }), withHeaders('two', {})]);
     expect([await drain(), await tend()]).toMatchObject([['two'], { parked: 0, merged: 0 }]);
@@ -186,16 +186,16 @@ describe.each([
   [tag('decimal', '7'), '7'],
   ['9007199254740993', '"9007199254740993"'],
   ['7', '"7"'],
-])('calls with the keys %s and %s', (one, two) => {
+])('two calls whose key argument is the same value in two encodings, %s and %s,', (one, two) => {
   const calls = (...values: string[]): string[] => values.map((value, at) => call(`m${at}`, `[${value}]`));
 
-  test('run one at a time, in order', async () => {
+  test('run one at a time and in order under a `perKey` limit of one', async () => {
     const { send, drain } = await lab({ perKey: { key: 'args[0]', maxInFlight: 1 } });
     await send(calls(one, two, two, one));
     expect(await drain()).toEqual(['m0', 'm1', 'm2', 'm3']);
   });
 
-  test('share the concurrency limit and the rate limit of one key', async () => {
+  test('share the `perKey` concurrency limit and rate limit', async () => {
     const { send, claim, finish, setRules } = await lab({ perKey: { key: 'args[0]', maxInFlight: 1 } });
     const [first, second, third] = calls(two, one, two);
     await send([first!]);
@@ -211,62 +211,68 @@ describe.each([
     expect([idsOf(next), idsOf(await claim())]).toEqual(['m1', '']);
   });
 
-  test.each([{}, { perKey: { key: 'args[0]' } }])('have the same key for unique, with the rules %j', async (perKey) => {
-    const { send, drain } = await lab({ ...perKey, unique: [{ task: 'work', key: 'args[0]' }] });
-    for (const values of [calls(one, two), calls(two, one)]) {
-      await send(values);
-      expect(await drain()).toEqual(['m0', 'm1=m0']);
-    }
-  });
+  test.each([{}, { perKey: { key: 'args[0]' } }])(
+    'are merged by a `unique` rule on that argument (other queue settings: %j)',
+    async (perKey) => {
+      const { send, drain } = await lab({ ...perKey, unique: [{ task: 'work', key: 'args[0]' }] });
+      for (const values of [calls(one, two), calls(two, one)]) {
+        await send(values);
+        expect(await drain()).toEqual(['m0', 'm1=m0']);
+      }
+    },
+  );
 
-  test('count as different calls for a unique rule without a key', async () => {
+  test('are not merged by a `unique` rule that compares all arguments', async () => {
     const { send, drain } = await lab({ unique: [{ task: 'work' }] });
     await send(calls(one, two));
     expect(await drain()).toEqual(['m0 m1']);
   });
 });
 
-describe('alternative paths in a key expression', () => {
+describe('a queue whose key expression lists alternatives, such as a keyword argument or a positional one,', () => {
   const key = 'kwargs.tenant | args[0]';
   const calls = [call('named', '[]', '{"tenant": "acme"}'), call('positional', '["acme"]'), call('neither')];
 
-  test('give the same key for perKey, and a message that matches no path is counted', async () => {
+  test('applies one `perKey` limit whichever alternative matches, and counts messages that match none', async () => {
     const { send, tend, drain } = await lab({ perKey: { key, maxInFlight: 1 } });
     await send(calls);
     expect(await tend()).toMatchObject({ keyed: 3, missingKey: 1 });
     expect(await drain()).toEqual(['named neither', 'positional']);
   });
 
-  test('give the same key for unique', async () => {
+  test('merges calls under `unique` whichever alternative matches', async () => {
     const { send, tend, drain } = await lab({ unique: [{ task: 'work', key }] });
     await send(calls);
     expect(await tend()).toMatchObject({ keyed: 3, missingKey: 1 });
     expect(await drain()).toEqual(['named neither', 'positional=named']);
   });
 
-  test('leave a paused queue paused', async () => {
+  test('still delivers nothing while paused', async () => {
     const { send, drain } = await lab({ paused: true, perKey: { key } });
     await send(calls);
     expect(await drain()).toEqual([]);
   });
 });
 
-describe('strictOrder', () => {
+describe('`perKey.strictOrder`, which runs the tasks of one key in the order sent', () => {
   const perKey = { key: 'kwargs.tenant', maxInFlight: 1 };
 
   test.each([
     [{ strictOrder: true }, ['a1', 'a2', 'a3']],
     [{}, ['a2', 'a3', 'a1']],
-  ])('with %j, a retry of a1 gives %j', async (option, order) => {
-    const { send, claim, release, drain } = await lab({ perKey: { ...perKey, ...option } });
-    await send(['a1', 'a2', 'a3'].map((id) => ofTenant(id)));
-    const first = await claim();
-    await send([ofTenant('a1', { retries: 1 })]);
-    await release(first);
-    expect(await drain()).toEqual(order);
-  });
+  ])(
+    'a retried task a1 keeps its place only if the option is on: with %j, the tasks run as %j',
+    async (option, order) => {
+      const { send, claim, release, drain } = await lab({ perKey: { ...perKey, ...option } });
+      await send(['a1', 'a2', 'a3'].map((id) => ofTenant(id)));
+      const first = await claim();
+      await send([ofTenant('a1', { retries: 1 })]);
+      await release(first);
+      expect(await drain()).toEqual(order);
+    },
+  );
 
-  test('the steps of a suspended Workflow wait, and other tasks of their key pass them', async () => {
+  test('the tasks of a suspended Workflow wait, and other tasks with the same key may overtake them', async () => {
     const { send, tend, lines, drain } = await lab({ perKey: { ...perKey, strictOrder: true } });
     await send(['a1', 'a2', 'a3', 'a4'].map((id) => ofTenant(id)));
     await tend();
@@ -276,7 +282,7 @@ describe('strictOrder', () => {
     expect(await drain()).toEqual(['a1', 'a2', 'a4']);
   });
 
-  test('no task overtakes the retry of a replacement', async () => {
+  test('when a task has replaced itself and the replacement is retried, no later task with the same key overtakes the retry', async () => {
     const { send, claim, release, drain, client } = await lab({ perKey: { ...perKey, strictOrder: true } });
     await send([ofTenant('a1')]);
     const first = await claim();
@@ -291,7 +297,7 @@ describe('strictOrder', () => {
     expect([idsOf(second), await drain()]).toEqual(['a1', []]);
   });
 
-  test('a key waits for the countdown of a retry, and other keys do not', async () => {
+  test('tasks wait for the countdown of a retry with the same key, and tasks with other keys do not', async () => {
     const { send, claim, release, drain, tend } = await lab({ perKey: { ...perKey, strictOrder: true } });
     await send(['a1', 'a2'].map((id) => ofTenant(id)));
     const first = await claim();

@@ -26,7 +26,7 @@ async function callsOf(client: Redis, command = String.raw`\w+`): Promise<number
   return [...found].reduce((sum, [, calls]) => sum + Number(calls), 0);
 }
 
-describe('a keyed queue without a backlog', () => {
+describe('a queue with `perKey` or `unique` that has no backlog', () => {
   // The counts include the send and the acknowledgement. Without rules they are 3.3, and 21 for one task at a time.
   test.each<[string, Rules, { batch: number; tenants: number }, number]>([
     ['perKey', { perKey }, { batch: 64, tenants: 64 }, 8],
@@ -35,7 +35,7 @@ describe('a keyed queue without a backlog', () => {
     ['unique', { unique }, { batch: 64, tenants: 64 }, 13],
     ['perKey, one task at a time', { perKey }, { batch: 1, tenants: 1 }, 52],
     ['unique, one task at a time', { unique }, { batch: 1, tenants: 1 }, 60],
-  ])('needs few Redis commands for a task under %s', async (_, rules, { batch, tenants }, maxCommands) => {
+  ])('needs few Redis commands per task with %s', async (_, rules, { batch, tenants }, maxCommands) => {
     const { client, send, worker, lines } = await openLab(() => redis.client(), rules);
     const consumer = await worker();
     const runBatch = async (round: number): Promise<void> => {
@@ -55,7 +55,7 @@ describe('a keyed queue without a backlog', () => {
     expect((await callsOf(client)) / (10 * batch)).toBeLessThanOrEqual(maxCommands);
   });
 
-  test('ends simultaneous primary calls in one script call, and sends an outcome only for those with duplicates', async () => {
+  test('records several finished `unique` calls in one batch, and sends Redis a result only for calls that have duplicates', async () => {
     const { client, send, worker, lines, tend } = await openLab(() => redis.client(), { unique });
     const consumer = await worker();
     await send(['a1', 'b1', 'c1'].map((id) => ofTenant(id)));
@@ -78,7 +78,7 @@ describe('a keyed queue without a backlog', () => {
   });
 
   test.each([keys.unacked, `${base}running`, `${base}order`])(
-    'leaves the messages in their list if a claim fails because %s has another type',
+    'keeps its messages if taking one fails because the Redis key %s has the wrong type',
     async (key) => {
       const { client, send, worker } = await openLab(() => redis.client(), { perKey });
       const consumer = await worker();
@@ -89,7 +89,7 @@ describe('a keyed queue without a backlog', () => {
     },
   );
 
-  test('delivers a message only once from a list that two queues share', async () => {
+  test('delivers a message only once from a Redis list that two queues share', async () => {
     const { client, broker } = await openLab(() => redis.client(), {});
     const queues = ['jobs', 'jobs\u0006\u00163'] as const;
     await broker.setRules(new Map([['jobs', trafficRulesOf({ perKey })]]));
@@ -239,7 +239,7 @@ async function storedIn(client: Redis): Promise<unknown> {
   return reading.hmget(`${base}state`, 'bytes', 'lined', 'merged', 'keyed', 'missingKey').llen('jobs').exec();
 }
 
-test(`a mix of current and 0.6.0 workers gets the same messages as 0.6.0 workers alone, in ${sequences} random sequences`, async () => {
+test(`with \`perKey\` or \`unique\`, a mix of current and 0.6.0 workers gets the same messages as 0.6.0 workers alone, in ${sequences} random sequences`, async () => {
   const clients = [redis.client(), redis.client()] as const;
   await clients[1].select(1);
   for (let seed = 1; seed <= sequences; seed += 1) {

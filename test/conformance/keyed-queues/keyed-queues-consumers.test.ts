@@ -38,7 +38,7 @@ async function next(taker: Taker, most = 9): Promise<readonly Delivery[]> {
   return taken;
 }
 
-describe.each(['TypeScript', 'Celery'])('per-key queues with a %s worker', (runtime) => {
+describe.each(['TypeScript', 'Celery'])('a queue with `perKey` or `unique`, served by a %s worker', (runtime) => {
   async function lab(rules: Rules) {
     const opened = await openLab(() => redis.client(), rules);
     async function taker(podUid = 'pod', queues = ['jobs'], port = portOf()): Promise<Taker> {
@@ -78,7 +78,7 @@ describe.each(['TypeScript', 'Celery'])('per-key queues with a %s worker', (runt
     expect(taken.map(({ queue }) => queue)).toEqual(['jobs', 'jobs', 'plain', 'jobs']);
   });
 
-  test('suspects run alone, and before the next messages of their keys', async () => {
+  test('tasks that were running when their worker crashed run again alone, before later messages with the same key', async () => {
     const { send, taker, broker } = await lab(mutex);
     await send(tenants('a1 b1 a2 b2'));
     await (await taker('dies')).claim(9);
@@ -92,7 +92,7 @@ describe.each(['TypeScript', 'Celery'])('per-key queues with a %s worker', (runt
     expect(idsOf(await other.claim(9))).toBe('a2 b2');
   });
 
-  test('while one worker stops claiming to run a suspect without a key, the other workers continue', async () => {
+  test('while one worker stops taking messages so that it can rerun a task alone after a crash, the other workers continue', async () => {
     const { send, taker, broker } = await lab({ unique });
     const [a, b, c, d, e] = ['a', 'b', 'c', 'd', 'e'].map((id) => call(id, `["${id}"]`));
     await send([a!, b!]);
@@ -105,7 +105,7 @@ describe.each(['TypeScript', 'Celery'])('per-key queues with a %s worker', (runt
     expect(idsOf(await one.claim(9))).toBe('a');
   });
 
-  test('a parked message is delivered as withdrawn if its task was cancelled', async () => {
+  test('a message waiting in a per-key queue is delivered with a cancelled flag if its task was cancelled', async () => {
     const { send, taker, tend, client } = await lab({ perKey: { key } });
     await send(tenants('a1 a2'));
     await tend();
@@ -113,7 +113,7 @@ describe.each(['TypeScript', 'Celery'])('per-key queues with a %s worker', (runt
     expect((await (await taker()).claim(9)).map(({ isWithdrawn }) => isWithdrawn)).toEqual([undefined, true]);
   });
 
-  test('requeued messages all come before the next messages of their keys, even more than one script call can park', async () => {
+  test('hundreds of requeued messages are all delivered before later messages with the same keys', async () => {
     const { send, taker, tend, broker } = await lab(mutex);
     const wave = (n: number): string[] => Array.from({ length: 450 }, (_each, at) => `${n}-${at}`);
     await send([1, 2].flatMap((n) => wave(n).map((id, at) => call(id, '[]', `{"tenant": ${at}}`))));
@@ -125,7 +125,7 @@ describe.each(['TypeScript', 'Celery'])('per-key queues with a %s worker', (runt
     expect(idsOf(taken).split(' ').toSorted()).toEqual(wave(1).toSorted());
   });
 
-  test('a primary call whose claim reply was lost is delivered again, in its position and with its duplicates', async () => {
+  test("a `unique` call is delivered again if Redis's reply to the worker was lost, and keeps its position and its duplicates", async () => {
     const { send, taker, lines } = await lab({ ...mutex, unique });
     const link = await openLossyLink(portOf());
     onTestFinished(() => link.close());
@@ -142,7 +142,7 @@ describe.each(['TypeScript', 'Celery'])('per-key queues with a %s worker', (runt
     expect([idsOf(merged), headerOf(merged[0], mergedHeader)]).toEqual(['a2', 'done']);
   });
 
-  test('workers still empty the queue on a full server, even beside an empty queue whose limits change', async () => {
+  test('workers still empty the queue while Redis is out of memory, even if the limits of another, empty queue have changed', async () => {
     const { send, taker, lines, client, broker } = await lab({ ...mutex, unique });
     const idle = (maxInFlight: number) => ({ byKey: { key: ['task'], maxInFlight, unique: {}, parkedBytes: 1 } });
     await broker.setRules(new Map([['idle', idle(1)]]));
@@ -159,7 +159,7 @@ describe.each(['TypeScript', 'Celery'])('per-key queues with a %s worker', (runt
     expect(idsOf(await worker.claim(9))).toBe('a2');
   });
 
-  test('a task that requeues itself goes behind the others', async () => {
+  test('a task that requeues itself goes behind the other waiting tasks', async () => {
     const { send, taker } = await lab({ perKey: { key } });
     await send(tenants('a1 a2 b1'));
     const [worker, served] = [await taker(), [] as string[]];
@@ -172,7 +172,7 @@ describe.each(['TypeScript', 'Celery'])('per-key queues with a %s worker', (runt
     expect(served.join(' ')).toBe('a1 b1 a2 a1');
   });
 
-  test('a requeued message keeps its priority, whichever list it comes back through', async () => {
+  test('a requeued message keeps its priority, whichever Redis list it is requeued to', async () => {
     const { send, taker } = await lab({ perKey: { key } });
     await send(tenants('a1 a2'), 6);
     const worker = await taker();
@@ -184,7 +184,7 @@ describe.each(['TypeScript', 'Celery'])('per-key queues with a %s worker', (runt
   test.each([
     ['keeps its place in its key, which has had its turn', { perKey: { key } }, 'b1 a1 a2'],
     ['goes behind the others without a key', { unique: [{ task: 'other' }] }, 'a2 b1 a1'],
-  ])('a message that a worker passes on %s', async (_name, rules, order) => {
+  ])('a message that a worker hands back for another worker %s', async (_name, rules, order) => {
     const { send, taker } = await lab(rules);
     await send(tenants('a1 a2 b1'));
     const worker = await taker();
@@ -193,7 +193,7 @@ describe.each(['TypeScript', 'Celery'])('per-key queues with a %s worker', (runt
     expect(idsOf(await worker.claim(9))).toBe(order);
   });
 
-  test('malformed headers neither lose nor repeat a message', async () => {
+  test('a message with malformed headers is neither lost nor delivered twice', async () => {
     const { send, taker, tend } = await lab({ unique: [{ task: 'work', key: 'args[0]' }] });
     const odd = [{ id: '' }, { retries: 'nan' }, { retries: 1.5 }, { retries: {} }, { [mergedHeader]: null }];
     const etas = [`${'9'.repeat(400)}-01-01T00:00:00Z`, `2020-01-01T00:00:${'9'.repeat(400)}Z`, 'soon', 7];

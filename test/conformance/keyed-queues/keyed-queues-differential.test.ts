@@ -221,7 +221,7 @@ class Sequence {
   }
 }
 
-test(`per-key queues in memory behave like the Redis scripts in ${sequences} random sequences, and no message is lost, duplicated or left behind`, async () => {
+test(`the in-memory implementation of \`perKey\` and \`unique\` matches the Redis one in ${sequences} random sequences, and loses or repeats no message`, async () => {
   const client = redis.client();
   for (let seed = 1; seed <= sequences; seed += 1) {
     await client.flushall();

@@ -23,36 +23,42 @@ async function running(rules: Rules, sent: readonly string[]) {
   return { ...lab, one, taken, survivor: { id: idsOf(taken), header: headerOf(taken[0], uniqueHeader) } };
 }
 
-describe('no older duplicate runs after the newest call', () => {
+describe('in a queue with `unique`, no older duplicate runs after the newest call', () => {
   test.each([
     [last, 'v1 v2', 'why'],
     [first, 'v2', ''],
-  ])('with %j, where an outcome that cannot be shared releases %s', async (rule, next, outcome) => {
-    const { lines, one, survivor } = await running({ unique: [rule] }, ['v1', 'v2', 'v3']);
-    await lines.endPrimary({ ...survivor, outcome: () => 'why', isUnshared: true });
-    const taken = await one.claim(9);
-    expect([idsOf(taken), headerOf(taken[0], mergedHeader)]).toEqual([next, outcome]);
-  });
+  ])(
+    "when the running call's result cannot be shared with its duplicates: under %j, a worker next gets %s",
+    async (rule, next, outcome) => {
+      const { lines, one, survivor } = await running({ unique: [rule] }, ['v1', 'v2', 'v3']);
+      await lines.endPrimary({ ...survivor, outcome: () => 'why', isUnshared: true });
+      const taken = await one.claim(9);
+      expect([idsOf(taken), headerOf(taken[0], mergedHeader)]).toEqual([next, outcome]);
+    },
+  );
 
-  test.each(['runs', 'is parked again'])('when the rules are edited while the primary call %s', async (where) => {
-    const { lines, one, survivor, taken, setRules, tend } = await running({ unique: [last] }, ['v1', 'v2', 'v3']);
-    if (where !== 'runs') await one.requeue(taken);
-    await tend();
-    await setRules({ unique: [last, { task: 'other' }] });
-    await tend();
-    expect(idsOf(await one.claim(9))).toBe(where === 'runs' ? '' : 'v3');
-    await lines.endPrimary({ ...survivor, outcome: () => 'done' });
-    expect((await one.claim(9)).map((each) => headerOf(each, mergedHeader))).toEqual(['done', 'done']);
-  });
+  test.each(['runs', 'is parked again'])(
+    "when the queue's `unique` rules are edited while the first call %s",
+    async (where) => {
+      const { lines, one, survivor, taken, setRules, tend } = await running({ unique: [last] }, ['v1', 'v2', 'v3']);
+      if (where !== 'runs') await one.requeue(taken);
+      await tend();
+      await setRules({ unique: [last, { task: 'other' }] });
+      await tend();
+      expect(idsOf(await one.claim(9))).toBe(where === 'runs' ? '' : 'v3');
+      await lines.endPrimary({ ...survivor, outcome: () => 'done' });
+      expect((await one.claim(9)).map((each) => headerOf(each, mergedHeader))).toEqual(['done', 'done']);
+    },
+  );
 });
 
-test('the number of merged calls does not fall when one of them has to run', async () => {
+test('the count of calls merged by `unique` does not fall when one of the duplicates has to run after all', async () => {
   const { lines, survivor, tend } = await running({ unique: [first] }, ids(3));
   await lines.endPrimary({ ...survivor, outcome: undefined });
   expect(await tend()).toMatchObject({ merged: 2 });
 });
 
-test('all parked messages of one id are found and withdrawn', async () => {
+test('all messages with the same task id are found and removed from the per-key queues', async () => {
   const { lines, send, tend } = await running({ perKey: { key: 'task', maxInFlight: 1 } }, ['same', 'same', 'same2']);
   expect(await lines.find('jobs', ['same', 'sam'])).toEqual(['same']);
   await send(ids(450).map(() => call('same')));
@@ -61,10 +67,10 @@ test('all parked messages of one id are found and withdrawn', async () => {
   expect(await tend()).toMatchObject({ parked: 1 });
 });
 
-describe('the rate limit token of a key', () => {
+describe('the token that a message took from a `perKey` rate limit', () => {
   const hourly = { perKey: { key: 'task', rateLimit: '1/h' } };
 
-  test('is refunded when a worker requeues the message unstarted, and only that once', async () => {
+  test('is given back when a worker requeues the message unstarted, but not when the worker later stops while holding the message', async () => {
     const { one, taken, broker, worker } = await running(hourly, ['m1', 'm2']);
     await requeue(taken, { consumer: one, lease: { released: () => undefined } } as unknown as WorkerPorts);
     expect(idsOf(await one.claim(9))).toBe('m1');
@@ -76,17 +82,20 @@ describe('the rate limit token of a key', () => {
     ['is given back for a message that is passed on', markYielded, 'm1'],
     ['stays used by a task that requeues itself', (text, tag) => markYielded(markRequeued(text)!, tag), ''],
     ['stays used by a task whose id is sent again', (text) => text, ''],
-  ] satisfies [string, typeof markYielded, string][])('%s', async (_name, mark, next) => {
-    const { one, taken } = await running(hourly, ['m1', 'm2']);
-    const { text, tag } = taken[0]!;
-    const publications = [{ queue: 'jobs', priority: 0, text: mark(text, tag) }];
-    await one.settle([{ publications, results: [], deadLetters: [], tag }]);
-    expect(idsOf(await one.claim(9))).toBe(next);
-  });
+  ] satisfies [string, typeof markYielded, string][])(
+    'is given back only if the task did not run: it %s',
+    async (_name, mark, next) => {
+      const { one, taken } = await running(hourly, ['m1', 'm2']);
+      const { text, tag } = taken[0]!;
+      const publications = [{ queue: 'jobs', priority: 0, text: mark(text, tag) }];
+      await one.settle([{ publications, results: [], deadLetters: [], tag }]);
+      expect(idsOf(await one.claim(9))).toBe(next);
+    },
+  );
 });
 
-describe('one script call does a bounded amount of work', () => {
-  test('after duplicates were withdrawn whose primary call had ended', async () => {
+describe('in a queue with `unique`, one Redis script call does a bounded amount of work', () => {
+  test('after 1,500 duplicates of an already finished call were cancelled', async () => {
     const { lines, one, survivor, tend } = await running({ unique: [first] }, [...ids(1_500), 'stays']);
     await lines.endPrimary({ ...survivor, outcome: () => 'done' });
     await lines.withdraw('jobs', ids(1_500));
@@ -95,7 +104,7 @@ describe('one script call does a bounded amount of work', () => {
     expect(idsOf(await one.claim(9))).toBe('stays');
   });
 
-  test('when the unique rule is removed after many duplicates were withdrawn, and loses no outcome and leaves no Redis key', async () => {
+  test('when `unique` is removed after many duplicates were cancelled, and no result is lost and no Redis key is left', async () => {
     const { lines, one, survivor, tend, setRules, client } = await running({ unique: [first] }, ids(3_000));
     await lines.endPrimary({ ...survivor, outcome: () => 'done' });
     await lines.withdraw('jobs', ids(3_000).toSpliced(1_500, 1));
@@ -105,7 +114,7 @@ describe('one script call does a bounded amount of work', () => {
     expect(await client.keys('arp:line*')).toEqual([]);
   });
 
-  test('when merged calls return to the queue with a long outcome', async () => {
+  test('when `unique` is removed and duplicates return to the queue carrying a large result', async () => {
     const { lines, survivor, setRules } = await running({ unique: [first] }, ids(5));
     await lines.endPrimary({ ...survivor, outcome: () => 'x'.repeat(300_000) });
     await setRules({});

@@ -17,7 +17,7 @@ async function withAside(rules: Rules, ids: string, aside: string) {
   return { ...lab, setAside, one: await lab.worker() };
 }
 
-test('messages that are set aside start no pod, can be found, and return to their positions', async () => {
+test('suspended messages in a `perKey` queue do not count for scaling up, can still be found, and get their old positions back when resumed', async () => {
   const { tend, broker, one, setAside } = await withAside({ perKey }, 'a1 a2 a3 a4 b1', 'a1 a3 b1 gone');
   expect(await tend()).toMatchObject({ parked: 5, startable: 2 });
   expect(await broker.find('jobs', new Set(['a1']))).toEqual(new Set(['a1']));
@@ -27,13 +27,13 @@ test('messages that are set aside start no pod, can be found, and return to thei
   expect(idsOf(await one.claim(9))).toBe('a1 a3 a4');
 });
 
-test('messages that are set aside return automatically unless their period is renewed', async () => {
+test('suspended messages in a `perKey` queue resume automatically unless the suspension is renewed', async () => {
   const { tend, setAside } = await withAside({ perKey }, 'a1 a2', 'a1 a2');
   await setAside(1);
   await expect.poll(tend, { timeout: 30_000 }).toMatchObject({ startable: 2 });
 });
 
-test('messages that are set aside return to the queue with the others when the rule is removed', async () => {
+test('suspended messages return to the ordinary queue with all other messages when `perKey` is removed', async () => {
   const { tend, setRules, client } = await withAside({ perKey }, 'a1 a2', 'a1');
   await setRules({});
   await tend();
@@ -43,12 +43,15 @@ test('messages that are set aside return to the queue with the others when the r
 test.each([
   { keep: 'First', before: 'a1', after: 'b1' },
   { keep: 'Last', before: 'a2', after: 'b2' },
-] as const)('with keep $keep, no call waits for an equal call that is set aside', async ({ keep, before, after }) => {
-  const rules = { unique: [{ task: 'work', keep }] };
-  const { send, one, setAside } = await withAside(rules, 'a1 a2 b1 c1', 'a1 a2 b1 c1');
-  expect(idsOf(await one.claim(9))).toBe(before);
-  await send([ofTenant('b2')]);
-  expect(idsOf(await one.claim(9))).toBe(after);
-  await setAside(0);
-  expect(idsOf(await one.claim(9))).toBe('c1');
-});
+] as const)(
+  'in a queue with `unique` and `keep: $keep`, no call waits for an equal call that is suspended',
+  async ({ keep, before, after }) => {
+    const rules = { unique: [{ task: 'work', keep }] };
+    const { send, one, setAside } = await withAside(rules, 'a1 a2 b1 c1', 'a1 a2 b1 c1');
+    expect(idsOf(await one.claim(9))).toBe(before);
+    await send([ofTenant('b2')]);
+    expect(idsOf(await one.claim(9))).toBe(after);
+    await setAside(0);
+    expect(idsOf(await one.claim(9))).toBe('c1');
+  },
+);

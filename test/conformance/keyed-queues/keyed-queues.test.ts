@@ -10,14 +10,14 @@ const lab = (rules: Rules) => openLab(() => redis.client(), rules);
 const tenants = (ids: string): readonly string[] => ids.split(' ').map((id) => ofTenant(id));
 const key = 'kwargs.tenant';
 
-describe('a queue with perKey', () => {
-  test('serves keys round-robin without a limit, and keeps the order within each key', async () => {
+describe('a queue with `perKey`, which groups its messages by a key such as the tenant,', () => {
+  test('serves the keys round-robin even when no limit is set, and keeps the order within each key', async () => {
     const { send, worker } = await lab({ perKey: { key } });
     await send(tenants('a1 a2 a3 a4 b1 b2 c1'));
     expect(idsOf(await (await worker()).claim(9))).toBe('a1 b1 c1 a2 b2 a3 a4');
   });
 
-  test('gives the next slot to a key with few messages, although a busy key has waited longer', async () => {
+  test('delivers next from a key with few messages, although a key with a large backlog has waited longer', async () => {
     const { send, worker, tend } = await lab({ perKey: { key } });
     await send(Array.from({ length: 1_000 }, (_each, at) => ofTenant(`a${at}`)));
     expect(await tend()).toMatchObject({ parked: 1_000, unsorted: 0, startable: 1_000 });
@@ -80,7 +80,7 @@ describe('a queue with perKey', () => {
     expect(idsOf(await one.claim(9))).toBe('a2');
   });
 
-  test('does not limit messages without a key, and gives unreadable messages one shared limit', async () => {
+  test('does not limit messages without a key, and puts messages whose key cannot be read under one shared limit', async () => {
     const { send, worker } = await lab({ perKey: { key, maxInFlight: 1 } });
     const packed = { compression: 'application/x-gzip' };
     await send([call('n1'), call('n2'), ofTenant('u1', packed), ofTenant('v1', packed), 'no message']);
@@ -92,25 +92,28 @@ describe('a queue with perKey', () => {
     ['{"id": [-9007199254740993]}', '{"id": [-9007199254740992]}', 'one two'],
     ['[]', '{}', 'one two'],
     ['7', '"7"', 'one'],
-  ])('with a limit of one and the keys %s and %s, in an argument or a header, starts %s', async (one, two, runs) => {
-    for (const path of [key, 'headers.tenant']) {
-      await redis.client().flushall();
-      const { send, worker } = await lab({ perKey: { key: path, maxInFlight: 1 } });
-      const withKey = (id: string, value: string): string =>
-        call(id, '[]', `{"tenant": ${value}}`, { tenant: 0 }).replace('"tenant":0', `"tenant":${value}`);
-      await send([withKey('one', one), withKey('two', two)]);
-      expect(idsOf(await (await worker()).claim(9)), path).toBe(runs);
-    }
-  });
+  ])(
+    'compares keys exactly: with one task allowed per key, of two messages with the keys %s and %s it starts those named "%s"',
+    async (one, two, runs) => {
+      for (const path of [key, 'headers.tenant']) {
+        await redis.client().flushall();
+        const { send, worker } = await lab({ perKey: { key: path, maxInFlight: 1 } });
+        const withKey = (id: string, value: string): string =>
+          call(id, '[]', `{"tenant": ${value}}`, { tenant: 0 }).replace('"tenant":0', `"tenant":${value}`);
+        await send([withKey('one', one), withKey('two', two)]);
+        expect(idsOf(await (await worker()).claim(9)), path).toBe(runs);
+      }
+    },
+  );
 
-  test('parks only a few large messages in one script call, even behind small ones', async () => {
+  test('sorts only a few large messages into per-key queues in one Redis script call, even behind small messages', async () => {
     const { send, lines } = await lab({ perKey: { key } });
     const long = ['b1', 'b2', 'b3'].map((id) => call(id, `["${'x'.repeat(300_000)}"]`));
     await send([...tenants('a1 a2'), ...long]);
     expect(await lines.maintain('jobs', 0)).toMatchObject({ parked: 3, unsorted: 2 });
   });
 
-  test('moves a message with a future eta to the schedule without a worker', async () => {
+  test('moves a message with a future eta to the store for delayed messages, without needing a worker', async () => {
     const { send, tend, client } = await lab({ perKey: { key } });
     await send([
       ofTenant('a1', { eta: '2400-03-01T02:30:00.5+02:30' }),
@@ -121,7 +124,7 @@ describe('a queue with perKey', () => {
     expect(Math.abs(Number(dueAt) - Date.parse('2400-03-01T00:00:00.5Z'))).toBeLessThanOrEqual(1);
   });
 
-  test('requeues all parked messages in order when the rule is removed, and leaves no Redis key', async () => {
+  test('puts all messages from its per-key queues back in order when `perKey` is removed, and leaves no Redis key', async () => {
     const { send, tend, client, setRules, worker } = await lab({ perKey: { key }, unique: [{ task: 'work' }] });
     await send(tenants('c1 a1 a2 b1 a3'));
     await (await worker()).claim(1);
@@ -132,20 +135,23 @@ describe('a queue with perKey', () => {
   });
 });
 
-describe('a queue with unique', () => {
+describe('a queue with `unique`, which runs one of several equal calls and gives its result to the duplicates,', () => {
   test.each([
     [['["é", 1.0]', '{"a": 1, "b": [2]}'], ['["\\u00e9",1]', '{"b":[2],"a":1}'], 'one'],
     [['[9007199254740993]'], ['[9007199254740992]'], 'one two'],
     [['[9007199254740993, "\\"[]"]'], ['[9007199254740993,"\\"[]"]'], 'one'],
     [['[1, []]'], ['[1, {}]'], 'one two'],
     [['[1]'], ['["1"]'], 'one two'],
-  ])('given the calls %s and %s runs %s', async (one, two, runs) => {
-    const { send, worker } = await lab({ unique: [{ task: 'work' }] });
-    await send([call('one', one[0], one[1]), call('two', two[0], two[1])]);
-    expect(idsOf(await (await worker()).claim(9))).toBe(runs);
-  });
+  ])(
+    'compares arguments by JSON value: of the calls with %s and %s, it runs those named "%s"',
+    async (one, two, runs) => {
+      const { send, worker } = await lab({ unique: [{ task: 'work' }] });
+      await send([call('one', one[0], one[1]), call('two', two[0], two[1])]);
+      expect(idsOf(await (await worker()).claim(9))).toBe(runs);
+    },
+  );
 
-  test('gives duplicates the outcome of a primary call that has retried, regardless of the limits', async () => {
+  test("gives duplicates the result of a call that was retried, regardless of the queue's limits", async () => {
     const { send, worker, lines, tend } = await lab({ maxInFlight: 1, unique: [{ task: 'work' }] });
     const one = await worker();
     await send([call('one'), call('two')]);
@@ -164,28 +170,31 @@ describe('a queue with unique', () => {
   test.each([
     ['arrives', 'one'],
     ['was cancelled', 'two'],
-  ])('waits for a retry that has just left the schedule: if the retry %s, %s runs', async (fate, runs) => {
-    const { send, worker, tend, client } = await lab({ unique: [{ task: 'work' }] });
-    const [one, timers] = [await worker(), 'arp:lines:jobs$timers'];
-    const lookNow = async (): Promise<unknown> => {
-      await client.zunionstore(timers, 1, timers, 'WEIGHTS', 0);
-      return tend();
-    };
-    await send([call('one'), call('two')]);
-    const first = await one.claim(9);
-    await send([call('one', '[]', '{}', { retries: 1, eta: '2400-01-01T00:00:00Z' })]);
-    await one.end(first);
-    await tend();
-    await lookNow();
-    await client.del(await client.keys('arp:eta:*'));
-    await lookNow();
-    // However slowly this test runs, the wait does not end by itself.
-    await client.zunionstore(timers, 1, timers, 'WEIGHTS', 2);
-    await (fate === 'arrives' ? send([call('one', '[]', '{}', { retries: 1 })]) : lookNow());
-    expect(idsOf(await one.claim(9))).toBe(runs);
-  });
+  ])(
+    'holds duplicates back for a retry whose eta has just come: if the retry %s, the call "%s" runs',
+    async (fate, runs) => {
+      const { send, worker, tend, client } = await lab({ unique: [{ task: 'work' }] });
+      const [one, timers] = [await worker(), 'arp:lines:jobs$timers'];
+      const lookNow = async (): Promise<unknown> => {
+        await client.zunionstore(timers, 1, timers, 'WEIGHTS', 0);
+        return tend();
+      };
+      await send([call('one'), call('two')]);
+      const first = await one.claim(9);
+      await send([call('one', '[]', '{}', { retries: 1, eta: '2400-01-01T00:00:00Z' })]);
+      await one.end(first);
+      await tend();
+      await lookNow();
+      await client.del(await client.keys('arp:eta:*'));
+      await lookNow();
+      // However slowly this test runs, the wait does not end by itself.
+      await client.zunionstore(timers, 1, timers, 'WEIGHTS', 2);
+      await (fate === 'arrives' ? send([call('one', '[]', '{}', { retries: 1 })]) : lookNow());
+      expect(idsOf(await one.claim(9))).toBe(runs);
+    },
+  );
 
-  test('keeps nothing of a primary call without duplicates, even if it reports after its acknowledgement', async () => {
+  test("keeps nothing in Redis for a call without duplicates, even if the call's result arrives after its acknowledgement", async () => {
     const { send, worker, lines, tend, client } = await lab({ unique: [{ task: 'work' }] });
     const one = await worker();
     await send([call('one')]);
@@ -198,7 +207,7 @@ describe('a queue with unique', () => {
     expect(await tend()).toMatchObject({ startable: 1, merged: 0 });
   });
 
-  test('with keep Last runs the newest call after the running one, or the second newest if the newest is revoked', async () => {
+  test('under `keep: Last` runs the newest call after the running one, or the second newest if the newest is revoked', async () => {
     const { send, worker, lines } = await lab({ unique: [{ task: 'work', key: 'args[0]', keep: 'Last' }] });
     const one = await worker();
     await send([call('v1', '[7, 1]')]);
@@ -212,7 +221,7 @@ describe('a queue with unique', () => {
     expect(idsOf(await one.claim(9))).toBe('v3');
   });
 
-  test('with keep Last does not let a primary call that is requeued after its report replace a newer call', async () => {
+  test('under `keep: Last` runs the newer call, not an older call that was requeued after delivering its result', async () => {
     const { send, worker, lines } = await lab({ unique: [{ task: 'work', key: 'args[0]', keep: 'Last' }] });
     const one = await worker();
     await send([call('v1', '[7, 1]')]);
@@ -225,7 +234,7 @@ describe('a queue with unique', () => {
   });
 
   test.each(['before', 'after'])(
-    'does not rerun a primary call that reports after it was requeued, beside a call sent %s that',
+    'does not rerun a requeued call whose result arrives late, and runs a new call sent %s that result',
     async (when) => {
       const { send, worker, lines, broker, tend } = await lab({ unique: [{ task: 'work', keep: 'Last' }] });
       await send([call('v1')]);
@@ -241,7 +250,7 @@ describe('a queue with unique', () => {
     },
   );
 
-  test('leaves no Redis key for a duplicate that is withdrawn after its primary call has ended', async () => {
+  test('leaves no Redis key for a duplicate that is cancelled after the call that ran has ended', async () => {
     const { send, worker, lines, setRules, tend, client } = await lab({ unique: [{ task: 'work' }] });
     await send([call('one'), call('two')]);
     const [first] = await (await worker()).claim(9);
@@ -252,7 +261,7 @@ describe('a queue with unique', () => {
     expect(await client.keys('arp:line*')).toEqual([]);
   });
 
-  test('runs a task again that sends itself while it runs', async () => {
+  test('runs a task again if the running task sends an equal call to itself', async () => {
     const { send, worker, lines } = await lab({ unique: [{ task: 'work' }] });
     const one = await worker();
     await send([call('first')]);
@@ -264,7 +273,7 @@ describe('a queue with unique', () => {
     expect([messageId(next?.text ?? ''), headerOf(next, mergedHeader)]).toEqual(['next', '']);
   });
 
-  test('debounces a call no longer than maxDelay, and promotes a duplicate when the primary call is withdrawn', async () => {
+  test('debounces a call no longer than `maxDelay`, and runs a duplicate instead when the first call is cancelled', async () => {
     const { send, tend, lines, setRules, worker } = await lab({ unique: [{ task: 'work', debounce: '1h' }] });
     await send([call('one'), call('two'), call('three')]);
     expect(await tend()).toMatchObject({ parked: 3, startable: 0, merged: 2 });
@@ -276,7 +285,7 @@ describe('a queue with unique', () => {
   });
 });
 
-describe('the key of a message', () => {
+describe('the key by which `perKey` groups messages', () => {
   const long = 'é'.repeat(300);
   const protocol1 = (id: string, tenant: string): string => {
     const body = Buffer.from(JSON.stringify({ id, task: 'work', args: [], kwargs: { tenant } })).toString('base64');
@@ -296,23 +305,23 @@ describe('the key of a message', () => {
     ['a header', 'headers.org', [1, 1, 2].map((org, at) => call(`m${at}`, '[]', '{}', { org, compression: 'x' }))],
     ['the task', 'task', ['x', 'x', 'y'].map((task, at) => call(`m${at}`, '[]', '{}', { task }))],
     ['in protocol 1', key, ['x', 'x', 'y'].map((tenant, at) => protocol1(`m${at}`, tenant))],
-  ])('is the same for the first two of three messages: %s', async (_name, path, texts) => {
+  ])('is the same for equal values and differs for unequal ones: %s', async (_name, path, texts) => {
     const { send, worker } = await lab({ perKey: { key: path, maxInFlight: 1 } });
     await send(texts);
     expect((await (await worker()).claim(9)).map(({ text }) => text)).toEqual([texts[0], texts[2]]);
   });
 
-  test('keeps equal calls with different keys from merging', async () => {
+  test('prevents `unique` from merging otherwise equal calls that have different keys', async () => {
     const { send, worker } = await lab({ perKey: { key }, unique: [{ task: 'work', key: 'headers.retries' }] });
     await send(tenants('a1 b1 a2 b2'));
     expect(idsOf(await (await worker()).claim(9))).toBe('a1 b1');
   });
 });
 
-describe('a keyed queue over time', () => {
+describe('a queue with `perKey` or `unique`', () => {
   const unique = [{ task: 'work' }];
 
-  test('regroups waiting messages when the key changes, and runs duplicates when unique is removed', async () => {
+  test('regroups waiting messages when the key expression changes, and runs duplicates when `unique` is removed', async () => {
     const { send, worker, tend, setRules } = await lab({ perKey: { key: 'task', maxInFlight: 1 }, unique });
     await send(tenants('a1 a2 a3 b1'));
     expect(await tend()).toMatchObject({ parked: 4, merged: 2, startable: 1 });
@@ -321,7 +330,7 @@ describe('a keyed queue over time', () => {
     expect(idsOf(await (await worker()).claim(9))).toBe('a1 b1 a2');
   });
 
-  test('promotes a duplicate when the primary call ends without reporting an outcome', async () => {
+  test('runs a duplicate when the first of several equal calls ends without reporting a result', async () => {
     const { send, worker } = await lab({ unique });
     const one = await worker();
     await send([call('one'), call('two'), call('three')]);
@@ -329,7 +338,7 @@ describe('a keyed queue over time', () => {
     await expect.poll(async () => idsOf(await one.claim(9)), { timeout: 30_000, interval: 250 }).toBe('two');
   });
 
-  test('gives an outcome to each of several calls with the same id', async () => {
+  test('gives a result to each of several equal calls with the same task id', async () => {
     const { send, worker, lines, tend } = await lab({ unique });
     const one = await worker();
     await send([call('same'), call('same'), call('same', '[1]')]);
@@ -341,7 +350,7 @@ describe('a keyed queue over time', () => {
     expect((await one.claim(9)).map((each) => headerOf(each, mergedHeader))).toEqual(['done', 'done']);
   });
 
-  test('puts only a few copies of a large result into one reply', async () => {
+  test('puts only a few copies of a large result into one Redis reply when handing the result to duplicates', async () => {
     const { send, worker, lines } = await lab({ unique });
     const one = await worker();
     await send(['one', 'two', 'three', 'four'].map((id) => call(id)));
@@ -350,7 +359,7 @@ describe('a keyed queue over time', () => {
     expect([idsOf(await one.claim(9)), idsOf(await one.claim(9))]).toEqual(['two three', 'four']);
   });
 
-  test('wakes a waiting worker when a key gets a free permit, although no list has a message', async () => {
+  test('wakes a waiting worker when a key drops below its concurrency limit, although no new message has arrived', async () => {
     const { send, worker } = await lab({ perKey: { key, maxInFlight: 1 } });
     const [one, other] = [await worker('one'), await worker('other')];
     await send(tenants('a1 a2'));
@@ -367,7 +376,7 @@ describe('a keyed queue over time', () => {
     expect(await taken).toBe('a2');
   });
 
-  test('keeps nothing of 10,000 keys whose tasks have ended', async () => {
+  test('keeps nothing in Redis for 10,000 keys whose tasks have ended', async () => {
     const perKey = { key: 'args[0]', maxInFlight: 1, rateLimit: '100/s' };
     const { send, worker, lines, tend, client } = await lab({ perKey, unique });
     const one = await worker();

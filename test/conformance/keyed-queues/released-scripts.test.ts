@@ -47,37 +47,46 @@ const mutex = { perKey: { key: 'args[0]', maxInFlight: 1 } };
 describe.each([
   ['released', 'current'],
   ['current', 'released'],
-] as const)('when a %s worker has a task, a %s worker', (one, other) => {
-  test.each([uuid, uuidAsText, '[7]'])('obeys the limit of one task for the key %s', async (args) => {
-    const { queue, take, finishAll } = await lab(mutex);
-    await queue.send(call('first', args));
-    expect(await take(one)).toBe('first');
-    await queue.send(call('second', args));
-    expect(await take(other)).toBe('');
-    await finishAll();
-    expect(await take(other)).toBe('second');
-  });
+] as const)(
+  'during an upgrade, while a worker of the %s Arpeggio version runs a task, a worker of the %s version',
+  (one, other) => {
+    test.each([uuid, uuidAsText, '[7]'])(
+      'obeys the `perKey` limit of one running task for the key %s',
+      async (args) => {
+        const { queue, take, finishAll } = await lab(mutex);
+        await queue.send(call('first', args));
+        expect(await take(one)).toBe('first');
+        await queue.send(call('second', args));
+        expect(await take(other)).toBe('');
+        await finishAll();
+        expect(await take(other)).toBe('second');
+      },
+    );
 
-  test.each([uuid, '[7]', '["7"]'])('merges an equal call with the key %s', async (args) => {
-    const { queue, take, finishAll } = await lab({ unique: [{ task: 'work', key: 'args[0]' }] });
-    await queue.send(call('first', args));
-    expect(await take(one)).toBe('first');
-    await queue.send(call('second', args));
-    expect(await take(other)).toBe('');
-    await finishAll();
-    expect(await take(other)).toBe('second=first');
-  });
+    test.each([uuid, '[7]', '["7"]'])(
+      'merges an equal `unique` call with the key %s into the running call',
+      async (args) => {
+        const { queue, take, finishAll } = await lab({ unique: [{ task: 'work', key: 'args[0]' }] });
+        await queue.send(call('first', args));
+        expect(await take(one)).toBe('first');
+        await queue.send(call('second', args));
+        expect(await take(other)).toBe('');
+        await finishAll();
+        expect(await take(other)).toBe('second=first');
+      },
+    );
 
-  test('starts no equal call of the same tenant at the same time', async () => {
-    const { queue, take } = await lab({ unique: [{ task: 'work' }] });
-    await queue.send(call('first', '[]', '{}', { tenant: 'north' }));
-    expect(await take(one)).toBe('first');
-    await queue.send(call('second', '[]', '{}', { tenant: 'north' }));
-    expect(await take(other)).toBe('');
-  });
-});
+    test('does not start an equal call of the same tenant', async () => {
+      const { queue, take } = await lab({ unique: [{ task: 'work' }] });
+      await queue.send(call('first', '[]', '{}', { tenant: 'north' }));
+      expect(await take(one)).toBe('first');
+      await queue.send(call('second', '[]', '{}', { tenant: 'north' }));
+      expect(await take(other)).toBe('');
+    });
+  },
+);
 
-test('a permit that a worker of an older release holds for a UUID also counts for the UUID as text', async () => {
+test('a task that an older worker runs with a UUID as its key counts against the `perKey` limit for the same UUID as a string', async () => {
   const { queue, take, finishAll } = await lab(mutex);
   await queue.send(call('first', uuid));
   expect(await take('released')).toBe('first');
@@ -87,7 +96,7 @@ test('a permit that a worker of an older release holds for a UUID also counts fo
   expect(await take('released')).toBe('second');
 });
 
-test('workers of an older release run the calls of three tenants that the operator has parked, one at a time', async () => {
+test("workers of an older Arpeggio version run three tenants' calls one at a time after the current operator has sorted them into per-key queues", async () => {
   const { queue, take, finishAll } = await lab({ unique: [{ task: 'work' }] });
   for (const tenant of ['north', 'south', 'west']) await queue.send(call(tenant, '[]', '{}', { tenant }));
   for (const tenant of ['north', 'south', 'west', '']) {
@@ -102,11 +111,14 @@ test.each<Rules>([
   { perKey: { ...mutex.perKey, key: 'kwargs.tenant | args[0]' } },
   { perKey: { ...mutex.perKey, strictOrder: true } },
   { unique: [{ task: 'work', includeScheduled: true }] },
-])('a worker of an older release neither claims nor parks messages under the rules %j', async (rules) => {
-  const { queue, take } = await lab(rules);
-  await queue.send(call('first', '[7]'));
-  await queue.tend();
-  await queue.send(call('second', '[7]'));
-  expect([await take('released'), await redis.client().llen('jobs')]).toEqual(['', 1]);
-  expect(await take('current')).toBe('first');
-});
+])(
+  "a worker of an older Arpeggio version leaves a queue's messages untouched if it does not support the queue's settings: %j",
+  async (rules) => {
+    const { queue, take } = await lab(rules);
+    await queue.send(call('first', '[7]'));
+    await queue.tend();
+    await queue.send(call('second', '[7]'));
+    expect([await take('released'), await redis.client().llen('jobs')]).toEqual(['', 1]);
+    expect(await take('current')).toBe('first');
+  },
+);

@@ -38,23 +38,26 @@ async function running(merged: readonly string[]) {
   return { ...lab, survivor, pass, replace, claim: () => worker.claim(9) };
 }
 
-describe('a primary call that has replaced itself', () => {
+describe('a `unique` call that has replaced itself with other tasks', () => {
   const almost = REPLACEMENT_LEASE_MS - 600_000;
 
   test.each([
     [false, 'm0'],
     [true, ''],
-  ])('holds back equal calls during its lease: after a poll with activity %s, %j runs', async (isActive, next) => {
-    const { lines, survivor, pass, replace, claim } = await running(calls(2));
-    await replace();
-    await pass(almost);
-    expect(idsOf(await claim())).toBe('');
-    expect(await lines.pollPrimary(survivor, isActive)).toMatchObject({ status: 'Away' });
-    await pass(almost);
-    expect(idsOf(await claim())).toBe(next);
-  });
+  ])(
+    'blocks its duplicates until a timeout that activity of those tasks extends (activity: %s, runs next: %j)',
+    async (isActive, next) => {
+      const { lines, survivor, pass, replace, claim } = await running(calls(2));
+      await replace();
+      await pass(almost);
+      expect(idsOf(await claim())).toBe('');
+      expect(await lines.pollPrimary(survivor, isActive)).toMatchObject({ status: 'Away' });
+      await pass(almost);
+      expect(idsOf(await claim())).toBe(next);
+    },
+  );
 
-  test('gets a short lease once a member of the replacement is revoked', async () => {
+  test('blocks its duplicates only briefly once one of those tasks is revoked', async () => {
     const { lines, survivor, pass, replace, claim } = await running(calls(1));
     await replace();
     await lines.endPrimary({ ...survivor, outcome: undefined, isMember: true });
@@ -63,7 +66,7 @@ describe('a primary call that has replaced itself', () => {
     expect(idsOf(await claim())).toBe('m0');
   });
 
-  test('and was revoked for all callers is reported as revoked after a discarded task has ended its group', async () => {
+  test('is still reported as revoked after `revoke_unique`, even once one of those tasks has been discarded', async () => {
     const { lines, survivor, replace, client } = await running([]);
     await replace();
     await lines.revokeUnique('one');
@@ -76,8 +79,8 @@ describe('a primary call that has replaced itself', () => {
   });
 });
 
-describe('the poll of a running primary call', () => {
-  test('lists at most 200 duplicates, always the newest, and the others in rotation', async () => {
+describe('a worker that asks Redis for the duplicates of its running `unique` call', () => {
+  test('gets at most 200 at a time: always the newest, and the others in rotation', async () => {
     const { lines, survivor, pass } = await running(calls(500));
     const seen = new Set<string>();
     for (let polls = 0; polls < 3; polls += 1) {
@@ -89,14 +92,14 @@ describe('the poll of a running primary call', () => {
     expect(seen.size).toBe(500);
   });
 
-  test('leaves out steps of Workflows, and calls that ignore their result', async () => {
+  test('gets no duplicates that are steps of Workflows or that ignore their result', async () => {
     const unwanted = [{ [keyHeader]: 'run/step' }, { ignore_result: true }].map((each) => call('x', '[]', '{}', each));
     const { lines, survivor } = await running([...unwanted, call('plain')]);
     expect(await lines.pollPrimary(survivor, true)).toEqual({ status: 'Running', merged: ['plain'] });
   });
 });
 
-test('a revoke for all callers spares a later call, also when a slow worker repeats it', async () => {
+test('`revoke_unique` revokes a call and its duplicates but not an equal call sent later, even when a slow worker repeats the command', async () => {
   const { lines, survivor, send, tend, claim } = await running(calls(2));
   expect(await lines.revokeUnique('m1')).toEqual(['m1', 'one']);
   await send([call('later')]);

@@ -96,7 +96,7 @@ export function kubeObjectsSuite(name: string, open: () => Promise<KubeWorld>): 
       expect(shown).toMatchObject({ metadata: { labels: { a: 'b' } }, spec: { task: 'add', suspend: true } });
     });
 
-    test('keep their version after a write that changes nothing', async () => {
+    test('keep their resourceVersion after a write that changes nothing', async () => {
       // Until it has a status, the first change of any kind stores the default one.
       const created = await create({ name: 'w', labels: { a: 'b' } });
       const { metadata } = await patchStatus<WorkflowLike>(world.client, resource, created, { state: 'Running' });
@@ -115,7 +115,7 @@ export function kubeObjectsSuite(name: string, open: () => Promise<KubeWorld>): 
       expect(shown.metadata).not.toHaveProperty('labels');
     });
 
-    test('accept a status only for the version that it was computed from', async () => {
+    test('accept a status update only with their current resourceVersion', async () => {
       const created = await create({ name: 'w' });
       const write = (over: WorkflowLike, patch: object): Promise<WorkflowLike> =>
         patchStatus<WorkflowLike>(world.client, resource, over, patch);
@@ -155,7 +155,7 @@ export function kubeObjectsSuite(name: string, open: () => Promise<KubeWorld>): 
       expect(shown.status).toEqual({ state: 'Running', step: 'b' });
     });
 
-    test('are deleted only if the given UID and version match, and the reply shows whether they existed', async () => {
+    test('are deleted only if the given UID and resourceVersion match, and the reply shows whether they existed', async () => {
       const { metadata } = await create({ name: 'w' });
       const { uid = '', resourceVersion = '' } = metadata;
       const remove = (meant?: { uid: string; resourceVersion?: string }): Promise<boolean> =>
@@ -217,7 +217,7 @@ export function kubeObjectsSuite(name: string, open: () => Promise<KubeWorld>): 
       expect(all.objects.length).toBeGreaterThanOrEqual(3);
     });
 
-    test('are listed in pages that all show the moment of the first page', async () => {
+    test('are listed in pages that all come from the same snapshot as the first page', async () => {
       for (const called of ['a', 'b', 'c']) await create({ name: called });
       const page = async (query: KubeRequest['query']) => {
         const path = collectionPath(resource, world.namespace);

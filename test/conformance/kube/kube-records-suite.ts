@@ -48,7 +48,7 @@ export function kubeRecordsSuite(name: string, open: () => Promise<KubeWorld>): 
       expect((await held())?.metadata).not.toHaveProperty('generation');
     });
 
-    test('the holder renews its Lease until it releases it, and the transitions are counted', async () => {
+    test('the holder of a Lease can renew it until releasing it, and changes of holder are counted', async () => {
       const [first, second] = [lease('a_1'), lease('b_1')];
       expect([await first.tryAcquire(), await second.tryAcquire()]).toEqual([true, false]);
       expect([await first.renew(), await first.renew()]).toEqual([true, true]);
@@ -67,7 +67,7 @@ export function kubeRecordsSuite(name: string, open: () => Promise<KubeWorld>): 
       expect((await held())?.metadata.labels).toEqual({ a: 'b' });
     });
 
-    test('a deleted Lease is lost to its holder, and is never restored', async () => {
+    test('the holder of a deleted Lease loses it, and does not restore it', async () => {
       const [holder, other] = [lease('a_1'), lease('b_1')];
       await holder.tryAcquire();
       await deleteObject(world.client, resources.leases, leaseName());
@@ -95,7 +95,7 @@ export function kubeRecordsSuite(name: string, open: () => Promise<KubeWorld>): 
         .objects;
     };
 
-    test('an apply sets the given fields, removes those no longer given, and keeps the rest', async () => {
+    test('a server-side apply sets the given fields, removes those no longer given, and keeps the rest', async () => {
       const name = { namespace: world.namespace, name: 'applied' };
       const apply = (data: object, labels?: object): Promise<ConfigMap> =>
         applyObject<ConfigMap>(world.client, configMaps, {
@@ -117,7 +117,7 @@ export function kubeRecordsSuite(name: string, open: () => Promise<KubeWorld>): 
       expect((await apply({ ours: '3' })).data).toEqual({ ours: '3' });
     });
 
-    test('the events that the operator writes are accepted', async () => {
+    test('the Kubernetes Events that the operator writes are accepted', async () => {
       const [event] = await record([{}]);
       expect(event).toMatchObject({
         note: 'it failed',
@@ -133,13 +133,13 @@ export function kubeRecordsSuite(name: string, open: () => Promise<KubeWorld>): 
       { script: 'Latin', text: 'é'.repeat(2_000) },
       { script: 'Han', text: '工'.repeat(2_000) },
       { script: 'emoji', text: `a${'🎻'.repeat(1_000)}` },
-    ])('an event whose text is too long is shortened and accepted: $script', async ({ text }) => {
+    ])('a Kubernetes Event whose text is too long is shortened and accepted: $script', async ({ text }) => {
       const [event] = await record([{ message: text }]);
       expect(event?.note?.length).toBeGreaterThan(200);
       expect(text.startsWith(event?.note ?? '-')).toBe(true);
     });
 
-    test('a repeated event is written only once', async () => {
+    test('a repeated Kubernetes Event is written only once', async () => {
       const events = await record([{}, {}, { reason: 'DataLost' }, {}]);
       expect(events.map(({ reason }) => reason).toSorted()).toEqual(['DataLost', 'Failed']);
     });

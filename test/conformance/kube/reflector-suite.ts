@@ -89,7 +89,7 @@ export function reflectorSuite(name: string, open: () => Promise<KubeWorld>): vo
       expect(world.network.lists()).toBe(1);
     });
 
-    test('expects an object that was created but not yet watched, until a watch or a list settles it', async () => {
+    test('remembers an object that the operator has just created, until a watch or a list shows whether the object exists', async () => {
       const expected = (): readonly string[] => reflector.expected.list().map(({ metadata }) => metadata.name);
       const gone: string[] = [];
       reflector.expected.subscribe(({ metadata }) => gone.push(metadata.name));

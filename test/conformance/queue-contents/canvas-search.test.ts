@@ -25,7 +25,7 @@ async function searched(queue: string, texts: readonly string[]) {
   return { client, canvases, toEnd, first: await toEnd() };
 }
 
-test('a search of a canvas queue returns each message once, even while the oldest and the found ones are removed', async () => {
+test('a search of a queue of submitted canvases returns each message once, even while the oldest and the found messages are removed', async () => {
   const texts = Array.from({ length: 300 }, (_, at) => `m${at}`);
   const { client, canvases, toEnd, first } = await searched('moving', texts);
   expect(first.texts).toEqual(texts);
@@ -36,13 +36,13 @@ test('a search of a canvas queue returns each message once, even while the oldes
   expect(await client.llen('moving')).toBe(294);
 });
 
-test('a search of a canvas queue restarts when another client has removed a message', async () => {
+test('a search of a queue of submitted canvases restarts when another client has removed a message', async () => {
   const { client, toEnd } = await searched('purged', ['a', 'b', 'c']);
   await client.multi().lrem('purged', 1, 'b').lpush('purged', 'd').exec();
   expect(await toEnd()).toMatchObject({ texts: ['a', 'c', 'd'], isAnew: true });
 });
 
-test('a search of a canvas queue skips a message that is too large to read', async () => {
+test('a search of a queue of submitted canvases skips a message that is too large to read', async () => {
   const { first } = await searched('long', ['a', 'x'.repeat(9 * 2 ** 20), 'b']);
   expect(first.texts).toEqual(['a', '', 'b']);
 });

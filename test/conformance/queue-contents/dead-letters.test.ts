@@ -50,14 +50,14 @@ describe('trimming dead letters', () => {
       sinceHours: undefined,
       kept: ['9999', '1'],
     },
-  ])('$why', async ({ hours, most, sinceHours, kept }) => {
+  ])('enforces the maximum count and age: $why', async ({ hours, most, sinceHours, kept }) => {
     await bury(...hours);
     const sinceMs = sinceHours === undefined ? undefined : nowMs - sinceHours * hourMs;
     expect(await pruneDeadLetters(redis.client(), list, { maxCount: most, sinceMs })).toBe(hours.length - kept.length);
     expect(await left()).toEqual(kept);
   });
 
-  test('drops all expired ones at once, however many there are', async () => {
+  test('drops all expired dead letters at once, however many there are', async () => {
     await bury(...new Array<number>(1_700).fill(3), 1);
     expect(await pruneDeadLetters(redis.client(), list, { maxCount: 10_000, sinceMs: nowMs - 2 * hourMs })).toBe(1_700);
     expect(await left()).toEqual(['1']);
@@ -82,12 +82,15 @@ describe('trimming dead letters', () => {
   });
 });
 
-test.each([mergedHeader, uniqueHeader])('a dead letter with the header %s is resent as a new call', async (name) => {
-  const client = redis.client();
-  const letter = JSON.stringify({ reason: 'Failed', text: JSON.stringify({ headers: { id: 'a', [name]: 'x' } }) });
-  const mark = createHash('sha1').update(`${letter.length}:${letter}`).digest('hex').slice(0, markLength);
-  await client.lpush(list, letter);
-  await resendDeadLetter(client, { list, mark }, { list: 'mail', wakeList: undefined });
-  const { headers } = JSON.parse((await client.rpop('mail')) ?? '') as { readonly headers: object };
-  expect([headers, name in headers]).toMatchObject([{ id: 'a' }, false]);
-});
+test.each([mergedHeader, uniqueHeader])(
+  'a resent dead letter loses its deduplication header %s, so that it runs as a new call',
+  async (name) => {
+    const client = redis.client();
+    const letter = JSON.stringify({ reason: 'Failed', text: JSON.stringify({ headers: { id: 'a', [name]: 'x' } }) });
+    const mark = createHash('sha1').update(`${letter.length}:${letter}`).digest('hex').slice(0, markLength);
+    await client.lpush(list, letter);
+    await resendDeadLetter(client, { list, mark }, { list: 'mail', wakeList: undefined });
+    const { headers } = JSON.parse((await client.rpop('mail')) ?? '') as { readonly headers: object };
+    expect([headers, name in headers]).toMatchObject([{ id: 'a' }, false]);
+  },
+);

@@ -25,8 +25,8 @@ const idOf = ({ entry }: FoundMessage): string => messageId(entry.tail ?? entry.
 const factsOf = (found: readonly FoundMessage[]) => Object.fromEntries(found.map((each) => [idOf(each), each.parked]));
 const dropping = (ids: string) => ({ matches: ({ id }: { id: string }) => ids.split(' ').includes(id), drops: true });
 
-describe('a search of a keyed queue', () => {
-  test('returns the parked messages by priority, then those not yet parked, then the scheduled ones', async () => {
+describe('a search of the waiting messages in a queue with `perKey` or `unique`', () => {
+  test('returns the messages in per-key queues by priority, then those not yet sorted by key, then those with a future eta', async () => {
     const { send, tend, waiting } = await lab({ perKey: { key } });
     await send(tenants('c1'), 6);
     await send([...tenants('a1 b1'), ofTenant('e1', { eta: '2999-01-01T00:00:00+00:00' })]);
@@ -40,7 +40,7 @@ describe('a search of a keyed queue', () => {
     expect(await waiting.count()).toBe(5);
   });
 
-  test('continues from page to page while workers claim messages', async () => {
+  test('continues from page to page while workers take messages', async () => {
     const { send, tend, waiting, worker } = await lab({ perKey: { key } });
     await send(many(1_200, 'a'));
     await tend();
@@ -60,18 +60,21 @@ describe('a search of a keyed queue', () => {
   test.each([
     ['are sorted', { perKey: { key } }, false],
     ['return to their list', {}, true],
-  ])('misses no messages that %s meanwhile', async (_, later, areSorted) => {
-    const { send, tend, waiting, lines, setRules } = await lab({ perKey: { key } });
-    await send(many(700, 'c'), 6);
-    await tend();
-    await send(many(1_500, 'a'));
-    if (areSorted) await tend();
-    await setRules(later);
-    const found = await searchAll(waiting, undefined, (step) => (step < 2 ? lines.maintain('jobs', 0) : tend()));
-    expect(new Set(found.map(idOf)).size).toBe(2_200);
-  });
+  ])(
+    'misses no messages that move between the queue and its per-key queues during the search: messages that %s',
+    async (_, later, areSorted) => {
+      const { send, tend, waiting, lines, setRules } = await lab({ perKey: { key } });
+      await send(many(700, 'c'), 6);
+      await tend();
+      await send(many(1_500, 'a'));
+      if (areSorted) await tend();
+      await setRules(later);
+      const found = await searchAll(waiting, undefined, (step) => (step < 2 ? lines.maintain('jobs', 0) : tend()));
+      expect(new Set(found.map(idOf)).size).toBe(2_200);
+    },
+  );
 
-  test('reports which limit of its key holds a message back, and how many messages are ahead of it', async () => {
+  test('reports which `perKey` limit holds a message back, and how many messages are ahead of that message', async () => {
     const { send, waiting, worker, setRules, tend } = await lab({ perKey: { key, maxInFlight: 1, rateLimit: '1/h' } });
     await send([...tenants('a1 a2 a3 b1 b2'), pickled('p1'), pickled('p2')]);
     const one = await worker();
@@ -117,7 +120,7 @@ describe('a search of a keyed queue', () => {
   });
 
   test.each([{ perKey: { key } }, { unique: [{ task: 'work' }] }])(
-    'reports which messages are set aside, with the rules %j',
+    'reports which messages are suspended, with the queue settings %j',
     async (rules) => {
       const { send, waiting, tend, lines } = await lab(rules);
       await send(tenants('a1 b1'));
@@ -128,7 +131,7 @@ describe('a search of a keyed queue', () => {
   );
 });
 
-describe('dropping parked messages', () => {
+describe('deleting waiting messages from a queue with `perKey` or `unique`', () => {
   test.each([
     ['First', 'a1', 'a2'],
     ['First', 'a1 a2', 'a3'],
@@ -137,16 +140,19 @@ describe('dropping parked messages', () => {
     ['Last', 'a3 a2', 'a1'],
     ['First', 'a1 a2 a3', ''],
     ['Last', 'a1 a2 a3', ''],
-  ] as const)('with keep %s and the ids %s lets "%s" run', async (keep, ids, runs) => {
-    const { send, tend, waiting, worker, client } = await lab({ unique: [{ task: 'work', keep }] });
-    await send(tenants('a1 a2 a3'));
-    await tend();
-    const step = await waiting.search(dropping(ids)).next(9);
-    expect((await step?.drop?.texts())?.map(messageId)).toEqual(ids.split(' ').sort());
-    expect(await waiting.count()).toBe(3 - ids.split(' ').length);
-    expect(idsOf(await (await worker()).claim(9))).toBe(runs);
-    if (runs === '') expect(await client.keys('arp:lines:*')).toEqual(['arp:lines:jobs$state']);
-  });
+  ] as const)(
+    'lets a remaining duplicate run: under `keep: %s`, after deleting %s, a worker gets "%s"',
+    async (keep, ids, runs) => {
+      const { send, tend, waiting, worker, client } = await lab({ unique: [{ task: 'work', keep }] });
+      await send(tenants('a1 a2 a3'));
+      await tend();
+      const step = await waiting.search(dropping(ids)).next(9);
+      expect((await step?.drop?.texts())?.map(messageId)).toEqual(ids.split(' ').sort());
+      expect(await waiting.count()).toBe(3 - ids.split(' ').length);
+      expect(idsOf(await (await worker()).claim(9))).toBe(runs);
+      if (runs === '') expect(await client.keys('arp:lines:*')).toEqual(['arp:lines:jobs$state']);
+    },
+  );
 
   test('works over many pages, and leaves the other messages in order', async () => {
     const { send, tend, waiting, worker } = await lab({ perKey: { key } });
@@ -157,7 +163,7 @@ describe('dropping parked messages', () => {
   });
 });
 
-test('a purge removes parked and merged messages, also from a full Redis, and a running task keeps its key', async () => {
+test('purging a `perKey` queue removes waiting calls and their duplicates even when Redis is full, and a running task still counts against its key', async () => {
   const rules = { perKey: { key, maxInFlight: 1 }, unique: [{ task: 'work' }] };
   const { send, tend, waiting, worker, parked, client } = await lab(rules);
   await send(many(300, 'a'));
@@ -173,8 +179,8 @@ test('a purge removes parked and merged messages, also from a full Redis, and a 
   expect(idsOf(await one.claim(9))).toBe('b-new');
 });
 
-describe('the message counts of a keyed queue', () => {
-  test('exist as long as the queue has per-key rules or parked messages', async () => {
+describe('the message counts of a queue with `perKey` or `unique`', () => {
+  test('are reported as long as the queue has such a setting or messages remain in its per-key queues', async () => {
     const { send, tend, parked, setRules } = await lab({ perKey: { key }, maxParked: '1Ki' });
     expect(await parked.count()).toEqual({ parked: 0, merged: 0, isFull: false });
     await send(many(20, 'a'));
@@ -186,7 +192,7 @@ describe('the message counts of a keyed queue', () => {
     expect(await parked.count()).toBeUndefined();
   });
 
-  test('show the waiting, running and merged calls of each key', async () => {
+  test('show the waiting, running and deduplicated calls of each key', async () => {
     const rules = { perKey: { key, maxInFlight: 1 }, unique: [{ task: 'slow', debounce: '1h' }] };
     const { send, worker, parked, tend } = await lab(rules);
     await send([...tenants('a1 a2 a3 b1'), ...['a4', 'c1', 'c2', 'c3'].map((id) => ofTenant(id, { task: 'slow' }))]);
@@ -209,18 +215,21 @@ describe('the message counts of a keyed queue', () => {
   });
 });
 
-describe('a deadlock between a running task and its parked descendant', () => {
+describe('a possible deadlock, in which a task waits in its queue for the running task that sent it,', () => {
   test.each([
     { rule: 'PerKey', rules: { perKey: { key, maxInFlight: 1, strictOrder: true } } },
     { rule: 'Unique', rules: { unique: [{ task: 'work' }] } },
-  ])('is found among calls that run one after the other by $rule', async ({ rule, rules }) => {
-    const { send, tend, worker, parked } = await lab(rules);
-    await send([ofTenant('a1', { schema: 'north' })]);
-    await (await worker()).claim(1);
-    await send([ofTenant('a2', { schema: 'south' }), ofTenant('a3', { parent_id: 'a1' })]);
-    await tend();
-    expect(await parked.cycles()).toEqual([{ rule, running: 'a1', waiting: 'a3' }]);
-  });
+  ])(
+    'is detected when the calls must run one after the other because of the setting $rule',
+    async ({ rule, rules }) => {
+      const { send, tend, worker, parked } = await lab(rules);
+      await send([ofTenant('a1', { schema: 'north' })]);
+      await (await worker()).claim(1);
+      await send([ofTenant('a2', { schema: 'south' }), ofTenant('a3', { parent_id: 'a1' })]);
+      await tend();
+      expect(await parked.cycles()).toEqual([{ rule, running: 'a1', waiting: 'a3' }]);
+    },
+  );
 
   test.each([
     {
@@ -239,18 +248,21 @@ describe('a deadlock between a running task and its parked descendant', () => {
       sent: { a3: { parent_id: 'a1' }, a4: { parent_id: 'a2' } },
       cycle: /a1 a3|a2 a4/,
     },
-  ])('$why', async ({ maxInFlight, sent, cycle }) => {
-    const { send, tend, worker, parked } = await lab({ perKey: { key, maxInFlight } });
-    await send(tenants('a1 a2'));
-    expect(await (await worker()).claim(2)).toHaveLength(maxInFlight);
-    await send(Object.entries(sent).map(([id, headers]) => ofTenant(id, headers as object)));
-    await tend();
-    const found = (await parked.cycles()).map(({ rule, running, waiting }) => `${rule} ${running} ${waiting}`);
-    expect(found).toEqual(cycle === undefined ? [] : [expect.stringMatching(cycle)]);
-  });
+  ])(
+    "is reported only if that task's ancestors use up the whole `perKey` limit: a deadlock $why",
+    async ({ maxInFlight, sent, cycle }) => {
+      const { send, tend, worker, parked } = await lab({ perKey: { key, maxInFlight } });
+      await send(tenants('a1 a2'));
+      expect(await (await worker()).claim(2)).toHaveLength(maxInFlight);
+      await send(Object.entries(sent).map(([id, headers]) => ofTenant(id, headers as object)));
+      await tend();
+      const found = (await parked.cycles()).map(({ rule, running, waiting }) => `${rule} ${running} ${waiting}`);
+      expect(found).toEqual(cycle === undefined ? [] : [expect.stringMatching(cycle)]);
+    },
+  );
 
   test.each([{ parent_id: 'one' }, { root_id: 'one' }])(
-    'is reported for an equal call with %j, until its ancestor ends',
+    'is reported for a duplicate `unique` call with the headers %j, until the running task ends',
     async (headers) => {
       const { send, tend, worker, parked } = await lab({ unique: [{ task: 'work' }] });
       await send([call('one')]);

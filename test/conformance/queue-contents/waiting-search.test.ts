@@ -67,7 +67,7 @@ describe('a search of waiting messages', () => {
     { while: 'workers take nearly a page', taken: 990 },
     { while: 'workers take more than it has read', taken: 1_100 },
     { while: 'workers return messages', taken: -40 },
-  ])('misses no message that keeps waiting, while $while between its pages', async ({ taken }) => {
+  ])('misses no message that stays in the queue, while $while between two pages of the search', async ({ taken }) => {
     const { client, list, waiting, idsLeft } = lab();
     await client.lpush(list, ...many(9_000, 'nap'));
     const found = await searchAll(waiting, undefined, async (step) => {
@@ -82,7 +82,7 @@ describe('a search of waiting messages', () => {
     expect(found.at(-1)?.position).toBe(await client.llen(list));
   });
 
-  test('finds its position again after a large shift, and restarts if the message there was removed', async () => {
+  test('resumes at the right message after thousands were consumed, and restarts if that message was removed', async () => {
     const { client, list, waiting } = lab();
     await client.lpush(list, ...many(9_000, 'nap'));
     const search = waiting.search({ matches: ({ id }) => ['nap5999', 'nap6000', 'nap6001'].includes(id) });
@@ -97,7 +97,7 @@ describe('a search of waiting messages', () => {
     expect([await next(), await next(), await next()]).toEqual([['2500 nap5999'], ['2501 nap6001'], []]);
   });
 
-  test('finds a message that leaves the schedule for a list that it has read', async () => {
+  test('finds a message whose eta comes during the search, and that moves into an already searched list', async () => {
     const { client, list, waiting, later, schedule } = lab();
     await client.lpush(list, textOf('first'));
     await later('due', 0);
@@ -107,7 +107,7 @@ describe('a search of waiting messages', () => {
     expect(formatPositions(found)).toEqual(['1 first', '1 due']);
   });
 
-  test('finds each message once while due messages go ahead of those that it has read', async () => {
+  test('finds each message once while messages whose eta has come are inserted ahead of those already searched', async () => {
     const { client, list, waiting, later, schedule } = lab();
     const release = async (id: string): Promise<void> => {
       await later(id, 0);
@@ -123,7 +123,7 @@ describe('a search of waiting messages', () => {
     expect(formatPositions(found)).toEqual(['1 taken', '2 early', '3 sent', '2 late', '3 latest']);
   });
 
-  test('does not start again when a hundred due messages go ahead of those that it has read', async () => {
+  test('does not restart when a hundred messages whose eta has come are inserted ahead of those already searched', async () => {
     const { client, list, waiting, later, schedule } = lab();
     await client.lpush(list, ...many(1_500, 'nap'));
     const found = await searchAll(waiting, undefined, async (step) => {
@@ -134,7 +134,7 @@ describe('a search of waiting messages', () => {
     expect(found).toHaveLength(1_600);
   });
 
-  test('finds a message that becomes due after the latest due message was deleted', async () => {
+  test('finds a message whose eta comes after the previous such message was deleted from the queue', async () => {
     const { client, list, waiting, later, schedule } = lab();
     const release = async (id: string): Promise<void> => {
       await later(id, 0);
@@ -168,8 +168,8 @@ describe('a search of waiting messages', () => {
   });
 });
 
-describe('dropping waiting messages', () => {
-  test('removes exactly the matching messages while workers continue, and keeps them until the drop is forgotten', async () => {
+describe('deleting waiting messages from a queue', () => {
+  test('removes exactly the matching messages while workers keep consuming, and keeps a copy until the deletion is marked as complete', async () => {
     const { client, prefix, list, waiting, later, idsLeft } = lab();
     const ids = Array.from({ length: 6_000 }, (_, at) => `${at % 3 === 0 || at > 4_000 ? 'drop' : 'keep'}${at}`);
     await client.lpush(list, ...ids.map((id) => textOf(id)));
@@ -188,7 +188,7 @@ describe('dropping waiting messages', () => {
     expect(await client.keys(`${prefix}arp:drops*`)).toEqual([]);
   });
 
-  test('works in a full Redis until the reserve is used up', async () => {
+  test('works while Redis is slightly over `maxmemory`, and fails without deleting anything when Redis is far over', async () => {
     const { client, list, waiting, later, idsLeft } = lab();
     onTestFinished(async () => {
       await Promise.all([client.config('SET', 'maxmemory', 0), client.del('filler')]);
@@ -205,7 +205,7 @@ describe('dropping waiting messages', () => {
     expect([await idsLeft(), await waiting.countScheduled()]).toEqual([['second'], 0]);
   });
 
-  test('leaves a member of a group whose body only a worker can read', async () => {
+  test('skips a pickled message that belongs to a group, because only a worker can read its body', async () => {
     const { client, list, waiting, idsLeft } = lab();
     const pickled = (id: string, group: string | null): string =>
       textOf(id, 'nap', { group }).replace('application/json', 'application/x-python-serialize');

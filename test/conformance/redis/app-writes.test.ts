@@ -17,7 +17,7 @@ async function fullRedis() {
   return { client, replay };
 }
 
-test('once a full Redis has used up its reserve, a transaction that begins with a deletion or a PUBLISH does nothing', async () => {
+test("when Redis is far over `maxmemory`, an app's transaction has no effect at all, even if it begins with a DEL or a PUBLISH", async () => {
   const { client, replay } = await fullRedis();
   const push = ['RPUSH', 'list', 'item'];
   await expect(replay('AppReserve', ['DEL', 'text'], push)).rejects.toThrow('OOM');
@@ -26,7 +26,7 @@ test('once a full Redis has used up its reserve, a transaction that begins with 
   expect(await client.info('commandstats')).not.toContain('cmdstat_publish');
 });
 
-test("a failing command in an app's write gets its error as the reply, and the later commands still run", async () => {
+test("when one Redis command in an app's batch of writes fails, its reply is the error, and the later commands still run", async () => {
   const { client, replay } = await fullRedis();
   const replies = await replay('AppBounded', ['RPUSH', 'text', 'item'], ['RPUSH', 'list', 'item']);
   expect(replies).toMatchObject([{ message: expect.stringContaining('WRONGTYPE') as unknown }, 1]);

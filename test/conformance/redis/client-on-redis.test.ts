@@ -46,7 +46,7 @@ test.each([
   },
 );
 
-test('a client refuses a canvas as soon as its queue stops accepting canvases, and sends again as soon as it accepts them', async () => {
+test('the TypeScript client refuses to send a canvas as soon as its queue stops accepting canvases, and sends again once the queue accepts them', async () => {
   await canvasOf(1).delay();
   await admin.hset('arp:traffic', 'workflows', encodeTrafficRules({ maxInFlight: 1, weight: 2 }));
   await expect(canvasOf(2).delay()).rejects.toThrow('no TaskQueue accepts canvases');
@@ -57,14 +57,14 @@ test('a client refuses a canvas as soon as its queue stops accepting canvases, a
   expect(await admin.llen('workflows')).toBe(2);
 });
 
-test('a canvas queue that is being left refuses canvases and explains how to undo that, while plain tasks are still sent', async () => {
+test('after `kubectl arpeggio leave`, sending a canvas fails with an error that explains how to undo the command, while single tasks are still sent', async () => {
   await admin.hset('arp:traffic:direct:workflows', 'leaving', 1);
   await expect(canvasOf(1).delay()).rejects.toThrow('kubectl arpeggio leave --undo opens it again');
   await app.task('a', { queue: 'free' }).delay();
   expect([await admin.llen('workflows'), await admin.llen('free')]).toEqual([0, 1]);
 });
 
-test('a refused call does not affect other calls that are sent at the same time', async () => {
+test('a task or canvas that the TypeScript client cannot send does not affect others that are sent at the same time', async () => {
   await admin.del('arp:traffic');
   await admin.set('taken', 'by a text');
   const tasks = ['taken', 'free', 'workflows'].map((queue) => app.task('a', { queue }).delay());
@@ -73,13 +73,13 @@ test('a refused call does not affect other calls that are sent at the same time'
   expect([await admin.llen('free'), await admin.llen('workflows')]).toEqual([1, 1]);
 });
 
-test('results that are already stored are read in one call, without a subscription', async () => {
+test('the TypeScript client reads results that are already stored in one Redis call, without subscribing', async () => {
   await admin.mset(numbers(40).flatMap((at) => [keyOf(at), success(at)]));
   expect(await Promise.all(numbers(40).map((at) => app.result(String(at)).get()))).toEqual(numbers(40));
   expect([await callsOf('mget'), await callsOf('subscribe')]).toEqual([1, 0]);
 });
 
-test('simultaneous waits for results share one subscription, which ends with them', async () => {
+test('simultaneous waits for results share one Redis subscription, which ends when the waits end', async () => {
   const channels = () => admin.pubsub('CHANNELS');
   const waits = [...numbers(40), 0].map((at) => app.result(String(at)).get());
   await expect.poll(channels).toHaveLength(40);
@@ -89,7 +89,7 @@ test('simultaneous waits for results share one subscription, which ends with the
   await expect.poll(channels).toEqual([]);
 });
 
-test('a read of a result is not overtaken by a later forget, and a later close loses no calls', async () => {
+test('the TypeScript client finishes reading a result before a later `forget`, and loses no pending calls on `close`', async () => {
   await admin.mset(keyOf('a'), success(1), keyOf('b'), success(2));
   const [a, b] = [app.result('a'), app.result('b')];
   expect(await Promise.all([a.state, a.forget(), a.state])).toEqual(['SUCCESS', undefined, 'PENDING']);
@@ -99,7 +99,7 @@ test('a read of a result is not overtaken by a later forget, and a later close l
   expect(await idsIn('workflows')).toEqual([id]);
 });
 
-test('a canvas names the task that sends it, even in a batch with the canvases of other tasks', async () => {
+test('a canvas sent from inside a task records that task as its sender, even when batched with canvases from other tasks', async () => {
   const sendIn = (id: string) =>
     runWithOrigin({ context: () => ({ request: { id } }) as TaskContext, takeError: () => undefined }, async () => {
       await Promise.resolve();

@@ -14,14 +14,17 @@ async function measuredSeconds(): Promise<number> {
   return Math.round(clock.offsetMs() / 1_000);
 }
 
-test.each([-90, 0, 90])('a worker measures a clock offset of %d s, even from a full Redis', async (seconds) => {
-  const client = redis.client();
-  await client.config('SET', 'maxmemory', 1);
-  await storeRedisOffset(client, '', seconds * 1_000).finally(() => client.config('SET', 'maxmemory', 0));
-  await expect.poll(measuredSeconds).toBe(seconds);
-});
+test.each([-90, 0, 90])(
+  'a worker learns that the clock of Redis is off by %d s, even while Redis is out of memory',
+  async (seconds) => {
+    const client = redis.client();
+    await client.config('SET', 'maxmemory', 1);
+    await storeRedisOffset(client, '', seconds * 1_000).finally(() => client.config('SET', 'maxmemory', 0));
+    await expect.poll(measuredSeconds).toBe(seconds);
+  },
+);
 
-test('a worker ignores an offset that was stored before the clock of Redis was set back', async () => {
+test('a worker ignores a correction for the clock of Redis that was stored before that clock was set back', async () => {
   await storeRedisOffset(redis.client(), '', 90_000);
   await redis.client().pexpire('arp:clock', 150_000);
   expect(await measuredSeconds()).toBe(0);
@@ -30,9 +33,12 @@ test('a worker ignores an offset that was stored before the clock of Redis was s
 test.each([
   { offset: -90, eta: 60, claimed: 'a1' },
   { offset: 90, eta: -30, claimed: '' },
-])('a keyed queue corrects an eta by the clock offset of Redis, $offset s', async ({ offset, eta, claimed }) => {
-  const { send, worker, client } = await openLab(() => redis.client(), { perKey: { key: 'kwargs.tenant' } });
-  await storeRedisOffset(client, '', offset * 1_000);
-  await send([ofTenant('a1', { eta: isoOf(Date.now() + eta * 1_000) })]);
-  expect(idsOf(await (await worker()).claim(1))).toBe(claimed);
-});
+])(
+  'a queue with `perKey` judges an eta by the true time when the clock of Redis is off by $offset s',
+  async ({ offset, eta, claimed }) => {
+    const { send, worker, client } = await openLab(() => redis.client(), { perKey: { key: 'kwargs.tenant' } });
+    await storeRedisOffset(client, '', offset * 1_000);
+    await send([ofTenant('a1', { eta: isoOf(Date.now() + eta * 1_000) })]);
+    expect(idsOf(await (await worker()).claim(1))).toBe(claimed);
+  },
+);

@@ -6,7 +6,7 @@ import { redisFixture } from '../../support/redis/fixture.ts';
 
 const redis = redisFixture();
 
-test('the simulated Redis for attempt records answers each command as a real Redis does', async () => {
+test('the fake Redis in which simulations record task attempts answers each command as a real Redis does', async () => {
   const calls: { readonly command: string; readonly words: readonly string[]; readonly answer: unknown }[] = [];
   const spoil = (): (() => void) =>
     patchMethod(FakeAttemptRedis.prototype, 'perform', (perform) => {

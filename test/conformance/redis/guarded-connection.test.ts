@@ -47,7 +47,7 @@ function connecting(port: number, answers: readonly (readonly string[])[], guard
   return { connect, address, asked };
 }
 
-describe("a host name in a connection's Secret", () => {
+describe('a Redis host name in a connection Secret', () => {
   test.each([['127.0.0.1'], ['::1'], ['::ffff:127.0.0.1'], ['0.0.0.0'], ['::1', '127.0.0.1']])(
     'that resolves to %s is refused without connecting',
     async (...found) => {
@@ -76,7 +76,7 @@ describe("a host name in a connection's Secret", () => {
     expect(asked).toEqual(['redis.example.com', 'redis.example.com']);
   });
 
-  test('may resolve to the local machine if an administrator configured it', async () => {
+  test('may resolve to the local machine if an administrator configured that host', async () => {
     const url = redis.url().replace('127.0.0.1', 'localhost');
     const parsed = parseConnection({ broker: url, results: url }, { allowedHosts: ['localhost'] });
     if (!parsed.ok) throw new Error(parsed.error.message);

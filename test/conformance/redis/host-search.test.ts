@@ -92,37 +92,46 @@ test.for([
   ['redis.billing', ownServices, 'EADDRNOTALLOWED'],
   ['redis.billing.svc', ownServices, 'refused'],
   ['localhost', ownServices, 'refused'],
-] as const)('the host %s with the allowlist %s gives %s', async ([host, pattern, want]) => {
-  const allowed = checkHostAllowed({ host, port: 6379 }, { allowedHosts: [pattern], namespace: 'shop' });
-  const found = await new Promise((resolve) => {
-    if (allowed.ok) lookupOption(allowed.value, guard).lookup!(host, {}, (error, ip) => resolve(error?.code ?? ip));
-    else resolve('refused');
-  });
-  expect(found).toBe(want);
-});
+] as const)(
+  "a Redis host name is checked against the allowlist and resolved for its Secret's namespace: %s with the allowlist %s gives %s",
+  async ([host, pattern, want]) => {
+    const allowed = checkHostAllowed({ host, port: 6379 }, { allowedHosts: [pattern], namespace: 'shop' });
+    const found = await new Promise((resolve) => {
+      if (allowed.ok) lookupOption(allowed.value, guard).lookup!(host, {}, (error, ip) => resolve(error?.code ?? ip));
+      else resolve('refused');
+    });
+    expect(found).toBe(want);
+  },
+);
 
-test.for(['Silence', 'ServerFailure'] as const)('after %s of one DNS server, the next one is asked', async (fault) => {
-  const faulty = await startDnsServer(() => fault);
-  onTestFinished(() => faulty.close());
-  const found = await resolveHost(
-    'db.cloud.test.',
-    { services: [] },
-    { folder, servers: [faulty.address, dns.address] },
-  );
-  expect(found.addresses).toEqual([{ address: outside, family: 4 }]);
-});
+test.for(['Silence', 'ServerFailure'] as const)(
+  'a host name lookup asks the next DNS server when the first one fails: %s',
+  async (fault) => {
+    const faulty = await startDnsServer(() => fault);
+    onTestFinished(() => faulty.close());
+    const found = await resolveHost(
+      'db.cloud.test.',
+      { services: [] },
+      { folder, servers: [faulty.address, dns.address] },
+    );
+    expect(found.addresses).toEqual([{ address: outside, family: 4 }]);
+  },
+);
 
 test.for([
   ['denies', undefined],
   ['fails', 'ServerFailure'],
   ['answers', ['::1']],
-] as const)('a slow IPv4 address is found although the DNS server at once %s AAAA queries', async ([, ipv6]) => {
-  const server = await startDnsServer((name, family) => (family === 4 ? sleep(400, names[name]) : ipv6));
-  onTestFinished(() => server.close());
-  const services = [...(typeof ipv6 === 'object' ? [] : ['redis.shop.shop.svc']), 'redis.shop.svc'];
-  const found = await resolveHost('redis.shop', { services }, { folder, servers: [server.address] });
-  expect(found.addresses[0]?.address).toBe(own);
-});
+] as const)(
+  'a host name lookup waits for a slow IPv4 answer although the DNS server immediately %s AAAA queries',
+  async ([, ipv6]) => {
+    const server = await startDnsServer((name, family) => (family === 4 ? sleep(400, names[name]) : ipv6));
+    onTestFinished(() => server.close());
+    const services = [...(typeof ipv6 === 'object' ? [] : ['redis.shop.shop.svc']), 'redis.shop.svc'];
+    const found = await resolveHost('redis.shop', { services }, { folder, servers: [server.address] });
+    expect(found.addresses[0]?.address).toBe(own);
+  },
+);
 
 function connectionOf(keys: Readonly<Record<string, string>>): Connection {
   const data = { broker: 'redis://redis', results: 'redis://redis', ...keys };
@@ -170,8 +179,8 @@ async function replying(reply: () => string): Promise<number> {
   return (server.address() as AddressInfo).port;
 }
 
-describe("a short name leads to the Service in the Secret's namespace", () => {
-  test.for(Object.keys(clients))('for %s', async (kind) => {
+describe("a short host name in a connection Secret resolves to the Service in the Secret's namespace", () => {
+  test.for(Object.keys(clients))('when connecting to %s', async (kind) => {
     let requests = 0;
     const port = await replying(() => {
       requests += 1;
@@ -181,7 +190,7 @@ describe("a short name leads to the Service in the Secret's namespace", () => {
     expect(requests).toBeGreaterThan(0);
   });
 
-  test('for the master that a Sentinel announces', async () => {
+  test('for the master that a Redis Sentinel announces', async () => {
     const fields = ['name', 'main', 'ip', 'redis-0.redis', 'port', new URL(redis.url()).port];
     const port = await replying(() => `*1\r\n*6\r\n${fields.map((field) => `+${field}\r\n`).join('')}`);
     expect(await clients['Sentinel']!(`redis:${port}`)).toBe('PONG');

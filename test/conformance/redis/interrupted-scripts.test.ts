@@ -65,7 +65,7 @@ test.each<[string, Rules]>([
   ['a queue with perKey', { perKey }],
   ['a queue with unique', { unique: [{ task: 'work' }] }],
   ['a queue with strictOrder', { perKey: { ...perKey, strictOrder: true } }],
-])('%s delivers every message, at whichever command Redis aborts a script', async (_, rules) => {
+])('no message is lost, at whichever command Redis aborts a Lua script: %s', async (_, rules) => {
   await atEachWrite(async (run) => {
     const { client, send, worker, lines } = await openLab(connect, rules);
     const [consumer, delivered] = [await worker(), new Set<string>()];
@@ -88,7 +88,7 @@ test.each<[string, Rules]>([
   });
 });
 
-test('a delayed message returns to its queue, at whichever command Redis aborts a script', async () => {
+test('a message with an eta still returns to its queue, at whichever command Redis aborts a Lua script', async () => {
   await atEachWrite(async (run) => {
     const { client, send, worker } = await openLab(connect, {});
     const schedule = new RedisSchedule({ client, prefix: '', lists: new QueueLists({ client, prefix: '' }) });
@@ -106,7 +106,7 @@ test.each([
   ['other', [moveMessagesLua, 1, 'jobs', 'other', 'a', 'other', 'b']],
   ['arp:unparked:jobs', [unparkLua, 0, JSON.stringify({ prefix: '', queue: 'jobs', endings: [''], holder: 'h' })]],
 ])(
-  'a move to the list %s keeps each message once, at whichever command Redis aborts the script',
+  'moving messages to the Redis list %s neither loses nor duplicates one, at whichever command Redis aborts the Lua script',
   async (target, args) => {
     const client = connect();
     await atEachWrite(async (run) => {
@@ -118,7 +118,7 @@ test.each([
   },
 );
 
-test('a run sends its next step and retains the last result, at whichever command Redis aborts its script', async () => {
+test('a workflow run still sends its next step and keeps the previous result, at whichever command Redis aborts its Lua script', async () => {
   const client = connect();
   const store = new RedisRunStore({ client, prefix: '' });
   await atEachWrite(async (run) => {

@@ -40,7 +40,7 @@ test('the Redis keys of a deleted queue expire after 90 days, unless its TaskQue
   expect(await client.smembers('p:arp:eta:off')).toEqual(['back']);
 });
 
-test('on a Redis that evicts keys, no expiry is set and existing ones are removed', async () => {
+test('on a Redis with an eviction policy, the operator sets no expiry on its keys and removes existing expiries', async () => {
   const client = redis.client();
   const side = { client, prefix: 'e:' };
   const renew = () => renewKeys({ broker: side, results: side, scope: 's', queues: [], podUids: ['u'] });
@@ -54,7 +54,7 @@ test('on a Redis that evicts keys, no expiry is set and existing ones are remove
   expect(ttls).toEqual([-1, -1, -1, -1, -1, -1]);
 });
 
-test('the operator warns at once and then daily of dead letters that will expire', async () => {
+test('the operator warns at once and then daily that the dead letters of a deleted queue will expire', async () => {
   const orphans = [
     { queue: 'gone', count: 3, absentSeconds: ORPHANED_SECONDS - day },
     { queue: 'of-another-connection', count: 1, absentSeconds: 3_600 },
@@ -70,7 +70,7 @@ test('the operator warns at once and then daily of dead letters that will expire
   expect(bench.logged).toMatchObject([warning, { fields: { queue: 'of-another-connection' } }, warning]);
 });
 
-test('records.maxAge deletes old logs, and the names of runs after ten minutes at the earliest', async () => {
+test('the setting `records.maxAge` deletes old task logs, but keeps the names of workflow runs for at least ten minutes', async () => {
   const client = redis.client();
   const logs = new TaskLogStore(client, '', 'ml');
   const log: Omit<StoredLog, 'id'> = {

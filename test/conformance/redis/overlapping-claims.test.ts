@@ -71,22 +71,25 @@ test.each([
   ['shop-eu-', 'mail', 'shop-', 'mail', 'Ready'],
   ['', 'mail', 'shop:', 'mail', 'Ready'],
   ['', 'shop', 'shop', 'mail', 'Ready'],
-])('prefix "%s" keeps queue %s, and a later prefix "%s" with queue %s gets: %s', async (...row) => {
-  const [prefix, name, laterPrefix, laterName, verdict] = row;
-  const first = team('first', prefix);
-  await first.use(name);
-  expect(await team('later', laterPrefix).use(laterName)).toBe(verdict);
-  expect(await first.use(name)).toBe('Ready');
-});
+])(
+  'two teams\' Redis keys may not overlap: prefix "%s" with queue %s keeps working, and a later prefix "%s" with queue %s gets: %s',
+  async (...row) => {
+    const [prefix, name, laterPrefix, laterName, verdict] = row;
+    const first = team('first', prefix);
+    await first.use(name);
+    expect(await team('later', laterPrefix).use(laterName)).toBe(verdict);
+    expect(await first.use(name)).toBe('Ready');
+  },
+);
 
-describe('a queue under a longer prefix', () => {
-  test('is accepted in sharedConnections, and in another database', async () => {
+describe("a queue whose Redis keys fall under another team's longer key prefix", () => {
+  test('is accepted if the namespaces are listed in `sharedConnections`, or if it uses another Redis database', async () => {
     await team('first', 'shop-eu-').use('mail');
     expect(await team('partner', 'shop-').use('eu-mail')).toBe('Ready');
     expect(await team('later', 'shop-', withDatabase(redis.url, 3)).use('eu-mail')).toBe('Ready');
   });
 
-  test('is refused if another installation has the key claim, until that claim is abandoned', async () => {
+  test('is refused while another Arpeggio installation owns that prefix, and accepted once the prefix is abandoned', async () => {
     await callRedis(redis.url, 'SET', 'shop-eu-arp:claim', 'elsewhere');
     const later = team('later', 'shop-');
     expect(await later.use('eu-mail')).toBe('ConnectionTaken');
@@ -94,13 +97,13 @@ describe('a queue under a longer prefix', () => {
     expect(await later.use('eu-mail')).toBe('Ready');
   });
 
-  test('blocks a new connection whose account is limited to that prefix', async () => {
+  test("causes the other team's later connection to be refused, even if that team's Redis account sees only its own prefix", async () => {
     await callRedis(redis.url, 'ACL', 'SETUSER', 'eu', 'on', '>pw', '~shop-eu-*', '+@all');
     await team('first', 'shop-').use('eu-mail');
     expect(await team('later', 'shop-eu-', withAccount(redis.url, 'eu:pw')).use('mail')).toBe('connection refused');
   });
 
-  test('is refused if that prefix was accepted at the same moment', async () => {
+  test("is refused if the other team's prefix was accepted at the same moment", async () => {
     const [short, long] = [team('short', 'shop-'), team('long', 'shop-eu-')];
     putQueue('short', 'eu-mail');
     await short.connect();
@@ -110,7 +113,7 @@ describe('a queue under a longer prefix', () => {
     expect([await short.use('eu-mail'), await long.use('mail')]).toEqual(['ConnectionTaken', 'Ready']);
   });
 
-  test('gets only a warning if it worked at the upgrade, while new queues are refused', async () => {
+  test("gets only a warning if it already worked before the operator's upgrade, while new queues are refused", async () => {
     const conditions = [{ type: 'Ready', status: 'True', reason: 'Ready' }];
     for (const queueName of ['eu-mail', 'eu-sms']) putQueue('short', queueName, { queueName, conditions });
     putQueue('long', 'mail', { queueName: 'mail', conditions });
@@ -122,7 +125,7 @@ describe('a queue under a longer prefix', () => {
   });
 });
 
-test('two namespaces may each have their own Sentinels under the same short name', async () => {
+test('two namespaces may each have their own Redis Sentinels under the same short host name', async () => {
   const dns = await startDnsServer(() => undefined);
   const servers = vi.spyOn(Resolver.prototype, 'getServers').mockReturnValue([dns.address]);
   onTestFinished(() => {
@@ -136,7 +139,7 @@ test('two namespaces may each have their own Sentinels under the same short name
   }
 }, 60_000);
 
-test('a namespace keeps its key claim when Redis restarts empty, under each name of the server', async () => {
+test('a namespace still owns its Redis key prefix after Redis restarts empty, whichever host name another namespace uses for the server', async () => {
   const [owner, alias] = [team('first', 'shop-'), team('alias', 'shop-', redis.url.replace('127.0.0.1', 'localhost'))];
   await owner.use('mail');
   expect(await alias.use('mail')).toBe('connection refused');

@@ -85,7 +85,7 @@ const refusals: readonly {
 
 describe('a connection whose Redis answers but refuses writes', () => {
   test.each(refusals)(
-    'reports the refusal when Redis $why, and recovers when Redis accepts writes again',
+    'reports the problem when Redis $why, and recovers when Redis accepts writes again',
     async ({ says, begin, end }) => {
       const { server, admin } = await startServer();
       const { keeper, states, untilWell, refused } = keep(server.url);
@@ -101,7 +101,7 @@ describe('a connection whose Redis answers but refuses writes', () => {
     },
   );
 
-  test('reports the refusal from its first check on', async () => {
+  test('reports the problem from its first health check on', async () => {
     const { server, admin } = await startServer();
     await admin.replicaof('127.0.0.1', 1);
     const { untilWell, refused } = keep(server.url);
@@ -110,7 +110,7 @@ describe('a connection whose Redis answers but refuses writes', () => {
     await untilWell();
   });
 
-  test('reports whether the broker or the Redis of the runs refuses', async () => {
+  test("reports whether the broker's Redis or the result backend's Redis is refusing writes", async () => {
     const [queues, runs] = [await startServer(), await startServer()];
     const { keeper, untilWell, refused } = keep(queues.server.url, runs.server.url);
     await untilWell();

@@ -74,7 +74,7 @@ test('any number of Redis replies is accepted if each is within the size limit',
   await expect(client.get('k')).rejects.toThrow();
 });
 
-test('consecutive short replies do not add up towards the size limit', async () => {
+test('consecutive short Redis replies do not add up towards the size limit for one reply', async () => {
   const port = Number(new URL(redis.url()).port);
   const client = await connectRedis({
     address: at(port),
@@ -86,7 +86,7 @@ test('consecutive short replies do not add up towards the size limit', async () 
   for (let i = 0; i < 200; i += 1) expect(await client.get('k')).toHaveLength(1024);
 });
 
-test('a queue that holds more than one reply may contain does not break the connection', async () => {
+test('reading a queue whose messages together exceed the size limit for Redis replies does not break the connection', async () => {
   const port = Number(new URL(redis.url()).port);
   const bounds = { commandTimeoutMs: 60_000, maxReplyBytes: limits.replyBytes };
   const client = await connectRedis({ address: at(port), name: 't', ...bounds });
@@ -101,7 +101,7 @@ test('a queue that holds more than one reply may contain does not break the conn
   await speaker.del('large');
 });
 
-test('replies about in-flight messages stay within the size limit, however large the messages are', async () => {
+test('Redis replies about unacknowledged messages stay within the reply size limit, however large the messages are', async () => {
   const port = Number(new URL(redis.url()).port);
   const bounds = { commandTimeoutMs: 60_000, maxReplyBytes: 2 * limits.fetchedBytes };
   const client = await connectRedis({ address: at(port), name: 't', ...bounds });
@@ -117,7 +117,7 @@ test('replies about in-flight messages stay within the size limit, however large
   await redis.client().del('held');
 });
 
-test('replies to an inspection of workers stay within the size limit, however much the workers report', async () => {
+test('Redis replies stay within the reply size limit when workers answer `inspect` commands, however much the workers report', async () => {
   const port = Number(new URL(redis.url()).port);
   const bounds = { commandTimeoutMs: 60_000, maxReplyBytes: 2 * limits.fetchedBytes };
   const client = await connectRedis({ address: at(port), name: 't', ...bounds });
@@ -136,7 +136,7 @@ test('replies to an inspection of workers stay within the size limit, however mu
   for (const each of controls) each.close();
 });
 
-test('messages in a list that no Celery worker reads are moved, however large they are', async () => {
+test('messages are moved out of a Redis priority list that no Celery worker reads, however large they are', async () => {
   const port = Number(new URL(redis.url()).port);
   const bounds = { commandTimeoutMs: 60_000, maxReplyBytes: 2 * limits.fetchedBytes };
   const client = await connectRedis({ address: at(port), name: 't', ...bounds });

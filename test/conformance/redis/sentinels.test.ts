@@ -54,7 +54,7 @@ async function openSilent(): Promise<number> {
   return (server.address() as AddressInfo).port;
 }
 
-describe('a connection through Sentinels', () => {
+describe('a connection through Redis Sentinels', () => {
   test('becomes ready even if the first Sentinels are silent and the next is down', async () => {
     expect(await toldOf({})).toBe('Ready');
     const [last] = watched.sentinelPorts;
@@ -92,7 +92,7 @@ describe('a connection through Sentinels', () => {
       change: () => ({ allowedHosts: ['*', ...watched.sentinelPorts.map((port) => `127.0.0.1:${port}`)] }),
       says: `HostNotAllowed broker: the Sentinels report 127.0.0.1 as master ${masterName}, which this operator is not allowed to connect to`,
     },
-  ])('that specifies $what gets an error that explains the fix', async ({ change, says }) => {
+  ])('that is misconfigured gets an error that explains the fix: $what', async ({ change, says }) => {
     expect(await toldOf(change())).toContain(says);
   });
 
@@ -104,7 +104,7 @@ describe('a connection through Sentinels', () => {
   });
 });
 
-test('a client leaves a server at its first refused write', async () => {
+test('a Sentinel client disconnects from a Redis server that has become read-only, at the first refused write', async () => {
   const client = openClient(1);
   await client.set('key', 1);
   const server = `redis://127.0.0.1:${await watched.master()}`;
@@ -115,7 +115,7 @@ test('a client leaves a server at its first refused write', async () => {
   await expect.poll(() => client.incr('key').catch(() => undefined)).toBe(2);
 });
 
-test('a client follows each failover, sends no command twice, and gets replies that match the stored data', async () => {
+test('a Sentinel client follows each failover, sends no command twice, and gets replies that match the stored data', async () => {
   const client = openClient(2);
   /** Each name whose command was answered, at the place that the answer gave. */
   const answered: string[] = [];
@@ -155,7 +155,7 @@ test('a client follows each failover, sends no command twice, and gets replies t
   await expectStored();
 });
 
-test('a client that only subscribes leaves a hanging master once another client has left it', async () => {
+test('a Sentinel client that only subscribes switches away from a hanging master once another client has done so', async () => {
   const listener = openClient(3);
   const heard: string[] = [];
   listener.on('message', (_channel: string, text: string) => heard.push(text));

@@ -18,7 +18,7 @@ test.each([
   },
   { maxVersion: 'TLSv1.3', trusts: undefined, says: /^the certificate of the server is not trusted/ },
 ] as const)(
-  'a server with $maxVersion that demands a client certificate gives the error $says',
+  'a failed $maxVersion handshake with a server that demands a client certificate gives an error that explains the cause: $says',
   async ({ maxVersion, trusts, says }) => {
     const server = createServer({ ca, cert, key, maxVersion, requestCert: true }).listen(0, '127.0.0.1');
     onTestFinished(() => void server.close());

@@ -36,7 +36,7 @@ async function runWith({ client, store }: ReturnType<typeof storesOf>, stored: r
   return { run, steps, again, results: ids.map((id) => `celery-task-meta-${id}`) };
 }
 
-test('a compacted run gets its retained results back when it restarts, and only equal results had replaced them', async () => {
+test("a finished run drops its own copies only of results that Celery's result keys also hold, and gets the copies back when it is retried", async () => {
   const stores = storesOf('again');
   const { client, store, retention } = stores;
   const other = text.replace('ü', 'ö') as JsonText;
@@ -50,7 +50,7 @@ test('a compacted run gets its retained results back when it restarts, and only 
   expect(await client.ttl(results.at(-1)!)).toBeLessThanOrEqual(60);
 });
 
-test('a succeeded run retains no results, and keeps its tombstone only for redeliveries', async () => {
+test('a succeeded run keeps no copies of its task results in Redis, only a short-lived marker for recognizing redelivered messages', async () => {
   const stores = storesOf('succeeded');
   const { client, store, retention } = stores;
   const { run } = await runWith(stores);
@@ -61,7 +61,7 @@ test('a succeeded run retains no results, and keeps its tombstone only for redel
   expect(await client.ttl(keys.record(run.run48))).toBeLessThanOrEqual(600);
 });
 
-test('a canvas that has failed keeps its own copies for a retry, and no duplicates of its results', async () => {
+test('a failed canvas from a client keeps one copy of each task result for a retry, and the duplicate result keys are deleted', async () => {
   const { client, store, retention } = storesOf('sent');
   const { run, fence } = await beginRun(store);
   const records = [{ ...succeeded(1, text), slot: slot('Succeeded', { given: true }) }];
@@ -75,7 +75,7 @@ test('a canvas that has failed keeps its own copies for a retry, and no duplicat
   expect((await store.read(run))?.kept.get(1)).toBe(text);
 });
 
-test('looking up runs finds their index entries, and none for an unknown run', async () => {
+test('the Redis index of stored workflow runs finds both running and finished runs, and nothing for an unknown run', async () => {
   const stores = storesOf('looked-up');
   const [{ run: live }, { run: ended }] = [await runWith(stores), await runWith(stores)];
   await stores.store.end(ended);
@@ -84,7 +84,7 @@ test('looking up runs finds their index entries, and none for an unknown run', a
   expect(Object.fromEntries(found)).toEqual({ [live.uid]: '', [ended.uid]: String(failed.rev) });
 });
 
-test('a run that is live, or newer than its status, is not compacted', async () => {
+test("a run's task results are not cleaned up from Redis while the run is in progress or its Workflow's status is out of date", async () => {
   const stores = storesOf('live');
   const { store, retention } = stores;
   const { run } = await runWith(stores);
@@ -95,7 +95,7 @@ test('a run that is live, or newer than its status, is not compacted', async () 
   expect((await store.read(run))?.kept.get(1)).toBe(text);
 });
 
-test('the results of a deleted run keep their original expiry, and the reservation of its id expires with them', async () => {
+test("the task results of a deleted run keep their original expiry, and the run's id stays reserved for as long", async () => {
   const stores = storesOf('deleted');
   const { client, store, retention } = stores;
   const { run, results } = await runWith(stores);
@@ -109,7 +109,7 @@ test('the results of a deleted run keep their original expiry, and the reservati
   }
 });
 
-test('a run is kept while the API server has its Workflow, or if it is a CanvasRun, whatever the watch reports', async () => {
+test("a run's Redis data is kept if the API server has its Workflow or the run never had a Workflow object, even if the operator's cache lags", async () => {
   const stores = storesOf('lagging');
   const runs = [(await runWith(stores)).run, (await runWith(stores)).run, (await runWith(stores)).run];
   for (const run of runs) await stores.store.end(run);
@@ -138,7 +138,7 @@ test.for([
   { clientState: 'PROGRESS', keepsOutcome: 1 },
   { clientState: 'SUCCESS', keepsOutcome: 0 },
 ])(
-  "the outcome of a deleted canvas is kept only while the client's result is not final: $clientState",
+  "the final result of a deleted canvas is kept only while the client's own result key has no final state: $clientState",
   async (given) => {
     const { client, store, retention } = storesOf('untold');
     const { run, fence } = await beginRun(store);
@@ -152,7 +152,7 @@ test.for([
   },
 );
 
-test('the large values of a canvas that was deleted before its end stay as long as its results', async () => {
+test('the externally stored large values of a canvas that was deleted before it finished are kept as long as its results', async () => {
   const { client, store, retention } = storesOf('cut-short');
   const { run, fence } = await beginRun(store);
   await store.advance(run, request(fence, 0, { records: [{ at: 1, slot: slot('Succeeded', { given: true }) }] }));

@@ -183,7 +183,7 @@ function plain(stored: StoredRun | undefined): unknown {
   return { head: { ...head, begunAtMs: 0 }, slots: [...slots], sorted, backlogCounts, outbox };
 }
 
-test('the run store in Redis replies and stores as the rules in core/ do, for random requests', async () => {
+test('the Redis store of workflow runs answers random requests and stores data exactly as the reference implementation in core/ does', async () => {
   let count = 0;
   await fc.assert(
     fc.asyncProperty(fc.array(action, { minLength: 1, maxLength: 25 }), async (actions) => {

@@ -28,7 +28,7 @@ async function fullRun(store: RunStore): Promise<{ run: RunKey; fence: number; k
 }
 
 function restoreSuite(open: () => Promise<OpenRunStore>): void {
-  test('restores a run whose head is lost, and continues from there', async () => {
+  test('restores a run whose header record is lost, and accepts further writes to the run', async () => {
     const { store, lose } = await open();
     const { run, fence, known } = await fullRun(store);
     await lose(run);
@@ -37,7 +37,7 @@ function restoreSuite(open: () => Promise<OpenRunStore>): void {
     expect(await store.advance(run, request(fence, 3))).toEqual({ ok: true, rev: 4 });
   });
 
-  test('leaves nothing of an older stored run when it restores over it', async () => {
+  test('leaves nothing of the older stored state when a run is restored over it', async () => {
     const { store, lose, held } = await open();
     const { run, fence, known } = await fullRun(store);
     await lose(run);
@@ -52,7 +52,7 @@ function restoreSuite(open: () => Promise<OpenRunStore>): void {
   });
 
   test.each([0, 1])(
-    'does not restore over a head that is newer by %i revisions, and returns the stored run',
+    'refuses to restore a run over stored state that is at least as new (newer by %i revisions), and returns the stored run',
     async (newer) => {
       const { store } = await open();
       const { run, fence, known } = await fullRun(store);
@@ -65,7 +65,7 @@ function restoreSuite(open: () => Promise<OpenRunStore>): void {
     },
   );
 
-  test('refuses a restore with an older fence, and returns the current fence', async () => {
+  test('refuses a restore with an outdated fencing token, and returns the current token', async () => {
     const { store, lose } = await open();
     const { run, fence, known } = await fullRun(store);
     const newer = await store.takeShard(shard);
@@ -75,7 +75,7 @@ function restoreSuite(open: () => Promise<OpenRunStore>): void {
     expect(await store.read(run)).toBeUndefined();
   });
 
-  test('restores the registry entry, the backlog counts and the fence of a run on a wiped server', async () => {
+  test('after a total data loss, restores a run with its entry in the list of active runs, its counts of unsent tasks and its fencing token', async () => {
     const { store, wipe, held } = await open();
     const { run, fence, known } = await fullRun(store);
     await wipe();
@@ -85,7 +85,7 @@ function restoreSuite(open: () => Promise<OpenRunStore>): void {
     expect(await store.takeShard(shard)).toBe(fence + 1);
   });
 
-  test('does not restore a run whose 48-bit id another run has taken meanwhile', async () => {
+  test('does not restore a run whose short (48-bit) id another run has taken meanwhile', async () => {
     const { store, wipe } = await open();
     const { run, fence, known } = await fullRun(store);
     await wipe();
@@ -96,7 +96,7 @@ function restoreSuite(open: () => Promise<OpenRunStore>): void {
     expect(await store.registered(shard)).toEqual([twin.run]);
   });
 
-  test('restores 100,000 retained results in one call', async () => {
+  test('restores 100,000 task results in one call', async () => {
     const { store } = await open();
     const { run, fence } = await beginRun(store);
     const huge = { base: 3, count: 100_000, width: 1 };
@@ -119,7 +119,7 @@ function restoreSuite(open: () => Promise<OpenRunStore>): void {
 }
 
 function slotsSuite(open: () => Promise<OpenRunStore>): void {
-  test('treats a run that has lost only its state slots as lost, and restores it completely', async () => {
+  test('treats a run that has lost only its task states as lost, and restores the run completely', async () => {
     const { store, loseSlots } = await open();
     const { run, fence, known } = await fullRun(store);
     await loseSlots(run);
@@ -133,7 +133,7 @@ function slotsSuite(open: () => Promise<OpenRunStore>): void {
     expect(await store.revisions([run])).toEqual([3]);
   });
 
-  test('starts a run from scratch if its state slots are lost and it is not known to have begun', async () => {
+  test('starts a run from scratch if its task states are lost and the operator does not know that the run had begun', async () => {
     const { store, loseSlots } = await open();
     const { run, fence } = await fullRun(store);
     await loseSlots(run);
@@ -143,7 +143,7 @@ function slotsSuite(open: () => Promise<OpenRunStore>): void {
     expect([kept.size, maps.size, outbox.length, slots.length]).toEqual([0, 0, 0, 0]);
   });
 
-  test('does not treat a run that has sent nothing as lost', async () => {
+  test('does not mistake a run that has not yet sent any task for a run whose data is lost', async () => {
     const { store } = await open();
     const { run, fence } = await beginRun(store);
     expect(await store.revisions([run])).toEqual([0]);
@@ -160,7 +160,7 @@ function slotsSuite(open: () => Promise<OpenRunStore>): void {
 }
 
 function fenceSuite(open: () => Promise<OpenRunStore>): void {
-  test('refuses the older of two fences after a wipe, as soon as the newer one has written', async () => {
+  test('after a total data loss, refuses the older of two fencing tokens as soon as a write has used the newer token', async () => {
     const { store, wipe } = await open();
     const { run, fence: older, known } = await fullRun(store);
     const newer = await store.takeShard(shard);
@@ -171,20 +171,23 @@ function fenceSuite(open: () => Promise<OpenRunStore>): void {
     expect(await store.begin({ uid: newUid(), planVersion: 1, digest: '', fence: older })).toEqual(refused);
   });
 
-  test.each(['begin', 'advance'] as const)('restores a lost fence when %s is called with it', async (how) => {
-    const { store, wipe } = await open();
-    await wipe();
-    const first = await store.takeShard(shard);
-    const { run } = await beginRun(store, newUid(), how === 'begin' ? first + 5 : first);
-    if (how === 'advance') await store.advance(run, request(first + 5, 0));
-    expect(await store.advance(run, request(first, 0))).toEqual({
-      ok: false,
-      refusal: 'StaleFence',
-      fence: first + 5,
-    });
-  });
+  test.each(['begin', 'advance'] as const)(
+    'relearns a lost fencing token from a call to `%s`, and then refuses older tokens',
+    async (how) => {
+      const { store, wipe } = await open();
+      await wipe();
+      const first = await store.takeShard(shard);
+      const { run } = await beginRun(store, newUid(), how === 'begin' ? first + 5 : first);
+      if (how === 'advance') await store.advance(run, request(first + 5, 0));
+      expect(await store.advance(run, request(first, 0))).toEqual({
+        ok: false,
+        refusal: 'StaleFence',
+        fence: first + 5,
+      });
+    },
+  );
 
-  test('does not store the fence of a refused call', async () => {
+  test('does not store the fencing token of a refused call', async () => {
     const { store } = await open();
     const { run, fence } = await beginRun(store);
     expect(await store.advance(run, request(fence + 5, 7))).toMatchObject({ ok: false, refusal: 'StaleRev' });
@@ -193,7 +196,7 @@ function fenceSuite(open: () => Promise<OpenRunStore>): void {
 }
 
 function readSuite(open: () => Promise<OpenRunStore>): void {
-  test('returns revisions in the requested order, and none for lost runs', async () => {
+  test('returns the revision numbers of several runs in the requested order, and none for lost runs', async () => {
     const { store, lose } = await open();
     const { run: first, fence } = await beginRun(store);
     const keys = [first];

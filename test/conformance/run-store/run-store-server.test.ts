@@ -57,7 +57,7 @@ async function untilAnswered(client: Redis): Promise<void> {
 
 const soon = { timeout: 60_000 };
 
-describe("a watcher of the run store's server is notified", () => {
+describe('the code that watches the Redis holding workflow state is warned of a possible data loss', () => {
   test('when the server restarts empty', async () => {
     const server = await startServer();
     const { store, onChanged, run, fence } = await watched(server.url);
@@ -110,7 +110,7 @@ describe("a watcher of the run store's server is notified", () => {
     expect(broken).not.toHaveBeenCalled();
   });
 
-  test('when the server was down as the watch began, because it may have been replaced', async () => {
+  test('when the server was down as the watch began, because the server may have been replaced', async () => {
     const server = await startServer();
     await server.kill();
     const client = openClient(server.url);
@@ -123,7 +123,7 @@ describe("a watcher of the run store's server is notified", () => {
   });
 });
 
-describe("a watcher of the run store's server is not notified", () => {
+describe('the code that watches the Redis holding workflow state is not warned of a data loss', () => {
   test('when only the connection broke', async () => {
     const server = await startServer();
     const { client, onChanged } = await watched(server.url, 10);
@@ -137,7 +137,7 @@ describe("a watcher of the run store's server is not notified", () => {
     expect(onChanged).not.toHaveBeenCalled();
   });
 
-  test('after the watcher has stopped', async () => {
+  test('after the watch has stopped', async () => {
     const server = await startServer();
     const { client, store } = await watched(server.url);
     const [first, second] = [vi.fn(), vi.fn()];
@@ -151,7 +151,7 @@ describe("a watcher of the run store's server is not notified", () => {
   });
 });
 
-test('a watcher that stops during a check of the server is not notified', async () => {
+test('a watch for Redis restarts that is stopped in the middle of a check gives no notification', async () => {
   const server = await startServer();
   await server.kill();
   const client = openClient(server.url);
@@ -171,7 +171,7 @@ test('a watcher that stops during a check of the server is not notified', async 
   expect(onChanged).not.toHaveBeenCalled();
 });
 
-test('the run store in memory notifies its watchers on request, and restores a snapshot', async () => {
+test('the in-memory store of workflow runs can simulate a server change by notifying its watchers and reverting to a snapshot', async () => {
   const store = new MemoryRunStore({ push: () => undefined, nowMs: () => 0 });
   const onChanged = vi.fn();
   const stop = store.watchServer(onChanged);
@@ -209,23 +209,26 @@ test.each([
       return 'stored' in answer ? answer.stored : undefined;
     },
   },
-])('later writes to a run in memory do not change what was $given', async ({ take }) => {
-  const store = new MemoryRunStore({ push: () => undefined, nowMs: () => 0 });
-  const { run } = await beginRun(store);
-  const write = async (fence: number, rev: number, at: number) =>
-    store.advance(run, request(fence, rev, { records: [succeeded(at, '1')] }));
-  await write(1, 0, 9);
-  await write(1, 1, 8);
-  const taken = await take(store, run);
-  const then = structuredClone(taken);
-  const fence = await store.takeShard(shard);
-  await write(fence, 2, 7);
-  await write(fence, 3, 6);
-  expect(taken).toEqual(then);
-  expect((await store.read(run))?.kept.size).toBe(4);
-});
+])(
+  'later writes to the in-memory store of workflow runs do not change a copy of a run that was $given',
+  async ({ take }) => {
+    const store = new MemoryRunStore({ push: () => undefined, nowMs: () => 0 });
+    const { run } = await beginRun(store);
+    const write = async (fence: number, rev: number, at: number) =>
+      store.advance(run, request(fence, rev, { records: [succeeded(at, '1')] }));
+    await write(1, 0, 9);
+    await write(1, 1, 8);
+    const taken = await take(store, run);
+    const then = structuredClone(taken);
+    const fence = await store.takeShard(shard);
+    await write(fence, 2, 7);
+    await write(fence, 3, 6);
+    expect(taken).toEqual(then);
+    expect((await store.read(run))?.kept.size).toBe(4);
+  },
+);
 
-test('messages that are published to the front are claimed before waiting ones, in their own order', async () => {
+test('messages that a run publishes to the front of a queue are delivered before waiting messages, in their own order', async () => {
   const client = openClient((await startServer()).url);
   const store = new RedisRunStore({ client, prefix: '' });
   const { run, fence } = await beginRun(store);

@@ -56,7 +56,7 @@ function beginSuite(open: () => Promise<OpenRunStore>): void {
     expect([slots.length, kept.size, maps.size, backlogCounts.size, waiting]).toEqual([0, 0, 0, 0, []]);
   });
 
-  test('returns the stored run when it is begun again, whatever plan is given', async () => {
+  test('returns the stored run when the same run is started again, even with a different spec', async () => {
     const { store } = await open();
     const { run, fence } = await beginRun(store);
     await store.advance(run, request(fence, 0, { records: [succeeded(1, '1.0')], publishes: [outbox(2, 'entry')] }));
@@ -69,7 +69,7 @@ function beginSuite(open: () => Promise<OpenRunStore>): void {
     expect(again.stored.outbox).toEqual(['entry']);
   });
 
-  test("keeps the permit of a run's limit in its head", async () => {
+  test('remembers which concurrency limit (`spec.limit`) a run counts against', async () => {
     const { store } = await open();
     const { run: plain, fence } = await beginRun(store);
     const [uid, permit] = [newUid(), 'release limit:ml/release/a ü'];
@@ -79,7 +79,7 @@ function beginSuite(open: () => Promise<OpenRunStore>): void {
     expect(await store.permits([plain.uid, uid, newUid()])).toEqual([undefined, permit, undefined]);
   });
 
-  test('does not recreate a missing run that must already exist', async () => {
+  test('does not recreate a missing run when the caller says that the run must already exist', async () => {
     const { store } = await open();
     const uid = newUid();
     const fence = await store.takeShard(shard);
@@ -88,7 +88,7 @@ function beginSuite(open: () => Promise<OpenRunStore>): void {
     expect((await store.registered(shard)).filter((run) => run.uid === uid)).toEqual([]);
   });
 
-  test('gives two live runs with the same 48-bit id different ids in the same shard', async () => {
+  test('gives two active runs whose short (48-bit) ids would collide different ids in the same shard', async () => {
     const { store } = await open();
     const first = await beginRun(store);
     const twins = ['1', '2', '3'].map((end) => `${first.run.uid.slice(0, -1)}${end}`.replace('-4000-', `-400${end}-`));
@@ -102,7 +102,7 @@ function beginSuite(open: () => Promise<OpenRunStore>): void {
     await expect(store.begin(fifth)).rejects.toMatchObject({ name: 'RunStoreUnavailable' });
   });
 
-  test('refuses to begin a run with an older fence, and returns the current fence', async () => {
+  test('refuses to start a run with an outdated fencing token, and returns the current token', async () => {
     const { store } = await open();
     const old = await store.takeShard(shard);
     const fence = await store.takeShard(shard);
@@ -114,21 +114,21 @@ function beginSuite(open: () => Promise<OpenRunStore>): void {
     expect(await store.read({ uid, run48: run48Of(uid) })).toBeUndefined();
   });
 
-  test('reports the fence of a shard, and which operator took it last', async () => {
+  test('reports the fencing token of a shard of runs, and which operator took the shard last', async () => {
     const { store } = await open();
     await store.takeShard(1, 'first term');
     const fence = await store.takeShard(1, 'second term');
     expect((await store.fences(2))[1]).toEqual({ fence, taken: { fence, holder: 'second term' } });
   });
 
-  test('keeps the fences of different shards independent', async () => {
+  test('keeps the fencing tokens of different shards independent', async () => {
     const { store } = await open();
     const before = await store.takeShard(0);
     await store.takeShard(1);
     expect(await store.takeShard(0)).toBe(before + 1);
   });
 
-  test('lists exactly the runs of a shard in its registry', async () => {
+  test('lists exactly the active runs of a shard', async () => {
     const { store } = await open();
     const { run } = await beginRun(store);
     expect(await store.registered(shard)).toContainEqual(run);
@@ -137,7 +137,7 @@ function beginSuite(open: () => Promise<OpenRunStore>): void {
 }
 
 function advanceSuite(open: () => Promise<OpenRunStore>): void {
-  test('returns state slots as they were written, in any order and with zeros in the gaps', async () => {
+  test('returns task states as they were written, in any order, with zeros for tasks that have no state yet', async () => {
     const { store } = await open();
     const { run, fence } = await beginRun(store);
     const first = slot('Lost', { lost: 15, carried: true, attempt: 0xfffe, atTicks: 0xfffffff0 });
@@ -162,7 +162,7 @@ function advanceSuite(open: () => Promise<OpenRunStore>): void {
     '{"a" :  [ 1e400 , "\u2028"] }',
     `"${'ä'.repeat(100_000)}"`,
     '""',
-  ])('returns a retained result byte for byte: %.24s', async (text) => {
+  ])('returns a stored task result byte for byte: %.24s', async (text) => {
     const { store } = await open();
     const { run, fence } = await beginRun(store);
     await store.advance(run, request(fence, 0, { records: [succeeded(3, text)] }));
@@ -193,7 +193,7 @@ function advanceSuite(open: () => Promise<OpenRunStore>): void {
     expect(readSlot(stored.slots, 1).state).toBe('Succeeded');
   });
 
-  test('publishes messages to each list in the given order', async () => {
+  test('publishes messages to each Redis list in the given order', async () => {
     const { store, pushed } = await open();
     const { run, fence } = await beginRun(store);
     const [a, b] = [`a-${run.run48}`, `b-${run.run48}`];
@@ -206,7 +206,7 @@ function advanceSuite(open: () => Promise<OpenRunStore>): void {
     expect([0, 1, 2, 3, 4].map((step) => readSlot(slots, step).state)).toEqual(Array(5).fill('Published'));
   });
 
-  test('keeps a message for another broker in the outbox until it is marked as published', async () => {
+  test('keeps a message for an external broker until the message is marked as published', async () => {
     const { store } = await open();
     const { run, fence } = await beginRun(store);
     await store.advance(run, request(fence, 0, { publishes: [outbox(0, 'é1'), outbox(1, 'e2'), outbox(2, 'e3')] }));
@@ -216,7 +216,7 @@ function advanceSuite(open: () => Promise<OpenRunStore>): void {
     expect((await store.read(run))!.outbox).toEqual(['e3']);
   });
 
-  test('keeps a backlog count for each queue, and removes a count of zero', async () => {
+  test("keeps a count of a run's ready but unsent tasks for each queue, and removes a count of zero", async () => {
     const { store, held } = await open();
     const { run, fence } = await beginRun(store);
     const other = await beginRun(store, newUid(), fence);
@@ -241,19 +241,22 @@ function advanceSuite(open: () => Promise<OpenRunStore>): void {
     expect([await held(other.run, 'q'), await held(other.run, 'other')]).toEqual([9, 9]);
   });
 
-  test.each(['Cancelled', 'DeadlineExceeded'] as const)('records a cancel once, and keeps it: %s', async (cancel) => {
-    const { store } = await open();
-    const { run, fence } = await beginRun(store);
-    await store.advance(run, request(fence, 0, { cancel }));
-    await store.advance(run, request(fence, 1, { records: [succeeded(0, '1')] }));
-    expect((await store.read(run))!.head).toMatchObject({ cancelled: cancel, rev: 2 });
-    for (const [i, later] of (['Cancelled', 'DeadlineExceeded'] as const).entries()) {
-      await store.advance(run, request(fence, 2 + i, { cancel: later }));
-    }
-    expect((await store.read(run))!.head).toMatchObject({ cancelled: cancel, rev: 4 });
-  });
+  test.each(['Cancelled', 'DeadlineExceeded'] as const)(
+    'keeps the first reason for which a run was cancelled, and ignores later reasons: %s',
+    async (cancel) => {
+      const { store } = await open();
+      const { run, fence } = await beginRun(store);
+      await store.advance(run, request(fence, 0, { cancel }));
+      await store.advance(run, request(fence, 1, { records: [succeeded(0, '1')] }));
+      expect((await store.read(run))!.head).toMatchObject({ cancelled: cancel, rev: 2 });
+      for (const [i, later] of (['Cancelled', 'DeadlineExceeded'] as const).entries()) {
+        await store.advance(run, request(fence, 2 + i, { cancel: later }));
+      }
+      expect((await store.read(run))!.head).toMatchObject({ cancelled: cancel, rev: 4 });
+    },
+  );
 
-  test('accepts pipelined calls, each of which predicts the revision of the one before', async () => {
+  test('accepts pipelined writes, each based on the revision that the previous write will produce', async () => {
     const { store } = await open();
     const { run, fence } = await beginRun(store);
     const calls = [0, 1, 2, 3].map((rev) =>
@@ -298,7 +301,7 @@ function refusalSuite(open: () => Promise<OpenRunStore>): void {
     return { ...opened, run, fence, list, isUntouched };
   }
 
-  test('refuses a write to a run without a head, and changes nothing', async () => {
+  test('refuses a write to a run whose header record is missing, and changes nothing', async () => {
     const { store, run, fence, list, lose, isUntouched } = await prepared(open);
     await lose(run);
     expect(await store.advance(run, full(fence, 1, list))).toEqual({ ok: false, refusal: 'HeadMissing' });
@@ -306,7 +309,7 @@ function refusalSuite(open: () => Promise<OpenRunStore>): void {
     await isUntouched();
   });
 
-  test('refuses a write with a lower fence, returns the current fence, and changes nothing', async () => {
+  test('refuses a write with an outdated fencing token, returns the current token, and changes nothing', async () => {
     const { store, run, fence, list, isUntouched } = await prepared(open);
     const before = await store.read(run);
     await store.takeShard(shard);
@@ -329,7 +332,7 @@ function refusalSuite(open: () => Promise<OpenRunStore>): void {
     await isUntouched();
   });
 
-  test('publishes only clean-up tasks after a cancel, and refuses a mixed call entirely', async () => {
+  test('publishes only clean-up tasks for a cancelled run, and refuses a whole write that also contains other tasks', async () => {
     const { store, run, fence, list, pushed, isUntouched } = await prepared(open);
     await store.advance(run, request(fence, 1, { cancel: 'Cancelled' }));
     const cleanUp = { ...push(4, 'clean', list), isCleanUp: true };
@@ -358,7 +361,7 @@ function refusalSuite(open: () => Promise<OpenRunStore>): void {
 }
 
 function endSuite(open: () => Promise<OpenRunStore>): void {
-  test('removes an ended run from the registry and the backlog counts, keeps it readable, and tolerates a repeated end', async () => {
+  test('removes an ended run from the list of active runs and the counts of unsent tasks, keeps it readable, and tolerates ending it twice', async () => {
     const { store, held } = await open();
     const { run, fence } = await beginRun(store);
     const backlogCounts = ['q', 'other'].map((queue) => ({ queue, held: 1 }));
@@ -370,7 +373,7 @@ function endSuite(open: () => Promise<OpenRunStore>): void {
     expect((await store.read(run))!.kept.get(0)).toBe('1');
   });
 
-  test('does not reuse the 48-bit id of an ended run, and registers that run again when it restarts', async () => {
+  test('does not give the short (48-bit) id of an ended run to another run, and lists the ended run as active again when it restarts', async () => {
     const { store } = await open();
     const { run, fence } = await beginRun(store);
     await store.end(run);

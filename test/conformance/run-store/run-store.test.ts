@@ -38,7 +38,7 @@ describe.each([
   { where: 'in memory', open: () => openMemoryRunStore() },
   { where: 'in Redis', open: () => openRedisRunStore(client(), '', client()) },
   { where: 'in Redis under a prefix', open: () => openRedisRunStore(client(), 'team-', client()) },
-])('the run store $where', ({ open }) => {
+])('the store of workflow runs $where', ({ open }) => {
   runStoreSuite(() => Promise.resolve(open()));
   runStoreMapsSuite(() => Promise.resolve(open()));
   runStoreLossSuite(() => Promise.resolve(open()));
@@ -46,7 +46,7 @@ describe.each([
   runStoreSignalsSuite(() => Promise.resolve(open()));
 });
 
-describe('the run store in Redis', () => {
+describe('the store of workflow runs in Redis', () => {
   lengthsSuite(() => Promise.resolve(openRedisRunStore(client(), 'long-')));
 });
 
@@ -55,7 +55,7 @@ function inDatabase({ broker, queue }: Destination) {
   return { db: Number(broker), list: queue, bell: `arp:bell:${queue}` };
 }
 
-describe('the data of the run store in Redis', () => {
+describe('the Redis data of a workflow run', () => {
   test('is stored under the keys that existing runs already use', async () => {
     const own = client();
     const store = new RedisRunStore({ client: own, prefix: 'keys-' });
@@ -94,7 +94,7 @@ describe('the data of the run store in Redis', () => {
     expect(await own.exists('keys-arp:q:171:gpu')).toBe(0);
   });
 
-  test('has no expiry while the run is live, and expires seven days after its end', async () => {
+  test('has no expiry while the run is active, and expires seven days after the run ends', async () => {
     const own = client();
     const store = new RedisRunStore({ client: own, prefix: '' });
     const { run, fence } = await beginRun(store);
@@ -114,7 +114,7 @@ describe('the data of the run store in Redis', () => {
     { digest: 'd1', adopted: 1 },
     { digest: 'of another spec', adopted: 0 },
   ])(
-    'includes signals for a run that has not begun, which adopts $adopted with the digest $digest',
+    'includes a signal sent before the run began only if the spec is unchanged: $adopted kept with the spec digest $digest',
     async ({ digest, adopted }) => {
       const [own, prefix] = [client(), `early-${adopted}-`];
       const store = new RedisRunStore({ client: own, prefix });
@@ -140,7 +140,7 @@ describe('the data of the run store in Redis', () => {
     },
   );
 
-  test('loses its expiry when an ended run begins a new round', async () => {
+  test('loses its expiry when an ended run is retried', async () => {
     const own = client();
     const store = new RedisRunStore({ client: own, prefix: '' });
     const { run, fence } = await beginRun(store);
@@ -153,7 +153,7 @@ describe('the data of the run store in Redis', () => {
     expect(await Promise.all(names.map((name) => own.ttl(name)))).toEqual([-1, -1, -1, -1]);
   });
 
-  test('includes one wake-up entry for each list that gets messages, in a wake-up list that stays short', async () => {
+  test('includes one entry to wake idle workers for each queue that gets messages, in a list that stays short', async () => {
     const own = client();
     const store = new RedisRunStore({ client: own, prefix: '' });
     const { run, fence } = await beginRun(store);
@@ -188,7 +188,7 @@ describe('the data of the run store in Redis', () => {
     expect(await client(5).keys('arp:r:*')).toEqual([]);
   });
 
-  test("has its messages in the broker's database if all their lists are there", async () => {
+  test("stays apart from the run's messages, which go to the broker's database if all their queues are there", async () => {
     const home = client(3);
     const store = new RedisRunStore({ client: home, prefix: '', addressOf: inDatabase });
     const { run, fence } = await beginRun(store);

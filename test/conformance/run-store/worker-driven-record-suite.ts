@@ -70,7 +70,7 @@ export function recordSuite(open: () => RecordPlace): void {
     };
   }
 
-  test('a record is read by its name or its 48-bit id, and its message only on request', async () => {
+  test("the record of a canvas that workers drive themselves is found by name or by short id, and includes the canvas's message only on request", async () => {
     const { store, records } = await withRecords(recordOf('a'), recordOf('b'));
     const [whole] = await records.read(['a'], 'WithMessage');
     expect(whole).toEqual({
@@ -94,7 +94,7 @@ export function recordSuite(open: () => RecordPlace): void {
     expect([await records.sizes(), (await store.poll()).hasRecords]).toEqual([{ Live: 0, Succeeded: 0 }, false]);
   });
 
-  test('a name and a 48-bit id belong to one run, and adding it again changes nothing', async () => {
+  test('no two records of canvases share a name or a short (48-bit) id, and adding the same record again changes nothing', async () => {
     const { records, write, claim, poll } = await withRecords(recordOf('a'));
     await claim('a', 1);
     expect(await write({ is: 'Add', run: runOf('a') }, { is: 'Add', run: runOf('b') })).toEqual({ refused: [0] });
@@ -103,7 +103,7 @@ export function recordSuite(open: () => RecordPlace): void {
     expect((await poll()).counts).toEqual({ live: 1, total: 2, done: 1 });
   });
 
-  test('a client may add records only while its TaskQueue has a rule, and under new names', async () => {
+  test('a client may start a canvas without the operator only while its TaskQueue allows that, and only under an unused name', async () => {
     const { records, addAsClient, write } = await withRecords();
     const queue = { name: 'canvases', queueName: 'arpeggio' };
     expect(await addAsClient(recordOf('a'))).toBe('Refused');
@@ -115,7 +115,7 @@ export function recordSuite(open: () => RecordPlace): void {
     expect(await addAsClient(recordOf('b'))).toBe('Refused');
   });
 
-  test("adding a record deletes the final results of reused ids, and sets the size of the run's first chord", async () => {
+  test('recording a new canvas deletes old final results under the task ids that it reuses, and stores the size of its first chord', async () => {
     const { records, chords, setResult, hasResult } = await withRecords();
     const reusedIds = ['SUCCESS', 'FAILURE', 'REVOKED', 'PROGRESS'];
     for (const id of reusedIds) await setResult(id, resultOf(id));
@@ -124,7 +124,7 @@ export function recordSuite(open: () => RecordPlace): void {
     expect(await chords.report({ groupId: 'group', taskId: 't', index: 0, entry: '[]' })).toBeDefined();
   });
 
-  test('a repeated claim is granted until the result is stored, and always to a member of a chord', async () => {
+  test("a worker that repeats a step may send the next step until the step's result is stored, and always if the step is part of a chord's header", async () => {
     const { claim, setResult, poll } = await withRecords(recordOf('a'));
     expect([await claim('a', 1), await claim('a', 1)]).toEqual(['Granted', 'Granted']);
     await setResult(encodedIdOf(uidOf('a'), 1), resultOf('SUCCESS'));
@@ -133,7 +133,7 @@ export function recordSuite(open: () => RecordPlace): void {
     expect(await poll()).toMatchObject({ records: [], counts: { done: 1 } });
   });
 
-  test('a run notifies the operator once: at its end, at a failure, and when two executions disagree', async () => {
+  test('a canvas that workers drive themselves notifies the operator once: at its end, at a failure, or when two executions of a step disagree', async () => {
     const { claim, polled, records } = await withRecords(...['a', 'b', 'c', 'd'].map((name) => recordOf(name)));
     for (const name of ['a', 'c', 'd']) await claim(name, 1);
     expect([await claim('a', 2), await claim('b', 1, 'Failed')]).toEqual(['Granted', 'Granted']);
@@ -143,7 +143,7 @@ export function recordSuite(open: () => RecordPlace): void {
     expect((await records.read(['b']))[0]?.claims.get(1)?.outcome).toBe('Failed');
   });
 
-  test('freezing a record for a takeover refuses later claims, keeps the first pin, and keeps the run from finishing', async () => {
+  test('once the operator starts taking over a canvas, workers may send no further steps, and starting the takeover again changes nothing', async () => {
     const { claim, records, finish } = await withRecords(recordOf('a'));
     await claim('a', 1);
     const frozen = await records.freeze('a', 'first');
@@ -153,7 +153,7 @@ export function recordSuite(open: () => RecordPlace): void {
     expect(await finish('a')).toEqual([]);
   });
 
-  test('a frozen record grants the claim of a failure again until its result is stored, so that its errbacks are sent', async () => {
+  test("during the operator's takeover of a canvas, a worker may still send the errbacks of an already failed step until the failure is stored", async () => {
     const { claim, records, setResult } = await withRecords(recordOf('a'));
     await claim('a', 1, 'Failed');
     await records.freeze('a', '');
@@ -162,7 +162,7 @@ export function recordSuite(open: () => RecordPlace): void {
     expect([...verdicts, await claim('a', 1, 'Failed')]).toEqual(['Granted', 'TakenOver', 'TakenOver', 'TakenOver']);
   });
 
-  test('a run that the operator takes over replaces its record, and claims are refused even after the run is gone', async () => {
+  test('after the operator has taken over a canvas from the workers, no worker may send a next step, even once the run is deleted', async () => {
     const { claim, store, records, write, beginRun } = await withRecords(recordOf('a'));
     const adopt = { is: 'Adopt', run: runOf('a'), offloadedCanvas: 'hidden' } as const;
     expect(await write({ is: 'Adopt', run: runOf('a', uidOf('x')) }, adopt, adopt)).toEqual({ refused: [0, 2] });
@@ -174,7 +174,7 @@ export function recordSuite(open: () => RecordPlace): void {
     expect(verdicts).toEqual(['TakenOver', 'TakenOver', 'Unrecorded']);
   });
 
-  test('a cancel stops the workers at once, and a finished run accepts only a request for promotion', async () => {
+  test('cancelling a canvas at once stops workers from sending next steps, and a finished canvas accepts only a request for a Workflow object', async () => {
     const { claim, store, records, finish } = await withRecords(recordOf('a'), recordOf('b'));
     await finish('b');
     const asked = [await records.request('b', 'Cancel'), await records.request('b', 'Workflow')];
@@ -188,7 +188,7 @@ export function recordSuite(open: () => RecordPlace): void {
     expect((await records.read(['a', 'b'])).map((each) => each?.isCancelled)).toEqual([true, false]);
   });
 
-  test('a run finishes once, its surplus results are deleted, and the store stays within its bound', async () => {
+  test('a canvas that workers drive themselves is marked finished once, its unneeded results are deleted, and only a limited number are kept', async () => {
     const place = await withRecords(recordOf('a', { isOwed: true }), recordOf('b'), recordOf('c', { isOwed: true }));
     const { store, records, finish, poll } = place;
     await place.setResult('surplus', resultOf('SUCCESS'));
@@ -201,7 +201,7 @@ export function recordSuite(open: () => RecordPlace): void {
     expect(await records.add(recordOf('a'))).toBe('Taken');
   });
 
-  test('a full store drops a finished run at once, unless it awaits promotion, and still refuses its steps', async () => {
+  test('a full Redis drops a finished canvas at once unless it still needs a Workflow object, and repeats of its steps are still refused', async () => {
     const { records, finish, claim, setFull } = await withRecords(recordOf('a', { isOwed: true }), recordOf('b'));
     await setFull?.(true);
     await Promise.all([finish('a'), finish('b')]).finally(() => setFull?.(false));
@@ -209,7 +209,7 @@ export function recordSuite(open: () => RecordPlace): void {
     expect([kept, await claim('b', 1)]).toEqual([setFull === undefined ? ['a', 'b'] : ['a'], 'Duplicate']);
   });
 
-  test('the backlog lists the first runs of each queue, however long another queue is', async () => {
+  test('the list of canvases that wait to start has the earliest ones of each queue, however many wait in another queue', async () => {
     const waiting = (name: string, queue: string, dueAtMs: number) =>
       recordOf(name, { backlog: { name, queue, dueAtMs } });
     const many = Array.from({ length: HEADS_BATCH_SIZE + 1 }, (_, at) => waiting(`n${at}`, 'long', 100 - at));

@@ -66,7 +66,7 @@ export function endStepsSuite(redis: ReturnType<typeof redisFixture>, resultsDb:
     return published;
   }
 
-  test('one call claims a step, sends its messages, stores and publishes its results, and acknowledges it', async () => {
+  test('takes one call, which records the step, sends the next messages, stores and publishes the results, and acknowledges the message', async () => {
     const { broker, results, records, end, poll } = await openRuns();
     const published = await subscribeTo(keyOf('a'), 'client-a1');
     await results.set(keyOf('a'), '{"status": "STARTED"}');
@@ -83,7 +83,7 @@ export function endStepsSuite(redis: ReturnType<typeof redisFixture>, resultsDb:
     expect(await poll()).toMatchObject({ records: [{ name: 'a' }], counts: { done: 2 } });
   });
 
-  test('after a lost reply, neither a second call nor a claim may send the messages again', async () => {
+  test('does not send the next messages again when the worker retries after a lost reply', async () => {
     const { broker, end, claim } = await openRuns();
     expect(await end([stepOf('a'), stepOf('a')])).toEqual(['Ended', 'Declined']);
     expect([await end([stepOf('a')]), await claim('a')]).toEqual([['Declined'], 'Duplicate']);
@@ -100,7 +100,7 @@ export function endStepsSuite(redis: ReturnType<typeof redisFixture>, resultsDb:
     ['a compressed result is stored', ({ results }) => results.set('client-a1', '\0zlib')],
     ['the key of a result has another type', ({ results }) => results.sadd('client-a1', 'x')],
     ['the key of its second queue is not a list', ({ broker }) => broker.set('second-a', 'x')],
-  ])('a step is declined and changes nothing if %s, and another step of the call ends', async (_title, prepare) => {
+  ])('is declined and changes nothing if %s, while another step in the same call finishes', async (_title, prepare) => {
     const runs = await openRuns();
     await runs.broker.lpush('first-a', 'older');
     await prepare(runs);
@@ -121,7 +121,7 @@ export function endStepsSuite(redis: ReturnType<typeof redisFixture>, resultsDb:
   test.each([
     ['use the second queue', ['~arp:*', '~c*', '~first-*', '~unacked', '~index', 'allchannels']],
     ['write the claim', ['~*', 'allchannels', '-hset']],
-  ])('a step is declined, and changes and publishes nothing, if the account may not %s', async (_title, rules) => {
+  ])('is declined, and changes and publishes nothing, if the Redis account may not %s', async (_title, rules) => {
     const { broker, end, dump } = await openRuns();
     const [client, before, published] = [await clientWith(rules), await dump(), await subscribeTo('client-a1')];
     expect(await end([stepOf('a')], { client })).toEqual(['Declined']);
@@ -131,14 +131,14 @@ export function endStepsSuite(redis: ReturnType<typeof redisFixture>, resultsDb:
     expect(published).toEqual([['client-a1', 'later']]);
   });
 
-  test('a step whose result may not be published is left to the next claim, and counted once', async () => {
+  test('is declined if the Redis account may not publish the result, and the step can still be finished later and is counted once', async () => {
     const { broker, results, end, claim, poll } = await openRuns();
     expect(await end([stepOf('a')], { client: await clientWith(['~*', 'resetchannels']) })).toEqual(['Declined']);
     expect([await broker.exists('first-a', 'second-a'), await results.exists(keyOf('a'), 'client-a1')]).toEqual([0, 0]);
     expect([await claim('a'), await poll()]).toMatchObject(['Granted', { counts: { done: 1 } }]);
   });
 
-  test('a Redis that has used up its reserve declines a step', async () => {
+  test('is declined and changes nothing if Redis is far over `maxmemory`', async () => {
     const { broker, end, dump } = await openRuns();
     const before = await dump();
     onTestFinished(async () => {
@@ -149,7 +149,7 @@ export function endStepsSuite(redis: ReturnType<typeof redisFixture>, resultsDb:
     expect(await dump()).toEqual(before);
   });
 
-  test('wherever a server refuses further writes, the messages are either sent or left to the next claim', async () => {
+  test('either sends all next messages or leaves all for a retry, at whichever write Redis runs out of memory', async () => {
     const verdicts = new Set<string>();
     for (let writes = 0; writes < 9; writes += 1) {
       const { broker, end, claim } = await openRuns();

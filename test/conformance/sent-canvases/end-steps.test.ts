@@ -4,7 +4,7 @@ import { endStepsSuite } from './end-steps-suite.ts';
 
 const redis = redisFixture();
 
-describe('ending a step of a worker-driven run, with broker and results in one database', () =>
+describe("with broker and results in one Redis database, a worker's script for finishing a canvas step without the operator", () =>
   endStepsSuite(redis, 0));
-describe('ending a step of a worker-driven run, with broker and results in two databases', () =>
+describe("with broker and results in two Redis databases, a worker's script for finishing a canvas step without the operator", () =>
   endStepsSuite(redis, 1));

@@ -48,7 +48,7 @@ const rows: readonly Row[] = [
 ];
 
 test.each(rows)(
-  'a redelivered message of $name is dropped: $hasEnded',
+  'a worker drops a redelivered canvas step only if the step has already ended: $name (dropped: $hasEnded)',
   async ({ engine = [], record, status, isChordMember, hasEnded }) => {
     const { client, prefix } = resultsOf(server.connection());
     const uid = randomUUID();

@@ -110,7 +110,7 @@ test.each([
   { concurrency: 4, hasOwnResultsServer: false, expected: 1 },
   { concurrency: 1, hasOwnResultsServer: true, expected: 5 },
 ])(
-  'a step takes $expected serial round trips with $concurrency slots (results on another server: $hasOwnResultsServer)',
+  'a worker needs $expected serial Redis round trips per chain step at concurrency $concurrency (separate result server: $hasOwnResultsServer)',
   async ({ expected, ...setup }) => {
     const counts: number[] = [];
     const { worker, client, resultsClient, start } = await openWorker({
@@ -126,7 +126,7 @@ test.each([
   },
 );
 
-test('a takeover in the middle of a chain stops all further steps', async () => {
+test('a worker sends no further steps of a chain once the operator takes the chain over', async () => {
   const { worker, start, inputs, untilIdle } = await openWorker({ during: (input) => input === 2 && run.takeOver() });
   const run = await start(queuesOf(5));
   worker.start();
@@ -135,7 +135,7 @@ test('a takeover in the middle of a chain stops all further steps', async () => 
   expect(await server.resultKeys().keys('*celery-task-meta-*')).toHaveLength(3);
 });
 
-test('a redelivered step runs once and continues its chain, and again only as a resent dead letter', async () => {
+test('a redelivered chain step runs once and continues its chain, and runs again only if it is resent as a dead letter', async () => {
   const { worker, start, inputs, brokerKeys, untilIdle } = await openWorker();
   const run = await start(queuesOf(2));
   const redelivered = markLost((await brokerKeys.rpop('q')) ?? '', { isDeath: true }) ?? '';
@@ -151,24 +151,27 @@ test('a redelivered step runs once and continues its chain, and again only as a 
   expect(await run.result()).toMatchObject({ status: 'SUCCESS', result: 2 });
 });
 
-test.each(['request', 'reply'])('each step runs once although every %s of the script is lost', async (lost) => {
-  const { worker, client, start, inputs, untilIdle } = await openWorker();
-  const call = client.call.bind(client) as (name: string, args: unknown[]) => Promise<unknown>;
-  let losses = 0;
-  async function losingCall(name: string, args: unknown[]): Promise<unknown> {
-    if (!args.some((each) => String(each).includes('"brokerDb"'))) return call(name, args);
-    if (lost === 'reply') await call(name, args);
-    losses += 1;
-    throw new Error('Connection is closed.');
-  }
-  Object.assign(client, { call: losingCall });
-  const run = await start(queuesOf(3));
-  worker.start();
-  await untilIdle();
-  expect([inputs, losses, await run.result()]).toMatchObject([[0, 1, 2], 3, { status: 'SUCCESS', result: 3 }]);
-});
+test.each(['request', 'reply'])(
+  'each step of a chain runs once although the %s of every Redis call that finishes a step is lost',
+  async (lost) => {
+    const { worker, client, start, inputs, untilIdle } = await openWorker();
+    const call = client.call.bind(client) as (name: string, args: unknown[]) => Promise<unknown>;
+    let losses = 0;
+    async function losingCall(name: string, args: unknown[]): Promise<unknown> {
+      if (!args.some((each) => String(each).includes('"brokerDb"'))) return call(name, args);
+      if (lost === 'reply') await call(name, args);
+      losses += 1;
+      throw new Error('Connection is closed.');
+    }
+    Object.assign(client, { call: losingCall });
+    const run = await start(queuesOf(3));
+    worker.start();
+    await untilIdle();
+    expect([inputs, losses, await run.result()]).toMatchObject([[0, 1, 2], 3, { status: 'SUCCESS', result: 3 }]);
+  },
+);
 
-test('of tasks that end together, only the step whose next queue is not a list leaves a dead letter', async () => {
+test('when several tasks finish together, only the step whose next queue is a Redis key of the wrong type produces a dead letter', async () => {
   const { worker, start, inputs, brokerKeys, untilIdle } = await openWorker();
   const texts = { argsText: '[7]' as JsonText, kwargsText: '{}' as JsonText };
   await brokerKeys.set('broken', 'x');

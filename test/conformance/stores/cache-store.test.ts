@@ -39,7 +39,7 @@ async function found(store: CacheStore, keys: string, maxAgeMs = hour): Promise<
 describe.each([
   { name: 'memory', open: (bounds: CacheLimits): CacheStore => new MemoryCacheStore({ nowMs: Date.now, bounds }) },
   { name: 'Redis', open: onRedis },
-])('the task cache in $name', ({ open }) => {
+])('the cache of task results in $name', ({ open }) => {
   const bounded = (bounds: Partial<CacheLimits> = {}): CacheStore => open({ ...defaultCacheLimits, ...bounds });
 
   test('returns the latest entry of a key, whole, and none of another namespace', async () => {
@@ -59,13 +59,16 @@ describe.each([
     expect(await found(store, 'b', 1)).toBe('');
   });
 
-  test.each([{ maxEntries: 3 }, { maxBytes: 39 }])('evicts the least recently used entries: %o', async (bounds) => {
-    const store = bounded(bounds);
-    await store.put([entry('a'), entry('b'), entry('c')]);
-    await found(store, 'a');
-    expect(await store.put([entry('d'), entry('d')])).toEqual({ refused: 0, evicted: 1 });
-    expect(await found(store, 'abcd')).toBe('acd');
-  });
+  test.each([{ maxEntries: 3 }, { maxBytes: 39 }])(
+    'evicts the least recently used entries to stay within its limit: %o',
+    async (bounds) => {
+      const store = bounded(bounds);
+      await store.put([entry('a'), entry('b'), entry('c')]);
+      await found(store, 'a');
+      expect(await store.put([entry('d'), entry('d')])).toEqual({ refused: 0, evicted: 1 });
+      expect(await found(store, 'abcd')).toBe('acd');
+    },
+  );
 
   test('drops expired entries before others', async () => {
     const store = bounded({ maxEntries: 2 });
@@ -75,7 +78,7 @@ describe.each([
     expect(await found(store, 'abc')).toBe('ac');
   });
 
-  test('drops only entries with large values to make room for another', async () => {
+  test('evicts only entries with externally stored large values to make room for another large value', async () => {
     const store = bounded({ maxLargeBytes: 2 ** 37 });
     await store.put([entry('a'), large('b', 2 ** 36), large('c', 2 ** 36), large('d', 1)]);
     expect(await found(store, 'abcd')).toBe('acd');
@@ -83,7 +86,7 @@ describe.each([
     expect(await found(store, 'abcd')).toBe('ad');
   });
 
-  test('refuses an entry that alone exceeds a bound, and keeps neither it nor the one it replaces', async () => {
+  test('refuses an entry that alone exceeds a size limit, and also drops the older entry under the same key', async () => {
     const store = bounded({ maxBytes: 100 });
     await store.put([entry('a'), entry('b')]);
     expect(await store.put([entry('a', { bytes: 101 })])).toEqual({ refused: 1, evicted: 0 });
@@ -91,7 +94,7 @@ describe.each([
     expect(await bounded({ maxEntries: 0 }).put([entry('a')])).toEqual({ refused: 1, evicted: 0 });
   });
 
-  test('counts a large value once, however many items share it, and drops them all with it', async () => {
+  test('counts a large value that several entries share only once, and evicts all those entries together with the value', async () => {
     const store = bounded({ maxLargeBytes: 10 });
     expect(await store.put([...sharing('abc', 6), ...sharing('d', 4)])).toEqual({ refused: 0, evicted: 0 });
     expect(await store.put(sharing('e', 1))).toEqual({ refused: 0, evicted: 3 });
@@ -119,7 +122,7 @@ describe.each([
   });
 });
 
-test('a cached large value is kept for its entry, and then for the runs that used it', async () => {
+test('a large cached task result is kept while its cache entry exists, and afterwards for the runs that used the result', async () => {
   const [store, values] = [onRedis(), new CachedValues(redis.client(), 'p:')];
   await store.put([large('e', 5), large('f', 5)]);
   await found(store, 'e');
@@ -133,7 +136,7 @@ test('a cached large value is kept for its entry, and then for the runs that use
   expect(await redis.client().keys('*cache-e')).toEqual([]);
 });
 
-test('the cached large value of a batch is kept until the last of its items is gone', async () => {
+test('a large value shared by the cached results of a batch is kept until the last of those cache entries is gone', async () => {
   const [store, values] = [onRedis(), new CachedValues(redis.client(), 'p:')];
   await store.put(sharing('789', 5).map((each) => (each.key === '9' ? { ...each, ttlMs: 1 } : each)));
   await expect.poll(() => found(store, '9')).toBe('');
@@ -143,7 +146,7 @@ test('the cached large value of a batch is kept until the last of its items is g
   expect([...(await values.withoutEntry(['cache-batch-789'])).keys()]).toEqual(['cache-batch-789']);
 });
 
-test('cache entries of 0.3.0 make a lookup by task unknown, and are deleted with their large values', async () => {
+test('cache entries written by Arpeggio 0.3.0 make a lookup by task name answer "unknown", and are deleted with their large values', async () => {
   const [store, client] = [onRedis(), redis.client()];
   const keys = cacheKeys('p:', `n${namespaces}`);
   await store.put([large('0', 5)]);
@@ -154,7 +157,7 @@ test('cache entries of 0.3.0 make a lookup by task unknown, and are deleted with
   expect([await found(store, '0a'), await client.hget(keys.sums, 'large')]).toEqual(['a', '0']);
 });
 
-test('finished runs are removed from the users of a large value that still has its cache entry', async () => {
+test('finished runs are removed from the list of runs that use a large cached result, even while its cache entry exists', async () => {
   const [store, values] = [onRedis(), new CachedValues(redis.client(), 'p:')];
   await store.put([large('1', 5), large('2', 5)]);
   const questions = ['1', '2'].map((key) => ({ key, maxAgeMs: hour }));
@@ -166,13 +169,13 @@ test('finished runs are removed from the users of a large value that still has i
   expect(Object.fromEntries(await values.withoutEntry(['cache-1', 'cache-2']))).toEqual({ 'cache-2': ['live'] });
 });
 
-test('the cache keys of a namespace are deleted with its last entry', async () => {
+test("the Redis keys of a namespace's task result cache are deleted with its last entry", async () => {
   await onRedis().put([entry('a', { ttlMs: 1 })]);
   const client = redis.client();
   await expect.poll(() => client.keys(`p:arp:cache:n${namespaces}:*`)).toEqual([]);
 });
 
-test('the operator removes a deleted Workflow from the users of a cached value, and keeps a live one', async () => {
+test('the operator removes a deleted Workflow, but not an existing one, from the list of runs that use a large cached result', async () => {
   const client = redis.client();
   const store = new RedisCacheStore({ client, prefix: 'o:', namespaceUid: 'n' });
   await Promise.all([store.put([large('3', 5)]), new ValueIndex(client, 'o:').register('cache-3')]);

@@ -51,7 +51,7 @@ const namesOn = async (store: CanvasRunStore, shelf: CanvasRunList): Promise<str
 describe.each([
   ['in memory', (): CanvasRunStore => new MemoryCanvasRunStore()],
   ['in Redis', () => inRedis()],
-])('the store of CanvasRuns %s', (_, open) => {
+])('the store of CanvasRuns (canvas runs without a Workflow object) %s', (_, open) => {
   test('returns a run with its latest changes, and lists runs without their canvas', async () => {
     const store = open();
     const changed = { ...runOf('a', 'Running'), spec: { ttlAfterFinished: '1h', cancel: true } };
@@ -77,7 +77,7 @@ describe.each([
     expect(await store.uids()).toEqual(['uid-a']);
   });
 
-  test('refuses a used name for a day, even after its run is gone', async () => {
+  test("refuses to reuse a run's name for a day, even after the run is gone", async () => {
     const store = open();
     expect(await write(store, 1, add('a'), ...ended('b', 'Succeeded'), add('a'))).toEqual({ refused: [3] });
     await store.trim({ ...roomy, succeeded: 0 });
@@ -93,7 +93,7 @@ describe.each([
     expect(page.map(({ run }) => run.metadata.name)).toEqual(['a', 'z']);
   });
 
-  test('bounds ended runs by number, age and size, and keeps live ones', async () => {
+  test('limits the finished runs that it keeps by number, age and size, and keeps all active runs', async () => {
     const store = open();
     await write(store, 1, add('live'), ...ended('s1', 'Succeeded'), ...ended('f1', 'Failed'));
     await write(store, 2, ...ended('s2', 'Succeeded'), ...ended('f2', 'Cancelled'), ...ended('f3', 'Failed', 5));
@@ -104,7 +104,7 @@ describe.each([
     expect(await store.counts()).toEqual({ Live: 2, Succeeded: 0, Failed: 0 });
   });
 
-  test('counts an offloaded canvas towards the size limit until its run is removed', async () => {
+  test('counts a separately stored canvas definition towards its size limit until the run is removed', async () => {
     const store = open();
     const withCanvas = (name: string): CanvasRunWrite => ({
       is: 'Add',
@@ -117,7 +117,7 @@ describe.each([
     expect(await namesOn(store, 'Succeeded')).toEqual(['c']);
   });
 
-  test('keeps requests in order until they are answered', async () => {
+  test('keeps requests to retry or cancel a run in order until the operator has handled them', async () => {
     const store = open();
     await write(store, 1, add('a'));
     const asked = [
@@ -132,7 +132,7 @@ describe.each([
   });
 });
 
-test('the keys of a dropped CanvasRun expire soon, and those of the store only while no run is live', async () => {
+test('the Redis keys of a dropped canvas run expire soon, and the keys that list all canvas runs expire only while no run is active', async () => {
   const [client, store] = [redis.client(), inRedis('shop')];
   await client.set('app*:arp:r:uid-a:s', '');
   await write(store, 1, ...ended('a', 'Succeeded'), ...ended('b', 'Failed'));
@@ -144,7 +144,7 @@ test('the keys of a dropped CanvasRun expire soon, and those of the store only w
   expect(await client.ttl('app*:arp:objectless:shop:main:heads')).toBe(-1);
 });
 
-test('a full Redis drops the CanvasRuns that have succeeded, unless they await promotion', async () => {
+test('a full Redis drops the records of succeeded canvas runs, unless a run is still waiting to get a Workflow object', async () => {
   const [client, store, run] = [redis.client(), inRedis(), runOf('owed', 'Succeeded')];
   const owed = { ...run, objectless: { ...run.objectless, isOwed: true } };
   await write(store, 1, add('owed'), { is: 'End', run: owed, expiresAtMs: 1e6 }, ...ended('failed', 'Failed'));
@@ -190,5 +190,6 @@ function recordsInRedis(): RecordPlace {
   };
 }
 
-describe('records of worker-driven runs in memory', () => recordSuite(recordsInMemory));
-describe('records of worker-driven runs in Redis', () => recordSuite(recordsInRedis));
+describe('in-memory records of canvases whose workers send each next step themselves', () =>
+  recordSuite(recordsInMemory));
+describe('Redis records of canvases whose workers send each next step themselves', () => recordSuite(recordsInRedis));

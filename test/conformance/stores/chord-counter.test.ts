@@ -15,8 +15,8 @@ const part = (groupId: string, taskId: string, index = Number(taskId.slice(1))) 
 describe.each([
   { release: '5.7', key: 'ns:celery-taskset-meta-' },
   { release: '5.4', key: 'ns:_celery-taskset-meta-' },
-])("a chord's members, counted by Celery $release under a prefix", ({ release, key }) => {
-  test('are reported by both TypeScript and Celery workers, and only one worker gets the body', async () => {
+])('the header tasks of a chord, counted as Celery $release counts them under a key prefix,', ({ release, key }) => {
+  test("can finish on both TypeScript and Celery workers, and only one worker gets to send the chord's body", async () => {
     const client = redis.client();
     const counter = new RedisChordCounter(client, 'ns:');
     const group = `g${release}`;
@@ -34,7 +34,7 @@ describe.each([
   });
 });
 
-test('a chord that a TypeScript worker starts completes once, whichever of its members are delivered twice', async () => {
+test('a chord that a TypeScript worker starts completes once, whichever of its header tasks are delivered twice', async () => {
   const counter = new RedisChordCounter(redis.client(), 'ns:');
   await counter.expect('own', 2);
   const tokens: (string | undefined)[] = [];
@@ -42,7 +42,7 @@ test('a chord that a TypeScript worker starts completes once, whichever of its m
   expect(tokens.map((token) => token !== undefined)).toEqual([false, false, true, false, false]);
 });
 
-test('a redelivered chord member gets the body if the first worker to report it died, but not if that worker finishes', async () => {
+test("a redelivered header task sends its chord's body if the first worker to finish that task died, but not if that worker survives", async () => {
   const client = redis.client();
   const counter = new RedisChordCounter(client, 'ns:');
   for (const group of ['died', 'lives']) await counter.expect(group, 1);

@@ -31,7 +31,7 @@ export function resultStoreSuite(name: string, open: () => Promise<ResultStore>)
       expect(await store.read([newId(), id])).toEqual([undefined, meta('SUCCESS', '1.0')]);
     });
 
-    test('accepts another result after a SUCCESS is forgotten', async () => {
+    test('accepts another result for a task after its SUCCESS result is deleted with `forget`', async () => {
       const store = await open();
       const [id, other] = [newId(), newId()];
       await store.store([id, other].map((each) => ({ id: each, text: meta('SUCCESS', '1') })));
@@ -40,7 +40,7 @@ export function resultStoreSuite(name: string, open: () => Promise<ResultStore>)
       expect(await store.store([{ id, text: meta('FAILURE', '2') }])).toEqual([true]);
     });
 
-    test('can restrict a forget to results in a final state', async () => {
+    test('can make `forget` delete only results in a final state', async () => {
       const store = await open();
       const texts = [...['SUCCESS', 'FAILURE', 'REVOKED', 'PROGRESS'].map((status) => meta(status, '1')), 'unreadable'];
       const writes = texts.map((text) => ({ id: newId(), text }));
@@ -58,7 +58,7 @@ export function resultStoreSuite(name: string, open: () => Promise<ResultStore>)
       expect(await store.read([id])).toEqual([meta('SUCCESS', '1')]);
     });
 
-    test('can restrict a write to results that are not in a final state', async () => {
+    test('can make a write skip tasks whose stored result is already in a final state', async () => {
       const store = await open();
       const earlier = ['FAILURE', 'REVOKED', 'RETRY', 'FAILURE'].map((state) => ({
         id: newId(),
@@ -81,7 +81,7 @@ export function resultStoreSuite(name: string, open: () => Promise<ResultStore>)
       ]);
     });
 
-    test('replaces a final state only if its sequence number is below the one that the write keeps', async () => {
+    test("lets a conditional write replace a final state only if that state's sequence number is below the write's threshold", async () => {
       const store = await open();
       const numbered = [9, 10, 11].map((number) => withEndNumber(meta('FAILURE', '1'), number));
       const lookAlike = meta('FAILURE', '{"a": 1, "arpeggio_end": 10}');
@@ -110,7 +110,7 @@ export function resultStoreSuite(name: string, open: () => Promise<ResultStore>)
       expect(statusOf(glance!.head)).toBe('FAILURE');
     });
 
-    test('returns the last bytes of a large result only', async () => {
+    test('includes the last bytes of a result in its preview only if the result is large', async () => {
       const store = await open();
       const [small, large] = [newId(), newId()];
       const text = meta('SUCCESS', JSON.stringify('x'.repeat(minBytesForTail)));
@@ -134,7 +134,7 @@ export function resultStoreSuite(name: string, open: () => Promise<ResultStore>)
       expect((await store.preview(ids)).every((glance) => statusOf(glance?.head ?? '') === 'SUCCESS')).toBe(true);
     });
 
-    test("notifies subscribers of stored results with the engine's ids, and of no others", async () => {
+    test('notifies subscribers of new results of Workflow steps, and not of results of other tasks', async () => {
       const store = await open();
       const heard: [string, string][] = [];
       let ready = false;

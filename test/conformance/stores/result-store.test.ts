@@ -26,7 +26,7 @@ resultStoreSuite('the result store in Redis under a prefix', () =>
 );
 
 describe("results under Celery's Redis keys", () => {
-  test('are kept for a day, under the prefix as Celery joins it', async () => {
+  test('are kept for a day, with the key prefix joined as Celery joins it', async () => {
     const own = client();
     await new RedisResultStore({ client: own, openSubscriber: client, prefix: 'other' }).store([
       { id: 'abc', text: '{"status": "SUCCESS", "result": 1}' },
@@ -44,7 +44,7 @@ describe("results under Celery's Redis keys", () => {
     expect(await own.ttl('celery-task-meta-for-600')).toSatisfy((left: number) => left > 500 && left <= 600);
   });
 
-  test('are final if they are a SUCCESS with another order of fields', async () => {
+  test('are not overwritten if they are a SUCCESS whose JSON fields are in an unusual order', async () => {
     const own = client();
     await own.set('celery-task-meta-odd', '{"result": 1, "status": "SUCCESS"}');
     const store = new RedisResultStore({ client: own, openSubscriber: client, prefix: '' });
@@ -54,22 +54,25 @@ describe("results under Celery's Redis keys", () => {
   test.each([
     { release: '5.4', key: 'ns:_celery-task-meta-' },
     { release: '5.2', key: 'celery-task-meta-' },
-  ])('are read as Celery $release prefixes them, and subscribed to once one is found', async ({ key }) => {
-    const own = client();
-    const store = new RedisResultStore({ client: own, openSubscriber: client, prefix: 'ns:' });
-    const heard: string[] = [];
-    const first = Promise.withResolvers<undefined>();
-    const hearing = store.subscribe({ onResult: (id) => heard.push(id), missed: () => first.resolve(undefined) });
-    await first.promise;
-    const [id, next, text] = [newId(), newId(), '{"status": "SUCCESS", "result": 1}'];
-    await store.store([{ id, text: '{"status": "STARTED", "result": 1}' }]);
-    await own.set(key + id, text);
-    expect(await store.read([newId(), id])).toEqual([undefined, text]);
-    expect((await store.preview([newId(), id])).map((glance) => glance?.bytes)).toEqual([undefined, text.length]);
-    await expect.poll(() => own.publish(key + next, text)).toBeGreaterThan(0);
-    await expect.poll(() => heard).toContain(next);
-    hearing.close();
-  });
+  ])(
+    'are also read under the key prefix format of Celery $release, which is subscribed to once such a result is found',
+    async ({ key }) => {
+      const own = client();
+      const store = new RedisResultStore({ client: own, openSubscriber: client, prefix: 'ns:' });
+      const heard: string[] = [];
+      const first = Promise.withResolvers<undefined>();
+      const hearing = store.subscribe({ onResult: (id) => heard.push(id), missed: () => first.resolve(undefined) });
+      await first.promise;
+      const [id, next, text] = [newId(), newId(), '{"status": "SUCCESS", "result": 1}'];
+      await store.store([{ id, text: '{"status": "STARTED", "result": 1}' }]);
+      await own.set(key + id, text);
+      expect(await store.read([newId(), id])).toEqual([undefined, text]);
+      expect((await store.preview([newId(), id])).map((glance) => glance?.bytes)).toEqual([undefined, text.length]);
+      await expect.poll(() => own.publish(key + next, text)).toBeGreaterThan(0);
+      await expect.poll(() => heard).toContain(next);
+      hearing.close();
+    },
+  );
 
   test('cause no error if the account may not read the keys of older Celery releases', async () => {
     await client().call(
@@ -99,14 +102,14 @@ describe("results under Celery's Redis keys", () => {
   test.each([
     { how: 'pickled', bytes: Buffer.from('\x86\xa6status\xa7SUCCESS\xa6result\x03', 'latin1') },
     { how: 'in YAML', bytes: Buffer.from('children: []\nresult: 3\nstatus: SUCCESS\ntask_id: t\n') },
-  ])('are final if they are a SUCCESS $how', async ({ how, bytes }) => {
+  ])('are not overwritten if they are a SUCCESS that is not JSON: $how', async ({ how, bytes }) => {
     const own = client();
     await own.set(`celery-task-meta-${how}`, bytes);
     const store = new RedisResultStore({ client: own, openSubscriber: client, prefix: '' });
     expect(await store.store([{ id: how, text: '{"status": "FAILURE"}' }])).toEqual([false]);
   });
 
-  test('are received again after a broken subscription, which is reported', async () => {
+  test('reach subscribers again after a broken subscription, and the interruption is reported', async () => {
     const own = client();
     const store = new RedisResultStore({ client: own, openSubscriber: client, prefix: '' });
     const heard: string[] = [];
@@ -135,7 +138,7 @@ describe("results under Celery's Redis keys", () => {
 });
 
 test.each(['SUCCESS', 'FAILURE', 'REVOKED', 'STARTED', 'PROGRESS'])(
-  'a compressed %s is previewed, kept and deleted like a plain one',
+  'a compressed %s result is inspected, overwritten and deleted by the same rules as an uncompressed one',
   async (status) => {
     const own = client();
     const store = new RedisResultStore({ client: own, openSubscriber: client, prefix: '' });

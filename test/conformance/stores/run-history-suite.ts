@@ -59,7 +59,7 @@ export function runHistorySuite(
     expect(await uidsIn(open('other'))).toEqual([]);
   });
 
-  test('finds the runs of one template behind pages of other runs', async () => {
+  test('finds the runs of one workflow template behind pages of other runs', async () => {
     for (const [at, template] of ['score', 'train', 'train', 'score', 'train'].entries())
       await add('lab', { uid: `${at}`, endedAtMs: 40 * day + at, template });
     const first = await open('lab').pageAfter(undefined, 1, { source: 'score' });

@@ -22,7 +22,7 @@ const place = (namespaceUid: string): HistoryLocation => ({ client: redis.client
 const addToRedis = (namespaceUid: string, run: Ended, maxRuns = 2_000) =>
   addToPlace(place(namespaceUid), run, { maxRuns });
 
-describe('the run history in Redis', () => {
+describe('the history of past workflow runs in Redis', () => {
   runHistorySuite(addToRedis, (uid) => redisHistoryStore(place(uid)));
 
   test('keeps the latest runs within the configured count and age', async () => {
@@ -60,17 +60,20 @@ describe('the run history in Redis', () => {
     expect(together).toEqual(await kept('singly'));
   });
 
-  test.each([false, true])("stores the images in a run's cost unless values are omitted: %s", async (omitsValues) => {
-    const images = [{ pool: 'gpu', image: 'train:2', release: 'r', steps: [0] }];
-    const store = {
-      runs: (ids: readonly string[]) =>
-        Promise.resolve(new Map(ids.map((id) => [id, { ...withCharges(undefined, new Map()), images }]))),
-    };
-    const summary: PastSummary = { ...partsOf({ uid: 'a', endedAtMs: day }).summary, run: 'run', omitsValues };
-    const [run] = await pastRunsWithCosts(store as unknown as CostStore, [{ summary }]);
-    expect(run?.summary).toMatchObject({ cost: {} });
-    expect(run?.summary.images).toEqual(omitsValues ? undefined : images);
-  });
+  test.each([false, true])(
+    'records the container images that a run used, unless the run is set to omit its values (omitted: %s)',
+    async (omitsValues) => {
+      const images = [{ pool: 'gpu', image: 'train:2', release: 'r', steps: [0] }];
+      const store = {
+        runs: (ids: readonly string[]) =>
+          Promise.resolve(new Map(ids.map((id) => [id, { ...withCharges(undefined, new Map()), images }]))),
+      };
+      const summary: PastSummary = { ...partsOf({ uid: 'a', endedAtMs: day }).summary, run: 'run', omitsValues };
+      const [run] = await pastRunsWithCosts(store as unknown as CostStore, [{ summary }]);
+      expect(run?.summary).toMatchObject({ cost: {} });
+      expect(run?.summary.images).toEqual(omitsValues ? undefined : images);
+    },
+  );
 
   test('keeps the record of a run that ended, when its deletion is recorded afterwards', async () => {
     await addToRedis('kept', { uid: 'a', endedAtMs: 40 * day });
@@ -83,13 +86,13 @@ describe('the run history in Redis', () => {
   });
 });
 
-describe('runs that wait in Redis for PostgreSQL', () => {
+describe('past workflow runs that wait in Redis to be archived in PostgreSQL', () => {
   const endedAtMs = 1_798_000_000_001;
   const runsOf = (count: number, from = 0) =>
     Array.from({ length: count }, (_, at) => ({ uid: `run-${from + at}`, endedAtMs: endedAtMs + from + at }));
   const up = { maxRuns: 3, maxAgeMs: 30 * day, archive: 'Up' } as const;
 
-  test('stay beyond maxRuns until they are copied', async () => {
+  test('are kept beyond `maxRuns` until they are archived', async () => {
     const burst = place('burst');
     expect(await addToPlace(burst, runsOf(250), up)).toBe(0);
     const { names, lost } = await readCopyBacklog(burst);
@@ -107,7 +110,7 @@ describe('runs that wait in Redis for PostgreSQL', () => {
     expect([backlog.names.length, backlog.lost, lost]).toEqual([maxExtraUncopiedRuns + 3, 497, 497]);
   });
 
-  test('do not grow in number while PostgreSQL is down, however often a run ends', async () => {
+  test('stay within their limit while PostgreSQL is down, even if the same run ends several times', async () => {
     for (const [at, uid] of ['a', 'a', 'b', 'c', 'd', 'd'].entries())
       await addToPlace(place('away'), { uid, endedAtMs: endedAtMs + at }, { maxRuns: 2, archive: 'Down' });
     const { names, lost } = await readCopyBacklog(place('away'));
@@ -125,14 +128,14 @@ describe('runs that wait in Redis for PostgreSQL', () => {
     expect(await trimPastRuns(place('aged'), up, endedAtMs + 31 * day)).toBe(2);
   });
 
-  test('are dropped without being counted once the archive is switched off', async () => {
+  test('are dropped without being counted as lost once the archive is switched off', async () => {
     await addToPlace(place('off'), runsOf(8), up);
     expect(await addToPlace(place('off'), runsOf(1, 8), { maxRuns: 3 })).toBe(0);
     expect(await uidsIn(redisHistoryStore(place('off')))).toHaveLength(3);
   });
 });
 
-describe('the count of runs that were lost before they reached PostgreSQL', () => {
+describe('the count of past workflow runs that were lost before they were archived in PostgreSQL', () => {
   /** Three runs wait for a PostgreSQL that is down. `pass` copies through a connection of the given name. */
   async function backlogIn(namespaceUid: string) {
     const [nowMs, done] = [() => 41 * day, () => Promise.resolve()];
@@ -160,7 +163,7 @@ describe('the count of runs that were lost before they reached PostgreSQL', () =
     return { add, pass, state };
   }
 
-  test('includes the waiting runs of a Redis that restarts without its data', async () => {
+  test('includes the runs that were waiting in a Redis that restarts without its data', async () => {
     const { add, pass } = await backlogIn('restarted');
     expect(await pass('first', 'main')).toBe(0);
     await pass('first');
@@ -169,7 +172,7 @@ describe('the count of runs that were lost before they reached PostgreSQL', () =
     expect([await pass('second', 'main'), await pass('second', 'main')]).toEqual([2, 2]);
   });
 
-  test('includes a displaced run once, and no run that was copied through another connection', async () => {
+  test('includes a run that was dropped for lack of room once, and no run that was archived through another connection', async () => {
     const { add, pass, state } = await backlogIn('shared');
     await pass('first', 'main', 'other');
     await add('d');

@@ -40,7 +40,7 @@ async function bytesOf(namespace: string): Promise<number> {
   return (await redis.client().hvals(`arp:logs:${namespace}:texts`)).join('').length;
 }
 
-test("a flood of logs from one task stays within the bound, and evicts only that task's oldest logs", async () => {
+test("a flood of logs from one task stays within the size limit for stored logs, and evicts only that task's oldest logs", async () => {
   const logs = new TaskLogStore(redis.client(), '', 'flood');
   await logs.write([logOf('rare', { task: 'bill' })]);
   await flood(logs, 1_200);
@@ -51,7 +51,7 @@ test("a flood of logs from one task stays within the bound, and evicts only that
   expect(await idsIn(new TaskLogStore(redis.client(), '', 'other'), undefined, 9)).toEqual([]);
 });
 
-test('task logs use a twentieth of a small Redis, and none of a Redis that is nearly full', async () => {
+test('stored task logs use at most a twentieth of a small Redis, and no logs are stored in a Redis that is nearly full', async () => {
   const client = redis.client();
   onTestFinished(async () => {
     await client.config('SET', 'maxmemory', 0);
@@ -66,7 +66,7 @@ test('task logs use a twentieth of a small Redis, and none of a Redis that is ne
   expect(await idsIn(logs, rangesOfStep('late'), 9)).toEqual([]);
 });
 
-test('the bound on task logs holds where scripts may not call INFO', async () => {
+test('the size limit for stored task logs holds on a Redis whose Lua scripts may not call INFO', async () => {
   const client = redis.client();
   onTestFinished(async () => {
     await client.config('SET', 'maxmemory', 0);
@@ -84,7 +84,7 @@ test('the bound on task logs holds where scripts may not call INFO', async () =>
   expect(await bytesOf('told')).toBeGreaterThan(2.5 * mebibyte);
 });
 
-test('a transient error of INFO fails the write and deletes no log, while a server without INFO gets the small bound', async () => {
+test("a transient error of Redis's INFO fails a write of task logs and deletes none, while a Redis without INFO gets a small size limit for logs", async () => {
   const client = redis.client();
   await flood(new TaskLogStore(client, '', 'busy'), 150);
   const failingWith = (reply: string): TaskLogStore => {
@@ -97,7 +97,7 @@ test('a transient error of INFO fails the write and deletes no log, while a serv
   expect(await bytesOf('busy')).toBeLessThan(2 * mebibyte);
 });
 
-test('the logs of a step include all its attempts and rounds, and those of a run all its steps', async () => {
+test('the stored logs of a step include all its retries, and the stored logs of a run include all its steps', async () => {
   const logs = new TaskLogStore(redis.client(), '', 'steps');
   const base = { run48: '0123456789ab', round: 0, step: 1, member: 3, attempt: 0, kind: 'Message' } as const;
   const ids = [{}, { attempt: 1 }, { round: 1 }, { member: 4 }, { step: 2 }, { run48: '0123456789ac' }].map((more) =>
@@ -109,7 +109,7 @@ test('the logs of a step include all its attempts and rounds, and those of a run
   for (const id of ['a', 'a b', 'a\nc']) expect(await idsIn(logs, rangesOfStep(id), 9)).toEqual([id]);
 });
 
-test('old logs are deleted, and a log store that has lost a key starts again empty', async () => {
+test('old task logs are deleted, and the log store starts again empty if one of its Redis keys is lost', async () => {
   const client = redis.client();
   const logs = new TaskLogStore(client, '', 'old');
   await logs.write([logOf('old')]);

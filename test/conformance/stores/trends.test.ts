@@ -29,7 +29,7 @@ async function read(store: TrendStore, uid: string, after = 500): Promise<Record
   return Object.fromEntries([...samples].map(([minute, sample]) => [minute - start, sample]));
 }
 
-describe('the stored trends', () => {
+describe('the per-minute metrics that Redis stores for trend charts', () => {
   test('have a point for each observed minute, even if nothing changed, and none for other minutes', async () => {
     const store = new TrendStore(newPlace());
     for (const after of [-2, -1, 0, 1, 5, 6]) await add(store, after, { mail: [after > 0 ? 0 : 3, undefined, 0.5] });
@@ -44,7 +44,7 @@ describe('the stored trends', () => {
     expect(await read(store, 'mail')).toEqual({ 1: [1], 3: [1], 5: [1] });
   });
 
-  test('go on after Redis has lost them', async () => {
+  test('continue to be recorded after Redis has lost its data', async () => {
     const place = newPlace();
     const store = new TrendStore(place);
     await add(store, 0, { mail: [7] });
@@ -72,7 +72,7 @@ describe('the stored trends', () => {
     expect(await place.results.ttl(key)).toBeLessThanOrEqual(60 * (retainedMinutes + pageMinutes));
   });
 
-  test('write nothing for a thousand idle queues after the first minute of a page', async () => {
+  test('store only one point per page of data for each of a thousand idle queues', async () => {
     const place = newPlace();
     const store = new TrendStore(place);
     const idle = Object.fromEntries(Array.from({ length: 1_000 }, () => [randomUUID(), [0, 0, 0, 0, 0]]));
@@ -84,7 +84,7 @@ describe('the stored trends', () => {
   });
 });
 
-test("the operator stores each minute's peak as a trend point, and nothing while the connection is down", async () => {
+test("the operator stores each minute's peak value for the trend charts, and nothing while the connection is down", async () => {
   const [place, clock] = [newPlace(), new ManualClock()];
   const metadataOf = (name: string) => ({ name, uid: name, namespace: 'shop', creationTimestamp: '' });
   const idle = { waiting: 0, held: 0, inFlight: 0, rateIn: '0/m', rateOut: '0/m' };

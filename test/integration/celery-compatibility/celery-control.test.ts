@@ -35,7 +35,7 @@ print(json.dumps(answers))`,
   return JSON.parse(said) as readonly unknown[];
 }
 
-test("celery control changes a worker's task limits and queues, and is refused for what the WorkerPool controls", async () => {
+test("`celery control` changes a TypeScript worker's task limits and queues, but is refused for settings that the WorkerPool controls", async () => {
   const answers = await control(
     'rate_limit add 5/m',
     'rate_limit add often',
@@ -60,7 +60,7 @@ test("celery control changes a worker's task limits and queues, and is refused f
   expect(limited.result).toMatchObject({ exc_type: 'TimeLimitExceeded', exc_message: [1] });
 });
 
-test('the shutdown command lets running tasks finish', async () => {
+test("`celery control shutdown` lets a TypeScript worker's running tasks finish", async () => {
   const gate = newGate();
   const id = await harness.send('held', [gate.path]);
   await harness.meta(id, /PROGRESS/);

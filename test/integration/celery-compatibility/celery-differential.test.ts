@@ -55,12 +55,12 @@ afterAll(async () => {
   await redis.stop();
 });
 
-describe(`${count} random canvases (seed ${seed}), natively and as Workflows over the same Celery 5.7 worker`, () => {
+describe(`${count} random canvases (seed ${seed}), run both by Celery alone and as Workflows on the same Celery 5.7 worker`, () => {
   test('the Workflows have the results, states and calls that the user guide promises', () => {
     expect(formatDifferences(random, ({ workflow }) => workflow)).toEqual([]);
   });
 
-  test('the native runs match the Workflows, unless a known Celery defect explains the difference', () => {
+  test('Celery alone behaves like the Workflows, unless a known Celery defect explains the difference', () => {
     const differing = random.filter(({ native }) => native.size > 0);
     const rows = nativeDefects.map((defect) => {
       const shownBy = differing.filter(
@@ -73,14 +73,14 @@ describe(`${count} random canvases (seed ${seed}), natively and as Workflows ove
     expect(formatDifferences(random, unexplainedDifferences)).toEqual([]);
   });
 
-  test('over a third of the canvases have no known Celery defect, and their native runs match the Workflows', () => {
+  test('over a third of the canvases hit no known Celery defect, and behave the same in Celery alone and as Workflows', () => {
     const plain = random.filter(({ canvas }) => defectsIn(canvas).length === 0);
     expect(plain.length).toBeGreaterThan(count / 3);
     expect(formatDifferences(plain, ({ native }) => native)).toEqual([]);
   });
 });
 
-test('the page for Celery users lists every canvas that shows a Celery defect, and how many canvases differ', async () => {
+test('the documentation of differences from Celery lists an example of every known Celery defect, and how many random canvases behave differently', async () => {
   const page = await readFile(join(REPOSITORY, 'docs/celery/celery-differences.md'), 'utf8');
   expect(nativeDefects.map(({ example }) => example).filter((each) => !page.includes(`\`${each}\``))).toEqual([]);
   const written = Number(/of 500 random canvases (\d+) end/.exec(page)?.[1]);
@@ -89,7 +89,7 @@ test('the page for Celery users lists every canvas that shows a Celery defect, a
   if (seed === 1 && count === 500) expect(Math.abs(written - differing)).toBeLessThanOrEqual(25);
 });
 
-describe('a known defect shows in native Celery 5.7, but not in a Workflow', () => {
+describe('a known canvas defect appears when Celery 5.7 runs the canvas alone, but not in a Workflow', () => {
   test.each(nativeDefects.map((defect, i) => ({ ...defect, i })))(
     '$name: $example',
     ({ i, name, differences: own }) => {

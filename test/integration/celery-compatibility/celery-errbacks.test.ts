@@ -141,8 +141,8 @@ const redis = redisFixture();
 describe.each(celeryReleases)('an errback inside an unmodified Celery %s worker', (release) => {
   const workflows = celeryWorkerFixture(redis, release, app);
 
-  describe.concurrent('gets a real request with the id, task, args and kwargs of', () => {
-    test.each(rows)('$why', async (row) => {
+  describe.concurrent('gets a real request object with the id, name, args and kwargs of the failed task', () => {
+    test.each(rows)('for $why', async (row) => {
       const run = `errback-${rows.indexOf(row)}`;
       const running = await workflows().start(withRunName(row.spec, run));
       await change(workflows(), running, row, run);

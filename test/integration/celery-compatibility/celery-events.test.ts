@@ -89,7 +89,7 @@ describe("a consumer of Celery's events", () => {
   });
 });
 
-test('a task that blocks the main thread does not stop the heartbeat', async () => {
+test("a TypeScript task that blocks the main thread does not stop its worker's heartbeat events", async () => {
   const gate = newGate();
   const reader = new Redis(harness.redis.url);
   let heard = 0;

@@ -53,7 +53,7 @@ beforeAll(async () => {
 afterAll(() => Promise.all(workers.map((worker) => worker.stop())));
 
 describe('the example Celery app', () => {
-  test('runs its native canvases on the workers of its pools', async () => {
+  test('runs its canvases with Celery alone, without the operator, on the workers of its pools', async () => {
     const said = await runPython({ ...app, connection: redis.connection() }, 'import canvases');
     expect(said.split('\n')).toEqual([
       'chain: 640',
@@ -72,7 +72,7 @@ describe('the example Celery app', () => {
     await expect.poll(log).toMatch(/Task [\w-]+ failed: ZeroDivisionError/);
   });
 
-  test('has Workflows that end like its native canvases', async () => {
+  test('has Workflows that end with the same outcomes as its canvases run by Celery alone', async () => {
     const workflows = await CeleryWorkflows.open(redis.connection(), 'celery');
     try {
       const specs = manifests<Manifest & { readonly spec: object }>('workflow.yaml', 'Workflow');

@@ -14,7 +14,7 @@ test.each([
   ['5.4.0', 0],
   ['5.7.0', 1],
 ] as const)(
-  'an ignored result fails a run only if it is read and cannot be encoded: Celery %s',
+  'an unserializable result of an `ignore_result` task fails a Workflow only if a later step needs that result: Celery %s',
   async (release, db) => {
     const connection = forRelease(release, redis.connection(db));
     const worker = await startCeleryWorker({ app, release, connection, env, queues: ['celery'], pool: 'solo' });

@@ -59,7 +59,7 @@ const commands = [
   'stats',
 ] as const;
 
-describe.each(['5.7.0', '5.2.7'] as const)('celery inspect of %s', (release) => {
+describe.each(['5.7.0', '5.2.7'] as const)('`celery inspect` from Celery %s', (release) => {
   let celery: CeleryWorker;
   let answers: Answers;
   let theirName = '';
@@ -103,13 +103,13 @@ print([len(tasks) for each in (i.active(), i.scheduled()) for tasks in each.valu
     },
   );
 
-  test('query_task finds a running task in both a Celery and a TypeScript worker', () => {
+  test('`query_task` finds a running task in both a Celery and a TypeScript worker', () => {
     const [own, theirs] = ['ours@p-0', theirName].map((name) => answers[`query_task running-${release}`]?.[name]);
     expect(own).toMatchObject({ [`running-${release}`]: ['active', { name: 'held' }] });
     expect(formOf(own)).toMatchObject(formOf(theirs) as object);
   });
 
-  test('returns the settings, and the requested attributes of tasks', () => {
+  test('a worker returns its settings, and the requested attributes of its tasks', () => {
     expect(ours('conf')).toMatchObject({
       broker_url: withAccount(harness.connection.broker, ':********'),
       worker_concurrency: 2,

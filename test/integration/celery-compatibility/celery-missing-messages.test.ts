@@ -100,7 +100,7 @@ async function called(own: CeleryWorkflows, at: string): Promise<void> {
 }
 
 describe.concurrent.each(releases)(
-  'a task of Celery %s whose message is in no queue',
+  "a Workflow's task on Celery %s whose message is in no queue",
   { timeout: 400_000 },
   (release) => {
     test(
@@ -141,7 +141,7 @@ describe.concurrent.each(releases)(
     );
 
     test(
-      'runs again when its worker was killed (4.7)',
+      'runs again when its worker was killed',
       inLab(release, async (lab) => {
         const dying = await lab.worker();
         const own = await lab.listeningWorkflows();
@@ -225,27 +225,33 @@ const leavesNothing: readonly [why: string, task: object, releases: readonly Cel
   ['its result is ignored', task('result_ignored', 't0'), ['5.2.7']],
 ];
 
-describe.concurrent.each(celeryReleases)('a task on Celery %s has no result (4.7)', { timeout: 400_000 }, (release) => {
-  const rows = leavesNothing.filter(([, , releases]) => releases.includes(release));
+describe.concurrent.each(celeryReleases)(
+  "a Workflow's task on Celery %s that ends without a result",
+  { timeout: 400_000 },
+  (release) => {
+    const rows = leavesNothing.filter(([, , releases]) => releases.includes(release));
 
-  test(
-    `because ${rows.map(([why]) => why).join(', or ')}: later steps are skipped, and the errback is called`,
-    inLab(release, async (lab) => {
-      await lab.worker({ settings: ['task.track_started=true'] });
-      const own = await lab.listeningWorkflows();
-      const ats = rows.map(() => lab.run());
-      const ended = await Promise.all(
-        rows.map(([, first], index) =>
-          own.run(withRunName({ chain: [first, task('succeed', 't1')], linkError: [task('told', 't2')] }, ats[index]!)),
-        ),
-      );
-      const ends = ended.map(({ state, result }) => [state, (JSON.parse(result) as { exc_type: string }).exc_type]);
-      expect(ends).toEqual(rows.map(() => ['Failed', 'NoResult']));
-      for (const at of ats) {
-        const called = (await own.callsOf<Call>(at)).map((call) => call.at);
-        expect(called).not.toContain('t1');
-        expect(called.at(-1)).toBe('t2');
-      }
-    }),
-  );
-});
+    test(
+      `skips the later steps and calls the errback, whether ${rows.map(([why]) => why).join(', or ')}`,
+      inLab(release, async (lab) => {
+        await lab.worker({ settings: ['task.track_started=true'] });
+        const own = await lab.listeningWorkflows();
+        const ats = rows.map(() => lab.run());
+        const ended = await Promise.all(
+          rows.map(([, first], index) =>
+            own.run(
+              withRunName({ chain: [first, task('succeed', 't1')], linkError: [task('told', 't2')] }, ats[index]!),
+            ),
+          ),
+        );
+        const ends = ended.map(({ state, result }) => [state, (JSON.parse(result) as { exc_type: string }).exc_type]);
+        expect(ends).toEqual(rows.map(() => ['Failed', 'NoResult']));
+        for (const at of ats) {
+          const called = (await own.callsOf<Call>(at)).map((call) => call.at);
+          expect(called).not.toContain('t1');
+          expect(called.at(-1)).toBe('t2');
+        }
+      }),
+    );
+  },
+);

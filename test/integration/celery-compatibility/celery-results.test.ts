@@ -40,7 +40,7 @@ const rows: readonly Row[] = [
 
 describe('a result that a Celery worker stores', () => {
   test.concurrent.each(rows)(
-    '$how ($release) is read, or fails with a clear error: $says',
+    'is either read or fails its Workflow with a clear error: $how, Celery $release (error: $says)',
     async ({ release, settings = [], compression, ...row }) => {
       const connection = {
         ...redis.connection(rows.findIndex(({ how }) => how === row.how)),

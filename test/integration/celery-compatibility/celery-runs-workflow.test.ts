@@ -44,7 +44,7 @@ afterAll(async () => {
   await Promise.all([cluster.stop(), redis.stop()]);
 });
 
-describe.each(releases)('an unmodified Celery %s worker', (release) => {
+describe.each(releases)('an unmodified Celery %s worker that runs the tasks of a Workflow', (release) => {
   let worker: CeleryWorker;
   let namespace: TestNamespace;
   let notes: Redis;
@@ -155,13 +155,13 @@ describe.each(releases)('an unmodified Celery %s worker', (release) => {
         ['int', String(2n ** 120n)],
       ],
     },
-  ])('$why', async ({ name, spec, result }) => {
+  ])('produces the expected result: $why', async ({ name, spec, result }) => {
     const status = await namespace.run(name, spec);
     expect(status).toMatchObject({ state: 'Succeeded', result });
     expect(status.progress).toBe(`${String(status.total)}/${String(status.total)}`);
   });
 
-  test('calls link with the result and the arguments as written', async () => {
+  test("calls a `link` callback with the task's result and the callback's own arguments", async () => {
     const link = [{ task: 'on_success', args: [`user-${release}`] }];
     expect(await namespace.run('link', { task: 'add', args: [20, 22], link })).toMatchObject({ state: 'Succeeded' });
     expect(await noted(`user-${release}`)).toBe(42);
@@ -195,7 +195,7 @@ describe.each(releases)('an unmodified Celery %s worker', (release) => {
     expect(await notes.llen(`test:failed:${failure.taskId!}`)).toBe(0);
   });
 
-  test('calls the errback of a task that ran out of retries, was lost, was mapped or still waited, each with its own request', async () => {
+  test('calls each errback with the request of its own task, whether that task ran out of retries, lost its worker, was a map item or never started', async () => {
     const linkError = [{ task: 'on_fail' }];
     await namespace.create('Workflow', 'errbacks', {
       group: [

@@ -42,7 +42,7 @@ describe.each(places)('a Workflow on %s with Celery %s', (place, release) => {
     );
   }
 
-  describe.concurrent('has these semantics:', () => {
+  describe.concurrent('follows the documented canvas semantics:', () => {
     test.each([...rows, ...failureRows(release)])(
       '$row',
       async ({ spec, result, failure, calls, states = {}, attempt }) => {
@@ -58,7 +58,7 @@ describe.each(places)('a Workflow on %s with Celery %s', (place, release) => {
       },
     );
 
-    test('a step or callback has the previous task as its parent, and the run as its root (4.2, 4.5)', async () => {
+    test("a step or callback has the previous task as its `parent_id`, and the Workflow's run as its `root_id`", async () => {
       const run = nextRun();
       const spec = { chain: [task('lineage', 't0'), { ...task('lineage', 't1'), link: [task('lineage', 't2')] }] };
       const { resultId } = await workflows().run(withRunName(spec, run));
@@ -67,7 +67,7 @@ describe.each(places)('a Workflow on %s with Celery %s', (place, release) => {
       expect(new Set([t0!.root, t1!.root, t2!.root])).toEqual(new Set([resultId]));
     });
 
-    test('each member of a group has the run as its root, whereas Celery makes each member its own root (4.3)', async () => {
+    test("each member of a group has the Workflow's run as its `root_id`, whereas Celery alone makes each member its own root", async () => {
       const run = nextRun();
       const { resultId } = await workflows().run(
         withRunName({ group: [task('lineage', 't0'), task('lineage', 't1')] }, run),
@@ -78,7 +78,7 @@ describe.each(places)('a Workflow on %s with Celery %s', (place, release) => {
       ]);
     });
 
-    test('a callback has its own priority, not that of its task (4.5)', async () => {
+    test('a callback has its own priority, not that of its task', async () => {
       const run = nextRun();
       const link = [task('lineage', 't1'), { ...task('lineage', 't2'), priority: 7 }];
       await workflows().run(withRunName({ ...task('lineage', 't0'), priority: 2, link }, run));
@@ -92,7 +92,7 @@ describe.each(places)('a Workflow on %s with Celery %s', (place, release) => {
     ];
     // The engine keeps these timers, whoever runs the tasks.
     test.each(local === undefined ? timers : [])(
-      "a %s on a chord's header delays the header, but not the body (4.4)",
+      "a %s on a chord's header delays the header, but is not applied again to the body",
       async (field, due) => {
         const run = nextRun();
         const began = Date.now() / 1000;
@@ -107,7 +107,7 @@ describe.each(places)('a Workflow on %s with Celery %s', (place, release) => {
     );
 
     test.each(['told_by_id', 'told_bound'])(
-      'an errback with one argument, %s, gets the id of the failed task (4.6)',
+      'an errback with one argument (%s) gets the id of the failed task',
       async (name) => {
         const run = nextRun();
         const { summary } = await workflows().run(
@@ -118,7 +118,7 @@ describe.each(places)('a Workflow on %s with Celery %s', (place, release) => {
       },
     );
 
-    test('a task that is revoked while it runs is cancelled, later steps are skipped, and errbacks are called (4.7)', async () => {
+    test('a task that is revoked while it runs is cancelled, later steps are skipped, and errbacks are called', async () => {
       const run = nextRun();
       const spec = {
         chain: [task('sleeps', 't0', { seconds: 60 }), parseCanvas('t1')],
@@ -135,7 +135,7 @@ describe.each(places)('a Workflow on %s with Celery %s', (place, release) => {
       expect((await callsSoon(run, 2)).map(shownCall)).toEqual(['t0[]', 't2[]←t0']);
     });
 
-    test('an expired task is never called, later steps are skipped, and errbacks are called (4.7)', async () => {
+    test('an expired task is never called, later steps are skipped, and errbacks are called', async () => {
       const run = nextRun();
       const late = { ...task('succeed', 't0'), queue: 'nobody', expires: '300ms' };
       const spec = { chain: [late, parseCanvas('t1')], linkError: [task('told', 't2')] };
@@ -144,7 +144,7 @@ describe.each(places)('a Workflow on %s with Celery %s', (place, release) => {
       expect((await callsSoon(run, 1)).map(shownCall)).toEqual(['t2[]←t0']);
     });
 
-    test('a task that Celery itself retries keeps its id, and counts as one attempt (4.8)', async () => {
+    test('a task that Celery itself retries keeps its id, and counts as one attempt', async () => {
       const run = nextRun();
       const { summary, resultId } = await workflows().run(withRunName(task('retries', 't0', { failures: 2 }), run));
       expect((await callsOf(run)).map(({ id }) => id)).toEqual([resultId, resultId, resultId]);
