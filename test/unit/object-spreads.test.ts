@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { ROOT } from '../../scripts/command.ts';
 
-test('the source code spreads no object literal', () => {
+test('the source code never applies the spread operator directly to an object literal', () => {
   const folders = '{core,io,operator,data-api,worker-image,cli,sdk,dashboard,scripts,tools,test}';
   const paths = globSync(`${folders}/**/*.{ts,tsx}`, { cwd: ROOT, exclude: ['**/node_modules'] });
   expect(paths.length).toBeGreaterThan(1_000);

@@ -35,38 +35,44 @@ test.each([
   ['results', 'sentinel'],
   ['management', 'http'],
   ['values', 's3'],
-])('the credentials of a generated %s URL (%s) reach no error and no other field', (key, scheme) => {
-  const others = {
-    broker: 'amqp://server',
-    results: 'redis://server',
-    ...(scheme === 'sentinel' ? { masterName: 'main' } : {}),
-    ...(scheme === 's3' ? { valuesAccessKey: 'a', valuesSecretKey: 'b' } : {}),
-  };
-  const property = fc.property(credential, credential, ending, joint, (user, password, end, between) => {
-    const url = `${scheme}://${user}:${password}@server${end}`;
-    const data = { ...others, [key]: between === undefined ? url : url + between + url };
-    const parsed = [parseConnection(data), parseConnection(data, { allowedHosts: ['server'] })].map((each) =>
-      each.ok && each.value.operatorAmqp?.isAmbiguous ? failuresOf(each.value.operatorAmqp) : each,
-    );
-    const shown = JSON.stringify(parsed, (name, value: unknown) => (isNeverShown(name, value) ? '' : value));
-    expect(shown).not.toMatch(secrets);
-  });
-  fc.assert(property, { numRuns: 1_500 });
-});
+])(
+  'the credentials in a randomly generated `%s` URL (%s) never appear in an error or in another field of the parsed connection',
+  (key, scheme) => {
+    const others = {
+      broker: 'amqp://server',
+      results: 'redis://server',
+      ...(scheme === 'sentinel' ? { masterName: 'main' } : {}),
+      ...(scheme === 's3' ? { valuesAccessKey: 'a', valuesSecretKey: 'b' } : {}),
+    };
+    const property = fc.property(credential, credential, ending, joint, (user, password, end, between) => {
+      const url = `${scheme}://${user}:${password}@server${end}`;
+      const data = { ...others, [key]: between === undefined ? url : url + between + url };
+      const parsed = [parseConnection(data), parseConnection(data, { allowedHosts: ['server'] })].map((each) =>
+        each.ok && each.value.operatorAmqp?.isAmbiguous ? failuresOf(each.value.operatorAmqp) : each,
+      );
+      const shown = JSON.stringify(parsed, (name, value: unknown) => (isNeverShown(name, value) ? '' : value));
+      expect(shown).not.toMatch(secrets);
+    });
+    fc.assert(property, { numRuns: 1_500 });
+  },
+);
 
-test.each(['/shop', '//'])('failover URLs that end in %s are refused', (path) => {
-  const url = `amqp://shop:example@rabbit:5672${path}`;
-  expect(parseConnection({ broker: `${url};${url}`, results: 'redis://redis' })).toMatchObject({
-    error: { message: 'key broker lists several servers; use a single address for all of them, such as a Service' },
-  });
-});
+test.each(['/shop', '//'])(
+  'a list of several broker URLs for failover is rejected, also when the URLs end in %s',
+  (path) => {
+    const url = `amqp://shop:example@rabbit:5672${path}`;
+    expect(parseConnection({ broker: `${url};${url}`, results: 'redis://redis' })).toMatchObject({
+      error: { message: 'key broker lists several servers; use a single address for all of them, such as a Service' },
+    });
+  },
+);
 
 test.each([
   "ERR unknown command 'auth', with args beginning with: 'zq' ",
   'ERR unknown command `HELLO`, with args beginning with: `3`, `AUTH`, `zq`, `777`, ',
   "NOPERM User zq has no permissions to run the 'info' command",
   "access to queue 'a' in vhost '/' refused for user 'zq'",
-])('credentials are removed from the reply %s', (reply) => {
+])('error messages omit the credentials that Redis or RabbitMQ repeats in its reply: %s', (reply) => {
   const [address, error] = [{ tls: false, host: 'server', port: 1, db: 0, vhost: '/' }, new Error(reply)];
   for (const { message } of [
     describeRedisFailure(address, error),
@@ -77,7 +83,7 @@ test.each([
 });
 
 test.each(['user:secret@zq:777', 'zq:777'])(
-  'a virtual host with an @ is accepted after %s, which no error names',
+  'a RabbitMQ URL with an @ in its virtual host is accepted, and errors hide the part that may be a password: %s',
   (server) => {
     const data = { broker: `amqp://${server}/team@prod`, results: 'redis://server' };
     const amqp = { tls: false, host: 'zq', port: 777, vhost: 'team@prod', isAmbiguous: true } as const;
@@ -88,7 +94,7 @@ test.each(['user:secret@zq:777', 'zq:777'])(
   },
 );
 
-test('the error of a connection attempt leaves out the host of an ambiguous URL', async () => {
+test('the error of a failed RabbitMQ connection omits the host if an @ in the URL means that the host may be part of a password', async () => {
   const server = createServer().listen(0, '127.0.0.1');
   onTestFinished(() => void server.close());
   await once(server, 'listening');
@@ -97,13 +103,16 @@ test('the error of a connection attempt leaves out the host of an ambiguous URL'
   await expect(dial({ address, name: 'test' }, 'test')).rejects.toThrow(/^EADDRNOTALLOWED$/);
 });
 
-test.each(['a:b@c', 'a,b@c', 'a b@c', 'a;b@c'])('the virtual host %s is accepted, as in 0.5.0', (vhost) => {
-  const data = { broker: `amqp://user:secret@server/${vhost}`, results: 'redis://server' };
-  expect(parseConnection(data)).toMatchObject({ value: { amqp: { vhost, isAmbiguous: true } } });
-});
+test.each(['a:b@c', 'a,b@c', 'a b@c', 'a;b@c'])(
+  'a RabbitMQ URL with the unescaped virtual host %s is still accepted, as in version 0.5.0',
+  (vhost) => {
+    const data = { broker: `amqp://user:secret@server/${vhost}`, results: 'redis://server' };
+    expect(parseConnection(data)).toMatchObject({ value: { amqp: { vhost, isAmbiguous: true } } });
+  },
+);
 
 test.each(['', 'HTTP/1.0 404 Not Found\r\n\r\n'])(
-  'a management URL with an @ in its path is used, and the error for the response %j names no part of it',
+  'a RabbitMQ management URL with an @ in its path is used, but is hidden in the error for a bad response: %j',
   async (response) => {
     const server = createServer((socket) => socket.once('data', () => socket.end(response))).listen(0, '127.0.0.1');
     onTestFinished(() => void server.close());

@@ -16,12 +16,12 @@ const address = {
   sentinels: { master: 'mymaster', hosts, tls: false },
 };
 
-describe('sentinel:// URLs', () => {
+describe('a list of Redis sentinel:// URLs', () => {
   test.each([
     { why: 'as Celery has them', text: url },
     { why: 'with account and database in the first alone', text: 'sentinel://:s3cret@a:26380/2;sentinel://b' },
     { why: 'with blanks and a semicolon at the end', text: ` ${url.replace(';', ' ; ')};\n` },
-  ])('are accepted $why', ({ text }) => {
+  ])('is accepted when written $why', ({ text }) => {
     expect(parseRedisAddress(text, { master: 'mymaster' })).toEqual({ ok: true, value: address });
   });
 
@@ -34,16 +34,16 @@ describe('sentinel:// URLs', () => {
     { text: 'sentinel://;', says: 'names no host; write sentinel://host:26379/0' },
     { text: 'sentinel://a?master_name=x', says: 'has options after ? or #' },
     { text: 'redis+sentinel://a/mymaster/0', says: 'write sentinel://host:26379/0 as in Celery' },
-  ])('are refused: $text', ({ text, says }) => {
+  ])('is rejected with an explanation if it is malformed: $text', ({ text, says }) => {
     const parsed = parseRedisAddress(text, { master: 'mymaster' });
     expect(parsed.ok ? 'taken' : parsed.error).toContain(says);
   });
 });
 
-describe('a connection through Sentinels', () => {
+describe('a connection Secret that uses Redis Sentinel', () => {
   const data = { broker: url, results: url, masterName: 'mymaster' };
 
-  test('may have a separate account for the Sentinels, TLS, and another master for results', () => {
+  test('may set separate credentials for the Sentinels, TLS, and a different master for results', () => {
     const account = { sentinelUsername: 'u', sentinelPassword: 'p' };
     const parsed = parseConnection({ ...data, ...account, sentinelTls: 'all', resultMasterName: 'other\n' });
     const sentinels = { master: 'mymaster', hosts, tls: true, username: 'u', password: 'p' };
@@ -68,13 +68,13 @@ describe('a connection through Sentinels', () => {
       given: { broker: 'sentinel://a;sentinel://c' },
       says: 'key broker names the host c, which this operator is not allowed',
     },
-  ])('is refused with a remedy: $says', ({ given, says }) => {
+  ])('is rejected if a setting is invalid, and the error says what to fix: $says', ({ given, says }) => {
     const parsed = parseConnection({ ...data, ...given }, { allowedHosts: ['a', 'b'] });
     expect(parsed.ok ? 'taken' : parsed.error.message).toContain(says);
     expect(JSON.stringify(parsed)).not.toContain('s3cret');
   });
 
-  test('guards the Sentinels that the allowed hosts do not list by name, and checks the master later', () => {
+  test('marks Sentinels that only a wildcard in `allowedHosts` permits for an address check, and keeps that list to check the master later', () => {
     const allowedHosts = ['a', '*'];
     const parsed = parseConnection(data, { allowedHosts });
     const [a, b] = hosts;

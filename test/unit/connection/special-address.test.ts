@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { isSpecialAddress } from '#core/connection/special-address.ts';
 
-describe('an address', () => {
+describe('the check for IP addresses that the operator must not connect to by default', () => {
   test.each([
     '127.0.0.1',
     '127.255.0.9',
@@ -38,7 +38,7 @@ describe('an address', () => {
     'redis',
     ':::',
     '1:2:3',
-  ])('is special if it is loopback, link-local, unspecified or a metadata service: %s', (address) => {
+  ])('matches loopback, link-local, unspecified and cloud metadata addresses: %s', (address) => {
     expect(isSpecialAddress(address)).toBe(true);
   });
 
@@ -57,7 +57,7 @@ describe('an address', () => {
     '::ffff:10.0.0.1',
     '64:ff9b::10.0.0.1',
     '2002:a00:1::',
-  ])('is not special if it belongs to an ordinary host: %s', (address) => {
+  ])('does not match the address of an ordinary host: %s', (address) => {
     expect(isSpecialAddress(address)).toBe(false);
   });
 });

@@ -14,11 +14,14 @@ test.each([
   { error: reply(aborted, { previousErrors: [reply('NOPERM No permissions to access a key')] }), is: false },
   { error: reply('BUSYKEY Target key name already exists.'), is: false },
   { error: reply("OOM command not allowed when used memory > 'maxmemory'."), is: false },
-])('whether a refusal is temporary is $is for $error.message', ({ error, is }) => {
-  expect(isTemporaryRefusal(error)).toBe(is);
-});
+])(
+  'Redis errors that will pass by themselves are told apart from other errors (temporary: $is): $error.message',
+  ({ error, is }) => {
+    expect(isTemporaryRefusal(error)).toBe(is);
+  },
+);
 
-test('a reported refusal has the reply of Redis and no data of a task', () => {
+test("the report of a command that Redis rejected quotes Redis's error without the command's arguments, which may hold task data", () => {
   const cause = reply("ERR unknown command 'eval', with args beginning with: 'secret'");
   expect(refusalIn(new Error('the broker rejected the command', { cause }))).toBe("ERR unknown command 'eval'");
   expect(refusalIn(new Error('Connection is closed.'))).toBeUndefined();

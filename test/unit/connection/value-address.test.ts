@@ -3,7 +3,7 @@ import { parseValueAddress } from '#core/connection/value-address.ts';
 
 const account = { valuesAccessKey: 'me', valuesSecretKey: 'top-secret\n' };
 
-describe('the value store of a connection', () => {
+describe('the storage for large arguments and results in a connection Secret', () => {
   test.each([
     {
       values: 's3://ml-results',
@@ -17,7 +17,7 @@ describe('the value store of a connection', () => {
       values: 's3://results/team?endpoint=http://minio.data.svc:9000',
       want: { url: 's3://results/team', host: 'minio.data.svc', port: 9000, tls: false, region: 'us-east-1' },
     },
-  ])('is read from $values', ({ values, want }) => {
+  ])('may be an S3 bucket, whose host and prefix are parsed from the URL: $values', ({ values, want }) => {
     const parsed = parseValueAddress({ ...account, values }, undefined);
     expect(parsed).toMatchObject({ ok: true, value: { ...want, accessKey: 'me', secretKey: 'top-secret' } });
   });
@@ -51,28 +51,31 @@ describe('the value store of a connection', () => {
       key: 'valuesAccessKey',
       says: /not used when the values key is a volume/,
     },
-  ])('is refused with the key $key: $says', ({ data, key, says }) => {
-    const parsed = parseValueAddress(data, undefined);
-    expect(parsed).toEqual({ ok: false, error: [key, expect.stringMatching(says)] });
-    expect(JSON.stringify(parsed)).not.toContain('top-secret');
-  });
+  ])(
+    "is rejected if the Secret's key `$key` is invalid, without revealing credentials: $says",
+    ({ data, key, says }) => {
+      const parsed = parseValueAddress(data, undefined);
+      expect(parsed).toEqual({ ok: false, error: [key, expect.stringMatching(says)] });
+      expect(JSON.stringify(parsed)).not.toContain('top-secret');
+    },
+  );
 
   test.each([
     { values: 'volume://ml-values', want: { url: 'volume://ml-values', claim: 'ml-values', folder: '' } },
     { values: 'volume://v/a/b.c/\n', want: { url: 'volume://v/a/b.c', claim: 'v', folder: 'a/b.c' } },
-  ])('may be a volume: $values', ({ values, want }) => {
+  ])('may be a PersistentVolumeClaim: $values', ({ values, want }) => {
     expect(parseValueAddress({ values }, { allowedHosts: [] })).toEqual({ ok: true, value: want });
   });
 
   test.each(['volume://', 'volume:///a', 'volume://Claim', 'volume://v/../w', 'volume://v?a=b', 'volume://v/a b'])(
-    'is refused if it names no PersistentVolumeClaim: %s',
+    'is rejected if its volume:// URL is malformed: %s',
     (values) => {
       const error = ['values', expect.stringMatching(/is not a valid PersistentVolumeClaim URL; write volume:/)];
       expect(parseValueAddress({ values }, undefined)).toEqual({ ok: false, error });
     },
   );
 
-  test('follows the rules on hosts that hold for the operator', () => {
+  test("is accepted only if the operator's `allowedHosts` permits its endpoint", () => {
     const values = 's3://bucket?endpoint=http://minio.data.svc:9000';
     expect(parseValueAddress({ ...account, values }, { allowedHosts: ['redis.prod'] })).toMatchObject({ ok: false });
     expect(parseValueAddress({ ...account, values }, { allowedHosts: ['*'] })).toMatchObject({

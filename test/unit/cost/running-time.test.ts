@@ -121,8 +121,8 @@ class Lab {
   }
 }
 
-describe('running time', () => {
-  test('of GPUs is shared equally by the tasks that run together, and each has one slot', () => {
+describe('in cost accounting, the time that tasks run', () => {
+  test('is split equally among tasks that share GPUs, while each task is charged for one worker slot', () => {
     const lab = new Lab({ pool: 'gpu', slots: 4, gpus: 2, gpusPerTask: 2 });
     lab.hear(30, attempt(runA, 0, 20), attempt(runB, 10, 30)).end(30);
     expect(lab.costOf(runA)).toMatchObject({ gpuSeconds: { running: 20 + 10 }, slotSeconds: { running: 20 } });
@@ -130,7 +130,7 @@ describe('running time', () => {
     expect(lab.pool.slotSeconds).toMatchObject({ runs: 40, unclaimed: 80, total: 120 });
   });
 
-  test("counts only a task's own GPUs with perTask, and the other GPUs are idle time of no run", () => {
+  test("includes only a task's own GPUs when `perTask` is set, and the pod's other GPUs are charged to no workflow run", () => {
     const lab = new Lab({ pool: 'gpu', slots: 4, gpus: 8, gpusPerTask: 2 });
     expect(lab.hear(10, attempt(runA, 0, 10), attempt('', 0, 5)).gpus).toEqual({
       runs: 20,
@@ -139,7 +139,7 @@ describe('running time', () => {
     });
   });
 
-  test('counts every attempt, and is charged to the step even under a client id', () => {
+  test('includes every retry, and is charged to the right workflow step even if the Celery client chose the task id', () => {
     const [retried, given] = [{ attempt: 'Retrying' } as const, { stepId: idOf(runA, 700_001) }];
     const { steps } = new Lab()
       .hear(9, attempt(runA, 0, 2, retried), attempt(runA, 2, 5), attempt('', 5, 9, given))
@@ -150,19 +150,19 @@ describe('running time', () => {
     ]);
   });
 
-  test('of a lost attempt counts until its last sign of life, and the rest is unknown', () => {
+  test('is counted for a lost task until its worker last reported it, and the remaining time counts as unknown', () => {
     const lost = attempt(runA, 0);
     const lab = new Lab().hear(0, lost);
     lab.fold(10, [lab.batch(10, [], { running: [lost] })]);
     expect(lab.giveUp(45).end(60).gpus).toEqual({ runs: 10, unknown: 35, unclaimed: 15 });
   });
 
-  test('of an attempt that was given up and then ends counts once', () => {
+  test('is counted once for a task that was presumed lost and then finishes', () => {
     const slow = attempt(runA, 0);
     expect(new Lab().hear(10, slow).giveUp(45).hear(50, ended(slow, 50)).end(50).gpus).toEqual({ runs: 50 });
   });
 
-  test('is not lost when one write of a worker is read in two parts', () => {
+  test("is counted in full when a worker's report of 600 tasks is read in two parts", () => {
     const notes = Array.from({ length: 600 }, (_, each) => attempt(runA, each / 100, (each + 1) / 100));
     const lab = new Lab();
     lab
@@ -171,7 +171,7 @@ describe('running time', () => {
     expect(lab.costOf(runA).slotSeconds.running).toBeCloseTo(6, 1);
   });
 
-  test('stays correct if a batch is repeated after the following idle time has been charged', () => {
+  test("is not counted twice if a worker's report is delivered again after the following idle time was charged", () => {
     const lab = Object.assign(new Lab(), { isLive: false });
     const batch = lab.batch(10, [attempt(runA, 0, 10)]);
     lab
@@ -182,15 +182,15 @@ describe('running time', () => {
     expect(lab.fold(43, [batch]).end(43).gpus).toEqual({ runs: 11, runsIdle: 16, unclaimed: 16 });
   });
 
-  test.each([3_600, -3_600])('is right if the clock of the worker is wrong by %i s', (wrong) => {
+  test.each([3_600, -3_600])("is correct even if the worker's clock is off by %i s", (wrong) => {
     const [lab, note] = [new Lab(), attempt(runA, 60 + wrong)];
     lab.fold(60, [lab.batch(60 + wrong, [note])]).fold(70, [lab.batch(70 + wrong, [ended(note, 70 + wrong)])]);
     expect(lab.end(80).gpus).toEqual({ runsIdle: 60, runs: 10, unclaimed: 10 });
   });
 });
 
-describe('idle time', () => {
-  test('belongs to a run while its pod starts and between two of its tasks, and to no run afterwards', () => {
+describe('in cost accounting, the idle time of a worker pod', () => {
+  test("is charged to a workflow run while the pod starts and between two of the run's tasks, but not after the last task", () => {
     const lab = new Lab()
       .look(30)
       .hear(70, attempt(runA, 60, 70))
@@ -200,24 +200,24 @@ describe('idle time', () => {
     expect(lab.costOf(runA).gpuSeconds).toEqual({ running: 20, idle: 90 });
   });
 
-  test('belongs to no run before the run began, before a plain task, and between the tasks of two runs', () => {
+  test('is charged to no workflow run before the run began, before a standalone task, or between the tasks of two different runs', () => {
     const lab = Object.assign(new Lab(), { runsBegan: 50 });
     lab.hear(100, attempt(runA, 60, 70), attempt(runB, 75, 80), attempt('', 90, 100));
     expect(lab.gpus).toEqual({ unclaimed: 50 + 5 + 10, runsIdle: 10, runs: 15, plainTasks: 10 });
   });
 
-  test('belongs to a run for half an hour at most', () => {
+  test('is charged to a workflow run for at most half an hour between two of its tasks', () => {
     const lab = new Lab().hear(7_300, attempt(runA, 0, 10), attempt(runA, 7_210, 7_220));
     expect(lab.gpus).toEqual({ runs: 20, runsIdle: 1_800, unclaimed: 5_400 });
   });
 
-  test('is charged while the pod lives, once its run has ended and no unreported task can have begun', () => {
+  test('is recorded before the pod exits, once the workflow run has ended and no unreported task can have started', () => {
     const lab = Object.assign(new Lab().hear(10, attempt(runA, 0, 10)), { isLive: false });
     expect(lab.look(100, { mayBeBusy: true }).gpus).toEqual({ runs: 10 });
     expect(lab.look(100).gpus).toEqual({ runs: 10, unclaimed: 75 });
   });
 
-  test("belongs to the run for which a pod is held, even if that run's step is never sent", () => {
+  test('is charged to the workflow run for which the pod is kept running, even if the expected task is never sent', () => {
     const lab = Object.assign(new Lab(), { holds: [{ run: runB, step: 3, task: 'train', sinceMs: at(-1) }] });
     lab.look(1).look(60).holds = [];
     expect(lab.look(90.5).end(100).gpus).toEqual({ runsIdle: 90, unclaimed: 10 });
@@ -225,19 +225,19 @@ describe('idle time', () => {
   });
 });
 
-describe("the use of a pod's time is unknown", () => {
-  test('for a worker that runs tasks and reports no attempt events', () => {
+describe("cost accounting records a worker pod's time as unknown", () => {
+  test('if the worker runs tasks but does not report when they start and end', () => {
     const mute = { hasWorked: true, mayBeBusy: true };
     expect(new Lab().look(2_000, mute).end(2_100, mute).gpus).toEqual({ unknown: 2_100 });
   });
 
-  test('where a batch of attempt events is missing', () => {
+  test('for the period that a lost report of task starts and ends would have covered', () => {
     const lab = new Lab().hear(10, attempt(runA, 0, 10));
     lab.batch(20, [attempt(runA, 10, 20)]);
     expect(lab.hear(30, attempt(runA, 25, 30)).end(35).gpus).toEqual({ runs: 15, unknown: 15, unclaimed: 5 });
   });
 
-  test('for a task whose end was in a missing batch, even while another task keeps running', () => {
+  test('for a task whose end was in a lost report, even while another task keeps running', () => {
     const [lab, lost, long] = [
       new Lab({ pool: 'gpu', slots: 2, gpus: 2, gpusPerTask: 1 }),
       attempt(runA, 0),
@@ -250,19 +250,19 @@ describe("the use of a pod's time is unknown", () => {
     expect(lab.gpus).toEqual({ runs: 1 + 12, unknown: 9 + 8, unclaimed: 10 });
   });
 
-  test('only until a snapshot of running tasks shows that a task has run the whole time', () => {
+  test('after a lost report, unless a later report shows that the same task was running the whole time', () => {
     const [lab, long] = [new Lab(), attempt(runA, 0)];
     lab.hear(1, long).batch(10, [], { running: [long] });
     for (const second of [20, 30]) lab.fold(second, [lab.batch(second, [], { running: [long] })]);
     expect(lab.gpus).toEqual({ runs: 30 });
   });
 
-  test('after the last attempt event of a pod that disappeared with a running task', () => {
+  test('after the last report of a pod that disappeared while it ran a task', () => {
     expect(new Lab().hear(10, attempt(runA, 0)).end(14).giveUp(50).gpus).toEqual({ runs: 10, unknown: 4 });
   });
 });
 
-test('a pod that disappeared while no operator ran is counted until an operator last saw it', () => {
+test('the cost of a pod that disappeared while the operator was down is counted until the operator last saw the pod', () => {
   expect(
     new Lab()
       .hear(10, attempt(runA, 0, 10))
@@ -271,7 +271,7 @@ test('a pod that disappeared while no operator ran is counted until an operator 
   ).toEqual({ runs: 10, unclaimed: 50 });
 });
 
-test('a pod that disappeared while no operator ran is counted until its last attempt event, however late that is read', () => {
+test("the cost of a pod that disappeared while the operator was down is counted until its worker's last report, even if that is read late", () => {
   const lab = new Lab().look(5);
   expect(lab.fold(900, [lab.batch(20, [attempt('', 0, 10)])]).look(900, null).gpus).toEqual({
     plainTasks: 10,
@@ -279,7 +279,7 @@ test('a pod that disappeared while no operator ran is counted until its last att
   });
 });
 
-test("a run's total cost includes the steps that are not listed, and steps with GPUs are always listed", () => {
+test("a workflow run's total cost includes the steps that its status has no room to list, and steps that used GPUs are always listed", () => {
   const charges = new Charges();
   for (let step = 0; step < 300; step += 1) charges.ofStep(runA, step, 'load').slotMs = 1_000;
   Object.assign(charges.ofStep(runA, 300, 'train'), { slotMs: 1, gpuMs: 1 });
@@ -364,7 +364,7 @@ function deviceTimeOf({ accelerator }: World, tasks: Tasks, seconds: readonly nu
   return meter.sample(pool, { pods: [] }, at(seconds.length)) as DeviceTime;
 }
 
-test("the costs add up to the pool's deviceTime, however attempt events are read, repeated or lost", () => {
+test("the GPU time charged to tasks adds up to the pool's `deviceTime`, even if workers' reports are split, repeated or lost", () => {
   const holds = (world: World): void => {
     const [tasks, { count, perTask }] = [tasksIn(world), world.accelerator];
     const seconds = [...Array(Math.max(0, ...tasks.map(({ until }) => until)) + 5).keys()];

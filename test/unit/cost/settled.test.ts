@@ -38,7 +38,7 @@ function openCosts(hasPods = true) {
   };
 }
 
-test("the cost in a run's final status is settled if no more figures can arrive", () => {
+test("the cost in a finished Workflow's status is marked as final (`settled`) if no more usage reports can arrive", () => {
   const { costs, lastCost } = openCosts();
   expect(lastCost()).toEqual({ settled: false });
   expect(lastCost({ duration: '900ms' })).toEqual({ settled: true });
@@ -48,7 +48,7 @@ test("the cost in a run's final status is settled if no more figures can arrive"
   expect(costs.statusCostOf(refused, {})).toBeUndefined();
 });
 
-test("a run's cost is not settled in a new round, or while its last attempt events are outstanding", () => {
+test("a Workflow's cost is not marked as final (`settled`) while it runs again, or while its workers' last usage reports are outstanding", () => {
   const { costs, begin, lastCost, chargeLast } = openCosts(false);
   const run = begin();
   expect(costs.statusCostOf({ ...run, status: { ...run.status, cost: { settled: true } } }, {})).toEqual({
@@ -59,12 +59,12 @@ test("a run's cost is not settled in a new round, or while its last attempt even
   expect(lastCost()).toEqual({ settled: false });
 });
 
-test('the cost gets an extra status write for only the first runs of a flood, and for all runs at a low rate', () => {
+test('when Workflows finish at a high rate, only the first 100 get an extra status write for their cost; at a low rate all do', () => {
   expect(openCosts().flood(5_000)).toBe(100);
   expect(openCosts().flood(300, 1_000)).toBe(300);
 });
 
-test('a flood of runs does not settle the cost of runs with other steps or a running task, or of a later run', () => {
+test('a burst of Workflows without cost data does not mark the cost as final for Workflows that have other steps, still run a task, or end later', () => {
   const { flood, lastCost, pass } = openCosts();
   flood(200);
   expect(lastCost({}, { plan: other })).toEqual({ settled: false });
@@ -74,7 +74,7 @@ test('a flood of runs does not settle the cost of runs with other steps or a run
   expect(lastCost()).toEqual({ settled: false });
 });
 
-test('a run in a flood that does have a cost gets it written, and the next runs wait for their attempt events', () => {
+test('if cost data arrives for one Workflow of a burst, its status is updated and the following Workflows wait for their cost data too', () => {
   const { costs, flood, chargeLast } = openCosts();
   flood(200);
   chargeLast();

@@ -17,7 +17,7 @@ test('an unknown or mistyped dashboard URL opens the overview', () => {
   expect(parseRoute('#/workflows/ml/100%')).toMatchObject({ page: 'workflow', parameters: { name: '100%' } });
 });
 
-test('changing one filter keeps the others, and an empty filter is removed from the URL', () => {
+test('changing one filter in the dashboard keeps the other filters, and an empty filter is removed from the URL', () => {
   const place = parseRoute('#/workflows?show=failed&q=train');
   expect(hrefWithQuery(place, { q: 'a b' })).toBe('#/workflows?show=failed&q=a+b');
   expect(hrefWithQuery(place, { q: '', show: '' })).toBe('#/workflows');

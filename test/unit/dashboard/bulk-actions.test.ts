@@ -55,11 +55,14 @@ test.each([
   ],
   [cannot('list resource "nodes"', '', 'at the cluster scope'), ''],
   ['workflows.arpeggio.dev "a" is forbidden: exceeded quota: runs', ''],
-])('the message for a forbidden request names the role that is needed: %s', (refusal, advice) => {
-  expect(withNeededRole(refusal)).toBe(refusal + advice);
-});
+])(
+  'the dashboard adds the role that the user needs to a Forbidden error of the Kubernetes API: %s',
+  (refusal, advice) => {
+    expect(withNeededRole(refusal)).toBe(refusal + advice);
+  },
+);
 
-test('an action on many rows goes on after a refusal, and then repeats only what was refused', async () => {
+test('a bulk action in the dashboard continues after one row fails, and a retry repeats only the failed row', async () => {
   const ran: string[] = [];
   const run = (name: string): Promise<void> =>
     ran.push(name) === 2 ? Promise.reject(new Problem('Denied', 'you may not')) : Promise.resolve();

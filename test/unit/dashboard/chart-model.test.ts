@@ -27,7 +27,7 @@ test.each([
   ['0 is known', { 0: 0, 10: 0, 20: 0, 30: 0, 40: 0, 50: 0, 60: 0, 70: 0, 80: 0, 90: 0 }, []],
   ['the latest minutes may still come', { 70: 1 }, [[0, 70]]],
   ['the numbers have stopped', { 0: 1, 10: undefined }, [[10, 100]]],
-])('a chart marks only the periods without data as gaps, when %s', (_why, values, gaps) => {
+])('a dashboard chart marks only the periods without data as gaps: %s', (_why, values, gaps) => {
   expect(gapsOf(momentsOf(values), span)).toEqual(gaps);
 });
 

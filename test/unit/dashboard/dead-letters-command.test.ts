@@ -19,11 +19,14 @@ test.each([
   ['cd', '--queue=bulk'],
   ['ac', 'a c'],
   ['ad', 'a d'],
-])('the suggested command for the selected dead letters %s matches these and no others', (names, words) => {
-  const chosen = known.filter(({ metadata }) => names.includes(metadata.name));
-  expect(deadLettersCommand('drop', chosen, known)).toBe(`kubectl arpeggio dead drop -n ml ${words}`);
-});
+])(
+  'the `kubectl arpeggio dead` command that the dashboard suggests matches exactly the selected dead letters: %s',
+  (names, words) => {
+    const chosen = known.filter(({ metadata }) => names.includes(metadata.name));
+    expect(deadLettersCommand('drop', chosen, known)).toBe(`kubectl arpeggio dead drop -n ml ${words}`);
+  },
+);
 
-test("the suggested command lists dead letters by name if the queue's other dead letters are not known", () => {
+test('the suggested `kubectl arpeggio dead` command lists dead letters by name if the dashboard has not loaded all of them', () => {
   expect(deadLettersCommand('send', known, undefined)).toBe('kubectl arpeggio dead send -n ml a b c d');
 });

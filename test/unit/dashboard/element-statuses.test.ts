@@ -14,7 +14,7 @@ const step = (path: string, state: string, more: Partial<StepStatus> = {}): Step
   ...more,
 });
 
-test('a group counts its tasks, and is shown as failed only when all of them have ended', () => {
+test("the dashboard shows a group with a failed task as failed only after all the group's tasks have ended", () => {
   const graph = graphOf({ chain: [{ task: 'a' }, { group: [{ task: 'b' }, { task: 'c' }] }, { task: 'd' }] });
   const rows = [
     step('spec.chain[0]', 'Succeeded'),
@@ -29,7 +29,7 @@ test('a group counts its tasks, and is shown as failed only when all of them hav
   expect(elementStatusesOf(graph, { steps, done: 3, total: 4, failed: 1 }).get('spec.chain[1]')?.state).toBe('Failed');
 });
 
-test('a failure within maxFailures does not fail the group, and an aborted map does not keep the group running', () => {
+test('the dashboard shows a group as succeeded if its failures are within `maxFailures`, and as failed if it was aborted for too many', () => {
   const graph = graphOf({ group: [{ chain: [{ task: 'a' }] }, { map: { task: 'b', range: 9 } }], maxFailures: 2 });
   const steps = [step('spec.group[0].chain[0]', 'Failed'), step('spec.group[1]', 'Continued', { progress: '3/9' })];
   const failures = [{ step: 0, path: 'spec', type: 'TooManyFailures' }];
@@ -42,7 +42,7 @@ test('a failure within maxFailures does not fail the group, and an aborted map d
   expect(graph.details).toEqual(['maxFailures=2']);
 });
 
-test('a map shows how many members failed or were cancelled, and only its own state counts for its group', () => {
+test("the dashboard counts a map's failed and cancelled items, but failures that the map tolerates do not fail the enclosing group", () => {
   const map = { task: 'b', range: 9, maxFailures: 2 };
   const graph = graphOf({ group: [{ map }, { map, onFailure: 'Continue' }] });
   const steps = [
@@ -59,12 +59,12 @@ test.each([
   ['Running', 'PerItem'],
   ['Succeeded', 'PerItem'],
   ['Skipped', 'Skipped'],
-])('if a map is %s, a task in its each is shown as %s', (map, task) => {
+])("the dashboard derives the state of a task in a map's `each` from the map: %s gives %s", (map, task) => {
   const graph = graphOf({ map: { range: 2, each: { chain: [{ task: 'files' }] } } });
   expect(elementStatusesOf(graph, { steps: [step('spec', map)] }).get('spec.map.each.chain[0]')?.state).toBe(task);
 });
 
-test("the state of a chord's header does not depend on the chord's body", () => {
+test("the dashboard shows a chord's header as succeeded even if the chord's body has failed", () => {
   const graph = graphOf({ chord: { header: [{ task: 'a' }], body: { task: 'b' } } });
   const steps = [step('spec.chord.header[0]', 'Succeeded'), step('spec.chord.body', 'Failed')];
   const standings = elementStatusesOf(graph, { steps });
@@ -72,7 +72,7 @@ test("the state of a chord's header does not depend on the chord's body", () => 
   expect(standings.get('spec')).toMatchObject({ state: 'Failed', counts: { total: 2 } });
 });
 
-test("a step number in a run's cost identifies the same element in the graph as in the plan", () => {
+test("the dashboard's graph numbers a Workflow's steps as the operator does, so that each cost is shown at the right step", () => {
   const task = (name: string) => ({ task: name });
   const each = { chain: [task('c'), { map: task('d'), link: [task('e')] }] };
   const chord = { header: [{ map: { each } }, { map: { each: task('f') } }], body: task('g') };
@@ -82,7 +82,7 @@ test("a step number in a run's cost identifies the same element in the graph as 
   expect(tasks.map(({ index }) => labels[index]).join('')).toBe('abcdefgh');
 });
 
-test('a group shows how many of its 10,000 members are done, although the status does not list them', () => {
+test("the dashboard shows how many of a group's 10,000 tasks are done, although the Workflow's status does not list them all", () => {
   const group = Array.from({ length: 10_000 }, () => ({ task: 'part' }));
   const graph = graphOf({ chain: [{ task: 'load' }, { group }, { task: 'reduce' }] });
   const status: WorkflowStatus = {
@@ -107,7 +107,7 @@ test('a group shows how many of its 10,000 members are done, although the status
   ).toEqual(['spec.chain[1].group[7000]', 'spec.chain[1].group[7001]', 'spec.chain[1].group[0]']);
 });
 
-test('a map counts its members, and each callback shows its own state', () => {
+test("the dashboard shows how many items of a map are done, and shows the map's `finally` task with its own state", () => {
   const graph = graphOf({ map: { task: 'page', range: 50 }, finally: [{ task: 'clean' }] });
   const standings = elementStatusesOf(graph, {
     steps: [step('spec', 'Running', { progress: '20/50' })],
@@ -117,7 +117,7 @@ test('a map counts its members, and each callback shows its own state', () => {
   expect(standings.get('spec.finally[0]')).toEqual({ state: 'Queued' });
 });
 
-test('a callback that never ran is shown as skipped in an ended run, unless the status was too large to list it', () => {
+test('the dashboard shows a callback that never ran as skipped once the Workflow has ended, unless the status was too large to list it', () => {
   const graph = graphOf({ task: 'divide', link: [{ task: 'tell' }] });
   const stateIn = (status: WorkflowStatus) => elementStatusesOf(graph, status).get('spec.link[0]')?.state;
   expect(stateIn({ state: 'Pending' })).toBe('Waiting');
@@ -126,7 +126,7 @@ test('a callback that never ran is shown as skipped in an ended run, unless the 
   expect(stateIn({ state: 'Failed', handlers: Array.from({ length: 100 }, () => other) })).toBe('NotListed');
 });
 
-test('a chain that is an errback gets its state from its tasks, and does not count for the run', () => {
+test("the dashboard derives the state of an errback chain from its tasks, and leaves those tasks out of the Workflow's total", () => {
   const graph = graphOf({ group: [{ task: 'a' }], linkError: [{ chain: [{ task: 'undo' }, { task: 'tell' }] }] });
   const handlers = ['Succeeded', 'Running'].map((state, at) => ({
     kind: 'LinkError' as const,

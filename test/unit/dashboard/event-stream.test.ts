@@ -3,7 +3,7 @@ import { EventStreamReader } from '../../../dashboard/page/connection/live-lists
 
 const text = ': hello\n\ndata: {"a":1}\n\nevent: x\ndata: one\ndata: two\n\n: beat\n\ndata:last\r\n\r\n';
 
-test('the event stream parser returns whole events, wherever the network splits the text', () => {
+test("the dashboard's parser for server-sent events returns whole events, wherever the network splits the text", () => {
   for (let size = 1; size <= text.length; size += 1) {
     const reader = new EventStreamReader();
     const events: string[] = [];

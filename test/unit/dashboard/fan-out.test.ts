@@ -5,7 +5,7 @@ import { Problem } from '../../../dashboard/page/connection/problem.ts';
 const read = (namespace: string): Promise<readonly string[]> =>
   namespace === 'bank' ? Promise.reject(new Problem('Denied', 'no')) : Promise.resolve([`of ${namespace}`]);
 
-test('a namespace that the user may not read does not hide the results of the other namespaces', async () => {
+test('the dashboard still shows the results of other namespaces when the user may not read one namespace', async () => {
   expect(await readAcrossNamespaces(['shop', 'bank', 'ml'], read)).toEqual(['of shop', 'of ml']);
   expect(await readAcrossNamespaces([], read)).toEqual([]);
   await expect(readAcrossNamespaces(['bank'], read)).rejects.toMatchObject({ kind: 'Denied' });

@@ -4,7 +4,7 @@ import { Problem, type ProblemKind } from '../../../dashboard/page/connection/pr
 import { unloadedLists } from '../../../dashboard/page/rows/row-store.ts';
 import { describeEmptySearch, podsServing, searchLogs } from '../../../dashboard/page/workflow/logs/log-search.ts';
 
-test('the log of a task with no known pod is searched for in the started pods of its queue, or else of its namespace', () => {
+test("if a task's pod is unknown, the dashboard searches the logs of the running pods of its queue, or else of its namespace", () => {
   const pools = ['cpu', 'gpu'].map((name) => ({ namespace: 'ml', name, queues: [name] }) as unknown as PoolRow);
   const pod = (name: string, more = {}) =>
     ({ namespace: 'ml', name, pool: name.slice(0, 3), phase: 'Running', ...more }) as WorkerRow;
@@ -17,14 +17,17 @@ test('the log of a task with no known pod is searched for in the started pods of
 test.each<[ProblemKind, ProblemKind | undefined]>([
   ['Missing', undefined],
   ['Denied', 'Denied'],
-])('a log search finds every pod that names the task, also if the log of another pod is %s', async (kind, told) => {
-  const read = (pod: string): Promise<string> =>
-    pod === 'a' ? Promise.reject(new Problem(kind, 'no')) : Promise.resolve(pod === 'c' ? 'task-2' : 'task-1');
-  const { found, problem } = await searchLogs(['a', 'b', 'c', 'd'], 'task-1', read);
-  expect([found.map(({ pod }) => pod), problem?.kind]).toEqual([['b', 'd'], told]);
-});
+])(
+  "the dashboard's log search finds every pod that mentions the task, even if another pod's log cannot be read: %s",
+  async (kind, told) => {
+    const read = (pod: string): Promise<string> =>
+      pod === 'a' ? Promise.reject(new Problem(kind, 'no')) : Promise.resolve(pod === 'c' ? 'task-2' : 'task-1');
+    const { found, problem } = await searchLogs(['a', 'b', 'c', 'd'], 'task-1', read);
+    expect([found.map(({ pod }) => pod), problem?.kind]).toEqual([['b', 'd'], told]);
+  },
+);
 
-test('a log search that finds nothing reports how much it has searched', async () => {
+test("when the dashboard's log search finds nothing, it says how many pods it searched", async () => {
   const pods = Array.from({ length: 70 }, (_, index) => `cpu-${index}`);
   const { searchedPods: asked } = await searchLogs(pods, 'task-1', () => Promise.resolve(''));
   expect(describeEmptySearch(asked, 70)).toContain('50 of the 70 pods');

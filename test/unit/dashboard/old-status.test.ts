@@ -4,7 +4,7 @@ import { waitingInQueue } from '../../../dashboard/page/rows/waiting-tasks.ts';
 import { queueRow } from '../../../dashboard/server/rows/queue-row.ts';
 import { queue } from '../../support/fixtures/why-objects.ts';
 
-test('without an operator, the number of waiting tasks is unknown and not 0', () => {
+test("while no operator is running, the dashboard shows a queue's number of waiting tasks as unknown instead of 0", () => {
   const lists = { ...unloadedLists, queues: [queueRow(queue('mail', { waiting: 0, held: 0 }))] };
   expect([lists, withoutCounts(lists)].map(({ queues }) => queues?.map(waitingInQueue))).toEqual([[0], [undefined]]);
 });

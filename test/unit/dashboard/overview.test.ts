@@ -6,7 +6,7 @@ import { attentionItemsOf } from '../../../dashboard/page/rows/attention.ts';
 import { recentFailuresOf } from '../../../dashboard/page/tasks/recent-failures.ts';
 import { taskDurationsOf } from '../../../dashboard/page/workflow/tasks/task-durations.ts';
 
-test('the overview counts failed tasks, and lists their other attempts separately', () => {
+test("the dashboard's overview counts tasks that finally failed separately from attempts that were retried or lost", () => {
   const { failedTasks, groups } = recentFailuresOf([
     { errorType: 'WorkerLost', recentCount: 3, recentFailedTasks: 0 },
     { errorType: 'Timeout', recentCount: 40, recentFailedTasks: 0 },
@@ -15,7 +15,7 @@ test('the overview counts failed tasks, and lists their other attempts separatel
   expect([failedTasks, groups.map(({ figure }) => figure)]).toEqual([2, ['2×, 10 retried', '40 retried', '3 lost']]);
 });
 
-test('the overview lists a pool whose worker keeps exiting, although no task waits', () => {
+test("the dashboard's overview flags a worker pool whose worker keeps exiting, even if no task is waiting", () => {
   const note = 'the worker in pod work-1 keeps exiting (3 restarts, the last after exit code 1)';
   const conditions = [{ type: 'Ready', status: 'True', reason: 'Ready', message: `1 pod is ready; ${note}` }];
   const metadata = { name: 'work', namespace: 'ml' };
@@ -30,7 +30,7 @@ test.each([
   { attempt: { runSeconds: 4 }, ms: 4_000 },
   { attempt: {}, ms: undefined },
 ])(
-  'a step that an older worker ran again after its end is not shown with a duration of 0 ms: $attempt',
+  'the dashboard does not show a duration of 0 ms for a step that an older worker started again after it had ended: $attempt',
   ({ attempt, ms }) => {
     const [dueAt, finishedAt, startedAt] = [0, 5, 58].map((seconds) => new Date(seconds * 1_000).toISOString());
     const task = { path: 'spec', state: 'Failed', dueAt, startedAt, finishedAt, ...attempt } as WorkflowTaskFields;

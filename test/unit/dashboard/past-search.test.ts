@@ -35,15 +35,15 @@ test.each([
   ['workflow=nightly,task=load_data', true],
   ['queue!=gpu', false],
   ['state=', true],
-])('a search of past runs for "%s" matches the run: %s', (words, isFound) => {
+])('the dashboard\'s search of past runs matches by words and by fields ("%s" finds the run: %s)', (words, isFound) => {
   expect(answerTo(pastRunSelectorOf(words, '24h'))).toBe(isFound);
 });
 
-test('in a search of past runs, a typed time overrides the selected time range', () => {
+test("in the dashboard's search of past runs, a typed `since=` overrides the selected time range", () => {
   const selectors = [pastRunSelectorOf('since=1h', '24h'), pastRunSelectorOf('', '24h'), pastRunSelectorOf('', '')];
   expect(selectors).toEqual(['since=1h', 'since=24h', '']);
 });
 
-test('earlier runs are found whatever their tasks are called', () => {
+test('the dashboard finds the earlier runs of the same tasks, whatever characters the task names contain', () => {
   expect(answerTo(earlierRunsSelectorOf(tasks, '2026-12-01T00:00:00Z'))).toBe(true);
 });

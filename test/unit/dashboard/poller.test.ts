@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { Poller } from '../../../dashboard/page/connection/poller.ts';
 
-test('the poller sends a slow server one request at a time, and one more for all refreshes requested meanwhile', async () => {
+test('the dashboard polls a slow server one request at a time, and merges all refreshes requested meanwhile into one more request', async () => {
   const answers: ((value: number) => void)[] = [];
   const heard: number[] = [];
   const reading = new Poller(() => new Promise<number>((resolve) => answers.push(resolve)), {
@@ -17,7 +17,7 @@ test('the poller sends a slow server one request at a time, and one more for all
   expect(answers).toHaveLength(2);
 });
 
-test('a stopped poller delivers no more responses', async () => {
+test('the dashboard ignores a response that arrives after polling was stopped', async () => {
   const heard: unknown[] = [];
   const reading = new Poller(() => Promise.reject(new Error('late')), {
     done: (value) => heard.push(value),
@@ -30,7 +30,7 @@ test('a stopped poller delivers no more responses', async () => {
   expect(heard).toEqual([]);
 });
 
-test('after a response that took three seconds the poller waits twelve, unless a refresh is requested', async () => {
+test('after a response that took 3 s, the dashboard waits 12 s before it polls again, unless a refresh is requested', async () => {
   let nowMs = 0;
   let readings = 0;
   const heard: number[] = [];

@@ -7,14 +7,14 @@ const caught = `[2027-01-01 10:00:00,000: ERROR/ForkPoolWorker-1] shop.f[7]: fir
 const raised = "[2027-01-01 10:00:01,000: ERROR/ForkPoolWorker-1] Task shop.f[7] raised unexpected: ValueError('no')";
 const log = `${caught}\n${raised}\n${traceback('ValueError: no')}`;
 
-test('the log omits the traceback that the page shows, and keeps what the task logged itself', () => {
+test("the dashboard omits a traceback from a task's log if the page already shows it, and keeps what the task logged itself", () => {
   expect(withoutRepeatedTraceback(log, `${traceback('ValueError: no')}\n`)).toBe(
     `${caught}\n${raised}\n(See the section Traceback.)`,
   );
 });
 
 test.each([undefined, traceback('KeyError: 1')])(
-  'the log is shown in full if the traceback on the page is %j',
+  "the dashboard shows a task's log in full if the page shows no traceback or a different one: %j",
   (shown) => {
     expect(withoutRepeatedTraceback(log, shown)).toBe(log);
   },

@@ -26,7 +26,7 @@ const row = (name: string, fields: Partial<WorkflowRow> = {}): WorkflowRow => ({
 const workflows = (isWhole: boolean, rows: readonly WorkflowRow[], gone: readonly string[] = []) =>
   ({ topic: 'workflows', isWhole, rows, gone }) as const;
 
-test('changed rows are merged into the known rows, and a full list replaces them', () => {
+test('the dashboard merges a partial update into its list of Workflows, and replaces the list on a full update', () => {
   const store = new RowStore();
   store.apply([workflows(true, [row('a'), row('b')]), workflows(false, [row('c')])]);
   store.apply([workflows(false, [row('b', { state: 'Failed' })], ['a'])]);
@@ -36,7 +36,7 @@ test('changed rows are merged into the known rows, and a full list replaces them
   expect(store.lists().queues).toBeUndefined();
 });
 
-test('the newest Workflow is listed first, and an unchanged list stays the same object', () => {
+test('the dashboard lists the newest Workflow first, and does not rebuild that list when only the queues change', () => {
   const store = new RowStore();
   store.apply([workflows(true, [row('old'), row('new', { createdAt: '2026-12-24T01:00:00Z' })])]);
   const before = store.lists().workflows;
@@ -45,7 +45,7 @@ test('the newest Workflow is listed first, and an unchanged list stays the same 
   expect(store.lists().workflows).toBe(before);
 });
 
-test('a filter matches the rows that contain all its words, and excludes words that have a minus sign', () => {
+test("the dashboard's filter matches the Workflows that contain all its words, and a word with a minus sign excludes Workflows", () => {
   const rows = [
     row('train', { labels: ['team=vision'] }),
     row('train-old', { state: 'Failed', why: 'ValueError: no <data>' }),
@@ -62,7 +62,7 @@ test('a filter matches the rows that contain all its words, and excludes words t
   expect(failed.counts).toEqual({ waiting: 0, running: 0, failed: 1, succeeded: 1, cancelled: 0 });
 });
 
-test('an object needs attention if it waits for a person or has failed within the last day', () => {
+test("the dashboard's overview flags a Workflow that is stuck until someone acts, or that failed within the last day", () => {
   const now = Date.parse('2026-12-24T12:00:00Z');
   const known = {
     workflows: [
@@ -81,7 +81,7 @@ test('an object needs attention if it waits for a person or has failed within th
   expect(attentionItemsOf(known, now).map(({ name }) => name)).toEqual(['stuck', 'failed', 'backlog']);
 });
 
-test('runs with the same failure are one entry of the overview, and so are a failing schedule and its runs', () => {
+test("the dashboard's overview merges runs with the same failure into one entry, and likewise a failing CronWorkflow and its runs", () => {
   const failed = (name: string, why: string, labels: readonly string[] = []) =>
     row(name, { state: 'Failed', why, labels });
   const ofSchedule = ['arpeggio.dev/cron-workflow=sync'];
@@ -100,7 +100,7 @@ test('runs with the same failure are one entry of the overview, and so are a fai
   ]);
 });
 
-test('a run is not shown as waiting for a queue that was resumed, although its status is out of date', () => {
+test("the dashboard does not show a Workflow as blocked by a paused queue once the queue is resumed, even if the Workflow's status is stale", () => {
   const message = '0 of 1 tasks done; waiting for a worker: TaskQueue gpu is paused';
   const rows = [workflowRow(workflow('Running', message, { state: 'Running', pausedQueue: 'gpu' }))];
   const namesWith = (paused: boolean) =>
@@ -123,7 +123,7 @@ test.each([
     says: ['could not send entry nightly: TypeError'],
   },
 ])(
-  'a pool whose beat has the reason $sending.reason is listed with the problems $says',
+  "the dashboard lists a pool's Celery beat as a problem only if something is wrong with it: $sending.reason gives $says",
   ({ sending, paused, error, says }) => {
     const conditions = [
       { type: 'Ready', status: 'True' },

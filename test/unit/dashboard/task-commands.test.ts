@@ -11,7 +11,7 @@ function run(command: string, kubectl: string): string {
   }).toString();
 }
 
-test('a task id is quoted as one shell word in the commands that the page offers', () => {
+test('a task id is quoted as one shell word in the commands that the dashboard suggests', () => {
   expect(run(resultCommand('ml', taskId), 'printf %s "$3"')).toBe(taskId);
   for (const pod of ['cpu-1', undefined])
     expect(run(logCommand('ml', taskId, pod), String.raw`printf '%s\n' other "$ID"`)).toBe(`${taskId}\n`);

@@ -7,7 +7,7 @@ import { attemptSelectorOf } from '../../../dashboard/page/tasks/task-selector.t
 
 const at = (minute: number): string => new Date(minute * 60_000).toISOString();
 
-test('any task name and any search text give a selector that the data API can parse', () => {
+test('the dashboard escapes task names and search text, so that the server can parse its selector whatever characters they contain', () => {
   const task = 'add(2, b=3) 100% !\\\u00a0é';
   const parsed = parseSelector(attemptSelectorOf({ task, q: ' KeyError(a,b)  x ', namespace: 'shop', queue: '' }));
   const read = parsed.ok ? parsed.value.map(({ key, values }) => [key, ...values.map(decodeURIComponent)]) : parsed;
@@ -18,7 +18,7 @@ test('any task name and any search text give a selector that the data API can pa
   ]);
 });
 
-describe('the merged list of attempts from several namespaces', () => {
+describe("the dashboard's list of task attempts, merged from several namespaces", () => {
   const ended = (namespace: string, minute: number) =>
     ({ metadata: { namespace }, state: 'Succeeded', endTime: at(minute) }) as const;
   const running = (namespace: string, minute: number) =>
@@ -26,11 +26,11 @@ describe('the merged list of attempts from several namespaces', () => {
   const items = [running('a', 5), ended('a', 9), ended('a', 7), running('b', 1), ended('b', 8), ended('b', 2)];
   const ordered = [running('b', 1), running('a', 5), ended('a', 9), ended('b', 8), ended('a', 7), ended('b', 2)];
 
-  test('begins with the attempts that have run longest, followed by those that ended last', () => {
+  test('begins with the longest-running attempts, followed by the finished attempts, the latest first', () => {
     expect(mergeAttempts(items, [])).toEqual(ordered);
   });
 
-  test('ends where one namespace has more pages, so that the list has no gaps', () => {
+  test('is cut off where one namespace has more pages to load, so that the list has no gaps', () => {
     expect(mergeAttempts(items, ['a'])).toEqual(ordered.slice(0, -1));
   });
 });
@@ -41,7 +41,7 @@ test.each([
   [1, 1.1, 'same'],
   [0.001, 0.004, 'same'],
 ])(
-  'a task that took %s s before a release and takes %s s after it is rated as %s',
+  "the dashboard compares a task's duration before and after a rollout: %s s before and %s s after is rated as %s",
   (beforeSeconds, afterSeconds, change) => {
     const times = { beforeSeconds, afterSeconds, runRatio: afterSeconds / beforeSeconds };
     expect(runTimeChangeOf({ sinceRelease: { ...times, before: '1', after: '2', time: at(0) } })).toBe(change);
@@ -61,11 +61,14 @@ test.each([
   ["KeyError('email')", 'KeyError(…)', false],
   ["KeyError('email')", 'KeyError…', true],
   ["KeyErrors('email')", 'KeyError…', false],
-])('the error %s belongs to the failure group %s: %s', (error, pattern, fits) => {
-  expect(matchesErrorPattern(error, pattern)).toBe(fits);
-});
+])(
+  'the dashboard matches an error to a group of similar failures by its pattern (%s matches %s: %s)',
+  (error, pattern, fits) => {
+    expect(matchesErrorPattern(error, pattern)).toBe(fits);
+  },
+);
 
-test('a minute without attempts is charted as 0, but not before the task was first seen', () => {
+test("a task's chart shows 0 for a minute in which the task did not run, but shows nothing before the task was first seen", () => {
   const figures = { ended: 4, succeeded: 4, failed: 0, retried: 0, lost: 0 };
   const releases = [{ ...figures, firstSeenTime: at(2.5), lastSeenTime: at(4) }];
   const series = [2, 4].map((minute) => ({ ...figures, time: at(minute) }));

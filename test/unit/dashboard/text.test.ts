@@ -9,7 +9,7 @@ import {
 } from '../../../dashboard/page/text/format-time.ts';
 import { formatLogLine } from '../../../dashboard/page/workflow/logs/pod-log.ts';
 
-test('durations and times are formatted in words', () => {
+test('the dashboard formats durations and relative times for reading, such as "3 min 12 s" and "1 h ago"', () => {
   expect([420, 12_345, 192_000, 7_500_000, 273_600_000].map(formatTimeSpan)).toEqual([
     '420 ms',
     '12 s',
@@ -26,13 +26,13 @@ test('durations and times are formatted in words', () => {
   ]);
 });
 
-test('an unknown state, or one such as ConnectionNotReady, is styled as waiting for a person', () => {
+test('the dashboard shows an unknown state, or one such as ConnectionNotReady, in the style for states that need attention', () => {
   expect(stateStyleOf('Succeeded')).toMatchObject({ tone: 'good', shape: 'check' });
   expect(stateStyleOf('ConnectionNotReady')).toEqual({ tone: 'held', shape: 'alert', word: 'Connection not ready' });
   expect(stateStyleOf('constructor')).toMatchObject({ tone: 'held' });
 });
 
-test('an error of the Kubernetes API is shown with its message, and the error page of a proxy is not shown', () => {
+test('the dashboard shows the message of a Kubernetes API error, but not the HTML error page of a proxy', () => {
   expect(problemOf(403, '{"kind":"Status","message":"jane may not"}')).toMatchObject({
     kind: 'Denied',
     message: 'jane may not',
@@ -43,12 +43,12 @@ test('an error of the Kubernetes API is shown with its message, and the error pa
   });
 });
 
-test('a log line in JSON is formatted for reading, and any other line is unchanged', () => {
+test('the dashboard formats a JSON log line for reading, and leaves any other line unchanged', () => {
   const line = '{"level":50,"time":"2026-12-24T03:31:02.420Z","taskId":"x","part":17,"msg":"it failed"}';
   expect(formatLogLine(line)).toBe('03:31:02.420  error  it failed  part=17');
   for (const other of ['{"answer":42}', '{broken', 'plain']) expect(formatLogLine(other)).toBe(other);
 });
 
-test('a time without an offset is read as UTC', () => {
+test('the dashboard reads a timestamp without a time zone as UTC', () => {
   expect(parseTimestamp('1970-01-01T00:00:01.500000')).toBe(1_500);
 });

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { timelineOf } from '../../../dashboard/page/workflow/tasks/timeline-model.ts';
 import type { RunTask } from '../../../dashboard/page/workflow/tasks/run-task.ts';
 
-test('the timeline runs from the first task that was due to the last task that ended, or to now', () => {
+test("a Workflow's timeline in the dashboard spans from when its first task was due until its last task ended, or until now", () => {
   const task = (name: string, dueAt?: string, finishedAt?: string): RunTask =>
     ({ metadata: { name, uid: name }, step: 0, dueAt, finishedAt }) as RunTask;
   const tasks = [

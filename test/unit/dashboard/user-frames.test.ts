@@ -53,11 +53,14 @@ const tracebacks = {
 -    at process.processTicksAndRejections (node:internal/process/task_queues:105:5)`,
 };
 
-test.each(Object.entries(tracebacks))("a traceback keeps the user's frames and every message: %s", (_what, marked) => {
-  const lines = marked.split('\n').slice(1);
-  const textOf = (some: readonly string[]): string => some.map((line) => line.slice(1)).join('\n');
-  expect(userFramesOf(textOf(lines))).toEqual({
-    text: textOf(lines.filter((line) => !line.startsWith('-'))),
-    hidden: lines.filter((line) => /^-[ |]*(File|at) /.test(line)).length,
-  });
-});
+test.each(Object.entries(tracebacks))(
+  "the dashboard's shortened traceback keeps the frames of the user's code and every error message: %s",
+  (_what, marked) => {
+    const lines = marked.split('\n').slice(1);
+    const textOf = (some: readonly string[]): string => some.map((line) => line.slice(1)).join('\n');
+    expect(userFramesOf(textOf(lines))).toEqual({
+      text: textOf(lines.filter((line) => !line.startsWith('-'))),
+      hidden: lines.filter((line) => /^-[ |]*(File|at) /.test(line)).length,
+    });
+  },
+);

@@ -31,7 +31,7 @@ test.for([
   });
 });
 
-test('one OOM kill explains only one death, and not that of a task that began later', () => {
+test('one OOM kill in a container is attributed to only one killed child process, and never to a task that started after the kill', () => {
   const { deaths, count } = cgroup();
   expect(deaths.watch()(null, 'SIGKILL').cause).toBe('signal 9 (SIGKILL)');
   const [crashed, exited, first, second] = [deaths.watch(), deaths.watch(), deaths.watch(), deaths.watch()];
@@ -44,12 +44,17 @@ test('one OOM kill explains only one death, and not that of a task that began la
 test.for([
   { files: version1, stat: 'rss 300\nshmem 20\ntotal_cache 600\ntotal_rss 300\ntotal_rss_huge 9\ntotal_shmem 20\n' },
   { files: version2, stat: 'anon 300\nfile 600\nshmem 20\nanon_thp 9\ninactive_anon 7\n' },
-])('the memory of a container with a limit is read without the file cache: $files.limit', ({ files, stat }) => {
-  const memoryWith = (limit: string) => {
-    const texts = new Map([['/proc/self/cgroup', files.own]]).set(files.events, 'oom_kill 0\n').set(files.limit, limit);
-    texts.set(files.limit.replace(/[^/]+$/, 'memory.stat'), stat);
-    return new Cgroup((path) => texts.get(path) ?? '').memory();
-  };
-  expect(memoryWith('1000\n')).toEqual({ usedBytes: 320, limitBytes: 1_000 });
-  expect(memoryWith('max\n')).toBeUndefined();
-});
+])(
+  "a container's memory usage is read from its cgroup without the file cache, and only if it has a limit: $files.limit",
+  ({ files, stat }) => {
+    const memoryWith = (limit: string) => {
+      const texts = new Map([['/proc/self/cgroup', files.own]])
+        .set(files.events, 'oom_kill 0\n')
+        .set(files.limit, limit);
+      texts.set(files.limit.replace(/[^/]+$/, 'memory.stat'), stat);
+      return new Cgroup((path) => texts.get(path) ?? '').memory();
+    };
+    expect(memoryWith('1000\n')).toEqual({ usedBytes: 320, limitBytes: 1_000 });
+    expect(memoryWith('max\n')).toBeUndefined();
+  },
+);

@@ -61,11 +61,11 @@ test.for<[Pod, string]>([
   expect(containerEndsOf(pod, true).map((end) => end.cause)).toEqual([cause]);
 });
 
-test('a running container has no termination, whatever is about to happen to its pod', () => {
+test('a container that is still running is not reported as terminated, even if its pod is being evicted', () => {
   expect(containerEndsOf(podOf({ state: running }, target('EvictionByEvictionAPI'), asked), false)).toEqual([]);
 });
 
-describe("the cause of a container's termination belongs to that container's worker", () => {
+describe("the cause of a container's termination", () => {
   const first: ContainerEnd = { fromMs: 10_000, untilMs: 20_000, cause: 'first' };
   const second: ContainerEnd = { fromMs: 20_000, untilMs: undefined, cause: 'second' };
 
@@ -75,17 +75,17 @@ describe("the cause of a container's termination belongs to that container's wor
     ['also if it began in the second of its end', first, [20_100], 1],
     ['to none if it died before it had begun', first, [5_000, 22_000], undefined],
     ['to the latest, if the pod went with it', second, [11_000, 20_900, 40_000], 3],
-  ])('%s', ([, end, began, n]) => {
+  ])('is attributed to the worker process that ran in that container: %s', ([, end, began, n]) => {
     expect(incarnationIn(end, new Map(began.map((atMs, at) => [at + 1, atMs])))).toBe(n);
   });
 
-  test('and to the attempts that ran in that container', () => {
+  test('is attributed to the task attempts that ran in that container', () => {
     const causes = [5_000, 11_000, 22_000].map((atMs) => containerEndAt([first, second], atMs)?.cause);
     expect(causes).toEqual([undefined, 'first', 'second']);
   });
 });
 
-test('the last version of a pod does not change why its container was killed', () => {
+test('the recorded reason why a container was killed is not overwritten by the final update of its deleted pod', () => {
   let hear: (change: Change<Pod>) => void = () => undefined;
   const pods = { list: () => [], subscribe: (listener: typeof hear) => ((hear = listener), () => undefined) };
   const seen = new TerminationHistory(pods as unknown as Reflectors['pods']);
@@ -93,7 +93,7 @@ test('the last version of a pod does not change why its container was killed', (
   expect(seen.of('u')).toMatchObject([{ cause: 'its pod was deleted' }]);
 });
 
-test('a cause is written once the broker is back, although the pod has gone by then', async () => {
+test("the cause of a worker's death is recorded once the broker is reachable again, even if the pod is gone by then", async () => {
   let hear: (change: Change<Pod>) => void = () => undefined;
   const pods = { list: () => [], subscribe: (listener: typeof hear) => ((hear = listener), () => undefined) };
   const bench = jobHarnessOf({ recordDeathCauses }, { reflectors: { pods } });

@@ -35,12 +35,12 @@ function knownFrom(knownAtMs: number): WorkerPorts {
 const alone = ['Died', 1] as const;
 const poisonous = { kind: 'Poisonous', deaths: 3 } as const;
 
-test('a task is given up with the causes of the deaths that count against it, and no others', async () => {
+test('the error of a task that keeps killing its workers lists the causes of only those worker deaths that are blamed on the task', async () => {
   const message = lostWith([alone, ['Stopped', 1], ['Died', 2], alone, alone]);
   expect(await explainLoss(message, poisonous, knownFrom(0))).toMatchObject({ cause: 'p.1, then p.4, then p.5' });
 });
 
-test('the deaths that an older release counted have an unknown cause', async () => {
+test('a task\'s error says "cause unknown" for worker deaths that an older Arpeggio version counted without details', async () => {
   const { cause } = (await explainLoss(lostWith([alone]), poisonous, knownFrom(0))) as { cause?: string };
   expect(cause).toBe('cause unknown, then p.1');
 });
@@ -48,7 +48,10 @@ test('the deaths that an older release counted have an unknown cause', async () 
 test.for([
   { knownAtMs: 3_000, message: 'p.1: lost' },
   { knownAtMs: 60_000, message: 'cause unknown: lost' },
-])('a late cause of death is awaited only for a short time: $message', async ({ knownAtMs, message }) => {
-  const once = lostWith([['Stopped', 2]], onLostHeader);
-  expect(await explainLoss(once, { kind: 'Lost', message: 'lost' }, knownFrom(knownAtMs))).toMatchObject({ message });
-});
+])(
+  "the report of a lost task waits only briefly for the cause of its worker's death: $message",
+  async ({ knownAtMs, message }) => {
+    const once = lostWith([['Stopped', 2]], onLostHeader);
+    expect(await explainLoss(once, { kind: 'Lost', message: 'lost' }, knownFrom(knownAtMs))).toMatchObject({ message });
+  },
+);

@@ -9,14 +9,14 @@ const page = readFileSync(join(root, 'docs/contribute/architecture.md'), 'utf8')
 test.each([
   { paths: ['docs/contribute/architecture.md'] },
   { paths: ['CONTRIBUTING.md', 'docs/contribute/recipes.md', 'docs/contribute/writing-tests.md'] },
-])('every file named in $paths exists', ({ paths }) => {
+])('every source file that the contributor docs mention exists: $paths', ({ paths }) => {
   const text = paths.map((path) => readFileSync(join(root, path), 'utf8')).join('\n');
   const named = [...text.matchAll(/`([a-z-]+\/[\w./-]+\.(?:ts|yaml|py|mjs))`/g)].map(([, file]) => file ?? '');
   expect(named.length).toBeGreaterThan(25);
   expect(named.filter((file) => !existsSync(join(root, file)))).toEqual([]);
 });
 
-describe('the page about the architecture', () => {
+describe('the architecture page of the docs', () => {
   test.each(['core', 'io', 'operator', 'data-api', 'worker-image', 'cli'])('describes every folder of %s/', (layer) => {
     const folders = readdirSync(join(root, layer), { withFileTypes: true }).filter((entry) => entry.isDirectory());
     expect(folders.map(({ name }) => name).filter((name) => !sectionOf(layer).includes(`${name}/`))).toEqual([]);

@@ -6,7 +6,7 @@ import { REPOSITORY } from '../../../tools/cluster/folders.ts';
 /** The field `canvases` with its value, in braces or as an indented block. */
 const canvasesField = /\bcanvases"?: *\{[^}]*\}|^( *)canvases: *(?:#.*)?(?:\n\1 +.*)+/gm;
 
-test('every page, example and chart file that sets up a canvas queue uses workflowAfter', () => {
+test('every docs page, example and chart file that configures `canvases` on a TaskQueue also sets `workflowAfter`', () => {
   const files = globSync(
     ['README.md', '{docs,examples,python}/**/*.{md,yaml}', 'charts/*/{*.md,values.yaml,templates/NOTES.txt}'],
     { cwd: REPOSITORY, exclude: ['**/node_modules', 'docs/decisions'] },

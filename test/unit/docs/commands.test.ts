@@ -48,11 +48,11 @@ function faultsIn(page: string): readonly string[] {
   return [...ofCommands, ...yamlIn(page).flatMap(yamlFaults)];
 }
 
-test.each(pages)('%s: our programs accept its commands and objects', (page) => {
+test.each(pages)("the commands and manifests shown in %s are valid for Arpeggio's programs", (page) => {
   expect(faultsIn(read(page))).toEqual([]);
 });
 
-test('the check of commands reads the pages of the whole repository', () => {
+test('the check of documented commands covers Markdown pages throughout the repository', () => {
   expect(pages).toEqual(expect.arrayContaining(['README.md', 'docs/watch/logs.md', 'charts/arpeggio/README.md']));
 });
 
@@ -82,6 +82,6 @@ test.each([
   [fenced(queue, 'yaml'), 'spec.pased'],
   [fenced(`kubectl apply -f - <<'END'\n${queue}\nEND`), 'spec.pased'],
   [fenced('spec:\n  autoscaling: { maxReplica: 3 }', 'yaml'), 'maxReplica'],
-])('the one mistake in %j is found', (page, fault) => {
+])('the check of documented commands finds the one mistake in %j', (page, fault) => {
   expect(faultsIn(page)).toEqual([expect.stringContaining(fault)]);
 });

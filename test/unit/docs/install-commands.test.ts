@@ -6,11 +6,14 @@ test('every install command of the manual is run by a test in test/integration/i
   expect(documentedInstalls().filter(({ command }) => !isTaken(command))).toEqual([]);
 });
 
-test.each(Object.entries(ways))('the manual has a command for the test of %s', (_name, way) => {
-  expect(documentedInstalls(way)).not.toEqual([]);
-});
+test.each(Object.entries(ways))(
+  'the manual still has a command for each installation method that is tested: %s',
+  (_name, way) => {
+    expect(documentedInstalls(way)).not.toEqual([]);
+  },
+);
 
-test('commands are found in blocks, in lists and in sentences, and mere names are not', () => {
+test('the scan for install commands finds them in code blocks, lists and sentences, and ignores a command that is only named', () => {
   const page = [
     'Run `brew install\narpeggio`, not `helm upgrade` or `pip install --user` or `npm install git+…`.',
     '1. Then:',

@@ -19,7 +19,7 @@ const mib = (bytes: number): string => `${bytes / 1024 / 1024} MiB`;
 const unlessSet = (bytes: number): string => `${mib(bytes)}, or what the administrator set`;
 const kib = (bytes: number): string => `${bytes / 1024} KiB`;
 
-describe('the pages of limits match the code', () => {
+describe('the limits in the docs match the code', () => {
   test.each([
     ['nesting of a canvas', `${limits.canvasDepth} elements deep`],
     ['members of all elements of one workflow', limits.canvasMembers.toLocaleString('en')],
@@ -59,11 +59,11 @@ describe('the pages of limits match the code', () => {
     ["a workflow's status", kib(limits.statusBytes)],
     ["the checkpoint in a workflow's status", kib(limits.checkpointBytes)],
     ['times a task runs again after its worker was lost', String(limits.lostAttempts)],
-  ])('%s: %s', (subject, limit) => {
+  ])('for the limit on %s: %s', (subject, limit) => {
     expect(limitOf(subject)).toBe(limit);
   });
 
-  test("the operator's memory limits, as fractions and at 1 GiB", () => {
+  test("for the operator's memory limits, both as fractions and as sizes at 1 GiB", () => {
     const { held, seen, work } = memoryLimitsFor(1024 ** 3);
     const section = page.slice(page.indexOf('## The operator'));
     for (const [fraction, size] of [
@@ -77,7 +77,7 @@ describe('the pages of limits match the code', () => {
   });
 });
 
-test('the table of tested versions has the oldest and newest versions that the full run tests', () => {
+test("the docs' table of tested versions has the oldest and newest versions that the full test suite runs against", () => {
   const rows = Object.entries(versionRanges).map(([name, { oldest, newest }]) => `| ${name} | ${oldest} | ${newest} |`);
   expect(page).toContain(`| --- |\n${rows.join('\n')}\n\n`);
 });

@@ -28,7 +28,7 @@ function anchorsOf(page: string): string[] {
   );
 }
 
-describe('the pages', () => {
+describe('the documentation', () => {
   test.each(pages)('%s: every link within the repository has an existing target', (page) => {
     const targets = [...withoutCode(page).matchAll(/\]\(([^)#\s]+)(?:#[^)]*)?\)/g)].map(([, target]) => target ?? '');
     const local = targets.filter((target) => !/^[a-z]+:/.test(target));
@@ -46,19 +46,22 @@ describe('the pages', () => {
   test.each([
     { index: 'docs/README.md', listed: /^docs\/(?!decisions\/)/ },
     { index: 'docs/decisions/README.md', listed: /^docs\/decisions\// },
-  ])('$index leads to every page of its part', ({ index, listed }) => {
+  ])('the index $index links to every page of its section', ({ index, listed }) => {
     const linked = [...withoutCode(index).matchAll(/\]\(([^)#]+)/g)].map(([, to = '']) => join(dirname(index), to));
     const ofPart = pages.filter((page) => listed.test(page) && page !== index);
     expect(ofPart.length).toBeGreaterThan(20);
     expect(ofPart.filter((page) => !linked.includes(page))).toEqual([]);
   });
 
-  test.each(pages)('%s: no upgrade command omits the new default values of the chart', (page) => {
-    // Helm then renders the new templates with all values of the chart before, its images among them.
-    expect(readFileSync(join(root, page), 'utf8')).not.toContain('--reuse-values');
-  });
+  test.each(pages)(
+    "%s: no `helm upgrade` command uses `--reuse-values`, which would ignore the chart's new defaults",
+    (page) => {
+      // Helm then renders the new templates with all values of the chart before, its images among them.
+      expect(readFileSync(join(root, page), 'utf8')).not.toContain('--reuse-values');
+    },
+  );
 
-  test('explain every command of package.json to contributors', () => {
+  test('CONTRIBUTING.md mentions every script of package.json', () => {
     const { scripts } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as { scripts: object };
     const told = readFileSync(join(root, 'CONTRIBUTING.md'), 'utf8');
     const missing = Object.keys(scripts).filter(

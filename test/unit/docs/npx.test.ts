@@ -8,7 +8,7 @@ import { REPOSITORY } from '../../../tools/cluster/folders.ts';
 const downloads =
   /\b(?:npx|bunx|npm exec|(?:pnpm|yarn) dlx|npm (?:i|install))(?:\s+(?!--no\s)-[\w-]*)*\s+(?:kubectl-)?arpeggio(?![\w/-])/g;
 
-test('no page advises a command that could download the package from npm', () => {
+test('no docs page recommends a command that could download a package named `arpeggio` from npm', () => {
   const pages = globSync(['*.md', '{docs,charts,cli,examples,python,sdk}/**/*.md'], { cwd: REPOSITORY });
   expect(pages).toContain('cli/README.md');
   const found = pages.flatMap((page) =>
@@ -22,6 +22,6 @@ test.each([
   ['npx -y arpeggio@latest', true],
   ['npm install -g arpeggio', true],
   ['npx --no -- arpeggio run', false],
-])('whether %s could download the package from npm is %s', (command, expected) => {
+])('the docs check recognizes commands that could download `arpeggio` from npm (%s: %s)', (command, expected) => {
   expect(command.match(downloads) !== null).toBe(expected);
 });

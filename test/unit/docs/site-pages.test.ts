@@ -16,7 +16,7 @@ function siteOf(files: Record<string, string>): Record<string, unknown> {
   return Object.fromEntries(sitePages(root));
 }
 
-test('a link to a folder or a source file leads to a page, and code is no link', () => {
+test('the docs site turns a link to a folder or a source file into a link to a page, and leaves link-like text in code unchanged', () => {
   const site = siteOf({
     'README.md': '[`all`](examples#a), `calls[0](x)`\n```\ncalls[1](y)\n```\n',
     'examples/README.md': '[file](a.yaml), [back](../README.md)',
@@ -30,11 +30,11 @@ test('a link to a folder or a source file leads to a page, and code is no link',
   });
 });
 
-test('the error for a broken link names its page', () => {
+test('building the docs site fails on a broken link, and the error names the page that contains the link', () => {
   expect(() => siteOf({ 'README.md': '[a](docs/a.md)' })).toThrow('README.md has a link to docs/a.md');
 });
 
-test('the menu has every entry of the index, and each is a page of the site', () => {
+test("the docs site's sidebar has every entry of docs/README.md, and each leads to an existing page", () => {
   const index = readFileSync(join(ROOT, 'docs/README.md'), 'utf8');
   const links = sidebarOf(index)
     .flatMap(({ items }) => items.flatMap((item) => ('items' in item ? item.items : [item])))
@@ -44,7 +44,7 @@ test('the menu has every entry of the index, and each is a page of the site', ()
   expect(links.filter((link) => !pages.has(link))).toEqual([]);
 });
 
-test('a subheading of the index becomes a group of the sidebar', () => {
+test("a subheading of docs/README.md becomes a group in the docs site's sidebar", () => {
   expect(sidebarOf('## Operate\n\n### Brokers\n\n- [Redis](operate/redis.md): what it needs\n')).toMatchObject([
     { text: 'Operate', items: [{ text: 'Brokers', items: [{ text: 'Redis' }] }] },
   ]);

@@ -37,15 +37,15 @@ describe('the troubleshooting pages', () => {
     ['pools', 'Condition `PodsSchedulable`', reasons.podsSchedulableReasons],
     ['pools', 'Why a pool has this many pods', reasons.scalingDecisionReasons],
     ['settings', 'Condition `SettingsSafe`', reasons.settingsSafeReasons],
-  ])('%s, %s: list every reason that exists, and no other', (page, title, table) => {
+  ])('list exactly the reasons that the code defines, on the page "%s" under "%s"', (page, title, table) => {
     expect(reasonsBelow(page, title).toSorted()).toEqual(Object.keys(table).toSorted());
   });
 
-  test.each([...workerLostExceptions])('explain %s, with which a worker reports a lost task', (name) => {
+  test.each([...workerLostExceptions])('explain the exception %s, with which a worker reports a lost task', (name) => {
     expect(read('tasks')).toContain(`\`${name}\``);
   });
 
-  test('cover every family of reasons', () => {
+  test('cover every set of condition and Event reasons that the code exports', () => {
     expect(Object.keys(reasons).toSorted()).toEqual([
       'failureTypes',
       'messagesKeptReasons',

@@ -30,20 +30,20 @@ function keysOf(value: unknown): string[] {
   return [...own, ...Object.values(value).flatMap(keysOf)];
 }
 
-describe('the pages on writing workflows', () => {
-  test('have snippets', () => {
+describe('the docs on writing workflows', () => {
+  test('contain more than 12 YAML examples', () => {
     expect(snippets.length).toBeGreaterThan(12);
   });
 
   test.each(
     snippets.map((text, index) => ({ title: `${index + 1}: ${text.split('\n').slice(1, 3).join(' ').trim()}`, text })),
-  )('have a runnable snippet $title', ({ text }) => {
+  )('contain only examples that are valid Workflows: $title', ({ text }) => {
     const { spec } = load(text) as { spec: unknown };
     const parsed = parseWorkflowSpec(spec);
     expect(parsed.ok ? '' : summariseProblems(parsed.error)).toBe('');
   });
 
-  test('show every field of a spec in an example', () => {
+  test("show every field of a Workflow's spec in an example, except fields that have their own page", () => {
     const used = new Set(snippets.flatMap((text) => keysOf(load(text))));
     const fields = [elementSchema.shape, mapLeaves, { each: 0 }, retrySchema.shape, runFields].flatMap((shape) =>
       Object.keys(shape),

@@ -18,7 +18,7 @@ const asked = (name: string, why = 'drained'): { name: string; atMs: number; why
   why,
 });
 
-test('the endurance report counts the pods that were removed while they ran tasks, and those that finished them', () => {
+test("the endurance test's report counts the pods that were removed while running tasks, and how many of them finished their tasks", () => {
   const gone = drainOutcomesOf(lines, [asked('a'), asked('b'), asked('a', 'preempted')]);
   expect(Object.fromEntries(gone)).toEqual({
     drained: { finished: 1, handedBack: 1 },
@@ -27,11 +27,11 @@ test('the endurance report counts the pods that were removed while they ran task
   expect(formatDrainTable(gone).at(-1)).toMatch(/^all +3 +2 +1$/);
 });
 
-test('the endurance report does not count a pod as busy if its last task may have ended before its removal', () => {
+test("the endurance test's report does not count a removed pod as busy if its last task may have ended before the removal", () => {
   expect(drainOutcomesOf(lines, [asked('d'), asked('unknown')]).size).toBe(0);
 });
 
-test('the endurance report names the tasks that ended twice', () => {
+test("the endurance test's report names the tasks that ran to completion twice", () => {
   expect(endedTwice(lines)).toEqual([]);
   expect(endedTwice([...lines, 'ended w/3 d 32000'])).toEqual(['w/3 ended in c and in d']);
 });

@@ -18,7 +18,7 @@ const stepOf = (key: string, more: Partial<Step> = {}): Step => ({
 const ran = (key: string, atMs: number, start = 'p.1') =>
   `began ${key} ${start} ${atMs}\nended ${key} ${start} ${atMs + 10}`;
 
-describe.each(['Client', 'Workflow'] as const)('in a chain of a %s', (sender) => {
+describe.each(['Client', 'Workflow'] as const)("the endurance test's checker, for a chain sent by a %s", (sender) => {
   function faultsOf(first: Partial<Step>, lines: readonly string[], seen: Partial<ObservedCalls> = {}) {
     const canvas: Canvas = { name: 'c', sender, kind: 'chain', steps: [stepOf('a', first), stepOf('b')], afterMs: 0 };
     const { faults } = checkCalls({
@@ -36,37 +36,37 @@ describe.each(['Client', 'Workflow'] as const)('in a chain of a %s', (sender) =>
   const group = { replacement: { kind: 'group', steps: [stepOf('x'), stepOf('y')] } } as const;
   const chain = { replacement: { ...group.replacement, kind: 'chain' } } as const;
 
-  test('a countdown may not begin a millisecond early', () => {
+  test('reports a task that starts even a millisecond before its countdown ends', () => {
     expect(faultsOf({ countdownMs: 500 }, [ran('a', 600), ran('b', 700)])).toEqual([]);
     expect(faultsOf({ countdownMs: 500 }, [ran('a', 599), ran('b', 700)])).toEqual(['a began before 600']);
   });
 
-  test('a retry waits for its countdown, and the next step for the retry', () => {
+  test('reports a retry that starts before its countdown ends, and a next step that starts before the retry ends', () => {
     expect(faultsOf(retry, [ran('a', 200), ran('a~1', 710), ran('b', 720)])).toEqual([]);
     expect(faultsOf(retry, [ran('a', 200), ran('a~1', 709), ran('b', 720)])).toEqual(['a~1 began before 710']);
     expect(faultsOf(retry, [ran('a', 200), ran('b', 300), ran('a~1', 710)])).toEqual(['b began before 720']);
   });
 
-  test('no message with a countdown may be lost', () => {
+  test('reports a task with a countdown as lost if it never ran', () => {
     expect(faultsOf({ countdownMs: 500 }, [])).toContain('a is lost');
     expect(faultsOf(retry, [ran('a', 200)])).toContain('a~1 is lost');
   });
 
-  test('a retry runs twice only after a death', () => {
+  test('accepts a retry that runs twice only if a worker died', () => {
     const rest = [ran('a~1', 800, 'q.1'), ran('a~1', 900, 'q.1'), ran('b', 950)];
     expect(faultsOf(retry, [ran('a', 200), ...rest])).toEqual(['a~1 was called again without a reason']);
     const deaths = new Map([['p.1', 220]]);
     expect(faultsOf(retry, [ran('a', 200), ran('a', 250, 'q.1'), ...rest], { deaths })).toEqual([]);
   });
 
-  test('the next step waits for the whole replacement', () => {
+  test('reports a step that starts before all tasks that replaced the previous step have ended', () => {
     const lines = [ran('a', 200), ran('y', 300), ran('x', 400)];
     expect(faultsOf(group, [...lines, ran('b', 500)])).toEqual([]);
     expect(faultsOf(group, [...lines, ran('b', 350)])).toEqual(['b began before 410']);
     expect(faultsOf(chain, [...lines, ran('b', 500)])).toEqual(['y began before 410']);
   });
 
-  test('a step may not run again while its replacement lasts', () => {
+  test('reports a replaced task that runs again while its replacement is still running', () => {
     const lines = [ran('a', 200), ran('x', 300), ran('a', 15_000), ran('y', 16_000), ran('b', 17_000)];
     expect(faultsOf(group, lines)).toEqual(['a was called again without a reason']);
   });
@@ -79,12 +79,15 @@ test.each([
   { why: 'lost its pod by a fault', sizes: '11 10 11', returns: 0 },
   { why: 'kept a pod that was ending', sizes: '11 01 11', returns: 0 },
   { why: 'came back twice', sizes: '00 11 01 00 00 10 11 11 00 11', returns: 2 },
-])('a pool that $why has $returns returns from zero', ({ sizes, returns }) => {
-  const seen = sizes.split(' ').map(([wanted, running]) => ({ wanted: Number(wanted), running: Number(running) }));
-  expect(returnsFromZero(seen)).toBe(returns);
-});
+])(
+  'the endurance test counts how often a pool scaled to zero and back up: $returns times for a pool that $why',
+  ({ sizes, returns }) => {
+    const seen = sizes.split(' ').map(([wanted, running]) => ({ wanted: Number(wanted), running: Number(running) }));
+    expect(returnsFromZero(seen)).toBe(returns);
+  },
+);
 
-test('both senders have every kind of delay, in valid Workflows and with keys of their own', () => {
+test("the endurance test's load has every kind of delay, both in valid Workflows and in canvases from a Celery client", () => {
   const plain = canvasesOf({ tasks: 2_000, lengthMs: 1_000, queues: ['python', 'node'] }, new SeededRandom(1, 'load'));
   const loads = [withDelays(plain, new SeededRandom(1, 'delays')), wavesOf(100_000)];
   for (const canvases of loads) {
@@ -96,7 +99,7 @@ test('both senders have every kind of delay, in valid Workflows and with keys of
   }
 });
 
-test('a replaced step has the result of its replacement', () => {
+test('the endurance test expects a task that replaces itself to have the result of its replacement', () => {
   const steps = (['group', 'chain'] as const).map((kind) =>
     stepOf('a', { replacement: { kind, steps: [stepOf('x'), stepOf('y')] } }),
   );

@@ -27,8 +27,8 @@ function judged(canvas: Canvas, lines: readonly string[], seen: Partial<Observed
 
 const whole = ['began a p.1 0', 'ended a p.1 10', 'began b p.1 20', 'ended b p.1 30'];
 
-describe('in an endurance run in which workers die, tasks', () => {
-  test('pass the check if each ended on its first call', () => {
+describe("the endurance test's check of task executions", () => {
+  test('passes if every task finished on its first execution', () => {
     expect(judged(workflow, whole)).toEqual({ ended: 2, explained: 0, unsent: 0, faults: [] });
   });
 
@@ -47,38 +47,38 @@ describe('in an endurance run in which workers die, tasks', () => {
       explained: 0,
     },
   ])(
-    'are called again after a worker $why, and the check excuses $explained such calls',
+    "accepts a repeated execution only if a worker's death explains it: $explained accepted if the worker $why",
     ({ lines, diedMs, explained }) => {
       const found = judged(workflow, [...lines, ...whole.slice(1)], { deaths: new Map([['p.1', diedMs]]) });
       expect([found.explained, found.faults.length]).toEqual([explained, 1 - explained]);
     },
   );
 
-  test('may run twice in Celery pools when an operator was killed that had just sent them', () => {
+  test('accepts that a task runs twice on Celery workers if the operator was killed just after sending it', () => {
     const lines = [...whole, 'began b q.1 30000', 'ended b q.1 30010'];
     expect(judged(workflow, lines, { operatorDeaths: [15] })).toMatchObject({ explained: 1, faults: [] });
     expect(judged(workflow, lines, { operatorDeaths: [5] }).faults).toHaveLength(1);
   });
 
-  test('may run twice as members of a chord of a client when connections broke, and only then', () => {
+  test("accepts that a task in a Celery client's chord runs twice only if connections broke at that time", () => {
     const chord: Canvas = { ...chain, kind: 'chord', steps: [stepOf('a'), stepOf('z'), stepOf('b')] };
     const lines = [...whole, 'began z p.1 0', 'ended z p.1 5', 'began a p.1 900', 'ended a p.1 910'];
     expect(judged(chord, lines, { outages: [{ fromMs: 1, toMs: 2 }] })).toMatchObject({ explained: 1, faults: [] });
     expect(judged(chord, lines).faults).toHaveLength(1);
   });
 
-  test('of a Workflow may never be lost', () => {
+  test('fails if a task of a Workflow is lost', () => {
     expect(judged(workflow, whole.slice(0, 2)).faults).toEqual(['b is lost: []']);
   });
 
-  test('of a Celery client may never be lost, and the tasks after a lost one are not sent', () => {
+  test('fails if a task from a Celery client is lost, and counts the later tasks of its chain as never sent', () => {
     expect(judged(chain, [])).toMatchObject({ unsent: 1, faults: ['a is lost: []'] });
     expect(judged(chain, ['began a p.1 0']).faults).toHaveLength(1);
     expect(judged({ ...chain, steps: [stepOf('a', 'node')] }, []).faults).toHaveLength(1);
   });
 });
 
-test('a generated load has the requested number of tasks, half of them in valid Workflows', () => {
+test("the endurance test's generated load has the requested number of tasks, half of them in valid Workflows", () => {
   const canvases = canvasesOf({ tasks: 500, lengthMs: 1_000, queues: ['python', 'node'] }, new SeededRandom(1, 'load'));
   expect(canvases.flatMap(({ steps }) => steps)).toHaveLength(500);
   const workflows = canvases.filter(({ sender }) => sender === 'Workflow');

@@ -4,7 +4,7 @@ import { parseTaskLog } from '../../../tools/endurance/task-log.ts';
 
 const healthy: ObservedWorkflow = { name: 'w', isHealthy: true, outcome: 'Succeeded', tasks: ['w/1'] };
 
-describe('a mixed load', () => {
+describe("the endurance test's check of Workflow outcomes", () => {
   test.each<{ why: string; workflow?: Partial<ObservedWorkflow>; lines?: string[]; ended?: string[]; fault?: RegExp }>([
     { why: 'passes the check if every task ended on its first call' },
     {
@@ -26,15 +26,18 @@ describe('a mixed load', () => {
       workflow: { isHealthy: false },
       fault: /kills its workers and succeeded/,
     },
-  ])('$why', ({ workflow, lines = ['began w/1 a', 'ended w/1 a'], ended = [], fault }) => {
-    const seen = { workflows: [{ ...healthy, ...workflow }], marks: parseTaskLog(lines), endedPods: new Set(ended) };
-    const { faults, tasks } = checkOutcomes(seen);
-    expect(tasks).toBe(1);
-    if (fault === undefined) expect(faults).toEqual([]);
-    else expect(faults).toEqual([expect.stringMatching(fault)]);
-  });
+  ])(
+    'judges each Workflow by how its tasks ran: a Workflow $why',
+    ({ workflow, lines = ['began w/1 a', 'ended w/1 a'], ended = [], fault }) => {
+      const seen = { workflows: [{ ...healthy, ...workflow }], marks: parseTaskLog(lines), endedPods: new Set(ended) };
+      const { faults, tasks } = checkOutcomes(seen);
+      expect(tasks).toBe(1);
+      if (fault === undefined) expect(faults).toEqual([]);
+      else expect(faults).toEqual([expect.stringMatching(fault)]);
+    },
+  );
 
-  test('counts the repeated executions that the end of a pod explains', () => {
+  test('counts the repeated task executions that a terminated pod explains', () => {
     const marks = parseTaskLog(['began w/1 a', 'began w/1 a', 'began w/1 b', 'ended w/1 b', 'odd']);
     expect(checkOutcomes({ workflows: [healthy], marks, endedPods: new Set(['a']) }).explainedRuns).toBe(2);
   });

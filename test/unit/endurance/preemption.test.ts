@@ -6,7 +6,7 @@ const pod = (namespace: string, ...cpus: (string | undefined)[]) => ({
   spec: { containers: cpus.map((cpu) => ({ resources: { requests: cpu === undefined ? {} : { cpu } } })) },
 });
 
-test('the preempting pod requests all CPU that other pods leave on a node, so it evicts every worker', () => {
+test("the endurance test's preempting pod requests all CPU on a node that non-worker pods leave free, so that it evicts every worker", () => {
   const pods = [
     pod('endurance', '10m'),
     pod('endurance', '10m'),
@@ -16,7 +16,7 @@ test('the preempting pod requests all CPU that other pods leave on a node, so it
   expect(evictingMillicores('2', pods, 'endurance')).toBe(1_400);
 });
 
-test('the preempting pod goes to the node with the most workers', () => {
+test("the endurance test's preempting pod goes to the node with the most workers", () => {
   const on = (nodeName?: string) => ({ spec: nodeName === undefined ? {} : { nodeName } });
   expect(fullestNode([on('a'), on('b'), on(), on(), on(), on('b')])).toBe('b');
   expect(fullestNode([on()])).toBeUndefined();

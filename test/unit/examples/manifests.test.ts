@@ -61,9 +61,10 @@ function celeryTasksIn(folder: string): ReadonlySet<string> {
 }
 
 describe('the example manifests', () => {
-  test('are found in more than a few places', () => expect(all.length).toBeGreaterThan(12));
+  test('number more than 12, so that the checks on them have something to check', () =>
+    expect(all.length).toBeGreaterThan(12));
 
-  test.each(all)('$where: $name is accepted as it stands', ({ where, manifest }) => {
+  test.each(all)('are valid as written: $name in $where', ({ where, manifest }) => {
     const templateNamed = (name: string) =>
       all.find((each) => each.where === where && each.name === `WorkflowTemplate ${name}`)?.manifest;
     if (manifest.kind === 'TaskQueue') expect(taskQueueSpecSchema.safeParse(manifest.spec).error).toBeUndefined();
@@ -73,20 +74,23 @@ describe('the example manifests', () => {
     else expect(resolveSpec(manifest.spec as Fields, templateNamed)).toMatchObject({ ok: true });
   });
 
-  test.each(typeScriptFolders)('%s: its tasks are in the image of the examples', (folder) => {
-    const name = folder.slice('examples/'.length);
-    expect(read('examples/Dockerfile')).toContain(`COPY ${name}/*.ts /app/tasks/${name}/\n`);
-  });
+  test.each(typeScriptFolders)(
+    "have their TypeScript tasks copied into the examples' container image: %s",
+    (folder) => {
+      const name = folder.slice('examples/'.length);
+      expect(read('examples/Dockerfile')).toContain(`COPY ${name}/*.ts /app/tasks/${name}/\n`);
+    },
+  );
 
-  test.each(['pools.yaml', 'workflow.yaml'])('the start page for PyTorch shows %s as it is', (file) => {
+  test.each(['pools.yaml', 'workflow.yaml'])('match the copy on the PyTorch getting-started page: %s', (file) => {
     expect(read('docs/start/pytorch.md')).toContain(read(`examples/pytorch/${file}`));
   });
 
-  test('README shows the file that its command runs', () => {
+  test('match the copy of train.yaml in the README', () => {
     expect(read('README.md')).toContain(read('examples/ml-pipeline/train.yaml'));
   });
 
-  test.each(['resume', 'cancel', 'retry'])('the patch examples/steered/%s.json gives a valid spec', (name) => {
+  test.each(['resume', 'cancel', 'retry'])('stay valid after the patch examples/steered/%s.json is applied', (name) => {
     const [steered] = manifestsIn(read('examples/steered/workflow.yaml'));
     const patch = JSON.parse(read(`examples/steered/${name}.json`)) as { spec: object };
     const patched = { ...(steered?.spec as object), ...patch.spec };
@@ -96,7 +100,7 @@ describe('the example manifests', () => {
   });
 
   test.each(fromFiles.filter(({ manifest }) => manifest.kind.startsWith('Workflow')))(
-    '$where: every task that it names is exported by a module of the examples',
+    'name only tasks that a module of the examples defines: $where',
     async ({ where, manifest }) => {
       const folder = celeryFolders.find((each) => where.startsWith(`${each}/`));
       const paths = typeScriptFolders.map((each) => new URL(each, root).pathname);

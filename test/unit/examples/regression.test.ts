@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest';
 import { fit, parseRows, predict, score, standardise } from '../../../examples/ml-pipeline/regression.ts';
 
-describe('the linear regression of the ML pipeline', () => {
+describe('the linear regression of the ML pipeline example', () => {
   test.each([
     { why: 'reads numbers, the last being the target', text: '1,2,3\n4,5,6\n', rows: 2, dropped: 0 },
     { why: 'drops a line with a word in it', text: '1,2,3\nn/a,5,6\n', rows: 1, dropped: 1 },
     { why: 'drops a line with a field left out', text: '1,,3\n', rows: 0, dropped: 1 },
     { why: 'reads no rows from empty text', text: '', rows: 0, dropped: 0 },
-  ])('$why', ({ text, rows, dropped }) => {
+  ])('parses its training data from CSV text: it $why', ({ text, rows, dropped }) => {
     const parsed = parseRows(text);
     expect([parsed.rows.length, parsed.dropped]).toEqual([rows, dropped]);
   });

@@ -18,7 +18,7 @@ function settled(body: unknown) {
 }
 
 describe("a chord's body", () => {
-  test('is sent with the list of results', () => {
+  test("is sent with the list of the header's results", () => {
     const { publish, store } = settled({ ...call, task: 'sum', options: { task_id: 'body' } });
     expect(publish.map(({ id, argsText }) => [id, argsText])).toEqual([['body', '[[1,2]]']]);
     expect(store).toEqual([]);
@@ -36,10 +36,13 @@ describe("a chord's body", () => {
       },
       errbacks: ['errback'],
     },
-  ])('fails if it cannot be sent, so that no client waits for it: $why', ({ body, errbacks }) => {
-    const { publish, store } = settled(body);
-    expect(publish.map(({ id }) => id)).toEqual(errbacks);
-    expect(store).toMatchObject([{ id: 'body', status: 'FAILURE' }]);
-    expect(store[0]!.resultText).toContain('ChordError');
-  });
+  ])(
+    'is stored as failed with a ChordError if it cannot be sent, so that no client waits for ever: $why',
+    ({ body, errbacks }) => {
+      const { publish, store } = settled(body);
+      expect(publish.map(({ id }) => id)).toEqual(errbacks);
+      expect(store).toMatchObject([{ id: 'body', status: 'FAILURE' }]);
+      expect(store[0]!.resultText).toContain('ChordError');
+    },
+  );
 });

@@ -31,7 +31,7 @@ function stored(id: string, outcome: EndOutcome) {
   return metasOf(id, outcome).map((meta) => [meta.id, meta.resultText, isResultCopy(encodeResultMeta(meta))]);
 }
 
-test('a task with a client id stores its result under both ids, and a no-result marker only under the encoded id', () => {
+test("a task whose id the Celery client chose stores its result under that id and the operator's id, but an ignored result only for the operator", () => {
   expect(stored('given', { kind: 'Succeeded', resultText: text(1) })).toEqual([
     [encodedId, '1', false],
     ['given', '1', false],
@@ -39,7 +39,7 @@ test('a task with a client id stores its result under both ids, and a no-result 
   expect(stored('given', { kind: 'Ignored' })).toEqual([[noResultMarkerIdOf(encodedId), 'null', false]]);
 });
 
-test('the client gets a large value itself, and the operator only the reference', () => {
+test("a large result is stored in full under the Celery client's task id, and only as a reference under the operator's task id", () => {
   expect(
     stored('given', { kind: 'Succeeded', resultText: text('url'), isReference: true, valueText: text(1) }),
   ).toEqual([
@@ -48,7 +48,7 @@ test('the client gets a large value itself, and the operator only the reference'
   ]);
 });
 
-test("another task that inherited the step's header does not store a result for the step", () => {
+test("a child task that inherited the message headers of a workflow step does not store its result as the step's result", () => {
   expect(stored('child', { kind: 'Succeeded', resultText: text(1) })).toEqual([['child', '1', false]]);
 });
 
@@ -63,7 +63,10 @@ test.each([
   ['FAILURE', 'a lost task of a run that no engine has taken over', lost, ['arpeggio_canvas']],
   ['FAILURE', 'a failed task', timedOut, []],
   ['RETRY', 'a failed task with a retry policy', timedOut, ['arpeggio_may_retry']],
-])('the client sees %s for %s', (given, _, outcome, flags) => {
-  const states = Object.fromEntries(metasOf('given', outcome, flags).map(({ id, status }) => [id, status]));
-  expect(states).toEqual({ given, [encodedId]: 'FAILURE' });
-});
+])(
+  'a Celery client sees a failed attempt as RETRY only if the operator may run the task again: %s for %s',
+  (given, _, outcome, flags) => {
+    const states = Object.fromEntries(metasOf('given', outcome, flags).map(({ id, status }) => [id, status]));
+    expect(states).toEqual({ given, [encodedId]: 'FAILURE' });
+  },
+);

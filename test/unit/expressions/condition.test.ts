@@ -23,7 +23,7 @@ function answer(text: string, given: Given): boolean | string {
   return held.ok ? held.value : held.error;
 }
 
-describe('a condition evaluates to true or false', () => {
+describe("a step's `when` condition in CEL", () => {
   test.each<{ when: string; given?: Given; holds: boolean }>([
     { when: 'result > 3', given: { result: '4' }, holds: true },
     { when: 'result + 1 == 5', given: { result: '4' }, holds: true },
@@ -82,13 +82,13 @@ describe('a condition evaluates to true or false', () => {
       holds: true,
     },
     { when: 'false && result.missing', given: { result: '{}' }, holds: false },
-  ])('$when', ({ when, given = {}, holds }) => {
+  ])('evaluates to the expected boolean: $when', ({ when, given = {}, holds }) => {
     expect(answer(when, given)).toBe(holds);
     expect(answer(`(${when}) == false`, given)).toBe(!holds);
   });
 });
 
-describe('a condition is refused when it', () => {
+describe("a step's `when` condition is rejected with an explanation", () => {
   const variables = 'result, steps.NAME.result, steps.NAME.state, run.name, run.namespace and run.uid';
   test.each([
     {
@@ -163,18 +163,18 @@ describe('a condition is refused when it', () => {
       text: '[[1]].map(x, [x]).map(y, [y]).size() == 1',
       says: 'more than 4 levels deep',
     },
-  ])('$why', ({ text, says }) => {
+  ])('if it $why', ({ text, says }) => {
     const parsed = parseCondition(text);
     expect(parsed.ok ? 'taken' : parsed.error).toContain(says);
   });
 });
 
-test('a parsed condition lists the steps and results that it reads', () => {
+test('a parsed `when` condition lists the steps and results that it reads', () => {
   const parsed = parseCondition('result > 1 && steps.a.state == "Failed" && [1].all(x, steps.b.result == x)');
   expect(parsed).toMatchObject({ ok: true, value: { stepNames: ['a', 'b'], resultNames: ['b'], usesResult: true } });
 });
 
-test('a parsed condition is cached, and is parsed again after many others have evicted it', () => {
+test('a parsed `when` condition is cached, and is parsed again after many other conditions have evicted it', () => {
   const first = parseCondition('result == 0');
   expect(parseCondition('result == 0')).toBe(first);
   for (let index = 1; index <= 300; index += 1) parseCondition(`result == ${index}`);
@@ -182,7 +182,7 @@ test('a parsed condition is cached, and is parsed again after many others have e
   expect(parseCondition('result == 0')).toMatchObject({ ok: true, value: { usesResult: true } });
 });
 
-describe('evaluating a condition', () => {
+describe("evaluating a step's `when` condition", () => {
   test.each<{ why: string; when: string; given: Given; says: string }>([
     {
       why: 'a key is missing',
@@ -245,7 +245,7 @@ describe('evaluating a condition', () => {
       says: 'nested too deeply',
     },
     { why: 'a value is no JSON', when: 'result == 1', given: { result: '{' }, says: 'result is not valid JSON' },
-  ])('fails without showing a value when $why', ({ when, given, says }) => {
+  ])('fails with an error that reveals no task data when $why', ({ when, given, says }) => {
     const said = String(answer(when, given));
     expect(said).toContain(says);
     expect(said).not.toContain('secret');

@@ -19,7 +19,7 @@ function workOf(expression: string, result: JsonText): number {
   return Number.MAX_SAFE_INTEGER - meter.left;
 }
 
-describe('the metered cost of an expression', () => {
+describe('the measured evaluation cost of a CEL expression', () => {
   const n = 50;
   test.each([
     { what: 'a pass over a list', expression: 'result.all(x, x > 0)', value: numbers, atLeast: 3 * n },
@@ -78,7 +78,7 @@ describe('the metered cost of an expression', () => {
   });
 });
 
-describe('the cost limit of an expression', () => {
+describe('the limit on the evaluation cost of a CEL expression', () => {
   const list = numbers(30_000);
   const rows = JSON.stringify(Array.from({ length: 600 }, (_, id) => ({ id, name: 'n'.repeat(60) }))) as JsonText;
   test.each([
@@ -92,7 +92,7 @@ describe('the cost limit of an expression', () => {
     { when: 'result.all(a, steps.a.result.exists(b, a.id == b.id))', value: rows },
     { when: 'steps.a.result.contains(result)', value: text(60_000) },
     { when: 'result.split("").map(x, result.split("")).size() == 1', value: text(60_000) },
-  ])('stops $when', ({ when, value, holds }) => {
+  ])('stops an expression only once it does too much work: $when', ({ when, value, holds }) => {
     const parsed = parseCondition(when);
     if (!parsed.ok) throw new Error(parsed.error);
     const scope = {
@@ -107,7 +107,7 @@ describe('the cost limit of an expression', () => {
     else expect(held).toEqual({ ok: true, value: holds });
   });
 
-  test('allows one pass over the largest list, and a condition can be evaluated again', () => {
+  test('allows one loop over the largest permitted list, and starts from zero for each evaluation', () => {
     const parsed = parseCondition('result.all(x, x == 1) && result.size() > 3');
     if (!parsed.ok) throw new Error(parsed.error);
     const { value: condition } = parsed;
@@ -122,13 +122,13 @@ describe('the cost limit of an expression', () => {
   });
 });
 
-describe('the weight of a value', () => {
+describe('the cost of reading a value in a CEL expression', () => {
   test.each<{ value: unknown; most: number; weight: number }>([
     { value: 5n, most: 100, weight: 1 },
     { value: 'four', most: 100, weight: 5 },
     { value: [1n, [2n, 'a']], most: 100, weight: 6 },
     { value: new Map([['a', 1n]]), most: 100, weight: 4 },
-  ])('$value weighs $weight', ({ value, most, weight }) => {
+  ])("counts the value's items and characters: $value costs $weight", ({ value, most, weight }) => {
     expect(weightOf(value, most)).toBe(weight);
   });
 

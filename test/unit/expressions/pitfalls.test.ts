@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { parseCondition } from '#core/expressions/condition.ts';
 import { pitfallsOf } from '#core/expressions/pitfalls.ts';
 
-describe('syntax from another language in a condition', () => {
+describe('syntax from another language, such as Python, in a CEL `when` condition', () => {
   test.each([
     ['result.a and result.b', 'write && instead of "and"'],
     ['result.a OR result.b', 'write || instead of "or"'],
@@ -20,7 +20,7 @@ describe('syntax from another language in a condition', () => {
     ['{{ result.a }}', 'write the expression without braces'],
     ['${{ result.a }}', 'write the expression without braces'],
     ['1 < result.a < 3', 'write a < b && b < c for a < b < c'],
-  ])('is refused in %s with the advice: %s', (text, says) => {
+  ])('is rejected with advice on what to write: %s gives "%s"', (text, says) => {
     expect(parseCondition(text)).toMatchObject({ ok: false, error: expect.stringContaining(says) as string });
   });
 
@@ -31,7 +31,7 @@ describe('syntax from another language in a condition', () => {
   });
 });
 
-describe('a valid condition that is probably a mistake', () => {
+describe('the check for likely mistakes in a valid CEL `when` condition', () => {
   const told = (text: string): readonly string[] => {
     const parsed = parseCondition(text);
     return parsed.ok ? pitfallsOf(parsed.value) : [parsed.error];
@@ -44,7 +44,7 @@ describe('a valid condition that is probably a mistake', () => {
     ['result.x == 0.3', 'compare with a range'],
     ['result.list.length > 0', 'size(result.list)'],
     ['result.a // 2 == 1', '// starts a comment'],
-  ])('is reported in %s with the advice: %s', (text, says) => {
+  ])('warns about %s with the advice: %s', (text, says) => {
     expect(told(text)).toEqual([expect.stringContaining(says)]);
   });
 
@@ -56,7 +56,7 @@ describe('a valid condition that is probably a mistake', () => {
     'result.a * 100 >= 90',
     'result.a == 1.0',
     'result.url == "http://example.org"',
-  ])('is not reported in %s', (text) => {
+  ])('does not warn about the correct condition %s', (text) => {
     expect(told(text)).toEqual([]);
   });
 });

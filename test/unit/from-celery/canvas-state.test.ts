@@ -11,7 +11,7 @@ const read = (text: string) =>
 const stored = (status: string, result: unknown) =>
   JSON.stringify({ status, result, traceback: 'lines', task_id: 'root' });
 
-test('a running canvas shows how many of its tasks are done, and their ids', () => {
+test('a Celery client sees a running canvas as PROGRESS, with the number of finished tasks and the ids of its tasks', () => {
   expect(read(encodeCanvasProgress('id', { status: { done: 3, total: 6, steps }, total: 0 }))).toMatchObject({
     status: 'PROGRESS',
     result: { done: 3, total: 6 },
@@ -22,7 +22,7 @@ test('a running canvas shows how many of its tasks are done, and their ids', () 
   expect(read(encodeCanvasProgress('id', { status: {}, total: 6 })).result).toEqual({ done: 0, total: 6 });
 });
 
-describe('a canvas that has ended', () => {
+describe('the result that a Celery client reads for a finished canvas', () => {
   const error = { exc_type: 'ValueError', exc_message: ['no'], exc_module: 'builtins' };
   test.each([
     {
@@ -79,7 +79,7 @@ describe('a canvas that has ended', () => {
       },
       want: { status: 'FAILURE', result: { exc_type: 'Invalid', exc_message: ['spec.x: why'] } },
     },
-  ])('$why', ({ status, stored: text, want }) => {
+  ])('reflects how the canvas ended: it $why', ({ status, stored: text, want }) => {
     expect(read(encodeCanvasOutcome('id', { status: { ...status, finishedAt }, stored: text }))).toMatchObject({
       ...want,
       date_done: '2030-01-01T00:00:00+00:00',

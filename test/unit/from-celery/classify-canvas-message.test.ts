@@ -17,7 +17,7 @@ function judged(given: Partial<TaskMessageDraft> = {}) {
   return classifyCanvasMessage(message.value, { nowMs });
 }
 
-describe('a message in a queue for canvases', () => {
+describe('a Celery message in a queue from which the operator takes canvases', () => {
   const embed = { callbacks: [], errbacks: [], chain: [], chord: undefined };
   test.each([
     { why: 'becomes the Workflow of its canvas', given: {}, spec: { task: 'a', args: [1] } },
@@ -41,7 +41,7 @@ describe('a message in a queue for canvases', () => {
       given: { kwargsText: json({ deadline: 90, ttl_after_finished: '1h', maxParallel: 2 }) },
       spec: { task: 'a', args: [1], deadline: '90s', ttlAfterFinished: '1h', maxParallel: 2 },
     },
-  ])('$why', ({ given, spec }) => {
+  ])("starts a Workflow with the message's options: the message $why", ({ given, spec }) => {
     expect(judged(given)).toMatchObject({ verdict: 'Run', translation: { spec } });
   });
 
@@ -72,7 +72,7 @@ describe('a message in a queue for canvases', () => {
       type: 'CanvasError',
       says: 'spec.maxParallel: must be 1 or more',
     },
-  ])('ends at once: $says', ({ given, status, type, says }) => {
+  ])('is marked as failed or revoked at once if it cannot be run: $says', ({ given, status, type, says }) => {
     expect(judged(given)).toMatchObject({
       verdict: 'End',
       status,

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { readDeclaredOptions } from '#core/from-celery/app/declared-options.ts';
 import { translateCanvas } from '#core/from-celery/translate-canvas.ts';
 
-describe('the options that a worker declares for a task', () => {
+describe('the default options of a task, such as its queue, as read from a Celery worker', () => {
   const registered = [
     'heavy [queue=gpu priority=3]',
     'plain',
@@ -20,7 +20,7 @@ describe('the options that a worker declares for a task', () => {
     });
   });
 
-  test("come from the app's own router if it has one, whatever the settings suggest", () => {
+  test("come from the Celery app's own router if it has one, even if the settings say otherwise", () => {
     const told = ['cut a video [queue=7 expires=5 arpeggio_route={"queue": "a queue=b", "priority": 1}]'];
     expect(readDeclaredOptions(told, conf)).toEqual({ 'cut a video': { queue: 'a queue=b', priority: 1, expires: 5 } });
   });
@@ -32,14 +32,14 @@ describe('the options that a worker declares for a task', () => {
       conf: { task_routes: ['shop.by_size'] },
       route: { doubt: 'only the workers of a pool can evaluate shop.by_size in task_routes' },
     },
-  ])('follow from the settings $conf', (row) => {
+  ])("are derived from the app's routing settings: $conf", (row) => {
     expect(readDeclaredOptions(['plain'], row.conf)).toEqual({ plain: row.route });
   });
 
   test.each([
     { registered: undefined, conf: undefined },
     { registered: { error: 'this worker does not know registered' }, conf: { error: 'nor this' } },
-  ])('may be empty: $registered', (answers) => {
+  ])('are empty if the worker gives no usable answer: $registered', (answers) => {
     expect(readDeclaredOptions(answers.registered, answers.conf)).toEqual({});
   });
 

@@ -27,12 +27,15 @@ test.each<[string, TaskLock['keys'], Partial<TaskLock>, object]>([
   ['*rest :b=', ['b'], {}, { key: 'kwargs.b' }],
   ['a b', ['b'], {}, { key: 'kwargs.b | args[1]' }],
   ['a b=', ['b'], {}, { key: 'kwargs.b | args[1]' }],
-])('a lock of (%s) on %j with %j becomes a unique rule that fits every call', (signature, keys, more, entry) => {
-  expect(ofLock(signature, keys, more)).toEqual({
-    entry: { task: 't', includeScheduled: true, ...entry },
-    remarks: [],
-  });
-});
+])(
+  "a Celery task's lock against duplicate calls is converted to an equivalent `unique` setting: parameters (%s), keys %j, options %j",
+  (signature, keys, more, entry) => {
+    expect(ofLock(signature, keys, more)).toEqual({
+      entry: { task: 't', includeScheduled: true, ...entry },
+      remarks: [],
+    });
+  },
+);
 
 test.each<[string, TaskLock['keys'], Partial<TaskLock>, object, string]>([
   ['a b', null, {}, {}, 'by name and the other by position'],
@@ -45,11 +48,14 @@ test.each<[string, TaskLock['keys'], Partial<TaskLock>, object, string]>([
     { keep: 'Last' },
     'the lock keeps the first, whereas keep: Last keeps the newest',
   ],
-])('a lock of (%s) on %j with %j becomes a unique rule, with a comment on how the rule differs', (...row) => {
-  const [signature, keys, more, entry, difference] = row;
-  const remarks = [expect.stringContaining(difference)];
-  expect(ofLock(signature, keys, more)).toEqual({ entry: { task: 't', includeScheduled: true, ...entry }, remarks });
-});
+])(
+  "a Celery task's lock that `unique` only approximates is converted with a comment on the difference: parameters (%s), keys %j, options %j",
+  (...row) => {
+    const [signature, keys, more, entry, difference] = row;
+    const remarks = [expect.stringContaining(difference)];
+    expect(ofLock(signature, keys, more)).toEqual({ entry: { task: 't', includeScheduled: true, ...entry }, remarks });
+  },
+);
 
 test.each<[string, TaskLock['keys'], Partial<TaskLock>, string]>([
   ['a b c', ['a', 'c'], {}, 'one argument or all of them'],
@@ -58,7 +64,7 @@ test.each<[string, TaskLock['keys'], Partial<TaskLock>, string]>([
   ['a', null, { hasOwnKey: true }, 'with custom code'],
   ['a', null, { isReadable: false }, 'only uncompressed JSON arguments'],
 ])(
-  'a lock of (%s) on %j with %j gets no unique rule, which would merge the wrong calls or none',
+  "a Celery task's lock is not converted to `unique` if that would merge the wrong calls or none: parameters (%s), keys %j, options %j",
   (signature, keys, more, why) => {
     const { entry, remarks } = ofLock(signature, keys, more);
     expect(entry).toBeUndefined();
@@ -66,7 +72,7 @@ test.each<[string, TaskLock['keys'], Partial<TaskLock>, string]>([
   },
 );
 
-test('a blocking lock gets no unique rule, since its repeated calls run too', () => {
+test("a Celery task's blocking lock is not converted to `unique`, since duplicate calls wait for the lock and must still run", () => {
   expect(ofLock('a', null, { isBlocking: true })).toEqual({
     remarks: [expect.stringContaining('t still needs its lock')],
   });

@@ -109,22 +109,22 @@ describe.each([
     asCelery: '([a]~(e@b~f | e~f) | b~(e~f | e~f))',
   },
   { why: 'that is a group of equal tasks', canvas: sig('a', group([e, e])), once: 'a~e~e', asCelery: 'a~e~e' },
-])('an errback $why', ({ canvas, once, asCelery }) => {
-  test('is called once for a failure', () => expect(drawn(rootOf(canvas, false))).toBe(once));
+])('when a Celery canvas is translated, an errback $why', ({ canvas, once, asCelery }) => {
+  test('is placed so that it is called once for a failure', () => expect(drawn(rootOf(canvas, false))).toBe(once));
 
-  test('is called as in Celery if the package sent it, also after it was stored', () => {
+  test("is called as often as in Celery if Arpeggio's Python package sent the canvas, also after the canvas is stored and read back", () => {
     const stored = decodeSentCanvas(encodeSentCanvas({ root: rootOf(canvas, true), finally: [], sent: { id: 'x' } }));
     expect(stored.ok ? drawn(stored.value.root) : stored.error).toBe(asCelery);
   });
 });
 
-test('a header gets more errbacks than a spec may list as one group', () => {
+test("errbacks that are copied to a chord's header are wrapped in one group if there are more than a Workflow step may list", () => {
   const body = group(Array.from({ length: 65 }, (_, at) => sig(`t${at}`, e)));
   const told = Array.from({ length: 65 }, (_, at) => `e@t${at}`).join(', ');
   expect(drawn(rootOf(chord([a], body), true))).toContain(`([a]~[${told}] | `);
 });
 
-test('errbacks of errbacks that would multiply without end are refused', () => {
+test('a canvas is rejected if copying its nested errbacks to its tasks would exceed the size limit', () => {
   const steps = Array.from({ length: 10 }, () => ({ task: 't', args: ['x'.repeat(1_000)] }));
   const canvas = Array.from({ length: 12 }).reduce<object>((inner) => chain(steps, inner), e);
   expect(() => rootOf(canvas, true)).toThrow(

@@ -8,12 +8,15 @@ test.each([
   ['celery', true, [expect.stringContaining('TaskQueue default')]],
   ['scan', true, []],
   ['scan_gpu', false, []],
-])('only YAML that renames a queue has a warning: %s, YAML: %s', (queue, isForYaml, warnings) => {
-  const canvas = JSON.stringify({ task: 'scan', args: [], kwargs: {}, options: { queue } });
-  expect(translateCanvas(canvas, { isForYaml })).toMatchObject({ value: { warnings } });
-});
+])(
+  'translating a canvas warns about a renamed queue only when the output is YAML: queue %s, YAML %s',
+  (queue, isForYaml, warnings) => {
+    const canvas = JSON.stringify({ task: 'scan', args: [], kwargs: {}, options: { queue } });
+    expect(translateCanvas(canvas, { isForYaml })).toMatchObject({ value: { warnings } });
+  },
+);
 
-test('a step with a converted queue name is pointed to the TaskQueue that reads the queue', () => {
+test("if a step names `scan-gpu` but the broker's queue is `scan_gpu`, the error names the TaskQueue to use instead", () => {
   const table = buildRouteTable([{ name: 'gpu', queueName: 'scan_gpu', connection: 'arpeggio', routes: [] }]);
   const found = resolveQueue(table, { task: 'scan', queue: 'scan-gpu' });
   const message = found.ok ? '' : found.error.message;

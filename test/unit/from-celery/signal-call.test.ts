@@ -13,7 +13,7 @@ function callOf(args: string, kwargs = '{}', more: object = {}) {
   return signalCallOf(message.value, 0);
 }
 
-test('the value of a signal keeps its digits, and None counts as absent', () => {
+test('a signal that a Celery client sends to a Workflow keeps all digits of a large number, and an option of None counts as absent', () => {
   expect(callOf('["run", "paid", 12345678901234567890]', '{"sender": "billing", "note": null, "pass": 2}')).toEqual({
     ok: true,
     value: { sender: 'billing', signal: { workflow: 'run', signal: 'paid', value: '12345678901234567890', pass: 2 } },
@@ -28,6 +28,9 @@ test.each([
   ['["run", "paid"]', '{"verified": true}', {}, 'has no field verified'],
   ['["run", "paid"]', '{"item": 3}', {}, 'item must be a list of indexes'],
   ['["run", "paid"]', '{}', { eta: '2027-01-01T00:00:00+00:00' }, 'cannot have an eta'],
-])('a signal call with %s %s %j is refused', (args, kwargs, more, says) => {
-  expect(callOf(args, kwargs, more)).toEqual({ ok: false, error: expect.stringContaining(says) as string });
-});
+])(
+  'a signal that a Celery client sends to a Workflow is rejected if the call is invalid: %s %s %j',
+  (args, kwargs, more, says) => {
+    expect(callOf(args, kwargs, more)).toEqual({ ok: false, error: expect.stringContaining(says) as string });
+  },
+);

@@ -33,7 +33,7 @@ function refusal(text: string): string {
   return result.ok ? `taken as ${JSON.stringify(result.value.spec)}` : result.error;
 }
 
-describe('the options of a signature', () => {
+describe('when a Celery canvas is translated to a Workflow, the options of a signature', () => {
   const gpu = { task: 'a', queue: 'gpu' };
   test.each([
     { why: 'a queue becomes the TaskQueue of that name', options: { queue: 'gpu' }, want: gpu },
@@ -94,11 +94,11 @@ describe('the options of a signature', () => {
       options: { retry: false, serializer: 'json', reply_to: 'x', eta: null },
       want: { task: 'a' },
     },
-  ])('$why', ({ options, want }) => {
+  ])('become fields of the step: $why', ({ options, want }) => {
     expect(specOf(sig('a', [], { options }))).toEqual(want);
   });
 
-  test('go to the first step of a chain, to the members of a group, and, except times, to all parts of a chord', () => {
+  test("apply to a chain's first step, to all tasks of a group, and, except for delays, to both header and body of a chord", () => {
     const options = { queue: 'gpu', countdown: 3 };
     const [sent, after] = [{ queue: 'gpu', countdown: '3s' }, { queue: 'gpu' }];
     expect(specOf(chain([sig('a'), sig('b')], options))).toEqual({ chain: [{ task: 'a', ...sent }, { task: 'b' }] });
@@ -113,7 +113,7 @@ describe('the options of a signature', () => {
     });
   });
 
-  test('that a Workflow omits are each reported once, with the path of their first use', () => {
+  test('that a Workflow cannot express get one warning each, with the place of their first use', () => {
     const odd = { colour: 'red', shadow: 'x', task_id: 'mine', eta: '2030-01-01T00:00:00' };
     expect(translated(chain([sig('a', [1.5], { options: odd }), sig('b', [], { options: odd })])).warnings).toEqual([
       expect.stringContaining('canvas.tasks[0] has the option colour'),
@@ -123,7 +123,7 @@ describe('the options of a signature', () => {
     ]);
   });
 
-  test('are reported separately from stamps', () => {
+  test('that are Celery stamps are returned separately, with one warning that the YAML omits them', () => {
     const options = { user: 'u1', stamped_headers: ['user'] };
     const { spec, stamps, warnings } = translated(chain([sig('a', [], { options }), sig('b', [], { options })]));
     expect({ spec, stamps, warnings }).toEqual({
@@ -134,13 +134,13 @@ describe('the options of a signature', () => {
   });
 });
 
-describe('callbacks and errbacks', () => {
+describe('when a Celery canvas is translated to a Workflow, callbacks and errbacks', () => {
   const [on, off] = [sig('on'), sig('off')];
   test.each([
     { why: 'as a list', options: { link: [on], link_error: [off] } },
     { why: 'as one signature', options: { link: on, link_error: off } },
     { why: 'as a group', options: { link: group([on]), link_error: [off, off] } },
-  ])('are translated when given $why', ({ options }) => {
+  ])('become `link` and `linkError` when given $why', ({ options }) => {
     expect(specOf(sig('a', [], { options }))).toEqual({
       task: 'a',
       link: [{ task: 'on' }],
@@ -148,7 +148,7 @@ describe('callbacks and errbacks', () => {
     });
   });
 
-  test("on a chord's body become those of the chord, because Celery also calls its errbacks when the header fails", () => {
+  test("of a chord's body are split: the errbacks move to the whole chord, because Celery also calls them when the header fails", () => {
     const body = sig('b', [], { options: { link: [on], link_error: [off] } });
     expect(specOf(chord([sig('h')], body))).toEqual({
       chord: { header: [{ task: 'h' }], body: { task: 'b', link: [{ task: 'on' }] } },
@@ -163,7 +163,7 @@ describe('callbacks and errbacks', () => {
     });
   });
 
-  test('may be chains, and have handlers of their own', () => {
+  test('may be chains, and may have callbacks of their own', () => {
     const options = { link: sig('c', [], { options: { link: [on] } }), link_error: chain([sig('b'), off]) };
     expect(specOf(sig('a', [], { options }))).toEqual({
       task: 'a',
@@ -172,7 +172,7 @@ describe('callbacks and errbacks', () => {
     });
   });
 
-  test('of send_task become those of the run, and its eta delays the first step', () => {
+  test('given to `send_task` apply to the whole Workflow, and an eta given there delays the first step', () => {
     const options = stringifyJson({ link: [on], link_error: [off], eta: '2030-01-01T00:00:00Z' });
     expect(specOf(chain([sig('a'), sig('b')]), { options, run: { deadline: '1h' } })).toEqual({
       chain: [{ task: 'a', eta: '2030-01-01T00:00:00Z' }, { task: 'b' }],
@@ -183,7 +183,7 @@ describe('callbacks and errbacks', () => {
   });
 });
 
-describe('a wide group of one task', () => {
+describe('when a Celery canvas is translated to a Workflow, a large group', () => {
   const calls = (args: (at: number) => readonly unknown[], more: object = {}) =>
     times(21, (at) => sig('a', args(at), more));
   test.each([
@@ -214,7 +214,7 @@ describe('a wide group of one task', () => {
       members: times(21, (at) => chain([sig('a', [at, 'x']), sig('b')])),
       map: { each: { chain: [{ task: 'a', args: ['x'] }, { task: 'b' }] }, range: 21 },
     },
-  ])('is a map $why', ({ members, map }) => {
+  ])('that calls the same task becomes a `map` $why', ({ members, map }) => {
     expect(specOf(group(members))).toEqual({ map });
   });
 
@@ -226,11 +226,11 @@ describe('a wide group of one task', () => {
       why: 'with maps within',
       members: times(21, (at) => chain([sig('a', [at]), group(calls((i) => [i], { immutable: true }))])),
     },
-  ])('$why is written out', ({ members }) => {
+  ])('stays a `group` instead of becoming a `map` if it is a group $why', ({ members }) => {
     expect(specOf(group(members))).toHaveProperty('group.length', members.length);
   });
 
-  test('is written out if it gets a previous result, which a map would not pass on', () => {
+  test("stays a `group` if it receives the previous step's result, which a `map` would not pass on", () => {
     const inChain = (members: readonly object[]) => specOf(chain([sig('first'), group(members)])).chain?.[1];
     expect(inChain(calls((at) => [at]))).toHaveProperty('group.length', 21);
     expect(inChain(calls((at) => [at], { immutable: true }))).toEqual({ map: { task: 'a', range: 21 } });
@@ -241,13 +241,13 @@ test.each([
   { options: { eta: '2027-01-31 08:00:00+00:00' }, fields: { eta: '2027-01-31T08:00:00Z' } },
   { options: { countdown: '30', time_limit: '1.5' }, fields: { countdown: '30s', timeLimit: '1500ms' } },
   { options: { queue: "<unbound Queue gpu -> <unbound Exchange ''(direct)> -> >" }, fields: { queue: 'gpu' } },
-])('options that Python printed as text are read: $options', ({ options, fields }) => {
+])("a canvas's options are parsed even if Python serialized them as strings: $options", ({ options, fields }) => {
   expect(translateCanvas(JSON.stringify(sig('a', [], { options })))).toMatchObject({
     value: { spec: fields, warnings: [] },
   });
 });
 
-describe('a part of a canvas that has no counterpart in a Workflow', () => {
+describe('a part of a Celery canvas that a Workflow cannot express', () => {
   test.each([
     { text: '3', says: 'canvas is not a signature; send what task.s(…)' },
     { text: JSON.stringify(chord([sig('a')], null)), says: 'canvas is a chord without a body; give it one' },
@@ -269,11 +269,11 @@ describe('a part of a canvas that has no counterpart in a Workflow', () => {
       text: JSON.stringify({ ...group(times(1100, () => sig('a'))), args: times(1000, () => 0) }),
       says: 'canvas.tasks[1000] inherits arguments from its enclosing groups, whose copies exceed the total limit of 1000000',
     },
-  ])('is explained in a sentence: $says', ({ text, says }) => {
+  ])('is rejected with an explanation: $says', ({ text, says }) => {
     expect(refusal(text)).toContain(says);
   });
 
-  test('gets a warning if it is a whole float, and all numbers keep their text', () => {
+  test('gets a warning if it is a float such as 1.0, which would become an integer, and all numbers keep their digits', () => {
     const { spec, warnings } = translateCanvasText('{"task": "a", "args": [1.50, 1.0, 9007199254740993]}');
     expect(JSON.stringify(spec)).toBe('{"task":"a","args":[1.50,1.0,9007199254740993]}');
     expect(warnings).toEqual([
@@ -287,7 +287,7 @@ describe('a part of a canvas that has no counterpart in a Workflow', () => {
     { sent: '[NaN]', shown: ['NaN'], says: 'contain NaN or Infinity' },
     { sent: '1180591620717411303424', shown: '1180591620717411303424', says: 'contain a number of more than 64 bits' },
     { sent: '{"b": 1, "a": 2}', shown: { b: 1, a: 2 }, says: 'a dictionary whose keys Kubernetes will sort' },
-  ])('gets the nearest value in YAML, with a warning: $sent', ({ sent, shown, says }) => {
+  ])('is replaced by the closest YAML value, with a warning: $sent', ({ sent, shown, says }) => {
     const { spec, warnings } = translateCanvasText(`{"task": "a", "args": [${sent}]}`);
     expect({ args: spec.args, warnings }).toEqual({ args: [shown], warnings: [expect.stringContaining(says)] });
   });

@@ -10,7 +10,7 @@ function translated(value: unknown) {
 const rest = { name: 'default', spec: { queueName: 'celery' } };
 const feeds = { name: 'feeds', spec: { routes: ['feed.*', 'web.load'] } };
 
-describe('TaskQueues from the settings of an app', () => {
+describe("generating TaskQueues from a Celery app's settings", () => {
   test.each([
     { why: 'an object', routes: { 'feed.*': { queue: 'feeds' }, 'web.load': 'feeds' } },
     {
@@ -31,7 +31,7 @@ describe('TaskQueues from the settings of an app', () => {
     expect(translated(routes).queues).toEqual([feeds, rest]);
   });
 
-  test('the queue for tasks without a route is the TaskQueue default', () => {
+  test("Celery's default queue becomes the TaskQueue named `default`", () => {
     const settings = { task_default_queue: 'Main_1', task_routes: { a: 'Main_1', b: 'Big.Ones' } };
     expect(translated({ 'w@h': settings }).queues).toEqual([
       { name: 'default', spec: { queueName: 'Main_1', routes: ['a'] } },
@@ -51,7 +51,7 @@ describe('TaskQueues from the settings of an app', () => {
     { routes: { a: { queue: 'q', priority: 3 } }, says: 'the route of a sets priority' },
     { routes: { a: { queue: 'a,b' } }, says: 'has a name that is not valid for a TaskQueue' },
     { routes: { 'a.*': 'one', 'a.b*': 'other' }, says: 'Celery sends tasks that match both a.* and a.b* to one' },
-  ])('a warning says: $says', ({ routes, says }) => {
+  ])('a route that cannot be translated exactly gets a warning: $says', ({ routes, says }) => {
     expect(translated({ task_routes: routes }).warnings).toEqual([expect.stringContaining(says)]);
   });
 
@@ -68,14 +68,14 @@ describe('TaskQueues from the settings of an app', () => {
     expect(translated(settings)).toEqual({ queues, warnings: [] });
   });
 
-  test('each router that is given by name gets a warning, and the route table beside it is still read', () => {
+  test('each router function in `task_routes` gets a warning, and a route table in the same list is still translated', () => {
     const { queues, warnings } = translated({ task_routes: ['shop.by_size', 'shop.by_app'] });
     expect(queues).toEqual([rest]);
     expect(warnings).toEqual([expect.stringContaining('shop.by_size'), expect.stringContaining('shop.by_app')]);
     expect(translated(['shop.by_size', { 'feed.*': 'feeds', 'web.load': 'feeds' }]).queues).toEqual([feeds, rest]);
   });
 
-  test('a glob of an earlier router takes precedence over a name of a later one', () => {
+  test('a glob in an earlier route table takes precedence over an exact task name in a later table', () => {
     expect(translated([{ 'a.*': 'one' }, { 'a.b': 'other' }]).queues).toEqual([
       { name: 'one', spec: { routes: ['a.*'] } },
       rest,
@@ -103,7 +103,7 @@ describe('TaskQueues from the settings of an app', () => {
         { name: 'images', exchange: null, max_priority: 5, bindings: [{ exchange: jobs, routing_key: '#.small' }] },
       ],
     },
-  ])('a routing key finds its queue in task_queues as $form', ({ queues }) => {
+  ])("a route's routing key is resolved to its queue when `task_queues` is given as $form", ({ queues }) => {
     const settings = { task_queues: queues, task_routes: { resize: { routing_key: 'jobs.image.small' } } };
     expect(translated(settings)).toEqual({
       queues: [{ name: 'images', spec: { maxPriority: 5, routes: ['resize'] } }, rest],
@@ -111,7 +111,7 @@ describe('TaskQueues from the settings of an app', () => {
     });
   });
 
-  test('queues that were printed as text are read with a warning, and two queues never get the same name', () => {
+  test('queues that Python serialized as strings are read with a warning, and no two TaskQueues get the same name', () => {
     const printed = ['a_b', 'a-b', 'default'].map(
       (name) => `<unbound Queue ${name} -> <unbound Exchange ''(direct)> -> >`,
     );
@@ -129,7 +129,7 @@ describe('TaskQueues from the settings of an app', () => {
     expect(translated({ 'a.b*': 'other', 'a.*': 'one', 'c.*': 'one' }).warnings).toEqual([]);
   });
 
-  test.each([3, 'text', { a: 1 }])('%j is refused as settings', (value) => {
+  test.each([3, 'text', { a: 1 }])("input that is not a Celery app's settings is rejected: %j", (value) => {
     expect(translateRoutes(value)).toEqual({
       ok: false,
       error: expect.stringContaining('neither a canvas nor') as string,

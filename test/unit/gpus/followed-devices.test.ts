@@ -9,15 +9,18 @@ test.each([
   [{ ...required, count: 1 }, [expect.stringContaining('(1 nvidia.com/gpu) instead of 4 nvidia.com/gpu')]],
   [{ ...required, count: 4 }, []],
   [undefined, []],
-])("a pool with the accelerator %j says whether its pods lose the followed Deployment's GPUs", (accelerator, said) => {
-  const resources = { limits: { 'nvidia.com/gpu': '4' } };
-  const containers = [{ name: 'main', image: 'shop:1', command: ['celery', '-A', 'shop', 'worker'], resources }];
-  const deployment = { metadata: { name: 'shop' }, spec: { template: { spec: { containers } } } };
-  const spec = { workloadRef: { name: 'shop' }, drainTimeout: '1m', celery: { app: 'shop' }, accelerator };
-  const followed = followWorkload(
-    { metadata: { name: 'pool', namespace: 'ml' }, spec } as WorkerPool,
-    templateOfWorkload(deployment),
-    { allowedPodAnnotations: [], namespaceChoosesUser: false },
-  );
-  expect(followed.ok && followed.value.changes.filter((change) => change.includes('accelerator'))).toEqual(said);
-});
+])(
+  "a pool that copies a Deployment's pod template reports when its `accelerator` gives the pods fewer GPUs than the Deployment: %j",
+  (accelerator, said) => {
+    const resources = { limits: { 'nvidia.com/gpu': '4' } };
+    const containers = [{ name: 'main', image: 'shop:1', command: ['celery', '-A', 'shop', 'worker'], resources }];
+    const deployment = { metadata: { name: 'shop' }, spec: { template: { spec: { containers } } } };
+    const spec = { workloadRef: { name: 'shop' }, drainTimeout: '1m', celery: { app: 'shop' }, accelerator };
+    const followed = followWorkload(
+      { metadata: { name: 'pool', namespace: 'ml' }, spec } as WorkerPool,
+      templateOfWorkload(deployment),
+      { allowedPodAnnotations: [], namespaceChoosesUser: false },
+    );
+    expect(followed.ok && followed.value.changes.filter((change) => change.includes('accelerator'))).toEqual(said);
+  },
+);

@@ -39,15 +39,15 @@ function ofPool(charges: Charges) {
   return poolCostColumns.slice(-2).map((column) => column.cell(cost, 0));
 }
 
-describe('the GPU samples of a worker', () => {
-  test('give a step and its pool the mean utilization and the peak memory, and a repeated batch counts once', () => {
+describe("a worker's measurements of GPU usage", () => {
+  test('give the mean utilization and peak memory of a workflow step and of its pool, and a report that arrives twice counts once', () => {
     const first = [1, sample(100, 2 ** 31, member(1))] as const;
     const charges = charged(first, first, [2, sample(50, 2 ** 20, member(1), member(1, 1))]);
     expect(ofSteps(charges)).toEqual([{ meanPercent: 75, peakMemoryBytes: 2 ** 31 }]);
     expect(ofPool(charges)).toEqual(['75%', '2.0 GiB']);
   });
 
-  test('give no figures to a step that has run beside another step or a plain task', () => {
+  test('are not attributed to a workflow step that shared the GPU with another step or a standalone task', () => {
     const alone = [1, 2, 3].map((step) => sample(10, 1, member(step)));
     const charges = charged([
       1,
@@ -68,7 +68,7 @@ describe('the GPU samples of a worker', () => {
     expect(ofPool(charged([1]))).toEqual(['unknown', 'unknown']);
   });
 
-  test('add up across passes through Redis, beside the count of interrupted attempts, and survive in status', () => {
+  test("accumulate correctly when stored in Redis between updates, and can be read back from the Workflow's status", () => {
     const first = charged([1, sample(100, 5, member(1))]);
     Object.assign(first.ofStep(run48, 1, 'train'), { interrupted: 1, gpuMs: 4_000 });
     const stored = packRunCost(costOf(charged([1, sample(0, 9, member(1))]), packRunCost(costOf(first))));
@@ -78,7 +78,7 @@ describe('the GPU samples of a worker', () => {
   });
 });
 
-describe("a pool's GPU use", () => {
+describe("the GPU utilization in a worker pool's status", () => {
   const spec = { queues: ['q'], image: 'train:1', accelerator: { resource: 'nvidia.com/gpu', count: 2 } };
   const facts = { faults: [], reports: [{ reason: 'Verified' as const }], isSameRelease: true, hasWorkers: true };
 
@@ -101,7 +101,7 @@ describe("a pool's GPU use", () => {
 
   const findings = (pool: WorkerPool) => findTroubles({ pools: [pool] }).map(({ why, level }) => [why.cause, level]);
 
-  test('makes doctor warn after ten minutes of tasks at 0%, until a task uses the GPU', () => {
+  test('makes `kubectl arpeggio doctor` warn after tasks have run for ten minutes at 0%, until a task uses the GPU', () => {
     const run = operatorFor();
     expect(findings(run(9, 0))).toEqual([]);
     expect(findings(run(60, 0, 0))).toEqual([]);
@@ -109,11 +109,11 @@ describe("a pool's GPU use", () => {
     expect(findings(run(1, 1))).toEqual([]);
   });
 
-  test('does not add up the first minute of many pods to ten minutes', () => {
+  test('counts one minute at 0% on 50 pods at once as one minute, not as fifty', () => {
     expect(operatorFor()(1, 0, 50).status?.gpuUse?.untouchedSeconds).toBe(60);
   });
 
-  test('continues under a new leader, and begins again with a new release', () => {
+  test('keeps its history when another operator becomes leader, and is reset when the pool gets a new image', () => {
     const earlier = operatorFor()(3, 80);
     expect(operatorFor(earlier)(1, 40).status?.gpuUse?.meanPercent).toBe(70);
     const released = { ...earlier, spec: { ...earlier.spec, image: 'train:2' } };

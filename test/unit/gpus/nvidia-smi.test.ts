@@ -2,12 +2,12 @@ import { ChildProcess } from 'node:child_process';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { runWithLimit } from '../../../worker-image/gpus/nvidia-smi.ts';
 
-test('a command that Node refuses to start counts as missing, and throws nothing', async () => {
+test('an `nvidia-smi` command that Node cannot spawn is reported as missing instead of throwing', async () => {
   // Node throws ENOTDIR, as it does ENOMEM.
   expect(await runWithLimit([`${import.meta.filename}/nvidia-smi`], 60_000, {})).toMatchObject({ end: 'Missing' });
 });
 
-test('no more commands start while three cannot be killed, and they start again once those have ended', async () => {
+test('no further `nvidia-smi` command starts while three timed-out ones cannot be killed, and commands start again once those exit', async () => {
   const kill = vi.spyOn(ChildProcess.prototype, 'kill').mockReturnValue(true);
   const endAll = () => {
     const children = [...kill.mock.contexts] as ChildProcess[];

@@ -85,25 +85,31 @@ test.each([
     'Unverified',
     undefined,
   ],
-])('with %s, GpusUsable and the GPU use report only what is known', (_, situation, reason, unknownBecause) => {
-  const gpus = observe(situation).gpus!;
-  expect([judgeGpusUsable(gpus).reason, gpus.unknownBecause]).toEqual([reason, unknownBecause]);
-});
+])(
+  "a pool's GpusUsable condition and GPU utilization report only what its workers could verify, given %s",
+  (_, situation, reason, unknownBecause) => {
+    const gpus = observe(situation).gpus!;
+    expect([judgeGpusUsable(gpus).reason, gpus.unknownBecause]).toEqual([reason, unknownBecause]);
+  },
+);
 
 test.each([
   ['DriverFailed', 'CUDA returned CUDA_ERROR_SYSTEM_NOT_READY (802)', 'nvidia-fabricmanager'],
   ['DriverFailed', 'CUDA returned CUDA_ERROR_SYSTEM_DRIVER_MISMATCH (803)', 'LD_LIBRARY_PATH'],
   ['GpuLost', 'nvmlInit_v2 returned Unknown Error (999)', 'systemctl daemon-reload'],
   ['GpuLost', 'nvmlDeviceGetHandleByIndex_v2 returned Unknown Error (999)', 'Xid errors'],
-] as const)('the remedy for %s with "%s" names %s', (reason, error, remedy) => {
-  expect(describeGpuFaults([{ pod: 'a', node: 'n', reason, error, takesTasks: true }])).toContain(remedy);
-});
+] as const)(
+  'the message for a GPU fault suggests a remedy that fits the error: %s with "%s" mentions %s',
+  (reason, error, remedy) => {
+    expect(describeGpuFaults([{ pod: 'a', node: 'n', reason, error, takesTasks: true }])).toContain(remedy);
+  },
+);
 
-test('a pool whose GPU check is off reports no verdict on its GPUs', () => {
+test('a pool whose GPU check is set to `Skip` reports nothing about the health of its GPUs', () => {
   expect(observe({ accelerator: { check: 'Skip' }, device: unhealthy }).gpus).toBeUndefined();
 });
 
-describe('a pod whose GPU only the device plugin knows to be lost', () => {
+describe('a worker pod whose GPU is reported as unhealthy only by the device plugin', () => {
   const lost = { gpu: verified, device: unhealthy, waiting: 1 };
   const cordonsOf = ({ workers }: PoolObservation) =>
     planRemoval({ spec: { kind: 'Fixed', replicas: 1 }, seen: { replicas: 1 }, workers, nowMs: 0 } as never, 1)
@@ -114,7 +120,7 @@ describe('a pod whose GPU only the device plugin knows to be lost', () => {
     expect([seen.closedSlots, cordonsOf(seen), seen.gpus?.faults[0]?.takesTasks]).toEqual([undefined, [], true]);
   });
 
-  test('is cordoned where the check is required, even as the only pod, and counts as no capacity', () => {
+  test("gets no more tasks and counts as no capacity if the GPU check is set to `Require`, even as the pool's only pod", () => {
     const seen = observe({ ...lost, accelerator: { check: 'Require' } });
     expect([seen.closedSlots, cordonsOf(seen), seen.pods]).toEqual([4, ['a'], []]);
   });
@@ -154,7 +160,7 @@ test.each([
   ],
   ['pods that had no GPU so far', {}, running({ image: 'a:1' }), true],
   ['pods that have the variable', {}, running({ ...oldWorker, env: [{ name: 'ARPEGGIO_GPUS' }] }), true],
-])('the pool decides whether its workers check their GPUs, for %s', (_, spec, existing, isAsked) => {
+])("the operator enables the workers' GPU check only for pools where it applies: %s", (_, spec, existing, isAsked) => {
   const pool = { ...typeScriptPool, ...spec } as WorkerPoolSpec;
   const desired = withGpuVariable(running({ image: 'a:1' }) as never, pool, existing as never);
   expect(JSON.stringify(desired).includes('ARPEGGIO_GPUS')).toBe(isAsked);

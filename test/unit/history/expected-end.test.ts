@@ -25,7 +25,7 @@ function aRun(spec: object, became: Readonly<Record<string, readonly MemberState
   return { view, times: new TaskTimes(view.plan, view.state, []) };
 }
 
-describe('the expected end of a run', () => {
+describe('the estimated end time of a workflow run', () => {
   const run = (seconds: number, load: number): PastTimes => ({ seconds, ends: { 1: load } });
 
   const rows: readonly [
@@ -44,11 +44,14 @@ describe('the expected end of a run', () => {
       { reached: { step: 1, seconds: 5 }, now: 5, end: undefined },
     ],
   ];
-  test.each(rows)('%s', (_when, past, { reached, now, end }) => {
-    expect(expectedSeconds(past, reached, now)).toBe(end);
-  });
+  test.each(rows)(
+    'is derived from the durations of earlier runs, or left unknown (case: %s)',
+    (_when, past, { reached, now, end }) => {
+      expect(expectedSeconds(past, reached, now)).toBe(end);
+    },
+  );
 
-  test('is computed from the times that a succeeded run records', () => {
+  test('is computed from the step times that an earlier successful run recorded', () => {
     const spec = { chain: [{ task: 'load' }, { task: 'train' }], finally: [{ task: 'clean' }] };
     const ended = aRun(spec, { load: [at(10)], train: [at(50)], clean: [at(52)] });
     const past = pastTimesOf(ended.view, ended.times);
@@ -60,7 +63,7 @@ describe('the expected end of a run', () => {
   });
 });
 
-test('a run with cache hits records only the durations of the steps after the hits', () => {
+test('a workflow run with cached results contributes only the durations of its later steps to the end time estimates of future runs', () => {
   const cache = { ttl: '1h' };
   const spec = { chain: [{ map: { task: 'embed', range: 2, cache } }, { task: 'index' }] };
   const ended = aRun(spec, { embed: [{ ...at(0), cached: true }, at(1, 1)], index: [at(6)] });
@@ -71,7 +74,7 @@ test('a run with cache hits records only the durations of the steps after the hi
   expect(stepDurations(ended.view, ended.times).map(({ cached }) => cached)).toEqual([1, undefined]);
 });
 
-describe('runs with the same steps', () => {
+describe('for estimating end times, comparable workflow runs', () => {
   const shape = (spec: object): string | undefined => shapeOf(aRunView(spec).plan);
 
   test('are recognised by their tasks and queues, not by their arguments', () => {
@@ -99,18 +102,18 @@ describe('runs with the same steps', () => {
     expect(shape(map(1_000))).not.toBe(shape(map(100)));
   });
 
-  test('record few milestones, however many steps they have', () => {
+  test('record the times of only 24 steps, even in a chain of 500', () => {
     const { plan } = aRunView({ chain: Array.from({ length: 500 }, () => ({ task: 'a' })) });
     expect(new Set(milestonesOf(plan)).size).toBe(24);
   });
 });
 
-test('a step that succeeds in the first tick of its run has a duration, too', () => {
+test('a workflow step that succeeds at the very start of its run is recorded with a duration of 0 s', () => {
   const { view, times } = aRun({ task: 'a' }, { a: [at(0)] });
   expect(stepDurations(view, times)).toEqual([{ path: 'spec', task: 'a', seconds: 0 }]);
 });
 
-test('the duration of a step begins when it could begin, and a map is one step', () => {
+test("a workflow step's duration is measured from when the step became ready to start, and a whole map counts as one step", () => {
   const spec = { chain: [{ map: { task: 'm', range: 3 } }, { task: 'sum', name: 'total' }] };
   const { view, times } = aRun(spec, { m: [at(1), at(9, 1), at(4, 2)], sum: [at(12)] });
   expect(stepDurations(view, times)).toEqual([
@@ -127,6 +130,6 @@ test.each([
   ['{"seconds":5,"ends":null}', undefined],
   ['null', undefined],
   ['', undefined],
-])('the stored times of an earlier run are used only if they are valid: %s', (text, times) => {
+])('the stored step times of an earlier workflow run are used only if they are valid: %s', (text, times) => {
   expect(parsePastTimes(text)).toEqual(times);
 });

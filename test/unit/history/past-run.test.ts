@@ -3,7 +3,7 @@ import { parseDetails, parseSummary } from '#core/history/past-run.ts';
 import { tableOf } from '#core/queue-contents/table.ts';
 import { pastWorkflowColumns, showPastWorkflow } from '#core/queue-contents/show-past-workflow.ts';
 
-test('the summary of a past run is read as it was written, including fields of later versions', () => {
+test('the history record of a past run is parsed without loss, including fields that later versions add', () => {
   const written = {
     uid: 'u',
     workflow: 'nightly',
@@ -22,13 +22,13 @@ test('the summary of a past run is read as it was written, including fields of l
 });
 
 test.each(['', 'null', '7', '{"uid":"u"}', '{"uid":7,"workflow":"nightly"}'])(
-  'the text %s is not read as the summary of a run',
+  'malformed text is not accepted as the history record of a past run: %s',
   (text) => {
     expect(parseSummary(text)).toBeUndefined();
   },
 );
 
-test('a summary that another writer has stored in Redis can still be listed', () => {
+test('a history record in Redis whose fields have the wrong types can still be listed as a past run', () => {
   const odd = {
     uid: 'u',
     workflow: 'nightly',

@@ -17,19 +17,22 @@ test.each<[string, boolean, Partial<TimedRun>, Partial<TimedRun>]>([
   ['a much larger map', false, map(100), map(201)],
   ['a much smaller map', false, map(100), map(49)],
   ['other ones kept of very many steps', true, hundred(0), hundred(50)],
-])('whether an earlier run with %s is comparable is %s', (_, isCompared, own, others) => {
-  const run = { ...plain, ...own };
-  const other = { ...plain, ...others };
-  expect(mayHaveSameSteps(run, other) && hasStepsOf(run, other)).toBe(isCompared);
-});
+])(
+  'typical durations come only from comparable earlier runs (a run with %s is comparable: %s)',
+  (_, isCompared, own, others) => {
+    const run = { ...plain, ...own };
+    const other = { ...plain, ...others };
+    expect(mayHaveSameSteps(run, other) && hasStepsOf(run, other)).toBe(isCompared);
+  },
+);
 
-test('one slow run does not change the typical duration', () => {
+test('one slow run does not change the typical duration that is shown for a workflow step', () => {
   const runs = [900, 9, 10].map((seconds) => ({ ...plain, steps: [step(0, { seconds })] }));
   expect(typicalDurationOf(step(0), runs)).toEqual({ usual: 10, shortest: 9, longest: 900 });
   expect(typicalDurationOf(step(1), runs)).toBeUndefined();
 });
 
-test('cache hits do not change the typical duration', () => {
+test("runs that took a step's result from the cache do not change the step's typical duration", () => {
   const runs = [{ seconds: 60 }, { seconds: 0, cached: 1 }].map((more) => ({ ...plain, steps: [step(0, more)] }));
   expect(typicalDurationOf(step(0), runs)).toEqual({ usual: 60, shortest: 60, longest: 60 });
 });

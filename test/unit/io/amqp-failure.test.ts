@@ -31,9 +31,12 @@ test.each([
 test.each([
   { tls: false, error: new Error('read ECONNRESET') },
   { tls: true, error: new Error('Heartbeat timeout') },
-])('$error.message gets advice on TLS only until a connection has worked', ({ tls, error }) => {
-  const server = { ...address, tls };
-  expect(describeAmqpFailure(server, error).message).toContain('TLS');
-  reachedAddresses.add(server);
-  expect(describeAmqpFailure(server, error).message).not.toContain('TLS');
-});
+])(
+  'a RabbitMQ connection error suggests checking TLS only if no connection to that server has ever worked: $error.message',
+  ({ tls, error }) => {
+    const server = { ...address, tls };
+    expect(describeAmqpFailure(server, error).message).toContain('TLS');
+    reachedAddresses.add(server);
+    expect(describeAmqpFailure(server, error).message).not.toContain('TLS');
+  },
+);

@@ -12,7 +12,7 @@ function asking(nth: number, signal = new AbortController().signal) {
   return { told, done: queryEarlierRevokes({ inspect: ask }, (ids) => told.push(ids), signal) };
 }
 
-test('a worker that is too busy to list its revoked tasks is asked again, and delays no other reply', async () => {
+test('a Celery worker that is too busy to list its revoked tasks is asked again, without delaying the replies of other workers', async () => {
   const { told, done } = asking(3);
   await done;
   expect(told).toEqual([['common'], [], ['unwanted']]);

@@ -38,9 +38,9 @@ async function clientOf(...replies: readonly Reply[]) {
 const post = { method: 'POST', path: '/things', body: '{}' } as const;
 const throttled = { status: 429, retryAfter: '0.01' };
 
-describe('a throttled call', () => {
+describe('a call that the Kubernetes API server throttles', () => {
   test.each([{ status: 429, retryAfter: '1' }, { status: 429 }, { status: 503, retryAfter: '1' }])(
-    'is repeated a second after %o',
+    'is retried one second after the response %o',
     async (refusal) => {
       const { client, requests } = await clientOf(refusal, { body: { isMade: true } });
       expect(await client.call(post)).toBe('{"isMade":true}');
@@ -53,13 +53,16 @@ describe('a throttled call', () => {
     { why: 'the server asks for an hour', reply: { status: 429, retryAfter: '3600' }, calls: 1, retryAfterMs: 60_000 },
     { why: 'it may have taken effect', reply: { status: 504, retryAfter: '0.01' }, calls: 1 },
     { why: 'it is about the Lease', reply: throttled, calls: 1, lane: 'lease' as const },
-  ])('fails when $why', async ({ reply, calls, lane = 'calls' as const, retryAfterMs = 10 }) => {
-    const { client, requests } = await clientOf(reply);
-    await expect(client.call({ ...post, lane })).rejects.toMatchObject({ status: reply.status, retryAfterMs });
-    expect(requests).toHaveLength(calls);
-  });
+  ])(
+    'fails without a further retry when $why',
+    async ({ reply, calls, lane = 'calls' as const, retryAfterMs = 10 }) => {
+      const { client, requests } = await clientOf(reply);
+      await expect(client.call({ ...post, lane })).rejects.toMatchObject({ status: reply.status, retryAfterMs });
+      expect(requests).toHaveLength(calls);
+    },
+  );
 
-  test('stops waiting when its signal aborts', async () => {
+  test('stops waiting for its retry when its AbortSignal fires', async () => {
     const { client, requests } = await clientOf({ status: 429, retryAfter: '30' });
     const stopping = new AbortController();
     const calling = client.call({ ...post, signal: stopping.signal });
@@ -68,7 +71,7 @@ describe('a throttled call', () => {
     await expect(calling).rejects.toThrow('enough');
   });
 
-  test('for a page of a list keeps the earlier pages', async () => {
+  test('is retried for only the throttled page of a list, and the earlier pages are kept', async () => {
     const page = (name: string, next: string): Reply => ({
       body: { metadata: { resourceVersion: '7', continue: next }, items: [{ metadata: { name } }] },
     });
@@ -79,7 +82,7 @@ describe('a throttled call', () => {
   });
 });
 
-test('a silent watch is reopened without a failure, a warning or a new list', async () => {
+test('a Kubernetes watch that receives nothing is reopened without an error, a warning or a new list request', async () => {
   const { client, requests } = await clientOf({ body: { metadata: { resourceVersion: '7' }, items: [] } }, 'StaysOpen');
   const [complaints, stopping, nothing] = [[] as string[], new AbortController(), () => undefined];
   const complain = (_: object, message: string): void => void complaints.push(message);
@@ -98,7 +101,7 @@ test('a silent watch is reopened without a failure, a warning or a new list', as
   expect(requests.filter(({ url }) => !url.includes('watch=true'))).toHaveLength(1);
 });
 
-test('a call that waits behind silent ones times out, is never made, and takes no permit', async () => {
+test('a Kubernetes API call that is queued behind hanging calls times out, is never sent, and uses up no concurrency', async () => {
   const clock = new ManualClock();
   const limiter = new CallLimiter(32, { nowMs: () => clock.nowMs(), after: clock.after.bind(clock), random: () => 0 });
   const [silence, made] = [Promise.withResolvers<undefined>(), [] as string[]];

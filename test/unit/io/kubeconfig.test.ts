@@ -29,19 +29,19 @@ const configOf = (user: object): string =>
     contexts: [{ name: 'dev', context: { cluster: 'dev', user: 'ann' } }],
   });
 
-test('without a kubeconfig nothing is assumed, not even localhost:8080', () => {
+test('loading a kubeconfig fails if none exists, instead of falling back to localhost:8080', () => {
   const home = folderWith({});
   expect(() => loadKubeconfig({}, { env: { HOME: home } })).toThrow(
     `no cluster is configured: ${home}/.kube/config does not exist; set KUBECONFIG`,
   );
 });
 
-test('an error in a file does not quote the file', () => {
+test('the error for a malformed kubeconfig gives the line number but does not quote the file, which may hold a token', () => {
   const path = join(folderWith({ config: 'users:\n- user: {token: secret\n' }), 'config');
   expect(() => credentialsIn(path)).toThrow(/^(?!.*secret).*config: line \d/s);
 });
 
-describe('in a pod', () => {
+describe('Kubernetes credentials inside a pod', () => {
   const pod = () => {
     const accountFolder = folderWith({ token: 'first\n', 'ca.crt': 'authority', namespace: 'ml' });
     const proxy = 'http://proxy.invalid';
@@ -64,7 +64,7 @@ describe('in a pod', () => {
     });
   });
 
-  test('the plugin follows the proxy and takes the namespace of the pod, as kubectl does', async () => {
+  test("the kubectl plugin uses the configured proxy and the pod's namespace, as kubectl does", async () => {
     const { proxy, ...around } = pod();
     const { credentials, namespace } = loadKubeconfig({}, around);
     expect([(await credentials.read()).proxy, namespace]).toEqual([proxy, 'ml']);
@@ -77,7 +77,7 @@ describe('in a pod', () => {
     expect(read).toMatchObject({ server: 'https://dev.invalid', headers: { authorization: 'Bearer mine' }, proxy });
   });
 
-  test("a context whose cluster is missing does not lead to the pod's cluster", () => {
+  test("a kubeconfig context whose cluster is missing is an error, and does not fall back to the pod's own cluster", () => {
     const { env, accountFolder } = pod();
     const KUBECONFIG = join(
       folderWith({ config: configOf({}).replace('"cluster":"dev"', '"cluster":"gone"') }),
@@ -86,7 +86,7 @@ describe('in a pod', () => {
     expect(() => programCredentials({ ...env, KUBECONFIG }, accountFolder)).toThrow('no server for cluster "gone"');
   });
 
-  test('a new token is used after a 401, and otherwise within ten seconds', async () => {
+  test('a rotated ServiceAccount token is used right after a 401, and otherwise within ten seconds', async () => {
     vi.useFakeTimers({ toFake: ['Date'] });
     const { env, accountFolder } = pod();
     const source = programCredentials(env, accountFolder);
@@ -101,7 +101,7 @@ describe('in a pod', () => {
   });
 });
 
-describe('a login', () => {
+describe("a token from a kubeconfig's credential plugin", () => {
   /** Its token is the number of its runs. */
   function counting(expirationTimestamp?: string) {
     const apiVersion = 'client.authentication.k8s.io/v1beta1';
@@ -112,7 +112,7 @@ describe('a login', () => {
     return loadKubeconfig({ kubeconfig: join(folder, 'config') }, { env }).credentials;
   }
 
-  test('is shared by calls, and is reused until it expires', async () => {
+  test('is shared by concurrent calls, and is reused until it expires', async () => {
     vi.useFakeTimers({ toFake: ['Date'], now: Date.parse('2030-01-01T00:00:00Z') });
     const source = counting('2030-01-01T01:01:00+01:00');
     expect(await Promise.all([source.token(), source.token()])).toEqual(['1', '1']);
@@ -122,7 +122,7 @@ describe('a login', () => {
     expect(await source.token()).toBe('2');
   });
 
-  test('without an expiry is reused until the server refuses it, and is then repeated once', async () => {
+  test('without an expiry is reused until the API server rejects it, and is then fetched again only once', async () => {
     vi.useFakeTimers({ toFake: ['Date'] });
     const source = counting();
     const first = await source.read();
@@ -134,7 +134,7 @@ describe('a login', () => {
     expect(await source.token()).toBe('2');
   });
 
-  test('with an expired id-token is left to kubectl, which stores the new one', async () => {
+  test('is refreshed by running kubectl if it is an expired OIDC id-token', async () => {
     const jwt = (exp: number): string => `e30.${Buffer.from(JSON.stringify({ exp })).toString('base64url')}.c2ln`;
     const config = (exp: number) => configOf({ 'auth-provider': { name: 'oidc', config: { 'id-token': jwt(exp) } } });
     const kubectl = '#!/bin/sh\necho "$@" > "$HOME/asked"\ncp "$HOME/renewed" "$KUBECONFIG"\n';
@@ -163,7 +163,10 @@ test.each([
   ['', 'localhost', true],
   ['', '[::1]', true],
   [',', 'example.com', false],
-])('whether NO_PROXY=%s bypasses the proxy for %s is %s', (NO_PROXY, host, isDirect) => {
-  const proxy = environmentProxy(new URL(`https://${host}`), { HTTPS_PROXY: 'a:1', https_proxy: 'b:1', NO_PROXY });
-  expect(proxy).toBe(isDirect ? undefined : 'http://a:1');
-});
+])(
+  'the Kubernetes client bypasses the proxy only for hosts that match NO_PROXY (%s matches %s: %s)',
+  (NO_PROXY, host, isDirect) => {
+    const proxy = environmentProxy(new URL(`https://${host}`), { HTTPS_PROXY: 'a:1', https_proxy: 'b:1', NO_PROXY });
+    expect(proxy).toBe(isDirect ? undefined : 'http://a:1');
+  },
+);

@@ -5,7 +5,7 @@ import { listObjects } from '#io/kube/list.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import { resources } from '#io/kube/resource.ts';
 
-test('listed objects are trimmed page by page, before the next page is read', async () => {
+test('when Kubernetes objects are listed, each page is stripped of unneeded fields before the next page is requested', async () => {
   const done: string[] = [];
   const call = ({ query = {} }: KubeRequest): Promise<string> => {
     const page = query['continue'] === undefined ? 'first' : 'second';
@@ -23,7 +23,7 @@ test('listed objects are trimmed page by page, before the next page is read', as
   expect(done).toEqual(['reads the first page', 'keeps first', 'reads the second page', 'keeps second']);
 });
 
-test('a list sends both its label selector and its field selector to the server', async () => {
+test('a Kubernetes list request sends both its label selector and its field selector to the API server', async () => {
   const queries: unknown[] = [];
   const call = ({ query }: KubeRequest): Promise<string> => {
     queries.push(query);
@@ -38,7 +38,7 @@ test.each([
   { why: 'small pods may be followed by large ones', sizes: [1, 1, 1], limits: [25, 25, 25] },
   { why: 'a page was too large', sizes: [20_000_000, 1, 1], limits: [25, 10, 25] },
   { why: 'the snapshot has expired', sizes: [1, undefined, 1], limits: [25, 25, 25] },
-])('pages stay bounded when $why', async ({ sizes, limits }) => {
+])('a Kubernetes list request keeps its page size small when $why', async ({ sizes, limits }) => {
   const asked: unknown[] = [];
   const call = ({ query = {} }: KubeRequest): Promise<string> => {
     const size = sizes[asked.push(query['limit']) - 1];

@@ -19,7 +19,7 @@ test.each(['postgres://user:se#cret@host/database', 'mysql://user:secret@host/da
   },
 );
 
-test('a missing Secret is named in the error, and no connection is opened', async () => {
+test('if the Secret with the PostgreSQL URL is missing, the error names the Helm value that refers to it', async () => {
   const history = new PostgresHistory('');
   await expect(history.prepare()).rejects.toThrow(
     /^the Secret named by history\.postgresSecret in the Helm chart is missing/,
@@ -32,7 +32,7 @@ test.each([
   'postgresql://user:secret@a,b/runs?target_session_attrs=read-write',
   'postgres://a:5432,b:5432',
   'postgres:///runs?host=a,b',
-])('a URL with several hosts is refused for that reason: %s', (url) => {
+])('a PostgreSQL URL with several hosts is rejected with an error that says so: %s', (url) => {
   expect(() => connectionStringOf(url, {})).toThrow(/^the URL of PostgreSQL lists several hosts, but only one/);
 });
 
@@ -40,6 +40,6 @@ test.each([
   ['postgres://user:a,b@host/runs', 'postgres://user:a,b@host/runs'],
   ['postgres://host/runs?sslrootcert=system', 'postgres://host/runs?sslmode=verify-full'],
   ['postgres://host/runs?sslmode=verify-full&sslrootcert=system', 'postgres://host/runs?sslmode=verify-full'],
-])('the client gets %s as %s', (url, expected) => {
+])('a PostgreSQL URL is rewritten for the driver only where needed: %s becomes %s', (url, expected) => {
   expect(connectionStringOf(url, {})).toBe(expected);
 });

@@ -11,7 +11,7 @@ test.each([
   ['in a second', 1_000],
   ['in 24 days, the longest that a timer of Node can wait', 2 ** 31 - 1],
   ['in 60 days', 60 * dayMs],
-])('a timer fires exactly once %s', (_when, delayMs) => {
+])('a timer fires exactly once and not early when it is due %s', (_when, delayMs) => {
   const call = vi.fn();
   processTimers.after(delayMs, call);
   vi.advanceTimersByTime(delayMs - 1);

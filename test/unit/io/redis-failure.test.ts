@@ -25,7 +25,7 @@ describe.each([
     of: 'a key in a script, Valkey 9.1',
     said: 'ERR ACL failure in script: No permissions to access a key script: on @user_script:1.',
   },
-])('an account that lacks a permission for $of', ({ said }) => {
+])('the error for a Redis account that lacks an ACL permission (for $of)', ({ said }) => {
   test('is reported as NotPermitted', () => {
     expect(isNotPermitted(new Error(said))).toBe(true);
     expect(describeRedisFailure(address, new Error(said))).toMatchObject({ reason: 'NotPermitted' });

@@ -5,7 +5,7 @@ import { splitItems } from '#io/kube/split-items.ts';
 const awkward = [{ text: '€ "}], \\', list: [[{}], []] }, {}, { items: [{ '\\"': '😀{' }] }];
 
 test.for([awkward, [], null].map((items) => ({ items })))(
-  'a JSON list is split into its items wherever the chunk boundaries fall: $items',
+  'a streamed Kubernetes list response is split into its items wherever the chunk boundaries fall: $items',
   async ({ items }) => {
     const list = { kind: '[{', items, metadata: { continue: ']', other: [{}] } };
     const bytes = Buffer.from(JSON.stringify(list, undefined, 1));

@@ -15,18 +15,21 @@ test.each([
   { put: 429, head: 404, outcome: 'responded with HTTP status 429' },
   { put: 429, head: 429, outcome: 'responded with HTTP status 429' },
   { put: 403, head: 200, outcome: 'responded with HTTP status 403' },
-])('an upload that gets $put, of a value whose HEAD gets $head: $outcome', async ({ put, head, outcome }) => {
-  const server = createServer(({ method, url }, response) => {
-    const status = method === 'PUT' ? put : head;
-    response.writeHead(url === `/bucket/run/${digest}` ? status : 404, { connection: 'close' }).end();
-  });
-  await once(server.listen(0, '127.0.0.1'), 'listening');
-  onTestFinished(() => void server.close());
-  const place = parseObjectStoreLocation(
-    `s3://bucket?endpoint=http://127.0.0.1:${(server.address() as AddressInfo).port}`,
-  );
-  if (!place.ok) throw new Error(place.error);
-  const store = new S3ValueStore({ address: { ...place.value, accessKey: 'a', secretKey: 'b' } });
-  const upload = store.put({ run: 'run', digest }, Buffer.from('[]'));
-  expect(await upload.then(() => 'stored', errorText)).toContain(outcome);
-});
+])(
+  'a throttled S3 upload counts as successful only if the object already exists: PUT $put and HEAD $head give "$outcome"',
+  async ({ put, head, outcome }) => {
+    const server = createServer(({ method, url }, response) => {
+      const status = method === 'PUT' ? put : head;
+      response.writeHead(url === `/bucket/run/${digest}` ? status : 404, { connection: 'close' }).end();
+    });
+    await once(server.listen(0, '127.0.0.1'), 'listening');
+    onTestFinished(() => void server.close());
+    const place = parseObjectStoreLocation(
+      `s3://bucket?endpoint=http://127.0.0.1:${(server.address() as AddressInfo).port}`,
+    );
+    if (!place.ok) throw new Error(place.error);
+    const store = new S3ValueStore({ address: { ...place.value, accessKey: 'a', secretKey: 'b' } });
+    const upload = store.put({ run: 'run', digest }, Buffer.from('[]'));
+    expect(await upload.then(() => 'stored', errorText)).toContain(outcome);
+  },
+);

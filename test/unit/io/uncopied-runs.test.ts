@@ -14,7 +14,7 @@ function redisWith(runs: Readonly<Record<string, readonly [summary: string, deta
   } as unknown as Redis;
 }
 
-test('only runs are copied to PostgreSQL, in a form that it accepts, whatever Redis contains', async () => {
+test('corrupt history records in Redis are skipped or cleaned up before past runs are copied to PostgreSQL', async () => {
   const summary = '{"uid":"x","workflow":"nightly"}';
   const client = redisWith({
     good: [summary, details('{"failures":[],"steps":[]}')],

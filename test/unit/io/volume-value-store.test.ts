@@ -19,7 +19,7 @@ afterAll(() => {
 const mountPath = mkdtempSync(join(tmpdir(), 'arpeggio-share-'));
 afterAll(() => rmSync(mountPath, { recursive: true, force: true }));
 
-test('a volume that forbids changing permissions accepts the first value at once', async () => {
+test('a large result can be stored on a volume that forbids `chmod`, on the first try', async () => {
   const address = { url: 'volume://share/team/large', claim: 'share', folder: 'team/large' };
   const store = new VolumeValueStore({ address, mountPath });
   const place = { run: 'run-1', digest: 'a'.repeat(64) };

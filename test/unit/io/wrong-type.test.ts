@@ -19,6 +19,6 @@ test.each([
   },
   { of: 'a replica', is: false, message: "READONLY You can't write against a read only replica." },
   { of: 'a command that names a key', is: false, message: "NOPERM No permissions to access the key 'WRONGTYPE '" },
-])('whether the error of $of is a permanent WRONGTYPE refusal is $is', ({ message, is }) => {
+])('Redis WRONGTYPE errors are told apart from other errors (the error of $of is one: $is)', ({ message, is }) => {
   expect(isWrongType(new Error(message))).toBe(is);
 });

@@ -9,18 +9,18 @@ import type { ApiRequest } from '#data-api/serving/respond.ts';
 
 const [raw, plain] = ['a\u0007b\u0086c\u202ed', String.raw`a\u0007b\u0086c\u202ed`];
 
-test('the message of a condition contains no control characters', () => {
+test('control characters are removed from the message of a status condition', () => {
   const verdict = { type: 'Ready', status: 'False', reason: 'Crashing', message: raw } as const;
   expect(buildConditions([], [verdict], { generation: 1, now: '' })[0]?.message).toBe(plain);
 });
 
-test('the status entries of a beat contain no control characters', () => {
+test("control characters are removed from the Celery beat entries in a pool's status", () => {
   const cursor = JSON.stringify({ task: raw, rule: raw, error: raw, sent: 0, missed: 0 });
   expect(beatEntriesOf({ [raw]: cursor })).toMatchObject([{ name: plain, task: plain, schedule: plain, error: plain }]);
 });
 
 test.each(['get', 'list'] as const)(
-  "in the data API's response to %s, only the user's data keeps its control characters",
+  "the data API removes control characters from its response to `%s`, except inside the user's own results and specs",
   async (verb) => {
     const data = { metadata: { name: 'a' }, result: { error: raw }, spec: { args: [raw] } };
     const item = { ...data, traceback: `${raw}\n`, examples: [{ error: raw }], args: JSON.stringify([raw]) };

@@ -95,7 +95,7 @@ test('an operator exports metrics only for the objects of its own namespaces', a
   expect(text).not.toContain('theirs');
 });
 
-test('an object that cannot be turned into metrics fails the request, and does not crash the operator', async () => {
+test('an object that cannot be turned into metrics fails the request to /metrics, and does not crash the operator', async () => {
   const taskQueues = copyOf('team/mail');
   taskQueues.set('team/mail', { metadata: {}, spec: {}, status: { waiting: 'many' } } as unknown as KubeObject);
   await openWith({ taskQueues, workerPools: copyOf(), workflows: copyOf() });

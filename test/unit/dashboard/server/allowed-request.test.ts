@@ -4,7 +4,7 @@ import { checkAllowlist, canonicalPath, patchViolationOf } from '../../../../das
 const shop = '/apis/arpeggio.dev/v1alpha1/namespaces/shop';
 const data = '/apis/data.arpeggio.dev/v1alpha1/namespaces/shop';
 
-describe('the path of a request', () => {
+describe('the dashboard server normalizes the path of a request, or rejects an unsafe path', () => {
   test.each([
     [`${data}/taskresults/order%3A42`, `${data}/taskresults/order%3A42`],
     [`${data}/taskresults/order:42`, `${data}/taskresults/order%3A42`],
@@ -15,7 +15,7 @@ describe('the path of a request', () => {
     [`${shop}/workflows/%`, undefined],
     [`${shop}/workflows/a%5Cb`, undefined],
     [`${shop}/workflows/a%00`, undefined],
-  ])('%s is normalized to %s', (path, plain) => {
+  ])('%s gives %s', (path, plain) => {
     expect(canonicalPath(path)).toBe(plain);
   });
 });
@@ -42,14 +42,14 @@ describe('the allowlist of the dashboard server', () => {
     ['GET /apis/coordination.k8s.io/v1/namespaces/shop/leases?fieldSelector=a', true],
     ['PATCH /apis/coordination.k8s.io/v1/namespaces/shop/leases/a', false],
     ['GET /version', false],
-  ])('allows the request %s: %s', (request, isAllowed) => {
+  ])('permits only the Kubernetes API requests that the dashboard needs (%s is allowed: %s)', (request, isAllowed) => {
     const [method = '', address = ''] = request.split(' ');
     const { pathname, searchParams } = new URL(address, 'http://dashboard');
     expect(checkAllowlist({ method, path: pathname, query: searchParams }).isAllowed).toBe(isAllowed);
   });
 });
 
-describe('a patch through the dashboard server', () => {
+describe('a PATCH request through the dashboard server', () => {
   test.each([
     ['{"spec":{"paused":true}}', undefined],
     ['{"metadata":{"uid":"u","resourceVersion":"1"},"spec":{}}', undefined],
@@ -64,7 +64,7 @@ describe('a patch through the dashboard server', () => {
     else expect(why).toContain(refused);
   });
 
-  test('may set the labels of a dead letter, because they are commands', () => {
+  test('may set the labels of a dead letter, because labels trigger actions such as sending it again', () => {
     expect(
       patchViolationOf('PATCH', `${data}/deadletters/a`, '{"metadata":{"labels":{"send":"again"}}}'),
     ).toBeUndefined();

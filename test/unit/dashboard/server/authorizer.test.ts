@@ -6,7 +6,7 @@ import { sessionOf } from '../../../../dashboard/server/serving/session.ts';
 const caller = { user: 'ann', uid: '', groups: [], extra: {} };
 const all = Array.from({ length: 100 }, (_, n) => `team-${n}`);
 
-test('authorizing a user who sees one of 100 namespaces takes few requests to the API server', async () => {
+test("the dashboard server asks for a user's permissions in 100 namespaces once, and each minute rechecks only the granted ones", async () => {
   let nowMs = 0;
   let asked = 0;
   const call = ({ body = '' }: KubeRequest): Promise<string> => {

@@ -36,7 +36,7 @@ async function open(apiServer: RequestListener): Promise<string> {
 
 const log = '/k8s/api/v1/namespaces/shop/pods/cpu-1/log?follow=true';
 
-describe('the proxy of the dashboard server', () => {
+describe("the dashboard server's proxy to the Kubernetes API", () => {
   test("forwards the user's token, and none of the user's other headers", async () => {
     let seen: IncomingHttpHeaders = {};
     const url = await open((request, response) => {

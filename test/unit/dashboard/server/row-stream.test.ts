@@ -63,7 +63,7 @@ function open(workflows: Workflows, options: Partial<RowStreamOptions> = {}, all
 
 const uids = ({ rows }: Change<'workflows'>): string[] => rows.map(({ uid }) => uid);
 
-describe('the row stream of the dashboard server', () => {
+describe("the dashboard server's stream of live table updates", () => {
   test('sends all rows first, in parts of 2,000', async () => {
     const workflows = new Workflows();
     for (let n = 0; n < 4_500; n += 1) workflows.put(`w${n}`);
@@ -104,7 +104,7 @@ describe('the row stream of the dashboard server', () => {
     stop();
   });
 
-  test('sends nothing from a namespace that the user may not see, and includes a new permitted namespace at once', async () => {
+  test('sends nothing from a namespace that the user may not read, and at once includes a new namespace that the user may read', async () => {
     const workflows = new Workflows();
     workflows.put('a');
     workflows.put('hidden', 'bank');
@@ -121,7 +121,7 @@ describe('the row stream of the dashboard server', () => {
   });
 });
 
-describe('a page that reads the row stream slowly', () => {
+describe("a browser that reads the dashboard's live updates too slowly", () => {
   test('gets all rows again instead of an unbounded backlog of changes', async () => {
     const workflows = new Workflows();
     workflows.put('a');
@@ -150,8 +150,8 @@ describe('a page that reads the row stream slowly', () => {
   });
 });
 
-describe("the row stream checks the user's token every minute", () => {
-  test('and ends when the token is no longer valid', async () => {
+describe("the dashboard server rechecks the user's token every minute during a stream of live updates", () => {
+  test('and ends the stream when the token is no longer valid', async () => {
     let isGood = true;
     const { clock, ended } = open(new Workflows(), { isTokenStillValid: () => Promise.resolve(isGood) });
     await settle();
@@ -178,7 +178,7 @@ describe("the row stream checks the user's token every minute", () => {
     stop();
   });
 
-  test('and stays open if the API server does not answer', async () => {
+  test('and keeps the stream open if the API server does not answer', async () => {
     let asked = 0;
     const isTokenStillValid = (): Promise<boolean> => {
       asked += 1;

@@ -30,7 +30,7 @@ const condition = (type: string, status: Condition['status'], reason: string, me
   lastTransitionTime: '2026-12-24T00:00:00Z',
 });
 
-describe('the row of a Workflow', () => {
+describe("a Workflow's row in the dashboard", () => {
   const base = { apiVersion: 'arpeggio.dev/v1alpha1', kind: 'Workflow', metadata, spec: { task: 'add' } } as const;
 
   test.each([
@@ -39,11 +39,14 @@ describe('the row of a Workflow', () => {
     [{ state: 'Running', stuckPool: 'cpu' }, 'waiting'],
     [{ state: 'Running', unservedQueue: 'mail' }, 'waiting'],
     [{ state: 'Failed', stuckPool: 'cpu' }, 'failed'],
-  ] as const)('with the status %j is in the category %s', (status, standing) => {
-    expect(runCategoryOf(workflowRow({ ...base, status }))).toBe(standing);
-  });
+  ] as const)(
+    'is categorized by its state and by whether its tasks are blocked: the status %j counts as %s',
+    (status, standing) => {
+      expect(runCategoryOf(workflowRow({ ...base, status }))).toBe(standing);
+    },
+  );
 
-  test('exists before the operator has seen the Workflow', () => {
+  test('shows Pending before the operator has seen the Workflow', () => {
     const row = workflowRow(base);
     expect(row).toMatchObject({ ...named, state: 'Pending', done: 0, total: 0, labels: [] });
   });
@@ -61,7 +64,7 @@ describe('the row of a Workflow', () => {
   });
 });
 
-describe('the row of a TaskQueue', () => {
+describe("a TaskQueue's row in the dashboard", () => {
   const base = { apiVersion: 'arpeggio.dev/v1alpha1', kind: 'TaskQueue', metadata, spec: { connection: 'arpeggio' } };
 
   test('omits unknown numbers, and gives rates per second', () => {
@@ -86,7 +89,7 @@ describe('the row of a TaskQueue', () => {
   });
 });
 
-describe('the row of a WorkerPool', () => {
+describe("a WorkerPool's row in the dashboard", () => {
   test('describes the last scaling decision in words', () => {
     const spec = { queues: ['mail'], autoscaling: { minReplicas: 1, maxReplicas: 5 } };
     const lastDecision = { replicas: 5, reason: 'MaxReplicas', at: '2026-12-24T00:00:00Z', inputs: {} };
@@ -96,7 +99,7 @@ describe('the row of a WorkerPool', () => {
   });
 });
 
-describe('the row of a worker', () => {
+describe("a worker pod's row in the dashboard", () => {
   const ended = { exitCode: 137, reason: 'OOMKilled' };
   test.each<[string, WorkerPod['status'], string | undefined]>([
     ['nothing while all is well', { phase: 'Running', containerStatuses: [{ name: 'worker' }] }, undefined],
@@ -133,7 +136,7 @@ describe('the row of a worker', () => {
       'its last container ended with exit code 78: StartupFailed: load raised OSError',
     ],
     ['why it was evicted', { phase: 'Failed', reason: 'Evicted', message: 'disk' }, 'Evicted: disk'],
-  ])('shows %s', (_name, status = {}, why) => {
+  ])('explains what is wrong with the pod, if anything: it shows %s', (_name, status = {}, why) => {
     expect(workerRow({ metadata, status }).why).toBe(why);
   });
 });

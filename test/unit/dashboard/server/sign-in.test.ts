@@ -22,8 +22,8 @@ function signInAt(good: ReadonlySet<string>) {
   return { signIn, reviewed, reasonFor, wait: (ms: number) => (nowMs += ms) };
 }
 
-describe('signing in', () => {
-  test('the API server reviews a valid token once a minute, and an invalid token every 5 s', async () => {
+describe('signing in to the dashboard', () => {
+  test('the TokenReview of a valid token is cached for a minute, and that of an invalid token for 5 s', async () => {
     const { reasonFor, reviewed, wait } = signInAt(new Set(['a']));
     expect(await Promise.all([reasonFor('a'), reasonFor('a'), reasonFor('b')])).toEqual([
       'owner of a',
@@ -40,7 +40,7 @@ describe('signing in', () => {
   });
 
   test.each([undefined, '', 'Basic YTpi', 'Bearer', 'Bearer ', 'Bearer a b', `Bearer ${'x'.repeat(20_000)}`])(
-    'the Authorization header %s is rejected without a request to the API server',
+    'a missing or malformed Authorization header is rejected without a request to the API server: %s',
     async (header) => {
       const { signIn, reviewed } = signInAt(new Set());
       await expect(signIn.authenticate(header, '10.0.0.1')).rejects.toMatchObject({ reason: 'Unauthorized' });
@@ -48,7 +48,7 @@ describe('signing in', () => {
     },
   );
 
-  test('a client that guesses tokens is stopped before the API server is asked, and locks out no signed-in user', async () => {
+  test('a client that guesses tokens is rate-limited before the API server is asked, and users who are signed in keep their access', async () => {
     const { reasonFor, reviewed, wait } = signInAt(new Set(['a', 'new']));
     await reasonFor('a');
     const answers = await Promise.all(Array.from({ length: 100 }, (_, n) => reasonFor(`guess-${n}`)));
@@ -61,7 +61,7 @@ describe('signing in', () => {
     expect(await reasonFor('a')).toBe('owner of a');
   });
 
-  test('a revoked token is detected without waiting for the next check after a minute', async () => {
+  test('an explicit recheck detects a revoked token at once, although its last TokenReview is still cached', async () => {
     const good = new Set(['a']);
     const { signIn, reasonFor } = signInAt(good);
     await reasonFor('a');

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { describeError, openLog } from '#io/process/log.ts';
 
 describe('an error in the log', () => {
-  test('does not reveal the command that failed or its arguments', () => {
+  test('does not reveal the arguments of the Redis command that failed, such as a password', () => {
     const error = Object.assign(new Error('WRONGPASS invalid password'), { command: { name: 'auth', args: ['hush'] } });
     expect(JSON.stringify(describeError(error))).not.toContain('hush');
   });

@@ -9,12 +9,15 @@ const log = { debug: quiet, info: quiet, warn: quiet, error: quiet };
 test.each([
   [new KubeError('Conflict', 'it changed'), 'done'],
   [new KubeError('Forbidden', 'no right'), 'failed'],
-])('the controller metrics count a reconcile that throws %s as %s', async (error, outcome) => {
-  const reconciled = vi.fn();
-  const controller = { name: 'pool', reconcile: () => Promise.reject(error) };
-  const options = { concurrency: 1, log, signal: new AbortController().signal };
-  const running = runController(controller, { ...options, telemetry: { ...noTelemetry, reconciled } });
-  running.enqueue('ml/gpu');
-  await vi.waitFor(() => expect(reconciled).toHaveBeenCalledWith('pool', outcome, expect.any(Number)), 10_000);
-  await running.close();
-});
+])(
+  'the controller metrics count a reconcile that throws as failed unless the error is a Conflict: %s counts as %s',
+  async (error, outcome) => {
+    const reconciled = vi.fn();
+    const controller = { name: 'pool', reconcile: () => Promise.reject(error) };
+    const options = { concurrency: 1, log, signal: new AbortController().signal };
+    const running = runController(controller, { ...options, telemetry: { ...noTelemetry, reconciled } });
+    running.enqueue('ml/gpu');
+    await vi.waitFor(() => expect(reconciled).toHaveBeenCalledWith('pool', outcome, expect.any(Number)), 10_000);
+    await running.close();
+  },
+);

@@ -24,7 +24,7 @@ function newLeader() {
   return { clock, timers, leadership, renew, term: term.signal };
 }
 
-describe('the fencing tokens of a leader', () => {
+describe("the leading operator's check of its fencing tokens in Redis", () => {
   const takeAll = (store: MemoryRunStore, holder: string): Promise<void> => new Shards(store, holder).takeAll();
   const changes: Record<string, [FenceState, (store: MemoryRunStore) => unknown]> = {
     'nothing has changed': ['Held', nothing],
@@ -46,7 +46,7 @@ describe('the fencing tokens of a leader', () => {
   };
 
   test.each(Object.entries(changes).map(([when, [state, change]]) => ({ when, state, change })))(
-    'are $state when $when',
+    'reports $state when $when',
     async ({ state, change }) => {
       const store = new MemoryRunStore({ push: nothing, nowMs: () => 0 });
       const shards = new Shards(store, 'leader');
@@ -58,7 +58,7 @@ describe('the fencing tokens of a leader', () => {
   );
 });
 
-describe('a leader that is cut off', () => {
+describe('a leading operator that cannot renew its Lease', () => {
   test.each([
     { states: ['Held', 'Held'], leads: true, closed: [] },
     { states: ['Held', 'Missing'], leads: true, closed: ['1'] },
@@ -66,7 +66,7 @@ describe('a leader that is cut off', () => {
     { states: ['Held', 'Taken'], leads: false, closed: [] },
     { states: ['Missing', 'Silent'], leads: false, closed: ['0'] },
   ])(
-    'keeps leading only if its fencing tokens allow it: with $states on two connections, $leads',
+    'keeps leading only if its fencing tokens in Redis show no other leader (tokens $states on two Redis servers, keeps leading: $leads)',
     async ({ states, leads, closed }) => {
       const { clock, renew, ...leader } = newLeader();
       const disconnected: string[] = [];
@@ -92,7 +92,7 @@ describe('a leader that is cut off', () => {
     },
   );
 
-  test('aborts its calls, makes no new ones, and reads a Secret from memory', async () => {
+  test('aborts its Kubernetes API calls, makes no new ones, and reads Secrets from its cache', async () => {
     const { clock, leadership } = newLeader();
     const made: string[] = [];
     const call = ({ path, signal }: KubeRequest): Promise<string> =>
@@ -111,7 +111,7 @@ describe('a leader that is cut off', () => {
     expect(made).toEqual(['/secret', '/pool']);
   });
 
-  test('reconciles an object and runs a job only when it has renewed its Lease', async () => {
+  test('runs no reconcile and no background job until it has renewed the Lease', async () => {
     const { clock, timers, leadership, renew, term } = newLeader();
     const done: string[] = [];
     const controller = { name: 'pool', reconcile: (key: string) => Promise.resolve(void done.push(key)) };

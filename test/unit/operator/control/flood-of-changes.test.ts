@@ -117,7 +117,7 @@ test('creating, changing and deleting WorkerPools reconciles only those pools an
   expect(Math.max(queues.woken.length, pools.woken.length, workerPools.handedOut)).toBeLessThan(400 * 10);
 });
 
-test('many changes that affect many Workflows reconcile them at once, and once more after the last change', async () => {
+test('a burst of TaskQueue changes reconciles each affected Workflow only twice: at once, and after the last change', async () => {
   const { taskQueues, runs } = await aCluster(300);
   for (let generation = 2; generation < 400; generation += 1) taskQueues.put(queue('default', {}, generation));
   expect(runs.woken).toHaveLength(300);
@@ -139,7 +139,7 @@ test('deleting a running Workflow starts a search for orphaned runs, and deletin
   expect(searchesAfterDeleting({ state: 'WaitingForSignal' })).toBe(1);
 });
 
-test("many pools of one queue do not trigger each other's reconcile on every change", async () => {
+test('creating 400 WorkerPools for one queue does not reconcile every pool each time another is added', async () => {
   const { workerPools, pools } = await aCluster();
   for (const name of names(400)) workerPools.put(pool(name, ['default']));
   vi.advanceTimersByTime(10_000);
@@ -147,7 +147,7 @@ test("many pools of one queue do not trigger each other's reconcile on every cha
   expect(pools.woken.slice(-400)).toEqual(names(400));
 });
 
-test('a changed Secret reconciles the queues and pools of its connection, and reads no Workflow of another namespace', async () => {
+test('a changed Secret triggers a reconcile of the queues and pools that use it, without reading Workflows of other namespaces', async () => {
   const { taskQueues, workerPools, workflows, queues, pools, changeSecret } = await aCluster(300);
   for (const name of names(100)) taskQueues.put(queue(name, { connection: name }));
   for (const name of names(100)) workerPools.put(pool(name, [name]));
@@ -158,7 +158,7 @@ test('a changed Secret reconciles the queues and pools of its connection, and re
   expect([queues.woken, pools.woken, workflows.handedOut]).toEqual([names(100), names(100), 300]);
 });
 
-test('a changed Secret reconciles the runs that are stored on its connection, and no others', async () => {
+test('a changed Secret triggers a reconcile of only those Workflows whose state is in the Redis that the Secret names', async () => {
   const { workflows, runs, changeSecret } = await aCluster();
   for (const name of names(100)) {
     const status = { home: { connection: name === 'flood-7' ? 'other' : 'arpeggio' } };
@@ -169,7 +169,7 @@ test('a changed Secret reconciles the runs that are stored on its connection, an
   expect([runs.woken, workflows.handedOut]).toEqual([['flood-7'], 1]);
 });
 
-test('a changed TaskQueue reconciles the queues whose route or wire name it affects, and the pools that share its work', async () => {
+test('a changed TaskQueue triggers a reconcile of the queues with an overlapping route or the same broker queue, and of related pools', async () => {
   const { taskQueues, workerPools, queues, pools } = await aCluster();
   for (const each of [queue('glob', { routes: ['a.*'] }), queue('twin', { queueName: 'new' })]) taskQueues.put(each);
   for (const each of [pool('near', ['twin', 'glob']), pool('far', ['glob']), pool('no', ['default'])])
@@ -191,7 +191,7 @@ test.each([
   ['shares the wire name of its queue', queue('q', { queueName: 'default' }), true],
   ['routes other tasks', queue('q', { routes: ['other', 'o*'] }), false],
 ])(
-  'a changed TaskQueue affects runs only if their routing depends on it: a queue that %s',
+  'a changed TaskQueue triggers a reconcile of running Workflows only if it can affect their routing: a queue that %s',
   (_what, changed, concerns) => {
     const routes = new UsedRoutes('loud', fakeReflectorsOf([queue('default')]) as never);
     for (const asked of [{ task: 'nap' }, { task: 'x', queue: 'named' }]) routes.find(asked);
@@ -199,7 +199,7 @@ test.each([
   },
 );
 
-test('a queue change that affected no run applies at once to the first run that needs it', () => {
+test('a new TaskQueue that affected no running Workflow is still used at once by the first Workflow that needs it', () => {
   const copies = fakeReflectorsOf([queue('default'), queue('routed', { routes: ['nap'] })]);
   const routes = new UsedRoutes('loud', copies as never);
   routes.find({ task: 'nap', queue: 'default' });
@@ -229,7 +229,7 @@ test('the workers of a queue are found without reading the pools of other queues
   expect(copies.workerPools.handedOut).toBe(2);
 });
 
-test("many changes of a large pool's pods reconcile the pool once, and again after the last change", async () => {
+test("a burst of changes to a large pool's pods is debounced, with one more reconcile of the pool after the last change", async () => {
   const { pods, pools } = await aCluster();
   const labels = { 'arpeggio.dev/pool': 'large' };
   for (const name of names(400)) pods.put({ metadata: { namespace: 'loud', name, uid: name, labels } });

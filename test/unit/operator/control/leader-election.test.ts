@@ -69,7 +69,7 @@ function contend() {
   return { clock, server, terms, start, isCertain: () => isCertain() };
 }
 
-describe('the leader', () => {
+describe('the leading operator', () => {
   test('keeps leading for as long as it renews its Lease', async () => {
     const { clock, terms, start } = contend();
     await start();
@@ -77,7 +77,7 @@ describe('the leader', () => {
     expect(terms).toEqual([{ fromMs: 0 }]);
   });
 
-  test('ends its term in time although a renewal hangs for ever', async () => {
+  test('stops leading in time even if a renewal of its Lease hangs for ever', async () => {
     const { clock, server, terms, start } = contend();
     await start();
     await clock.advance(10_500);
@@ -100,7 +100,7 @@ describe('the leader', () => {
     expect([certain, terms]).toEqual([[true, false, false], [{ fromMs: 0 }]]);
   });
 
-  test('does not lead with a Lease that it acquired before its process was paused, but asks again', async () => {
+  test('does not lead on a Lease that was granted before a long pause of its process, but requests the Lease again', async () => {
     const { clock, server, terms, start } = contend();
     server.answersAfterMs = 4_500;
     await start();
@@ -109,7 +109,7 @@ describe('the leader', () => {
     expect(terms).toEqual([{ fromMs: 4_500 + leaseTimes.retryIntervalMs }]);
   });
 
-  test('counts its Lease from the time of the request, since other operators may have seen it taken by then', async () => {
+  test("measures its Lease's validity from when it sent the request, not from when the response arrived", async () => {
     const { clock, server, terms, start } = contend();
     server.answersAfterMs = 2_000;
     await start();

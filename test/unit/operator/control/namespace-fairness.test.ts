@@ -23,13 +23,13 @@ test("an object's reconcile does not wait behind the objects of another namespac
   expect(started.filter((key) => key.startsWith('loud'))).toEqual(keysOf('loud', 1_000));
 });
 
-test('a namespace whose reconciles hang blocks no other namespace, and the extra concurrency is limited', () => {
+test('a namespace whose reconciles hang blocks no other namespace, because a limited number of extra reconciles may run', () => {
   const others = keysOf('x', 20).map((_, at) => `team-${at}/a`);
   const started = startedBy([...keysOf('loud', 10), ...others], { concurrency: 2, work: () => never });
   expect(started).toEqual(['loud/0', 'loud/1', ...others.slice(0, sparePermits)]);
 });
 
-test('reconciles that never wait still yield the event loop to timers and sockets', async () => {
+test('a long series of reconciles without I/O still yields the event loop to timers and sockets', async () => {
   let nowMs = 0;
   const work = () => ((nowMs += 1), Promise.resolve());
   const started = startedBy(keysOf('loud', 100), { work, slice: eventLoopSlice(() => nowMs) });
@@ -46,7 +46,7 @@ test('a call to the API server does not wait for the calls about another namespa
   expect(made).toEqual(['loud/0', 'loud/1']);
 });
 
-test("one namespace does not fill the API server's request queue, although the client could send more", async () => {
+test("one namespace has at most eight concurrent calls to the API server, even if the client's overall limit is higher", async () => {
   const [turns, made] = [new CallLimiter(24), [] as string[]];
   for (const key of [...keysOf('loud', 100), ...keysOf('other', 3)])
     void turns.run(`/api/v1/namespaces/${key}`, () => (made.push(key), never));

@@ -39,7 +39,7 @@ test.each([
     atMs: 200,
     waitMs: undefined,
   },
-])('the status writer delays frequent writes: $why', async ({ status, atMs, waitMs }) => {
+])('frequent status updates of an object are throttled: $why', async ({ status, atMs, waitMs }) => {
   const writer = openWriter();
   expect(await writer.write(queue, { waiting: 2 })).toBeUndefined();
   nowMs = atMs;

@@ -37,7 +37,7 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-describe('a work queue', () => {
+describe("a controller's work queue", () => {
   test('processes a key once although it was added many times while it waited', async () => {
     const { queue, started, end } = aQueue(1);
     queue.add('a');
@@ -118,7 +118,7 @@ describe('a work queue', () => {
     expect(failures.map(({ failures: count }) => count)).toEqual([1, 1]);
   });
 
-  test('waits at least as long as the server asked', async () => {
+  test("waits at least as long as the API server's Retry-After before it retries a key", async () => {
     const { queue, failures, end } = aQueue();
     queue.add('a');
     await end('a', Object.assign(new Error('slow down'), { retryAfterMs: 7_000 }));

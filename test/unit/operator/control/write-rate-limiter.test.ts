@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { WriteRateLimiter } from '#operator/controllers/workflow/workflow-status-writer.ts';
 
-test("the write rate limiter allows one second's writes at once, and makes the others wait in order of arrival", () => {
+test("the write rate limiter allows a burst of one second's writes, and makes further writes wait in order of arrival", () => {
   const turns = new WriteRateLimiter(5);
   const waits = ['a', 'b', 'c', 'd', 'e', 'f', 'g', 'h'].map((who) => turns.waitMs(who, 10_000));
   expect(waits).toEqual([0, 0, 0, 0, 0, 0, 200, 400]);

@@ -32,13 +32,13 @@ function dropWhile(code: KubeErrorCode, done: string[]): Promise<unknown> {
   return new QueuedTasks(client, options).removeSelected(selection);
 }
 
-test('a data API with the role of an older release drops a task, and leaves its end to the operator', async () => {
+test('a data API whose older RBAC role cannot read pools still removes a task from its queue, and leaves recording the outcome to the operator', async () => {
   const done: string[] = [];
   expect(await dropWhile('Forbidden', done)).toMatchObject({ items: [{ kind: 'QueuedTask' }] });
   expect(done).toEqual(['taken out']);
 });
 
-test('no task is dropped from a queue while the API server does not answer', async () => {
+test('the data API removes no task from a queue while the Kubernetes API server does not answer', async () => {
   const done: string[] = [];
   await expect(dropWhile('Unreachable', done)).rejects.toThrow('no pools');
   expect(done).toEqual([]);

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { listedTaskQueues } from '#data-api/contents/listed-task-queues.ts';
 import { KubeError } from '#io/kube/kube-error.ts';
 
-test('a deleted namespace among the watched ones does not hide the key claims of the others', async () => {
+test('the data API still lists the TaskQueues of the other watched namespaces after one watched namespace is deleted', async () => {
   const queue = { metadata: { namespace: 'shop', name: 'mail' }, spec: { connection: 'arpeggio' } };
   const call = ({ path }: { path: string }) =>
     path.includes('/deleted/')

@@ -32,7 +32,7 @@ function historyOf(namespaces: number): { history: HistoryDeps; read: () => numb
   return { history: { gateway, client, postgres: { of: storeOf } } as unknown as HistoryDeps, read: () => read };
 }
 
-test('listing the past runs of a thousand namespaces does not read all of them before it returns the first', async () => {
+test('listing the past runs of a thousand namespaces returns the first run without reading all runs', async () => {
   const { history, read } = historyOf(1_000);
   const warnings: string[] = [];
   for await (const { endedAtMs } of pastRuns(history, { namespace: undefined, hint: {} }, warnings)) {

@@ -36,9 +36,12 @@ test.each([
     isShown: false,
     warns: 2,
   },
-])('the data API shows the queues of a namespace $why: $isShown', async ({ read, isShown, warns }) => {
-  const { gateway, warnings } = gatewayWhere(read);
-  expect((await gateway.list('ml')).length).toBe(isShown ? 1 : 0);
-  expect((await gateway.find('ml', 'mail')) !== undefined).toBe(isShown);
-  expect(warnings).toHaveLength(warns);
-});
+])(
+  'the data API hides the queues of a namespace that is being deleted (a namespace $why is shown: $isShown)',
+  async ({ read, isShown, warns }) => {
+    const { gateway, warnings } = gatewayWhere(read);
+    expect((await gateway.list('ml')).length).toBe(isShown ? 1 : 0);
+    expect((await gateway.find('ml', 'mail')) !== undefined).toBe(isShown);
+    expect(warnings).toHaveLength(warns);
+  },
+);

@@ -7,7 +7,7 @@ function aRun(workflow: string, steps: number): RunSnapshot {
   return { namespace: 'ml', workflow, readAtMs: Date.now(), specBytes: 0, view } as unknown as RunSnapshot;
 }
 
-test('reading hundreds of Workflows does not use up the memory of the data API', () => {
+test("the data API's cache of Workflow runs evicts old entries, so that reading hundreds of Workflows uses bounded memory", () => {
   const snapshots = new RunSnapshots();
   const names = Array.from({ length: 300 }, (_, n) => `w${n}`);
   for (const name of names) snapshots.add(aRun(name, 1_000));
@@ -17,7 +17,7 @@ test('reading hundreds of Workflows does not use up the memory of the data API',
   expect(known.length).toBeLessThan(150);
 });
 
-test('the arguments of runs count towards the memory of the data API', () => {
+test("the size of a Workflow's arguments counts towards the memory limit of the data API's cache", () => {
   const snapshots = new RunSnapshots();
   for (let n = 0; n < 100; n += 1) snapshots.add({ ...aRun(`w${n}`, 1), specBytes: 1_800_000 });
   expect(snapshots.get('ml', 'w0')?.workflow).toBeUndefined();

@@ -14,12 +14,15 @@ test.each([
   { with: 'etas at its workers', spec: { etaWaitsIn: 'Worker' }, status: { inFlight: 1 }, says: 'inspect scheduled' },
   { with: 'workers that have no etas', spec: { etaWaitsIn: 'Worker' }, status: { inFlight: 0 }, says: undefined },
   { with: 'a former place', status: { movedFrom: [{ waiting: 1 }] }, says: 'its previous connection or queueName' },
-])('a search of a queue with $with reports which tasks it could not search', async ({ spec = {}, status, says }) => {
-  const waiting = { count: () => Promise.resolve(1), countScheduled: () => Promise.resolve(2) };
-  const queue = { name: 'mail', connection: { broker: { traits: redisTraits } }, contents: { waiting } };
-  const searched = { queue, taskQueue: { spec, status }, search: { names: new NameCounts() } };
-  const choice = { isSearch: true, needsMarks: false, needsNames: true, within: () => undefined };
-  expect(await searchGapsOf(searched as never, choice)).toEqual(
-    says === undefined ? [] : [expect.stringContaining(says)],
-  );
-});
+])(
+  'a search for tasks in a queue reports any tasks that it could not search, for a queue with $with',
+  async ({ spec = {}, status, says }) => {
+    const waiting = { count: () => Promise.resolve(1), countScheduled: () => Promise.resolve(2) };
+    const queue = { name: 'mail', connection: { broker: { traits: redisTraits } }, contents: { waiting } };
+    const searched = { queue, taskQueue: { spec, status }, search: { names: new NameCounts() } };
+    const choice = { isSearch: true, needsMarks: false, needsNames: true, within: () => undefined };
+    expect(await searchGapsOf(searched as never, choice)).toEqual(
+      says === undefined ? [] : [expect.stringContaining(says)],
+    );
+  },
+);

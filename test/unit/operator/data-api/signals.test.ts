@@ -16,7 +16,7 @@ test.each([
   },
   { failure: 'Command timed out', says: /^Command timed out; it is not known whether the signal counted/ },
 ])(
-  'the sender of a signal is told whether it may have been delivered despite the error: $failure',
+  'when sending a signal to a Workflow fails, the error says whether the signal may still have been delivered: $failure',
   async ({ failure, says }) => {
     const signals = new Signals(
       {

@@ -61,14 +61,17 @@ function shareOfFirstTeam(slots: number, taskMsOf: Readonly<Record<string, numbe
 
 const cases = [1, 2, 4, 10, 40].flatMap((slots) => [20, 1_000, 600_000].map((ms) => ({ slots, ms })));
 
-test.each(cases)('teams share $slots slots equally if all tasks take $ms ms', ({ slots, ms }) => {
-  expect(shareOfFirstTeam(slots, { b: ms, a: ms })).toBeCloseTo(1 / 2, 1);
-  expect(shareOfFirstTeam(slots, { b1: ms, b2: ms, b3: ms, b4: ms, a: ms })).toBeCloseTo(1 / 2, 1);
-  expect(shareOfFirstTeam(slots, { a: ms, b: ms, c: ms })).toBeCloseTo(1 / 3, 1);
-});
+test.each(cases)(
+  "two or three teams get equal shares of a queue's $slots worker slots if all tasks take $ms ms, however many runs each team has",
+  ({ slots, ms }) => {
+    expect(shareOfFirstTeam(slots, { b: ms, a: ms })).toBeCloseTo(1 / 2, 1);
+    expect(shareOfFirstTeam(slots, { b1: ms, b2: ms, b3: ms, b4: ms, a: ms })).toBeCloseTo(1 / 2, 1);
+    expect(shareOfFirstTeam(slots, { a: ms, b: ms, c: ms })).toBeCloseTo(1 / 3, 1);
+  },
+);
 
 test.each([4, 10, 40])(
-  'tasks that take minutes get their share of %i slots beside tasks that take an hour',
+  'a team whose tasks take minutes gets its share of %i worker slots beside a team whose tasks take an hour',
   (slots) => {
     expect(shareOfFirstTeam(slots, { a: 360_000, b: 3_600_000 })).toBeGreaterThan(0.3);
     expect(shareOfFirstTeam(slots, { b: 3_600_000, a: 360_000 })).toBeGreaterThan(0.3);
@@ -80,8 +83,11 @@ test.each([
   [4, 16],
   [20, 40],
   [5, 100],
-])('teams share equally where maxInFlight or other queues leave %i of %i slots', (slots, capacity) => {
-  const ms = 600_000;
-  expect(shareOfFirstTeam(slots, { b: ms, a: ms }, capacity)).toBeCloseTo(1 / 2, 1);
-  expect(shareOfFirstTeam(slots, { b1: ms, b2: ms, b3: ms, b4: ms, a: ms }, capacity)).toBeCloseTo(1 / 2, 1);
-});
+])(
+  'two teams get equal shares even if `maxInFlight` or other queues leave them only %i of %i worker slots',
+  (slots, capacity) => {
+    const ms = 600_000;
+    expect(shareOfFirstTeam(slots, { b: ms, a: ms }, capacity)).toBeCloseTo(1 / 2, 1);
+    expect(shareOfFirstTeam(slots, { b1: ms, b2: ms, b3: ms, b4: ms, a: ms }, capacity)).toBeCloseTo(1 / 2, 1);
+  },
+);

@@ -52,7 +52,7 @@ const loads = [1, 2, 12].flatMap((slots) => [
 ]);
 
 test.each(loads)(
-  'no message is overtaken for ever while $runs runs of $tasks long tasks overload $slots slots',
+  'no queued message is overtaken for ever while $runs workflow runs of $tasks long tasks each overload $slots worker slots',
   async ({ slots, runs, tasks }) => {
     const world = openWorld(slots);
     for (let at = 0; at < runs; at += 1) world.come(`run-${at}`, tasks);
@@ -66,7 +66,7 @@ test.each(loads)(
   },
 );
 
-test('the step of a chain skips the backlog even while large runs of long tasks overtake each other', async () => {
+test("a chain's single task goes to the front of the queue even while large workflow runs of long tasks compete for the workers", async () => {
   const world = openWorld(12);
   for (const run of ['a', 'b', 'c']) world.come(run, 1_000);
   for (let second = 0; second < 60; second += 1) await world.passSecond();
@@ -75,7 +75,7 @@ test('the step of a chain skips the backlog even while large runs of long tasks 
   expect(world.begun).toContain('chain');
 });
 
-test('a task that skipped the backlog counts as such until it ends, not until another task of its run ends', () => {
+test('a small workflow run may put another task at the front of a queue only after its previous task that went to the front has ended', () => {
   const window = new Backpressure({ clock: new ManualClock(), capacityOf: () => 2, onCapacity: () => undefined });
   window.setInFlight('wide', new Map([[queue, 15]]));
   const run = new RunPermits('small', window);
@@ -92,7 +92,7 @@ test('a task that skipped the backlog counts as such until it ends, not until an
   expect(goesFirst(3)).toBe(true);
 });
 
-test('all runs get their share of slots while one of them has a task that takes hours', async () => {
+test('all workflow runs get their share of the workers while one run has a task that takes hours', async () => {
   const world = openWorld(4, (run) => (run === 'hours' ? Infinity : 1));
   world.come('hours', 1);
   await world.passSecond();

@@ -38,7 +38,7 @@ function wantAndTake(window: Backpressure, run: string, count: number, most = In
   return window.grant(run, queue, defaultPriority, most);
 }
 
-describe('backpressure', () => {
+describe('backpressure, which limits how many tasks of workflow runs wait in a broker queue,', () => {
   let world: World;
   let window: Backpressure;
   beforeEach(() => {
@@ -46,7 +46,7 @@ describe('backpressure', () => {
     window = world.window;
   });
 
-  test("grants a single run the queue's whole capacity at once, and holds its other tasks", () => {
+  test("lets a lone run fill the queue up to the limit at once, and holds the run's other tasks in the operator", () => {
     expect(wantAndTake(window, 'a', 20_000)).toBe(46);
     expect(window.heldBack()).toEqual(new Map([[queue, 19_954]]));
     expect(window.grant('a', queue, defaultPriority, 500)).toBe(0);
@@ -61,7 +61,7 @@ describe('backpressure', () => {
     expect(window.grant('a', queue, defaultPriority, 500)).toBe(7);
   });
 
-  test('does not notify a run that takes its grants at once', async () => {
+  test('does not notify a run that could send all its tasks at once', async () => {
     wantAndTake(window, 'a', 5);
     await settle();
     expect(world.told).toEqual([]);
@@ -92,7 +92,7 @@ describe('backpressure', () => {
     expect(window.grant('urgent', queue, 3, 500)).toBe(5);
   });
 
-  test('admits as many tasks as fast workers took within the last 100 ms', async () => {
+  test('lets as many tasks wait as fast workers finished within the last 100 ms', async () => {
     window.setInFlight('a', new Map([[queue, 500]]));
     want(window, 'a', [defaultPriority, 20_000]);
     window.recordEnded('a', queue, 400);
@@ -117,7 +117,7 @@ describe('backpressure', () => {
     expect(window.grant('a', queue, defaultPriority, 1_000)).toBe(46);
   });
 
-  test('notices new workers without a notification', async () => {
+  test('raises the limit by itself when new workers appear', async () => {
     wantAndTake(window, 'a', 20_000);
     world.slots = 20;
     await world.clock.advance(100);
@@ -125,7 +125,7 @@ describe('backpressure', () => {
     expect(window.grant('a', queue, defaultPriority, 500)).toBe(30);
   });
 
-  test('infers unknown workers from the messages that have left the queue', async () => {
+  test('estimates the capacity of unknown workers from the number of messages that have left the queue', async () => {
     world.slots = undefined;
     expect(wantAndTake(window, 'a', 1_000)).toBe(64);
     window.recordWaiting(queue, 64);
@@ -134,7 +134,7 @@ describe('backpressure', () => {
     expect(window.grant('a', queue, defaultPriority, 500)).toBe(60);
   });
 
-  test('gives capacity that a run does not take to the other runs, until that run asks again', async () => {
+  test('gives capacity that one run leaves unused to other runs, until the first run asks again', async () => {
     wantAndTake(window, 'first', 46);
     want(window, 'stuck', [defaultPriority, 100]);
     want(window, 'busy', [defaultPriority, 100]);
@@ -148,7 +148,7 @@ describe('backpressure', () => {
     expect(wantAndTake(window, 'stuck', 54)).toBeGreaterThan(0);
   });
 
-  test('notifies a run of its capacity even if the process was paused before the notification', async () => {
+  test("notifies a run of free capacity even if the operator's process was paused in between", async () => {
     wantAndTake(window, 'first', 50);
     window.recordEnded('first', queue, 10);
     want(window, 'second', [defaultPriority, 1]);
@@ -157,7 +157,7 @@ describe('backpressure', () => {
     expect(window.grant('first', queue, defaultPriority, 500)).toBe(4);
   });
 
-  test('frees capacity that was granted and not used to publish', async () => {
+  test('gives other runs the capacity that a run was granted but did not use', async () => {
     expect(wantAndTake(window, 'a', 46)).toBe(46);
     want(window, 'b', [defaultPriority, 100]);
     window.release('a', queue, 40);
@@ -165,7 +165,7 @@ describe('backpressure', () => {
     expect(window.grant('b', queue, defaultPriority, 500)).toBe(40);
   });
 
-  test('frees the capacity and the requests of a run that is gone', async () => {
+  test('frees the capacity of a deleted run, and forgets the tasks that the run wanted to send', async () => {
     wantAndTake(window, 'a', 1_000);
     want(window, 'b', [defaultPriority, 5]);
     window.drop('a');
@@ -177,7 +177,7 @@ describe('backpressure', () => {
     expect(wantAndTake(window, 'b', 1_000)).toBe(41);
   });
 
-  test('stops counting tasks as held when their run no longer wants to send them', () => {
+  test('stops counting tasks as held back when their run no longer wants to send them', () => {
     wantAndTake(window, 'a', 1_000);
     window.request('a', new Map([['cpu', new Map([[defaultPriority, 90]])]]));
     expect(window.heldBack()).toEqual(new Map([['cpu', 90]]));
@@ -185,7 +185,7 @@ describe('backpressure', () => {
     expect(window.heldBack()).toEqual(new Map());
   });
 
-  test('counts the tasks that are in flight after a restart against the limit', () => {
+  test('counts tasks that were sent before an operator restart against the limit', () => {
     window.setInFlight('a', new Map([[queue, 46]]));
     expect(wantAndTake(window, 'a', 100)).toBe(0);
     window.setInFlight('a', new Map());
@@ -212,7 +212,7 @@ describe('backpressure', () => {
     );
   });
 
-  test('checks nothing more after it is closed', async () => {
+  test('notifies no run after it has been shut down', async () => {
     wantAndTake(window, 'a', 100);
     window.close();
     world.slots = 50;
@@ -262,8 +262,8 @@ async function work(runs: Readonly<Record<string, Kind>>): Promise<(run: string)
   return (run) => ended.get(run) ?? 0;
 }
 
-describe('under backpressure', () => {
-  test('workers keep running short tasks beside long ones, although they took the long ones first', async () => {
+describe('when workflow runs compete for the workers of one queue', () => {
+  test('a run of short tasks keeps making progress beside a run of long tasks that started first', async () => {
     const ended = await work({
       long: { taskMs: 2_000, tasks: 1_000 },
       short: { taskMs: 10, tasks: 10_000, comesAtMs: 500 },
@@ -272,7 +272,7 @@ describe('under backpressure', () => {
     expect(ended('long')).toBeGreaterThan(20);
   });
 
-  test('ten runs of one team get as many slots as one run of another team', async () => {
+  test('ten runs of one team together get as much worker capacity as one run of another team', async () => {
     const many = Array.from({ length: 10 }, (_, at) => `many-${at}`);
     const kind = { taskMs: 50, tasks: 10_000 };
     const ended = await work({
@@ -362,7 +362,7 @@ class Model {
   }
 }
 
-test('no more messages wait than allowed, freed capacity is used, and no run is passed over for long', async () => {
+test('for any random sequence of events, a queue stays within its backpressure limit, freed capacity is used, and no workflow run starves', async () => {
   await fc.assert(
     fc.asyncProperty(fc.integer({ min: 1, max: 20 }), fc.array(event, { maxLength: 60 }), async (slots, events) => {
       const model = new Model(slots);
@@ -376,7 +376,7 @@ test('no more messages wait than allowed, freed capacity is used, and no run is 
   );
 });
 
-test('ten thousand runs of one task each are served quickly and in order of arrival', async () => {
+test('under backpressure, ten thousand workflow runs of one task each are served in order of arrival, with little CPU time', async () => {
   const { window, told } = openWorld(10);
   const before = process.cpuUsage();
   const served: string[] = [];

@@ -24,7 +24,7 @@ function openWindow(lines: Partial<KeyedQueueLoad>) {
   return { window, take, fill };
 }
 
-test('a map of a million tasks that wait for their key parks a bounded number, and other runs can still send tasks', () => {
+test('on a queue with `perKey` limits, a map of a million blocked tasks sends only a bounded number, and other runs can still send tasks', () => {
   const { fill } = openWindow({});
   expect(fill('loud', 1_000_000)).toBe(maxParkedMessages + 10);
   expect(fill('quiet', 3)).toBe(3);
@@ -32,13 +32,13 @@ test('a map of a million tasks that wait for their key parks a bounded number, a
   expect(fill('also loud', 1_000_000)).toBe(72);
 });
 
-test('backpressure admits enough tasks for round-robin among keys, after a first batch has shown their size', () => {
+test('on a queue with `perKey` limits, a run may send thousands of tasks after a small first batch, so that all keys get their turn', () => {
   const { take, fill } = openWindow({});
   expect([take('a', 5_046), take('a', 5_000)]).toEqual([46, 0]);
   expect(fill('a', 5_000, 5_000)).toBe(5_000);
 });
 
-test('a large run without keys has the usual backpressure limit, and other runs can send beside thousands of startable tasks', () => {
+test('on a queue with `perKey` limits, tasks without a key have the usual backpressure limit, and a large run does not block other runs', () => {
   expect(openWindow({ keyless: 46 }).fill('a', 5_000, 5_000)).toBe(46);
   const { window, fill } = openWindow({});
   fill('loud', 5_000, 5_000);
@@ -46,16 +46,16 @@ test('a large run without keys has the usual backpressure limit, and other runs 
   expect(fill('quiet', 3, 5_000)).toBe(3);
 });
 
-test('on a queue with only unique, the backpressure limit grows only for tasks that cannot start', () => {
+test('on a queue with `unique` but no `perKey`, the backpressure limit is raised only for tasks that cannot start yet', () => {
   expect(openWindow({ isRoundRobin: false }).fill('a', 5_000, 5_000)).toBe(46);
   expect(openWindow({ isRoundRobin: false }).fill('a', 5_000, 0)).toBe(5_000);
 });
 
-test('when the parked messages are too large, a run has the usual backpressure limit', () => {
+test('when the messages that wait for a `perKey` limit take too much space, a run falls back to the usual backpressure limit', () => {
   expect(openWindow({ isFull: true }).fill('a', 5_000)).toBe(46);
 });
 
-test('no message skips the backlog of a keyed queue until its key rules are removed', () => {
+test('no task is sent to the front of a queue while the queue has `perKey` or `unique` settings', () => {
   const { window, take } = openWindow({ isRoundRobin: false });
   take('large', 100_000);
   window.recordRemoved('large', 'q', 2);

@@ -9,21 +9,24 @@ test.each([
   [20_000, 4],
   [100_000, 20],
   [250_000, 20],
-])('the engine pauses a run of %i state slots for %i ms between passes', async (slots, cordonMs) => {
-  const clock = new ManualClock();
-  const pace = new PassPacer({ clock, narrowRunActivity: new NarrowRunActivity() });
-  const turnsMs: number[] = [];
-  const beganMs = clock.nowMs();
-  pace.begin(() => turnsMs.push(clock.nowMs() - beganMs));
-  await settle(2);
-  expect(pace.endPass(slots)).toBe(cordonMs > 0);
-  pace.begin(() => turnsMs.push(clock.nowMs() - beganMs));
-  await settle(2);
-  await clock.advance(30);
-  expect(turnsMs).toEqual([0, cordonMs]);
-});
+])(
+  'the operator pauses between processing cycles of only large workflow runs: a run of %i tasks pauses for %i ms',
+  async (slots, cordonMs) => {
+    const clock = new ManualClock();
+    const pace = new PassPacer({ clock, narrowRunActivity: new NarrowRunActivity() });
+    const turnsMs: number[] = [];
+    const beganMs = clock.nowMs();
+    pace.begin(() => turnsMs.push(clock.nowMs() - beganMs));
+    await settle(2);
+    expect(pace.endPass(slots)).toBe(cordonMs > 0);
+    pace.begin(() => turnsMs.push(clock.nowMs() - beganMs));
+    await settle(2);
+    await clock.advance(30);
+    expect(turnsMs).toEqual([0, cordonMs]);
+  },
+);
 
-test('a run with few tasks that always has more to do pauses once a second, so that its status is written', async () => {
+test("the operator interrupts its work on a small, constantly busy workflow run once a second, so that the run's status is written", async () => {
   const clock = new ManualClock();
   const pace = new PassPacer({ clock, narrowRunActivity: new NarrowRunActivity() });
   pace.begin(() => undefined);
@@ -37,7 +40,7 @@ test('a run with few tasks that always has more to do pauses once a second, so t
   expect(pace.endPass(1_500)).toBe(false);
 });
 
-test('a run with many tasks gets short passes and pauses while a run with few tasks is active, and only then', async () => {
+test('the operator processes a large workflow run in shorter cycles with pauses only while a small run is active', async () => {
   const shared = { clock: new ManualClock(), narrowRunActivity: new NarrowRunActivity() };
   const { clock } = shared;
   const [wide, narrow] = [new PassPacer(shared), new PassPacer(shared)];

@@ -16,8 +16,8 @@ function heldOf(texts: RetainedTexts): readonly number[] {
   return [...texts.all].flatMap(([at, each]) => (typeof each === 'string' ? [at] : []));
 }
 
-describe('the results that the engine caches for runs', () => {
-  test('are kept within the memory budget, and beyond it the oldest are evicted and only their lengths kept', () => {
+describe('the task results that the operator caches in memory', () => {
+  test('stay within the memory limit: the oldest results are evicted, and only their lengths are kept', () => {
     const room = new RetainedBudget({ run: 1_000, namespace: Infinity, all: Infinity });
     const texts = runIn(room);
     for (let at = 0; at < 10; at += 1) texts.set(at, text(100));
@@ -28,7 +28,7 @@ describe('the results that the engine caches for runs', () => {
     expect(room.length).toBe(700);
   });
 
-  test('are evicted long ones first', () => {
+  test('are evicted by size, long results before short ones', () => {
     const room = new RetainedBudget({ run: 50_000, namespace: Infinity, all: Infinity });
     const texts = runIn(room);
     texts.set(1, text(100));
@@ -36,7 +36,7 @@ describe('the results that the engine caches for runs', () => {
     expect(heldOf(texts)).toEqual([1, 4]);
   });
 
-  test('are evicted from the namespace that uses most memory, and there from the run that uses most', () => {
+  test('are evicted first from the largest workflow run of the namespace that uses the most memory', () => {
     const room = new RetainedBudget({ run: Infinity, namespace: Infinity, all: 1_000 });
     const [small, large, other] = [runIn(room, 'a'), runIn(room, 'a'), runIn(room, 'b')];
     small.set(1, text(100));
@@ -46,7 +46,7 @@ describe('the results that the engine caches for runs', () => {
     expect(room.length).toBeLessThanOrEqual(750);
   });
 
-  test('are not evicted if the run store lacks them, or while they are in use', () => {
+  test('are not evicted while they are in use or are not stored in Redis', () => {
     const room = new RetainedBudget({ run: 0, namespace: 0, all: 0 });
     const texts = runIn(room, 'n', (at) => at !== 1);
     texts.set(1, text(10));
@@ -59,7 +59,7 @@ describe('the results that the engine caches for runs', () => {
     expect(heldOf(texts)).toEqual([1]);
   });
 
-  test('are not scanned again and again when none can be evicted, as with the failures of very many tasks', () => {
+  test('are not scanned repeatedly for eviction when none can be evicted', () => {
     const room = new RetainedBudget({ run: 100_000, namespace: 100_000, all: 100_000 });
     let asked = 0;
     const runs = Array.from({ length: 10 }, () => runIn(room, 'n', () => (asked += 1) < 0));
@@ -68,7 +68,7 @@ describe('the results that the engine caches for runs', () => {
     expect(asked).toBeLessThan(1_000_000);
   });
 
-  test('are evicted down to the budget once they are no longer in use, however many there were', () => {
+  test('are evicted down to the memory limit once they are no longer in use', () => {
     const room = new RetainedBudget({ run: Infinity, namespace: 1_000, all: 1_000 });
     const [busy, idle] = [runIn(room), runIn(room)];
     busy.use(true);
@@ -80,7 +80,7 @@ describe('the results that the engine caches for runs', () => {
     expect(room.length).toBeLessThanOrEqual(1_000);
   });
 
-  test('use no memory after their run has ended, even if more are added', () => {
+  test('no longer count against the memory limit after their workflow run has ended, even if more are added', () => {
     const room = new RetainedBudget();
     const texts = runIn(room);
     texts.set(1, text(10));

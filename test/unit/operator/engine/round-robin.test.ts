@@ -16,7 +16,7 @@ function served(ring: RoundRobin<string>, times: number): string {
   }).join('');
 }
 
-describe('round-robin', () => {
+describe('the round-robin scheduler that shares capacity fairly', () => {
   test('serves each participant once in a cycle, in order of arrival', () => {
     expect(served(ringOf('a', 'b', 'c'), 7)).toBe('abcabca');
   });

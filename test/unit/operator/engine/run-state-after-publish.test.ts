@@ -46,7 +46,7 @@ function memoryOf(known: StoredRun): RunStateCache {
   });
 }
 
-test('the due tasks of each route after a publish equal those that a full evaluation finds', () => {
+test("after tasks are published, a run's incrementally updated counts of tasks that are ready to send match a full recomputation", () => {
   const memory = memoryOf(stored);
   const retried = [1, 2].map((at) => ({ ...push(at, 'm'), slot: slot('Published', { attempt: 1 }) }));
   const publishes = [...retried, { ...push(4, 'm'), slot: slot('Published') }];

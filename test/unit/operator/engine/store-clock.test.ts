@@ -54,9 +54,12 @@ test.each([
     questions: [quick, { askedMs: 100, serverMs: 51, answeredMs: 102 }],
     ahead: [-49, -49],
   },
-])("the operator's estimate of the run store's clock $what", async ({ questions, ahead }) => {
-  expect(await aheadAfter(questions)).toEqual(ahead);
-});
+])(
+  "the operator estimates the Redis server's clock despite network delays: the estimate $what",
+  async ({ questions, ahead }) => {
+    expect(await aheadAfter(questions)).toEqual(ahead);
+  },
+);
 
 /** Measures so often, by a server whose clock is ours and whose answers take these times, and then the last of them. */
 async function measured(times: number, answersMs: readonly number[]) {
@@ -85,7 +88,7 @@ test.each([
     behindMs: 80,
   },
 ])(
-  "an operator that has not yet measured the run store's clock $what",
+  "the operator repeats its first measurement of the Redis server's clock if Redis answers slowly: it $what",
   async ({ times, answersMs, questions, behindMs }) => {
     expect(await measured(times, answersMs)).toEqual({ questions, behindMs });
   },

@@ -5,7 +5,7 @@ import { aRunView } from '../../../support/runs/run-view.ts';
 
 const worker = 'cpu@cpu-1-2';
 
-test('progress reports are kept for each task, including members of a map, and those of unknown tasks are ignored', () => {
+test("the operator keeps a workflow task's progress report, and ignores reports for unknown tasks or for a map that has not started", () => {
   const { plan, state } = aRunView({ chain: [{ task: 'a' }, { map: { task: 'm', range: 3 } }] });
   const map = plan.steps.findIndex(({ kind }) => kind === 'Map');
   const base = state.maps.get(map)?.base;
@@ -27,7 +27,7 @@ test('progress reports are kept for each task, including members of a map, and t
   expect([...told.workers]).toEqual([[1, { attempt: 0, worker }]]);
 });
 
-test('progress reports are kept for every task of the plan, but only for the most recent members of a large map', () => {
+test("the operator keeps workers' reports for every ordinary task of a Workflow, but only for the 100 most recent items of a large map", () => {
   const { plan, state } = aRunView({ group: [{ task: 'a' }, { map: { task: 'm', range: 5_000 } }] });
   const map = plan.steps.findIndex(({ kind }) => kind === 'Map');
   const base = state.maps.get(map)?.base ?? 0;

@@ -17,7 +17,7 @@ function runsIn(room: WorkBudget) {
 
 const bounds = { namespace: 32 * mib, all: 64 * mib };
 
-describe('the memory budget for passes over large values', () => {
+describe("the operator's memory budget for processing large results of workflow runs", () => {
   test('admits a small request at once, whatever other runs use', () => {
     const room = new WorkBudget({ namespace: 0, all: 0 });
     const { run } = runsIn(room);
@@ -25,7 +25,7 @@ describe('the memory budget for passes over large values', () => {
     expect(run('b', 'n').covers(mib)).toBe(true);
   });
 
-  test('makes a run wait for others of its namespace, without delaying another namespace', () => {
+  test('makes a run wait for other runs of its namespace, without delaying another namespace', () => {
     const room = new WorkBudget(bounds);
     const { told, run } = runsIn(room);
     const [first, second, other] = [run('first', 'n'), run('second', 'n'), run('other', 'm')];
@@ -49,7 +49,7 @@ describe('the memory budget for passes over large values', () => {
     expect(told).toEqual(['large', 'late']);
   });
 
-  test("keeps a waiting run's position, however often the run asks", () => {
+  test("keeps a waiting run's place in line, however often the run asks again", () => {
     const room = new WorkBudget(bounds);
     const { told, run } = runsIn(room);
     const [busy, first, second] = [run('busy', 'n'), run('first', 'n'), run('second', 'n')];
@@ -62,7 +62,7 @@ describe('the memory budget for passes over large values', () => {
     expect(told).toEqual(['first']);
   });
 
-  test('reserves nothing for a run that does not take its grant, and stops waiting for a run that has ended', () => {
+  test('skips waiting runs that have ended or no longer want the memory, and reserves nothing for them', () => {
     const room = new WorkBudget(bounds);
     const { told, run } = runsIn(room);
     const [busy, gone, ended, next] = [run('busy', 'n'), run('gone', 'n'), run('ended', 'n'), run('next', 'n')];
@@ -75,7 +75,7 @@ describe('the memory budget for passes over large values', () => {
     expect(room.taken).toBe(0);
   });
 
-  test('is reserved only once for a run that waits behind one that does not take its grant', () => {
+  test('reserves memory only once for a run that waits behind a run that no longer wants any', () => {
     const room = new WorkBudget(bounds);
     const { told, run } = runsIn(room);
     const [busy, gone, next] = [run('busy', 'a'), run('gone', 'b'), run('next', 'c')];
@@ -88,7 +88,7 @@ describe('the memory budget for passes over large values', () => {
     expect(room.taken).toBe(0);
   });
 
-  test("keeps a reservation through passes that do not use it, because the run's outcome is computed later", () => {
+  test('keeps the memory that a waiting run was granted until the run has used it', () => {
     const room = new WorkBudget(bounds);
     const { told, run } = runsIn(room);
     const [busy, first, second] = [run('busy', 'n'), run('first', 'n'), run('second', 'n')];
@@ -100,7 +100,7 @@ describe('the memory budget for passes over large values', () => {
     expect(told).toEqual(['first', 'second']);
   });
 
-  test('takes little time in total when thousands of runs of one namespace wait', () => {
+  test('needs little CPU time when thousands of runs of one namespace wait', () => {
     const room = new WorkBudget(bounds);
     const { told, run } = runsIn(room);
     const runs = Array.from({ length: 2_000 }, (_, index) => run(String(index), 'n'));

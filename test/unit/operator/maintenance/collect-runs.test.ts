@@ -64,7 +64,7 @@ async function collectorWith(waitingRuns: number) {
 }
 
 test.for([1_000, 10_000])(
-  'an hour of garbage collection with %i waiting runs reads as many entries as with 500',
+  'garbage collection of run state reads no more Redis entries per hour with %i waiting Workflows than with 500',
   async (runs) => {
     const [few, many] = [await collectorWith(500), await collectorWith(runs)];
     for (const { clock } of [few, many]) await clock.advance(3_600_000);
@@ -72,7 +72,7 @@ test.for([1_000, 10_000])(
   },
 );
 
-test('runs that end or are deleted beside 10,000 waiting ones are collected without reading those', async () => {
+test('garbage collection handles Workflows that end or are deleted without reading the Redis entries of 10,000 waiting Workflows', async () => {
   const { clock, index, store, change } = await collectorWith(10_000);
   change('run-1', succeeded);
   change('run-2');
@@ -82,7 +82,7 @@ test('runs that end or are deleted beside 10,000 waiting ones are collected with
   expect(store.read).toBeLessThanOrEqual(4);
 });
 
-test('an ended CanvasRun is deleted soon after its store drops it, which no event reports', async () => {
+test("the Redis state of a finished run without a Workflow object is deleted soon after the run's record is dropped, without any event", async () => {
   const { clock, index, store, canvasRuns, endCanvasRun } = await collectorWith(10_000);
   endCanvasRun('sent');
   await clock.advance(60_000);
@@ -94,7 +94,7 @@ test('an ended CanvasRun is deleted soon after its store drops it, which no even
 });
 
 test.for(['isDown', 'refuses'] as const)(
-  'the next garbage collection of runs makes up for one that failed in Redis (%s)',
+  'garbage collection of run state catches up on what it missed during a Redis failure (%s)',
   async (fault) => {
     const { clock, index, store, change } = await collectorWith(10_000);
     store[fault] = true;
@@ -107,7 +107,7 @@ test.for(['isDown', 'refuses'] as const)(
   },
 );
 
-test('a run whose deletion was never reported is found within ten minutes, however many Workflows there are', async () => {
+test('the Redis state of a Workflow whose deletion the operator missed is removed in about ten minutes, even among 30,000 Workflows', async () => {
   const { clock, index } = await collectorWith(30_000);
   index.set('unreported', '');
   await clock.advance(630_000);

@@ -24,11 +24,11 @@ async function dropsWith(dropBefore: () => Promise<number>): Promise<number> {
   return postgres.dropBefore.mock.calls.length;
 }
 
-test('a PostgreSQL that is too slow to drop old runs is not asked again at once', async () => {
+test('if deleting old run history from PostgreSQL times out, the operator does not retry at once', async () => {
   expect(await dropsWith(() => Promise.reject(new Error('Query read timeout')))).toBe(1);
 });
 
-test('old past runs are deleted in batches until none is left', async () => {
+test('old run history is deleted from PostgreSQL in batches until none is left', async () => {
   const parts = [1_000, 1_000, 3];
   expect(await dropsWith(() => Promise.resolve(parts.shift() ?? 0))).toBe(3);
 });

@@ -52,14 +52,14 @@ async function watch(
   return { unwanted, revoked, told, takenBack };
 }
 
-test('in a terminating namespace, runs are cancelled at once, and tasks that still run are revoked again', async () => {
+test('when a namespace is being deleted, its Workflows are cancelled at once, and tasks that keep running are revoked repeatedly', async () => {
   const { unwanted, revoked, told, takenBack } = await watch(deletedAt, deletedAt, [own, shared, sharedSmall, foreign]);
   expect([told, revoked, takenBack]).toEqual([['ml'], [[own], [own]], 0]);
   expect(unwanted.isTerminating(workflowOf('ml', '2026-01-01T00:00:30Z'))).toBe(true);
   expect(unwanted.isTerminating(workflowOf('other', '2026-01-01T00:00:00Z'))).toBe(false);
 });
 
-test('a terminating namespace requeues the tasks of other clients and of namespaces that share its Redis', async () => {
+test('when a namespace is being deleted, tasks that its workers run for other namespaces or clients are requeued instead of revoked', async () => {
   const { revoked, takenBack } = await watch(deletedAt, deletedAt, [shared, foreign]);
   expect([revoked, takenBack]).toEqual([[], 1]);
 });

@@ -5,7 +5,7 @@ import { maintainEngine } from '#operator/maintenance/maintain-engine.ts';
 import { ManualClock } from '../../../support/fixtures/manual-clock.ts';
 import { jobHarnessOf } from '../../../support/fixtures/job-harness.ts';
 
-test('runs that could not be taken over are taken over later, although no Workflow asks for them', async () => {
+test('if the operator fails to load the running workflows from Redis, it retries in the background without waiting for a reconcile', async () => {
   const [clock, connection] = [new ManualClock(), { ref: { namespace: 'ml', name: 'arpeggio' } } as OpenConnection];
   let [tries, opened] = [0, 0];
   const open = (): Promise<void> => ((tries += 1) < 3 ? Promise.reject(new Error('no answer')) : Promise.resolve());

@@ -41,7 +41,7 @@ function watch() {
   return { world, bench, connection, hear, readFor };
 }
 
-test('asking the broker about any number of deleted pods leaves no listeners on the Redis client', async () => {
+test('requeuing the messages of many deleted pods leaks no event listeners on the Redis client', async () => {
   const client = new Redis({ port: 1, lazyConnect: true, enableOfflineQueue: false }).on('error', () => undefined);
   const { bench, hear } = watch();
   bench.open({ ref, broker: operatorBrokerOnRedis({ client, db: 0, prefix: '', openSubscriber: () => client }) });
@@ -54,7 +54,7 @@ test('asking the broker about any number of deleted pods leaves no listeners on 
   client.disconnect();
 });
 
-test("the broker is told whether a lost worker's pod was stopped on purpose", () => {
+test("when a worker's messages are requeued, a pod that was scaled down counts as stopped, and an evicted pod as a worker death", () => {
   const { world, hear } = watch();
   hear({ key: 'ml/scaled', previous: { metadata: metadata('scaled') } });
   hear({
@@ -68,7 +68,7 @@ test("the broker is told whether a lost worker's pod was stopped on purpose", ()
   ]);
 });
 
-test('on a keyed queue, a force-deleted pod keeps its tasks until its kubelet has killed it', async () => {
+test("on a queue with `perKey` limits, a force-deleted pod's tasks are requeued only after the kubelet has had time to kill it", async () => {
   const { world, bench, hear } = watch();
   const vanish = (uid: string, state: object): void =>
     hear({
@@ -113,7 +113,7 @@ test('a pod that was stopped while its broker was unavailable does not count as 
   ]);
 });
 
-test('a worker without a known pod keeps its tasks while Redis refuses new clients', async () => {
+test('the tasks of a silent worker whose pod is unknown are not requeued while Redis refuses new clients', async () => {
   const { world, readFor } = watch();
   world.refusesClients = true;
   await readFor(20_000, [heldBy('far')]);
@@ -124,7 +124,7 @@ test('a worker without a known pod keeps its tasks while Redis refuses new clien
 });
 
 test.each(['was away', 'took no writes'])(
-  'an unknown worker gets time to renew its lease after its Redis %s',
+  'a worker whose pod is unknown gets time to renew its lease before its tasks are requeued, after Redis %s',
   async (why) => {
     const { world, bench, connection, readFor } = watch();
     // Whenever it happens: the looks have a rhythm of their own.
@@ -153,7 +153,7 @@ test("a Celery worker's messages are requeued at once when its container has res
   expect(world.retired).toEqual([['p', 'Died', 1]]);
 });
 
-test("a dead worker's messages are requeued during an alarm of RabbitMQ", async () => {
+test("a dead worker's messages are requeued even during a RabbitMQ resource alarm", async () => {
   const { world, bench, connection, readFor } = watch();
   bench.open(connection, { ...refusal, isHome: false, isReportedByBroker: true });
   await readFor(4_000, [heldBy('gone')]);

@@ -12,7 +12,7 @@ const onEach =
   (onConnection: (scope: JobScope) => ConnectionWork): Job =>
   () => ({ onConnection });
 
-test("a background job has one instance for each open connection, which ends with the connection or the leader's term", async () => {
+test("an operator's background job runs once per open broker connection, and stops when the connection closes or leadership ends", async () => {
   const [passes, closed] = [[] as string[], [] as string[]];
   let made = 0;
   const job = onEach(({ connection }) => {
@@ -32,7 +32,7 @@ test("a background job has one instance for each open connection, which ends wit
   expect(closed).toEqual(passes);
 });
 
-test('background jobs still run for a connection that is constantly reopened', async () => {
+test("the operator's background jobs still run for a broker connection that is constantly reopened", async () => {
   let passes = 0;
   const bench = jobHarnessOf({ job: onEach(() => ({ everyMs: 30_000, run: () => void (passes += 1) })) });
   for (let seconds = 0; seconds < 91; seconds += 7) {
@@ -77,7 +77,7 @@ test('a background job that throws is logged and retried, and the other jobs con
   expect(seen).toBe(1);
 });
 
-test("a background job's findings are dropped with its connection, and a late response does not restore them", () => {
+test('what a background job reported about a broker connection is dropped when that connection is replaced, and a late report is ignored', () => {
   const [board, scopes] = [new ConnectionFindings<string>(), [] as JobScope[]];
   const bench = jobHarnessOf({ job: onEach((scope) => (scopes.push(scope), {})) });
   bench.open({ ref });
@@ -91,7 +91,7 @@ test("a background job's findings are dropped with its connection, and a late re
   expect(board.get(ref), 'a controller may be in the middle of a pass').toBe('new');
 });
 
-test('a background job runs only one operation for each key at a time, and logs its failure', async () => {
+test('a background job does not start an operation again while the same operation is still running, and logs its failure', async () => {
   const answer = Promise.withResolvers<undefined>();
   let begun = 0;
   const failure = { key: 'mail', message: 'it failed', about: { queue: 'mail' } };

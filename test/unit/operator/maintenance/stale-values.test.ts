@@ -4,7 +4,7 @@ import { jobHarnessOf } from '../../../support/fixtures/job-harness.ts';
 
 const settings = { resultKeyPrefix: '', values: { url: 's3://results', tls: false, host: 'store', port: 9000 } };
 
-test('the scan for stale large values runs although Workflows are deleted all the time', async () => {
+test('the cleanup of large results in the object store still runs regularly while Workflows are constantly being deleted', async () => {
   let [looks, onDeleted]: [number, () => void] = [0, () => undefined];
   const connection = {
     ref: { namespace: 'ml', name: 'arpeggio' },
@@ -31,7 +31,7 @@ test('the scan for stale large values runs although Workflows are deleted all th
   expect(looks).toBeLessThanOrEqual(12);
 });
 
-test('a run whose state stays in Redis speeds up the scans for stale large values for only a minute', async () => {
+test("the cleanup of large results retries every 10 s for only a minute if a deleted run's state stays in Redis, and then slows down", async () => {
   const run = '0a1b2c3d-0000-4000-8000-000000000000';
   const scannedAtMs: number[] = [];
   const results = {
@@ -51,7 +51,7 @@ test('a run whose state stays in Redis speeds up the scans for stale large value
   expect(bench.logged).toEqual([]);
 });
 
-test('the large values of a run stay however long it waits for a signal, and are deleted a week after its end', async () => {
+test("a Workflow's large results are kept however long it waits for a signal, and become due for cleanup long after it has ended", async () => {
   const uid = '0a1b2c3d-0000-4000-8000-000000000000';
   const longAgo = new Date(0).toISOString();
   const workflow = { metadata: { uid, creationTimestamp: longAgo }, spec: { wait: 'ok' }, status: {} };

@@ -14,7 +14,7 @@ const conditions = (ready: string, containers: string) => [
   { type: 'ContainersReady', status: containers },
 ];
 
-describe('a lost node', () => {
+describe('the detection of a lost Kubernetes node', () => {
   test.each([
     { why: 'a healthy pod', status: { conditions: conditions('True', 'True') }, want: false },
     { why: 'one whose container does not run', status: { conditions: conditions('False', 'False') }, want: false },
@@ -34,7 +34,7 @@ describe('a lost node', () => {
       want: true,
     },
     { why: 'one of which nothing is known', status: { phase: 'Unknown' }, want: true },
-  ])('is recognized from the conditions of its pods: $why', ({ status, want }) =>
+  ])("decides from a pod's conditions whether the pod's node is lost: $why", ({ status, want }) =>
     expect(isNodeLost({ ...pod, status })).toBe(want),
   );
 });
@@ -82,7 +82,7 @@ function watch(namespace = 'ml') {
   return { world, pass, silent: { in: (each: string) => board.in(each).flat() }, beganMs };
 }
 
-describe('an unresponsive worker with messages in flight', () => {
+describe('an unresponsive worker that holds unacknowledged messages', () => {
   test('keeps its messages for as long as its node responds, and is reported', async () => {
     const { world, pass, silent, beganMs } = watch();
     await pass(30);
@@ -97,14 +97,14 @@ describe('an unresponsive worker with messages in flight', () => {
     expect([silent.in('ml'), world.told]).toEqual([[], 2]);
   });
 
-  test('is ignored by another namespace that shares the Redis, since its own connection checks it', async () => {
+  test('is left alone by the checks of another namespace that shares the same Redis', async () => {
     const { world, pass, silent } = watch('other');
     Object.assign(world, { speaks: false, isNodeLost: true });
     await pass(600);
     expect([silent.in('ml'), world.retiredAfterS]).toEqual([[], []]);
   });
 
-  test('loses its messages when it and its node have been silent for a minute, at a time announced beforehand', async () => {
+  test('has its messages requeued once both it and its node have been silent for a minute, at a time reported in advance', async () => {
     const { world, pass, silent, beganMs } = watch();
     world.speaks = false;
     await pass(40);
@@ -135,7 +135,7 @@ describe('an unresponsive worker with messages in flight', () => {
     expect([silent.in('ml'), world.retiredAfterS]).toEqual([[], []]);
   });
 
-  test('is not reported while Redis refuses new clients, but loses its messages if its node is lost', async () => {
+  test('is not reported while Redis refuses new clients, but has its messages requeued if its node is lost', async () => {
     const { world, pass, silent } = watch();
     Object.assign(world, { speaks: false, refusesClients: true });
     await pass(600);
@@ -145,7 +145,7 @@ describe('an unresponsive worker with messages in flight', () => {
     expect(world.retiredAfterS).toHaveLength(1);
   });
 
-  test('gets another full minute after an outage of Redis, during which it could not renew its lease', async () => {
+  test('keeps its messages for another full minute after a Redis outage, during which it could not renew its lease', async () => {
     const { world, pass, silent } = watch();
     Object.assign(world, { speaks: false, isNodeLost: true });
     await pass(55);

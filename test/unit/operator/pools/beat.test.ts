@@ -12,13 +12,13 @@ function templateOf(spec: object, beat: object = {}) {
   return buildBeatDeployment(pool as WorkerPool, inputs).spec.template;
 }
 
-describe('the pod of a beat', () => {
+describe('the Celery beat pod of a worker pool', () => {
   const placed = { nodeSelector: { 'nvidia.com/gpu': 'yes' }, tolerations: [{ key: 'nvidia.com/gpu' }] };
 
   test.each([
     { accelerator: { count: 1, products: ['A100'] }, runtimeClassName: 'nvidia' },
     { resourceClaims: [{ name: 'gpu', resourceClaimTemplateName: 'nvidia' }] },
-  ])('requests none of the devices of a pool with %j', (devices) => {
+  ])("requests none of the GPUs that the pool's workers request: %j", (devices) => {
     const template = templateOf({ ...devices, ...placed, resources: { limits: { memory: '32Gi' } } });
     const [container] = template.spec?.containers ?? [];
     expect(JSON.stringify({ ...template.spec, containers: container?.env })).not.toContain('nvidia');
@@ -31,7 +31,7 @@ describe('the pod of a beat', () => {
     expect(templateOf(own)).toEqual(templateOf({}));
   });
 
-  test('has the placement and variables of workers without devices, unless the beat sets its own', () => {
+  test("inherits the workers' environment and, in a pool without GPUs, their node selector, unless the beat's spec sets its own", () => {
     const envFrom = [{ secretRef: { name: 'shop' } }];
     const own = { scheduler: 'django', nodeSelector: { size: 'small' }, resources: { requests: { cpu: '1' } } };
     expect(templateOf(placed).spec).toMatchObject({ nodeSelector: placed.nodeSelector });
@@ -57,14 +57,17 @@ test.each<[Partial<BeatFacts>, string, string]>([
   [{ pods: [{ ...pod, isReady: true }] }, 'Unknown BeatUnknown', 'is not responding'],
   [sends({ error: 'TypeError' }), 'True Sending', 'but entry nightly could not be sent: TypeError'],
   [sends({ failing: { runs: 2, taskId: 'a', error: 'KeyError' } }), 'True Sending', 'nightly keeps failing: KeyError'],
-])('a beat that is observed as %j has the condition %s', (facts, expected, says) => {
-  const usual = { namespace: 'ml', pool: 'cpu', app: 'shop', image: 'shop:1', pods: [] };
-  const { status, reason, message } = judgeBeatSending({ ...usual, ...facts });
-  expect(`${status} ${reason}`).toBe(expected);
-  expect(message).toContain(says);
-});
+])(
+  "a pool's BeatSending condition says whether its Celery beat is sending tasks, and why not: %j gives %s",
+  (facts, expected, says) => {
+    const usual = { namespace: 'ml', pool: 'cpu', app: 'shop', image: 'shop:1', pods: [] };
+    const { status, reason, message } = judgeBeatSending({ ...usual, ...facts });
+    expect(`${status} ${reason}`).toBe(expected);
+    expect(message).toContain(says);
+  },
+);
 
-test('the status of a beat with many entries and damaged cursors is valid for the API server, and includes the errors', () => {
+test("the status of a Celery beat with 300 entries and corrupt stored state still fits the CRD's schema, and keeps the entry that failed", () => {
   const cursor = { task: 't', rule: 'every 1d', sent: 1, missed: 0, sent_at: null, next_at: 1.8e15 };
   const usual = Array.from({ length: 300 }, (_, at) => [`entry-${at}`, JSON.stringify(cursor)] as const);
   const failed = { ...cursor, error: 'x'.repeat(999), next_at: 1e30, missed: 1e12 };

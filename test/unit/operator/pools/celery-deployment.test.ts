@@ -34,8 +34,8 @@ function environmentOf(...given: Parameters<typeof podOf>): Record<string, strin
   );
 }
 
-describe('the pods of a Celery pool', () => {
-  test('are given the wire names of the queues whose in-flight record is synchronous', () => {
+describe('the pods of a Celery worker pool', () => {
+  test("are told the broker's names of the queues that set `inFlightRecord: Synchronous`", () => {
     const specs: Record<string, object> = {
       cpu: { inFlightRecord: 'Batched' },
       io: { inFlightRecord: 'Synchronous', queueName: 'io.slow' },
@@ -46,14 +46,14 @@ describe('the pods of a Celery pool', () => {
     expect(options).toBe('{"pool":"prefork","synchronousQueues":["io.slow"]}');
   });
 
-  test('run the launcher with the Python of the image, and options that the spec names', () => {
+  test("start the Celery worker with the image's own Python and the options from the pool's spec", () => {
     const { command, args, image } = workerOf();
     expect(image).toBe('shop:1');
     expect(command?.slice(0, 2)).toEqual(['python', '-c']);
     expect(args).toEqual(['-A', 'shop', 'worker', '--pool', 'prefork', '--concurrency', '4']);
   });
 
-  test('get memory limits in KiB, the unit that Celery uses', () => {
+  test('get `maxMemoryPerChild` in KiB, the unit that Celery uses', () => {
     const { args } = workerOf({}, { maxTasksPerChild: 9, maxMemoryPerChild: '500Mi', args: ['-O', 'fair'] });
     expect(args?.slice(-6)).toEqual(['--max-tasks-per-child', '9', '--max-memory-per-child', '512000', '-O', 'fair']);
   });
@@ -64,7 +64,7 @@ describe('the pods of a Celery pool', () => {
     expect(startupProbe?.exec?.command?.slice(0, 3)).toEqual(['poetry', 'run', 'python']);
   });
 
-  test('get URLs from the Secret alone, so that no password can be read elsewhere', () => {
+  test('get the broker and result URLs only as references to the Secret, so that no password appears in the pod spec', () => {
     expect(environmentOf()).toMatchObject({
       CELERY_BROKER_URL: 'broker',
       CELERY_BROKER_READ_URL: 'broker',
@@ -86,13 +86,13 @@ describe('the pods of a Celery pool', () => {
     expect(own).toEqual([{ name: 'HOME', value: '/home/app' }]);
   });
 
-  test('keep the home and the result store of their image on request', () => {
+  test("keep their image's HOME and result backend if the spec's `keep` lists them", () => {
     const names = Object.keys(environmentOf({}, { keep: ['Home', 'ResultBackend'] }));
     expect(names).toContain('CELERY_BROKER_URL');
     expect(names.filter((name) => name === 'HOME' || name === 'CELERY_RESULT_BACKEND')).toEqual([]);
   });
 
-  test('run the entrypoint of their image on request, and not again for the probe', () => {
+  test("run their image's entrypoint if the spec's `keep` lists it, but not for the startup probe", () => {
     const { command, args = [], startupProbe } = workerOf({}, { keep: ['Entrypoint'] });
     expect([command, args[0], startupProbe?.exec?.command?.[0]]).toEqual([undefined, 'python', 'python']);
   });
@@ -108,7 +108,7 @@ describe('the pods of a Celery pool', () => {
     expect(podOf({ runAsUser: 1_001 }).securityContext?.runAsUser).toBe(1_001);
   });
 
-  test('set no user if the namespace assigns one', () => {
+  test('set no `runAsUser` if the namespace assigns the user', () => {
     const { securityContext } = podOf({}, {}, { namespaceChoosesUser: true });
     expect(securityContext).toEqual({ runAsNonRoot: true, seccompProfile: { type: 'RuntimeDefault' } });
   });
@@ -134,7 +134,7 @@ describe('the pods of a Celery pool', () => {
   });
 });
 
-describe("a pool's volumes", () => {
+describe("the volumes in a worker pool's spec", () => {
   const typescript = { runtime: 'TypeScript', celery: undefined } as unknown as Partial<WorkerPoolSpec>;
   const models = { name: 'models', mountPath: '/models', readOnly: true, persistentVolumeClaim: { claimName: 'm' } };
 
@@ -166,7 +166,7 @@ describe("a pool's volumes", () => {
     expect(volumes?.map(({ name }) => name)).not.toContain('tmp');
   });
 
-  test('are passed on to its pods, as are its sources of environment variables', () => {
+  test('may be accompanied by `envFrom`, which is passed on to the worker container', () => {
     const envFrom = [{ secretRef: { name: 'shop' } }];
     expect(workerOf({ envFrom }).envFrom).toEqual(envFrom);
   });

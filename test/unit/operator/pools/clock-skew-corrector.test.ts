@@ -10,7 +10,7 @@ const pod = (times: Partial<PodFacts>): PodFacts => ({
   ...times,
 });
 
-test('a timestamp from a clock that is ahead is replaced by the time when it was first seen, and others are unchanged', () => {
+test("a pod's timestamp that lies in the future because of clock skew is replaced by the time when the operator first saw it", () => {
   const times = new ClockSkewCorrector();
   const ahead = [pod({ createdAtMs: 500, unscheduledSinceMs: 601_000 })];
   const seen = [pod({ createdAtMs: 500, unscheduledSinceMs: 1_000 })];

@@ -19,12 +19,15 @@ test.each<[string, object, string | undefined, ConnectionVersion, string]>([
   ['stays if the key is lost', {}, 'other', first, 'a/1'],
   ['changes for any write if there is no key', { version: 'a/2' }, undefined, first, 'a/2'],
   ['changes if the template was rolled back to older data', {}, 'key', { ...first, connectionVersion: 'a/0' }, 'a/1'],
-])('the connection version of pods %s', (_case, ...[changed, key, known, version]) => {
-  const { connectionVersion } = connectionVersionFor({ ...connection, ...changed }, key, deploymentWith(known));
-  expect(connectionVersion).toBe(version);
-});
+])(
+  'the pod annotation that restarts workers when their connection Secret changes %s',
+  (_case, ...[changed, key, known, version]) => {
+    const { connectionVersion } = connectionVersionFor({ ...connection, ...changed }, key, deploymentWith(known));
+    expect(connectionVersion).toBe(version);
+  },
+);
 
-test('the digest of a connection cannot be reproduced with another key, or with another Secret that has the same data', () => {
+test("the digest of a connection Secret on a Deployment depends on the operator's key and on which Secret it is, so its data cannot be guessed", () => {
   const digests = [
     first,
     connectionVersionFor(connection, 'other', undefined),

@@ -33,7 +33,7 @@ function containerOf(spec: Partial<WorkerPoolSpec> = {}) {
   return podOf(spec).containers[0]!;
 }
 
-describe('the Deployment of a pool', () => {
+describe('the Deployment of a worker pool', () => {
   test('is owned by the pool, has its name, and has the number of replicas that scaling decided', () => {
     const { metadata, spec } = buildDeployment(aPool(), inputs);
     expect(metadata).toMatchObject({
@@ -66,7 +66,7 @@ describe('the Deployment of a pool', () => {
   });
 
   test.each([{}, { runtime: 'Celery', celery: { app: 'shop', pool: 'prefork', command: ['python'] } }] as const)(
-    "tells the worker which tasks' logs to keep, if the spec sets that: %j",
+    "passes `keepLogs` to the worker only if the pool's spec sets it: %j",
     (spec) => {
       const keepingOf = (more: object) =>
         containerOf({ ...spec, ...more } as Partial<WorkerPoolSpec>).env?.find(
@@ -95,7 +95,7 @@ describe('the Deployment of a pool', () => {
     });
   });
 
-  test("gives pods the workers' keys of the connection Secret, and none of the operator's", () => {
+  test("mounts only those keys of the connection Secret that workers need, and not the operator's credentials", () => {
     const volume = podOf().volumes?.find(({ name }) => name === 'connection');
     const files = volume?.projected?.sources?.flatMap(({ secret }) => secret?.items?.map(({ key }) => key) ?? []);
     expect(files).toEqual([
@@ -109,7 +109,7 @@ describe('the Deployment of a pool', () => {
     ]);
   });
 
-  test('mounts further Secret keys only if the connection has them, and keeps them while it is unavailable', () => {
+  test('mounts optional keys of the connection Secret only if the Secret has them, and remembers which keys it mounts', () => {
     const data = {
       broker: 'sentinel://s:26379/0',
       results: 'sentinel://s:26379/0',
@@ -126,7 +126,7 @@ describe('the Deployment of a pool', () => {
     expect(extraKeysIn(buildDeployment(aPool(), inputs) as unknown as Deployment)).toEqual([]);
   });
 
-  test('mounts the volume claim for large values, and keeps it while the connection is unavailable', () => {
+  test('mounts the PersistentVolumeClaim for large arguments and results, and remembers which claim it mounts', () => {
     const parsed = parseConnection({ broker: 'redis://r', results: 'redis://r', values: 'volume://large/a' });
     if (!parsed.ok) throw new Error(parsed.error.message);
     const { metadata, spec } = buildDeployment(aPool(), { ...inputs, ...mountsOf(parsed.value) });
@@ -147,7 +147,7 @@ describe('the Deployment of a pool', () => {
       spec: { image: undefined as unknown as string },
       want: 'worker:0',
     },
-  ])('runs $why', ({ spec, want }) => {
+  ])('uses the right worker image: $why', ({ spec, want }) => {
     expect(containerOf(spec).image).toBe(want);
   });
 
@@ -162,11 +162,11 @@ describe('the Deployment of a pool', () => {
   test.each([
     { why: 'none by default', spec: {}, want: false },
     { why: 'that of the account named', spec: { serviceAccountName: 'trainer' }, want: true },
-  ])('gives pods a token of the Kubernetes API: $why', ({ spec, want }) => {
+  ])('mounts a ServiceAccount token only if the pool names an account: $why', ({ spec, want }) => {
     expect(podOf(spec).automountServiceAccountToken).toBe(want);
   });
 
-  test('replaces its pods when the contents of the connection change', () => {
+  test('replaces its pods when the contents of the connection Secret change', () => {
     const templates = ['uid/1', 'uid/2'].map(
       (connectionVersion) => buildDeployment(aPool(), { ...inputs, connectionVersion }).spec.template,
     );
@@ -174,7 +174,7 @@ describe('the Deployment of a pool', () => {
   });
 });
 
-test('a pod sets no user if its namespace assigns one, and keeps its other security restrictions', () => {
+test('a worker pod sets no `runAsUser` if its namespace assigns the user, and keeps its other security restrictions', () => {
   const { securityContext, containers } = podOf({}, { namespaceChoosesUser: true });
   expect(securityContext).toEqual({ runAsNonRoot: true, seccompProfile: { type: 'RuntimeDefault' } });
   expect(containers[0]?.securityContext).toEqual(containerOf().securityContext);
@@ -189,7 +189,7 @@ describe('the pod annotations of a pool', () => {
     { name: 'karpenter.sh/do-not-disrupt-me', says: /allowedPodAnnotations/ },
     { name: 'iam.amazonaws.com/role', says: /iam\.amazonaws\.com\/role: .*allowedPodAnnotations/ },
     { name: 'arpeggio.dev/connection-version', says: /it is reserved for the operator/ },
-  ])('are checked against the allowed ones: $name gives the error $says', ({ name, says }) => {
+  ])('are rejected unless `allowedPodAnnotations` permits them: $name gives the error $says', ({ name, says }) => {
     const refused = findForbiddenAnnotation({ [name]: 'x' }, [...allowed, 'arpeggio.dev/*']);
     if (says === undefined) expect(refused).toBeUndefined();
     else expect(refused?.message).toMatch(says);
@@ -211,11 +211,11 @@ test('a pool passes maxTasksPerChild and maxMemoryPerChild to its worker', () =>
 test.each([
   { spec: { ownProcess: true }, value: 'true' },
   { spec: { ownProcess: false }, value: undefined },
-])('a pool with $spec sets ARPEGGIO_OWN_PROCESS to $value', ({ spec, value }) => {
+])("a pool's `ownProcess` setting reaches the worker: $spec sets ARPEGGIO_OWN_PROCESS to $value", ({ spec, value }) => {
   expect(containerOf(spec).env?.find(({ name }) => name === 'ARPEGGIO_OWN_PROCESS')?.value).toBe(value);
 });
 
-describe("a pool's accelerator", () => {
+describe("a worker pool's `accelerator` (GPU) setting", () => {
   const accelerator = { resource: 'nvidia.com/gpu', count: 2, products: ['NVIDIA-L4', 'NVIDIA-A10'] };
 
   test('becomes a resource limit of the container, beside the other limits', () => {
@@ -223,7 +223,7 @@ describe("a pool's accelerator", () => {
     expect(resources).toEqual({ limits: { memory: '1Gi', 'nvidia.com/gpu': '2' }, requests: { cpu: '1' } });
   });
 
-  test('schedules pods on nodes that have one of its models', () => {
+  test('schedules pods only on nodes that have one of the listed GPU models', () => {
     const terms = podOf({ accelerator }).affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution;
     expect(terms?.nodeSelectorTerms).toEqual([
       { matchExpressions: [{ key: 'nvidia.com/gpu.product', operator: 'In', values: ['NVIDIA-L4', 'NVIDIA-A10'] }] },
@@ -249,17 +249,17 @@ describe("a pool's accelerator", () => {
         { key: 'nvidia.com/gpu', operator: 'Exists' },
       ],
     },
-  ])('needs a toleration, which $why', ({ tolerations, want }) => {
+  ])('gives pods a toleration for the taint of GPU nodes, which $why', ({ tolerations, want }) => {
     const borne = podOf({ accelerator, ...(tolerations && { tolerations }) }).tolerations;
     expect(borne?.filter(({ key }) => key !== 'node.kubernetes.io/unreachable')).toEqual(want);
   });
 
-  test('tolerates the taint of GPU nodes if it is a partition of a GPU', () => {
+  test('also tolerates the taint `nvidia.com/gpu` if it requests a MIG partition', () => {
     const borne = podOf({ accelerator: { resource: 'nvidia.com/mig-1g.5gb', count: 1 } }).tolerations;
     expect(borne?.map(({ key }) => key).slice(0, 2)).toEqual(['nvidia.com/mig-1g.5gb', 'nvidia.com/gpu']);
   });
 
-  test('is not needed for a pod to be replaced a minute after its node is lost, which the pool can override', () => {
+  test('may be absent, and pods still tolerate an unreachable node for only 60 s unless the pool sets its own toleration', () => {
     const toleration = { key: 'node.kubernetes.io/unreachable', operator: 'Exists' as const };
     expect(podOf({}).tolerations).toEqual([{ ...toleration, effect: 'NoExecute', tolerationSeconds: 60 }]);
     expect(podOf({ tolerations: [toleration] }).tolerations).toEqual([toleration]);
@@ -274,7 +274,7 @@ describe("a pool's accelerator", () => {
     { resource: 'nvidia.com/gpu.shared', labels: ['nvidia.com/gpu.product'] },
     { resource: 'gpu.intel.com/i915', labels: ['gpu.intel.com/product', 'gpu.intel.com/i915.product'] },
     { resource: 'example.com/npu', labels: ['example.com/npu.product'] },
-  ])("of the type $resource selects nodes by the label that its vendor's labeller writes", ({ resource, labels }) => {
+  ])('selects the GPU model by the node label that the vendor of $resource uses', ({ resource, labels }) => {
     const { affinity } = podOf({ accelerator: { resource, count: 1, products: ['M'] } });
     const terms = affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution?.nodeSelectorTerms;
     expect(terms).toEqual(labels.map((key) => ({ matchExpressions: [{ key, operator: 'In', values: ['M'] }] })));
@@ -292,7 +292,7 @@ describe("a pool's accelerator", () => {
       want: { maxSurge: 0, maxUnavailable: 1 },
     },
     { why: 'does not change that of other pools', spec: {}, want: { maxSurge: '25%', maxUnavailable: '25%' } },
-  ])('affects the rollout strategy: it $why', ({ spec, want }) => {
+  ])('makes a rollout remove an old pod before it adds a new one: a GPU $why', ({ spec, want }) => {
     expect(buildDeployment(aPool(spec), inputs).spec.strategy?.rollingUpdate).toEqual(want);
   });
 });
@@ -301,7 +301,7 @@ test.each<[string, Partial<WorkerPoolSpec>]>([
   ['DynamicResourceAllocation', { resourceClaims: [{ name: 'gpu', resourceClaimName: 'gpu' }] }],
   ['ImageVolume', { volumes: [{ name: 'models', mountPath: '/models', image: { reference: 'models:3' } }] }],
   ['SidecarContainers', { sidecars: [{ name: 'proxy', image: 'proxy' }] }],
-])('the operator notices the fields that an API server without the feature %s drops', (gate, spec) => {
+])('the operator reports pod fields that the API server dropped because the feature gate %s is off', (gate, spec) => {
   const desired = buildDeployment(aPool(spec), inputs);
   const without = buildDeployment(aPool({ initContainers: [{ name: 'proxy', image: 'proxy' }] }), inputs);
   expect(findDroppedFields(desired, without)?.message).toContain(`the feature gate ${gate},`);

@@ -28,8 +28,8 @@ const seconds = (time: DeviceTime | undefined): unknown[] => [
   time?.unknownSeconds,
 ];
 
-describe('the device time of a pool', () => {
-  test('counts each device as busy while a task runs, and as idle while none does', () => {
+describe("the GPU time in a worker pool's status (`deviceTime`)", () => {
+  test("counts a pod's GPUs as busy while the pod runs a task, and as idle otherwise", () => {
     const [meter, pool] = [new DeviceMeter(), poolWith({ count: 2 })];
     const pods = [aPod('a', 0), aPod('b', 0)];
     meter.sample(pool, { pods: [], leases: [] }, at(0));
@@ -41,13 +41,13 @@ describe('the device time of a pool', () => {
     expect(shown).toMatchObject({ since: '2026-01-01T00:00:00Z', until: '2026-01-01T00:01:00Z' });
   });
 
-  test('counts the devices of the tasks that run, where each task has its own', () => {
+  test('counts only the GPUs of running tasks as busy if each task has its own GPU', () => {
     const [meter, pool] = [new DeviceMeter(), poolWith({ count: 4, perTask: 1 })];
     meter.sample(pool, { pods: [aPod('a', 0)], leases: [{ podUid: 'a', slots: 4, busy: 3 }] }, at(0));
     expect(seconds(meter.sample(pool, { pods: [], leases: [] }, at(10)))).toEqual([30, 10, 0]);
   });
 
-  test('is unknown while the broker does not answer', () => {
+  test('counts time as unknown while the broker does not answer', () => {
     const [meter, pool] = [new DeviceMeter(), poolWith({ count: 1 })];
     meter.sample(pool, { pods: [aPod('a', 0)] }, at(0));
     expect(seconds(meter.sample(pool, { pods: [] }, at(10)))).toEqual([0, 0, 10]);
@@ -81,7 +81,7 @@ describe('the device time of a pool', () => {
   });
 });
 
-describe('the busy device time of a pool whose workers report their total task time', () => {
+describe('the busy GPU time of a pool whose workers report their total task time', () => {
   const pods = [aPod('a', 0)];
   const told = (worked: number, running = 0, slots = 1) => {
     return {
@@ -102,14 +102,14 @@ describe('the busy device time of a pool whose workers report their total task t
     { what: 'is no more than the tasks took', running: 1, slots: 1, count: 2, busy: 2 * 6 },
     { what: 'counts the devices of each task', running: 0, slots: 2, count: 2, perTask: 1, busy: 6 },
     { what: 'is the lower bound if tasks share a device', running: 0, slots: 3, count: 1, busy: 2 },
-  ])('$what', ({ running, slots, busy, ...accelerator }) => {
+  ])('is computed from the reported totals: it $what', ({ running, slots, busy, ...accelerator }) => {
     const [meter, pool] = [new DeviceMeter(), poolWith(accelerator)];
     meter.sample(pool, told(0, running, slots), at(0));
     meter.sample(pool, told(6, 0, slots), at(10));
     expect(seconds(meter.sample(pool, { pods: [] }, at(10)))).toEqual([busy, 10 * accelerator.count - busy, 0]);
   });
 
-  test('comes from the samples if it is unknown whether tasks ran concurrently', () => {
+  test("comes from the operator's periodic samples if it is unknown whether tasks ran concurrently", () => {
     const [meter, pool] = [new DeviceMeter(), poolWith({ count: 1 })];
     meter.sample(pool, told(0, 2, 3), at(0));
     meter.sample(pool, told(8, 0, 3), at(4));
@@ -146,7 +146,7 @@ describe('the busy device time of a pool whose workers report their total task t
     expect(seconds(meter.sample(pool, { pods: [] }, at(1_200)))).toEqual([610, 590, 0]);
   });
 
-  test('includes the work of the first pod after a long time at zero, if another operator takes over', () => {
+  test('includes the work of the first pod after a long time at zero pods, even if another operator becomes leader', () => {
     const [first, next, late] = [new DeviceMeter(), new DeviceMeter(), [aPod('a', 600)]];
     first.sample(poolWith({ count: 1 }, before), { pods: [] }, at(0));
     const pool = poolWith({ count: 1 }, first.sample(poolWith({ count: 1 }, before), { pods: late }, at(602)));

@@ -9,21 +9,24 @@ test.each([
   ['is named in a crash loop', { waiting: { reason: 'CrashLoopBackOff' } }, named],
   ['is named between its restarts', failed, named],
   ['is not named after it has recovered', { running: {} }, undefined],
-])('an injected container %s', (_, state, expected) => {
-  for (const name of ['worker', 'beat']) {
-    const containerStatuses = [
-      { name: 'agent', restartCount: 3, state, lastState: failed },
-      { name, state: { running: {} } },
-    ];
-    const { failingContainer, restarts } = podFactsOf({
-      metadata: { name: 'a' },
-      status: { containerStatuses },
-    });
-    expect([failingContainer, restarts]).toEqual([expected, 0]);
-  }
-});
+])(
+  "an injected sidecar is named as a pod's failing container only while it keeps crashing: it %s",
+  (_, state, expected) => {
+    for (const name of ['worker', 'beat']) {
+      const containerStatuses = [
+        { name: 'agent', restartCount: 3, state, lastState: failed },
+        { name, state: { running: {} } },
+      ];
+      const { failingContainer, restarts } = podFactsOf({
+        metadata: { name: 'a' },
+        status: { containerStatuses },
+      });
+      expect([failingContainer, restarts]).toEqual([expected, 0]);
+    }
+  },
+);
 
-test('an injected container is reported as stopped only in a pod that is being deleted', () => {
+test('an injected sidecar is reported as stopped only in a pod that is being deleted', () => {
   const stoppedOf = (metadata: object, ...names: string[]) =>
     stoppedContainerOf({ metadata, spec: { containers: names.map((name) => ({ name })) } } as unknown as Pod);
   const deleted = { deletionTimestamp: '2027-01-01T00:00:00Z' };

@@ -34,7 +34,7 @@ describe.each([
   ['TypeScript', { runtime: 'TypeScript' }],
   ['Celery', celery],
   ['Celery behind an entrypoint', { ...celery, celery: { ...celery.celery, keep: ['Entrypoint'] } }],
-])('after an upgrade, a pool of %s', (_runtime, fields) => {
+])('after an operator upgrade, a worker pool (%s)', (_runtime, fields) => {
   const { build, apply, earlier } = poolWith(fields);
   const unrecorded = replaced(earlier, 'arpeggio.dev/applied-for', 'other');
 
@@ -42,13 +42,13 @@ describe.each([
     ['that an earlier release applied', earlier],
     ['that 0.5.0 applied', unrecorded],
     ['that is already being kept', apply(unrecorded)],
-  ])('with a template %s', (_origin, existing) => {
-    test('keeps the template while it is busy, and still scales', () => {
+  ])('with a pod template %s', (_origin, existing) => {
+    test('keeps its old pod template while it runs tasks, and still scales', () => {
       expect(earlier.spec.template).not.toEqual(build().spec.template);
       expect(apply(existing, {}, build({ replicas: 5 })).spec).toEqual({ ...earlier.spec, replicas: 5 });
     });
 
-    test('keeps the template through a further upgrade that changes the default image', () => {
+    test('keeps its old pod template through a further upgrade that changes the default image', () => {
       expect(apply(existing, { operatorVersion: '3', chartValues: { image: 'b' } }).spec).toEqual(earlier.spec);
     });
 
@@ -57,25 +57,25 @@ describe.each([
       ['it is edited', { specHash: 'b' }, {}],
       ['a queue gets another name in the broker', {}, { queueNames: ['gpu'] }],
       ['its Secret changes', {}, { connectionVersion: 's/2' }],
-    ])('gets the new template when %s', (_when, inputs, changed) => {
+    ])('gets the new pod template when %s', (_when, inputs, changed) => {
       expect(apply(existing, inputs, build(changed)).spec).toEqual(build(changed).spec);
     });
   });
 
-  test('gets the new template when a chart value changes later', () => {
+  test('gets the new pod template when a Helm value changes later', () => {
     expect(apply(apply(earlier), { chartValues: { image: 'b' } }).spec).toEqual(build().spec);
   });
 
-  test('has edits of its Deployment reverted, whether or not its template is being kept', () => {
+  test('has manual edits of its Deployment reverted, whether it has the old or the new pod template', () => {
     for (const existing of [apply(earlier), apply()])
       expect(apply(replaced(existing, '"periodSeconds":', '"periodSeconds":9')).spec).toEqual(build().spec);
   });
 });
 
-describe('a busy Celery pool', () => {
+describe('after an operator upgrade, a Celery pool that is running tasks', () => {
   const { build, apply, earlier } = poolWith(celery);
 
-  test('does not keep a launcher that is edited or has another protocol', () => {
+  test('gets new pods if the script that starts its workers was edited or uses another protocol version', () => {
     const unknown = replaced(build(), launcherProtocol.trim(), `${compactLauncherProtocol}0`);
     for (const existing of [
       replaced(earlier, 'import ', 'edited '),
@@ -84,12 +84,12 @@ describe('a busy Celery pool', () => {
       expect(apply(existing).spec).toEqual(build().spec);
   });
 
-  test('gets new pods when a queue asks for a synchronous in-flight record', () => {
+  test('gets new pods when one of its queues sets `inFlightRecord: Synchronous`', () => {
     const desired = build({ synchronousQueues: ['cpu'] });
     expect(apply(earlier, {}, desired).spec).toEqual(desired.spec);
   });
 
-  test('has the annotation that keeps older releases of the operator from replacing its pods', () => {
+  test('has the annotation that keeps older operator versions from replacing its pods', () => {
     for (const applied of [apply(), apply(earlier)] as unknown as CeleryDeployment[]) {
       const inputs = { secret: { uid: 's', resourceVersion: '1' }, launcher: launcherOf(applied), uids: new Map() };
       expect(forPod(applied, inputs).metadata).toEqual(applied.metadata);

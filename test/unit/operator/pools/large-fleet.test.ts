@@ -14,7 +14,7 @@ import { jobHarnessOf } from '../../../support/fixtures/job-harness.ts';
 const uids = Array.from({ length: 100 }, (_, at) => `pod-${at}`);
 const podOf = (uid: string, more: object = {}): Pod => ({ metadata: { name: uid, namespace: 'ml', uid, ...more } });
 
-test('reading a queue finds the unacked set of each worker without searching all sets', () => {
+test('the operator matches many workers to their sets of unacknowledged messages in linear time', () => {
   let reads = 0;
   const unackedSets = uids.map((uid) => ({
     get name() {
@@ -41,7 +41,7 @@ test('callers that arrive during a scan of the broker share the next scan, even 
   expect(scan).toHaveBeenCalledTimes(2);
 });
 
-test('the kill time of each terminating pod is written once, and again after a failure', async () => {
+test('the time when a terminating pod will be killed is written to the broker once, and again only if the write failed', async () => {
   const terminating = (uid: string) => podOf(uid, { deletionTimestamp: '2026-01-01T00:00:00Z' });
   const pods = new CountingReflector(() => ['ml'], [terminating('a')]);
   const recordKillTime = vi.fn((_uid: string) => Promise.resolve()).mockRejectedValueOnce(new Error('gone'));
@@ -55,7 +55,7 @@ test('the kill time of each terminating pod is written once, and again after a f
   expect(recordKillTime.mock.calls.map(([uid]) => uid)).toEqual(['a', 'a', 'b', 'c']);
 });
 
-test('patches of many pods do not queue up before the other calls of their namespace', async () => {
+test("annotation patches for many pods are sent a few at a time, so that they do not delay the namespace's other API calls", async () => {
   const call = vi.fn(() => new Promise(() => undefined));
   const annotator = new PodAnnotator({ client: { call }, nowMs: () => 0 } as never);
   for (const uid of uids) void annotator.annotate(podOf(uid), { a: '1' });
@@ -63,7 +63,7 @@ test('patches of many pods do not queue up before the other calls of their names
   expect(call).toHaveBeenCalledTimes(maxCallsPerNamespace);
 });
 
-test('one reconcile annotates only a part of the pods that have become busy, and asks for the next', async () => {
+test('when many pods become busy, one reconcile annotates only 25 of them and schedules another reconcile for the rest', async () => {
   const annotate = vi.fn();
   const annotations = new EvictionAnnotations({ annotate } as never, {} as never);
   const workers = uids.map((uid) => ({ uid, object: podOf(uid), held: 1, cost: 0 }));

@@ -63,20 +63,23 @@ test.each<[string, string, KubeErrorCode, Partial<LauncherObservation>]>([
   ['embedded at once', 'a policy refuses the pods', 'AlreadyExists', refusing('volume type configMap')],
   ['mounted', 'such pods are running', 'AlreadyExists', refusing('volume type configMap', 1)],
   ['mounted', 'pods are refused for another cause', 'AlreadyExists', refusing('pods "volume-a": exceeded quota')],
-])('the launcher is %s if %s', async (choice, _when, code, seen) => {
-  const { world, apply } = providerWith(code);
-  expect(await apply(seen)).toEqual([choice]);
-  expect(world.events).toMatchObject(choice.startsWith('embedded') ? [{ reason: 'LauncherEmbedded' }] : []);
-});
+])(
+  "a Celery pool's start script is mounted from a ConfigMap, or else embedded in the pod's command: it is %s if %s",
+  async (choice, _when, code, seen) => {
+    const { world, apply } = providerWith(code);
+    expect(await apply(seen)).toEqual([choice]);
+    expect(world.events).toMatchObject(choice.startsWith('embedded') ? [{ reason: 'LauncherEmbedded' }] : []);
+  },
+);
 
-test('the launcher stays embedded only if that made the API server accept the Deployment', async () => {
+test("a Celery pool keeps its start script in the pod's command instead of a ConfigMap only if that made the API server accept the Deployment", async () => {
   const { apply } = providerWith('AlreadyExists');
   expect(await apply({}, () => true)).toEqual(['mounted', 'embedded']);
   expect(await apply({}, ({ mountsLauncher }) => mountsLauncher)).toEqual(['mounted', 'embedded']);
   expect(await apply({})).toEqual(['embedded']);
 });
 
-test('a dry run checks the ConfigMap every five minutes, and before the pool grows', async () => {
+test("the ConfigMap with a Celery pool's start script is checked with a dry run every five minutes, and before the pool scales up", async () => {
   const { world, apply } = providerWith('AlreadyExists');
   const checksAt = async (seconds: number, replicas: number) => {
     world.nowMs = seconds * 1_000;

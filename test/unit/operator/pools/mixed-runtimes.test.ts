@@ -16,11 +16,14 @@ test.each([
   { why: 'the older pool is accepted', pool: poolOf('py', 'Celery', 0), isRefused: false },
   { why: 'a pool on another queue is accepted', pool: poolOf('py', 'Celery', 2, ['other']), isRefused: false },
   { why: 'a pool of the same runtime is accepted', pool: poolOf('ts-2', 'TypeScript', 2), isRefused: false },
-])('of a Celery pool and a TypeScript pool on one queue, only the newer is refused: $why', ({ pool, isRefused }) => {
-  const problem = findRuntimeConflict(pool, [typescript, pool]);
-  if (!isRefused) expect(problem).toBeUndefined();
-  else
-    expect(problem?.message).toMatch(
-      /^TaskQueue work is already served by WorkerPool ts, which has a different runtime \(TypeScript\)/,
-    );
-});
+])(
+  'if a Celery pool and a TypeScript pool serve the same queue, only the newer pool is rejected: $why',
+  ({ pool, isRefused }) => {
+    const problem = findRuntimeConflict(pool, [typescript, pool]);
+    if (!isRefused) expect(problem).toBeUndefined();
+    else
+      expect(problem?.message).toMatch(
+        /^TaskQueue work is already served by WorkerPool ts, which has a different runtime \(TypeScript\)/,
+      );
+  },
+);

@@ -5,7 +5,7 @@ import { OnlineWorkers } from '#operator/observed/workers/online-workers.ts';
 const pod: PodFacts = { name: 'a', isUnscheduled: false, isReady: true, restarts: 0 };
 const [nobody, itself] = [new Set<string>(), new Set(['a'])];
 
-test('a pod is ready once its worker has been online, and stays so while the worker is silent', () => {
+test('a pod counts as ready only once its worker has reported to the broker, and stays ready if the worker later goes silent', () => {
   const online = new OnlineWorkers();
   const look = (reporting: ReadonlySet<string> | undefined, nowMs: number): readonly PodFacts[] =>
     online.correctReadiness({ pods: [pod], ...(reporting && { reporting }) }, nowMs);
@@ -20,7 +20,7 @@ test('no pod counts as unresponsive while the broker cannot be read', () => {
   expect(online.correctReadiness({ pods: [pod] }, 0)).toEqual([pod]);
 });
 
-test('a running container whose worker is not online counts as silent, whether or not Kubernetes calls it ready', () => {
+test('a running container whose worker has not reported to the broker counts as silent, whether or not Kubernetes calls it ready', () => {
   const probed = { ...pod, name: 'probed', isReady: false, hasStarted: true };
   const pulling = { ...pod, name: 'pulling', isReady: false };
   const facts = new OnlineWorkers().correctReadiness({ pods: [pod, probed, pulling], reporting: nobody }, 0);

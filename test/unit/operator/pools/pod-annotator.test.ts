@@ -29,7 +29,7 @@ function annotatorRefused(code: KubeErrorCode) {
 
 describe("the operator's patches of pod annotations", () => {
   test.each(['Forbidden', 'Invalid', 'Refused'] as const)(
-    'block nothing when they fail as %s, which is reported once',
+    'do not fail the reconcile when the API server rejects them as %s, and the rejection is reported once',
     async (code) => {
       const { annotator, told } = annotatorRefused(code);
       await annotator.annotate(pod, { a: '1' });
@@ -44,7 +44,7 @@ describe("the operator's patches of pod annotations", () => {
     expect(calls()).toBe(2);
   });
 
-  test('are retried when the API server is unavailable', async () => {
+  test('fail the reconcile, so that it is retried, when the API server is unavailable', async () => {
     const { annotator, told } = annotatorRefused('ServerFailed');
     await expect(annotator.annotate(pod, { a: '1' })).rejects.toThrow();
     expect(told).toEqual([]);

@@ -36,21 +36,25 @@ const spec = {
 test.each([
   { name: 'worker', build: buildDeployment, port: 1 },
   { name: 'beat', build: buildBeatDeployment, port: 2 },
-])("the pod of a $name has the pool's settings in every container", ({ build, port }) => {
-  const pool = { metadata: { name: 'shop' }, spec: workerPoolSpecSchema.parse(spec) } as WorkerPool;
-  const pod = build(pool, { replicas: 1, queueNames: [], connection: 'arpeggio', defaultImage: '' }).spec.template.spec;
-  const securityContext = { readOnlyRootFilesystem: true, allowPrivilegeEscalation: false };
-  expect(pod).toMatchObject({
-    ...podFields,
-    securityContext: { runAsGroup: 7, fsGroup: 8, runAsNonRoot: true },
-    containers: [{ securityContext, workingDir: '/app', lifecycle: { preStop: {} }, ...probes(port) }],
-    initContainers: [{ securityContext, ...probes(3) }, { securityContext: { readOnlyRootFilesystem: false } }],
-  });
-  expect(pod?.containers[0]?.volumeMounts).toContainEqual(spec.volumeMounts[0]);
-});
+])(
+  "a pool's $name pod gets the pool's security settings and probes in its main and init containers",
+  ({ build, port }) => {
+    const pool = { metadata: { name: 'shop' }, spec: workerPoolSpecSchema.parse(spec) } as WorkerPool;
+    const pod = build(pool, { replicas: 1, queueNames: [], connection: 'arpeggio', defaultImage: '' }).spec.template
+      .spec;
+    const securityContext = { readOnlyRootFilesystem: true, allowPrivilegeEscalation: false };
+    expect(pod).toMatchObject({
+      ...podFields,
+      securityContext: { runAsGroup: 7, fsGroup: 8, runAsNonRoot: true },
+      containers: [{ securityContext, workingDir: '/app', lifecycle: { preStop: {} }, ...probes(port) }],
+      initContainers: [{ securityContext, ...probes(3) }, { securityContext: { readOnlyRootFilesystem: false } }],
+    });
+    expect(pod?.containers[0]?.volumeMounts).toContainEqual(spec.volumeMounts[0]);
+  },
+);
 
 test.each([{ privileged: true }, { runAsNonRoot: false }, { seccompProfile: { type: 'Unconfined' } }])(
-  'a pool cannot go below the Pod Security level "restricted" with %j',
+  'a pool\'s spec is rejected if its securityContext would violate the Pod Security level "restricted": %j',
   (securityContext) => expect(workerPoolSpecSchema.safeParse({ ...spec, securityContext }).success).toBe(false),
 );
 
@@ -64,14 +68,15 @@ test.each([
   ['<beat> lacks <readinessProbe>', /spec.readinessProbe .*spec.celery.beat/],
   ['denied the request: the label team is missing', /set spec.podLabels [^,]*$/],
   ['not on Fridays', /pools.md#pod-policies/],
-])('when a policy refuses pods with "%s", the pool names the setting that satisfies it', (refusal, advice) =>
-  expect(adviceForPolicy(refusal)).toMatch(advice),
+])(
+  'when an admission policy rejects a pool\'s pods, the advice names the pool setting to change, or links to the docs: "%s"',
+  (refusal, advice) => expect(adviceForPolicy(refusal)).toMatch(advice),
 );
 
 const folder = mkdtempSync(join(tmpdir(), 'arpeggio-marker-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 
-test('a TypeScript worker stops for a signal that arrived before its handler was installed', () => {
+test('a TypeScript worker stops for a SIGTERM that arrived before its signal handler was installed', () => {
   const marker = join(folder, 'stopping');
   writeFileSync(marker, '');
   const program = "import('./worker-image/stop-signal.ts').then((module) => module.stopSignal).then(console.log)";

@@ -23,14 +23,14 @@ test.each([
   [{}, 78, 'CertificateRefused: it is for another host', /^it is for another host; see/],
   [{}, 78, 'QueueIsStream: delete it', /^delete it; see/],
 ] as const)(
-  'a pool with %j whose worker ends with %i and "%s" names the likely cause',
+  'the Ready condition of a pool whose worker keeps crashing names the likely cause: pool %j, exit code %i, message "%s"',
   (facts, exitCode, message, says) => {
     const pods = [aPod({ ...crashing, lastEnd: { exitCode, reason: 'Error', message } })];
     expect(judgePoolReady({ ...fine, ...facts, pods }).message).toMatch(says);
   },
 );
 
-describe('a pool', () => {
+describe('the Ready condition of a worker pool', () => {
   test.each([
     {
       why: 'is ready when all its pods are',
@@ -165,7 +165,7 @@ describe('a pool', () => {
       facts: { pods: [aPod({ restarts: 9 })] },
       want: { reason: 'Ready' },
     },
-  ])('$why', ({ facts, want }) => {
+  ])("reflects the state of the pool's pods and queues: the pool $why", ({ facts, want }) => {
     expect(judgePoolReady({ ...fine, ...facts } as Parameters<typeof judgePoolReady>[0])).toMatchObject(want);
   });
 });
@@ -191,7 +191,7 @@ describe('the PodsSchedulable condition of a pool', () => {
       pods: [aPod({ isUnscheduled: true, schedulerMessage: 'persistentvolumeclaim "v" not found.' })],
       want: { message: expect.stringMatching(/"v" not found\. Fix that volume claim, .* the key "values"/) as string },
     },
-  ])('$why', ({ pods, want }) => {
+  ])("says whether the pool's pods found nodes: it $why", ({ pods, want }) => {
     expect(judgePodsSchedulable(pods)).toMatchObject(want);
   });
 });
@@ -210,15 +210,18 @@ describe('the ScalingLimited condition of a pool', () => {
     { limit: 'TooFewReplicas', reason: 'ScaleDownDelay', status: 'True', says: 'minReplicas, which is 1' },
     { limit: 'NotAutoscaled', status: 'False', says: 'fixed at 2' },
     { limit: 'UnknownDepth', status: 'Unknown', says: 'held at 2' },
-  ] as const)('for the limit $limit is $status, with the message $says', ({ limit, status, says, ...more }) => {
-    const { reason, ...facts } = { reason: 'Demand' as const, ...more };
-    const verdict = judgeScalingLimited({ verdict: { limit, reason, replicas: 2 }, spec: auto, ...facts });
-    expect(verdict).toMatchObject({ type: 'ScalingLimited', status, reason: limit });
-    expect(verdict.message).toContain(says);
-  });
+  ] as const)(
+    'says whether a limit holds back scaling: $limit gives $status, with the message $says',
+    ({ limit, status, says, ...more }) => {
+      const { reason, ...facts } = { reason: 'Demand' as const, ...more };
+      const verdict = judgeScalingLimited({ verdict: { limit, reason, replicas: 2 }, spec: auto, ...facts });
+      expect(verdict).toMatchObject({ type: 'ScalingLimited', status, reason: limit });
+      expect(verdict.message).toContain(says);
+    },
+  );
 });
 
-describe('conditions', () => {
+describe('the status conditions of a worker pool', () => {
   const judgedAt = { generation: 2, now: '2026-02-02T00:00:00Z' };
   const known = [
     { type: 'Ready', status: 'True', reason: 'Ready', message: 'ok', lastTransitionTime: '2026-01-01T00:00:00Z' },
@@ -228,7 +231,7 @@ describe('conditions', () => {
   test.each([
     { why: 'keep their time while the status stays', status: 'True', want: '2026-01-01T00:00:00Z' },
     { why: 'take the time at which the status changes', status: 'False', want: '2026-02-02T00:00:00Z' },
-  ] as const)('$why', ({ status, want }) => {
+  ] as const)('update `lastTransitionTime` only on a change of status: they $why', ({ status, want }) => {
     const [ready] = buildConditions(known, [{ type: 'Ready', status, reason: 'Progressing', message: 'm' }], judgedAt);
     expect(ready).toMatchObject({
       status,

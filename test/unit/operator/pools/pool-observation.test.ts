@@ -35,7 +35,7 @@ function observe(pods: readonly Pod[], reading: DepthReading | undefined) {
 const depths = { waiting: new Map([['train', 3]]), held: new Map([['train', 1]]) };
 const lease = { podUid: 'a', slots: 2, busy: 1 };
 
-describe('the slots of a pool', () => {
+describe('the busy and free task slots of a worker pool', () => {
   test.each([
     { why: 'are none without pods', pods: [], leases: [], want: { busy: 0, free: 0 } },
     {
@@ -82,12 +82,12 @@ describe('the slots of a pool', () => {
       leases: [lease],
       want: { busy: 1, free: 1 },
     },
-  ])('$why', ({ pods, leases, want }) => {
+  ])('are counted from the reports of its workers: they $why', ({ pods, leases, want }) => {
     expect(observe(pods, { ...depths, taken: [], leases }).slots).toEqual(want);
   });
 });
 
-test('a pool reports the slots that are closed for a suspect, counting only its own pods', () => {
+test('a pool counts the slots that its own pods leave unused while a task suspected of killing workers runs alone', () => {
   const leases = [
     { ...lease, slots: 8, room: 1 },
     { ...lease, podUid: 'of another', room: 1 },
@@ -101,13 +101,16 @@ test.each([
   ['Restarting', 1, 7],
   ['Restarting', 0, undefined],
   ['Probation', 1, undefined],
-])('a pod in the state %s with %i of 8 slots busy needs a substitute for %s slots', (state, busy, closed) => {
-  const ejections = new Map([[lease.podUid, { state } as StoredEjection]]);
-  const reading = { ...depths, taken: [], leases: [{ ...lease, slots: 8, busy }], ejections };
-  expect(observe([aPod('a', 'True')], reading).closedSlots).toBe(closed);
-});
+])(
+  'a pool makes up for the idle slots of a pod that is out of service: state %s with %i of 8 slots busy needs %s substitute slots',
+  (state, busy, closed) => {
+    const ejections = new Map([[lease.podUid, { state } as StoredEjection]]);
+    const reading = { ...depths, taken: [], leases: [{ ...lease, slots: 8, busy }], ejections };
+    expect(observe([aPod('a', 'True')], reading).closedSlots).toBe(closed);
+  },
+);
 
-describe('the demand for a pool', () => {
+describe('the number of tasks that a worker pool scales for', () => {
   test.each([
     { why: 'is what its queues hold', reading: { ...depths, taken: [] }, want: { waiting: 3, held: 1, inFlight: 0 } },
     { why: 'is not known while nothing could be read', reading: undefined, want: undefined },
@@ -117,12 +120,12 @@ describe('the demand for a pool', () => {
       reading: { ...depths, taken: [], waiting: new Map<string, number>() },
       want: undefined,
     },
-  ])('$why', ({ reading, want }) => {
+  ])('comes from the latest reading of the broker: it $why', ({ reading, want }) => {
     expect(observe([], reading && { ...reading, leases: [] }).demand).toEqual(want);
   });
 });
 
-test("observing a pool again does not go through the other pools' workers", () => {
+test("computing a pool's load again from the same broker reading does not iterate over the workers of other pools", () => {
   let reads = 0;
   const counted = <T extends object>(item: T): T =>
     new Proxy(item, { get: (target, name) => ((reads += 1), Reflect.get(target, name)) });

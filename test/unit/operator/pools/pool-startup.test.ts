@@ -46,7 +46,7 @@ function observe(
   return { facts, startup, pool: poolWith({}, { startup, readyReplicas }) };
 }
 
-describe('a pod whose worker is still loading', () => {
+describe('a pod whose worker is still loading, such as a large model,', () => {
   const firstLoad = { isLoading: true, loadingSinceMs: after(1) };
 
   test.each([
@@ -55,11 +55,11 @@ describe('a pod whose worker is still loading', () => {
     [undefined, false, 'has been loading its code or connecting for 3m'],
     [{}, true, 'is running normally'],
     [{ loadingSinceMs: 1e300, startupError: 7 }, true, 'is running normally'],
-  ])('is explained by the why command when its lease is %j', (lease, isReady, sentence) => {
+  ])('is described by `kubectl arpeggio why` according to what the worker reports: %j', (lease, isReady, sentence) => {
     expect(whyPool(observe(lease, { isReady }).pool, { nowMs: after(3) }).sentence).toContain(sentence);
   });
 
-  test('is never called hung, but doctor warns after ten minutes', () => {
+  test('is never reported as hung, but `kubectl arpeggio doctor` warns after ten minutes', () => {
     const { facts, pool } = observe(firstLoad);
     expect(judgeStuck(facts, after(60)).stuck).toMatchObject({ isStarting: true });
     expect(judgeStuck(observe(undefined).facts, after(60)).stuck).not.toHaveProperty('isStarting');
@@ -67,7 +67,7 @@ describe('a pod whose worker is still loading', () => {
     expect(found).toMatchObject([[], [{ level: 'Warning' }]]);
   });
 
-  test('is not removed by the timeout of verifyTemplate', () => {
+  test('is not removed when the trial start that `verifyTemplate` requests times out', () => {
     const { spec } = poolWith({ verifyTemplate: true, autoscaling: {} });
     const known = { hash: 'a', state: 'Unverified', verifyUntilMs: 5 } as const;
     const evidence = { hasReadyPod: false, isLoading: true, timeoutFailure: { reason: 'Stuck', message: '' } };
@@ -78,16 +78,16 @@ describe('a pod whose worker is still loading', () => {
 describe.each([
   [true, `${raised}: no file: s3://models/a.bin`],
   [false, raised],
-])('with showResults: %s, an exception in a startup hook', (showResults, shown) => {
+])("with `showResults: %s`, an exception in a worker's startup hook", (showResults, shown) => {
   const startupError = `${raised}: no file:\n s3://key:secret@models/a.bin`;
 
-  test('is shown by why and doctor', () => {
+  test('is shown by `kubectl arpeggio why` and `kubectl arpeggio doctor`', () => {
     const { pool } = observe({ startupError }, { isReady: true, showResults });
     const why = { sentence: `in pod gpu-1 of WorkerPool gpu, ${shown}` };
     expect([whyPool(pool), findTroubles({ pools: [pool] })]).toMatchObject([why, [{ why }]]);
   });
 
-  test('is the reason why a pool whose pod it has failed is not ready', () => {
+  test('makes the pool not Ready with the reason StartupFailed if the worker exited because of it', () => {
     const lastState = { terminated: { exitCode: 78, message: `StartupFailed: ${startupError}` } };
     expect(judgePoolReady(observe(undefined, { showResults, lastState }).facts)).toMatchObject({
       reason: 'StartupFailed',
@@ -96,7 +96,7 @@ describe.each([
   });
 });
 
-test('a startup error outlives its pod until the template changes or a pod loads without one', () => {
+test("a pool's status keeps a worker's startup error after the pod is gone, until the pod template changes or a pod starts cleanly", () => {
   const startup = { error: { pod: 'gpu-0', message: raised } };
   const status = { startup, template: { hash: templateHashOf(poolWith().spec) } };
   expect(observeStartup(poolWith({}, status), [], [], true).startup).toEqual(startup);
@@ -107,25 +107,31 @@ test('a startup error outlives its pod until the template changes or a pod loads
 test.each([
   ['Cannot re-initialize CUDA in forked subprocess. To use CUDA', /worker_pool_start_method.*keep time limits/],
   ['daemonic processes are not allowed to have children', /celery.allowChildProcesses: true/],
-])('the why command names the remedy for "%s" in a hook, a task and a run', (error, advice) => {
-  const conditions = [{ type: 'Succeeded', status: 'False', reason: 'Failed', message: error }];
-  const run = { metadata: { name: 'train', namespace: 'ml' }, spec: {}, status: { conditions } } as Workflow;
-  expect(whyPool(observe({ startupError: `${raised}: ${error}` }).pool).sentence).toMatch(advice);
-  expect(adviceFor({ task: 'train', error })).toMatch(advice);
-  expect(whyWorkflow(run).sentence).toMatch(advice);
-});
+])(
+  '`kubectl arpeggio why` suggests a remedy for the error "%s" in a startup hook, a task or a Workflow',
+  (error, advice) => {
+    const conditions = [{ type: 'Succeeded', status: 'False', reason: 'Failed', message: error }];
+    const run = { metadata: { name: 'train', namespace: 'ml' }, spec: {}, status: { conditions } } as Workflow;
+    expect(whyPool(observe({ startupError: `${raised}: ${error}` }).pool).sentence).toMatch(advice);
+    expect(adviceFor({ task: 'train', error })).toMatch(advice);
+    expect(whyWorkflow(run).sentence).toMatch(advice);
+  },
+);
 
 test.each([
   [{ count: 2 }, true],
   [{ count: 2, perTask: 1 }, false],
   [{ count: 1 }, false],
   [{ count: 2, resource: 'gpu.intel.com/i915' }, false],
-])('for two processes and the accelerator %j, the why command suggests perTask: %s', (fields, isSuggested) => {
-  const why = whyPool(poolWith({ accelerator: { resource: 'nvidia.com/gpu', ...fields } }));
-  expect(formatWhyOnOneLine(why).includes('accelerator.perTask')).toBe(isSuggested);
-});
+])(
+  "`kubectl arpeggio why` suggests `perTask` only if a pod's two processes share several NVIDIA GPUs (%j: %s)",
+  (fields, isSuggested) => {
+    const why = whyPool(poolWith({ accelerator: { resource: 'nvidia.com/gpu', ...fields } }));
+    expect(formatWhyOnOneLine(why).includes('accelerator.perTask')).toBe(isSuggested);
+  },
+);
 
-test('a pod gets the groups that AMD needs, and can leave /dev/shm to MPS', () => {
+test('a pool can give its pods `supplementalGroups` for AMD GPUs, and omit the /dev/shm volume for NVIDIA MPS', () => {
   const inputs = { replicas: 1, queueNames: ['gpu'], connection: 'arpeggio', defaultImage: '' };
   const pool = poolWith({ supplementalGroups: [44, 109], mountSharedMemory: false });
   const { securityContext, volumes = [] } = buildDeployment(pool, inputs).spec.template.spec ?? {};
@@ -133,7 +139,7 @@ test('a pod gets the groups that AMD needs, and can leave /dev/shm to MPS', () =
   expect(volumes.map(({ name }) => name)).toEqual(['tmp', 'connection']);
 });
 
-test('a pool whose image exits at once without an error suggests runtime: Celery', () => {
+test('a TypeScript pool whose container keeps exiting with code 0 suggests setting `runtime: Celery`', () => {
   const { facts } = observe(undefined, { lastState: { terminated: { exitCode: 0 } } });
   const pods = facts.pods.map((pod) => ({ ...pod, restarts: 3, waitingReason: 'CrashLoopBackOff' }));
   expect(judgePoolReady({ ...facts, pods, runtime: 'TypeScript' }).message).toContain('set spec.runtime: Celery');

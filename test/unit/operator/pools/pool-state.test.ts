@@ -50,6 +50,6 @@ test.each([
   { what: 'lasts from one reconciliation to the next', uids: ['a', 'a', 'a'], since: 0 },
   { what: 'is dropped when the pool is gone', uids: ['a', undefined, 'a'], since: 2 },
   { what: 'does not pass to a new pool of the same name', uids: ['a', 'b', 'b'], since: 1 },
-])("the operator's in-memory state of a pool $what", async ({ uids, since }) => {
+])("the operator's in-memory state of a worker pool lives as long as that pool: it $what", async ({ uids, since }) => {
   expect(await countedSince(uids)).toBe(since);
 });

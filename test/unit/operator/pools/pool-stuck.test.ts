@@ -13,7 +13,7 @@ function aPod(facts: Partial<PodFacts> = {}): PodFacts {
 const homeless = { isReady: false, isUnscheduled: true, schedulerMessage: '0/2 nodes are available' };
 const fine = { namespace: 'ml', image: 'img', pods: [aPod()], replicas: 1, readyReplicas: 1, isUpToDate: true };
 
-describe('a pool', () => {
+describe('the check for worker pools that cannot run their pods', () => {
   test.each([
     { why: 'whose pods run is not stuck', facts: {}, want: { state: 'Able' } },
     { why: 'without pods is not known to be stuck', facts: { pods: [] }, want: { state: 'Unknown' } },
@@ -101,7 +101,7 @@ describe('a pool', () => {
       facts: { pods: [aPod({ restarts: 3, readySinceMs: nowMs - 30_000 })] },
       want: { state: 'Able' },
     },
-  ] as const)('$why', ({ facts, want }) => {
+  ] as const)('tells a stuck pool from one that works or is starting: a pool $why', ({ facts, want }) => {
     expect(judgeStuck({ ...fine, ...facts }, nowMs)).toMatchObject(want);
   });
 });
@@ -109,11 +109,14 @@ describe('a pool', () => {
 test.each([
   { status: 'True', since: 'readySinceMs' },
   { status: 'False', since: 'unreadySinceMs' },
-])("a pod whose Ready condition is $status gets $since from the condition's transition time", ({ status, since }) => {
-  const conditions = [{ type: 'Ready', status, lastTransitionTime: '1970-01-01T00:00:07Z' }];
-  const facts = podFactsOf({ metadata: { name: 'p' }, status: { conditions } });
-  expect(facts).toMatchObject({ isReady: status === 'True', [since]: 7_000 });
-});
+])(
+  "the time since which a pod has been ready or unready comes from its Ready condition's transition time: $status sets $since",
+  ({ status, since }) => {
+    const conditions = [{ type: 'Ready', status, lastTransitionTime: '1970-01-01T00:00:07Z' }];
+    const facts = podFactsOf({ metadata: { name: 'p' }, status: { conditions } });
+    expect(facts).toMatchObject({ isReady: status === 'True', [since]: 7_000 });
+  },
+);
 
 test("a pod's waiting reason is that of its worker container, whatever containers were injected", () => {
   const containerStatuses = [
@@ -124,7 +127,7 @@ test("a pod's waiting reason is that of its worker container, whatever container
   expect(facts).toMatchObject({ restarts: 4, waitingReason: 'CrashLoopBackOff' });
 });
 
-describe('a pool that was stuck', () => {
+describe('a worker pool that could not run its pods', () => {
   const aPool = (generation: number): WorkerPool =>
     ({ metadata: { namespace: 'ml', name: 'gpu', generation } }) as unknown as WorkerPool;
   const stuck: StuckVerdict = {
@@ -142,14 +145,17 @@ describe('a pool that was stuck', () => {
       isStuck: false,
       told: 2,
     },
-  ] as const)('$why', ({ then, generation, isStuck, told }) => {
-    const pools = new StuckPools();
-    const heard: string[] = [];
-    pools.subscribe((namespace) => heard.push(namespace));
-    pools.record(aPool(1), stuck);
-    pools.record(aPool(1), stuck);
-    pools.record(aPool(generation), then);
-    expect(pools.get('ml/gpu') !== undefined).toBe(isStuck);
-    expect(heard).toEqual(Array.from({ length: told }, () => 'ml'));
-  });
+  ] as const)(
+    'is remembered as stuck until something shows otherwise: it $why',
+    ({ then, generation, isStuck, told }) => {
+      const pools = new StuckPools();
+      const heard: string[] = [];
+      pools.subscribe((namespace) => heard.push(namespace));
+      pools.record(aPool(1), stuck);
+      pools.record(aPool(1), stuck);
+      pools.record(aPool(generation), then);
+      expect(pools.get('ml/gpu') !== undefined).toBe(isStuck);
+      expect(heard).toEqual(Array.from({ length: told }, () => 'ml'));
+    },
+  );
 });

@@ -58,12 +58,15 @@ test.each<[string, QuotaRollout['step'], Partial<RolloutFacts>, number, QuotaRol
     'Restoring',
   ],
   ['continues once a pod works', 'Restored', { current: { live: 1, available: 1 } }, 0, 'Refused'],
-])('a release at a full quota %s', (_case, ...[step, facts, seconds, next]) => {
-  const rollout = { release: 'r', step, previous: 'cpu-1' };
-  expect(advanceRollout(rollout, { ...full, ...facts }, seconds * 1_000)?.step).toBe(next);
-});
+])(
+  "a pool's rollout that a full ResourceQuota blocks makes room by removing an old pod only when needed: it %s",
+  (_case, ...[step, facts, seconds, next]) => {
+    const rollout = { release: 'r', step, previous: 'cpu-1' };
+    expect(advanceRollout(rollout, { ...full, ...facts }, seconds * 1_000)?.step).toBe(next);
+  },
+);
 
-test('a ReplicaSet whose pods the quota refused is prompted to retry a few times after the old pod has gone', () => {
+test('after an old pod has freed its quota, the operator prompts the blocked ReplicaSet a few times to retry creating its pod', () => {
   const rollout = { release: 'r', step: 'Replacing' } as const;
   const retries = [0, 1, 2, 3, 30, 99].map((s) => advanceRollout(rollout, { ...full, ...oneGone }, s * 1_000)?.retry);
   expect(retries).toEqual([0, 1, 1, 2, 4, undefined]);
@@ -73,10 +76,13 @@ test.each([
   ['worker', 'in spec.resources'],
   ['migrate', 'in the resources of migrate in spec.initContainers or spec.sidecars'],
   ['proxy,worker', 'in spec.resources, and in the resources of proxy in'],
-])('the advice for missing requests of %s names their field', (names, advice) => {
-  const refusal = `failed quota: q: must specify limits.cpu for: ${names}; requests.cpu for: ${names}`;
-  expect(adviceForMissingResources(refusal)).toContain(`requires ${advice}`);
-});
+])(
+  "when a ResourceQuota requires resource requests for the container %s, the advice names the pool's field to set",
+  (names, advice) => {
+    const refusal = `failed quota: q: must specify limits.cpu for: ${names}; requests.cpu for: ${names}`;
+    expect(adviceForMissingResources(refusal)).toContain(`requires ${advice}`);
+  },
+);
 
 const hourMs = 3_600_000;
 
@@ -102,23 +108,26 @@ test.each([
   ['loads its model before it connects has not failed', { pod: { silentForMs: hourMs } }, undefined],
   ['crashes while Redis is down has not failed', { pod: { restarts: 2 }, isConnectionOpen: false }, undefined],
   ['crashes has failed', { pod: { restarts: 2 } }, 'ContainerCrashing'],
-])('after an hour, a new pod with a GPU that %s', (_case, seen, reason) => {
-  expect(factsAfter(hourMs, seen).failure?.reason).toBe(reason);
-});
+])(
+  'an hour into a rollout, a new GPU pod counts as failed only if it crashes by its own fault: a pod that %s',
+  (_case, seen, reason) => {
+    expect(factsAfter(hourMs, seen).failure?.reason).toBe(reason);
+  },
+);
 
-test('the release after a restore replaces the pods with GPUs one at a time', () => {
+test('after a failed rollout was rolled back, the next rollout again replaces GPU pods one at a time', () => {
   const restored = { release: 'r', step: 'Restoring', previous: 'gpu-1', minAvailable: 0 } as const;
   const next = forNextRelease(restored, 's', { ...full, removesFirst: true });
   expect(next).toEqual({ release: 's', step: 'Refused', previous: 'gpu-1' });
 });
 
-test('a pod on a lost node holds its quota for one more grace period, and until the quota is recounted', () => {
+test('a deleted pod on a lost node is assumed to hold its quota for one more grace period, plus the time to recount the quota', () => {
   const metadata = { deletionTimestamp: new Date(0).toISOString(), deletionGracePeriodSeconds: 3_600 };
   const draining = [1, 64, 66].map((minutes) => factsAfter(minutes * 60_000, { metadata }).isDraining);
   expect(draining).toEqual([true, true, false]);
 });
 
-test('a restored pool with GPUs that has grown loses only one pod to kubectl rollout restart', () => {
+test('after a GPU pool was rolled back and has scaled up, `kubectl rollout restart` takes down only one pod at a time', () => {
   const restoring = { release: 'r', step: 'Restoring', previous: 'gpu-1', minAvailable: 0 } as const;
   const desired = { metadata: {}, spec: { replicas: 8 } } as DesiredDeployment;
   const strategies = [3, 0].map((failedPods) => {
@@ -129,14 +138,14 @@ test('a restored pool with GPUs that has grown loses only one pod to kubectl rol
   expect(strategies).toMatchObject([{ maxUnavailable: 8 }, { maxUnavailable: 1 }]);
 });
 
-test('a ReplicaSet whose pods were refused is prompted until it counts its ready pod as available, and is not rolled back', () => {
+test('a ReplicaSet that a quota had blocked is prompted to resync until it counts its ready pod as available, and is not rolled back', () => {
   const rollout = { release: 'r', step: 'Replacing', previous: 'cpu-1' } as const;
   const facts = { ...full, ...oneGone, current: { live: 1, ready: 1, available: 0 } };
   const later = [10, 15, 99].map((seconds) => advanceRollout(rollout, facts, seconds * 1_000));
   expect(later).toEqual([{ ...rollout, retry: 3 }, { ...rollout, retry: 4 }, rollout]);
 });
 
-test('a ReplicaSet that the policy no longer allows, such as one with root, is not restored', () => {
+test("a failed rollout is not rolled back to a ReplicaSet that the operator's policy no longer allows, such as one that runs as root", () => {
   const pool = { metadata: { namespace: 'ml' }, spec: { runtime: 'Celery' } } as WorkerPool;
   const sets = { current: { metadata: { name: 'gpu-2' } }, earlier: [{ metadata: { name: 'gpu-1' } }] };
   const seen = { sets, pods: [], podFacts: [], replicas: 1, image: 'model:2', removesFirst: true };

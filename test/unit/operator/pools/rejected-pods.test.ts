@@ -30,8 +30,8 @@ function judge(pods: readonly Pod[], replicas = 1, readyReplicas = 0) {
   return { verdict, ready: withStuck(judgePoolReady(facts), verdict) };
 }
 
-describe('a pool whose pods a node keeps rejecting', () => {
-  test('is stuck, and is checked again when a rejection gets too old', () => {
+describe("a worker pool whose pods a node's kubelet keeps rejecting", () => {
+  test('is reported as Stuck, and is checked again when the rejections expire', () => {
     expect(judge(twice)).toMatchObject({
       verdict: { state: 'Stuck', stuck: { message, running: 0 }, recheckAtMs: nowMs + 58_000 },
       ready: { status: 'False', reason: 'Stuck', message },
@@ -42,17 +42,17 @@ describe('a pool whose pods a node keeps rejecting', () => {
     expect(judge([...twice, starting], 2, 1).ready).toMatchObject({ status: 'True', reason: 'PartlyStuck', message });
   });
 
-  test('keeps its message while more pods are created and rejected, also by a second node', () => {
+  test('keeps the same status message while more pods are created and rejected, even by a second node', () => {
     const elsewhere = [0, 500].map((ageMs) => rejected(ageMs, undefined, 'other'));
     expect(judge([...elsewhere, aPod({ phase: 'Pending' }), rejected(0), ...twice]).ready.message).toBe(message);
   });
 
-  test('is stuck also if its pods take turns waiting for the node', () => {
+  test('is reported as Stuck even if its pods wait for minutes before the node rejects them', () => {
     const status = { ...rejected(0).status, startTime: new Date(nowMs).toISOString() };
     expect(judge([aPod(status, 300_000), aPod(status, 301_000), unschedulable]).ready.message).toBe(message);
   });
 
-  test('gets the command that cordons the node from `why`, also while other pods are unschedulable', () => {
+  test('gets `kubectl cordon` for that node as advice from `kubectl arpeggio why`, even while other pods are unschedulable', () => {
     const noNode = { type: 'PodsSchedulable', status: 'False', reason: 'Unschedulable', message: 'no node' } as const;
     const conditions = [judge(twice).ready, noNode].map((each) => ({ ...each, lastTransitionTime: '' }));
     expect(faultCause(pool('gpu', { conditions }), {})).toMatchObject({ command: 'kubectl cordon gpu' });
@@ -65,6 +65,6 @@ test.each([
   { why: 'they lost a race for resources', pods: [rejected(0, 'OutOfcpu'), rejected(1_000, 'OutOfcpu')] },
   { why: 'their replacement is starting', pods: [...twice, starting] },
   { why: 'the pool wants no pod', pods: twice, replicas: 0 },
-])('rejected pods do not make a pool stuck if $why', ({ pods, replicas }) => {
+])('pods that a kubelet rejected do not mark their pool as Stuck if $why', ({ pods, replicas }) => {
   expect(judge(pods, replicas).verdict.stuck).toBeUndefined();
 });

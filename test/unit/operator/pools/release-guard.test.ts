@@ -86,20 +86,23 @@ test.for([
   ['an outage that began before the release', `${'.'.repeat(20)}cc`, 'c'.repeat(30), undefined],
   ['another error than that of an outage before the release', `${'.'.repeat(20)}cc`, 'cccmmmmm', 'Undone'],
   ['failures of a task that is new', '', 'x'.repeat(14), 'Failing'],
-] as const)('the release guard decides whether a release is failing, given %s', ([, before, after, verdict]) => {
-  const shop = releasedPool(before);
-  shop.run(2, after);
-  expect(shop.verdict()).toBe(verdict);
-});
+] as const)(
+  "the operator decides from task outcomes whether a pool's new release is failing and must be rolled back, given %s",
+  ([, before, after, verdict]) => {
+    const shop = releasedPool(before);
+    shop.run(2, after);
+    expect(shop.verdict()).toBe(verdict);
+  },
+);
 
-test('a rare task is not held against a release while a task that has worked on it fails with the same error', () => {
+test("a rare task's failures are not blamed on a new release if another task, which has succeeded on that release, fails with the same error", () => {
   const shop = releasedPool();
   shop.run(2, '....ccc', 'frequent');
   shop.run(2, 'cccccc');
   expect(shop.verdict()).toBeUndefined();
 });
 
-test('a new leader does not blame a release that has worked for an outage', () => {
+test("after a change of leader, the operator does not blame an outage on a pool's release that has already run tasks successfully", () => {
   const shop = releasedPool();
   shop.run(2, '.'.repeat(10));
   shop.changeLeader();
@@ -107,7 +110,7 @@ test('a new leader does not blame a release that has worked for an outage', () =
   expect(shop.verdict()).toBeUndefined();
 });
 
-test('a release that has completed tasks for over an hour is named, but not undone', () => {
+test("a pool's failing release is reported but not rolled back if it has been completing tasks for over an hour", () => {
   const shop = releasedPool();
   shop.run(2, '.', 'other');
   shop.wait(61);
@@ -115,7 +118,7 @@ test('a release that has completed tasks for over an hour is named, but not undo
   expect(whyPool(shop.pool()).sentence).toContain('cannot undo the release by itself, because it had completed tasks');
 });
 
-test('the release after a failing one is compared with the last that worked', () => {
+test("a pool's release that follows a failing release is compared with the last release that worked", () => {
   const shop = releasedPool(undefined, false);
   shop.run(2, 'x'.repeat(100));
   shop.release(3);
@@ -123,13 +126,13 @@ test('the release after a failing one is compared with the last that worked', ()
   expect(shop.health()).toMatchObject({ previous: { image: 'shop:1' }, tasks: [{ before: { failed: 0, total: 20 } }] });
 });
 
-test('a failing release is no longer named once its task succeeds', () => {
+test("a pool's release is no longer reported as failing once the failing task succeeds", () => {
   const shop = releasedPool(undefined, false);
   shop.run(2, 'cccccc...');
   expect(shop.verdict()).toBeUndefined();
 });
 
-describe('a release that is undone', () => {
+describe("a pool's release that was rolled back because its tasks failed", () => {
   test('gets one more try if an outage could explain its failures', () => {
     const shop = releasedPool();
     for (const verdict of ['Resumed', 'Undone']) {
@@ -145,7 +148,7 @@ describe('a release that is undone', () => {
   test.for([
     { when: 'code is missing', between: '', failures: 'mmmm' },
     { when: 'older pods completed the task between its failures', between: '...', failures: 'xxxx' },
-  ])('gets no second try if $when', ({ between, failures }) => {
+  ])('is not rolled out again if $when', ({ between, failures }) => {
     const shop = releasedPool();
     shop.run(2, failures.slice(0, 1));
     shop.run(1, between);
@@ -156,7 +159,7 @@ describe('a release that is undone', () => {
     expect(shop.verdict()).toBe('Undone');
   });
 
-  test('is rolled out again if the restored release fails too, even with another error', () => {
+  test('is rolled out again if the previous release now fails too, even with another error', () => {
     const shop = releasedPool();
     shop.run(2, 'xxxxx');
     shop.run(1, 'ccccc');
@@ -164,7 +167,7 @@ describe('a release that is undone', () => {
     expect(shop.health()).toMatchObject({ verdict: 'Resumed', resumedFor: 'BothFail' });
   });
 
-  test('is rolled out again if one outage affects both the earlier statistics and the restored release', () => {
+  test('is rolled out again if an outage that began before the release also makes the previous release fail', () => {
     const shop = releasedPool(`${'.'.repeat(10)}${'c'.repeat(30)}`);
     shop.changeLeader();
     shop.run(2, 'c'.repeat(40));
@@ -173,14 +176,14 @@ describe('a release that is undone', () => {
     expect(shop.verdict()).toBe('Resumed');
   });
 
-  test('stays undone if an outage hits the restored release later', () => {
+  test('stays rolled back if the previous release first works and only later hits an outage', () => {
     const shop = releasedPool();
     shop.run(2, 'mmmmm');
     shop.run(1, `.....${'c'.repeat(50)}`);
     expect(shop.verdict()).toBe('Undone');
   });
 
-  test('is rolled out again for good if the restored pods cannot start', () => {
+  test('is rolled out again for good if the pods of the previous release cannot start', () => {
     const shop = releasedPool();
     shop.run(2, 'mmmmm');
     shop.reconcile('CannotStart');
@@ -189,7 +192,7 @@ describe('a release that is undone', () => {
   });
 });
 
-test('doctor, the dashboard and the gauge of the alert name the task, the release and the record before it', () => {
+test("`kubectl arpeggio doctor`, the dashboard and the alert's metric name a failing release, its failing task and the earlier failure rate", () => {
   const shop = releasedPool(`x${'.'.repeat(39)}`, false);
   shop.run(2, 'm'.repeat(12));
   const sentence =
@@ -203,7 +206,7 @@ test('doctor, the dashboard and the gauge of the alert name the task, the releas
   expect(series).toContainEqual(['arpeggio_pool_release_failures', expect.objectContaining(labels), 12]);
 });
 
-test('a pool whose recent tasks nearly all fail is not said to run normally, until they succeed or an hour passes', () => {
+test('`kubectl arpeggio why` does not call a pool normal while nearly all its recent tasks fail, until tasks succeed or an hour passes', () => {
   const shop = releasedPool();
   const isNormal = () => whyPool(shop.pool()).sentence.includes('running normally');
   shop.run(2, `${'.'.repeat(50)}cccc.cccc`);

@@ -50,13 +50,16 @@ test.each([
     concerns: { SettingsReplaced: ['worker_pool'], OptionRefused: ['--beat'] },
     want: { status: 'False', reason: 'OptionRefused', message: expect.stringMatching(/--beat.*worker_pool/) as string },
   },
-])("the condition on a Celery app's settings reflects the workers' reports, when $why", ({ concerns, want }) => {
-  const verdict = judgeSettingsSafe(concerns);
-  if (want === undefined) expect(verdict).toBeUndefined();
-  else expect(verdict).toMatchObject(want);
-});
+])(
+  "a Celery pool's SettingsSafe condition reflects what its workers report about the app's settings, when $why",
+  ({ concerns, want }) => {
+    const verdict = judgeSettingsSafe(concerns);
+    if (want === undefined) expect(verdict).toBeUndefined();
+    else expect(verdict).toMatchObject(want);
+  },
+);
 
-test('a pool names only those target queues of its Celery app that have no TaskQueue', () => {
+test("a pool warns about only those queues in its Celery app's settings that have no TaskQueue", () => {
   const told = { QueueMissing: ['celery', 'reports'] };
   const verdict = judgeSettingsSafe(withoutServedQueues(told, new Set(['celery'])));
   expect(verdict).toMatchObject({ status: 'False', reason: 'QueueMissing' });
@@ -65,7 +68,7 @@ test('a pool names only those target queues of its Celery app that have no TaskQ
   expect(judgeSettingsSafe(all)).toMatchObject({ status: 'True' });
 });
 
-test('a pool that changes its runtime to TypeScript loses the condition on Celery settings', () => {
+test('a pool that changes its runtime from Celery to TypeScript loses its SettingsSafe condition', () => {
   const conditions = [{ type: 'Ready' }, { type: 'SettingsSafe' }];
   expect(withoutStaleSettingsSafe(conditions, 'Celery')).toEqual(conditions);
   expect(withoutStaleSettingsSafe(conditions, 'TypeScript')).toEqual([{ type: 'Ready' }]);

@@ -9,7 +9,7 @@ test.each([
   ['SchedulingGated', 'False', undefined],
   ['AllScheduled', 'True', undefined],
 ])(
-  'before a pool is stuck, only an unschedulable pod is named as the cause of stalled tasks: %s',
+  "when tasks wait for a pool's pod, scheduling is named as the cause only if the pod is Unschedulable: %s",
   (reason, status, cause) => {
     const metadata = { namespace: 'ml', name: 'gpu', generation: 1 };
     const queue = { metadata, spec: { connection: 'arpeggio' } } as TaskQueue;

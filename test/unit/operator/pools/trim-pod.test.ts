@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { KubeClient } from '#io/kube/client.ts';
 import { openReflectors } from '#operator/observed/reflectors.ts';
 
-test('the operator caches a pod without its command, environment and volumes, but a whole Deployment', async () => {
+test("the operator's cache drops a pod's command, environment and volumes, but keeps Deployments in full", async () => {
   const metadata = { name: 'shop', namespace: 'ml', labels: { team: 'ml' } };
   const worker = { name: 'worker', image: 'shop:1', resources: { limits: { memory: '1Gi' } } };
   const state = { name: 'worker', lastState: { terminated: { exitCode: 137, reason: 'OOMKilled' } } };

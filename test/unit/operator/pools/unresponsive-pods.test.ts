@@ -46,8 +46,8 @@ function watchPool(tasksPerSlot = 1) {
 
 const online = { lease: {} };
 
-describe('a pod whose lease has expired', () => {
-  test('is reported after 12 s with its servers, and no longer once it reports', () => {
+describe('a pod whose worker has stopped renewing its lease in Redis', () => {
+  test('is reported as unresponsive after 12 s, naming the servers it should reach, until the worker reports again', () => {
     const at = watchPool();
     at(0, online);
     expect([at(1, { held: 1 }).message, at(12, { held: 1 }).message]).toEqual([undefined, undefined]);
@@ -71,7 +71,7 @@ describe('a pod whose lease has expired', () => {
   });
 
   test.each([{ refusal: {} }, { refusesClients: true }])(
-    'has 40 s to renew it after a fault of the server: %j',
+    'is given 40 s after a Redis fault before another pod is added in its place: %j',
     (fault) => {
       const at = watchPool();
       at(0, online);
@@ -85,20 +85,23 @@ describe('a pod whose lease has expired', () => {
     { is: 'restarts', moment: { isReady: false }, isReported: false },
     { is: 'is on a lost node', moment: { held: 1, podStatus: { phase: 'Unknown' } }, isReported: false },
     { is: 'is blocked by a task before it is ready', moment: { isReady: false, held: 1 }, isReported: true },
-  ])('and which $is is reported as unresponsive: $isReported', ({ moment, isReported }) => {
-    const at = watchPool();
-    at(0, online);
-    at(1, moment);
-    expect(at(100, moment).message !== undefined).toBe(isReported);
-  });
+  ])(
+    'is reported as unresponsive only if nothing else explains it (a pod that $is is reported: $isReported)',
+    ({ moment, isReported }) => {
+      const at = watchPool();
+      at(0, online);
+      at(1, moment);
+      expect(at(100, moment).message !== undefined).toBe(isReported);
+    },
+  );
 });
 
-test('a pod whose worker has never come online is not unresponsive, so further pods are not added for it', () => {
+test('a pod whose worker has never come online does not count as unresponsive, so no extra pod is added in its place', () => {
   const at = watchPool();
   for (const second of [0, 100]) expect(at(second, { waiting: 1 })).toEqual({ replicas: 1 });
 });
 
-test('a worker that reports that it lacks RabbitMQ is unresponsive', () => {
+test('a worker that reports having no connection to RabbitMQ counts as unresponsive', () => {
   const at = watchPool();
   at(0, online);
   at(1, { lease: { lacksBroker: true } });
@@ -108,7 +111,7 @@ test('a worker that reports that it lacks RabbitMQ is unresponsive', () => {
 });
 
 test.each([{ lacksBroker: true }, { lacksResults: true }])(
-  'a ready pod whose lease is already %j when the operator starts is unresponsive after 40 s',
+  'a ready pod whose worker already reports a lost connection when the operator starts counts as unresponsive after 40 s: %j',
   (lease) => {
     const at = watchPool();
     expect([at(0, { lease }).message, at(39, { lease }).message]).toEqual([undefined, undefined]);

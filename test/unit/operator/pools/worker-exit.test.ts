@@ -69,5 +69,7 @@ describe("the exit of a deleted pod's worker", () => {
       want: 'Stopped',
     },
     { why: 'left without a container state', pod: { metadata: { name: 'p' } }, want: 'Stopped' },
-  ])('is classified for a worker that was $why: $want', ({ pod: gone, want }) => expect(workerEndOf(gone)).toBe(want));
+  ])('counts as either an intended stop or a death: a worker that was $why counts as $want', ({ pod: gone, want }) =>
+    expect(workerEndOf(gone)).toBe(want),
+  );
 });

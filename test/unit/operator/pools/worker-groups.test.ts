@@ -72,12 +72,15 @@ test.each([
     given: [{ pods: one }, { name: 'b', image: 'others:1', spec: { replicas: 0 } }],
     want: [old],
   },
-] as const)('in the worker groups that may know a task, $why', ({ given, want }) => {
-  const { deps } = world(...(given as readonly Given[]));
-  expect(workerGroupsOn(ref, deps)({ queue: 'default', refusedBy: new Set(['p1']) })).toEqual(want);
-});
+] as const)(
+  "to tell whether any worker may have a task registered, the operator groups a queue's workers by pod template: $why",
+  ({ given, want }) => {
+    const { deps } = world(...(given as readonly Given[]));
+    expect(workerGroupsOn(ref, deps)({ queue: 'default', refusedBy: new Set(['p1']) })).toEqual(want);
+  },
+);
 
-test('a task that one pool does not know starts a pod of another pool, until that pool has refused it too', () => {
+test('a task that is not registered in one pool scales another pool of the queue up from zero, until that pool rejects the task too', () => {
   const atZero = { name: 'b', image: 'others:1', spec: { autoscaling: { maxReplicas: 3 } } };
   const asked = [{ queue: 'default', task: 'x', podUid: 'p1', atMs: 0 }];
   const { pools, deps } = world({ pods: one }, atZero);
@@ -90,7 +93,7 @@ test('a task that one pool does not know starts a pod of another pool, until tha
   ]);
 });
 
-test('the pools of a queue are read only once, however many tasks are unknown', () => {
+test("finding the pools that may run unregistered tasks looks up a queue's pools once, and not once per task", () => {
   const { pools, deps } = world({ pods: one }, { name: 'b', pods: { p9: ['t9', 'tasks:1'] } });
   const asked = Array.from({ length: 100 }, (_, task) => ({
     queue: 'default',

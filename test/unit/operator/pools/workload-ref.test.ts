@@ -69,8 +69,8 @@ function statusOf(given: Given = {}) {
   return judgeWorkload(pool, { ...facts, config }).status;
 }
 
-describe('the pod of a pool that follows a Deployment', () => {
-  test('keeps the image, variables, home, working folder, account and fields that a pool does not have', () => {
+describe("the pod of a pool that copies an existing Deployment's template (`workloadRef`)", () => {
+  test("keeps the Deployment's image, environment, working directory, ServiceAccount, and fields that a pool's spec cannot set", () => {
     const container = { workingDir: '/src', env: [{ name: 'A', value: '1' }], envFrom: [{ secretRef: { name: 's' } }] };
     const own = { serviceAccountName: 'shop', subdomain: 'shop', securityContext: { runAsUser: 50_000 } };
     const { pod, worker, env, changes } = built({ container, pod: own });
@@ -83,7 +83,7 @@ describe('the pod of a pool that follows a Deployment', () => {
     expect(changes).toBe('');
   });
 
-  test("has the pool's own fields instead of the Deployment's", () => {
+  test("uses the pool's value for a field that both the pool and the Deployment set", () => {
     const variables = (...pairs: string[]) => pairs.map(([name, value]) => ({ name, value }));
     const { pod, worker, env } = built({
       container: {
@@ -168,13 +168,13 @@ describe('the pod of a pool that follows a Deployment', () => {
       /lacks the capabilities SYS_ADMIN/,
       'SYS_ADMIN',
     ],
-  ])('loses %s, which the status reports', (_what, given, says, lost) => {
+  ])('drops settings that do not suit a pool, and the status reports each: %s', (_what, given, says, lost) => {
     const { pod, changes } = built(given);
     expect(changes).toMatch(says);
     expect(JSON.stringify(pod)).not.toContain(lost);
   });
 
-  test('keeps root and a hostPath only in a listed namespace', () => {
+  test("keeps the root user and a hostPath volume only in a namespace where the operator's configuration allows them", () => {
     const given = {
       container: { securityContext: { runAsUser: 0 }, volumeMounts: [{ name: 'node', mountPath: '/node' }] },
       pod: { volumes: [{ name: 'node', hostPath: { path: '/cache' } }], initContainers: [{ name: 'setup' }] },
@@ -197,7 +197,7 @@ describe('the pod of a pool that follows a Deployment', () => {
   });
 
   test.each(['flexVolume', 'fc', 'iscsi', 'cephfs', 'rbd', 'awsElasticBlockStore'])(
-    'keeps a volume of the kind %s, which can reach past its namespace, only in a listed namespace',
+    "keeps a %s volume, which can reach outside its namespace, only in a namespace where the operator's configuration allows that",
     (kind) => {
       const volumes = [
         { name: 'disk', [kind]: {} },
@@ -213,7 +213,7 @@ describe('the pod of a pool that follows a Deployment', () => {
   test.each<[string, Given]>([
     ['says that its image is not root', { container: { securityContext: { runAsNonRoot: true } } }],
     ['gets its user from the namespace', { config: { namespaceChoosesUser: true } }],
-  ])('gets no user if it %s', (_what, given) => {
+  ])('gets no default `runAsUser` if it %s', (_what, given) => {
     expect(JSON.stringify(built(given).pod)).not.toContain('"runAsUser"');
   });
 
@@ -224,11 +224,11 @@ describe('the pod of a pool that follows a Deployment', () => {
     [{ container: commandOf('start.sh'), others: [{ name: 'b' }] }, 'set spec.workloadRef.container to one of main, b'],
     [{ spec: { workloadRef: { name: 'shop', container: 'x' } } }, 'has no container x'],
     [{ metadata: { labels: { 'app.kubernetes.io/managed-by': 'arpeggio' } } }, 'belongs to a WorkerPool'],
-  ])('is refused for %j', (given, says) => {
+  ])('is not built if the Deployment is privileged, ambiguous or otherwise unsuitable: %j', (given, says) => {
     expect(() => built(given)).toThrow(says);
   });
 
-  test("has only allowed labels and annotations unless admission checks the pool's author", () => {
+  test("keeps only allowlisted labels and annotations, unless admission control checks the permissions of the pool's author", () => {
     const labels = { 'app.kubernetes.io/name': 'shop', 'app.kubernetes.io/managed-by': 'Helm', team: 'a' };
     const metadata = { labels, annotations: { 'iam/role': 'admin', 'arpeggio.dev/release': 'x' } };
     const checked = built({ metadata });
@@ -242,7 +242,7 @@ describe('the pod of a pool that follows a Deployment', () => {
     expect(unchecked.changes).toMatch(/allowedPodLabels.*app.kubernetes.io\/name[^]*allowedPodAnnotations.*iam\/role/);
   });
 
-  test('counts its GPUs as the accelerator of the pool, and its beat gets neither them nor their nodes', () => {
+  test("keeps the Deployment's GPUs as the pool's `accelerator`, while the Celery beat pod gets neither the GPUs nor their node selector", () => {
     const given = {
       container: { resources: { limits: { 'nvidia.com/gpu': '2' } }, livenessProbe: { exec: commandOf('true') } },
       pod: { nodeSelector: { gpu: 'l4' } },
@@ -257,7 +257,7 @@ describe('the pod of a pool that follows a Deployment', () => {
   });
 });
 
-test('any change of the followed template is a new release, also for a pool that is resolved twice', () => {
+test('any change to the template of the Deployment that a pool copies (`workloadRef`) makes a new release of the pool', () => {
   const { pool } = objectsOf({ status: { workload: statusOf() } });
   const next = (given: Given) => withWorkload({ ...pool, status: { workload: statusOf(given) } }).spec;
   expect(templateHashOf(next({}))).toBe(templateHashOf(pool.spec));
@@ -265,7 +265,7 @@ test('any change of the followed template is a new release, also for a pool that
   expect(next({ container: { image: 'shop:2' } }).image).toBe('shop:2');
 });
 
-test("the copy of the template in the pool's Deployment counts only if nobody has edited it", () => {
+test("the saved copy of a `workloadRef` template in a pool's Deployment is ignored if somebody has edited it", () => {
   const { desired } = built();
   expect(keptTemplateOf(desired, 'shop')).toEqual(templateOfWorkload(objectsOf({}).deployment));
   const edited = JSON.parse(JSON.stringify(desired).replaceAll('shop:1', 'other:1')) as Deployment;
@@ -277,12 +277,15 @@ test.each<[string, string, Record<string, string>, (string | undefined)[]]>([
   ['runs itself', '$LOOP; celery -A shop beat', { LOOP: 'sh -c $LOOP' }, ['beat']],
   ['has thousands of commands', 'a;'.repeat(4_000), {}, [undefined]],
   ['is very long', 'a '.repeat(100_000), {}, []],
-])('the operator finishes parsing a start script that %s', (_what, script, variables, roles) => {
-  const env = Object.entries(variables).map(([name, value]) => ({ name, value }));
-  expect(commandsOf({ name: 'main', command: ['sh', '-c', script], env }).map(({ role }) => role)).toEqual(roles);
-});
+])(
+  "parsing a Deployment's shell command to find its Celery command terminates even for a script that %s",
+  (_what, script, variables, roles) => {
+    const env = Object.entries(variables).map(([name, value]) => ({ name, value }));
+    expect(commandsOf({ name: 'main', command: ['sh', '-c', script], env }).map(({ role }) => role)).toEqual(roles);
+  },
+);
 
-describe("a Deployment's command", () => {
+describe('the Celery command of the Deployment that a pool copies (`workloadRef`)', () => {
   const problemOf = (given: Given) => statusOf(given).problems?.[0]?.message;
   const withDefault = { command: ['sh', '-c', 'celery -A shop worker -Q ${QUEUES:-mail}'] };
 
@@ -294,18 +297,18 @@ describe("a Deployment's command", () => {
     [commandOf('celery -A billing worker'), 'runs the app billing, but the pool runs shop'],
     [commandOf('celery -A shop worker -B'), 'also runs Celery beat'],
     [commandOf('celery -A shop beat'), 'instead of a worker'],
-  ])('%j differs from the pool by: %s', (container, says) => {
+  ])("is reported if it disagrees with the pool's spec: %j gives %s", (container, says) => {
     expect(problemOf({ container })).toEqual(says && expect.stringContaining(says));
   });
 
-  test('that gets another concurrency differs until the pool is edited', () => {
+  test("is reported when its concurrency changes, until the pool's spec is edited", () => {
     const changed = { container: commandOf('celery -A shop worker -c 8'), status: { workload: statusOf() } };
     expect(problemOf(changed)).toContain('asks for 8, but spec.concurrency is 4');
     expect(problemOf({ ...changed, status: { workload: statusOf(changed) } })).toBeDefined();
     expect(problemOf({ ...changed, generation: 2 })).toBeUndefined();
   });
 
-  test('that differs from the pool is a finding of doctor, and the why command also names the Services that select the pods', () => {
+  test('is reported by `kubectl arpeggio doctor` and `kubectl arpeggio why` if it consumes a queue that the pool does not', () => {
     const workload = { ...statusOf({ container: withDefault }), services: ['site'] };
     const { pool } = objectsOf({ status: { workload, conditions: [] } });
     expect(findTroubles({ pools: [pool] }).map(({ why }) => why.sentence)).toEqual([
@@ -323,13 +326,16 @@ test.each([
   ['celery -A billing beat', 'shop:1', false],
   ['celery -A shop worker --without-heartbeat', 'shop:1', false],
   ['python heartbeat.py', 'shop:1', false],
-])('a pod that runs %s in the image %s is a second beat: %s', (line, image, isBeat) => {
-  const metadata = {
-    name: 'clock-5d-x',
-    labels: { 'pod-template-hash': '5d' },
-    ownerReferences: [{ apiVersion: 'apps/v1', kind: 'ReplicaSet', name: 'clock-5d', uid: 'r' }],
-  };
-  const pod = { metadata, spec: { containers: [{ name: 'main', image, ...commandOf(line) }] } };
-  const found = describeOtherBeat(pod, objectsOf({ spec: { image: 'shop:1' } }).pool);
-  expect(found).toBe(isBeat ? 'pod clock-5d-x of Deployment clock' : undefined);
-});
+])(
+  "the operator detects another pod that runs Celery beat for a pool's app (`%s` in the image %s: %s)",
+  (line, image, isBeat) => {
+    const metadata = {
+      name: 'clock-5d-x',
+      labels: { 'pod-template-hash': '5d' },
+      ownerReferences: [{ apiVersion: 'apps/v1', kind: 'ReplicaSet', name: 'clock-5d', uid: 'r' }],
+    };
+    const pod = { metadata, spec: { containers: [{ name: 'main', image, ...commandOf(line) }] } };
+    const found = describeOtherBeat(pod, objectsOf({ spec: { image: 'shop:1' } }).pool);
+    expect(found).toBe(isBeat ? 'pod clock-5d-x of Deployment clock' : undefined);
+  },
+);

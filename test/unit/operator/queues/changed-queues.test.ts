@@ -5,18 +5,21 @@ test.each([
   ['its time comes near: pods are needed', 10_200, 9_900, ['slow']],
   ['it is far away', 50_000, 49_000, []],
   ['it may begin at once', 3_000, 0, []],
-])('a rate-limited queue counts as changed only when its next task comes near: %s', (_what, before, after, changed) => {
-  const reading = (nextInMs: number): DepthReading => ({
-    waiting: new Map([['slow', 5]]),
-    held: new Map(),
-    taken: [],
-    leases: [],
-    rules: new Map([['slow', { text: '0 0 60000000', nextInMs }]]),
-  });
-  expect([...changedQueues(reading(before), reading(after))]).toEqual(changed);
-});
+])(
+  'a rate-limited queue triggers a reconcile only when the start time of its next task comes near: %s',
+  (_what, before, after, changed) => {
+    const reading = (nextInMs: number): DepthReading => ({
+      waiting: new Map([['slow', 5]]),
+      held: new Map(),
+      taken: [],
+      leases: [],
+      rules: new Map([['slow', { text: '0 0 60000000', nextInMs }]]),
+    });
+    expect([...changedQueues(reading(before), reading(after))]).toEqual(changed);
+  },
+);
 
-test('a queue that begins to refuse messages has changed, although as many wait as before', () => {
+test('a queue that begins to reject messages triggers a reconcile, even if its length is unchanged', () => {
   const reading = (full: ReadonlySet<string>): DepthReading => {
     return { waiting: new Map([['mail', 5]]), held: new Map(), taken: [], leases: [], full };
   };

@@ -9,7 +9,7 @@ test.each<[string, KeyedSpec, readonly string[]]>([
   ['excludes those workers', { unique: [{ task: 'a', includeScheduled: true }] }, []],
   ['merges nothing', { perKey: { key: 'task' } }, []],
 ])(
-  'the warning that workers of 0.4.0 ignore headers is given only where it matters: a queue that %s',
+  'a queue warns that workers of version 0.4.0 ignore headers when deduplicating only if that matters: a queue that %s',
   (_, spec, reasons) => {
     expect(findHeaderWarnings(spec, undefined, 'old').map(({ reason }) => reason)).toEqual(reasons);
   },
@@ -19,18 +19,24 @@ test.each([
   ['a', 19, []],
   ['a', 20, ['HeaderPreventsMerging']],
   ['removed', 20, []],
-])('a header that kept the task %s from being deduplicated %i times gives the warnings %j', (task, calls, reasons) => {
-  const lines = { separatedByHeader: { [task]: { header: 'sent_at', calls } } };
-  expect(findHeaderWarnings({ unique: [{ task: 'a' }] }, lines, undefined).map(({ reason }) => reason)).toEqual(
-    reasons,
-  );
-});
+])(
+  'a queue warns once a header has kept 20 calls of a `unique` task from being deduplicated: task %s, %i calls, warnings %j',
+  (task, calls, reasons) => {
+    const lines = { separatedByHeader: { [task]: { header: 'sent_at', calls } } };
+    expect(findHeaderWarnings({ unique: [{ task: 'a' }] }, lines, undefined).map(({ reason }) => reason)).toEqual(
+      reasons,
+    );
+  },
+);
 
 test.each([
   ['0.3.0', {}, undefined],
   ['0.4.0', { knowsKeys: true }, 1],
   ['0.5.0', { knowsKeys: true, keyRulesVersion: 2 }, 2],
-])('the lease of a worker of %s gives its version of the key rules', (_, fields, version) => {
-  const [lease] = parseLeases(['pod', JSON.stringify({ slots: 1, busy: 0, ...fields })]);
-  expect(lease?.keyRulesVersion).toBe(version);
-});
+])(
+  "the operator reads from a worker's lease which version of `perKey` and `unique` the worker supports: Arpeggio %s",
+  (_, fields, version) => {
+    const [lease] = parseLeases(['pod', JSON.stringify({ slots: 1, busy: 0, ...fields })]);
+    expect(lease?.keyRulesVersion).toBe(version);
+  },
+);

@@ -33,7 +33,7 @@ async function idleOperator() {
   return { world, clock: bench.clock };
 }
 
-test('empty queues are read once a second', async () => {
+test('the operator checks the length of empty queues once a second', async () => {
   const { world, clock } = await idleOperator();
   await clock.advance(5_000);
   expect(world.readings).toBe(5);
@@ -45,20 +45,26 @@ test.each([
   { why: 'a task that the engine holds back', change: { held: 1 }, readings: 2 },
   { why: 'a new TaskQueue', change: { queues: ['mail', 'new'] }, readings: 2 },
   { why: 'a refused check', change: { isProbeRefused: true }, readings: 2 },
-])('after $why, the next two polls read an idle queue $readings times', async ({ change, readings }) => {
-  const { world, clock } = await idleOperator();
-  Object.assign(world, change);
-  await clock.advance(2 * POLL_MS);
-  expect(world.readings).toBe(readings);
-});
+])(
+  'the operator reads an idle queue early only if something has happened: after $why, two polls read it $readings times',
+  async ({ change, readings }) => {
+    const { world, clock } = await idleOperator();
+    Object.assign(world, change);
+    await clock.advance(2 * POLL_MS);
+    expect(world.readings).toBe(readings);
+  },
+);
 
 test.each([
   [500, 20],
   [1_000, 10],
   [5_000, 5],
-])('a queue with messages and %i workers is read %i times in five seconds', async (workers, readings) => {
-  const { world, clock } = await idleOperator();
-  Object.assign(world, { waiting: 1, workers });
-  await clock.advance(5_000);
-  expect(world.readings).toBe(readings);
-});
+])(
+  'the operator reads a busy queue less often the more workers it has: with %i workers, %i times in five seconds',
+  async (workers, readings) => {
+    const { world, clock } = await idleOperator();
+    Object.assign(world, { waiting: 1, workers });
+    await clock.advance(5_000);
+    expect(world.readings).toBe(readings);
+  },
+);

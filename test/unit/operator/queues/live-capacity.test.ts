@@ -38,7 +38,7 @@ test("a queue's capacity is the number of ready pods times their concurrency, fo
   expect([slots.capacityOf(ref, 'train'), slots.capacityOf(ref, 'score')]).toEqual([12, 12]);
 });
 
-test("a queue's capacity uses the slots that workers report, whether or not their pods are ready", () => {
+test("a queue's capacity is the concurrency that its pool's workers report, whether or not their pods are ready", () => {
   readyReplicas = 1;
   leases = [
     { podUid: 'pod-1', slots: 64, busy: 0 },
@@ -48,7 +48,7 @@ test("a queue's capacity uses the slots that workers report, whether or not thei
   expect(openCapacity().capacityOf(ref, 'train')).toBe(128);
 });
 
-test("a queue's capacity is unknown without a worker, without a pool, or on another connection", () => {
+test("a queue's capacity is unknown if it has no worker, has no pool, or is on a different broker than the pool", () => {
   expect(openCapacity().capacityOf(ref, 'train')).toBeUndefined();
   readyReplicas = 1;
   expect(openCapacity().capacityOf(ref, 'elsewhere')).toBeUndefined();

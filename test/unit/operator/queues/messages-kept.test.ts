@@ -43,7 +43,7 @@ test.each([
   { args: { ...quorum, 'x-delivery-limit': -1 }, policy: {}, reason: 'Kept', says: 'retains' },
   { args: {}, policy: { 'delivery-limit': 3 }, reason: 'Kept', says: 'retains' },
 ])(
-  'a RabbitMQ queue with the arguments $args and the policy $policy keeps or loses messages, with the reason $reason',
+  'a TaskQueue reports whether RabbitMQ may drop its messages: the arguments $args and the policy $policy give $reason',
   ({ args, policy, reason, says }) => {
     const facts = factsOf({ arguments: args, policySettings: policy, policy: 'lim' });
     const verdict = judgeMessagesKept('jobs', { state: 'Known', facts }, mq);
@@ -58,7 +58,7 @@ test('a queue with auto_delete is reported to lose its messages when its last wo
   expect([verdict.reason, verdict.message]).toEqual(['QueueExpires', expect.stringContaining('remove auto_delete')]);
 });
 
-test('a queue reports when it is unknown whether it keeps its messages, and how to find out', () => {
+test('a TaskQueue that cannot check whether RabbitMQ drops its messages reports Unknown, and says what prevents the check', () => {
   expect(judgeMessagesKept('jobs', { state: 'NotAsked' }, mq)).toMatchObject({
     status: 'Unknown',
     message:

@@ -24,11 +24,11 @@ test.each([
   ['any pod, if the worker does not name itself', rollout, undefined, ['app:1', 'app:2']],
   ['the pool, once its pods are gone', {}, 'celery@new', ['app:2']],
   ['the pool, if admission has renamed it', { old: 'mirror/app:2', new: 'mirror/app:2' }, 'celery@old', ['app:2']],
-])('the image that ran a task is that of %s', (_, pods, worker, images) => {
+])('the operator works out which container image ran a task: it takes the image of %s', (_, pods, worker, images) => {
   expect(imagesWith(pods).possible('gpu', worker)).toEqual(images);
 });
 
-test('a queue without a pool has no image', () => {
+test('no container image is reported for a queue that no worker pool serves', () => {
   const images = imagesWith(rollout);
   expect([images.wanted('gpu'), images.wanted('cpu'), images.possible('cpu', 'celery@new')]).toEqual([
     ['app:2'],

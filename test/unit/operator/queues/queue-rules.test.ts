@@ -24,7 +24,7 @@ test.each([
   ['no longer wanted', queue('a'), { a: '0 2 0' }, { a: undefined }],
   ['that of a deleted TaskQueue', queue('a'), { gone: '1 0 0', b: '1 0 0' }, { gone: undefined }],
 ])(
-  'the operator writes only those queue rules to the broker that differ from the spec: %s',
+  "a TaskQueue's settings, such as `maxInFlight` and `paused`, are written to the broker only if they differ from the stored ones: %s",
   (_what, own, there, changes) => {
     expect(changedRules(own, stored(there), (name) => ['a', 'b'].includes(name))).toEqual(
       new Map(Object.entries(changes)),
@@ -32,7 +32,7 @@ test.each([
   },
 );
 
-test('namespaces that share a broker do not remove the rules of each other', async () => {
+test("namespaces that share a broker do not remove each other's stored queue settings, such as `maxInFlight`", async () => {
   const of = (namespace: string, name: string, spec: object = {}, day = 1): TaskQueue => {
     const metadata = { name, namespace, creationTimestamp: `2026-01-0${day}T00:00:00Z` };
     return { ...queue(name, spec), metadata } as unknown as TaskQueue;

@@ -46,9 +46,12 @@ test.each<[string, readonly Reading[], string]>([
   ['without a limit', [{ limitBytes: 0 }], 'NoMemoryLimit'],
   ['that hides its limit', [{ limitBytes: undefined }], 'MemoryLimitUnknown'],
   ['that hides its limit and refuses', [{ limitBytes: undefined }, { ...refused, limitBytes: undefined }], 'RedisFull'],
-])('the memory condition of a connection follows the usage of a Redis %s', (_why, readings, reason) => {
-  expect(stateAfter(...readings).reason).toBe(reason);
-});
+])(
+  'the status condition on Redis memory warns from 80 % of maxmemory, and reports a full Redis: usage %s',
+  (_why, readings, reason) => {
+    expect(stateAfter(...readings).reason).toBe(reason);
+  },
+);
 
 test.each<[string, readonly Reading[], number | undefined]>([
   ['is unknown at first', [80, 81], undefined],
@@ -57,12 +60,12 @@ test.each<[string, readonly Reading[], number | undefined]>([
   ['follows slow growth', series(91, (i) => 89 + i / 90), 9_000],
   ['ignores noise', series(90, (i) => 85 + (i % 2) * 0.05), Infinity],
   ['has no end while a backlog drains', [...series(60, (i) => 30 + i), ...series(7, (i) => 89 - i)], Infinity],
-])('the time until Redis is full %s', (_why, readings, seconds) => {
+])('the operator estimates the time until Redis is full: the estimate %s', (_why, readings, seconds) => {
   const { secondsUntilFull } = stateAfter(...readings);
   expect(secondsUntilFull && Math.round(secondsUntilFull)).toBe(seconds);
 });
 
-describe('the message about a nearly full Redis', () => {
+describe('the status message about a nearly full Redis', () => {
   const servers = [
     { server: 'broker:6379', state: stateAfter(10) },
     { server: 'results:6379', state: stateAfter(78, 79, 80) },
@@ -81,7 +84,7 @@ describe('the message about a nearly full Redis', () => {
     });
   });
 
-  test('points at results and other applications if nothing else explains the memory', () => {
+  test('blames stored results and other applications if nothing else explains the memory usage', () => {
     expect(judgeRedisMemory(servers, []).message).toMatch(
       /minutes\. Raise maxmemory, or store fewer results.*other applications/,
     );
@@ -95,14 +98,17 @@ test.each<[string, boolean, Partial<ClientsReading>[]]>([
   ['30 s after a refusal', true, [{ rejected: 0 }, {}, {}, {}, {}]],
   ['40 s after a refusal', false, [{ rejected: 0 }, {}, {}, {}, {}, {}]],
   ['whose limit was raised', false, [{ connected: 100 }, { limit: 200, rejected: 9 }]],
-])('a Redis %s counts as refusing clients: %s', (_which, refuses, readings) => {
-  let state: ClientsState | undefined;
-  for (const [index, reading] of readings.entries())
-    state = nextClientsState(state, { limit: 100, connected: 90, rejected: 5, ...reading }, index * 10_000);
-  expect(state?.refusedAtMs !== undefined).toBe(refuses);
-});
+])(
+  'the operator detects a Redis that has recently refused clients at `maxclients` (a Redis %s: %s)',
+  (_which, refuses, readings) => {
+    let state: ClientsState | undefined;
+    for (const [index, reading] of readings.entries())
+      state = nextClientsState(state, { limit: 100, connected: 90, rejected: 5, ...reading }, index * 10_000);
+    expect(state?.refusedAtMs !== undefined).toBe(refuses);
+  },
+);
 
-test('metrics get every reading of both servers, and the condition changes once a minute at most', async () => {
+test("every memory reading of the broker's and the results' Redis reaches the metrics, but the status condition changes at most once a minute", async () => {
   const ref = { namespace: 'ml', name: 'arpeggio' };
   const [redisMemory, redisMemoryVerdicts] = [new ConnectionFindings<never>(), new ConnectionFindings<Verdict>()];
   const client = (usedMiB: number) => ({ usedMiB, memory: () => Promise.resolve(null) });
@@ -149,26 +155,26 @@ test('metrics get every reading of both servers, and the condition changes once 
   bench.end();
 });
 
-describe('the queues of a connection', () => {
+describe('several TaskQueues that share one Redis', () => {
   const queuesWith = (reason: string, readiness = ready) => {
     const conditions = [readiness, condition('RedisMemoryAvailable', 'False', reason, 'dead letters take it')];
     return ['one', 'two'].map((name) => queue(name, { conditions }));
   };
   const sentence = 'connection arpeggio: dead letters take it';
 
-  test('give one warning for a nearly full Redis, also in the Overview of the dashboard', () => {
+  test('produce a single warning when that Redis is nearly full, in `kubectl arpeggio doctor` and in the dashboard', () => {
     const queues = queuesWith('RedisNearlyFull');
     expect(findTroubles({ queues })).toMatchObject([{ level: 'Warning', why: { sentence } }]);
     const lists = { queues: queues.map(queueRow) } as unknown as Parameters<typeof attentionItemsOf>[0];
     expect(attentionItemsOf(lists, 0)).toMatchObject([{ why: { sentence }, sufferers: [{ name: 'two' }] }]);
   });
 
-  test('give one finding for a full Redis, which says what takes the memory', () => {
+  test('produce a single `kubectl arpeggio doctor` finding when that Redis is full, which says what uses the memory', () => {
     const queues = queuesWith('RedisFull', condition('Ready', 'False', 'WritesRefused', 'it is full'));
     expect(findTroubles({ queues })).toMatchObject([{ why: { sentence, cause: 'RedisFull' } }]);
   });
 
-  test('report refused writes even if the probe of the operator still fits', () => {
+  test("set the metric for refused writes when that Redis is full, even if the operator's own test write still succeeds", () => {
     const values: unknown[] = [];
     setRedisGauges(
       queuesWith('RedisFull'),

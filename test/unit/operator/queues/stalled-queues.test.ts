@@ -35,7 +35,7 @@ function seenAfter(reads: readonly Read[]): { readonly isStalled: boolean | unde
 
 const empty: Read = { afterMs: 0, waiting: 0 };
 
-describe('a queue', () => {
+describe('the detection of stalled queues', () => {
   test.each<{ why: string; reads: readonly Read[]; isStalled: boolean | undefined; told: number }>([
     {
       why: 'is stalled when its messages wait for ten seconds and no worker takes one',
@@ -100,7 +100,10 @@ describe('a queue', () => {
       isStalled: undefined,
       told: 1,
     },
-  ])('$why', ({ reads, isStalled, told }) => {
-    expect(seenAfter(reads)).toEqual({ isStalled, told });
-  });
+  ])(
+    'reports a queue only if its messages wait and no worker takes any: a queue $why',
+    ({ reads, isStalled, told }) => {
+      expect(seenAfter(reads)).toEqual({ isStalled, told });
+    },
+  );
 });

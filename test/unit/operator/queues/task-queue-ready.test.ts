@@ -3,7 +3,7 @@ import { judgeTaskQueueReady } from '#operator/conditions/task-queue-ready.ts';
 
 const facts = { queueName: 'gpu', connection: 'arpeggio', connectionState: 'Ready', isUnserved: true } as const;
 
-test('a queue that nobody serves names the lists in which messages with a priority wait', () => {
+test('the status of a TaskQueue that no worker consumes names the separate Redis lists in which its messages with a priority wait', () => {
   const message = judgeTaskQueueReady({ ...facts, priorityLists: ['gpu\x06\x163'] })?.message;
   expect(message).toContain(
     'Messages with a priority are in the Redis lists "gpu\\u0006\\u00163": if an external Celery worker is running but idle',
@@ -14,12 +14,12 @@ test('a queue that nobody serves names the lists in which messages with a priori
   expect(served).toMatchObject({ reason: 'Ready', message: 'tasks are sent to queue gpu of connection arpeggio' });
 });
 
-test('a queue that nobody serves names the settings of Celery that lead a worker elsewhere', () => {
+test("the status of a TaskQueue that no worker consumes suggests checking Celery's `broker_url` and `global_keyprefix`", () => {
   const message = judgeTaskQueueReady({ ...facts, priorityLists: [] })?.message;
   expect(message).toContain('its broker_url or global_keyprefix does not match connection arpeggio');
 });
 
-test('a queue reports that its largeValues have no store', () => {
+test("a TaskQueue's status says that `largeValues` has no effect if the connection Secret names no storage for them", () => {
   const message = judgeTaskQueueReady({
     ...facts,
     isUnserved: false,
@@ -29,13 +29,13 @@ test('a queue reports that its largeValues have no store', () => {
   expect(message).toMatch(/; largeValues has no effect until the connection Secret arpeggio has the key "values"$/);
 });
 
-test("a queue whose store for large values does not work stays usable, and reports the store's error", () => {
+test("a TaskQueue stays Ready when the storage for large results fails, and its status reports the storage's error", () => {
   const verdict = judgeTaskQueueReady({ ...facts, valueStoreProblem: 'the store is full', priorityLists: [] });
   expect(verdict).toMatchObject({ status: 'True', reason: 'ValueStoreUnavailable' });
   expect(verdict?.message).toMatch(/large results cannot be stored: the store is full$/);
 });
 
-test('a queue whose weight a pool cannot keep names the pool', () => {
+test("a TaskQueue's status names the worker pool in which its `weight` has no effect", () => {
   const message = judgeTaskQueueReady({
     ...facts,
     isUnserved: false,
@@ -47,7 +47,7 @@ test('a queue whose weight a pool cannot keep names the pool', () => {
   );
 });
 
-test('a paused queue still warns of settings that lose tasks', () => {
+test("a paused TaskQueue's status still shows warnings, such as tasks left behind in its former broker queue", () => {
   const warnings = [{ reason: 'TasksLeftBehind', message: '3 tasks wait in its former place' }] as const;
   const verdict = judgeTaskQueueReady({ ...facts, isPaused: true, warnings, priorityLists: [] });
   expect(verdict).toMatchObject({ status: 'True', reason: 'Paused' });

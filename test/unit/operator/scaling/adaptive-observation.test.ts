@@ -23,7 +23,7 @@ test.each([
   ['a webhook refuses a pod', [], 'admission webhook denied the request', 2, 'Refused'],
   ['a quota refuses only the extra pod of a rollout', [], 'exceeded quota: team', 1, undefined],
 ])(
-  'the adaptive policy determines whether a pool is blocked if %s',
+  'the adaptive autoscaler tells a pool that cannot get more pods from one whose pods are still starting, when %s',
   (...[, starting, message, currentReplicas, blocker]) => {
     const conditions = message === undefined ? [] : [{ type: 'ReplicaFailure', status: 'True', message }];
     const seen = {
@@ -56,10 +56,10 @@ function factsAfter(status: string, changedAfterMs: number, measured?: typeof po
   );
 }
 
-test('a pod that became ready again after two days gives no start time', () => {
+test("the autoscaler does not measure a pod's startup time from a pod that became ready again after two days", () => {
   expect([20_000, 172_800_000].map((ms) => factsAfter('True', ms).startMs)).toEqual([20_000, undefined]);
 });
 
-test('a new pod is not overdue on a node whose clock is 90 s behind', () => {
+test("the autoscaler does not consider a new pod late because its node's clock is 90 s behind", () => {
   expect(factsAfter('False', -90_000, { usual: '20s', latest: [] }).blockedBy).toBeUndefined();
 });

@@ -11,9 +11,12 @@ test.each<[string, object, { queueNames?: string[]; sends?: 'True' | 'False' }, 
   ['nowhere if the pool has several queues then', {}, { queueNames: ['cpu', 'mail'] }, []],
   ['nowhere if its last run could not be sent', { error: 'TypeError' }, {}, []],
   ['nowhere while no beat sends', { queue: 'gpu' }, { sends: 'False' }, []],
-])('the task of a beat entry is forecast %s', (_where, more, { queueNames = ['cpu'], sends = 'True' }, work) => {
-  const beat = beatStatusOf(beatEntriesOf({ nightly: JSON.stringify({ ...cursor, ...more }) }));
-  const shop = pool('shop', { beat, conditions: [condition('BeatSending', sends, '')] });
-  const expected = expectedOfBeat(shop, { ref: { namespace: 'ml', name: 'main' }, queueNames });
-  expect(expected.map(({ queue, atMs }) => `${queue} at ${atMs}`)).toEqual(work);
-});
+])(
+  'the autoscaler expects the next task of a Celery beat entry only if it knows the queue: it is expected %s',
+  (_where, more, { queueNames = ['cpu'], sends = 'True' }, work) => {
+    const beat = beatStatusOf(beatEntriesOf({ nightly: JSON.stringify({ ...cursor, ...more }) }));
+    const shop = pool('shop', { beat, conditions: [condition('BeatSending', sends, '')] });
+    const expected = expectedOfBeat(shop, { ref: { namespace: 'ml', name: 'main' }, queueNames });
+    expect(expected.map(({ queue, atMs }) => `${queue} at ${atMs}`)).toEqual(work);
+  },
+);

@@ -23,13 +23,16 @@ test.each([
   ['nothing in another namespace', pool('b', {}, 'other'), [pending()], 1, 0],
   ['nothing of another product', pool('b', { accelerator: { ...gpu, products: ['T4'] } }), [pending()], 1, 0],
   ['nothing on other nodes', pool('b', { nodeSelector: { zone: 'b' } }), [pending()], 1, 0],
-] as const)('a pool that waits for devices claims from another pool %s', (...[, claimant, pods, missing, expected]) => {
-  const claims = new DeviceClaims();
-  claims.record(claimant, pods, missing, 0);
-  expect(claims.podsClaimedFrom(holder, 0)).toBe(expected);
-});
+] as const)(
+  'a pool that waits for GPUs asks another pool to free only GPUs that it can use: it asks for %s',
+  (...[, claimant, pods, missing, expected]) => {
+    const claims = new DeviceClaims();
+    claims.record(claimant, pods, missing, 0);
+    expect(claims.podsClaimedFrom(holder, 0)).toBe(expected);
+  },
+);
 
-test('a pool that has just received a device gives it back only to a pool without pods, for ten minutes', () => {
+test('for ten minutes after a pool has received a GPU, it gives up that GPU only to a pool that has no ready pod', () => {
   const [claims, other] = [new DeviceClaims(), pool('b')];
   claims.record(holder, [pending()], 1, 0);
   claims.record(holder, [ready], 0, 1_000);

@@ -9,16 +9,19 @@ test.each([
   ['count as expired if nobody took them', [3, 1, 1, 1], 0, 2],
   ['do not count if they return, as after a sample', [3, 1, 3, 3], 0, undefined],
   ['do not count if a worker reports them late', [3, 1, 1, 1], 2, undefined],
-])('tasks that leave a RabbitMQ queue %s', (_outcome, lengths, taken, count) => {
-  const expired = new ExpiredTasks();
-  const shown = lengths.map((waiting, second) => {
-    const unconsumed = new Map([['celery', { waiting, takenEver: second < 2 ? 0 : taken }]]);
-    return expired.observe(pool, { hasWorker: false, unconsumed }, second * 1_000);
-  });
-  expect(shown.at(-1)?.count).toBe(count);
-});
+])(
+  'the operator infers expired tasks from a RabbitMQ queue that shrinks without a worker: the missing tasks %s',
+  (_outcome, lengths, taken, count) => {
+    const expired = new ExpiredTasks();
+    const shown = lengths.map((waiting, second) => {
+      const unconsumed = new Map([['celery', { waiting, takenEver: second < 2 ? 0 : taken }]]);
+      return expired.observe(pool, { hasWorker: false, unconsumed }, second * 1_000);
+    });
+    expect(shown.at(-1)?.count).toBe(count);
+  },
+);
 
-test('an expired task counts for a day, and only if it waited for the first worker', () => {
+test("a pool's status counts an expired task for a day, and only if the task expired while waiting for the pool's first worker", () => {
   const expired = new ExpiredTasks();
   const observe = (hasWorker: boolean, atMs: number) =>
     expired.observe(pool, { hasWorker, unconsumed: new Map() }, atMs);

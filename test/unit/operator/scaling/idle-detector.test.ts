@@ -3,7 +3,7 @@ import { IdleDetector } from '#operator/controllers/worker-pool/idle-detector.ts
 
 const withTasks = (inFlight: number) => ({ currentReplicas: 1, demand: { waiting: 0, held: 0, inFlight } });
 
-test('a pool is idle after ten seconds without work, and not after a moment', () => {
+test('a worker pool counts as idle only after ten seconds without work', () => {
   const idleness = new IdleDetector();
   const looks = [1, 0, 1, 0, 0].map((tasks, at) => idleness.isWorking(withTasks(tasks), at * 6_000));
   expect([looks, idleness.recheckAtMs(24_000)]).toEqual([[true, true, true, true, true], 28_000]);
@@ -17,7 +17,7 @@ test('a pool counts as busy if its tasks are too short to be sampled, or if its 
   expect(idleness.isWorking({ currentReplicas: 1 }, 600_000)).toBe(true);
 });
 
-test('pods that are too old for a queue get the new launcher, although they have tasks', () => {
+test('a busy pool does not postpone replacing its pods if their workers are too old to serve one of its queues', () => {
   expect(new IdleDetector().isWorking({ ...withTasks(1), unsupportedQueue: 'q' }, 0)).toBe(false);
 });
 

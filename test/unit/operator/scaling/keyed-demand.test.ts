@@ -45,7 +45,7 @@ const sourcesOf = (seen: Seen): DemandSources => {
   return { reading: readingOf(seen), poolKeyOf: () => 'ml/a', stuckOf: () => undefined, taskMsOf: () => undefined };
 };
 
-describe('the demand of a keyed queue', () => {
+describe('the autoscaling demand of a queue with `perKey` or `unique`', () => {
   test.each<Seen & { why: string; waiting: number; held?: number; tasksPerSlot?: number }>([
     { why: 'is none before anything is sorted', waiting: 0 },
     { why: 'is what can begin while the rest is being sorted', lines: { startable: 3 }, waiting: 3 },
@@ -85,12 +85,15 @@ describe('the demand of a keyed queue', () => {
       lines: { startable: 1 },
       waiting: 1,
     },
-  ])('$why', ({ tasksPerSlot, waiting, held = 0, ...seen }) => {
-    const own = poolOf('a', tasksPerSlot);
-    expect(findDemand(own, [own], sourcesOf(seen))).toEqual({ waiting, held, inFlight: seen.inFlight ?? 0 });
-  });
+  ])(
+    'counts only the tasks that the limits allow to start: the demand $why',
+    ({ tasksPerSlot, waiting, held = 0, ...seen }) => {
+      const own = poolOf('a', tasksPerSlot);
+      expect(findDemand(own, [own], sourcesOf(seen))).toEqual({ waiting, held, inFlight: seen.inFlight ?? 0 });
+    },
+  );
 
-  test('counts for workers of 0.4.0 as long as they support the rules', () => {
+  test("also scales a pool with workers of version 0.4.0, as long as they support the queue's settings", () => {
     const own = poolOf('a');
     const sources = { ...sourcesOf({ lines: { startable: 8 } }), keyRulesVersionOf: () => 1 };
     expect(findDemand(own, [own], sources)).toMatchObject({ waiting: 8 });
@@ -100,7 +103,7 @@ describe('the demand of a keyed queue', () => {
     { version: 0, spec: mutex },
     { version: 1, spec: { perKey: { ...mutex.perKey, strictOrder: true } } },
   ])(
-    'goes to the pool with new workers, while the pool of version $version keeps a pod and its tasks',
+    "goes to the pool whose workers support the queue's settings, while an older pool (feature version $version) keeps one pod",
     ({ version, spec }) => {
       const pools = [poolOf('a'), poolOf('b')];
       const sources = {
@@ -114,13 +117,13 @@ describe('the demand of a keyed queue', () => {
     },
   );
 
-  test('is one task while the operator cannot park messages by key', () => {
+  test("is one task while the operator fails to sort the queue's messages by key", () => {
     const [own, sources] = [poolOf('a'), sourcesOf({})];
     const reading = { ...sources.reading, failingMaintenance: new Set(['q']) };
     expect(findDemand(own, [own], { ...sources, reading })).toMatchObject({ waiting: 1 });
   });
 
-  test('counts expected tasks as those of one key', () => {
+  test('assumes that forecast tasks all have the same key', () => {
     const own = poolOf('a');
     expect([...findQueueCapacities(own, [own], sourcesOf({ lines: {} })).values()]).toEqual([
       { elsewhere: 0, maxStarts: 1 },
@@ -131,12 +134,15 @@ describe('the demand of a keyed queue', () => {
 test.each([
   [0, false],
   [1, true],
-])('with %i parked tasks that can start and are not taken, the keyed queue is stalled: %s', (startable, isStalled) => {
-  let nowMs = 0;
-  const stalled = new StalledQueues(() => nowMs);
-  for (nowMs of [0, 60_000]) stalled.record(ref, readingOf({ lines: { unsorted: 0, startable } }));
-  expect(stalled.isStalled({ ref, queueName: 'q' })).toBe(isStalled);
-});
+])(
+  'a queue with `perKey` limits is stalled only if tasks that may start are not taken (%i such tasks, stalled: %s)',
+  (startable, isStalled) => {
+    let nowMs = 0;
+    const stalled = new StalledQueues(() => nowMs);
+    for (nowMs of [0, 60_000]) stalled.record(ref, readingOf({ lines: { unsorted: 0, startable } }));
+    expect(stalled.isStalled({ ref, queueName: 'q' })).toBe(isStalled);
+  },
+);
 
 test.each([
   {
@@ -155,20 +161,23 @@ test.each([
     stay: true,
   },
   { why: 'does not exist', state: { state: 'Failed', failure: { reason: 'ConnectionNotFound' } }, stay: false },
-])('stored key rules stay ($stay) for a TaskQueue of the same name whose other connection $why', ({ state, stay }) => {
-  const namesake = { metadata: { namespace: 'other', name: 'q' }, spec: { connection: 'arpeggio' } };
-  const taskQueues = { group: (group: string) => (group === queueNameGroup('q') ? [namesake] : []) };
-  const reflectors = { taskQueues, workerPools: { group: () => [] } };
-  const deps = { reflectors, connections: { get: () => state }, depths: {} } as unknown as JobDeps;
-  const attempt = vi.fn();
-  const scope = { connection: { ref, rulesLocation: 'here' }, attempt, report: vi.fn() } as unknown as JobScope;
-  const reading = { ...readingOf({}), waiting: new Map(), keyedQueues: new Set(['q']) };
-  const work = maintainKeyedQueues(deps, () => [])?.onConnection?.(scope);
-  work?.see?.({ ref, reading, queues: new Set(), podUids: new Set() });
-  expect(attempt).toHaveBeenCalledTimes(stay ? 0 : 1);
-});
+])(
+  "stored `perKey` settings are kept only if another namespace's TaskQueue of that name may use them (kept: $stay): its connection $why",
+  ({ state, stay }) => {
+    const namesake = { metadata: { namespace: 'other', name: 'q' }, spec: { connection: 'arpeggio' } };
+    const taskQueues = { group: (group: string) => (group === queueNameGroup('q') ? [namesake] : []) };
+    const reflectors = { taskQueues, workerPools: { group: () => [] } };
+    const deps = { reflectors, connections: { get: () => state }, depths: {} } as unknown as JobDeps;
+    const attempt = vi.fn();
+    const scope = { connection: { ref, rulesLocation: 'here' }, attempt, report: vi.fn() } as unknown as JobScope;
+    const reading = { ...readingOf({}), waiting: new Map(), keyedQueues: new Set(['q']) };
+    const work = maintainKeyedQueues(deps, () => [])?.onConnection?.(scope);
+    work?.see?.({ ref, reading, queues: new Set(), podUids: new Set() });
+    expect(attempt).toHaveBeenCalledTimes(stay ? 0 : 1);
+  },
+);
 
-describe('the version of the key rules that a pool supports', () => {
+describe('the version of the `perKey` and `unique` features that a pool supports', () => {
   const pods = ['p', 'r'].map((uid): Pod => ({ metadata: { name: uid, uid }, status: { phase: 'Running' } }));
   const old = { podUid: 'p', slots: 1, busy: 0 };
   const [first, current] = [
@@ -186,9 +195,12 @@ describe('the version of the key rules that a pool supports', () => {
     { why: 'is read from the status that 0.4.0 wrote', status, version: 0 },
     { why: 'is forgotten when the spec changes', status: { ...status, observedGeneration: 0 }, version: 2 },
     { why: 'is the current one at zero Celery pods', status, spec: { runtime: 'Celery', image: 'app' }, version: 2 },
-  ])('$why', ({ leases = [], version, ignoresHeaders = false, ...own }) => {
-    const pool = { ...poolOf('a').pool, ...own } as WorkerPool;
-    expect(keyRulesVersionOf(pool, pods, leases)).toBe(version);
-    expect(hasFirstVersionWorker(pool, pods, leases)).toBe(ignoresHeaders);
-  });
+  ])(
+    "comes from its workers' reports or from its status: it $why",
+    ({ leases = [], version, ignoresHeaders = false, ...own }) => {
+      const pool = { ...poolOf('a').pool, ...own } as WorkerPool;
+      expect(keyRulesVersionOf(pool, pods, leases)).toBe(version);
+      expect(hasFirstVersionWorker(pool, pods, leases)).toBe(ignoresHeaders);
+    },
+  );
 });

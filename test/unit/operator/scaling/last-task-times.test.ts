@@ -37,6 +37,9 @@ const rows: readonly (readonly [string, readonly Reading[], number | undefined])
   ['not moved by a worker that starts again', [[0, 5], [0, 0]], undefined],
 ];
 
-test.for(rows)('the time of the last task of a pool is %s', ([, readings, expected]) => {
-  expect(lastTaskIn(readings)).toBe(expected);
-});
+test.for(rows)(
+  'the operator tracks when a pool last ran a task from periodic readings of its workers: that time is %s',
+  ([, readings, expected]) => {
+    expect(lastTaskIn(readings)).toBe(expected);
+  },
+);

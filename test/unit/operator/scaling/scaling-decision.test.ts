@@ -20,7 +20,7 @@ function after(sizes: readonly number[]): Decisions | undefined {
   );
 }
 
-test('a pool that never changed its size has no earlier decisions', () => {
+test('the status of a pool that never changed its size lists no earlier scaling decisions', () => {
   expect(after([2, 2, 2])).not.toHaveProperty('earlierDecisions');
 });
 
@@ -46,7 +46,7 @@ test('a new reason for the same number of pods is not a new scaling decision', (
   expect(second).not.toHaveProperty('earlierDecisions');
 });
 
-test('each size of a pool is shown with the time and the reason of the change to it', () => {
+test("a pool's scaling history shows each size with the time and the reason of the change", () => {
   const passes = [
     passOf(0, 'NoDemand'),
     passOf(3),
@@ -63,7 +63,7 @@ test('each size of a pool is shown with the time and the reason of the change to
   ]);
 });
 
-test('a scale-up is never explained by the scale-down delay', () => {
+test("a pool's scaling history never gives the scale-down delay as the reason for a scale-up", () => {
   const status = buildDecisions(after([0]), passOf(3, 'ScaleDownDelay'), 1_000);
   expect(describeResizes(status)[0]?.text).toBe('3 pods: the reason for this change is not known.');
 });

@@ -82,26 +82,26 @@ function factsIn(second: Second, pool: WorkerPool, replicas: number, nowMs: numb
   return { nowMs, spec: scalingSpecOf(pool), seen, status: pool.status, ahead, workers: [] };
 }
 
-describe('a correct prediction', () => {
+describe('when a pool starts pods ahead of expected tasks (`startAhead`) and the tasks arrive as expected', () => {
   const pipeline = (second: number): Second =>
     second < 90 ? { expected: [work(90)] } : { tasks: Number(second < 100) };
 
-  test('has its pod ready just before the work, and the pod then stays for the scale-down delay', () => {
+  test('the pod is ready just before the task arrives, and stays afterwards for the scale-down delay', () => {
     const { sizes, outcomes, shown } = live(200, pipeline);
     expect(sizes).toEqual(['26: 1', '130: 0']);
     expect(outcomes).toEqual([{ isUsed: true, pods: 1, savedMs: 60_000, wastedMs: 5_000 }]);
     expect(shown).toBeUndefined();
   });
 
-  test('starts no pod early unless startAhead is set', () => {
+  test('no pod starts early if `startAhead` is unset', () => {
     expect(live(200, pipeline, { startAhead: undefined }).sizes).toEqual(['90: 1', '130: 0']);
   });
 
-  test('starts no pod before the status lists it', () => {
+  test("no pod starts before the expected task is recorded in the pool's status", () => {
     expect(live(50, (second) => ({ ...pipeline(second), isUnwritten: second < 40 })).sizes).toEqual(['41: 1']);
   });
 
-  test('is noticed even if its task ends between two readings', () => {
+  test('the pod counts as used even if its task starts and ends between two readings of the queue', () => {
     const { sizes, outcomes } = live(200, (second) =>
       second < 90 ? pipeline(second) : { taken: Number(second > 92) },
     );
@@ -109,12 +109,12 @@ describe('a correct prediction', () => {
     expect(outcomes).toMatchObject([{ isUsed: true }]);
   });
 
-  test('is checked every second while its work is about to come, since a short task triggers no reconcile', () => {
+  test('the pool is checked every second around the expected time, since a short task triggers no reconcile', () => {
     const until = (seconds: number) => live(seconds, (second) => (second < 90 ? pipeline(second) : {})).recheckAtMs;
     expect([until(50), until(92)]).toEqual([90_000, 92_000]);
   });
 
-  test('keeps a pod that is needed again shortly, and lets it go before a long pause', () => {
+  test('an idle pod is kept if the next task is expected soon, and removed before a long pause', () => {
     const twice = (again: number) => (second: number) =>
       second < again ? { tasks: Number(second < 10), expected: [work(again)] } : { tasks: 1 };
     expect(live(170, twice(160)).sizes).toEqual(['0: 1']);
@@ -123,7 +123,7 @@ describe('a correct prediction', () => {
   });
 });
 
-describe('work that expires', () => {
+describe('when a pool expects a task that would expire before a new pod is ready', () => {
   const plain = { startAhead: undefined };
   const expiring = (at: number, more = {}) => work(at, { source: 'Beat', expiresAfterMs: 10_000, tasks: 3, ...more });
 
@@ -134,16 +134,16 @@ describe('work that expires', () => {
     ['gets no pod if a start is quick enough', {}, { expiresAfterMs: 90_000 }, []],
     ['gets no pod if its time is an estimate', {}, { source: 'History' }, []],
     ['gets no pod if the pool turns that off', { startBeforeExpiry: false }, {}, []],
-  ])('%s', (_outcome, spec, more, sizes) => {
+  ])('a pod is started early only if that is needed and allowed: the task %s', (_outcome, spec, more, sizes) => {
     expect(live(199, () => ({ expected: [expiring(200, more)] }), { ...plain, ...spec }).sizes).toEqual(sizes);
   });
 
-  test('keeps the last pod whose delay ends just as the work is due', () => {
+  test('the last pod is kept if its scale-down delay ends just as the task is due', () => {
     const at = (second: number) => ({ tasks: Number(second < 10 || second > 41), expected: [expiring(40)] });
     expect(live(50, at, plain).sizes).toEqual(['0: 1']);
   });
 
-  test('has its pod for at most twice the start time if it never comes, even while operators change', () => {
+  test('a pod is kept for at most twice its startup time if the task never comes, even across operator restarts', () => {
     const at = (second: number) => (second % 20 === 19 ? { isNew: true } : { expected: [expiring(second + 30)] });
     const { podSeconds } = live(1_000, at, plain);
     expect(podSeconds).toBeGreaterThan(60);
@@ -151,7 +151,7 @@ describe('work that expires', () => {
   });
 });
 
-describe('a wrong prediction', () => {
+describe('when a pool starts pods ahead of expected tasks (`startAhead`) and the tasks do not arrive', () => {
   const lasting = { idleTimeout: '1h', scaleDownDelay: '10m' };
 
   test.each<[string, (second: number) => Second]>([
@@ -162,7 +162,7 @@ describe('a wrong prediction', () => {
       'when operators come and go',
       (second) => (second % 20 === 19 ? { isNew: true } : { expected: [work(second + 30)] }),
     ],
-  ])('keeps its pod no longer than startAhead %s', (_when, at) => {
+  ])('the pod is kept no longer than `startAhead` %s', (_when, at) => {
     const { podSeconds, sizes, outcomes } = live(2_000, at, lasting);
     expect(podSeconds).toBeGreaterThan(120);
     expect(podSeconds).toBeLessThanOrEqual(180);
@@ -170,19 +170,19 @@ describe('a wrong prediction', () => {
     expect(outcomes.filter(({ isUsed }) => isUsed)).toEqual([]);
   });
 
-  test('loses its pod soon when the run is cancelled', () => {
+  test('the pod is removed soon after the workflow run is cancelled', () => {
     const { sizes, outcomes, shown } = live(100, (second) => (second < 40 ? { expected: [work(90)] } : {}), lasting);
     expect(sizes).toEqual(['26: 1', '50: 0']);
     expect(outcomes).toEqual([{ isUsed: false, pods: 1, savedMs: 0, wastedMs: 25_000 }]);
     expect(shown).toBeUndefined();
   });
 
-  test('starts no pod if its work is overdue from the start', () => {
+  test('no pod starts for a task that is already overdue when it is first expected', () => {
     expect(live(100, (second) => ({ expected: [work(second + 5, { isLate: true })] })).sizes).toEqual([]);
   });
 });
 
-describe('the number of pods that are started ahead', () => {
+describe('the number of pods that a pool starts ahead of expected tasks', () => {
   const other = (at: number, more: Partial<ExpectedWork> = {}): ExpectedWork => work(at, { id: 'w/4', ...more });
   const ends = (at: number, more: Partial<EndingWork> = {}): EndingWork[] => [
     { queue: 'gpu', atMs: at * 1_000, tasks: 1, workflow: 'v', isLate: false, ...more },
@@ -206,12 +206,12 @@ describe('the number of pods that are started ahead', () => {
       2,
     ],
     ['is 0 for a paused queue', { room: { elsewhere: 0, maxStarts: 0 }, expected: [work(30)] }, 0],
-  ])('%s', (_what, second, pods) => {
+  ])('matches the expected load: it %s', (_what, second, pods) => {
     expect(live(5, () => second).sizes.at(-1) ?? '0: 0').toMatch(new RegExp(`: ${pods}$`));
   });
 });
 
-describe('the measured start time of a pod', () => {
+describe("the startup time of a pool's pods", () => {
   const before = { usual: '50s', latest: ['50s', '40s'] };
   const pod = (isReady: boolean, restarts = 0) => ({ name: 'a', isReady, restarts, isUnscheduled: false });
   const [none, starting] = [[], [pod(false)]].map((pods) => ({ pods, reporting: new Set<string>() }));
@@ -227,7 +227,7 @@ describe('the measured start time of a pod', () => {
     ['is not taken from a pod that already existed', [starting, starting, online], []],
     ['is not taken from a pod that crashed', [none, starting, { ...online, pods: [pod(true, 1)] }], []],
     ['is not taken while the broker cannot be read', [none, starting, { pods: [pod(true)] }, online], []],
-  ])('%s', (_what, looks, measured) => {
+  ])('is measured only from a clean start that the operator observed: it %s', (_what, looks, measured) => {
     const starts = new PodStartTimer();
     const shown = looks.map((seen, at) => starts.observe(before, seen as PoolObservation, at * 30_000));
     expect(shown.at(-1)).toEqual({ usual: '50s', latest: [...measured, '50s', '40s'] });

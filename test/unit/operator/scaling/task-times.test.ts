@@ -43,20 +43,20 @@ function open() {
   return { times, report, counted };
 }
 
-test('a new operator knows from the first reading how long the tasks of each pool take', () => {
+test("a newly started operator knows each pool's mean task duration from the first report of its workers", () => {
   const { times, report } = open();
   report({ a: [10, 10_000], b: [10, 30_000], c: [1, 60_000], unknown: [5, 5] });
   expect([times.meanOf(pool('cpu')), times.meanOf(pool('gpu'))]).toEqual([2_000, 60_000]);
 });
 
-test('task times that a worker reports twice are counted once', () => {
+test("task durations that a worker reports twice count once in its pool's mean", () => {
   const { times, report } = open();
   report({ a: [10, 10_000], b: [10, 30_000] });
   for (let i = 0; i < 10; i += 1) report({ a: [10, 10_000], b: [10, 30_000] });
   expect(times.meanOf(pool('cpu'))).toBe(2_000);
 });
 
-test('a pool without workers uses the task time in its status, until a task has ended', () => {
+test('a pool without workers uses the mean task duration from its status, until a new task has ended', () => {
   const { times, report } = open();
   expect([times.meanOf(pool('cpu')), times.meanOf(pool('cpu', '1.5s'))]).toEqual([undefined, 1_500]);
   report({ a: [0, 200], b: undefined });
@@ -65,7 +65,7 @@ test('a pool without workers uses the task time in its status, until a task has 
   expect(times.meanOf(pool('cpu', '1.5s'))).toBe(200);
 });
 
-test('metrics count each task once, whoever led before and whichever worker misses a reading', () => {
+test("the task metrics count each task once, even after a change of leader or when a worker's report is missed", () => {
   const { report, counted } = open();
   report({ a: [1_000, 9_000], c: [5, 500] });
   report({ a: [1_002, 9_100] });

@@ -51,7 +51,7 @@ const [one, two] = [{ image: 'shop:1' }, { image: 'shop:2' }];
 const working = { spec: one, pods: [ready('old')] };
 const changed = { spec: two, pods: [ready('old')], isDeploymentBehind: true };
 
-describe("the verification of a pool's pod template", () => {
+describe("the operator's check of whether a pool's pod template works", () => {
   test.each<{ why: string; steps: Step[]; states: string }>([
     {
       why: 'a release that fails beside a ready old pod stays failed at zero, until the next one',
@@ -92,12 +92,12 @@ describe("the verification of a pool's pod template", () => {
       steps: [{ podsRefused: 'exceeded quota: q' }, { podsRefused: 'violates PodSecurity' }],
       states: 'Unverified Failed',
     },
-  ])('$why', ({ steps, states }) => {
+  ])('marks the template Verified or Failed by how its pods start: $why', ({ steps, states }) => {
     expect(follow(steps).seen.map(({ state }) => state)).toEqual(states.split(' '));
   });
 
   test.each([false, true])(
-    'a failed pod template has one Event, and keeps its cause at zero pods (new leaders: %s)',
+    'emits one Event for a failed template, and keeps the cause in the status at zero pods (with changes of leader: %s)',
     (restarts) => {
       const { seen, events } = follow([{ pods: [crashing('a')] }, { pods: [crashing('a', 3)] }, {}], restarts);
       expect(events).toEqual(['Warning TemplateFailed']);
@@ -112,7 +112,7 @@ describe("the verification of a pool's pod template", () => {
   );
 });
 
-describe('verifyTemplate', () => {
+describe('a pool with `verifyTemplate`', () => {
   const spec = { verifyTemplate: true };
   const atTimeout = { spec, atMs: verifyTimeoutMs };
   test.each<{ why: string; steps: Step[]; pods: number[]; ends: string }>([
@@ -153,22 +153,25 @@ describe('verifyTemplate', () => {
       pods: [0],
       ends: 'ScaledToZero',
     },
-  ])('$why', ({ steps, pods, ends }) => {
-    for (const restarts of [false, true]) {
-      const { seen } = follow(steps, restarts);
-      expect([seen.map(({ replicas }) => replicas), seen.at(-1)?.condition.reason]).toEqual([pods, ends]);
-    }
-  });
+  ])(
+    'tries a new pod template with one pod even when there are no tasks: the setting $why',
+    ({ steps, pods, ends }) => {
+      for (const restarts of [false, true]) {
+        const { seen } = follow(steps, restarts);
+        expect([seen.map(({ replicas }) => replicas), seen.at(-1)?.condition.reason]).toEqual([pods, ends]);
+      }
+    },
+  );
 });
 
-test('only fields that affect the pods of workers make a new pod template', () => {
+test("a pool's pod template hash changes only with fields that affect its worker pods", () => {
   const hashOf = (spec: object): string => templateHashOf(pool('cpu', {}, { celery: { app: 'a' }, ...spec }).spec);
   const same = [{ paused: true }, { preference: 1 }, { verifyTemplate: true }, { autoscaling: { maxReplicas: 9 } }];
   expect(new Set([{}, ...same, { celery: { app: 'a', beat: {} } }].map(hashOf)).size).toBe(1);
   expect(new Set([{}, one, { env: [{ name: 'A' }] }, { celery: { app: 'b' } }].map(hashOf)).size).toBe(4);
 });
 
-test('a node that rejects the pods does not fail the template, and a ready pod elsewhere verifies it', () => {
+test("a pool's pod template is not marked Failed because a node rejects its pods, and a ready pod on another node verifies it", () => {
   const spec = { verifyTemplate: true, autoscaling: { maxReplicas: 2 } };
   const rejected = { spec, rejection: { message: 'node gpu rejects', recheckAtMs: Infinity } };
   const late = { ...rejected, atMs: 2 * verifyTimeoutMs };

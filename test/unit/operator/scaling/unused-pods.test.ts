@@ -23,7 +23,7 @@ function countAfter(steps: readonly (readonly [string, number])[], fromStatus?: 
   return results.at(-1);
 }
 
-test('pods that were started for a backlog and removed without a task are counted, on top of those in status', () => {
+test("a pool's status counts pods that were started for a backlog but removed without running a task, adding to its earlier count", () => {
   const steps = [
     ['', 0],
     ['abcd', 9],
@@ -58,7 +58,7 @@ test.each([
       ['', 0],
     ],
   ],
-] as const)('pods that %s are not counted as unused', (_, steps) => {
+] as const)("a pool's count of pods that never ran a task leaves out pods that %s", (_, steps) => {
   expect(countAfter(steps)).toBeUndefined();
 });
 
@@ -72,7 +72,7 @@ function poolWith(autoscaling: object, status: object): ObservedPool {
   } as unknown as ObservedPool;
 }
 
-test('why and doctor give the count of unused pods, and suggest the adaptive policy', () => {
+test('`kubectl arpeggio why` and `doctor` report a pool many of whose pods never ran a task, and suggest the Adaptive scaling policy', () => {
   const pool = poolWith({ tasksPerSlot: 2 }, { unusedPods: { count: 14, of: 20 } });
   const why = {
     sentence: expect.stringContaining(
@@ -85,7 +85,7 @@ test('why and doctor give the count of unused pods, and suggest the adaptive pol
   expect(findTroubles({ pools: [poolWith({}, { unusedPods: { count: 6, of: 50 } })] })).toEqual([]);
 });
 
-test('the why command gives the wait, the busy share and the reason for the size of a pool with the adaptive policy', () => {
+test("for a pool with the Adaptive scaling policy, `kubectl arpeggio why` shows the tasks' wait, the pods' utilization and the reason for its size", () => {
   const adaptive = { targetWait: '30s', p95Wait: '41s', busyPercent: 62, obstacle: 'no GPU is free' };
   const pool = poolWith({ policy: 'Adaptive' }, { adaptive, lastDecision: { replicas: 2, message: 'bursts recur' } });
   expect(

@@ -59,7 +59,7 @@ function operatorWith(canvases: object, otherQueue: object = {}) {
   return { clock, read, reconcile };
 }
 
-test('a new Workflow starts once the burst in its queue has been read', async () => {
+test('when Celery clients send a burst of canvases, their Workflows start only after the operator has read the whole burst from the queue', async () => {
   const { read, reconcile } = operatorWith({});
   for (const waiting of [1_200, 3]) {
     await read(waiting);
@@ -69,7 +69,7 @@ test('a new Workflow starts once the burst in its queue has been read', async ()
   expect(await reconcile()).toBe('Starts');
 });
 
-test('a permanent backlog delays Workflows only for its first two seconds', async () => {
+test('a permanent backlog of canvases in a queue delays the start of their Workflows for only the first two seconds', async () => {
   const { clock, read, reconcile } = operatorWith({});
   await read(1_200);
   clock.ms = 2_000;
@@ -77,13 +77,13 @@ test('a permanent backlog delays Workflows only for its first two seconds', asyn
   expect(await reconcile()).toBe('Starts');
 });
 
-test('a burst delays no Workflow in a namespace with a keyed queue', async () => {
+test('a burst of canvases does not delay the start of Workflows in a namespace that has a queue with `perKey` limits', async () => {
   const { read, reconcile } = operatorWith({}, { perKey: { key: 'kwargs.tenant', maxInFlight: 1 } });
   await read(1_200);
   expect(await reconcile()).toBe('Starts');
 });
 
-test('a deferred message lets the Workflows of its burst start', async () => {
+test('Workflows stop waiting for the rest of a burst of canvases once the operator has to postpone one of its messages', async () => {
   const { read, reconcile } = operatorWith({});
   await read(1_200, { isDeferred: true });
   await read(1_200);
@@ -94,13 +94,16 @@ test.each([
   [15, {}],
   [1_200, { maxRunning: 500 }],
   [1_200, { workflowAfter: '10s' }],
-])('%i canvases in a queue with %j delay no Workflow', async (waiting, canvases) => {
-  const { read, reconcile } = operatorWith(canvases);
-  await read(waiting);
-  expect(await reconcile()).toBe('Starts');
-});
+])(
+  "Workflows start without waiting for the rest of a burst if the burst is small or the queue's settings rule it out: %i canvases, %j",
+  async (waiting, canvases) => {
+    const { read, reconcile } = operatorWith(canvases);
+    await read(waiting);
+    expect(await reconcile()).toBe('Starts');
+  },
+);
 
-test('a large batch has only canvases that get their Workflow first', async () => {
+test('the operator reads a larger batch of canvases from a queue only while it may create a Workflow object for each of them', async () => {
   const { read } = operatorWith({});
   expect([await read(1_200), await read(1_200, { live: 80 })]).toEqual([32, 20]);
 });

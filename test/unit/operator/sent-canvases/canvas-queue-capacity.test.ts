@@ -46,7 +46,7 @@ test.each<{
   },
   { why: 'a Workflow would wait for memory', load: { unadmitted: 1 }, room: { lacksMemory: true, workflows: 0 } },
 ])(
-  'the capacity of a canvas queue for new runs is limited: $why',
+  'the operator limits how many canvases it starts from a queue: $why',
   ({ canvases = {}, load, owesRecords = false, kind = 'Any' as const, room }) => {
     const loads = { objects: emptyRunCounts(), objectless: { ...emptyRunCounts(), ...load }, owesRecords };
     expect(capacityOf(queueWith(canvases), loads, kind)).toMatchObject(room);
@@ -59,14 +59,14 @@ test.each([
   { bound: 'OperatorFull', waiting: 0, reason: 'OperatorFull' },
   { bound: 'MaxRunning', waiting: undefined, reason: undefined },
 ] as const)(
-  'a canvas queue at the limit $bound with $waiting waiting messages has the reason $reason',
+  "a TaskQueue's condition says which limit holds back its canvases: the limit $bound with $waiting waiting messages gives $reason",
   ({ bound, waiting, reason }) => {
     const hold = { bound, isSearchIncomplete: false, handedOut: 0 };
     expect(judgeTakesCanvases({ canvases: {} }, hold, waiting)?.reason).toBe(reason);
   },
 );
 
-test('a permit that was lent to nested runs is free only when the last of them has ended', () => {
+test('a run that lent its place under `maxRunning` to nested canvases can lend it again only after the last of them has ended', () => {
   const lent = new PermitLoans();
   lent.lend('outer', 'middle');
   lent.lend('middle', 'inner');
@@ -76,7 +76,7 @@ test('a permit that was lent to nested runs is free only when the last of them h
   expect(lent.isFree('outer')).toBe(true);
 });
 
-test('the searches of all canvas queues stay within their share of memory, and the queues report that limit', async () => {
+test('searches for nested canvases in full queues share a memory limit, and a queue whose search was cut short warns about it', async () => {
   const deps = {
     config: { memoryBytes: 16_000 },
     timers: { nowMs: () => 0 },
@@ -128,14 +128,14 @@ function quorumQueue() {
   return { state, giveBack, held, search: () => held.search({ fromStart: false, fetchesMore: true }) };
 }
 
-test('a held canvas is reported once, and again when its channel has broken', async () => {
+test('a search of a full RabbitMQ queue returns a waiting canvas only once, and again after the channel has broken', async () => {
   const { giveBack, search } = quorumQueue();
   expect([(await search()).deliveries.length, (await search()).deliveries.length]).toEqual([1, 0]);
   await giveBack();
   expect(await search()).toMatchObject({ isAnew: true, deliveries: [{ text: 'one' }] });
 });
 
-test('a canvas that is held for a day is redelivered too seldom to be dropped, and is never published again', async () => {
+test("a canvas that waits a day in a full quorum queue stays below RabbitMQ's delivery limit, and is never republished", async () => {
   const { state, held, search } = quorumQueue();
   await search();
   state.nowMs = 29 * 60_000;

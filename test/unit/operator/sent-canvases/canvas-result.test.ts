@@ -43,9 +43,9 @@ function site() {
 describe.for([
   { state: 'Failed', end: 'FAILURE' },
   { state: 'Cancelled', end: 'REVOKED' },
-])('a sent canvas that ends as $state', ({ state, end }) => {
+])('the Celery result of a canvas whose run ended as $state', ({ state, end }) => {
   test.for([0, 1, 2].flatMap((retries) => [false, true].map((isRevoked) => ({ retries, isRevoked }))))(
-    'keeps its final state when a leader resumes after a pause: $retries retries, revoked $isRevoked',
+    'is not overwritten with stale progress by an operator that resumes after a pause: $retries retries, revoked $isRevoked',
     async ({ retries, isRevoked }) => {
       const { show } = site();
       expect(await show(canvas(retries, { state, finishedAt }))).toBe(end);
@@ -54,7 +54,7 @@ describe.for([
     },
   );
 
-  test.for([1, 2])('is in progress again with retry %i', async (retries) => {
+  test.for([1, 2])('goes back to PROGRESS when the run is retried (retry %i)', async (retries) => {
     const { show } = site();
     const ended = { state, finishedAt, retried: retries - 1 };
     for (const status of [ended, { state: 'Running' }]) {
@@ -65,7 +65,7 @@ describe.for([
 });
 
 test.for([0, 1])(
-  'the state that a worker stores for a revoked id does not count as the end of its canvas: %i retries',
+  "a REVOKED result that a worker stores for a canvas's id is replaced by PROGRESS while the run is still cancelling: %i retries",
   async (retries) => {
     const { texts, show } = site();
     texts.set(id, `{"status": "REVOKED", "result": null, "task_id": "${id}"}`);
@@ -73,7 +73,7 @@ test.for([0, 1])(
   },
 );
 
-describe('a sent canvas that is deleted while its connection is not ready', () => {
+describe("a Celery client's canvas whose Workflow is deleted while Redis is unreachable", () => {
   async function deleteCanvas() {
     const texts = new Map<string, string>();
     const ports = { results: new MemoryResultStore(texts), connection: { ref: { namespace: 'team', name: 'redis' } } };
@@ -89,14 +89,14 @@ describe('a sent canvas that is deleted while its connection is not ready', () =
     return { texts, world, leader, requeue: await leader.reconcile(key) };
   }
 
-  test('is REVOKED for its client once the connection is ready', async () => {
+  test('is shown to the client as REVOKED once Redis is reachable again', async () => {
     const { texts, world, leader } = await deleteCanvas();
     world.isReady = true;
     await leader.reconcile(key);
     expect([statusOf(texts.get(id) ?? ''), leader.listDeleted()]).toEqual(['REVOKED', []]);
   });
 
-  test('is forgotten if the connection does not return', async () => {
+  test('is eventually forgotten by the operator if Redis stays unreachable', async () => {
     const { world, leader, requeue } = await deleteCanvas();
     expect(leader.listDeleted()).toHaveLength(1);
     world.nowMs += requeue?.requeueAfterMs ?? 0;

@@ -57,7 +57,7 @@ function add(runs: CanvasRunRegistry, name: string): Promise<boolean> {
 
 const namesOf = (runs: CanvasRunRegistry): string[] => runs.list().map(({ metadata }) => metadata.name);
 
-test('two operators that take the same canvas create only one run', async () => {
+test('two operators that read the same canvas from a queue create only one run', async () => {
   const store = new MemoryCanvasRunStore();
   const [one, other] = [await operate(store), await operate(store)];
   await Promise.all([add(one, 'a'), add(other, 'a'), add(other, 'b')]);
@@ -66,7 +66,7 @@ test('two operators that take the same canvas create only one run', async () => 
   await expect.poll(() => namesOf(one)).toEqual(['a', 'b']);
 });
 
-test('a Workflow that another leader created to promote a CanvasRun starts no second run, unless the CanvasRun is gone', async () => {
+test('a Workflow object that another leader created for a run stored only in Redis starts no second run, unless the stored run is gone', async () => {
   const [store, objects] = [new MemoryCanvasRunStore(), new Map<string, object>()];
   const [one, other] = [await operate(store), await operate(store, objects)];
   await add(one, 'a');
@@ -81,7 +81,7 @@ test('a Workflow that another leader created to promote a CanvasRun starts no se
   await expect.poll(() => other.workflowAt('shop/b')?.metadata.uid).toBe('object b');
 });
 
-test('a change of a CanvasRun survives the restore of an older backup of the store', async () => {
+test('the cancellation of a run that is stored only in Redis is written again after Redis is restored from an older backup', async () => {
   const store = new MemoryCanvasRunStore();
   const runs = await operate(store);
   await add(runs, 'a');
@@ -93,7 +93,7 @@ test('a change of a CanvasRun survives the restore of an older backup of the sto
   }
 });
 
-test('CanvasRuns that are abandoned while the connection is closed are removed from the store when it reopens', async () => {
+test('runs without a Workflow object that the operator abandons while disconnected are removed from Redis when it reconnects', async () => {
   const store = new MemoryCanvasRunStore();
   await add(await operate(store), 'a');
   const shelf = new LiveCanvasRuns({
@@ -113,7 +113,7 @@ test('CanvasRuns that are abandoned while the connection is closed are removed f
   expect(await store.uids()).toEqual([]);
 });
 
-test('the cleanup of CanvasRuns spares those that are kept, and those whose store cannot be read', async () => {
+test('garbage collection spares a run without a Workflow object if its record is still stored, or if its Redis cannot be read', async () => {
   const store = new MemoryCanvasRunStore();
   const runs = await operate(store);
   await Promise.all([add(runs, 'ended'), add(runs, 'live')]);
@@ -132,7 +132,7 @@ test('the cleanup of CanvasRuns spares those that are kept, and those whose stor
   expect(await runs.selectUnknownUids(all, 'Live')).toEqual(new Set([ended, uidIn('shop'), uidIn('gone'), ofObject]));
 });
 
-test('a hundred CanvasRuns are promoted to Workflows at once, and then one a second', () => {
+test('creating Workflow objects for runs stored only in Redis is rate-limited to a burst of 100, and then one a second', () => {
   const allowance = new TokenBucket();
   const takenAt = (nowMs: number): number => Array.from({ length: 500 }).filter(() => allowance.take(nowMs)).length;
   expect([takenAt(0), takenAt(3_000), takenAt(3_600_000)]).toEqual([100, 3, 100]);

@@ -27,19 +27,19 @@ const read = (...tasks: readonly string[]): Promise<Reading> =>
     (given) => ({ undeclared: tasks.filter((task) => !(task in given.options)) }),
   );
 
-describe('while a worker has not reported its task options', () => {
-  test('a canvas whose tasks are already known is started', async () => {
+describe("while one Celery worker has not reported its tasks' default options, such as their queues", () => {
+  test('a canvas starts at once if other workers have reported all its tasks', async () => {
     expect(await read('known')).toEqual({ reading: { undeclared: [] }, silent: 0 });
     expect(asked).toHaveLength(1);
   });
 
-  test('a canvas with an unknown task waits for the report', async () => {
+  test('a canvas with a task that no worker has reported waits for the report', async () => {
     expect(await read('known', 'new')).toBeUndefined();
     answer = { options: { ...answer.options, new: {} }, silent: 0 };
     expect(await read('known', 'new')).toEqual({ reading: { undeclared: [] }, silent: 0 });
   });
 
-  test('each task delays canvases only once, and then the silent worker is named', async () => {
+  test('a canvas with an unreported task waits only until a timeout, and then starts with a note that a worker did not answer', async () => {
     expect(await read('new')).toBeUndefined();
     nowMs = workerReplyTimeoutMs - 1;
     expect(await read('new')).toBeUndefined();
@@ -49,7 +49,7 @@ describe('while a worker has not reported its task options', () => {
   });
 });
 
-test('a task that no worker has is not waited for once all have answered', async () => {
+test('a canvas does not wait for the default options of a task that no Celery worker has, once all workers have answered', async () => {
   answer = { options: {}, silent: 0 };
   expect(await read('typescript')).toEqual({ reading: { undeclared: ['typescript'] }, silent: 0 });
   // A worker may have started since the answer that was at hand.

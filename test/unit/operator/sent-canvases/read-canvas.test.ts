@@ -15,7 +15,7 @@ const surroundings: CanvasParseContext = {
   nowMs: 0,
 };
 
-test('a canvas that is nested too deeply to be read fails, so that it does not block those behind it', () => {
+test('a canvas that is nested too deeply to be parsed fails, so that it does not block the messages behind it in the queue', () => {
   const levels = 5_000;
   const open = '{"task": "celery.group", "kwargs": {"tasks": ['.repeat(levels);
   const argsText = `[{"task": "a", "options": {"link": [${open}${']}}'.repeat(levels)}]}}]` as JsonText;
@@ -30,7 +30,7 @@ test('a canvas that is nested too deeply to be read fails, so that it does not b
   });
 });
 
-test('a canvas that would need too much memory is refused unread', () => {
+test('a canvas larger than 47 MiB is rejected without being parsed', () => {
   const argsText = `[${' '.repeat(48 * 1024 * 1024)}{"task": "a"}]` as JsonText;
   const draft = { id: 'id', task: 'arpeggio.run', argsText, kwargsText: '{}' as JsonText };
   const text = encodeTaskMessage({ ...draft, queue: 'workflows', deliveryTag: 't' });
@@ -43,15 +43,21 @@ test('a canvas that would need too much memory is refused unread', () => {
 test.each([
   { traceparent: '00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01', isKept: true },
   { traceparent: 'no trace', isKept: false },
-])('the Workflow of a canvas belongs to the trace of its client: $traceparent, $isKept', ({ traceparent, isKept }) => {
-  const draft = {
-    id: 'id',
-    task: 'arpeggio.run',
-    argsText: '[{"task": "a"}]' as JsonText,
-    kwargsText: '{}' as JsonText,
-  };
-  const headers = new Map([['traceparent', JSON.stringify(traceparent) as JsonText]]);
-  const read = readCanvas(encodeTaskMessage({ ...draft, headers, queue: 'workflows', deliveryTag: 't' }), surroundings);
-  const { annotations } = (read as { wanted: KubeObject }).wanted.metadata;
-  expect(annotations?.['arpeggio.dev/traceparent']).toBe(isKept ? traceparent : undefined);
-});
+])(
+  "a canvas's `traceparent` header is copied to its Workflow only if it is valid ($traceparent is copied: $isKept)",
+  ({ traceparent, isKept }) => {
+    const draft = {
+      id: 'id',
+      task: 'arpeggio.run',
+      argsText: '[{"task": "a"}]' as JsonText,
+      kwargsText: '{}' as JsonText,
+    };
+    const headers = new Map([['traceparent', JSON.stringify(traceparent) as JsonText]]);
+    const read = readCanvas(
+      encodeTaskMessage({ ...draft, headers, queue: 'workflows', deliveryTag: 't' }),
+      surroundings,
+    );
+    const { annotations } = (read as { wanted: KubeObject }).wanted.metadata;
+    expect(annotations?.['arpeggio.dev/traceparent']).toBe(isKept ? traceparent : undefined);
+  },
+);

@@ -25,7 +25,7 @@ function waitUntil(
   for (let nowMs = fromMs; nowMs < untilMs; nowMs += 10_000) inquiries.next(pools, nowMs);
 }
 
-test('a pool is started again to report the routes for a later canvas, if the first canvas is gone or an hour has passed', () => {
+test("a pool at zero pods is started again to report its app's task routes if the earlier canvas is gone, or an hour after a failed try", () => {
   const inquiries = new RoutingProbes();
   inquiries.next([cpu], 0);
   expect(inquiries.next([cpu], podStartTimeoutMs)).toEqual({ waitsFor: cpu.pool, isNew: true });
@@ -35,7 +35,7 @@ test('a pool is started again to report the routes for a later canvas, if the fi
   expect(inquiries.next([cpu], gaveUpAtMs + probeRetryIntervalMs)).toEqual({ waitsFor: cpu.pool, isNew: true });
 });
 
-test('a pool without GPUs is asked for task routes first, the next pool after a timeout, and then canvases proceed', () => {
+test("to learn an app's task routes, the operator starts a pool without GPUs first, the next pool after a timeout, and finally gives up", () => {
   const inquiries = new RoutingProbes();
   expect(inquiries.next([gpu, cpu], 0)).toEqual({ waitsFor: cpu.pool, isNew: true });
   waitUntil(inquiries, [gpu, cpu], [0, podStartTimeoutMs]);
@@ -50,7 +50,7 @@ test('a pool without GPUs is asked for task routes first, the next pool after a 
   });
 });
 
-test('a ready pod that does not report its task routes delays canvases only once', () => {
+test("a ready pod that does not report its Celery app's task routes delays the start of canvases only once", () => {
   const inquiries = new RoutingProbes();
   const ready = silent('cpu', {}, { hasReadyPod: true });
   expect(inquiries.next([ready], 0)).toHaveProperty('waitsFor');
@@ -66,6 +66,6 @@ test.each([
     pool: silent('cpu', {}, { stuck: { condition: 'Ready', reason: 'AppNotImportable', message: '', running: 0 } }),
     says: 'WorkerPool cpu cannot run a pod (AppNotImportable)',
   },
-])("no canvas waits for a pool's task routes if $says", ({ pool, says }) => {
+])("a canvas does not wait for a pool to report its app's task routes if $says", ({ pool, says }) => {
   expect(new RoutingProbes().next([pool], 0)).toEqual({ failures: [says] });
 });

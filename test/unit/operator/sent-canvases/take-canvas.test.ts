@@ -51,7 +51,7 @@ function sized(bytes: number): Workflow {
   return { ...workflow, metadata: { ...workflow.metadata, annotations } };
 }
 
-test('a refused canvas is logged each time, and shown once as an Event', async () => {
+test('an invalid canvas that is sent twice is logged both times, but produces only one Kubernetes Event', async () => {
   const refused = readCanvas(runMessage(sig('a', [], { options: { countdown: 'soon' } })), canvasParseContext);
   const { taken, events, logged } = await taking([refused, refused]);
   expect(taken).toEqual(['Rejected', 'Rejected']);
@@ -59,7 +59,7 @@ test('a refused canvas is logged each time, and shown once as an Event', async (
   expect(events).toMatchObject([{ reason: 'CanvasRefused', message: expect.stringContaining('countdown') as string }]);
 });
 
-test('a malformed signal is logged as a signal, and not shown as a refused canvas', async () => {
+test('a malformed signal message for a Workflow is logged as a rejected signal, and produces no Event about a rejected canvas', async () => {
   const text = runMessage(sig('a')).replace('arpeggio.run', 'arpeggio.signal');
   expect(await taking([readCanvas(text, canvasParseContext)], text)).toMatchObject({
     taken: ['Rejected'],
@@ -68,7 +68,7 @@ test('a malformed signal is logged as a signal, and not shown as a refused canva
   });
 });
 
-test('a canvas whose Workflow may have been created does not start without it when the quota is used up', async () => {
+test("if creating a canvas's Workflow got no answer, the operator retries it even at the Workflow limit, instead of running the canvas without one", async () => {
   const [created, added]: [unknown[], unknown[]] = [[], []];
   const call = (request: unknown) => Promise.reject(new Error(`no answer to call ${created.push(request)}`));
   const deps = {
@@ -101,14 +101,14 @@ test('a canvas whose Workflow may have been created does not start without it wh
   expect([created.length, added]).toEqual([2, []]);
 });
 
-test('a short message counts as large if its canvas is large', () => {
+test('a short message counts against the size limit for large canvases if its canvas expands to a large Workflow', () => {
   const members = Array.from({ length: 15 }, () => sig('a'));
   const text = runMessage({ ...group(members), args: ['x'.repeat(100_000)] });
   expect(largeBytesOf(workflowOf(readCanvas(text, canvasParseContext)))).toBeGreaterThan(1_500_000);
   expect(largeBytesOf(workflowOf(readCanvas(runMessage(group(members)), canvasParseContext)))).toBe(0);
 });
 
-test('only a few large canvases are taken at once', async () => {
+test('of three canvases of 30 MiB in one batch, the operator accepts two and postpones the third', async () => {
   const large: ParsedCanvas = { is: 'Workflow', id: 'sent', wanted: sized(30 * mib), warnings: [], tasks: [] };
   expect((await taking([large, large, large])).taken).toEqual(['Stored', 'Stored', 'Deferred']);
 });
@@ -116,18 +116,21 @@ test('only a few large canvases are taken at once', async () => {
 test.each([
   { count: 2, room: { bound: undefined, workflows: 98 } },
   { count: 3, room: { bound: 'TooManyBytes', workflows: 0, engineRuns: 0, runs: Infinity } },
-])('$count running canvases of 45 MiB leave capacity for $room.places more', async ({ count, room }) => {
-  const all = Array.from({ length: count }, () => sized(45 * mib));
-  const workflows = {
-    list: () => all,
-    group: () => all,
-    listUncached: () => Promise.resolve([]),
-    expected: { list: () => [] },
-  };
-  const deps = {
-    reflectors: { workflows },
-    canvasRuns: emptyCanvasRunRegistry(),
-    term: AbortSignal.abort(),
-  } as unknown as ControllerDeps;
-  expect(capacityOf(queue, await new CanvasRunCounts(deps).of(queue), 'Any')).toMatchObject(room);
-});
+])(
+  'a queue accepts no more canvases once its running ones are too large in total: $count of 45 MiB leave room for $room.places',
+  async ({ count, room }) => {
+    const all = Array.from({ length: count }, () => sized(45 * mib));
+    const workflows = {
+      list: () => all,
+      group: () => all,
+      listUncached: () => Promise.resolve([]),
+      expected: { list: () => [] },
+    };
+    const deps = {
+      reflectors: { workflows },
+      canvasRuns: emptyCanvasRunRegistry(),
+      term: AbortSignal.abort(),
+    } as unknown as ControllerDeps;
+    expect(capacityOf(queue, await new CanvasRunCounts(deps).of(queue), 'Any')).toMatchObject(room);
+  },
+);

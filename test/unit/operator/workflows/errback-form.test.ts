@@ -13,7 +13,10 @@ test.each([
   { workers: 'a Celery pool', pools: [poolOf('Celery')], carries: true },
   { workers: 'a TypeScript pool', pools: [poolOf('TypeScript'), poolOf('Celery', 'other')], carries: false },
   { workers: 'both, while one replaces the other', pools: [poolOf('TypeScript'), poolOf('Celery')], carries: true },
-])('an errback for $workers travels in a carrier: $carries', ({ pools, carries }) => {
-  const found = new NamespaceRoutes([queue], pools).find({ task: 'on_fail', queue: 'work' });
-  expect(found).toMatchObject({ carriesErrbacks: carries });
-});
+])(
+  'an errback is sent in a wrapper message only if Celery workers may receive it (for $workers: $carries)',
+  ({ pools, carries }) => {
+    const found = new NamespaceRoutes([queue], pools).find({ task: 'on_fail', queue: 'work' });
+    expect(found).toMatchObject({ carriesErrbacks: carries });
+  },
+);

@@ -8,19 +8,22 @@ test.each([
   { what: 'is still there', now: workflow('old'), forgotten: [] },
   { what: 'was deleted', now: undefined, forgotten: ['old'] },
   { what: 'was created again', now: workflow('new'), forgotten: ['old'] },
-])('the status writer forgets $forgotten if a waiting Workflow $what', async ({ now, forgotten }) => {
-  const forgot: string[] = [];
-  const writer = { writeIfDue: () => Promise.resolve({ written: false }), forget: (uid: string) => forgot.push(uid) };
-  const deps = {
-    writer,
-    admission: { release: () => undefined },
-    runCosts: { statusCostOf: () => undefined },
-    config: {},
-    nowMs: () => 0,
-  };
-  const statuses = new InactiveStatusWriter(deps as never, {} as never);
-  await statuses.wait(workflow('old'), { reason: 'OperatorFull', message: 'no room', againMs: 1 });
-  statuses.forgetPredecessor('a/w', now);
-  statuses.forgetPredecessor('a/w', now);
-  expect(forgot).toEqual(forgotten);
-});
+])(
+  'the operator drops its status-write state for a waiting Workflow only once that object is gone: drops $forgotten if it $what',
+  async ({ now, forgotten }) => {
+    const forgot: string[] = [];
+    const writer = { writeIfDue: () => Promise.resolve({ written: false }), forget: (uid: string) => forgot.push(uid) };
+    const deps = {
+      writer,
+      admission: { release: () => undefined },
+      runCosts: { statusCostOf: () => undefined },
+      config: {},
+      nowMs: () => 0,
+    };
+    const statuses = new InactiveStatusWriter(deps as never, {} as never);
+    await statuses.wait(workflow('old'), { reason: 'OperatorFull', message: 'no room', againMs: 1 });
+    statuses.forgetPredecessor('a/w', now);
+    statuses.forgetPredecessor('a/w', now);
+    expect(forgot).toEqual(forgotten);
+  },
+);

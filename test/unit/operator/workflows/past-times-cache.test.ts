@@ -4,7 +4,7 @@ import { PastTimesCache } from '#operator/reporting/history/past-times-cache.ts'
 
 const times = (seconds: number): readonly PastTimes[] => [{ seconds, ends: {} }];
 
-test('runs with the same steps share the latest past step times, and each keeps the end times of its own steps', () => {
+test("running Workflows with the same steps share one cached copy of earlier runs' step times, but each keeps its own steps' end times", () => {
   const known = new PastTimesCache();
   known.add('a', 'etl', times(1));
   known.of('a')?.ends.set(3, 7);
@@ -15,7 +15,7 @@ test('runs with the same steps share the latest past step times, and each keeps 
   expect([known.of('c')?.past, known.of('d'), known.size]).toEqual([times(9), undefined, 2]);
 });
 
-test('the cache of past step times keeps nothing for runs that have ended', () => {
+test('the cached step times of earlier runs are dropped when the last Workflow that uses them has ended', () => {
   const known = new PastTimesCache();
   for (const uid of ['a', 'b', 'a']) known.add(uid, 'etl', times(1));
   known.forget('a');

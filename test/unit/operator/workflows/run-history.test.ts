@@ -43,7 +43,7 @@ test('a run that ends while its Redis is unavailable is recorded in the history 
   expect([redis.runs.map(({ summary }) => summary.uid), lost()]).toEqual([['a'], 0]);
 });
 
-test('a run whose history record no Redis accepts for ten minutes is counted as lost', async () => {
+test("a run's history record is counted as lost if Redis does not accept it for ten minutes", async () => {
   const { clock, end, lost } = historyOf();
   await end('a');
   await clock.advance(590_000);
@@ -52,7 +52,7 @@ test('a run whose history record no Redis accepts for ten minutes is counted as 
   expect(lost()).toBe(1);
 });
 
-test('when many runs end while Redis is unavailable, each is either recorded later or counted as lost', async () => {
+test('when many runs end while Redis is unavailable, each history record is either written later or counted as lost', async () => {
   const { clock, redis, end, lost } = historyOf();
   for (let run = 0; run < 5_000; run += 1) await end(`run-${run}`);
   redis.isUp = true;
@@ -61,7 +61,7 @@ test('when many runs end while Redis is unavailable, each is either recorded lat
   expect(redis.runs.length + lost()).toBe(5_000);
 });
 
-test('runs that are still unrecorded when the operator stops leading are counted as lost', async () => {
+test('history records that are still unwritten when the operator stops leading are counted as lost', async () => {
   const { term, end, lost } = historyOf();
   await end('a');
   term.abort();
@@ -71,15 +71,21 @@ test('runs that are still unrecorded when the operator stops leading are counted
 test.each([
   [true, { parameters: { rows: 3 }, omittedParameters: ['text'], result: 7 }],
   [false, { omitsValues: true }],
-])('with history.keepValues %s, the values of a past run are %j', async (keepsValues, expected) => {
-  const { redis, end } = historyOf({ keepsValues });
-  redis.isUp = true;
-  await end('a', { template: { name: 'train', parameters: { text: 'x'.repeat(5_000), rows: 3 } } });
-  const { template, parameters, omittedParameters, result, omitsValues } = redis.runs[0]?.summary ?? {};
-  expect({ template, parameters, omittedParameters, result, omitsValues }).toEqual({ template: 'train', ...expected });
-});
+])(
+  "a run's history record includes its parameters and result only if `history.keepValues` is on: %s gives %j",
+  async (keepsValues, expected) => {
+    const { redis, end } = historyOf({ keepsValues });
+    redis.isUp = true;
+    await end('a', { template: { name: 'train', parameters: { text: 'x'.repeat(5_000), rows: 3 } } });
+    const { template, parameters, omittedParameters, result, omitsValues } = redis.runs[0]?.summary ?? {};
+    expect({ template, parameters, omittedParameters, result, omitsValues }).toEqual({
+      template: 'train',
+      ...expected,
+    });
+  },
+);
 
-test('a run whose parameter is nested too deeply to be written is recorded without it and without its spec', async () => {
+test("a run's history record omits a parameter that is nested too deeply to serialize, and the spec, but is still written", async () => {
   const { redis, end } = historyOf();
   redis.isUp = true;
   const deep: unknown = JSON.parse(`${'['.repeat(50_000)}${']'.repeat(50_000)}`);
@@ -92,12 +98,15 @@ test('a run whose parameter is nested too deeply to be written is recorded witho
   ]);
 });
 
-test('an ended run waits briefly for its history record to be written, but not for ever', () => {
+test('a finished run retries writing its history record for less than 20 s while Redis is unreachable', () => {
   const error = new Error('connection n/arpeggio is not open');
   expect([0, 10_000, 20_000].map((ms) => isWorthRetrying(error, ms))).toEqual([true, true, false]);
 });
 
-test.each(['isForbidden', 'isRefusal'])('a run ends at once if Redis refuses its history record: %s', (why) => {
-  expect(isWorthRetrying(new BrokerUnavailable('the broker did not answer'), 0)).toBe(true);
-  expect(isWorthRetrying(new BrokerUnavailable('the broker refused', { [why]: true }), 0)).toBe(false);
-});
+test.each(['isForbidden', 'isRefusal'])(
+  'a finished run does not retry writing its history record if Redis rejects it: %s',
+  (why) => {
+    expect(isWorthRetrying(new BrokerUnavailable('the broker did not answer'), 0)).toBe(true);
+    expect(isWorthRetrying(new BrokerUnavailable('the broker refused', { [why]: true }), 0)).toBe(false);
+  },
+);

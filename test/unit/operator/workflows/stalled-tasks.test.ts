@@ -69,7 +69,7 @@ function search({ queues, served = [], waitedMs, route = ours, before, stuck = {
   return { queue: unservedQueue, pausedQueue, stuckPool, cause };
 }
 
-describe('the TaskQueue that is named as the cause of a stalled task', () => {
+describe("when a Workflow's task is not picked up by any worker", () => {
   test.each<Case>([
     { why: 'is one that no worker serves', queues: { gpu: 'a' }, waitedMs: { a: 10_000 }, found: 'gpu' },
     {
@@ -116,12 +116,12 @@ describe('the TaskQueue that is named as the cause of a stalled task', () => {
       before: 'gpu',
       found: undefined,
     },
-  ])('$why', (row) => {
+  ])('the status names a TaskQueue without workers as the cause: that queue $why', (row) => {
     expect(search(row).queue).toBe(row.found);
   });
 });
 
-describe('the paused TaskQueue in which a task waits', () => {
+describe("when a Workflow's task waits in a paused TaskQueue", () => {
   const waits = { why: '', queues: { gpu: 'a' }, served: ['gpu'], found: undefined };
 
   test.each([
@@ -133,12 +133,12 @@ describe('the paused TaskQueue in which a task waits', () => {
       want: undefined,
     },
     { why: 'is not named if no queue is paused', paused: 'none', waitedMs: { a: 10_000 }, want: undefined },
-  ])('$why', ({ paused, waitedMs, want }) => {
+  ])('the status names the paused queue only after ten seconds: the queue $why', ({ paused, waitedMs, want }) => {
     expect(search({ ...waits, paused, waitedMs }).pausedQueue).toBe(want);
   });
 });
 
-describe('the WorkerPool for whose pods a task waits', () => {
+describe("when a Workflow's task waits for the pods of a WorkerPool", () => {
   const noImage = { condition: 'Ready', reason: 'ImagePullFailed', message: 'correct spec.image', running: 0 } as const;
   const waits = { queues: { gpu: 'a', cpu: 'a' }, served: ['gpu', 'cpu'], waitedMs: { a: 10_000 }, found: undefined };
 
@@ -161,14 +161,14 @@ describe('the WorkerPool for whose pods a task waits', () => {
       waitedMs: { a: 9_999 },
       want: undefined,
     },
-  ])('$why', ({ why, want, ...row }) => {
+  ])('the status names the pool as the cause only if no pod can run: the pool $why', ({ why, want, ...row }) => {
     const { stuckPool, cause } = search({ why, ...waits, ...row });
     expect(stuckPool).toBe(want);
     expect(cause?.poolReason).toBe(want && 'ImagePullFailed');
     expect(cause?.sentence).toBe(want && 'WorkerPool gpu cannot run its pods: correct spec.image');
   });
 
-  test('is named if somebody scaled it to zero, with the command to scale it up', () => {
+  test('the status names a pool that was scaled to zero by hand, with the command to scale it up', () => {
     expect(search({ why: '', ...waits, replicas: 0 }).cause).toMatchObject({
       pool: 'gpu',
       sentence: 'WorkerPool gpu has no pods, because its spec.replicas is 0',

@@ -48,10 +48,13 @@ test.for(
     owners: { metadata: { finalizers: [text], ownerReferences: [{ kind: 'CronWorkflow', name: text }] } },
     status: { status: { ...ended, result: text, conditions: [{ type: 'Succeeded', message: text }] } },
   }),
-)('a Workflow that does not run is small in the cache, despite %s', ([, parts]) => {
-  const cached = trimWorkflow(workflowWith(parts));
-  expect(JSON.stringify(cached).length).toBeLessThan(1_500);
-});
+)(
+  'the operator caches only a few fields of a large Workflow that is not running, even if its size comes from %s',
+  ([, parts]) => {
+    const cached = trimWorkflow(workflowWith(parts));
+    expect(JSON.stringify(cached).length).toBeLessThan(1_500);
+  },
+);
 
 test('small Workflows and running Workflows are cached in full', () => {
   const cases = [
@@ -65,7 +68,7 @@ test('small Workflows and running Workflows are cached in full', () => {
   for (const each of cases.map(workflowWith)) expect(trimWorkflow(each)).toBe(each);
 });
 
-test('a trimmed Workflow keeps its retry, limit, TTL, schedule and GitOps owner', () => {
+test('the cached summary of a large Workflow keeps its retry request, concurrency limit, TTL, schedule and GitOps owner', () => {
   const metadata = runMetadata(workflowWith({}) as unknown as CronWorkflow, { time: ended.finishedAt });
   const whole = workflowWith({
     metadata: { ...metadata, labels: { ...many, 'argocd.argoproj.io/instance': 'shop' } },
@@ -78,11 +81,11 @@ test('a trimmed Workflow keeps its retry, limit, TTL, schedule and GitOps owner'
   expect(scheduledRunOf(cached)?.schedule.uid).toBe('uid');
 });
 
-test('a trimmed Workflow keeps showResult, which hides its error messages from the history', () => {
+test('the cached summary of a large Workflow keeps showResult, which hides its error messages from the history', () => {
   expect(showsResult(trimWorkflow(workflowWith({ spec: { ...large, showResult: false } })))).toBe(false);
 });
 
-test('a trimmed Workflow has the same facts as the whole one', () => {
+test('the cached summary of a large Workflow tells whether a client sent it, and which signals and templates it awaits', () => {
   const whole = workflowWith({
     spec: { celeryCanvas: text, template: { name: 'report' } },
     status: { home, state: 'WaitingForSignal', waitingFor: [many] },
@@ -93,7 +96,7 @@ test('a trimmed Workflow has the same facts as the whole one', () => {
 });
 
 // The type check of `npm run check` judges this test.
-test('the type of a cached object has no field that trimming drops', () => {
+test('code that reads a field which the operator drops from its cache does not compile', () => {
   type Cached<Name extends keyof Reflectors> = NonNullable<ReturnType<Reflectors[Name]['get']>>;
   type Status<Name extends 'workflows' | 'workflowTemplates'> = NonNullable<Cached<Name>['status']>;
   expectTypeOf<Cached<'workflows'>>().not.toExtend<Workflow>();
@@ -114,12 +117,12 @@ test('the type of a cached object has no field that trimming drops', () => {
   expectTypeOf<Cached<'cronWorkflows'>['spec']['workflow']>();
 });
 
-test('an invalid Workflow with a limit is still known as invalid', () => {
+test('the cached summary of a large Workflow with a concurrency limit still records that its spec is invalid', () => {
   const whole = workflowWith({ spec: { ...large, limit: { name: 'a' }, chain: [] } });
   expect(trimWorkflow(whole)).toMatchObject({ trimmed: { isInvalid: true } });
 });
 
-test('large templates and schedules keep the names of the templates that they use', () => {
+test('the cached summaries of large WorkflowTemplates and CronWorkflows keep the names of the templates that they use', () => {
   const spec = { chain: [{ task: 'count', ...large }, { template: { name: 'report' } }] };
   const template = trimTemplate(workflowWith({ spec }) as unknown as WorkflowTemplate);
   const schedule = trimSchedule({
@@ -130,13 +133,13 @@ test('large templates and schedules keep the names of the templates that they us
   expect([template, schedule].flatMap(awaitedTemplatesOf)).toEqual(['report', 'report']);
 });
 
-test('a spec cannot make the operator load hundreds of large templates', async () => {
+test("a Workflow's spec cannot make the operator load hundreds of large templates", async () => {
   const spec = { chain: Object.keys(many).map((name) => ({ template: { name } })) };
   const loaded = await loadTemplatesWithinLimit(spec, (name) => Promise.resolve({ metadata: { name }, spec: large }));
   expect(loaded).toEqual({ ok: false, error: templatesTooLarge });
 });
 
-test('a new leader resumes only as many large runs that wait for a signal as fit', () => {
+test('a new leader resumes only as many large Workflows that wait for a signal as fit into its memory', () => {
   const status = { home, state: 'WaitingForSignal' };
   const runs = Object.keys(many).map((name) => trimWorkflow(workflowWith({ metadata: { name }, spec: large, status })));
   const canvasRuns = { workflowAt: (key: string) => runs.find(({ metadata }) => key === `shop/${metadata.name}`) };

@@ -35,7 +35,7 @@ function fullOperator(isInRedis = false) {
 }
 
 test.each(['has ended', 'was deleted'])(
-  'a run that %s counts against the memory budget until the engine has stopped driving it',
+  "a Workflow that %s counts against the operator's memory budget until the operator has stopped processing it",
   (how) => {
     const { workflows, admission, woken, wait } = fullOperator();
     if (how === 'has ended') workflows.put(workflow('first', { home: {}, finishedAt: 'now' }, '2'));
@@ -46,7 +46,7 @@ test.each(['has ended', 'was deleted'])(
   },
 );
 
-test('a run that only waits for a signal frees its share of the memory budget, and takes it again when it continues', () => {
+test("a Workflow that only waits for a signal frees its share of the operator's memory budget, and takes it again when it continues", () => {
   const { workflows, admission, woken } = fullOperator();
   admission.setIdle('a/first', true);
   workflows.put(workflow('first', { home: {}, state: 'WaitingForSignal' }, '2'));
@@ -58,17 +58,17 @@ test('a run that only waits for a signal frees its share of the memory budget, a
   expect(admission.waitOf(workflow('third'), small, { has: () => false })?.reason).toBe('OperatorFull');
 });
 
-test('a run that waits for its connection keeps its share of the memory budget', () => {
+test("a Workflow that waits for its broker connection keeps its share of the operator's memory budget", () => {
   const { admission, woken } = fullOperator();
   admission.release('a/first');
   expect(woken).toEqual([]);
 });
 
-test('a run that an earlier leader stored without writing its status is resumed at once', () => {
+test('a run that an earlier leader started without writing its status is resumed at once, even if the memory budget is used up', () => {
   expect(fullOperator(true).wait).toBeUndefined();
 });
 
-test('a waiting map counts against the memory budget with its members, so that capacity for one run admits only one', () => {
+test("a waiting Workflow's map items count towards its memory estimate, so memory freed by one large map admits only one more", () => {
   const workflows = new CountingReflector<Workflow>(() => []);
   const woken: string[] = [];
   const deps = {
@@ -92,25 +92,28 @@ const polling = { repeat: { body: { task: 'poll' }, maxTimes: 10_000 } };
 test.each([
   ['the spec', { map: { range: 99, each: polling } }, 0],
   ['a result', { chain: [{ task: 'list' }, { map: { each: polling } }] }, 1_980_000],
-])('the passes that loops reserve count against the budget, in a map whose size is from %s', (_, spec, slots) => {
-  const workflows = new CountingReflector<Workflow>(() => []);
-  const deps = {
-    config: { memoryBytes: 2 ** 30 },
-    reflectors: { workflows },
-    canvasRuns: emptyCanvasRunRegistry(workflows),
-  };
-  const admission = new WorkflowAdmission(deps as never, () => undefined);
-  const started = Array.from({ length: 40 }, (_each, index) => `run-${index}`).filter((name) => {
-    workflows.put(workflow(name));
-    if (admission.waitOf(workflow(name), outlineOf(spec), { has: () => false }) !== undefined) return false;
-    workflows.put(workflow(name, { home: {} }, '2'));
-    admission.countSlots(`a/${name}`, slots);
-    return true;
-  });
-  expect(started).toHaveLength(11);
-});
+])(
+  "the possible iterations of loops inside a map count against the operator's memory budget when the map's size comes from %s",
+  (_, spec, slots) => {
+    const workflows = new CountingReflector<Workflow>(() => []);
+    const deps = {
+      config: { memoryBytes: 2 ** 30 },
+      reflectors: { workflows },
+      canvasRuns: emptyCanvasRunRegistry(workflows),
+    };
+    const admission = new WorkflowAdmission(deps as never, () => undefined);
+    const started = Array.from({ length: 40 }, (_each, index) => `run-${index}`).filter((name) => {
+      workflows.put(workflow(name));
+      if (admission.waitOf(workflow(name), outlineOf(spec), { has: () => false }) !== undefined) return false;
+      workflows.put(workflow(name, { home: {} }, '2'));
+      admission.countSlots(`a/${name}`, slots);
+      return true;
+    });
+    expect(started).toHaveLength(11);
+  },
+);
 
-test('a Workflow that waits needs no new plan until it changes or is admitted', () => {
+test('the size estimate of a Workflow that waits for operator memory is reused until the Workflow changes or starts', () => {
   const { workflows, admission } = fullOperator();
   const next = workflow('next');
   const changed = (metadata: object) => ({ ...next, metadata: { ...next.metadata, ...metadata } });
@@ -121,7 +124,7 @@ test('a Workflow that waits needs no new plan until it changes or is admitted', 
   expect(admission.waitingOutlineOf(next)).toBeUndefined();
 });
 
-test('a canvas that a task has sent starts although other canvases use the whole memory budget', () => {
+test("a canvas that a running task sends starts even if other canvases use the operator's whole memory budget", () => {
   const { workflows, admission } = fullOperator();
   const reasonOf = (id: string, isInner: boolean): string | undefined => {
     const built = buildWorkflow(

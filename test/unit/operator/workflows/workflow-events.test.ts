@@ -192,11 +192,11 @@ describe('the Kubernetes Events of a Workflow', () => {
         'Warning Failed: spec.chain[0]: task load failed with ValueError in round 1; set spec.retryFailed to 4 to retry the failed tasks',
       ],
     },
-  ])('$why', ({ spec = {}, shown = {}, next, tells }) => {
+  ])('are emitted only for notable changes of its status: $why', ({ spec = {}, shown = {}, next, tells }) => {
     expect(told(shown, next, spec)).toEqual(tells);
   });
 
-  test('report once for each change that a retry is refused while the run stays cancelled, and what to set', () => {
+  test('warn once per change of the Workflow that `retryFailed` has no effect while `cancel` is true, and say what to set', () => {
     const notes: KubeEventInput[] = [];
     const events = new WorkflowEvents({ recordEvent: (note) => notes.push(note) });
     const metadata = { name: 'train', namespace: 'ml' };
@@ -217,7 +217,7 @@ describe('the Kubernetes Events of a Workflow', () => {
       'the run is being cancelled: waiting tasks are removed from their queues, and running tasks are asked to stop',
     ],
     ['Finalizing', 'cancel ignored: the outcome of the run is already decided, and only its handlers remain'],
-  ] as const)('describe the effect of a cancel in the stage %s', (stage, message) => {
+  ] as const)('say what a cancel request does while the run is %s', (stage, message) => {
     const notes: KubeEventInput[] = [];
     const workflow = { metadata: { name: 'train', namespace: 'ml' }, spec: { cancel: true } } as unknown as Workflow;
     new WorkflowEvents({ recordEvent: (note) => notes.push(note) }).recordCancel(workflow, { stage });

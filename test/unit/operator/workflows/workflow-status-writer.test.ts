@@ -49,24 +49,24 @@ async function watched({ runs, seconds, reports }: { runs: number; seconds: numb
   return { oldestMs, writes };
 }
 
-test("a task's progress report reaches the status within 30 s, however long its run is", async () => {
+test("a task's progress report reaches the Workflow's status within 30 s, however long the Workflow runs", async () => {
   const { oldestMs, writes } = await watched({ runs: 1, seconds: 3_600, reports: true });
   expect(oldestMs).toBeLessThanOrEqual(30_000);
   expect(writes).toBe(120);
 });
 
-test('a long run without progress reports costs one status write', async () => {
+test('a Workflow that runs for an hour without progress reports causes only one status write', async () => {
   expect(await watched({ runs: 1, seconds: 3_600, reports: false })).toMatchObject({ writes: 1 });
 });
 
-test('the statuses of very many runs are all written eventually, at no more than five a second', async () => {
+test('the statuses of 200 running Workflows are all kept up to date with no more than five writes a second', async () => {
   const runs = 200;
   const { oldestMs, writes } = await watched({ runs, seconds: 300, reports: true });
   expect(writes).toBeLessThanOrEqual(runs + 5 * 301);
   expect(oldestMs).toBeLessThan(80_000);
 });
 
-test("the status shows soon that a run's first task is running in each round, and is not written for every further task", async () => {
+test("a Workflow's status is written promptly when its first task starts, also after `retryFailed`, but not for every further task", async () => {
   let nowMs = Date.parse(startedAt) + hour;
   const call = (): Promise<string> => Promise.resolve(JSON.stringify({ metadata: {} }));
   const reflectors = { workflows: { adopt: () => undefined } };
@@ -89,7 +89,7 @@ test("the status shows soon that a run's first task is running in each round, an
   expect(await isWritten({ ...running, done: 55, round: 2 })).toBe(true);
 });
 
-describe('a field that the new status of a Workflow lacks', () => {
+describe("an old field of a Workflow's status that the next status update omits", () => {
   const fields = Object.keys(workflowStatusSchema.shape);
 
   /** Writes `next` over a status that has every field. Returns the fields that are left. */
@@ -106,7 +106,7 @@ describe('a field that the new status of a Workflow lacks', () => {
     return left;
   }
 
-  test("is removed when the run's status is written, unless it is one of the fields that are kept", async () => {
+  test('is removed during a run, unless it is on the list of fields that must persist', async () => {
     const kept = {
       'every status has them': ['observedGeneration', 'conditions', 'state'],
       'every status of a run has these counts': ['progress', 'done', 'total', 'running', 'failed'],
@@ -121,11 +121,11 @@ describe('a field that the new status of a Workflow lacks', () => {
     expect(new Set(await leftAfter({ rev: 2 }))).toEqual(new Set(Object.values(kept).flat()));
   });
 
-  test('stays while the Workflow waits for its connection, unless it would hide that state', async () => {
+  test('is kept while the Workflow waits for its broker connection, except for `blockedBy`', async () => {
     expect(await leftAfter({ state: 'ConnectionNotReady' })).toEqual(fields.filter((field) => field !== 'blockedBy'));
   });
 
-  test("is removed when the Workflow ends without its run, if it describes the run's progress", async () => {
+  test('is removed when the Workflow ends because its data was lost, if the field describes ongoing progress', async () => {
     const left = await leftAfter({ state: 'DataLost', finishedAt: startedAt });
     expect(fields.filter((field) => !left.includes(field))).toEqual([
       'blockedBy',
@@ -141,7 +141,7 @@ describe('a field that the new status of a Workflow lacks', () => {
   });
 });
 
-test('an expected end time is removed from the status when it passes, although nothing else happens', async () => {
+test("a Workflow's `expectedEnd` is removed from its status once that time has passed, even if nothing else changes", async () => {
   let nowMs = Date.parse(startedAt);
   const patches: string[] = [];
   const call = ({ body }: { readonly body: string }): Promise<string> =>
@@ -166,7 +166,7 @@ test('an expected end time is removed from the status when it passes, although n
   expect(patches.at(-1)).toContain('{"op":"remove","path":"/status/expectedEnd"}');
 });
 
-test('a run that begins and ends within one second is counted with its exact duration, not that of its status', async () => {
+test("the duration metric of a Workflow that ran for less than a second uses the exact time, not the status's rounded timestamps", async () => {
   const seconds: number[] = [];
   const telemetry = {
     ...noTelemetry,
